@@ -34,14 +34,18 @@ endif
 # Who takes the library in as a subproject wants neither tests nor manual.
 with_tests = get_option('tests') and not meson.is_subproject()
 with_docs = get_option('docs') and not meson.is_subproject()
+if with_tests and not (get_option('cli') and get_option('signatures'))
+  error('The tests run the command, and sign packs: add -Dtests=false.')
+endif
 
 glib_required = '>= 2.68'
 glib_dep = dependency('glib-2.0', version: glib_required)
 gobject_dep = dependency('gobject-2.0', version: glib_required)
 gio_dep = dependency('gio-2.0', version: glib_required)
 yaml_dep = dependency('yaml-0.1', version: '>= 0.2.5')
-json_dep = dependency('json-glib-1.0', version: '>= 1.6')
-crypto_dep = dependency('libcrypto', version: '>= 3.0')
+# The command, the extension for SQLite and the tests read and write JSON with it; the library does so itself.
+json_dep = dependency('json-glib-1.0', version: '>= 1.6', required: get_option('cli') or with_tests)
+crypto_dep = dependency('libcrypto', version: '>= 3.0', required: get_option('signatures'))
 zip_dep = dependency('libzip', version: '>= 1.7')
 # libcsv brings no pkg-config file.
 csv_dep = cc.find_library('csv', has_headers: 'csv.h')
@@ -86,6 +90,8 @@ if with_docs
 endif
 
 summary({
+  'command': get_option('cli'),
+  'signatures': get_option('signatures'),
   'introspection': get_option('introspection'),
   'docs': with_docs,
   'tests': with_tests,

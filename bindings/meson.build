@@ -5,6 +5,9 @@ if get_option('introspection')
     subdir('javascript')
   endif
 endif
+if host_machine.system() == 'emscripten'
+  subdir('javascript/web')
+endif
 # A program that brings the library along calls it from C.
 if not meson.is_subproject()
   subdir('dotnet')

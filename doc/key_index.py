@@ -19,11 +19,15 @@ Slug: pack-keys
 Every key that a policy pack may have, by the part in which it stands. How the parts work together is on the
 page [The pack format](pack-format.html).
 
+What is held *by id* is a map, or a list of rules that each have an `id`. A rule of a lower layer with the same id is
+replaced.
+
 ## Nearly every rule
 
 '''
 TABLE = '| key | holds | says |\n| --- | --- | --- |\n'
 OFTEN = 20  # what so many parts have alike is told once
+BY_ID = ' By id; or a list of rules that each have an id. A rule of a lower layer with the same id is replaced.'
 PLAIN = {'string': 'a text', 'boolean': 'true or false', 'integer': 'a whole number', 'number': 'a number',
          'object': 'a map', 'array': 'a list'}
 SWITCHED_OFF = {'$ref': '#/$defs/switched-off'}
@@ -41,7 +45,7 @@ def holds(node: Any) -> str:
         return holds(led_to(node))
     if '$ref' in node:
         name = node['$ref'].rpartition('/')[2]
-        return f'[{name}](#{name})' if 'properties' in led_to(node) else name
+        return f'[{name}](#{name if "properties" in led_to(node) else "values"})'
     if 'enum' in node:
         return ', '.join(f'`{word}`' for word in node['enum'])
     if 'items' in node:
@@ -58,7 +62,7 @@ def holds(node: Any) -> str:
 
 def says(node: Any) -> str:
     """Its own words, or those of the part that it leads to."""
-    return str(node['description'] if 'description' in node else says(led_to(node)))
+    return str(node['description']).replace(BY_ID, '') if 'description' in node else says(led_to(node))
 
 
 def row(key: str, node: Any) -> str:
@@ -74,6 +78,8 @@ def main(output: str) -> None:
     for name, lines in rows.items():
         own = [line for line in lines if line not in often]
         page += f'\n## {name}\n\n{says(parts[name])}\n' + ('\n' + TABLE + ''.join(own) if own else '')
+    values = [f'| {name} | {says(node)} |\n' for name, node in SCHEMA['$defs'].items() if 'properties' not in node]
+    page += '\n## values\n\nWhat stands under more than one key.\n\n| value | is |\n| --- | --- |\n' + ''.join(values)
     pathlib.Path(output).write_text(page)
 
 

@@ -3,7 +3,7 @@ safeguard_sources = []
 safeguard_generated = []
 subdir('packs')
 # Floor by floor: a room may include the rooms above it in this list, never those below.
-rooms = ['base', 'pack', 'record', 'calendar', 'condition', 'words', 'ruling', 'procedure', 'thresholds', 'governance',
+rooms = ['base', 'pack', 'sheet', 'record', 'calendar', 'condition', 'words', 'ruling', 'procedure', 'thresholds', 'governance',
          'reviews', 'escalation', 'funding', 'journey', 'policy', 'diary', 'caseload', 'picture', 'door']
 fs = import('fs')
 room_folders = ['.']
@@ -36,11 +36,13 @@ safeguard_reader = static_library('safeguard-reader', reader_sources + reader_ge
   dependencies: public_deps + private_deps,
   c_args: library_args,
   gnu_symbol_visibility: 'hidden',
-  pic: true,
+  pic: get_option('b_staticpic'),
 )
 image_sources = []
 image_args = []
-if meson.can_run_host_binaries()
+if get_option('pack_images') != ''
+  pack_images = configure_file(input: get_option('pack_images'), output: 'packs.images', copy: true)
+elif meson.can_run_host_binaries()
   compile_packs = executable('compile-packs', compile_packs_source,
     link_with: safeguard_reader,
     include_directories: [root_inc, src_inc],
@@ -48,10 +50,12 @@ if meson.can_run_host_binaries()
     c_args: ['-DSAFEGUARD_COMPILATION'],
   )
   pack_images = custom_target('pack-images',
-    input: pack_files,
+    input: [pack_files, authorities_file],
     output: 'packs.images',
     command: [compile_packs, '@OUTPUT@', '@INPUT@'],
   )
+endif
+if is_variable('pack_images')
   image_sources = gnome.compile_resources('safeguard-images', images_xml,
     c_name: 'safeguard_images',
     source_dir: meson.current_build_dir(),
@@ -70,7 +74,7 @@ safeguard_internal = static_library('safeguard-internal',
   dependencies: public_deps + private_deps,
   c_args: library_args + image_args,
   gnu_symbol_visibility: 'hidden',
-  pic: true,
+  pic: get_option('b_staticpic'),
 )
 internal_dep = declare_dependency(
   link_whole: safeguard_internal,
@@ -119,7 +123,9 @@ safeguard_dep = declare_dependency(
 )
 meson.override_dependency('safeguard-' + api_version, safeguard_dep)
 
-subdir('cli')
+if get_option('cli')
+  subdir('cli')
+endif
 
 if not python_wheel
   pkg.generate(libsafeguard,

@@ -36,6 +36,7 @@ subdir('picture')
 subdir('examples')
 subdir('conformance')
 subdir('languages')
+subdir('page')
 if get_option('benchmarks')
   subdir('bench')
 endif

@@ -9,6 +9,7 @@ using System.Runtime.InteropServices;
 using System.Runtime.Serialization;
 using System.Runtime.Serialization.Json;
 using System.Text;
+using System.Threading;
 
 namespace Safeguard
 {
@@ -188,6 +189,64 @@ namespace Safeguard
         public string Json { get; internal set; }
     }
 
+    /// <summary>A file of children's social care, as the bytes that it has.</summary>
+    public sealed class CaseFile
+    {
+        public string Name { get; private set; }
+        public byte[] Data { get; private set; }
+
+        public CaseFile(string name, byte[] data)
+        {
+            Name = name;
+            Data = data;
+        }
+    }
+
+    /// <summary>What is owed to one child.</summary>
+    [DataContract]
+    public sealed class Deadline
+    {
+        [DataMember(Name = "child")] public string Child { get; private set; }
+
+        /// <summary>Who works with the child; null where no file tells it.</summary>
+        [DataMember(Name = "team")] public string Team { get; private set; }
+        [DataMember(Name = "worker")] public string Worker { get; private set; }
+
+        /// <summary>Such as "plan-review"; <see cref="Name"/> is what people call it.</summary>
+        [DataMember(Name = "duty")] public string Duty { get; private set; }
+        [DataMember(Name = "name")] public string Name { get; private set; }
+        [DataMember(Name = "due")] public string Due { get; private set; }
+
+        /// <summary>Null where it is not overdue.</summary>
+        [DataMember(Name = "days_late")] public int? DaysLate { get; private set; }
+    }
+
+    /// <summary>Deadlines, the earliest first.</summary>
+    [DataContract]
+    public sealed class Deadlines
+    {
+        /// <summary>How many there are, with those that were left out.</summary>
+        [DataMember(Name = "number")] public int Number { get; private set; }
+        [DataMember(Name = "rows")] public IList<Deadline> Rows { get; private set; }
+    }
+
+    /// <summary>Who is overdue for what; <see cref="Json"/> has the measures too.</summary>
+    [DataContract]
+    public sealed class Caseload
+    {
+        /// <summary>Everything stands as at the end of this day, such as "2024-03-31".</summary>
+        [DataMember(Name = "to")] public string To { get; private set; }
+        [DataMember(Name = "children")] public int Children { get; private set; }
+
+        /// <summary>What the files say nothing of: it is not judged, and never overdue.</summary>
+        [DataMember(Name = "unknown")] public IList<string> Unknown { get; private set; }
+        [DataMember(Name = "overdue")] public Deadlines Overdue { get; private set; }
+
+        /// <summary>Within ten working days.</summary>
+        [DataMember(Name = "due_soon")] public Deadlines DueSoon { get; private set; }
+        public string Json { get; internal set; }
+    }
+
     /// <summary>The library. Open one when the program starts; any number of threads may ask it.</summary>
     public sealed class Door : IDisposable
     {
@@ -217,9 +276,11 @@ namespace Safeguard
         /// <summary>Answers any request of the JSON door, as JSON.</summary>
         public string Answer(string request)
         {
-            byte[] bytes = Utf8.Bytes(request);
-            IntPtr answered = Native.Answer(handle.Number, bytes);
+            return Take(Native.Answer(handle.Number, Utf8.Bytes(request)));
+        }
 
+        private static string Take(IntPtr answered)
+        {
             if (answered == IntPtr.Zero)
                 throw Failed(Utf8.Text(Native.LastError()));
             try
@@ -285,6 +346,70 @@ namespace Safeguard
                                    + ", \"days\": " + days.ToString(CultureInfo.InvariantCulture) + "}");
 
             return DateTime.ParseExact(Read<Dated>(answer).Date, "yyyy-MM-dd", CultureInfo.InvariantCulture);
+        }
+
+        /// <summary>Who is overdue for what, from a council's own files of the same children. The year is such
+        /// as "2022-23", or that of the files; the limits are the national ones, or those of the policy. Nothing is
+        /// judged as of a later day than the given one, or today. Each list has at most so many rows. Once it is
+        /// cancelled, it is refused as "stopped".</summary>
+        public Caseload ReadCaseload(IEnumerable<CaseFile> files, string year = null, string by = null, string policy = null,
+                                     DateTime? day = null, int rows = int.MaxValue,
+                                     CancellationToken cancel = default(CancellationToken))
+        {
+            var list = new List<CaseFile>(files ?? new CaseFile[] { null });
+
+            if (list.Exists(file => file == null || file.Name == null || file.Data == null))
+                throw Refuse("wrong-type", "a file is null, or its name or data are");
+            string request = "{\"safeguard-request\": 1, \"verb\": \"caseload\", \"files\": "
+                             + Write(list.ConvertAll(file => file.Name)) + ", \"year\": " + Write(year) + ", \"by\": "
+                             + Write(by) + ", \"policy\": " + Write(policy) + ", \"on\": " + Write(Day(day ?? DateTime.Today))
+                             + ", \"rows\": " + rows.ToString(CultureInfo.InvariantCulture) + "}";
+            string answer = AskOfFiles(request, list, cancel);
+            var caseload = Read<Caseload>(answer);
+
+            caseload.Json = answer;
+            return caseload;
+        }
+
+        // One file is read where it is; several are put together outside of .NET's memory.
+        private string AskOfFiles(string request, List<CaseFile> files, CancellationToken cancel)
+        {
+            long[] sizes = files.ConvertAll(file => file.Data.LongLength).ToArray();
+            Watch watch = (read, all, user) => cancel.IsCancellationRequested ? 1 : 0;
+            var pinned = default(GCHandle);
+            IntPtr joined = IntPtr.Zero;
+
+            try
+            {
+                if (files.Count == 1)
+                    pinned = GCHandle.Alloc(files[0].Data, GCHandleType.Pinned);
+                else
+                    joined = Join(files, sizes);
+                return Take(Native.Caseload(handle.Number, Utf8.Bytes(request),
+                                            files.Count == 1 ? pinned.AddrOfPinnedObject() : joined, sizes, watch));
+            }
+            finally
+            {
+                if (pinned.IsAllocated)
+                    pinned.Free();
+                Marshal.FreeHGlobal(joined);
+                GC.KeepAlive(watch);
+            }
+        }
+
+        private static IntPtr Join(List<CaseFile> files, long[] sizes)
+        {
+            long all = 0, at = 0;
+
+            foreach (long size in sizes)
+                all += size;
+            IntPtr joined = Marshal.AllocHGlobal(new IntPtr(all));
+            foreach (var file in files)
+            {
+                Marshal.Copy(file.Data, 0, new IntPtr(joined.ToInt64() + at), file.Data.Length);
+                at += file.Data.Length;
+            }
+            return joined;
         }
 
         [DataContract]
@@ -396,6 +521,9 @@ namespace Safeguard
             }
         }
 
+        [UnmanagedFunctionPointer(CallingConvention.Cdecl)]
+        private delegate int Watch(long read, long all, IntPtr user);
+
         // Texts go as bytes and pointers: .NET's own conversion is that of the Windows code page.
         private static class Native
         {
@@ -425,6 +553,13 @@ namespace Safeguard
             {
                 return IsNamed ? Named.safeguard_plain_answer(door, request)
                                : Numbered.safeguard_plain_answer(door, request);
+            }
+
+            internal static IntPtr Caseload(long door, byte[] request, IntPtr data, long[] sizes, Watch watch)
+            {
+                return IsNamed
+                    ? Named.safeguard_plain_caseload(door, request, data, sizes, sizes.Length, watch, IntPtr.Zero)
+                    : Numbered.safeguard_plain_caseload(door, request, data, sizes, sizes.Length, watch, IntPtr.Zero);
             }
 
             internal static void Free(IntPtr answer)
@@ -465,6 +600,10 @@ namespace Safeguard
             internal static extern IntPtr safeguard_plain_answer(long door, byte[] request);
 
             [DllImport(Library, CallingConvention = CallingConvention.Cdecl)]
+            internal static extern IntPtr safeguard_plain_caseload(long door, byte[] request, IntPtr data, long[] sizes,
+                                                                   int files, Watch watch, IntPtr user);
+
+            [DllImport(Library, CallingConvention = CallingConvention.Cdecl)]
             internal static extern void safeguard_plain_free(IntPtr answer);
 
             [DllImport(Library, CallingConvention = CallingConvention.Cdecl)]
@@ -486,6 +625,10 @@ namespace Safeguard
 
             [DllImport(Library, CallingConvention = CallingConvention.Cdecl)]
             internal static extern IntPtr safeguard_plain_answer(long door, byte[] request);
+
+            [DllImport(Library, CallingConvention = CallingConvention.Cdecl)]
+            internal static extern IntPtr safeguard_plain_caseload(long door, byte[] request, IntPtr data, long[] sizes,
+                                                                   int files, Watch watch, IntPtr user);
 
             [DllImport(Library, CallingConvention = CallingConvention.Cdecl)]
             internal static extern void safeguard_plain_free(IntPtr answer);

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 package safeguard;
 
+import com.sun.jna.Callback;
 import com.sun.jna.Library;
+import com.sun.jna.Memory;
 import com.sun.jna.Native;
 import com.sun.jna.Pointer;
 import java.io.IOException;
@@ -12,6 +14,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Properties;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -43,10 +46,30 @@ public final class Door implements AutoCloseable {
         }
     }
 
+    private interface Watch extends Callback {
+        int invoke(long read, long all, Pointer user);
+    }
+
+    /** The bytes of files, outside of Java's memory, which are let go of at once. */
+    private static final class Files extends Memory {
+        Files(long size) {
+            super(Math.max(size, 1));
+        }
+
+        // Older versions of JNA have nothing else.
+        @SuppressWarnings("deprecation")
+        void letGo() {
+            dispose();
+        }
+    }
+
     private interface Plain extends Library {
         long safeguard_plain_open(byte[] packs);
 
         Pointer safeguard_plain_answer(long door, byte[] request);
+
+        Pointer safeguard_plain_caseload(long door, byte[] request, Pointer data, long[] sizes, int files, Watch watch,
+            Pointer user);
 
         void safeguard_plain_free(Pointer answer);
 
@@ -80,8 +103,41 @@ public final class Door implements AutoCloseable {
 
     /** Answers any request of the JSON door. */
     public String answer(String request) {
-        Pointer answer = PLAIN.safeguard_plain_answer(number, request == null ? null : bytes(request));
+        return take(PLAIN.safeguard_plain_answer(number, request == null ? null : bytes(request)));
+    }
 
+    /**
+     * Who is overdue for what, from a council's own files of the same children. The request is that of a
+     * caseload, with the names of the files if they are to be told apart.
+     */
+    public String caseload(String request, byte[]... files) {
+        return caseload(request, () -> false, files);
+    }
+
+    /** The same; once it is to stop, it is refused as "stopped". */
+    public String caseload(String request, BooleanSupplier isStopped, byte[]... files) {
+        if (isStopped == null || files == null || Arrays.asList(files).contains(null))
+            throw refusal("wrong-type", "a file is null, expected its bytes");
+        long[] sizes = Arrays.stream(files).mapToLong(file -> file.length).toArray();
+        Watch watch = (read, all, user) -> isStopped.getAsBoolean() ? 1 : 0;
+
+        Files data = new Files(Arrays.stream(sizes).sum());
+
+        try {
+            long at = 0;
+
+            for (byte[] file : files) {
+                data.write(at, file, 0, file.length);
+                at += file.length;
+            }
+            return take(PLAIN.safeguard_plain_caseload(number, request == null ? null : bytes(request), data, sizes,
+                sizes.length, watch, null));
+        } finally {
+            data.letGo();
+        }
+    }
+
+    private static String take(Pointer answer) {
         if (answer == null)
             return check(text(PLAIN.safeguard_plain_last_error()));
         try {

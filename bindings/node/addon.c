@@ -2,6 +2,7 @@
 #include <node_api.h>
 #include <safeguard/safeguard-plain.h>
 
+#include <stdbool.h>
 #include <stdlib.h>
 
 /* The plain C door for Node.js: texts in, texts out. What they mean is index.cjs's affair. */
@@ -12,6 +13,12 @@ typedef struct
   napi_deferred deferred;
   int64_t door;
   char *request;
+  bool has_files;
+  napi_ref files; /* keeps their bytes while another thread reads them */
+  const void *data;
+  const int64_t *sizes;
+  size_t n_files;
+  const volatile uint8_t *stopped; /* not 0 once nobody waits for the answer any longer */
   char *answer;
   char *error; /* where there is no answer; the library keeps it for its own thread alone */
 } Question;
@@ -72,18 +79,72 @@ take_door (napi_env env, napi_value value)
   return door;
 }
 
-/* answer (door, request): the answer, or the error, as JSON. */
+static size_t
+take_array (napi_env env, napi_value arrays, uint32_t place, const void **data)
+{
+  napi_value array = NULL;
+  size_t length = 0;
+  void *found = NULL;
+
+  napi_get_element (env, arrays, place, &array);
+  napi_get_typedarray_info (env, array, NULL, &length, &found, NULL, NULL);
+  *data = found;
+
+  return length;
+}
+
+/* The arguments of a question: the door, the request, and for a caseload [data, sizes, stopped]. */
+static void
+take_question (napi_env env, const napi_value *arguments, Question *question)
+{
+  const void *sizes = NULL, *stopped = NULL;
+
+  question->door = take_door (env, arguments[0]);
+  question->request = take_text (env, arguments[1]);
+  napi_is_array (env, arguments[2], &question->has_files);
+  if (!question->has_files)
+    return;
+  take_array (env, arguments[2], 0, &question->data);
+  question->n_files = take_array (env, arguments[2], 1, &sizes);
+  take_array (env, arguments[2], 2, &stopped);
+  question->sizes = sizes;
+  question->stopped = stopped;
+}
+
+static int
+watch (int64_t read, int64_t all, void *user)
+{
+  const Question *question = user;
+
+  (void)read;
+  (void)all;
+
+  return *question->stopped;
+}
+
+static char *
+find_answer (Question *question)
+{
+  if (!question->has_files)
+    return safeguard_plain_answer (question->door, question->request);
+
+  return safeguard_plain_caseload (question->door, question->request, question->data,
+                                   question->sizes, (int32_t)question->n_files, watch, question);
+}
+
+/* answer (door, request, files): the answer, or the error, as JSON. */
 static napi_value
 answer (napi_env env, napi_callback_info info)
 {
-  size_t n = 2;
-  napi_value arguments[2] = {NULL, NULL}, value = NULL;
+  size_t n = 3;
+  napi_value arguments[3] = {NULL, NULL, NULL}, value = NULL;
+  Question question = {0};
 
   napi_get_cb_info (env, info, &n, arguments, NULL, NULL);
-  char *request = take_text (env, arguments[1]);
-  char *text = safeguard_plain_answer (take_door (env, arguments[0]), request);
+  take_question (env, arguments, &question);
+  char *text = find_answer (&question);
 
-  free (request);
+  free (question.request);
   value = give_text (env, text != NULL ? text : safeguard_plain_last_error ());
   safeguard_plain_free (text);
 
@@ -97,7 +158,7 @@ ask (napi_env env, void *data)
   Question *question = data;
 
   (void)env;
-  question->answer = safeguard_plain_answer (question->door, question->request);
+  question->answer = find_answer (question);
   if (question->answer == NULL)
     {
       const char *error = safeguard_plain_last_error ();
@@ -127,25 +188,28 @@ tell (napi_env env, napi_status status, void *data)
       napi_reject_deferred (env, question->deferred, value);
     }
   napi_delete_async_work (env, question->work);
+  if (question->files != NULL)
+    napi_delete_reference (env, question->files);
   safeguard_plain_free (question->answer);
   free (question->error);
   free (question->request);
   free (question);
 }
 
-/* answerLater (door, request): a promise of the same. */
+/* answerLater (door, request, files): a promise of the same. */
 static napi_value
 answer_later (napi_env env, napi_callback_info info)
 {
-  size_t n = 2;
-  napi_value arguments[2] = {NULL, NULL}, promise = NULL, name = NULL;
+  size_t n = 3;
+  napi_value arguments[3] = {NULL, NULL, NULL}, promise = NULL, name = NULL;
   Question *question = calloc (1, sizeof *question);
 
   if (question == NULL)
     return give_text (env, NULL);
   napi_get_cb_info (env, info, &n, arguments, NULL, NULL);
-  question->door = take_door (env, arguments[0]);
-  question->request = take_text (env, arguments[1]);
+  take_question (env, arguments, question);
+  if (question->has_files)
+    napi_create_reference (env, arguments[2], 1, &question->files);
   napi_create_promise (env, &question->deferred, &promise);
   napi_create_string_utf8 (env, "safeguard", NAPI_AUTO_LENGTH, &name);
   napi_create_async_work (env, NULL, name, ask, tell, question, &question->work);

@@ -221,6 +221,119 @@ export interface FormQuestion {
   answer: string | number | null;
 }
 
+/** A file of children's social care, as the bytes that it has. */
+export interface CaseFile {
+  name: string;
+  data: Uint8Array;
+}
+
+export interface CaseloadOptions {
+  /** "2022-23", or a day in the year; that of the files if left out. */
+  year?: string;
+  /** The column or element by which the measures are told apart too. */
+  by?: string;
+  /** The area whose limits count; the national ones if left out. */
+  policy?: string;
+  /** Nothing is judged as of a later day; today in England if left out. */
+  on?: string;
+  /** At most so many rows of children in each list; all if left out. */
+  rows?: number;
+  /** The id of a measure whose children are listed too, under `counted`. */
+  measure?: string;
+}
+
+/** An `AbortSignal`, as much of it as is used. */
+export interface Signal {
+  readonly aborted: boolean;
+  addEventListener(type: 'abort', listener: () => void): void;
+  removeEventListener(type: 'abort', listener: () => void): void;
+}
+
+/** What is owed to one child. */
+export interface Deadline {
+  child: string;
+  /** Who works with the child, where the files tell it. */
+  team?: string;
+  worker?: string;
+  /** Such as "plan-review"; `name` is what people call it. */
+  duty: string;
+  name: string;
+  from: string | null;
+  due: string;
+  /** Of what is overdue. */
+  days_late?: number;
+}
+
+/** The earliest due first. `number` counts those that are left out too. */
+export interface Deadlines {
+  number: number;
+  rows: Deadline[];
+}
+
+/** What the files have that cannot be read or cannot be right. */
+export interface Fault {
+  file: string;
+  /** As a spreadsheet numbers them; in XML it is the `line`. */
+  row?: number;
+  line?: number;
+  /** What the file calls it, unless it is the whole row. */
+  column?: string;
+  message: string;
+  /** What the fault costs; without it the value counts as it stands. */
+  left_out?: 'value' | 'row';
+}
+
+/** One that a measure counts. */
+export interface Counted {
+  child: string;
+  team?: string;
+  worker?: string;
+  in_numerator: boolean;
+  from?: string;
+  due?: string;
+  done?: string;
+  days_late?: number;
+}
+
+export interface Measure {
+  id: string;
+  name: string;
+  /** Of those who were told apart by a column. */
+  group?: string;
+  numerator: number;
+  denominator: number;
+  /** Those that it does not count: they are `reason`, such as "overdue". */
+  left_out?: {number: number; reason: string};
+  [member: string]: unknown;
+}
+
+/** Who is overdue for what, and the published measures. */
+export interface Caseload {
+  'safeguard-caseload': 1;
+  from: string;
+  /** Everything stands as at the end of this day. */
+  to: string;
+  edition: string;
+  children: number;
+  files: {name: string; kind: string; children: number; columns: Record<string, string>}[];
+  /** How many faults the files have, how many rows they cost, and the first thousand of them. */
+  faults: number;
+  rows_left_out: number;
+  fault_list: Fault[];
+  /** What the files say nothing of: it is not judged, and never overdue. */
+  unknown: string[];
+  /** How many are overdue, running, late or met, by duty. */
+  duties: Record<string, Record<string, number>>;
+  measures: Measure[];
+  overdue: Deadlines;
+  /** Within ten working days. */
+  due_soon: Deadlines;
+  /** Behind the measure that was asked for, the latest first. */
+  counted?: {measure: string; number: number; rows: Counted[]};
+  library_version: string;
+  [member: string]: unknown;
+}
+
 /** What could not be answered. The message repeats nothing that is said of a person. */
 export class SafeguardError extends Error {
   /** What is wrong, such as "unknown-fact"; the manual's error index lists them. */
@@ -263,6 +376,10 @@ export class Door {
    * has nothing in force is refused with `lapsed: false`.
    */
   due(clock: string, from: Moment, options?: Options & {policy?: string; events?: Record<string, Moment>}): Clock;
+  /** Who is overdue for what, from a council's own files of the same children. */
+  caseload(files: readonly CaseFile[], options?: CaseloadOptions): Caseload;
+  /** The same on another thread. Once `signal` aborts, it is refused as `stopped`. */
+  caseloadAsync(files: readonly CaseFile[], options?: CaseloadOptions & {signal?: Signal}): Promise<Caseload>;
   /** The day so many working days later in England, or earlier if below nothing. */
   workingDays(date: string, days: number): string;
   close(): void;

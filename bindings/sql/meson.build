@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 sqlite_dep = dependency('sqlite3', required: get_option('sqlite'))
-has_sqlite = sqlite_dep.found()
+has_sqlite = sqlite_dep.found() and json_dep.found()
 if has_sqlite
   # GObject keeps the types of json-glib for as long as the process runs, and SQLite lets go of an extension with each
   # connection: it stays. SQLite brings its functions itself when it loads the extension: only its headers are needed.

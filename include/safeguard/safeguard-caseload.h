@@ -36,6 +36,12 @@ guint safeguard_measure_get_numerator (SafeguardMeasure *self);
 SAFEGUARD_AVAILABLE_IN_1_1
 guint safeguard_measure_get_denominator (SafeguardMeasure *self);
 
+SAFEGUARD_AVAILABLE_IN_1_2
+guint safeguard_measure_get_left_out (SafeguardMeasure *self);
+
+SAFEGUARD_AVAILABLE_IN_1_2
+const char *safeguard_measure_get_left_out_reason (SafeguardMeasure *self);
+
 SAFEGUARD_AVAILABLE_IN_1_1
 gboolean safeguard_measure_is_published (SafeguardMeasure *self);
 
@@ -52,6 +58,12 @@ G_DECLARE_FINAL_TYPE (SafeguardDeadline, safeguard_deadline, SAFEGUARD, DEADLINE
 
 SAFEGUARD_AVAILABLE_IN_1_1
 const char *safeguard_deadline_get_child (SafeguardDeadline *self);
+
+SAFEGUARD_AVAILABLE_IN_1_2
+const char *safeguard_deadline_get_team (SafeguardDeadline *self);
+
+SAFEGUARD_AVAILABLE_IN_1_2
+const char *safeguard_deadline_get_worker (SafeguardDeadline *self);
 
 SAFEGUARD_AVAILABLE_IN_1_1
 const char *safeguard_deadline_get_id (SafeguardDeadline *self);

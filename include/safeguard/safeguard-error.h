@@ -37,8 +37,8 @@ G_BEGIN_DECLS
  * @SAFEGUARD_ERROR_WRONG_TYPE: a value is of another type than the place needs
  * @SAFEGUARD_ERROR_WRONG_VALUE: a value is none of those that the place allows
  * @SAFEGUARD_ERROR_OUT_OF_RANGE: a number lies outside its range
- * @SAFEGUARD_ERROR_IMPOSSIBLE_DATE: a date does not exist or is not written as YYYY-MM-DD
- * @SAFEGUARD_ERROR_IMPOSSIBLE_TIME: a time does not exist in London, or is not written in ISO 8601
+ * @SAFEGUARD_ERROR_IMPOSSIBLE_DATE: a date does not exist, or could be several
+ * @SAFEGUARD_ERROR_IMPOSSIBLE_TIME: a time does not exist in London, or could be several
  * @SAFEGUARD_ERROR_NEWER_FORMAT: the text needs a newer version of the library
  * @SAFEGUARD_ERROR_UNKNOWN_FACT: no fact of that name is declared in the policy
  * @SAFEGUARD_ERROR_UNKNOWN_AREA: no policy pack covers that area
@@ -147,6 +147,7 @@ G_BEGIN_DECLS
  * @SAFEGUARD_ERROR_MALFORMED_ROW: a row of an extract cannot be read
  * @SAFEGUARD_ERROR_ROW_WITHOUT_RULE: no rule of a mapping fits a row of an extract
  * @SAFEGUARD_ERROR_UNFIT_RULING: a ruling was given for an act that it does not bear
+ * @SAFEGUARD_ERROR_STOPPED: whoever watched the reading of files wanted no more of it
  *
  * Everything that the library may complain of. The value's nick is the stable
  * code that messages, the command line and the JSON door show
@@ -273,6 +274,7 @@ typedef enum
   SAFEGUARD_ERROR_MALFORMED_ROW = 521,
   SAFEGUARD_ERROR_ROW_WITHOUT_RULE = 522,
   SAFEGUARD_ERROR_UNFIT_RULING = 523,
+  SAFEGUARD_ERROR_STOPPED = 524,
 } SafeguardError;
 
 #define SAFEGUARD_TYPE_ERROR (safeguard_error_get_type ())

@@ -20,3 +20,6 @@ gsize safeguard_encoding_measure_mark (const char *text, gsize length);
 
 /* Line and column of a byte of a text, both from 1; what stands before it is UTF-8. */
 void safeguard_encoding_place (const char *text, gsize offset, SafeguardPlace *place);
+
+/* The character of a byte in Windows-1252. The five that it does not have are U+FFFD. */
+gunichar safeguard_encoding_windows_1252 (guint8 byte);

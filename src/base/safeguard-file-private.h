@@ -3,6 +3,8 @@
 
 #include <gio/gio.h>
 
+/* A file from its start. NULL with the error of GIO, or of GLib where GIO is not used. */
+GInputStream *safeguard_file_open (const char *path, GError **error);
 /* At most @most bytes of a file: who has a limit asks for one byte more, to see that it is too
  * large. NULL with SAFEGUARD_ERROR_FILE_UNREADABLE. */
 GBytes *safeguard_file_read (const char *path, gsize most, GError **error);

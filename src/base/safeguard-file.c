@@ -31,13 +31,36 @@ safeguard_file_read_stream (const char *name, GInputStream *stream, gsize most, 
                        : tell (name, cause, error);
 }
 
+#ifdef __EMSCRIPTEN__
+/* All files are in memory there, and GFile would bring in what mounts volumes and speaks to D-Bus.
+ */
+GInputStream *
+safeguard_file_open (const char *path, GError **error)
+{
+  char *text = NULL;
+  gsize length;
+
+  if (!g_file_get_contents (path, &text, &length, error))
+    return NULL;
+
+  return g_memory_input_stream_new_from_data (text, (gssize)length, g_free);
+}
+#else
+GInputStream *
+safeguard_file_open (const char *path, GError **error)
+{
+  g_autoptr (GFile) file = g_file_new_for_path (path);
+
+  return (GInputStream *)g_file_read (file, NULL, error);
+}
+#endif
+
 GBytes *
 safeguard_file_read (const char *path, gsize most, GError **error)
 {
-  g_autoptr (GFile) file = g_file_new_for_path (path);
   g_autoptr (GError) cause = NULL;
-  g_autoptr (GFileInputStream) stream = g_file_read (file, NULL, &cause);
+  g_autoptr (GInputStream) stream = safeguard_file_open (path, &cause);
 
-  return stream != NULL ? safeguard_file_read_stream (path, G_INPUT_STREAM (stream), most, error)
+  return stream != NULL ? safeguard_file_read_stream (path, stream, most, error)
                         : tell (path, cause, error);
 }

@@ -22,3 +22,7 @@ void safeguard_index_put (SafeguardIndex *self, const char *id, guint position);
 void safeguard_index_remove (SafeguardIndex *self, const char *id);
 /* SAFEGUARD_NOWHERE if there is none; also of NULL. */
 int safeguard_index_find (const SafeguardIndex *self, const char *id);
+/* The same of a table that is part of the program, whose @n entries of @size bytes begin with their
+ * id. @index is 0 at first, and keeps what is made of the table when somebody first asks. */
+int
+safeguard_index_find_in (gsize *index, gconstpointer table, gsize size, guint n, const char *id);

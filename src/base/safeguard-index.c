@@ -66,3 +66,23 @@ safeguard_index_find (const SafeguardIndex *self, const char *id)
 
   return found != NULL ? (int)GPOINTER_TO_UINT (found) - 1 : SAFEGUARD_NOWHERE;
 }
+
+static SafeguardIndex *
+index_table (const char *table, gsize size, guint n)
+{
+  SafeguardIndex *index = safeguard_index_new ();
+
+  for (guint i = 0; i < n; i++)
+    safeguard_index_put (index, *(const char *const *)(gconstpointer)(table + i * size), i);
+
+  return index;
+}
+
+int
+safeguard_index_find_in (gsize *index, gconstpointer table, gsize size, guint n, const char *id)
+{
+  if (g_once_init_enter (index))
+    g_once_init_leave (index, GPOINTER_TO_SIZE (index_table (table, size, n)));
+
+  return safeguard_index_find (GSIZE_TO_POINTER (*index), id);
+}

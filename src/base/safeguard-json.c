@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-json-private.h"
+#include "safeguard-json-taker-private.h"
 
 #include "safeguard-list-private.h"
 #include "safeguard-nick-private.h"
@@ -11,7 +11,9 @@ struct _SafeguardJson
   GString *text; /* NULL once it is taken */
   guint depth;
   gboolean in_a_line;
-  gboolean named; /* the name of the next value is written */
+  gboolean named;                  /* the name of the next value is written */
+  const SafeguardJsonTaker *taker; /* in place of the text; or NULL */
+  gpointer data;
 };
 
 static SafeguardJson *
@@ -35,6 +37,17 @@ SafeguardJson *
 safeguard_json_new_line (void)
 {
   return json_new (TRUE);
+}
+
+SafeguardJson *
+safeguard_json_new_for (const SafeguardJsonTaker *taker, gpointer data)
+{
+  SafeguardJson *self = g_new0 (SafeguardJson, 1);
+
+  self->taker = taker;
+  self->data = data;
+
+  return self;
 }
 
 void
@@ -115,17 +128,27 @@ begin_value (SafeguardJson *self)
 static void
 open_bracket (SafeguardJson *self, char bracket)
 {
-  begin_value (self);
-  g_string_append_c (self->text, bracket);
+  if (self->taker != NULL)
+    self->taker->begin (self->data, bracket == '{');
+  else
+    {
+      begin_value (self);
+      g_string_append_c (self->text, bracket);
+    }
   self->depth++;
 }
 
 static void
 close_bracket (SafeguardJson *self, char bracket)
 {
-  gboolean empty = is_at_start (self);
+  gboolean empty = self->taker == NULL && is_at_start (self);
 
   self->depth--;
+  if (self->taker != NULL)
+    {
+      self->taker->end (self->data);
+      return;
+    }
   if (!empty)
     break_line (self, FALSE);
   g_string_append_c (self->text, bracket);
@@ -280,6 +303,11 @@ safeguard_json_end_array (SafeguardJson *self)
 void
 safeguard_json_set_name (SafeguardJson *self, const char *name)
 {
+  if (self->taker != NULL)
+    {
+      self->taker->name (self->data, name);
+      return;
+    }
   begin_item (self);
   if (self->in_a_line)
     append_quoted (self->text, name, ":", 1);
@@ -291,6 +319,11 @@ safeguard_json_set_name (SafeguardJson *self, const char *name)
 void
 safeguard_json_put_text (SafeguardJson *self, const char *text)
 {
+  if (self->taker != NULL)
+    {
+      self->taker->value (self->data, text, text != NULL);
+      return;
+    }
   begin_value (self);
   if (text != NULL)
     append_quoted (self->text, text, "", 0);
@@ -301,24 +334,29 @@ safeguard_json_put_text (SafeguardJson *self, const char *text)
 void
 safeguard_json_put_plain (SafeguardJson *self, const char *written)
 {
+  if (self->taker != NULL)
+    {
+      self->taker->value (self->data, written, FALSE);
+      return;
+    }
   begin_value (self);
-  g_string_append (self->text, written);
+  append (self->text, written, strlen (written));
 }
 
 void
 safeguard_json_put_integer (SafeguardJson *self, gint64 value)
 {
-  char digits[20]; /* as many as the least has, and its sign */
-  gsize from = sizeof digits;
+  char digits[21]; /* as many as the least has, its sign and an end */
+  gsize from = sizeof digits - 1;
   guint64 left = value < 0 ? -(guint64)value : (guint64)value;
 
+  digits[from] = '\0';
   do
     digits[--from] = (char)('0' + left % 10);
   while ((left /= 10) > 0);
   if (value < 0)
     digits[--from] = '-';
-  begin_value (self);
-  append (self->text, digits + from, sizeof digits - from);
+  safeguard_json_put_plain (self, digits + from);
 }
 
 void
@@ -326,15 +364,13 @@ safeguard_json_put_number (SafeguardJson *self, double value)
 {
   char written[G_ASCII_DTOSTR_BUF_SIZE];
 
-  begin_value (self);
-  g_string_append (self->text, g_ascii_dtostr (written, sizeof written, value));
+  safeguard_json_put_plain (self, g_ascii_dtostr (written, sizeof written, value));
 }
 
 void
 safeguard_json_put_boolean (SafeguardJson *self, gboolean value)
 {
-  begin_value (self);
-  g_string_append (self->text, value ? "true" : "false");
+  safeguard_json_put_plain (self, value ? "true" : "false");
 }
 
 void

@@ -12,5 +12,7 @@ GListModel *safeguard_list_new_single (GType item_type, gpointer item);
 gpointer safeguard_list_peek (GListModel *list, guint position);
 /* All of them, borrowed. */
 GPtrArray *safeguard_list_peek_all (GListModel *list);
+/* g_object_ref() in the shape in which GLib calls what copies an item. */
+gpointer safeguard_list_copy_object (gconstpointer object, gpointer data);
 /* Adds a text, which is borrowed, unless @texts have it. */
 void safeguard_texts_add_once (GPtrArray *texts, const char *text);

@@ -124,6 +124,12 @@ safeguard_list_peek_all (GListModel *list)
   return SAFEGUARD_LIST (list)->items;
 }
 
+gpointer
+safeguard_list_copy_object (gconstpointer object, gpointer data)
+{
+  return g_object_ref ((gpointer)object);
+}
+
 void
 safeguard_texts_add_once (GPtrArray *texts, const char *text)
 {

@@ -39,6 +39,8 @@ char *safeguard_day_number_to_text (SafeguardDayNumber number);
 GDate *safeguard_day_number_to_date (SafeguardDayNumber number);
 /* 0 for an invalid date */
 SafeguardDayNumber safeguard_day_number_from_date (const GDate *date);
+/* FALSE with OUTSIDE_CALENDAR for a day that is further away than is computed. */
+gboolean safeguard_day_number_check (SafeguardDayNumber number, GError **error);
 /* The first instant of a day in London. */
 gint64 safeguard_day_number_to_instant (SafeguardDayNumber number);
 
@@ -56,6 +58,9 @@ SafeguardMoment safeguard_moment_from_date_time (GDateTime *time);
 GDateTime *safeguard_moment_to_date_time (const SafeguardMoment *moment);
 /* "2019-10-07" or "2019-10-07T14:30:00+01:00" */
 char *safeguard_moment_to_iso (const SafeguardMoment *moment);
+/* The same of a moment that threads may share: written into @place when somebody first asks, and
+ * kept there. NULL for no moment. Borrowed. */
+const char *safeguard_moment_keep_iso (const SafeguardMoment *moment, char **place);
 /* "Mon 7 Oct 2019" or "Mon 7 Oct 2019 14:30" */
 char *safeguard_moment_to_text (const SafeguardMoment *moment);
 /* Orders by instant where both have one, else by day. */

@@ -68,55 +68,153 @@ safeguard_day_number_weekday (SafeguardDayNumber number)
   return (number - 1) % 7 + 1;
 }
 
-static gboolean
-read_digits (const char *text, gsize n, guint *out)
-{
-  guint value = 0;
+/* --- what is written */
 
-  for (gsize i = 0; i < n; i++)
+/* Whether @text can be shown: figures that are parted as those of a day. What stands in the place
+ * of a day may be anything, a name or a number of somebody among it. */
+static gboolean
+is_like_a_day (const char *text)
+{
+  gsize figures = 0;
+
+  if (strlen (text) > 40 || strspn (text, "0123456789 -/.:+TZ") < strlen (text))
+    return FALSE;
+  for (; *text != '\0'; text++)
     {
-      if (!g_ascii_isdigit (text[i]))
+      figures = g_ascii_isdigit (*text) ? figures + 1 : 0;
+      if (figures > 4 || (figures == 3 && !g_ascii_isdigit (text[1])))
         return FALSE;
-      value = value * 10 + (guint)(text[i] - '0');
     }
-  *out = value;
 
   return TRUE;
 }
 
-/* The day at the start of @text, with one of the characters in @ends after it. @written is what an
- * error shows: the text as somebody wrote it. */
 static gboolean
-read_day (const char *text,
-          const char *ends,
-          const char *written,
-          const SafeguardPlace *place,
-          SafeguardDayNumber *out,
-          GError **error)
+refuse (SafeguardError code, const char *written, const SafeguardPlace *place, GError **error)
 {
-  SafeguardDayNumber number;
+  g_autofree char *shown = is_like_a_day (written) ? g_strdup_printf ("'%s'", written) : NULL;
+
+  safeguard_error_set (error, code, place, NULL, "%s is not a %s", shown != NULL ? shown : "this",
+                       code == SAFEGUARD_ERROR_IMPOSSIBLE_TIME ? "time" : "date");
+
+  return FALSE;
+}
+
+static gboolean
+check_year (guint year, const char *written, const SafeguardPlace *place, GError **error)
+{
+  if (year >= MIN_YEAR && year <= MAX_YEAR)
+    return TRUE;
+  safeguard_error_set (error, SAFEGUARD_ERROR_OUTSIDE_CALENDAR, place, NULL,
+                       "'%.40s' lies outside the years %d to %d, beyond which nothing is "
+                       "computed",
+                       written, MIN_YEAR, MAX_YEAR);
+
+  return FALSE;
+}
+
+gboolean
+safeguard_day_number_check (SafeguardDayNumber number, GError **error)
+{
   guint year, month, day;
 
-  if (strlen (text) < 10 || (text[10] != '\0' && strchr (ends, text[10]) == NULL)
-      || !read_digits (text, 4, &year) || text[4] != '-' || !read_digits (text + 5, 2, &month)
-      || text[7] != '-' || !read_digits (text + 8, 2, &day)
-      || !safeguard_day_number_from_ymd (year, month, day, &number))
-    {
-      safeguard_error_set (error, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, place, NULL,
-                           "'%.40s' is not a date", written);
-      return FALSE;
-    }
-  if (year < MIN_YEAR || year > MAX_YEAR)
-    {
-      safeguard_error_set (error, SAFEGUARD_ERROR_OUTSIDE_CALENDAR, place, NULL,
-                           "'%.40s' lies outside the years %d to %d, beyond which nothing is "
-                           "computed",
-                           written, MIN_YEAR, MAX_YEAR);
-      return FALSE;
-    }
-  *out = number;
+  safeguard_day_number_to_ymd (number, &year, &month, &day);
+  if (year >= MIN_YEAR && year <= MAX_YEAR)
+    return TRUE;
 
-  return TRUE;
+  g_autofree char *written = safeguard_day_number_to_iso (number);
+
+  return check_year (year, written, NULL, error);
+}
+
+/* The number that two digits write; more than any part of a day if they are none. */
+static guint
+read_pair (const char *text)
+{
+  return g_ascii_isdigit (text[0]) && g_ascii_isdigit (text[1])
+             ? (guint)(text[0] - '0') * 10 + (guint)(text[1] - '0')
+             : 100;
+}
+
+/* The YYYY-MM-DD with which @text begins. */
+static gboolean
+read_iso_day (const char *text, guint *year, SafeguardDayNumber *out)
+{
+  if (read_pair (text) > 99 || read_pair (text + 2) > 99 || text[4] != '-'
+      || read_pair (text + 5) > 12 || text[7] != '-')
+    return FALSE;
+  *year = read_pair (text) * 100 + read_pair (text + 2);
+
+  return safeguard_day_number_from_ymd (*year, read_pair (text + 5), read_pair (text + 8), out);
+}
+
+/* Why @written tells no day to who reads it at another time; NULL if it does. */
+static const char *
+find_fault (const SafeguardWrittenDay *written)
+{
+  if (written->by == SAFEGUARD_WRITTEN_DATE)
+    return NULL;
+
+  return written->by == SAFEGUARD_WRITTEN_YEARLESS
+             ? "the year is missing"
+             : "which day this is changes from day to day: write its date";
+}
+
+static gboolean
+check_weekday (const SafeguardWrittenDay *written,
+               SafeguardDayNumber day,
+               const SafeguardPlace *place,
+               GError **error)
+{
+  guint weekday = safeguard_day_number_weekday (day);
+
+  if (written->weekday == 0 || written->weekday == weekday)
+    return TRUE;
+
+  g_autofree char *text = safeguard_day_number_to_text (day);
+  safeguard_error_set (error, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, place, NULL, "%s is a %s",
+                       text + strlen ("Thu "), safeguard_weekday_get_name (weekday));
+
+  return FALSE;
+}
+
+/* Spreadsheets and databases write a day as its first instant. */
+static gboolean
+is_start_of_day (const SafeguardTimeOfDay *time)
+{
+  return time->hour == 0 && time->minute == 0 && time->second == 0 && !time->has_offset;
+}
+
+/* A day as people write it, and its time unless @only_day. */
+static gboolean
+read_written (const char *text,
+              gboolean only_day,
+              const SafeguardPlace *place,
+              SafeguardWrittenDay *written,
+              SafeguardDayNumber *out,
+              GError **error)
+{
+  gboolean good = safeguard_written_day_read (text, written);
+  const char *fault = good ? find_fault (written) : written->fault;
+  gboolean is_day
+      = written->by == SAFEGUARD_WRITTEN_DATE
+        && safeguard_day_number_from_ymd (written->year, written->month, written->day, out);
+
+  if (fault != NULL)
+    {
+      safeguard_error_set (error,
+                           written->time_is_at_fault ? SAFEGUARD_ERROR_IMPOSSIBLE_TIME
+                                                     : SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
+                           place, NULL, "%s", fault);
+      return FALSE;
+    }
+  if (!good || !is_day || (only_day && written->has_time && !is_start_of_day (&written->time)))
+    return refuse (is_day && !only_day ? SAFEGUARD_ERROR_IMPOSSIBLE_TIME
+                                       : SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
+                   text, place, error);
+
+  return check_year (written->year, text, place, error)
+         && check_weekday (written, *out, place, error);
 }
 
 gboolean
@@ -125,12 +223,17 @@ safeguard_day_number_parse (const char *text,
                             SafeguardDayNumber *out,
                             GError **error)
 {
-  if (read_day (text, "", text, NULL, out, NULL))
-    return TRUE;
+  SafeguardWrittenDay written;
+  SafeguardDayNumber day;
+  guint year;
+  gboolean good = read_iso_day (text, &year, &day) && text[10] == '\0'
+                      ? check_year (year, text, place, error)
+                      : read_written (text, TRUE, place, &written, &day, error);
 
-  g_autofree char *iso = safeguard_written_day_to_iso (text);
+  if (good)
+    *out = day;
 
-  return read_day (iso != NULL ? iso : text, "", text, place, out, error);
+  return good;
 }
 
 char *
@@ -201,62 +304,10 @@ safeguard_day_number_to_instant (SafeguardDayNumber number)
   return g_date_time_to_unix (start) * G_USEC_PER_SEC;
 }
 
-typedef struct
-{
-  guint hour;
-  guint minute;
-  guint second;
-  gboolean has_offset;
-  int offset; /* seconds east of Greenwich */
-} TimeOfDay;
-
-static gboolean
-read_offset (const char *text, TimeOfDay *out)
-{
-  guint hours, minutes;
-
-  if (*text == '\0')
-    return TRUE;
-
-  out->has_offset = TRUE;
-  if (strcmp (text, "Z") == 0)
-    return TRUE;
-  if ((*text != '+' && *text != '-') || strlen (text) != 6 || !read_digits (text + 1, 2, &hours)
-      || text[3] != ':' || !read_digits (text + 4, 2, &minutes) || hours > 14 || minutes > 59)
-    return FALSE;
-
-  out->offset = (int)(hours * 3600 + minutes * 60) * (*text == '-' ? -1 : 1);
-
-  return TRUE;
-}
-
-/* HH:MM[:SS[.fraction]][offset]; a fraction of a second is read and dropped. */
-static gboolean
-read_time_of_day (const char *text, TimeOfDay *out)
-{
-  *out = (TimeOfDay){0};
-  if (strlen (text) < 5 || !read_digits (text, 2, &out->hour) || text[2] != ':'
-      || !read_digits (text + 3, 2, &out->minute))
-    return FALSE;
-
-  text += 5;
-  if (*text == ':')
-    {
-      if (strlen (text) < 3 || !read_digits (text + 1, 2, &out->second))
-        return FALSE;
-      text += 3;
-      if (*text == '.')
-        for (text++; g_ascii_isdigit (*text);)
-          text++;
-    }
-
-  return out->hour < 24 && out->minute < 60 && out->second < 60 && read_offset (text, out);
-}
-
 /* Naive London time to an instant. A wall time in the hour that is skipped comes back from the zone
  * as another wall time; one in the hour that comes twice has a second instant an hour away. */
 static gboolean
-london_instant (SafeguardDayNumber day, const TimeOfDay *time, SafeguardMoment *out)
+london_instant (SafeguardDayNumber day, const SafeguardTimeOfDay *time, SafeguardMoment *out)
 {
   guint year, month, day_of_month;
 
@@ -284,49 +335,32 @@ london_instant (SafeguardDayNumber day, const TimeOfDay *time, SafeguardMoment *
 }
 
 static gboolean
-read_moment (const char *text,
-             const char *written,
-             const SafeguardPlace *place,
-             SafeguardMoment *out,
-             GError **error)
+moment_at (SafeguardDayNumber day,
+           const SafeguardTimeOfDay *time,
+           const char *written,
+           const SafeguardPlace *place,
+           SafeguardMoment *out,
+           GError **error)
 {
-  SafeguardDayNumber day;
-  TimeOfDay time;
-
-  *out = SAFEGUARD_MOMENT_NONE;
-  if (!read_day (text, "T ", written, place, &day, error))
-    return FALSE;
-  if (text[10] == '\0')
-    {
-      *out = safeguard_moment_from_day (day);
-      return TRUE;
-    }
-  if (!read_time_of_day (text + 11, &time))
-    {
-      safeguard_error_set (error, SAFEGUARD_ERROR_IMPOSSIBLE_TIME, place, NULL,
-                           "'%.40s' is not a time", written);
-      return FALSE;
-    }
-  if (time.has_offset)
+  if (time->has_offset)
     {
       guint year, month, day_of_month;
 
       safeguard_day_number_to_ymd (day, &year, &month, &day_of_month);
-      g_autoptr (GDateTime) utc = g_date_time_new_utc (
-          (int)year, (int)month, (int)day_of_month, (int)time.hour, (int)time.minute, time.second);
-      *out = safeguard_moment_from_instant ((g_date_time_to_unix (utc) - time.offset)
+      g_autoptr (GDateTime) utc
+          = g_date_time_new_utc ((int)year, (int)month, (int)day_of_month, (int)time->hour,
+                                 (int)time->minute, time->second);
+      *out = safeguard_moment_from_instant ((g_date_time_to_unix (utc) - time->offset)
                                             * G_USEC_PER_SEC);
       return TRUE;
     }
-  if (!london_instant (day, &time, out))
-    {
-      safeguard_error_set (error, SAFEGUARD_ERROR_IMPOSSIBLE_TIME, place, NULL,
-                           "'%.40s' does not exist in London, where the clocks go forward that day",
-                           written);
-      return FALSE;
-    }
+  if (london_instant (day, time, out))
+    return TRUE;
+  safeguard_error_set (error, SAFEGUARD_ERROR_IMPOSSIBLE_TIME, place, NULL,
+                       "'%.40s' does not exist in London, where the clocks go forward that day",
+                       written);
 
-  return TRUE;
+  return FALSE;
 }
 
 gboolean
@@ -335,11 +369,31 @@ safeguard_moment_parse (const char *text,
                         SafeguardMoment *out,
                         GError **error)
 {
+  SafeguardWrittenDay written = {0};
   SafeguardDayNumber day;
-  g_autofree char *iso
-      = read_day (text, "T ", text, NULL, &day, NULL) ? NULL : safeguard_written_day_to_iso (text);
+  guint year;
 
-  return read_moment (iso != NULL ? iso : text, text, place, out, error);
+  *out = SAFEGUARD_MOMENT_NONE;
+  if (read_iso_day (text, &year, &day)
+      && (text[10] == '\0' || text[10] == 'T'
+          || (text[10] == ' ' && safeguard_time_of_day_parse (text + 11, &written.time))))
+    {
+      if (!check_year (year, text, place, error))
+        return FALSE;
+      written.has_time = text[10] != '\0';
+      if (text[10] == 'T' && !safeguard_time_of_day_parse (text + 11, &written.time))
+        return refuse (SAFEGUARD_ERROR_IMPOSSIBLE_TIME, text, place, error);
+    }
+  else if (read_iso_day (text, &year, &day) && g_ascii_isalpha (text[10]))
+    return refuse (SAFEGUARD_ERROR_IMPOSSIBLE_DATE, text, place, error);
+  else if (!read_written (text, FALSE, place, &written, &day, error))
+    return FALSE;
+
+  if (written.has_time)
+    return moment_at (day, &written.time, text, place, out, error);
+  *out = safeguard_moment_from_day (day);
+
+  return TRUE;
 }
 
 SafeguardMoment
@@ -394,6 +448,23 @@ safeguard_moment_to_iso (const SafeguardMoment *moment)
 
   return time != NULL ? g_date_time_format (time, "%Y-%m-%dT%H:%M:%S%:z")
                       : safeguard_day_number_to_iso (moment->day);
+}
+
+const char *
+safeguard_moment_keep_iso (const SafeguardMoment *moment, char **place)
+{
+  char *kept = g_atomic_pointer_get (place);
+
+  if (kept != NULL || moment->day == 0)
+    return kept;
+
+  /* Of two threads that ask at once the first is heard. */
+  char *text = safeguard_moment_to_iso (moment);
+  if (g_atomic_pointer_compare_and_exchange (place, NULL, text))
+    return text;
+  g_free (text);
+
+  return g_atomic_pointer_get (place);
 }
 
 char *

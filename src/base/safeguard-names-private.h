@@ -25,6 +25,10 @@ const char *safeguard_names_understand (SafeguardNames *self, const char *word);
  * however many events say it; safe to use from several threads once every name is there.
  * (transfer full) */
 char *safeguard_names_resolve (SafeguardNames *self, const char *said);
+/* The same of the words of a name alone, or of its initials too: no guess. Borrowed, and worked out
+ * each time. */
+const char *
+safeguard_names_find_called (SafeguardNames *self, const char *said, gboolean or_initials);
 /* The id that is nearest to @said in its letters or its words; NULL if none is near. */
 const char *safeguard_names_nearest (SafeguardNames *self, const char *said);
 /* The ids, those first that @word is most likely to mean; @n_likely of them could be meant.

@@ -169,6 +169,9 @@ is_of_word (char c)
   return g_ascii_isalnum (c) || (guchar)c >= 0x80;
 }
 
+/* What phones and word processors write for an apostrophe. */
+static const char curly[] = "\xe2\x80\x99";
+
 /* The words that count of a text, in small letters, and in the singular unless @to_the_letter. An
  * apostrophe ends nothing: "children's". */
 static GPtrArray *
@@ -179,7 +182,9 @@ split (const char *text, gboolean to_the_letter)
 
   for (const char *c = text;; c++)
     {
-      if (is_of_word (*c))
+      if (g_str_has_prefix (c, curly))
+        c += strlen (curly) - 1;
+      else if (is_of_word (*c))
         g_string_append_c (word, *c);
       else if (*c != '\'' && word->len > 0)
         {
@@ -372,6 +377,21 @@ find_fitting (SafeguardNames *self,
   return found;
 }
 
+const char *
+safeguard_names_find_called (SafeguardNames *self, const char *said, gboolean or_initials)
+{
+  const char *id;
+
+  if (strlen (said) > MOST_LENGTH)
+    return NULL;
+
+  g_autoptr (GPtrArray) words = split (said, TRUE);
+
+  id = find_fitting (self, words, are_same);
+
+  return id != NULL || !or_initials ? id : find_fitting (self, words, are_initials);
+}
+
 char *
 safeguard_names_resolve (SafeguardNames *self, const char *said)
 {
@@ -383,12 +403,13 @@ safeguard_names_resolve (SafeguardNames *self, const char *said)
   if (safeguard_understood_recall (self->understood, said, &known))
     return known;
 
-  g_autoptr (GPtrArray) words = split (said, TRUE);
-  id = find_fitting (self, words, are_same);
+  id = safeguard_names_find_called (self, said, TRUE);
   if (id == NULL)
-    id = find_fitting (self, words, are_initials);
-  if (id == NULL)
-    id = find_fitting (self, words, are_among);
+    {
+      g_autoptr (GPtrArray) words = split (said, TRUE);
+
+      id = find_fitting (self, words, are_among);
+    }
   safeguard_understood_keep (self->understood, said, id);
 
   return g_strdup (id);
@@ -427,7 +448,8 @@ find_sharing_most (SafeguardNames *self, const char *said)
                                                     is_same_word, NULL)
                       ? 1
                       : 0;
-      if (shared <= most)
+      /* One word of three is chance. */
+      if (shared <= most || 2 * shared < words->len)
         continue;
       most = shared;
       nearest = name->id;

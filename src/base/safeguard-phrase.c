@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-phrase-private.h"
 
+#include "safeguard-index-private.h"
+
 #include <string.h>
 
 static const struct
@@ -16,11 +18,13 @@ static const struct
 const char *
 safeguard_phrase (const char *id)
 {
-  for (gsize i = 0; i < G_N_ELEMENTS (registry); i++)
-    if (strcmp (registry[i].id, id) == 0)
-      return registry[i].text;
+  static gsize index;
+  int place
+      = safeguard_index_find_in (&index, registry, sizeof registry[0], G_N_ELEMENTS (registry), id);
 
-  g_return_val_if_reached (id);
+  g_return_val_if_fail (place != SAFEGUARD_NOWHERE, id);
+
+  return registry[place].text;
 }
 
 char **

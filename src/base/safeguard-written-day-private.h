@@ -1,10 +1,36 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include <glib.h>
+#include "safeguard-time-of-day-private.h"
 
-/* A day as people write it, as "2024-01-08", with "T14:30" if it has a time: "8/1/2024",
- * "08.01.2024", "8 January 2024 14:30". The day comes before the month, as everywhere in the United
- * Kingdom. NULL if it is written in no such way; whether there is such a day is not looked at.
- * (transfer full) */
-char *safeguard_written_day_to_iso (const char *written);
+/* What the day is told by. */
+typedef enum
+{
+  SAFEGUARD_WRITTEN_NOTHING,
+  SAFEGUARD_WRITTEN_DATE,     /* "24 Dec 2026" */
+  SAFEGUARD_WRITTEN_YEARLESS, /* "24 Dec" */
+  SAFEGUARD_WRITTEN_WEEKDAY,  /* "Thursday" */
+  SAFEGUARD_WRITTEN_TODAY,    /* "yesterday": so many days from today */
+  SAFEGUARD_WRITTEN_NOW
+} SafeguardWrittenBy;
+
+/* A day, and perhaps a time, as people write it. */
+typedef struct
+{
+  SafeguardWrittenBy by;
+  guint year, month, day; /* 0: not written */
+  guint weekday;          /* 1 Monday ... 7 Sunday; 0: not written */
+  int from_today;
+  gboolean has_time;
+  SafeguardTimeOfDay time;
+  const char *fault; /* why what is written is not clear, where that is known */
+  gboolean time_is_at_fault;
+} SafeguardWrittenDay;
+
+/* "8/1/2024", "08.01.24", "Mon 8 January 2024 14:30", "January 8th, 2024 at 2.30pm", "yesterday
+ * 23:30", "Monday". In numbers the day comes before the month, as everywhere in the United Kingdom.
+ * FALSE if it is written in no such way; @out has what was read until then. Whether there is such a
+ * day, and whether it is that weekday, is not looked at. */
+gboolean safeguard_written_day_read (const char *written, SafeguardWrittenDay *out);
+/* 1: "Monday" */
+const char *safeguard_weekday_get_name (guint weekday);

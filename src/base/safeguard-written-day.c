@@ -4,101 +4,412 @@
 #include <string.h>
 
 /* No day is written with more. */
-#define MOST_LENGTH 40
+#define MOST_LENGTH 64
 
-/* "3", "03", "Mar", "March"; 0 if it is no month */
-static guint
-read_month (const char *text)
+#define DIGITS "0123456789"
+#define BETWEEN " /.,-"
+
+static const char *const weekdays[]
+    = {"Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"};
+
+const char *
+safeguard_weekday_get_name (guint weekday)
 {
-  static const char *const names[]
-      = {"january", "february", "march",     "april",   "may",      "june",
-         "july",    "august",   "september", "october", "november", "december"};
-  gsize length = strlen (text);
-  guint64 number;
+  return weekdays[weekday - 1];
+}
 
-  if (g_ascii_string_to_unsigned (text, 10, 1, 12, &number, NULL))
-    return (guint)number;
-  for (guint i = 0; i < G_N_ELEMENTS (names); i++)
-    if (length >= 3 && length <= strlen (names[i])
-        && g_ascii_strncasecmp (text, names[i], length) == 0)
-      return i + 1;
+/* --- the text */
+
+/* In plain letters, with the blanks and dashes of word processors as those of a keyboard. FALSE if
+ * there is anything else, such as a control character, or too much. */
+static gboolean
+copy_plain (const char *written, char text[MOST_LENGTH + 1])
+{
+  static const struct
+  {
+    const char *from;
+    char to;
+  } marks[]
+      = {{"\302\240", ' '}, {"\342\200\257", ' '}, {"\342\200\223", '-'}, {"\342\200\231", '\''}};
+  gsize n = 0;
+
+  for (const char *from = written; *from != '\0'; n++)
+    {
+      guint i = 0;
+
+      if (n == MOST_LENGTH)
+        return FALSE;
+      if (g_ascii_isprint (*from))
+        {
+          text[n] = *from++;
+          continue;
+        }
+      while (i < G_N_ELEMENTS (marks) && !g_str_has_prefix (from, marks[i].from))
+        i++;
+      if (i == G_N_ELEMENTS (marks))
+        return FALSE;
+      text[n] = marks[i].to;
+      from += strlen (marks[i].from);
+    }
+  text[n] = '\0';
+
+  return TRUE;
+}
+
+/* "Thu", "Thurs", "Thursday": the place of the name, from 1, or 0. */
+static guint
+take_name (const char **at, const char *const *names, guint n_names)
+{
+  gsize length = 0;
+
+  while (g_ascii_isalpha ((*at)[length]))
+    length++;
+  for (guint i = 0; i < n_names && length >= 3; i++)
+    if (length <= strlen (names[i]) && g_ascii_strncasecmp (*at, names[i], length) == 0)
+      {
+        *at += length;
+        return i + 1;
+      }
 
   return 0;
 }
 
-/* "8", "8th" */
 static guint
-read_number_of_day (const char *text)
+take_weekday (const char **at)
+{
+  return safeguard_written_take (at, "weds") ? 3
+                                             : take_name (at, weekdays, G_N_ELEMENTS (weekdays));
+}
+
+static guint
+take_month_name (const char **at)
+{
+  static const char *const months[]
+      = {"January", "February", "March",     "April",   "May",      "June",
+         "July",    "August",   "September", "October", "November", "December"};
+
+  return take_name (at, months, G_N_ELEMENTS (months));
+}
+
+/* A number of so many digits; FALSE if there are fewer or more. */
+static gboolean
+take_number (const char **at, gsize least, gsize most, guint *out)
+{
+  gsize n = strspn (*at, DIGITS);
+
+  if (n < least || n > most)
+    return FALSE;
+  *out = 0;
+  for (; n > 0; n--)
+    *out = *out * 10 + (guint)(*(*at)++ - '0');
+
+  return TRUE;
+}
+
+/* What parts day, month and year: its first mark, ' ' for blanks alone, or '\0' for nothing. */
+static char
+take_between (const char **at)
+{
+  gsize n = strspn (*at, BETWEEN), blanks = strspn (*at, " ");
+  char mark = n > blanks ? (*at)[blanks] : n > 0 ? ' ' : '\0';
+
+  *at += n;
+
+  return mark;
+}
+
+/* "8", "8th" */
+static gboolean
+take_day (const char **at, guint *day)
 {
   static const char *const endings[] = {"st", "nd", "rd", "th"};
-  g_autofree char *number = g_strdup (text);
-  guint64 day;
 
+  if (!take_number (at, 1, 2, day))
+    return FALSE;
   for (guint i = 0; i < G_N_ELEMENTS (endings); i++)
-    if (g_str_has_suffix (number, endings[i]))
+    if (g_ascii_strncasecmp (*at, endings[i], 2) == 0 && !g_ascii_isalpha ((*at)[2]))
       {
-        number[strlen (number) - 2] = '\0';
+        *at += 2;
         break;
       }
 
-  return g_ascii_string_to_unsigned (number, 10, 1, 31, &day, NULL) ? (guint)day : 0;
+  return TRUE;
 }
 
-/* Day, month and year, or year, month and day, and perhaps a time. */
-static char *
-join_parts (char **parts)
+/* --- the year */
+
+/* From 1978, with which the calendar begins, to 2049; 0 for the others, whose century is not clear.
+ */
+static guint
+whole_year (guint year)
 {
-  guint n = g_strv_length (parts);
-  guint64 year;
+  return year < 50 ? 2000 + year : year >= 78 ? 1900 + year : 0;
+}
 
-  if (n >= 3 && strlen (parts[0]) == 4)
+/* Whether what stands at @at is a time, and not the year that it looks like. */
+static gboolean
+is_time (const char *at)
+{
+  SafeguardTimeOfDay time;
+  const char *fault = NULL;
+  gsize n = strspn (at, DIGITS);
+
+  if (n == 2 && (at[n] == ':' || (at[n] == '.' && g_ascii_isdigit (at[n + 1]))))
+    return TRUE;
+
+  return safeguard_time_of_day_read (&at, FALSE, &time, &fault) || fault != NULL;
+}
+
+static gboolean
+take_year (const char **at, SafeguardWrittenDay *out)
+{
+  const char *from = *at;
+  guint year;
+
+  take_between (&from);
+  if (is_time (from))
+    return FALSE;
+  if (*from == '\'')
+    from++;
+
+  gboolean is_short = strspn (from, DIGITS) == 2;
+  if (!take_number (&from, is_short ? 2 : 4, 4, &year) || g_ascii_isalpha (*from)
+      || (!is_short && year < 1000))
+    return FALSE;
+  out->year = is_short ? whole_year (year) : year;
+  if (out->year == 0)
+    out->fault = "the year could be of two centuries: write it with four digits";
+  *at = from;
+
+  return out->year != 0;
+}
+
+/* --- the date */
+
+/* "2024-01-08", "2024/1/8", "2024 January 8" */
+static gboolean
+take_year_first (const char **at, SafeguardWrittenDay *out)
+{
+  const char *from = *at;
+
+  if (!take_number (&from, 4, 4, &out->year) || out->year < 1000)
+    return FALSE;
+
+  gboolean exact = *from == '-';
+  if (exact)
+    from++;
+  else if (take_between (&from) == '\0')
+    return FALSE;
+  out->month = exact ? 0 : take_month_name (&from);
+  if (out->month == 0 && !take_number (&from, exact ? 2 : 1, 2, &out->month))
+    return FALSE;
+  if (exact ? *from++ != '-' || !take_number (&from, 2, 2, &out->day)
+            : take_between (&from) == '\0' || !take_day (&from, &out->day))
+    return FALSE;
+  *at = from;
+
+  return TRUE;
+}
+
+/* Between dashes either end may be a short year: "24-12-26". */
+static gboolean
+is_either_way (const char *written, guint day, guint year)
+{
+  return written[2] == '-' && day != year && whole_year (day) != 0 && year >= 1 && year <= 31;
+}
+
+/* "8/1/2024", "8.1.24" */
+static gboolean
+take_numbers (const char **at, SafeguardWrittenDay *out)
+{
+  const char *from = *at, *year;
+  char first, second;
+
+  if (!take_day (&from, &out->day))
+    return FALSE;
+  first = take_between (&from);
+  if (first == '\0' || !take_number (&from, 1, 2, &out->month) || out->month > 12)
+    return FALSE;
+  year = from;
+  second = take_between (&year);
+  if (second == '\0' || !g_ascii_isdigit (*year))
+    return FALSE;
+  if (strspn (year, DIGITS) == 2 && (first != second || first == ' '))
+    return FALSE;
+  if (!take_year (&from, out))
+    return FALSE;
+  if (strspn (year, DIGITS) == 2 && is_either_way (*at, out->day, out->year % 100))
     {
-      char *first = parts[0];
+      out->fault = "the year may stand first or last: write it with four digits";
+      return FALSE;
+    }
+  *at = from;
 
-      parts[0] = parts[2];
-      parts[2] = first;
+  return TRUE;
+}
+
+/* "8 January 2024", "January 8th, 2024", and either without its year */
+static gboolean
+take_named_month (const char **at, SafeguardWrittenDay *out)
+{
+  const char *from = *at;
+
+  out->month = take_month_name (&from);
+  if (out->month != 0)
+    {
+      take_between (&from);
+      if (!take_day (&from, &out->day))
+        return FALSE;
+    }
+  else
+    {
+      if (!take_day (&from, &out->day))
+        return FALSE;
+      take_between (&from);
+      if (safeguard_written_take (&from, "of"))
+        take_between (&from);
+      out->month = take_month_name (&from);
+      if (out->month == 0)
+        return FALSE;
+    }
+  *at = from;
+  take_year (at, out);
+
+  return out->fault == NULL;
+}
+
+static gboolean
+take_date (const char **at, SafeguardWrittenDay *out)
+{
+  static gboolean (*const ways[]) (const char **, SafeguardWrittenDay *)
+      = {take_year_first, take_numbers, take_named_month};
+
+  for (guint i = 0; i < G_N_ELEMENTS (ways) && out->fault == NULL; i++)
+    {
+      out->year = out->month = out->day = 0;
+      if (ways[i](at, out))
+        {
+          out->by = out->year != 0 ? SAFEGUARD_WRITTEN_DATE : SAFEGUARD_WRITTEN_YEARLESS;
+          return TRUE;
+        }
     }
 
-  if (n < 3 || n > 4 || strlen (parts[2]) != 4
-      || !g_ascii_string_to_unsigned (parts[2], 10, 1000, 9999, &year, NULL))
-    return NULL;
-
-  guint day = read_number_of_day (parts[0]), month = read_month (parts[1]);
-
-  if (day == 0 || month == 0)
-    return NULL;
-
-  return g_strdup_printf ("%04u-%02u-%02u%s%s", (guint)year, month, day, n == 4 ? "T" : "",
-                          n == 4 ? parts[3] : "");
+  return FALSE;
 }
 
-/* What stands between any of @marks; (transfer full) */
-static char **
-split (const char *typed, const char *marks)
+/* --- days beside today */
+
+/* What people call a day, and the hours that they mean by it. */
+typedef struct
 {
-  g_auto (GStrv) all = g_strsplit_set (typed, marks, 8);
-  g_autoptr (GStrvBuilder) parts = g_strv_builder_new ();
+  const char *words;
+  int from_today;
+  guint first_hour, end;
+} Nearby;
 
-  for (guint i = 0; all[i] != NULL; i++)
-    if (*all[i] != '\0')
-      g_strv_builder_add (parts, all[i]);
+static const Nearby nearby[] = {
+    {"this morning", 0, 0, 12},        {"this afternoon", 0, 12, 18},
+    {"this evening", 0, 16, 24},       {"tonight", 0, 16, 24},
+    {"yesterday morning", -1, 0, 12},  {"yesterday afternoon", -1, 12, 18},
+    {"yesterday evening", -1, 16, 24}, {"last night", -1, 16, 24},
+    {"last night", 0, 0, 8},           {"today", 0, 0, 24},
+    {"yesterday", -1, 0, 24},          {"tomorrow", 1, 0, 24},
+};
 
-  return g_strv_builder_end (parts);
+static const Nearby *
+take_nearby (const char **at)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (nearby); i++)
+    if (safeguard_written_take (at, nearby[i].words))
+      return nearby + i;
+
+  return NULL;
 }
 
-char *
-safeguard_written_day_to_iso (const char *written)
+/* A night is of two days, and its hour tells of which. */
+static gboolean
+find_nearby (const Nearby *said, SafeguardWrittenDay *out)
 {
-  /* "1-10-2019", "1-Oct-2019": what begins with a year is no such day. */
-  const char *marks = strlen (written) > 4 && written[4] == '-' && g_ascii_isdigit (written[3])
-                              && g_ascii_isdigit (written[2])
-                          ? " /.,"
-                          : " /.,-";
+  const Nearby *found = NULL;
 
-  if (strlen (written) > MOST_LENGTH)
-    return NULL;
+  for (guint i = 0; i < G_N_ELEMENTS (nearby); i++)
+    if (strcmp (nearby[i].words, said->words) == 0
+        && (!out->has_time
+            || (out->time.hour >= nearby[i].first_hour && out->time.hour < nearby[i].end)))
+      {
+        if (found != NULL)
+          out->fault = "a night is of two days: write the time as well";
+        found = nearby + i;
+      }
+  if (found == NULL)
+    out->fault = "the time is of another part of the day";
+  else
+    out->from_today = found->from_today;
 
-  g_auto (GStrv) parts = split (written, marks);
+  return out->fault == NULL;
+}
 
-  return join_parts (parts);
+/* --- all together */
+
+static void
+take_fillers (const char **at)
+{
+  static const char *const fillers[] = {"at", "on", "the"};
+
+  *at += strspn (*at, BETWEEN "()@");
+  for (guint i = 0; i < G_N_ELEMENTS (fillers); i++)
+    if (safeguard_written_take (at, fillers[i]))
+      *at += strspn (*at, BETWEEN "()@");
+}
+
+/* One thing that is said of the day, if it was not said before. */
+static gboolean
+take_part (const char **at, SafeguardWrittenDay *out, const Nearby **said)
+{
+  gboolean has_day = out->by != SAFEGUARD_WRITTEN_NOTHING;
+
+  if (!has_day && take_date (at, out))
+    return TRUE;
+  if (out->fault != NULL)
+    return FALSE;
+  if (!out->has_time && safeguard_time_of_day_read (at, out->year != 0, &out->time, &out->fault))
+    return out->has_time = TRUE;
+  out->time_is_at_fault = out->fault != NULL;
+  if (out->time_is_at_fault)
+    return FALSE;
+  if (out->weekday == 0 && (out->weekday = take_weekday (at)) != 0)
+    return TRUE;
+  if (has_day)
+    return FALSE;
+
+  *said = take_nearby (at);
+  if (*said != NULL)
+    out->by = SAFEGUARD_WRITTEN_TODAY;
+  else if (safeguard_written_take (at, "now"))
+    out->by = SAFEGUARD_WRITTEN_NOW;
+
+  return out->by != SAFEGUARD_WRITTEN_NOTHING;
+}
+
+gboolean
+safeguard_written_day_read (const char *written, SafeguardWrittenDay *out)
+{
+  char text[MOST_LENGTH + 1];
+  const char *at = text;
+  const Nearby *said = NULL;
+
+  *out = (SafeguardWrittenDay){0};
+  if (!copy_plain (written, text))
+    return FALSE;
+
+  for (take_fillers (&at); *at != '\0'; take_fillers (&at))
+    if (!take_part (&at, out, &said))
+      return FALSE;
+  if (said != NULL)
+    return find_nearby (said, out);
+  if (out->by == SAFEGUARD_WRITTEN_NOTHING && out->weekday != 0)
+    out->by = SAFEGUARD_WRITTEN_WEEKDAY;
+
+  return out->by != SAFEGUARD_WRITTEN_NOTHING
+         && (out->by != SAFEGUARD_WRITTEN_NOW || !out->has_time);
 }

@@ -102,6 +102,19 @@ judge_times (const SafeguardClock *self, gint64 at)
   return judge_open (self, at);
 }
 
+/* What a source puts at the start of each year, say, has no due day; once it was done, it is done
+ * for that year, and nobody has to think of it again until the next is near. */
+static gboolean
+is_done_for_the_year (const SafeguardClock *self, gint64 at)
+{
+  static const SafeguardLimit most_of_a_year = {SAFEGUARD_UNIT_MONTHS, 9};
+
+  return self->rule->part != SAFEGUARD_PART_NOT_SAID && self->dates.due.day == 0
+         && self->dates.met.day != 0
+         && safeguard_moment_from_instant (at).day
+                < safeguard_reckon_add_calendar (self->dates.met.day, &most_of_a_year, 1);
+}
+
 static SafeguardClockState
 judge_duty (const SafeguardClock *self, gint64 at)
 {
@@ -122,7 +135,7 @@ judge_duty (const SafeguardClock *self, gint64 at)
                  : state;
     }
 
-  return judge_open (self, at);
+  return is_done_for_the_year (self, at) ? SAFEGUARD_CLOCK_STATE_MET : judge_open (self, at);
 }
 
 static SafeguardClockState

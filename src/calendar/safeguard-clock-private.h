@@ -102,10 +102,8 @@ struct _SafeguardClock
   SafeguardDates dates;
   SafeguardClockState state;
   char **assumed;
-  char *started_text;
-  char *due_text;
-  char *opens_text;
-  char *met_text;
+  /* Once somebody asked for them. */
+  char *started_text, *due_text, *opens_text, *met_text;
   char *left;
   int slack;
   const char *slack_unit;

@@ -48,29 +48,6 @@ work_out (SafeguardClock *self, GError **error)
   return TRUE;
 }
 
-static char *
-due_to_iso (const SafeguardDue *due)
-{
-  if (due->day == 0)
-    return NULL;
-
-  SafeguardMoment moment = due->has_time ? safeguard_moment_from_instant (due->instant)
-                                         : safeguard_moment_from_day (due->day);
-
-  return safeguard_moment_to_iso (&moment);
-}
-
-static void
-write_texts (SafeguardClock *self)
-{
-  if (self->started.day != 0)
-    self->started_text = safeguard_moment_to_iso (&self->started);
-  if (self->dates.met.day != 0)
-    self->met_text = safeguard_moment_to_iso (&self->dates.met);
-  self->due_text = due_to_iso (&self->dates.due);
-  self->opens_text = due_to_iso (&self->dates.opens);
-}
-
 SafeguardClock *
 safeguard_clock_new (SafeguardCircumstances *circumstances,
                      SafeguardTimescaleRule *rule,
@@ -88,7 +65,6 @@ safeguard_clock_new (SafeguardCircumstances *circumstances,
 
   if (!work_out (self, error))
     return NULL;
-  write_texts (self);
   safeguard_clock_judge (self);
 
   return g_steal_pointer (&self);
@@ -106,7 +82,6 @@ safeguard_clock_new_unreckoned (SafeguardCircumstances *circumstances,
   if (safeguard_circumstances_find_start (circumstances, rule, NULL, &self->started, &self->began,
                                           NULL))
     safeguard_circumstances_find_met (circumstances, rule, &self->began, &self->dates.met, &last);
-  write_texts (self);
   safeguard_clock_judge (self);
 
   return self;
@@ -306,8 +281,7 @@ safeguard_clock_get_occurrences (SafeguardClock *self, guint n_occurrences)
 
   for (guint i = 0; due.day != 0 && i < MIN (n_occurrences, MAX_OCCURRENCES); i++)
     {
-      SafeguardMoment moment = due.has_time ? safeguard_moment_from_instant (due.instant)
-                                            : safeguard_moment_from_day (due.day);
+      SafeguardMoment moment = safeguard_due_to_moment (&due);
       g_autofree char *text = safeguard_moment_to_iso (&moment);
 
       g_strv_builder_add (days, text);

@@ -8,13 +8,13 @@
 static void
 write_reading (gpointer reading, SafeguardJson *builder)
 {
-  const SafeguardClock *self = reading;
+  SafeguardClock *self = reading;
 
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "id", self->rule->reading);
   safeguard_json_add_text (builder, "starts", self->rule->starts_text);
-  safeguard_json_add_text (builder, "started", self->started_text);
-  safeguard_json_add_text (builder, "due", self->due_text);
+  safeguard_json_add_text (builder, "started", safeguard_clock_get_started_text (self));
+  safeguard_json_add_text (builder, "due", safeguard_clock_get_due_text (self));
   safeguard_json_add_boolean (builder, "binds", self->binding);
   safeguard_json_add_texts (builder, "assumed", (const char *const *)self->assumed);
   safeguard_json_add_list (builder, "citations", self->rule->citations, safeguard_citation_write);
@@ -46,7 +46,7 @@ write_overridden (SafeguardClock *self, SafeguardJson *builder)
   safeguard_json_add_text (builder, "edition", overridden->rule->edition);
   safeguard_json_add_text (builder, "limit", overridden->rule->limit_text);
   safeguard_json_add_text (builder, "starts", overridden->rule->starts_text);
-  safeguard_json_add_text (builder, "due", overridden->due_text);
+  safeguard_json_add_text (builder, "due", safeguard_clock_get_due_text (overridden));
   safeguard_json_add_texts (builder, "assumed", (const char *const *)overridden->assumed);
   safeguard_json_end_object (builder);
 }
@@ -99,16 +99,16 @@ safeguard_clock_write (SafeguardClock *clock, SafeguardJson *builder, gboolean w
   safeguard_json_add_text (builder, "holder", safeguard_clock_get_holder (clock));
   safeguard_json_add_text (builder, "limit", rule->limit_text);
   safeguard_json_add_text (builder, "starts", rule->starts_text);
-  safeguard_json_add_text (builder, "started", clock->started_text);
-  safeguard_json_add_text (builder, "due", clock->due_text);
-  safeguard_json_add_text (builder, "opens", clock->opens_text);
+  safeguard_json_add_text (builder, "started", safeguard_clock_get_started_text (clock));
+  safeguard_json_add_text (builder, "due", safeguard_clock_get_due_text (clock));
+  safeguard_json_add_text (builder, "opens", safeguard_clock_get_opens_text (clock));
   safeguard_json_add_text (builder, "state",
                            clock->state != SAFEGUARD_CLOCK_STATE_NOT_ASKED
                                ? safeguard_nick (SAFEGUARD_TYPE_CLOCK_STATE, (int)clock->state)
                                : NULL);
   safeguard_json_add_text (builder, "left", clock->left);
   write_slack (clock, builder);
-  safeguard_json_add_text (builder, "met", clock->met_text);
+  safeguard_json_add_text (builder, "met", safeguard_clock_get_met_text (clock));
   safeguard_json_add_list (builder, "citations", citations, safeguard_citation_write);
   safeguard_json_add_nick (builder, "kind", SAFEGUARD_TYPE_TIMESCALE_KIND, (int)rule->kind);
   safeguard_json_add_text (builder, "edition", rule->edition);

@@ -288,7 +288,7 @@ safeguard_clock_get_started_text (SafeguardClock *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_CLOCK (self), NULL);
 
-  return self->started_text;
+  return safeguard_moment_keep_iso (&self->started, &self->started_text);
 }
 
 /**
@@ -345,7 +345,9 @@ safeguard_clock_get_due_text (SafeguardClock *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_CLOCK (self), NULL);
 
-  return self->due_text;
+  SafeguardMoment due = safeguard_due_to_moment (&self->dates.due);
+
+  return safeguard_moment_keep_iso (&due, &self->due_text);
 }
 
 /**
@@ -385,7 +387,9 @@ safeguard_clock_get_opens_text (SafeguardClock *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_CLOCK (self), NULL);
 
-  return self->opens_text;
+  SafeguardMoment opens = safeguard_due_to_moment (&self->dates.opens);
+
+  return safeguard_moment_keep_iso (&opens, &self->opens_text);
 }
 
 /**
@@ -423,7 +427,7 @@ safeguard_clock_get_met_text (SafeguardClock *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_CLOCK (self), NULL);
 
-  return self->met_text;
+  return safeguard_moment_keep_iso (&self->dates.met, &self->met_text);
 }
 
 /**
@@ -562,12 +566,9 @@ safeguard_clock_get_due_time (SafeguardClock *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_CLOCK (self), NULL);
 
-  if (!self->dates.due.has_time)
-    return NULL;
+  SafeguardMoment due = safeguard_due_to_moment (&self->dates.due);
 
-  SafeguardMoment moment = safeguard_moment_from_instant (self->dates.due.instant);
-
-  return safeguard_moment_to_date_time (&moment);
+  return safeguard_moment_to_date_time (&due);
 }
 
 /**

@@ -92,7 +92,7 @@ find_due (const Story *story, const SafeguardTimescaleRule *rule, SafeguardCalen
   if (due.day == 0)
     return g_strdup (safeguard_phrase ("is-due-nothing"));
 
-  SafeguardMoment moment = {due.day, due.has_time, FALSE, due.instant};
+  SafeguardMoment moment = safeguard_due_to_moment (&due);
 
   return safeguard_moment_to_text (&moment);
 }

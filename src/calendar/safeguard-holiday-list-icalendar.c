@@ -12,25 +12,56 @@
 
 typedef struct
 {
+  char *start, *end, *duration, *summary;
+  char *calendar;         /* what the whole calendar is called, or NULL */
+  char *uid, *recurrence; /* by which it is known again */
+  char *stamp;            /* when it was written */
+  GString *about;
+  GString *others, *without; /* days on which it is as well, or is not */
+  guint64 sequence;          /* of its revisions */
+  guint line;
+  gboolean left_out;
+} Event;
+
+typedef struct
+{
   SafeguardHolidayList *list;
   GPtrArray *components; /* of texts: those that are open, the innermost last */
-  char *calendar;        /* what the whole calendar is called */
+  GPtrArray *events;     /* of Event; the last may be open */
+  char *calendar;        /* what the calendar is called that is open */
+  gboolean takes_back;   /* that calendar has events that are no more */
   guint line;            /* on which the property begins */
-  /* Of the event that is open. */
-  char *start, *end, *summary;
-  GString *about;
-  guint start_line;
-  gboolean left_out;
 } Reading;
 
 static void
-clear_event (Reading *self)
+event_free (gpointer data)
 {
-  g_clear_pointer (&self->start, g_free);
-  g_clear_pointer (&self->end, g_free);
-  g_clear_pointer (&self->summary, g_free);
-  g_string_truncate (self->about, 0);
-  self->left_out = FALSE;
+  Event *self = data;
+
+  g_free (self->start);
+  g_free (self->end);
+  g_free (self->duration);
+  g_free (self->summary);
+  g_free (self->calendar);
+  g_free (self->uid);
+  g_free (self->recurrence);
+  g_free (self->stamp);
+  g_string_free (self->about, TRUE);
+  g_string_free (self->others, TRUE);
+  g_string_free (self->without, TRUE);
+  g_free (self);
+}
+
+static void
+begin_event (Reading *self)
+{
+  Event *event = g_new0 (Event, 1);
+
+  event->about = g_string_new (NULL);
+  event->others = g_string_new (NULL);
+  event->without = g_string_new (NULL);
+  event->line = self->line;
+  g_ptr_array_add (self->events, event);
 }
 
 /* "\," "\;" "\\" and "\n" stand for what cannot stand in a line. */
@@ -72,42 +103,100 @@ read_day (const char *value, SafeguardDayNumber *out)
   return safeguard_holiday_day_read (iso, 0, out, &month_first);
 }
 
+/* Whether a day begins here at this moment: "20200508", "20200508T000000", "20200507T230000Z" */
 static gboolean
-refuse (const Reading *self, SafeguardError code, const char *message, GError **error)
+is_midnight (const char *value, SafeguardDayNumber day)
 {
-  SafeguardPlace place = {self->list->source, self->start_line, 0, NULL};
+  gsize length = strlen (value);
+  SafeguardMoment moment;
+
+  if (length == 8 || strcmp (value + 8, "T000000") == 0)
+    return TRUE;
+  if (length != strlen ("20200507T230000Z") || value[length - 1] != 'Z')
+    return FALSE;
+
+  g_autofree char *iso = g_strdup_printf ("%.4s-%.2s-%.2sT%.2s:%.2s:%.2sZ", value, value + 4,
+                                          value + 6, value + 9, value + 11, value + 13);
+
+  return safeguard_moment_parse (iso, NULL, &moment, NULL)
+         && moment.instant == safeguard_day_number_to_instant (day);
+}
+
+/* The whole days of "P1D", "P1W" or "PT24H"; one at least. */
+static guint
+read_duration (const char *value)
+{
+  guint hours = 0;
+
+  for (const char *c = value; *c != '\0'; c++)
+    {
+      char *end = NULL;
+      guint64 n = g_ascii_isdigit (*c) ? MIN (g_ascii_strtoull (c, &end, 10), 10000) : 0;
+
+      if (end == NULL)
+        continue;
+      c = end;
+      hours += (guint)n * (*c == 'W' ? 7 * 24 : *c == 'D' ? 24 : *c == 'H' ? 1 : 0);
+      if (*c == '\0')
+        break;
+    }
+
+  return MAX (hours / 24, 1);
+}
+
+static gboolean
+refuse (const Reading *self, guint line, SafeguardError code, const char *message, GError **error)
+{
+  SafeguardPlace place = {self->list->source, line, 0, NULL};
 
   safeguard_error_set (error, code, &place, NULL, "%s", message);
 
   return FALSE;
 }
 
-static gboolean
-take_event (Reading *self, GError **error)
+/* How many days it takes from the first: the end is the first day that is not in it, and of an
+ * event with hours the day counts. */
+static guint
+count_days (const Event *event, SafeguardDayNumber first)
 {
-  SafeguardPlace place = {self->list->source, self->start_line, 0, NULL};
-  SafeguardHolidayLine line = {
-      .name = self->summary,
-      .nation = self->about->len > 0 ? self->about->str : self->calendar,
-      .published = G_MININT64,
-      .line = self->start_line,
-  };
-  SafeguardDayNumber end = 0;
+  SafeguardDayNumber end;
 
-  if (self->left_out)
+  if (event->end != NULL)
+    return read_day (event->end, &end) && end > first && is_midnight (event->end, end)
+                   && is_midnight (event->start, first)
+               ? end - first
+               : 1;
+
+  return event->duration != NULL ? read_duration (event->duration) : 1;
+}
+
+static gboolean
+is_without (const Event *event, SafeguardDayNumber day)
+{
+  g_auto (GStrv) values = g_strsplit_set (event->without->str, ", ", -1);
+  SafeguardDayNumber other;
+
+  for (guint i = 0; values[i] != NULL; i++)
+    if (read_day (values[i], &other) && other == day)
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+add_days (Reading *self, const Event *event, SafeguardDayNumber first, guint n, GError **error)
+{
+  SafeguardPlace place = {self->list->source, event->line, 0, NULL};
+  SafeguardHolidayLine line = {
+      .name = event->summary,
+      .nation = event->about->len > 0 ? event->about->str : event->calendar,
+      .published = G_MININT64,
+      .line = event->line,
+  };
+
+  if (is_without (event, first))
     return TRUE;
-  if (self->start == NULL || !read_day (self->start, &line.day))
-    return refuse (self, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
-                   "found an event without a day, expected DTSTART with one such as 20200508",
-                   error);
-  /* The end is the first day that is not in it; of an event with hours the day counts. */
-  if (self->end == NULL || strlen (self->end) != 8 || !read_day (self->end, &end)
-      || end <= line.day)
-    end = line.day + 1;
-  if (end - line.day > MOST_DAYS)
-    return refuse (self, SAFEGUARD_ERROR_WRONG_VALUE,
-                   "found an event of more than a week, expected single bank holidays", error);
-  for (; line.day < end; line.day++)
+  for (line.day = first; line.day < first + n; line.day++)
     {
       if (!safeguard_holiday_list_covers (line.day, &place, error))
         return FALSE;
@@ -117,28 +206,122 @@ take_event (Reading *self, GError **error)
   return TRUE;
 }
 
+static gboolean
+take_event (Reading *self, const Event *event, GError **error)
+{
+  SafeguardDayNumber first;
+  g_auto (GStrv) others = g_strsplit_set (event->others->str, ", ", -1);
+  guint n;
+
+  if (event->left_out)
+    return TRUE;
+  if (event->start == NULL || !read_day (event->start, &first))
+    return refuse (self, event->line, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
+                   "found an event without a day, expected DTSTART with one such as 20200508",
+                   error);
+  n = count_days (event, first);
+  if (n > MOST_DAYS)
+    return refuse (self, event->line, SAFEGUARD_ERROR_WRONG_VALUE,
+                   "found an event of more than a week, expected single bank holidays", error);
+  if (!add_days (self, event, first, n, error))
+    return FALSE;
+  for (guint i = 0; others[i] != NULL; i++)
+    {
+      /* A period has its end behind a slash. */
+      char *slash = strchr (others[i], '/');
+
+      if (slash != NULL)
+        *slash = '\0';
+      if (*others[i] == '\0')
+        continue;
+      if (!read_day (others[i], &first))
+        return refuse (self, event->line, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
+                       "found an RDATE without a day, expected one such as 20200508", error);
+      if (!add_days (self, event, first, n, error))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+/* --- revisions */
+
+/* Below 0 if @b is a later revision than @a. */
+static int
+compare_revisions (const Event *a, const Event *b)
+{
+  if (a->sequence != b->sequence)
+    return a->sequence < b->sequence ? -1 : 1;
+
+  return a->stamp != NULL && b->stamp != NULL ? strcmp (a->stamp, b->stamp) : 0;
+}
+
+/* Of several with the same UID the latest revision is the event (RFC 5546, 2.1.5). Where nothing
+ * tells which is later, a program has given one UID to several. */
+static gboolean
+take_events (Reading *self, GError **error)
+{
+  g_autoptr (GHashTable) latest = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GPtrArray) keys = g_ptr_array_new_with_free_func (g_free);
+
+  for (guint i = 0; i < self->events->len; i++)
+    {
+      Event *event = g_ptr_array_index (self->events, i);
+      char *key = event->uid != NULL ? g_strconcat (event->uid, "\n", event->recurrence, NULL)
+                                     : g_strdup_printf ("\n%u", i);
+      const Event *other = g_hash_table_lookup (latest, key);
+
+      g_ptr_array_add (keys, key);
+      if (other == NULL || compare_revisions (other, event) < 0)
+        g_hash_table_replace (latest, g_strdup (key), event);
+    }
+  for (guint i = 0; i < self->events->len; i++)
+    {
+      const Event *event = g_ptr_array_index (self->events, i);
+      const Event *last = g_hash_table_lookup (latest, g_ptr_array_index (keys, i));
+
+      if (compare_revisions (event, last) >= 0 && !take_event (self, event, error))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+/* --- properties */
+
 static void
-take_property (Reading *self, const char *name, const char *value)
+add_value (GString *values, const char *value)
+{
+  g_string_append_printf (values, "%s,", value);
+}
+
+static void
+take_property (Event *self, const char *name, const char *value)
 {
   static const char *const about[] = {"DESCRIPTION", "CATEGORIES", "LOCATION", NULL};
+  const struct
+  {
+    const char *name;
+    char **place;
+  } texts[]
+      = {{"DTSTART", &self->start},   {"DTEND", &self->end}, {"DURATION", &self->duration},
+         {"SUMMARY", &self->summary}, {"UID", &self->uid},   {"RECURRENCE-ID", &self->recurrence},
+         {"DTSTAMP", &self->stamp}};
   g_autofree char *text = unescape (value);
 
-  if (strcmp (name, "DTSTART") == 0)
-    {
-      g_free (self->start);
-      self->start = g_steal_pointer (&text);
-      self->start_line = self->line;
-    }
-  else if (strcmp (name, "DTEND") == 0)
-    {
-      g_free (self->end);
-      self->end = g_steal_pointer (&text);
-    }
-  else if (strcmp (name, "SUMMARY") == 0)
-    {
-      g_free (self->summary);
-      self->summary = g_steal_pointer (&text);
-    }
+  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
+    if (strcmp (name, texts[i].name) == 0)
+      {
+        g_free (*texts[i].place);
+        *texts[i].place = g_steal_pointer (&text);
+        return;
+      }
+  if (strcmp (name, "SEQUENCE") == 0)
+    self->sequence = g_ascii_strtoull (text, NULL, 10);
+  else if (strcmp (name, "RDATE") == 0)
+    add_value (self->others, text);
+  else if (strcmp (name, "EXDATE") == 0)
+    add_value (self->without, text);
   /* What comes back each year comes by the rules that a calendar has anyway. */
   else if (strcmp (name, "RRULE") == 0
            || (strcmp (name, "STATUS") == 0 && g_ascii_strcasecmp (text, "CANCELLED") == 0))
@@ -158,9 +341,18 @@ innermost (const Reading *self)
   return self->components->len > 0 ? self->components->pdata[self->components->len - 1] : "";
 }
 
+static void
+end_event (Reading *self)
+{
+  Event *event = g_ptr_array_index (self->events, self->events->len - 1);
+
+  event->calendar = g_strdup (self->calendar);
+  event->left_out = event->left_out || self->takes_back;
+}
+
 /* One property, its continuation lines put together: NAME;PARAMETER="...":VALUE */
-static gboolean
-take_line (Reading *self, const char *line, GError **error)
+static void
+take_line (Reading *self, const char *line)
 {
   gsize n = strcspn (line, ";:");
   g_autofree char *name = g_ascii_strup (line, (gssize)n);
@@ -170,40 +362,39 @@ take_line (Reading *self, const char *line, GError **error)
   for (; *value != '\0' && (quoted || *value != ':'); value++)
     quoted ^= *value == '"';
   if (*value == '\0')
-    return TRUE;
+    return;
   value++;
 
   if (strcmp (name, "BEGIN") == 0)
     {
       g_ptr_array_add (self->components, g_strchomp (g_ascii_strup (value, -1)));
       if (strcmp (innermost (self), "VEVENT") == 0)
-        {
-          clear_event (self);
-          self->start_line = self->line;
-        }
-      return TRUE;
+        begin_event (self);
+      else if (strcmp (innermost (self), "VCALENDAR") == 0)
+        self->takes_back = FALSE;
+      return;
     }
   if (strcmp (name, "END") == 0)
     {
-      gboolean good = strcmp (innermost (self), "VEVENT") != 0 || take_event (self, error);
-
+      if (strcmp (innermost (self), "VEVENT") == 0)
+        end_event (self);
       if (self->components->len > 0)
         g_ptr_array_set_size (self->components, (int)self->components->len - 1);
-      return good;
+      return;
     }
   if (strcmp (innermost (self), "VEVENT") == 0)
-    take_property (self, name, value);
+    take_property (g_ptr_array_index (self->events, self->events->len - 1), name, value);
+  else if (strcmp (name, "METHOD") == 0)
+    self->takes_back = g_ascii_strncasecmp (value, "CANCEL", strlen ("CANCEL")) == 0;
   else if (strcmp (name, "X-WR-CALNAME") == 0 || strcmp (name, "NAME") == 0)
     {
       g_free (self->calendar);
       self->calendar = unescape (value);
     }
-
-  return TRUE;
 }
 
-static gboolean
-read_lines (Reading *self, const char *text, GError **error)
+static void
+read_lines (Reading *self, const char *text)
 {
   g_autoptr (GString) line = g_string_new (NULL);
   guint number = 0;
@@ -216,8 +407,7 @@ read_lines (Reading *self, const char *text, GError **error)
       /* A line that begins with a blank goes on with the one before. */
       if (*c != ' ' && *c != '\t')
         {
-          if (!take_line (self, line->str, error))
-            return FALSE;
+          take_line (self, line->str);
           g_string_truncate (line, 0);
           self->line = number;
           g_string_append_len (line, c, (gssize)n);
@@ -231,7 +421,7 @@ read_lines (Reading *self, const char *text, GError **error)
         c++;
     }
 
-  return take_line (self, line->str, error);
+  take_line (self, line->str);
 }
 
 gboolean
@@ -239,24 +429,22 @@ safeguard_holiday_list_read_icalendar (SafeguardHolidayList *self, const char *t
 {
   Reading reading = {.list = self,
                      .components = g_ptr_array_new_with_free_func (g_free),
-                     .about = g_string_new (NULL)};
-  gboolean good = read_lines (&reading, text, error);
+                     .events = g_ptr_array_new_with_free_func (event_free)};
+  gboolean good;
 
+  read_lines (&reading, text);
   /* A file that breaks off within an event lacks the rest of them too. */
-  if (good && reading.components->len > 0)
-    {
-      reading.start_line = reading.line;
-      good = refuse (&reading, SAFEGUARD_ERROR_MALFORMED_TEXT,
-                     "the calendar breaks off before its end", error);
-    }
+  good = reading.components->len == 0
+             ? take_events (&reading, error)
+             : refuse (&reading, reading.line, SAFEGUARD_ERROR_MALFORMED_TEXT,
+                       "the calendar breaks off before its end", error);
   if (good && self->holidays->len == 0 && self->not_ours->len == 0)
-    {
-      reading.start_line = 0;
-      good = refuse (&reading, SAFEGUARD_ERROR_MISSING_KEY,
-                     "no bank holidays found: the calendar has no event with a day", error);
-    }
-  clear_event (&reading);
-  g_string_free (reading.about, TRUE);
+    good = refuse (&reading, 0, SAFEGUARD_ERROR_MISSING_KEY,
+                   reading.takes_back
+                       ? "no bank holidays found: the calendar only takes events back"
+                       : "no bank holidays found: the calendar has no event with a day",
+                   error);
+  g_ptr_array_unref (reading.events);
   g_free (reading.calendar);
   g_ptr_array_unref (reading.components);
 

@@ -19,6 +19,8 @@ typedef struct
   gint64 left;
 } SafeguardDue;
 
+/* The day or the instant; no moment if nothing is due. */
+SafeguardMoment safeguard_due_to_moment (const SafeguardDue *self);
 /* The days that the limit counts. */
 SafeguardCounting safeguard_reckon_counting (const SafeguardTimescaleRule *rule,
                                              SafeguardCalendar *calendar);

@@ -409,6 +409,12 @@ find_next_planned (const SafeguardTimescaleRule *rule,
          && find_period (rule, calendar, start->day, due->day + 1, &due->day, error);
 }
 
+SafeguardMoment
+safeguard_due_to_moment (const SafeguardDue *self)
+{
+  return (SafeguardMoment){self->day, self->has_time, FALSE, self->instant};
+}
+
 gboolean
 safeguard_reckon_next (const SafeguardTimescaleRule *rule,
                        SafeguardCalendar *calendar,
@@ -416,8 +422,7 @@ safeguard_reckon_next (const SafeguardTimescaleRule *rule,
                        SafeguardDue *due,
                        GError **error)
 {
-  SafeguardMoment on = due->has_time ? safeguard_moment_from_instant (due->instant)
-                                     : safeguard_moment_from_day (due->day);
+  SafeguardMoment on = safeguard_due_to_moment (due);
 
   if (safeguard_reckon_is_planned (rule, due->day))
     return find_next_planned (rule, calendar, start, due, error);

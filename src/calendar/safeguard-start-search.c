@@ -100,8 +100,8 @@ find_due (Search *search,
       || dates.due.day == 0)
     return FALSE;
 
-  *out = dates.due.has_time ? safeguard_moment_from_instant (dates.due.instant)
-                            : safeguard_moment_from_day (dates.due.day);
+  *out = safeguard_due_to_moment (&dates.due);
+
   return TRUE;
 }
 

@@ -97,6 +97,12 @@ say_falls_away (const SafeguardTimescaleRule *rule)
 }
 
 static char *
+say_stands_again (const SafeguardTimescaleRule *rule)
+{
+  return list_events (rule->stands_again);
+}
+
+static char *
 say_holder (const SafeguardTimescaleRule *rule)
 {
   return rule->holder != NULL ? g_strdelimit (g_strdup (rule->holder), "-", ' ') : NULL;
@@ -224,7 +230,8 @@ static const struct
     {"repeats", say_repeats, mean_repeats}, {"day-one", say_day_one, NULL},
     {"window", say_window, mean_window},    {"pauses", say_pauses, NULL},
     {"after-hours", say_after_hours, NULL}, {"excludes", say_excludes, NULL},
-    {"falls-away", say_falls_away, NULL},   {"relaxed", say_relaxed, NULL},
+    {"falls-away", say_falls_away, NULL},   {"stands-again", say_stands_again, NULL},
+    {"relaxed", say_relaxed, NULL},
 };
 
 static void

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-case-rows-private.h"
 
-/* Days that can be read and cannot be right. They are counted as they stand: which of two is wrong,
- * only the council knows. */
+/* Days that can be read and cannot be right. Of two that cannot both be, each is counted as it
+ * stands: which is wrong, only the council knows. */
 
 typedef struct
 {
@@ -13,6 +13,8 @@ static const Order orders[] = {
     {SAFEGUARD_CASE_FIELD_REFERRAL, SAFEGUARD_CASE_FIELD_CLOSURE},
     {SAFEGUARD_CASE_FIELD_REFERRAL, SAFEGUARD_CASE_FIELD_ASSESSMENT},
     {SAFEGUARD_CASE_FIELD_REFERRAL, SAFEGUARD_CASE_FIELD_ENQUIRY},
+    {SAFEGUARD_CASE_FIELD_REFERRAL, SAFEGUARD_CASE_FIELD_CONFERENCE},
+    {SAFEGUARD_CASE_FIELD_REFERRAL, SAFEGUARD_CASE_FIELD_PLAN},
     {SAFEGUARD_CASE_FIELD_ASSESSMENT, SAFEGUARD_CASE_FIELD_ASSESSMENT_COMPLETED},
     {SAFEGUARD_CASE_FIELD_NEED_PLAN, SAFEGUARD_CASE_FIELD_NEED_PLAN_ENDED},
     {SAFEGUARD_CASE_FIELD_ENQUIRY, SAFEGUARD_CASE_FIELD_CONFERENCE},
@@ -25,41 +27,130 @@ static const Order orders[] = {
 static SafeguardDayNumber
 get (const SafeguardCaseFrame *frame, SafeguardCaseField field)
 {
-  return frame != NULL && (frame->has & (1u << field)) != 0 ? frame->days[field] : 0;
+  return frame != NULL && (frame->has & SAFEGUARD_CASE_BIT (field)) != 0 ? frame->days[field] : 0;
 }
 
 static void
 tell (SafeguardCaseRows *self,
-      const char *file,
-      guint line,
+      const SafeguardCaseSpot *spot,
       SafeguardCaseField field,
+      SafeguardCaseCost cost,
       const char *where)
 {
   g_autofree char *message
       = g_strconcat (safeguard_case_field_get_name (field), " is dated ", where, NULL);
 
-  safeguard_case_rows_tell (self, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, file, line, message);
+  safeguard_case_rows_tell (self, spot, field, cost, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, message);
 }
 
-void
-safeguard_case_rows_check_year (SafeguardCaseRows *self,
-                                const SafeguardCaseFrame *frame,
-                                const char *file,
-                                guint line)
+/* --- one day */
+
+/* Of these a day long ago is told: what follows is overdue for as long. */
+static const guint64 beginnings = SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_REFERRAL)
+                                  | SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_ASSESSMENT)
+                                  | SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_NEED_PLAN)
+                                  | SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_ENQUIRY)
+                                  | SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_PLAN)
+                                  | SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_CARE)
+                                  | SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_CARE_EPISODE)
+                                  | SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_PLACEMENT);
+
+/* An appointment may stand in a list before it is kept. */
+#define DAYS_AHEAD 366
+
+static gboolean
+is_appointment (SafeguardCaseField field)
 {
-  for (guint i = 0; i < SAFEGUARD_CASE_N_FIELDS; i++)
-    if (get (frame, (SafeguardCaseField)i) > self->year_end
+  return field == SAFEGUARD_CASE_FIELD_CONFERENCE || field == SAFEGUARD_CASE_FIELD_PLAN_REVIEW
+         || field == SAFEGUARD_CASE_FIELD_CARE_REVIEW;
+}
+
+static void
+check_day (SafeguardCaseRows *self,
+           SafeguardCaseFrame *frame,
+           const SafeguardCaseSpot *spot,
+           SafeguardCaseField field)
+{
+  SafeguardDayNumber day = frame->days[field];
+  SafeguardDayNumber last = self->today + (is_appointment (field) ? DAYS_AHEAD : 0);
+
+  if (self->today != 0 && day > last)
+    {
+      tell (self, spot, field, SAFEGUARD_CASE_COSTS_VALUE, "after today, and is left out");
+      self->has_later = TRUE;
+      frame->days[field] = 0;
+    }
+  /* A return tells of one year, and a table of any. */
+  else if (spot->row == 0 && self->year_end != 0 && day > self->year_end)
+    tell (self, spot, field, SAFEGUARD_CASE_COSTS_VALUE,
+          "after the year of the file, and is left out");
+  else if (day < self->first_day && (beginnings & SAFEGUARD_CASE_BIT (field)) != 0)
+    tell (self, spot, field, SAFEGUARD_CASE_COSTS_NOTHING, "before 1980, and counts as it stands");
+}
+
+static void
+check_days (SafeguardCaseRows *self, SafeguardCaseFrame *frame, const SafeguardCaseSpot *spot)
+{
+  for (guint i = 0; i < SAFEGUARD_CASE_FIELD_REFERENCE_DAY; i++)
+    if (get (frame, (SafeguardCaseField)i) != 0
         && safeguard_case_field_says ((SafeguardCaseField)i) == SAFEGUARD_CASE_SAYS_DAY)
-      tell (self, file, line, (SafeguardCaseField)i, "after the year of the file, and is left out");
+      check_day (self, frame, spot, (SafeguardCaseField)i);
+}
+
+/* --- one after another */
+
+/* @then comes before what it has to follow. Some systems write 1 January 1900 where they know no
+ * day: what ended then has not ended. */
+static void
+tell_order (SafeguardCaseRows *self,
+            SafeguardCaseFrame *frame,
+            const SafeguardCaseSpot *spot,
+            const Order *order)
+{
+  g_autofree char *where
+      = g_strconcat ("before ", safeguard_case_field_get_name (order->first), NULL);
+
+  if (frame->days[order->then] >= self->first_day
+      || (beginnings & SAFEGUARD_CASE_BIT (order->then)) != 0)
+    {
+      tell (self, spot, order->then, SAFEGUARD_CASE_COSTS_NOTHING, where);
+      return;
+    }
+  tell (self, spot, order->then, SAFEGUARD_CASE_COSTS_VALUE,
+        "before 1980, and is taken as not recorded");
+  frame->days[order->then] = 0;
+}
+
+/* Why an episode of care ended, without the day, or the day without the reason. */
+static void
+check_end_of_episode (SafeguardCaseRows *self,
+                      const SafeguardCaseFrame *frame,
+                      const SafeguardCaseSpot *spot)
+{
+  const guint64 both = SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED)
+                       | SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED_WITH);
+  gboolean has_reason = (frame->has & both) == both && frame->codes[1][0] != '\0';
+
+  if ((frame->has & both) != both
+      || has_reason == (get (frame, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED) != 0))
+    return;
+  safeguard_case_rows_tell (self, spot, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED,
+                            SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_MISSING_KEY,
+                            has_reason ? "148: an episode of care has a reason why it ended and no "
+                                         "day, and is taken to go on"
+                                       : "148: an episode of care has the day on which it ended "
+                                         "and no reason, and care is taken to go on");
 }
 
 void
 safeguard_case_rows_check_frame (SafeguardCaseRows *self,
-                                 const SafeguardCaseFrame *frame,
+                                 SafeguardCaseFrame *frame,
                                  const SafeguardCaseFrame *around,
-                                 const char *file,
-                                 guint line)
+                                 const SafeguardCaseSpot *spot)
 {
+  self->spot = *spot;
+  check_days (self, frame, spot);
+  check_end_of_episode (self, frame, spot);
   for (guint i = 0; i < G_N_ELEMENTS (orders); i++)
     {
       SafeguardDayNumber then = get (frame, orders[i].then);
@@ -68,11 +159,6 @@ safeguard_case_rows_check_frame (SafeguardCaseRows *self,
       if (first == 0)
         first = get (around, orders[i].first);
       if (then != 0 && then < first)
-        {
-          g_autofree char *where
-              = g_strconcat ("before ", safeguard_case_field_get_name (orders[i].first), NULL);
-
-          tell (self, file, line, orders[i].then, where);
-        }
+        tell_order (self, frame, spot, &orders[i]);
     }
 }

@@ -5,15 +5,36 @@
 #include "safeguard-case-measures-private.h"
 #include "safeguard-case-rows-private.h"
 
+/* One that a measure counts. */
+typedef struct
+{
+  guint32 child;
+  gboolean hit;
+  SafeguardDayNumber from, due, done; /* 0: there is none */
+} SafeguardCaseCounted;
+
+/* Those that one measure counts. */
+typedef struct
+{
+  SafeguardMeasureKind kind;
+  GArray *found; /* of SafeguardCaseCounted, in the order of the children */
+} SafeguardCaseCounting;
+
 /* Puts the rows of each child together, judges it, and counts. @duties gets SafeguardCaseDuty, in
  * the order of the children; @tallies has one SafeguardTally for all, or one for each group, which
- * @group_of says. */
+ * @group_of says. @counting, if it is not NULL, gets those behind its measure. */
 void safeguard_case_rows_judge (SafeguardCaseRows *self,
                                 const SafeguardCaseRules *rules,
                                 const SafeguardCaseYear *year,
                                 GArray *duties,
                                 GArray *tallies,
-                                const guint32 *group_of);
-/* Whether reviews of looked-after children are there from before @from. */
-gboolean safeguard_case_rows_have_old_reviews (const SafeguardCaseRows *self,
-                                               SafeguardDayNumber from);
+                                const guint32 *group_of,
+                                SafeguardCaseCounting *counting);
+/* From which on the files have every review of a looked-after child. */
+SafeguardDayNumber safeguard_case_rows_find_reviews (const SafeguardCaseRows *self);
+/* Makes of the rows of one child what happened to it, as safeguard_case_gather() does, up to the
+ * day on which it died, turned 18, or was last told of; TRUE if something was open on that. */
+gboolean safeguard_case_rows_gather (const SafeguardCaseRows *self,
+                                     guint32 child,
+                                     GArray *rows,
+                                     SafeguardDayNumber until);

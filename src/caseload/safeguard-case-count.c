@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "safeguard-case-gather-private.h"
+#include "safeguard-case-overlaps-private.h"
+#include "safeguard-ledger-private.h"
 
 /* What is counted over many children, once each has been judged. */
 
@@ -11,6 +13,7 @@ typedef struct
 {
   SafeguardCaseJudge judge;
   SafeguardTally *tally;
+  SafeguardCaseCounting *counting; /* NULL: nobody asked who they are */
 } Counter;
 
 static const SafeguardCaseDuty *
@@ -23,6 +26,43 @@ static gboolean
 is_in_year (const Counter *self, SafeguardDayNumber day)
 {
   return safeguard_case_year_has (self->judge.year, day);
+}
+
+/* Counts one for a measure. What was due is worked out from @limit, if a list is wanted and has it;
+ * SAFEGUARD_CASE_LIMIT_N: nothing was. */
+static void
+count_one (Counter *self,
+           SafeguardMeasureKind kind,
+           gboolean hit,
+           SafeguardCaseLimit limit,
+           SafeguardDayNumber from,
+           SafeguardDayNumber done)
+{
+  SafeguardCaseCounted one = {self->judge.child, hit, from, 0, done};
+
+  safeguard_tally_count (self->tally, kind, hit);
+  if (self->counting == NULL || self->counting->kind != kind)
+    return;
+  if (limit != SAFEGUARD_CASE_LIMIT_N)
+    one.due = safeguard_case_rules_find_due (self->judge.rules, limit, from);
+  g_array_append_val (self->counting->found, one);
+}
+
+/* Counts one that rests on a duty. */
+static void
+count_duty (Counter *self, SafeguardMeasureKind kind, gboolean hit, const SafeguardCaseDuty *duty)
+{
+  const SafeguardCaseCounted one = {self->judge.child, hit, duty->from, duty->due, duty->done};
+
+  safeguard_tally_count (self->tally, kind, hit);
+  if (self->counting != NULL && self->counting->kind == kind)
+    g_array_append_val (self->counting->found, one);
+}
+
+static void
+leave_out (Counter *self, SafeguardMeasureKind kind)
+{
+  self->tally->left_out[kind]++;
 }
 
 /* --- referrals, assessments and conferences */
@@ -48,10 +88,11 @@ count_referral (Counter *self, const SafeguardCaseRow *referral)
   /* Of those that only the number tells of, the day is not known. */
   safeguard_tally_count (self->tally, SAFEGUARD_MEASURE_RE_REFERRALS_WITHIN_LESS,
                          within_less || referral->earlier > n_known);
-  safeguard_tally_count (self->tally, SAFEGUARD_MEASURE_RE_REFERRALS,
-                         again || referral->earlier > 0);
-  safeguard_tally_count (self->tally, SAFEGUARD_MEASURE_NO_FURTHER_ACTION,
-                         (referral->says & SAFEGUARD_CASE_NO_FURTHER_ACTION) != 0);
+  count_one (self, SAFEGUARD_MEASURE_RE_REFERRALS, again || referral->earlier > 0,
+             SAFEGUARD_CASE_LIMIT_N, referral->from, 0);
+  count_one (self, SAFEGUARD_MEASURE_NO_FURTHER_ACTION,
+             (referral->says & SAFEGUARD_CASE_NO_FURTHER_ACTION) != 0, SAFEGUARD_CASE_LIMIT_N,
+             referral->from, 0);
 }
 
 static void
@@ -60,12 +101,15 @@ count_assessment (Counter *self, const SafeguardCaseRow *assessment, const Safeg
   gint32 limit
       = safeguard_case_rules_get_count (self->judge.rules, SAFEGUARD_CASE_LIMIT_ASSESSMENT);
 
+  if (duty->state == SAFEGUARD_CASE_STATE_OVERDUE)
+    leave_out (self, SAFEGUARD_MEASURE_ASSESSMENTS_IN_TIME);
   if (!is_in_year (self, assessment->to))
     return;
-  safeguard_tally_count (
-      self->tally, SAFEGUARD_MEASURE_ASSESSMENTS_IN_TIME,
+  count_one (
+      self, SAFEGUARD_MEASURE_ASSESSMENTS_IN_TIME,
       safeguard_case_rules_count_working_days (self->judge.rules, assessment->from, assessment->to)
-          <= limit);
+          <= limit,
+      SAFEGUARD_CASE_LIMIT_ASSESSMENT, assessment->from, assessment->to);
   safeguard_tally_count (self->tally, SAFEGUARD_MEASURE_ASSESSMENTS_FROM_REFERRAL,
                          duty->working_days <= limit);
 }
@@ -76,20 +120,22 @@ count_conference (Counter *self, const SafeguardCaseRow *enquiry, const Safeguar
   /* One that is dated before its enquiry is a conference of the year, and no timely one. */
   gboolean follows = enquiry->to >= enquiry->from;
 
+  if (duty->state == SAFEGUARD_CASE_STATE_OVERDUE)
+    leave_out (self, SAFEGUARD_MEASURE_CONFERENCES_IN_TIME);
   if (!is_in_year (self, enquiry->to))
     return;
-  safeguard_tally_count (self->tally, SAFEGUARD_MEASURE_CONFERENCES_IN_TIME,
-                         duty->state == SAFEGUARD_CASE_STATE_MET && follows);
+  count_duty (self, SAFEGUARD_MEASURE_CONFERENCES_IN_TIME,
+              duty->state == SAFEGUARD_CASE_STATE_MET && follows, duty);
   safeguard_tally_count (self->tally, SAFEGUARD_MEASURE_CONFERENCES_FROM_NEXT_WORKING_DAY,
                          duty->otherwise == SAFEGUARD_CASE_STATE_MET && follows);
 }
 
 /* --- plans and care */
 
-/* Whether no review that fell due from that day to the end of the year was late or left out. Due on
- * the last day, and not held by its end, is not in time. */
-static gboolean
-are_in_time (const Counter *self, guint first, SafeguardDayNumber from)
+/* The first review that fell due from that day to the end of the year and was late or left out;
+ * NULL if none was. Due on the last day, and not held by its end, is not in time. */
+static const SafeguardCaseDuty *
+find_late (const Counter *self, guint first, SafeguardDayNumber from)
 {
   for (guint i = first; i < self->judge.duties->len; i++)
     {
@@ -98,10 +144,24 @@ are_in_time (const Counter *self, guint first, SafeguardDayNumber from)
       if (duty->kind != SAFEGUARD_CASE_DUTY_CARE_VISIT && duty->due >= from
           && duty->due <= self->judge.year->to && duty->state != SAFEGUARD_CASE_STATE_MET
           && duty->state != SAFEGUARD_CASE_STATE_ENDED)
-        return FALSE;
+        return duty;
     }
 
-  return TRUE;
+  return NULL;
+}
+
+/* Counts a plan or a period of care by its reviews, whose duties end before @end. Of those in time
+ * the last is shown. */
+static void
+count_reviews (Counter *self, SafeguardMeasureKind kind, guint first, guint end)
+{
+  static const SafeguardCaseDuty none;
+  const SafeguardCaseDuty *late = find_late (self, first, self->judge.year->from);
+
+  count_duty (self, kind, late == NULL,
+              late != NULL  ? late
+              : end > first ? duty_at (self, end - 1)
+                            : &none);
 }
 
 /* Whether the files have one that began before. */
@@ -121,24 +181,27 @@ count_plan (Counter *self, const SafeguardCaseRow *plan, guint first)
   SafeguardDayNumber end = self->judge.year->to;
 
   if (is_in_year (self, plan->from) && (plan->says & SAFEGUARD_CASE_COUNTED) != 0)
-    safeguard_tally_count (self->tally, SAFEGUARD_MEASURE_SECOND_PLANS,
-                           plan->earlier > 0 || follows_plan (self, plan));
+    count_one (self, SAFEGUARD_MEASURE_SECOND_PLANS, plan->earlier > 0 || follows_plan (self, plan),
+               SAFEGUARD_CASE_LIMIT_N, plan->from, plan->to);
+  else if (is_in_year (self, plan->from))
+    leave_out (self, SAFEGUARD_MEASURE_SECOND_PLANS);
   if (plan->to != 0)
     {
       if (is_in_year (self, plan->to))
-        safeguard_tally_count (self->tally, SAFEGUARD_MEASURE_ENDED_LONG_PLANS,
-                               safeguard_case_add_months (plan->from, 24) <= plan->to);
+        count_one (self, SAFEGUARD_MEASURE_ENDED_LONG_PLANS,
+                   safeguard_case_add_months (plan->from, 24) <= plan->to, SAFEGUARD_CASE_LIMIT_N,
+                   plan->from, plan->to);
       return;
     }
-  safeguard_tally_count (self->tally, SAFEGUARD_MEASURE_OPEN_LONG_PLANS,
-                         safeguard_case_add_months (plan->from, 24) <= end);
+  count_one (self, SAFEGUARD_MEASURE_OPEN_LONG_PLANS,
+             safeguard_case_add_months (plan->from, 24) <= end, SAFEGUARD_CASE_LIMIT_N, plan->from,
+             0);
   if (safeguard_case_add_months (plan->from, 3) > end
       || (self->judge.knows & (1u << SAFEGUARD_CASE_KNOWS_PLAN_REVIEWS)) == 0)
     return;
-  safeguard_tally_count (self->tally, SAFEGUARD_MEASURE_PLANS_REVIEWED,
-                         are_in_time (self, first, self->judge.year->from));
+  count_reviews (self, SAFEGUARD_MEASURE_PLANS_REVIEWED, first, self->judge.duties->len);
   safeguard_tally_count (self->tally, SAFEGUARD_MEASURE_PLANS_REVIEWED_SINCE_THEY_BEGAN,
-                         are_in_time (self, first, plan->from));
+                         find_late (self, first, plan->from) == NULL);
 }
 
 static void
@@ -148,17 +211,23 @@ count_care (Counter *self, const SafeguardCaseRow *care, guint first)
   const SafeguardCaseDuty *last = n > first ? duty_at (self, n - 1) : NULL;
   gboolean visits = last != NULL && last->kind == SAFEGUARD_CASE_DUTY_CARE_VISIT;
 
-  if (care->to != 0)
+  /* The Department for Education leaves short breaks out of those looked after. */
+  if (care->to != 0 || (care->says & SAFEGUARD_CASE_SHORT_BREAKS) != 0)
     return;
-  if (n > first + (visits ? 1 : 0)
-      && safeguard_case_rules_find_due (self->judge.rules, SAFEGUARD_CASE_LIMIT_FIRST_CARE_REVIEW,
-                                        care->from)
-             <= self->judge.year->to)
-    safeguard_tally_count (self->tally, SAFEGUARD_MEASURE_CARE_REVIEWED,
-                           are_in_time (self, first, self->judge.year->from));
+
+  guint end = n - (visits ? 1 : 0);
+
+  if (end == first)
+    leave_out (self, SAFEGUARD_MEASURE_CARE_REVIEWED);
+  else if (safeguard_case_rules_find_due (self->judge.rules, SAFEGUARD_CASE_LIMIT_FIRST_CARE_REVIEW,
+                                          care->from)
+           <= self->judge.year->to)
+    count_reviews (self, SAFEGUARD_MEASURE_CARE_REVIEWED, first, end);
   if (visits)
-    safeguard_tally_count (self->tally, SAFEGUARD_MEASURE_CARE_VISITED,
-                           last->state == SAFEGUARD_CASE_STATE_RUNNING);
+    count_duty (self, SAFEGUARD_MEASURE_CARE_VISITED, last->state == SAFEGUARD_CASE_STATE_RUNNING,
+                last);
+  else
+    leave_out (self, SAFEGUARD_MEASURE_CARE_VISITED);
 }
 
 static void
@@ -171,6 +240,9 @@ count (const SafeguardCaseRow *row, guint first, gpointer data)
     {
     case SAFEGUARD_CASE_REFERRAL:
       count_referral (self, row);
+      /* An assessment that should have followed. */
+      if (judged && duty_at (self, first)->state == SAFEGUARD_CASE_STATE_OVERDUE)
+        leave_out (self, SAFEGUARD_MEASURE_ASSESSMENTS_IN_TIME);
       break;
     case SAFEGUARD_CASE_ASSESSMENT:
       if (judged)
@@ -213,19 +285,84 @@ order_rows (const SafeguardCaseRows *self, guint32 **starts)
   return order;
 }
 
-gboolean
-safeguard_case_rows_have_old_reviews (const SafeguardCaseRows *self, SafeguardDayNumber from)
+/* A return has the reviews of its year, and its children have been looked after for years. Where
+ * none was long before the first review, the reviews are there since care began. Years follow one
+ * another: one that was mistyped stands alone. */
+#define DAYS_BEFORE 92
+
+SafeguardDayNumber
+safeguard_case_rows_find_reviews (const SafeguardCaseRows *self)
 {
+  gboolean held[SAFEGUARD_LEDGER_LAST_YEAR + 1] = {FALSE};
+  gint last = 0, year;
+  SafeguardDayNumber care = G_MAXUINT32, begin;
+
   for (guint i = 0; i < self->rows->len; i++)
     {
       const SafeguardCaseRow *row = &g_array_index (self->rows, SafeguardCaseRow, i);
+      gboolean reviewed
+          = row->kind == SAFEGUARD_CASE_CARE_REVIEW && (row->says & SAFEGUARD_CASE_LATEST) == 0;
+      gint of = reviewed ? safeguard_day_number_get_financial_year (row->from) : 0;
 
-      if (row->kind == SAFEGUARD_CASE_CARE_REVIEW && (row->says & SAFEGUARD_CASE_LATEST) == 0
-          && row->from != 0 && row->from < from)
+      if (row->kind == SAFEGUARD_CASE_CARE || row->kind == SAFEGUARD_CASE_CARE_EPISODE)
+        care = MIN (care, row->from);
+      if (of <= 0 || of > SAFEGUARD_LEDGER_LAST_YEAR)
+        continue;
+      held[of] = TRUE;
+      last = MAX (last, of);
+    }
+  if (last == 0)
+    return G_MAXUINT32;
+  for (year = last; year > 1 && held[year - 1];)
+    year--;
+  begin = safeguard_financial_year_begin (year);
+
+  return year < last && care + DAYS_BEFORE >= begin ? MIN (care, begin) : begin;
+}
+
+/* Whether the last return of a kind leaves out a child whom an earlier one has. */
+static gboolean
+is_lost (guint told, guint of_returns, SafeguardDayNumber until)
+{
+  return told != 0 && told < of_returns && safeguard_financial_year_end ((gint)told) < until;
+}
+
+static gboolean
+has_open (const GArray *rows, gboolean care)
+{
+  for (guint i = 0; i < rows->len; i++)
+    {
+      const SafeguardCaseRow *row = &g_array_index (rows, SafeguardCaseRow, i);
+
+      if (row->to == 0
+          && (row->kind == SAFEGUARD_CASE_CARE
+              || (!care
+                  && (row->kind == SAFEGUARD_CASE_REFERRAL || row->kind == SAFEGUARD_CASE_PLAN))))
         return TRUE;
     }
 
   return FALSE;
+}
+
+gboolean
+safeguard_case_rows_gather (const SafeguardCaseRows *self,
+                            guint32 child,
+                            GArray *rows,
+                            SafeguardDayNumber until)
+{
+  const SafeguardCaseChild *known = &g_array_index (self->children, SafeguardCaseChild, child);
+  SafeguardDayNumber adult = known->birth != 0 ? safeguard_case_add_months (known->birth, 216) : 0;
+
+  safeguard_case_gather (rows, until);
+  if (known->death != 0 && known->death <= until)
+    safeguard_case_end (rows, known->death, FALSE);
+  if (adult != 0 && adult <= until)
+    safeguard_case_end (rows, adult, FALSE);
+
+  gboolean in_need = is_lost (known->told, self->need_year, until);
+
+  return (in_need || is_lost (known->told, self->care_year, until)) && has_open (rows, !in_need)
+         && safeguard_case_end (rows, safeguard_financial_year_end (known->told), !in_need);
 }
 
 static guint32
@@ -246,18 +383,21 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
                            const SafeguardCaseYear *year,
                            GArray *duties,
                            GArray *tallies,
-                           const guint32 *group_of)
+                           const guint32 *group_of,
+                           SafeguardCaseCounting *counting)
 {
   /* With room from the start: a child of whom nothing is known has rows to go through too. */
   g_autoptr (GArray) rows = g_array_sized_new (FALSE, FALSE, sizeof (SafeguardCaseRow), 64);
   g_autofree guint32 *starts = NULL;
   g_autofree guint32 *order = order_rows (self, &starts);
   Counter counter = {
-      {rules, year, find_known (self), safeguard_case_rows_have_old_reviews (self, year->from), 0,
+      {rules, year, find_known (self), MIN (safeguard_case_rows_find_reviews (self), year->from), 0,
        rows, duties, count, &counter},
       NULL,
+      counting,
   };
 
+  self->n_lost = 0;
   if (self->since != 0)
     counter.judge.since = MIN (self->since, year->from);
   for (guint32 child = 0; child < self->ids->len; child++)
@@ -265,7 +405,8 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
       g_array_set_size (rows, 0);
       for (guint32 i = starts[child]; i < starts[child + 1]; i++)
         g_array_append_vals (rows, &g_array_index (self->rows, SafeguardCaseRow, order[i]), 1);
-      safeguard_case_gather (rows, year->to);
+      if (safeguard_case_rows_gather (self, child, rows, year->to))
+        self->n_lost++;
       counter.judge.child = child;
       counter.tally
           = &g_array_index (tallies, SafeguardTally, group_of != NULL ? group_of[child] : 0);

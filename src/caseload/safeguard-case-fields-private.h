@@ -36,8 +36,16 @@ typedef enum
   SAFEGUARD_CASE_FIELD_CARE_EPISODE_BEGAN_WITH,
   SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED_WITH,
   SAFEGUARD_CASE_FIELD_REFERENCE_DAY,
+  SAFEGUARD_CASE_FIELD_TEAM,
+  SAFEGUARD_CASE_FIELD_WORKER,
+  SAFEGUARD_CASE_FIELD_CASE, /* in a list of children in need */
+  SAFEGUARD_CASE_FIELD_LEGAL_STATUS,
+  SAFEGUARD_CASE_FIELD_BIRTH,
+  SAFEGUARD_CASE_FIELD_DEATH,
   SAFEGUARD_CASE_N_FIELDS,
 } SafeguardCaseField;
+
+#define SAFEGUARD_CASE_BIT(field) (G_GUINT64_CONSTANT (1) << (field))
 
 typedef enum
 {
@@ -47,14 +55,23 @@ typedef enum
   SAFEGUARD_CASE_SAYS_TEXT, /* an id or a code */
 } SafeguardCaseSays;
 
+/* The letters and digits of a name, in small: by these alone names are compared. */
+char *safeguard_case_name_strip (const char *name);
 /* The field that an element or a column of this name has; SAFEGUARD_CASE_N_FIELDS if none.
  * Capitals, blanks and marks do not matter. */
 SafeguardCaseField safeguard_case_field_find (const char *name);
+/* Of two columns that have a field, the one of the lower @rank is named more exactly. */
+SafeguardCaseField safeguard_case_field_find_ranked (const char *name, guint *rank);
+/* Whether two names of columns are the same but for capitals, blanks and marks. */
+gboolean safeguard_case_name_is (const char *name, const char *other);
 SafeguardCaseSays safeguard_case_field_says (SafeguardCaseField field);
 /* In words: "the start of a child protection plan". */
 const char *safeguard_case_field_get_name (SafeguardCaseField field);
-/* A day as it is written in any of these files, quickly where it is in one of the two usual ways.
- * FALSE if it is none. */
+/* Whether it tells who works with a child, and not what happened to it. */
+gboolean safeguard_case_field_is_holder (SafeguardCaseField field);
+/* Whether it tells what happened to a child, and not who it is or who works with it. */
+gboolean safeguard_case_field_is_event (SafeguardCaseField field);
+/* A day as it is written in any of these files. FALSE if it is none. */
 gboolean safeguard_case_day_read (const char *text, gsize length, SafeguardDayNumber *out);
 /* "yes", "a) Yes", "1", "true"; TRUE for those. @known is FALSE if it says neither. */
 gboolean safeguard_case_yes_read (const char *text, gboolean *known);

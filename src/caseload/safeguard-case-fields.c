@@ -3,11 +3,14 @@
 
 #include <string.h>
 
+#include "safeguard-cell-private.h"
+#include "safeguard-journey-steps-private.h"
+
 typedef struct
 {
   const char *name;
   SafeguardCaseSays says;
-  const char *const *called; /* letters and digits alone; ends in NULL */
+  const char *const *called; /* letters and digits alone, the most exact first; ends in NULL */
 } Field;
 
 #define CALLED(...)                                                                                \
@@ -20,33 +23,33 @@ static const Field fields[] = {
     [SAFEGUARD_CASE_FIELD_CHILD] = {"the id of a child", SAFEGUARD_CASE_SAYS_TEXT,
                                     CALLED ("lachildid",
                                             "childuniqueid",
-                                            "child",
-                                            "childid",
                                             "childuniqueidentifier",
-                                            "uniqueid",
+                                            "childid",
                                             "childreference",
+                                            "uniqueid",
                                             "personid",
                                             "clientid",
+                                            "child",
                                             "caseid",
                                             "id")},
-    [SAFEGUARD_CASE_FIELD_REFERRAL] = {"a referral", SAFEGUARD_CASE_SAYS_DAY,
-                                       CALLED ("cinreferraldate",
-                                               "dateofreferral",
-                                               "referraldate",
-                                               "cinstartdate",
-                                               "referral",
-                                               "referralreceived")},
+    [SAFEGUARD_CASE_FIELD_REFERRAL]
+    = {"a referral", SAFEGUARD_CASE_SAYS_DAY,
+       CALLED (
+           "cinreferraldate", "dateofreferral", "referraldate", "referralreceived", "referral")},
     [SAFEGUARD_CASE_FIELD_NO_FURTHER_ACTION]
     = {"no further action after a referral", SAFEGUARD_CASE_SAYS_YES_OR_NO,
        CALLED ("referralnfa", "nfa", "nofurtheraction")},
     [SAFEGUARD_CASE_FIELD_EARLIER_REFERRALS]
     = {"how many referrals came in the twelve months before", SAFEGUARD_CASE_SAYS_COUNT,
-       CALLED ("numberofreferralsinlast12months", "numberofreferralsinthelast12months")},
+       CALLED ("numberofreferralsinlast12months",
+               "numberofreferralsinthelast12months",
+               "referralslast12months")},
     [SAFEGUARD_CASE_FIELD_CLOSURE] = {"the closure of a case", SAFEGUARD_CASE_SAYS_DAY,
                                       CALLED ("cinclosuredate", "closuredate", "caseclosed")},
     [SAFEGUARD_CASE_FIELD_ASSESSMENT] = {"the start of an assessment", SAFEGUARD_CASE_SAYS_DAY,
                                          CALLED ("assessmentactualstartdate",
                                                  "continuousassessmentstartdate",
+                                                 "continuousassessmentstart",
                                                  "assessmentstartdate",
                                                  "assessmentstart",
                                                  "assessmentstarted")},
@@ -54,6 +57,7 @@ static const Field fields[] = {
     = {"the end of an assessment", SAFEGUARD_CASE_SAYS_DAY,
        CALLED ("assessmentauthorisationdate",
                "continuousassessmentdateofauthorisation",
+               "continuousassessmentauthdate",
                "assessmentcompleted",
                "assessmentenddate",
                "assessmentend",
@@ -70,20 +74,24 @@ static const Field fields[] = {
                "section47startdate",
                "s47startdate",
                "section47enquirystartdate",
-               "strategydiscussion",
-               "strategydiscussiondate")},
+               "strategydiscussiondate",
+               "stratdiscussiondate",
+               "strategydiscussion")},
     [SAFEGUARD_CASE_FIELD_CONFERENCE]
     = {"an initial child protection conference", SAFEGUARD_CASE_SAYS_DAY,
        CALLED ("dateofinitialcpc",
                "dateofinitialchildprotectionconference",
+               "initialcpconfdate",
                "icpcdate",
-               "initialconference",
+               "dateoficpc",
                "initialconferencedate",
-               "icpc",
-               "dateoficpc")},
+               "initialconference",
+               "icpc")},
     [SAFEGUARD_CASE_FIELD_CONFERENCE_NOT_REQUIRED]
     = {"that no conference was required", SAFEGUARD_CASE_SAYS_YES_OR_NO,
-       CALLED ("icpcnotrequired", "wasaninitialchildprotectionconferencedeemedunnecessary")},
+       CALLED ("icpcnotrequired",
+               "wasaninitialchildprotectionconferencedeemedunnecessary",
+               "initialcpconfunnecessary")},
     [SAFEGUARD_CASE_FIELD_PLAN] = {"the start of a child protection plan", SAFEGUARD_CASE_SAYS_DAY,
                                    CALLED ("cppstartdate",
                                            "childprotectionplanstartdate",
@@ -102,13 +110,14 @@ static const Field fields[] = {
        CALLED ("numberofpreviouscpp", "numberofpreviouschildprotectionplans")},
     [SAFEGUARD_CASE_FIELD_PLAN_REVIEW]
     = {"a review conference", SAFEGUARD_CASE_SAYS_DAY,
-       CALLED ("cppreviewdate", "reviewconference", "reviewconferencedate")},
+       CALLED ("cppreviewdate", "reviewconferencedate", "reviewconference")},
     [SAFEGUARD_CASE_FIELD_LATEST_PLAN_REVIEW]
     = {"the latest review conference", SAFEGUARD_CASE_SAYS_DAY,
-       CALLED ("dateoflatestreviewconference", "latestreviewconference")},
+       CALLED ("dateoflatestreviewconference", "dateoflatestreviewconf", "latestreviewconference")},
     [SAFEGUARD_CASE_FIELD_CARE]
     = {"the day on which a child became looked after", SAFEGUARD_CASE_SAYS_DAY,
        CALLED ("datestartedtobelookedafter",
+               "loookedafterstartdate", /* as the standard safeguarding dataset spells it */
                "becamelookedafter",
                "lookedafterstartdate",
                "lacstartdate",
@@ -116,22 +125,27 @@ static const Field fields[] = {
     [SAFEGUARD_CASE_FIELD_CARE_ENDED]
     = {"the day on which a child ceased to be looked after", SAFEGUARD_CASE_SAYS_DAY,
        CALLED ("dateceasedtobelookedafter",
+               "ceasedlookedafterdate",
                "ceasedtobelookedafter",
                "lookedafterenddate",
                "lacenddate",
                "claenddate")},
     [SAFEGUARD_CASE_FIELD_LATEST_CARE_REVIEW]
     = {"the latest review of a looked-after child", SAFEGUARD_CASE_SAYS_DAY,
-       CALLED ("dateoflateststatutoryreview", "dateoflatestreview", "latestlookedafterreview")},
+       CALLED ("dateoflateststatutoryreview",
+               "lateststatutoryreviewdate",
+               "dateoflatestreview",
+               "latestlookedafterreview")},
     [SAFEGUARD_CASE_FIELD_PLACEMENT]
     = {"the start of the latest placement", SAFEGUARD_CASE_SAYS_DAY,
-       CALLED ("startdateofmostrecentplacement", "placementstartdate")},
+       CALLED (
+           "startdateofmostrecentplacement", "mostrecentplacementstartdate", "placementstartdate")},
     [SAFEGUARD_CASE_FIELD_LATEST_VISIT]
     = {"the latest visit to a looked-after child", SAFEGUARD_CASE_SAYS_DAY,
-       CALLED ("dateoflastsocialworkvisit", "latestvisit", "lastvisit")},
+       CALLED ("dateoflastsocialworkvisit", "lastsocialworkvisitdate", "latestvisit", "lastvisit")},
     [SAFEGUARD_CASE_FIELD_CARE_REVIEW]
     = {"a review of a looked-after child", SAFEGUARD_CASE_SAYS_DAY,
-       CALLED ("review", "reviewdate", "lookedafterreview")},
+       CALLED ("reviewdate", "lookedafterreview", "review")},
     [SAFEGUARD_CASE_FIELD_CARE_EPISODE]
     = {"the start of an episode of care", SAFEGUARD_CASE_SAYS_DAY, CALLED ("decom")},
     [SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED]
@@ -142,25 +156,139 @@ static const Field fields[] = {
     = {"why an episode of care ended", SAFEGUARD_CASE_SAYS_TEXT, CALLED ("rec")},
     [SAFEGUARD_CASE_FIELD_REFERENCE_DAY]
     = {"the last day of the year", SAFEGUARD_CASE_SAYS_DAY, CALLED ("referencedate")},
+    [SAFEGUARD_CASE_FIELD_TEAM] = {"the team that works with a child", SAFEGUARD_CASE_SAYS_TEXT,
+                                   CALLED ("allocatedteam",
+                                           "team",
+                                           "teamname",
+                                           "currentteam",
+                                           "caseteam",
+                                           "responsibleteam",
+                                           "socialworkteam",
+                                           "socialcareteam",
+                                           "allocatedteamname")},
+    [SAFEGUARD_CASE_FIELD_WORKER] = {"who works with a child", SAFEGUARD_CASE_SAYS_TEXT,
+                                     CALLED ("allocatedworker",
+                                             "worker",
+                                             "workername",
+                                             "socialworker",
+                                             "socialworkername",
+                                             "allocatedsocialworker",
+                                             "allocatedworkername",
+                                             "allocatedcaseworker",
+                                             "allocatedto",
+                                             "currentworker",
+                                             "caseworker",
+                                             "caseholder",
+                                             "keyworker",
+                                             "leadpractitioner",
+                                             "leadprofessional")},
+    [SAFEGUARD_CASE_FIELD_CASE]
+    = {"since when a child is known to be in need", SAFEGUARD_CASE_SAYS_DAY,
+       CALLED ("cinstartdate", "childinneedstartdate")},
+    [SAFEGUARD_CASE_FIELD_LEGAL_STATUS]
+    = {"the legal status of a looked-after child", SAFEGUARD_CASE_SAYS_TEXT,
+       CALLED ("ls", "legalstatus", "childslegalstatus", "childlegalstatus")},
+    [SAFEGUARD_CASE_FIELD_BIRTH] = {"the birth of a child", SAFEGUARD_CASE_SAYS_DAY,
+                                    CALLED ("personbirthdate",
+                                            "dob",
+                                            "dateofbirth",
+                                            "birthdate",
+                                            "childdateofbirth",
+                                            "dateofbirthofchild")},
+    [SAFEGUARD_CASE_FIELD_DEATH]
+    = {"the death of a child", SAFEGUARD_CASE_SAYS_DAY,
+       CALLED ("persondeathdate", "dateofdeath", "deathdate", "dod", "childdateofdeath")},
 };
 
 G_STATIC_ASSERT (G_N_ELEMENTS (fields) == SAFEGUARD_CASE_N_FIELDS);
 
-SafeguardCaseField
-safeguard_case_field_find (const char *name)
+/* A column with the day of a step on a child's way, under any of the names of that step: "Date of
+ * strat discussion". */
+static SafeguardCaseField
+find_step (const char *name)
 {
-  g_autofree char *bare = g_new (char, strlen (name) + 1);
+  static const struct
+  {
+    SafeguardStep step;
+    SafeguardCaseField field;
+  } steps[] = {
+      {SAFEGUARD_STEP_REFERRAL, SAFEGUARD_CASE_FIELD_REFERRAL},
+      {SAFEGUARD_STEP_ASSESSMENT_STARTED, SAFEGUARD_CASE_FIELD_ASSESSMENT},
+      {SAFEGUARD_STEP_ASSESSMENT_COMPLETED, SAFEGUARD_CASE_FIELD_ASSESSMENT_COMPLETED},
+      {SAFEGUARD_STEP_NEED_PLAN, SAFEGUARD_CASE_FIELD_NEED_PLAN},
+      {SAFEGUARD_STEP_NEED_PLAN_ENDED, SAFEGUARD_CASE_FIELD_NEED_PLAN_ENDED},
+      {SAFEGUARD_STEP_ENQUIRY, SAFEGUARD_CASE_FIELD_ENQUIRY},
+      {SAFEGUARD_STEP_CONFERENCE, SAFEGUARD_CASE_FIELD_CONFERENCE},
+      {SAFEGUARD_STEP_PLAN, SAFEGUARD_CASE_FIELD_PLAN},
+      {SAFEGUARD_STEP_PLAN_ENDED, SAFEGUARD_CASE_FIELD_PLAN_ENDED},
+      {SAFEGUARD_STEP_CARE, SAFEGUARD_CASE_FIELD_CARE},
+      {SAFEGUARD_STEP_CARE_ENDED, SAFEGUARD_CASE_FIELD_CARE_ENDED},
+      {SAFEGUARD_STEP_CLOSED, SAFEGUARD_CASE_FIELD_CLOSURE},
+  };
+  g_autofree char *small = g_ascii_strdown (name, -1);
+  g_auto (GStrv) words = g_strsplit_set (small, " _-/", -1);
+  g_autoptr (GString) said = g_string_new (NULL);
+  gboolean is_day = FALSE;
+
+  for (guint i = 0; words[i] != NULL; i++)
+    if (strcmp (words[i], "date") == 0 || strcmp (words[i], "day") == 0)
+      is_day = TRUE;
+    else if (*words[i] != '\0' && strcmp (words[i], "actual") != 0 && strcmp (words[i], "of") != 0)
+      g_string_append_printf (said, "%s%s", said->len > 0 ? "-" : "", words[i]);
+
+  const SafeguardStepEntry *entry = is_day ? safeguard_step_find (said->str) : NULL;
+
+  for (guint i = 0; entry != NULL && i < G_N_ELEMENTS (steps); i++)
+    if (steps[i].step == entry->step)
+      return steps[i].field;
+
+  return SAFEGUARD_CASE_N_FIELDS;
+}
+
+/* Letters and digits alone. */
+char *
+safeguard_case_name_strip (const char *name)
+{
+  char *bare = g_new (char, strlen (name) + 1);
   gsize n = 0;
 
   for (const char *c = name; *c != '\0'; c++)
     if (g_ascii_isalnum (*c))
       bare[n++] = g_ascii_tolower (*c);
   bare[n] = '\0';
-  for (guint i = 0; i < SAFEGUARD_CASE_N_FIELDS; i++)
-    if (g_strv_contains (fields[i].called, bare))
-      return (SafeguardCaseField)i;
 
-  return SAFEGUARD_CASE_N_FIELDS;
+  return bare;
+}
+
+gboolean
+safeguard_case_name_is (const char *name, const char *other)
+{
+  g_autofree char *bare = safeguard_case_name_strip (name),
+                  *bare_other = safeguard_case_name_strip (other);
+
+  return *bare != '\0' ? strcmp (bare, bare_other) == 0 : strcmp (name, other) == 0;
+}
+
+SafeguardCaseField
+safeguard_case_field_find_ranked (const char *name, guint *rank)
+{
+  g_autofree char *bare = safeguard_case_name_strip (name);
+
+  for (guint i = 0; i < SAFEGUARD_CASE_N_FIELDS; i++)
+    for (*rank = 0; fields[i].called[*rank] != NULL; (*rank)++)
+      if (strcmp (fields[i].called[*rank], bare) == 0)
+        return (SafeguardCaseField)i;
+  *rank = G_MAXUINT;
+
+  return find_step (name);
+}
+
+SafeguardCaseField
+safeguard_case_field_find (const char *name)
+{
+  guint rank;
+
+  return safeguard_case_field_find_ranked (name, &rank);
 }
 
 SafeguardCaseSays
@@ -175,47 +303,26 @@ safeguard_case_field_get_name (SafeguardCaseField field)
   return fields[field].name;
 }
 
-/* --- values */
-
-/* The number that @n digits write; G_MAXUINT if one is none. */
-static guint
-read_digits (const char *text, guint n)
+gboolean
+safeguard_case_field_is_holder (SafeguardCaseField field)
 {
-  guint number = 0;
-
-  for (guint i = 0; i < n; i++)
-    {
-      if (!g_ascii_isdigit (text[i]))
-        return G_MAXUINT;
-      number = 10 * number + (guint)(text[i] - '0');
-    }
-
-  return number;
+  return field == SAFEGUARD_CASE_FIELD_TEAM || field == SAFEGUARD_CASE_FIELD_WORKER;
 }
+
+gboolean
+safeguard_case_field_is_event (SafeguardCaseField field)
+{
+  return field != SAFEGUARD_CASE_N_FIELDS && field != SAFEGUARD_CASE_FIELD_CHILD
+         && field != SAFEGUARD_CASE_FIELD_BIRTH && field != SAFEGUARD_CASE_FIELD_DEATH
+         && field != SAFEGUARD_CASE_FIELD_LEGAL_STATUS && !safeguard_case_field_is_holder (field);
+}
+
+/* --- values */
 
 gboolean
 safeguard_case_day_read (const char *text, gsize length, SafeguardDayNumber *out)
 {
-  guint year = G_MAXUINT, month = 0, day = 0;
-
-  if (length >= 10 && text[4] == '-' && text[7] == '-' && (length == 10 || text[10] == 'T'))
-    {
-      year = read_digits (text, 4);
-      month = read_digits (text + 5, 2);
-      day = read_digits (text + 8, 2);
-    }
-  else if (length == 10 && text[2] == '/' && text[5] == '/')
-    {
-      year = read_digits (text + 6, 4);
-      month = read_digits (text + 3, 2);
-      day = read_digits (text, 2);
-    }
-  if (year <= 9999 && month <= 12 && day <= 31)
-    return safeguard_day_number_from_ymd (year, month, day, out);
-
-  g_autofree char *written = g_strndup (text, length);
-
-  return safeguard_day_number_parse (g_strstrip (written), NULL, out, NULL);
+  return safeguard_cell_read_day (text, length, FALSE, out);
 }
 
 gboolean

@@ -3,7 +3,7 @@
 
 /* What no file has a place for is not known. It must not look as if it had never been done. */
 
-#define BIT(field) (1u << SAFEGUARD_CASE_FIELD_##field)
+#define BIT(field) SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_##field)
 
 /* A census that says nothing of one of these says that it has not happened. */
 #define OF_THE_CENSUS                                                                              \
@@ -12,8 +12,8 @@
 
 static const struct
 {
-  guint32 from; /* any of these fields begins it */
-  guint32 done; /* and any of these ends it */
+  guint64 from; /* any of these fields begins it */
+  guint64 done; /* and any of these ends it */
   const char *name;
 } things[] = {
     [SAFEGUARD_CASE_KNOWS_ASSESSMENTS]
@@ -37,7 +37,7 @@ void
 safeguard_case_rows_have_field (SafeguardCaseRows *self, SafeguardCaseField field)
 {
   if (field != SAFEGUARD_CASE_N_FIELDS)
-    self->fields |= 1u << field;
+    self->fields |= SAFEGUARD_CASE_BIT (field);
 }
 
 void

@@ -10,7 +10,8 @@ safeguard_case_rows_read_workbook (SafeguardCaseRows *self,
                                    GBytes *bytes,
                                    GError **error)
 {
-  g_autoptr (SafeguardCaseWorkbook) workbook = safeguard_case_workbook_open (name, bytes, error);
+  g_autoptr (SafeguardCaseWorkbook) workbook
+      = safeguard_case_workbook_open (name, bytes, self, error);
   SafeguardDayNumber day_0 = self->day_0;
   gboolean done = workbook != NULL;
 

@@ -208,6 +208,8 @@ read_all (SafeguardCaseMarkup *self, GInputStream *stream)
       memmove (chunk, chunk + whole, kept);
       if (self->reader->watch != NULL)
         self->reader->watch (self, (gsize)n);
+      if (self->error != NULL)
+        return;
     }
   if (n == 0 && kept > 0)
     refuse_character (self);

@@ -29,6 +29,7 @@ typedef struct
 {
   guint32 numerators[SAFEGUARD_MEASURE_N];
   guint32 denominators[SAFEGUARD_MEASURE_N];
+  guint32 left_out[SAFEGUARD_MEASURE_N]; /* that somebody would look for in it */
 } SafeguardTally;
 
 static inline void
@@ -44,8 +45,12 @@ typedef struct
   const char *id;      /* "assessments-in-45-days"; of a reading, what it is of the other */
   const char *name;    /* as people say it */
   const char *of;      /* what is counted, in words */
+  const char *without; /* what is left out, as in "5 more are overdue"; NULL: nothing is */
   gboolean is_reading; /* of the last one above that is none */
   gboolean published;  /* the Department for Education publishes a figure that is counted so */
 } SafeguardMeasureEntry;
+
+/* SAFEGUARD_MEASURE_N if no measure has this id. */
+SafeguardMeasureKind safeguard_measure_find (const char *id);
 
 extern const SafeguardMeasureEntry safeguard_measure_entries[SAFEGUARD_MEASURE_N];

@@ -9,7 +9,7 @@ typedef struct
   GInputStream parent_instance;
   const char *name;
   zip_file_t *file;
-  guint64 *left;
+  SafeguardCaseUnpacking *unpacking;
   gboolean is_over; /* whoever reads in pieces asks once more, and would get what comes behind */
 } SafeguardCasePart;
 
@@ -24,13 +24,16 @@ safeguard_case_part_read (
 {
   SafeguardCasePart *self = (SafeguardCasePart *)stream;
   zip_int64_t n = zip_fread (self->file, buffer, count);
+  SafeguardCaseUnpacking *all = self->unpacking;
   SafeguardPlace place = {self->name, 0, 0, NULL};
 
-  self->is_over = self->is_over || (n >= 0 && (guint64)n > *self->left);
+  self->is_over = self->is_over || (n >= 0 && (guint64)n > all->left);
   if (n >= 0 && !self->is_over)
     {
-      *self->left -= (guint64)n;
-      return (gssize)n;
+      gsize read = (gsize)((guint64)n * all->packed / MAX (all->unpacked, 1));
+
+      all->left -= (guint64)n;
+      return safeguard_case_rows_go_on (all->rows, read, error) ? (gssize)n : -1;
     }
   if (!self->is_over)
     safeguard_error_set (error, SAFEGUARD_ERROR_MALFORMED_TEXT, &place, NULL,
@@ -66,13 +69,13 @@ safeguard_case_part_init (SafeguardCasePart *self)
 }
 
 GInputStream *
-safeguard_case_part_new (const char *name, zip_file_t *file, guint64 *left)
+safeguard_case_part_new (const char *name, zip_file_t *file, SafeguardCaseUnpacking *unpacking)
 {
   SafeguardCasePart *self = g_object_new (safeguard_case_part_get_type (), NULL);
 
   self->name = name;
   self->file = file;
-  self->left = left;
+  self->unpacking = unpacking;
 
   return G_INPUT_STREAM (self);
 }

@@ -3,10 +3,17 @@
 
 #include <string.h>
 
+#include "safeguard-error-private.h"
 #include "safeguard-issue-private.h"
 
 /* Of the issues that are kept; the others are counted. */
 #define MAX_TOLD 1000
+
+static void
+fault_clear (gpointer data)
+{
+  g_object_unref (((SafeguardCaseFault *)data)->issue);
+}
 
 static void
 file_free (gpointer data)
@@ -27,12 +34,18 @@ safeguard_case_rows_new (const char *by)
   self->texts = g_string_chunk_new (64 * 1024);
   self->places = g_hash_table_new (g_str_hash, g_str_equal);
   self->ids = g_ptr_array_new ();
+  self->children = g_array_new (FALSE, TRUE, sizeof (SafeguardCaseChild));
   self->rows = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseRow));
-  self->issues = g_ptr_array_new_with_free_func (g_object_unref);
+  self->faults = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseFault));
+  g_array_set_clear_func (self->faults, fault_clear);
   self->files = g_ptr_array_new_with_free_func (file_free);
+  self->holders = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free);
   self->by = g_strdup (by);
+  self->names = g_ptr_array_new ();
+  self->marks = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseMark));
   self->groups = g_array_new (FALSE, TRUE, sizeof (char *));
   safeguard_day_number_from_ymd (1899, 12, 30, &self->day_0);
+  safeguard_day_number_from_ymd (1980, 1, 1, &self->first_day);
 
   return self;
 }
@@ -45,18 +58,22 @@ safeguard_case_rows_free (SafeguardCaseRows *self)
 
   g_hash_table_unref (self->places);
   g_ptr_array_unref (self->ids);
+  g_array_unref (self->children);
   g_array_unref (self->rows);
-  g_ptr_array_unref (self->issues);
+  g_array_unref (self->faults);
   g_ptr_array_unref (self->files);
+  g_hash_table_unref (self->holders);
   g_array_unref (self->groups);
+  g_ptr_array_unref (self->names);
+  g_array_unref (self->marks);
   g_string_chunk_free (self->texts);
   g_free (self->authority);
   g_free (self->by);
   g_free (self);
 }
 
-guint32
-safeguard_case_rows_get_child (SafeguardCaseRows *self, const char *id)
+static guint32
+find_or_add (SafeguardCaseRows *self, const char *id)
 {
   gpointer place = g_hash_table_lookup (self->places, id);
   char *kept;
@@ -65,9 +82,32 @@ safeguard_case_rows_get_child (SafeguardCaseRows *self, const char *id)
     return GPOINTER_TO_UINT (place) - 1;
   kept = g_string_chunk_insert (self->texts, id);
   g_ptr_array_add (self->ids, kept);
+  g_array_set_size (self->children, self->ids->len);
   g_hash_table_insert (self->places, kept, GUINT_TO_POINTER (self->ids->len));
 
   return self->ids->len - 1;
+}
+
+/* An id is one child's within an authority. The same id in the return of another has that one's
+ * number behind it. */
+guint32
+safeguard_case_rows_get_child (SafeguardCaseRows *self, const char *id)
+{
+  guint32 place = find_or_add (self, id);
+  SafeguardCaseChild *child = &g_array_index (self->children, SafeguardCaseChild, place);
+
+  if (self->reading == 0 || child->authority == self->reading)
+    return place;
+  if (child->authority != 0)
+    {
+      g_autofree char *other = g_strdup_printf ("%s (authority %u)", id, self->reading);
+
+      place = find_or_add (self, other);
+      child = &g_array_index (self->children, SafeguardCaseChild, place);
+    }
+  child->authority = (guint16)self->reading;
+
+  return place;
 }
 
 void
@@ -81,14 +121,39 @@ safeguard_case_rows_set_group (SafeguardCaseRows *self, guint32 child, const cha
 }
 
 void
-safeguard_case_rows_tell (
-    SafeguardCaseRows *self, SafeguardError code, const char *file, guint line, const char *message)
+safeguard_case_rows_tell (SafeguardCaseRows *self,
+                          const SafeguardCaseSpot *spot,
+                          SafeguardCaseField field,
+                          SafeguardCaseCost cost,
+                          SafeguardError code,
+                          const char *message)
 {
-  SafeguardPlace place = {file, line, 0, NULL};
+  SafeguardPlace place
+      = {spot->file, spot->line, 0, field != SAFEGUARD_CASE_N_FIELDS ? self->called[field] : NULL};
+  SafeguardCaseFault fault = {NULL, spot->row, cost};
 
-  if (self->n_told++ < MAX_TOLD)
-    g_ptr_array_add (self->issues, safeguard_issue_new (code, SAFEGUARD_ISSUE_SEVERITY_WARNING,
-                                                        &place, NULL, message));
+  self->told_line = spot->line;
+  self->n_left_out += cost == SAFEGUARD_CASE_COSTS_ROW ? 1 : 0;
+  if (self->n_told++ >= MAX_TOLD)
+    return;
+  fault.issue = safeguard_issue_new (code, SAFEGUARD_ISSUE_SEVERITY_WARNING, &place, NULL, message);
+  g_array_append_val (self->faults, fault);
+}
+
+void
+safeguard_case_rows_tell_unread (SafeguardCaseRows *self,
+                                 const SafeguardCaseSpot *spot,
+                                 SafeguardCaseField field)
+{
+  gboolean is_day = safeguard_case_field_says (field) == SAFEGUARD_CASE_SAYS_DAY;
+  g_autofree char *message
+      = g_strconcat (safeguard_case_field_get_name (field),
+                     is_day ? " has no day that can be read" : " cannot be read",
+                     ", and is taken as not recorded", NULL);
+
+  safeguard_case_rows_tell (self, spot, field, SAFEGUARD_CASE_COSTS_VALUE,
+                            is_day ? SAFEGUARD_ERROR_IMPOSSIBLE_DATE : SAFEGUARD_ERROR_WRONG_VALUE,
+                            message);
 }
 
 SafeguardCaseFile *
@@ -102,6 +167,18 @@ safeguard_case_rows_add_file (SafeguardCaseRows *self, const char *name, const c
   g_ptr_array_add (self->files, file);
 
   return file;
+}
+
+gboolean
+safeguard_case_rows_go_on (SafeguardCaseRows *self, gsize read, GError **error)
+{
+  read = MIN (read, self->untold);
+  self->untold -= read;
+  if (self->watch == NULL || self->watch (read, self->watch_data))
+    return TRUE;
+  safeguard_error_set (error, SAFEGUARD_ERROR_STOPPED, NULL, NULL, "the reading was stopped");
+
+  return FALSE;
 }
 
 /* --- frames */
@@ -124,6 +201,18 @@ read_count (const char *text, SafeguardDayNumber *out)
   return TRUE;
 }
 
+/* The codes of an agreed series of short breaks, which may stand in a longer text. */
+static gboolean
+is_of_short_breaks (const char *text)
+{
+  for (const char *c = text; *c != '\0'; c++)
+    if ((c == text || !g_ascii_isalnum (c[-1])) && (*c == 'V' || *c == 'v')
+        && (c[1] == '3' || c[1] == '4') && !g_ascii_isalnum (c[2]))
+      return TRUE;
+
+  return FALSE;
+}
+
 gboolean
 safeguard_case_frame_set (SafeguardCaseFrame *self,
                           SafeguardCaseField field,
@@ -133,8 +222,12 @@ safeguard_case_frame_set (SafeguardCaseFrame *self,
   SafeguardDayNumber *value = &self->days[field];
   gboolean known = TRUE;
 
-  self->has |= 1u << field;
+  self->has |= SAFEGUARD_CASE_BIT (field);
   *value = 0;
+  if (field == SAFEGUARD_CASE_FIELD_CARE_EPISODE_BEGAN_WITH)
+    self->codes[0][0] = '\0';
+  else if (field == SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED_WITH)
+    self->codes[1][0] = '\0';
   if (length == 0)
     return TRUE;
   switch (safeguard_case_field_says (field))
@@ -148,7 +241,10 @@ safeguard_case_frame_set (SafeguardCaseFrame *self,
       return read_count (text, value);
     case SAFEGUARD_CASE_SAYS_TEXT:
     default:
-      if (field != SAFEGUARD_CASE_FIELD_CHILD)
+      if (field == SAFEGUARD_CASE_FIELD_LEGAL_STATUS)
+        *value = is_of_short_breaks (text) ? 1 : 0;
+      if (field == SAFEGUARD_CASE_FIELD_CARE_EPISODE_BEGAN_WITH
+          || field == SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED_WITH)
         g_strlcpy (self->codes[field == SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED_WITH], text,
                    sizeof self->codes[0]);
       return TRUE;
@@ -158,7 +254,7 @@ safeguard_case_frame_set (SafeguardCaseFrame *self,
 static gboolean
 has (const SafeguardCaseFrame *frame, SafeguardCaseField field)
 {
-  return (frame->has & (1u << field)) != 0;
+  return (frame->has & SAFEGUARD_CASE_BIT (field)) != 0;
 }
 
 /* What stands under a field; 0 if nothing does. */
@@ -200,6 +296,8 @@ typedef struct
 /* What a frame can hold; each is there if its first day, or else its last, is recorded. */
 static const Pair pairs[] = {
     {SAFEGUARD_CASE_REFERRAL, SAFEGUARD_CASE_FIELD_REFERRAL, SAFEGUARD_CASE_FIELD_CLOSURE, 0},
+    {SAFEGUARD_CASE_REFERRAL, SAFEGUARD_CASE_FIELD_CASE, SAFEGUARD_CASE_FIELD_CLOSURE,
+     SAFEGUARD_CASE_LATEST},
     {SAFEGUARD_CASE_ASSESSMENT, SAFEGUARD_CASE_FIELD_ASSESSMENT,
      SAFEGUARD_CASE_FIELD_ASSESSMENT_COMPLETED, 0},
     {SAFEGUARD_CASE_NEED_PLAN, SAFEGUARD_CASE_FIELD_NEED_PLAN, SAFEGUARD_CASE_FIELD_NEED_PLAN_ENDED,
@@ -249,9 +347,13 @@ complete (SafeguardCaseRow *row, const SafeguardCaseFrame *frame)
     case SAFEGUARD_CASE_CARE:
       if (has (frame, SAFEGUARD_CASE_FIELD_LATEST_VISIT))
         row->says |= SAFEGUARD_CASE_VISITS_KNOWN;
+      if (get (frame, SAFEGUARD_CASE_FIELD_LEGAL_STATUS) != 0)
+        row->says |= SAFEGUARD_CASE_SHORT_BREAKS;
       break;
     case SAFEGUARD_CASE_CARE_EPISODE:
       row->says |= read_codes (frame);
+      if (get (frame, SAFEGUARD_CASE_FIELD_LEGAL_STATUS) != 0)
+        row->says |= SAFEGUARD_CASE_SHORT_BREAKS;
       break;
     case SAFEGUARD_CASE_ASSESSMENT:
     case SAFEGUARD_CASE_NEED_PLAN:
@@ -265,12 +367,59 @@ complete (SafeguardCaseRow *row, const SafeguardCaseFrame *frame)
     }
 }
 
+/* The longest that a child is known of before it is born. */
+#define DAYS_UNBORN 280
+
+/* Tells of what began long before the child was born, or after it died. */
+static void
+check_life (SafeguardCaseRows *self, const SafeguardCaseChild *child, const SafeguardCaseRow *row)
+{
+  const char *said = NULL;
+
+  if (row->from == 0)
+    return;
+  if (child->birth != 0 && row->from + DAYS_UNBORN < child->birth)
+    said = row->kind == SAFEGUARD_CASE_REFERRAL
+               ? "8606: a referral is dated more than 40 weeks before the birth of the child, and "
+                 "counts as it stands"
+               : "a day lies more than 40 weeks before the birth of the child, and counts as it "
+                 "stands";
+  else if (child->death != 0 && row->from > child->death)
+    said = row->kind == SAFEGUARD_CASE_REFERRAL
+               ? "8555Q: a referral is dated after the death of the child, who is judged as living"
+               : "something began after the death of the child, who is judged as living";
+  if (said != NULL)
+    safeguard_case_rows_tell (self, &self->spot, SAFEGUARD_CASE_N_FIELDS,
+                              SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, said);
+}
+
+/* Whether a place for a day is there, and none has one. */
+static gboolean
+says_nothing (const SafeguardCaseFrame *frame)
+{
+  gboolean found = FALSE;
+
+  for (guint i = 0; i < G_N_ELEMENTS (pairs); i++)
+    {
+      found |= has (frame, pairs[i].from);
+      if (get (frame, pairs[i].from) != 0)
+        return FALSE;
+    }
+
+  return found;
+}
+
 void
 safeguard_case_rows_add_frame (SafeguardCaseRows *self,
                                const SafeguardCaseFrame *frame,
                                guint32 child,
                                guint16 episode)
 {
+  SafeguardCaseChild *known = &g_array_index (self->children, SafeguardCaseChild, child);
+  guint before = self->rows->len;
+
+  known->birth = MAX (known->birth, get (frame, SAFEGUARD_CASE_FIELD_BIRTH));
+  known->death = MAX (known->death, get (frame, SAFEGUARD_CASE_FIELD_DEATH));
   for (guint i = 0; i < G_N_ELEMENTS (pairs); i++)
     {
       const Pair *pair = &pairs[i];
@@ -278,7 +427,10 @@ safeguard_case_rows_add_frame (SafeguardCaseRows *self,
       SafeguardDayNumber to = pair->to != SAFEGUARD_CASE_N_FIELDS ? get (frame, pair->to) : 0;
       SafeguardCaseRow row = {child, episode, (guint8)pair->kind, pair->says, from, to, 0};
 
-      if (from == 0 && to == 0)
+      /* What ended without a beginning is known of these two alone. */
+      if (from == 0
+          && (to == 0
+              || (pair->kind != SAFEGUARD_CASE_ASSESSMENT && pair->kind != SAFEGUARD_CASE_ENQUIRY)))
         continue;
       /* A conference without an enquiry is that of a child who moved in with a plan. */
       if (from == 0 && pair->kind == SAFEGUARD_CASE_ENQUIRY)
@@ -289,5 +441,19 @@ safeguard_case_rows_add_frame (SafeguardCaseRows *self,
         }
       complete (&row, frame);
       g_array_append_val (self->rows, row);
+      if (row.kind == SAFEGUARD_CASE_PLAN || row.kind == SAFEGUARD_CASE_CARE_EPISODE
+          || row.kind == SAFEGUARD_CASE_MOVED_IN)
+        {
+          SafeguardCaseMark mark = {self->rows->len - 1, self->spot.line, self->spot.row};
+
+          g_array_append_val (self->marks, mark);
+        }
+      check_life (self, known, &row);
     }
+  /* A day that cannot be read was told of. */
+  if (self->rows->len == before && self->spot.row != 0 && self->told_line != self->spot.line
+      && says_nothing (frame))
+    safeguard_case_rows_tell (self, &self->spot, SAFEGUARD_CASE_N_FIELDS,
+                              SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_MISSING_KEY,
+                              "a row has no day, and nothing of it can be judged");
 }

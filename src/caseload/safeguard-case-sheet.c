@@ -23,6 +23,7 @@ typedef struct
   guint at;          /* the column of the cell that is read */
   guint64 n_cells;
   char type; /* of that cell: 's' is the number of a shared text */
+  gboolean is_formula;
 } Sheet;
 
 /* The column of "AB12"; 0 if it names none. */
@@ -88,6 +89,7 @@ begin_cell (Sheet *self, const char *place, const char *type)
 
   self->at = column > self->at ? column : self->at + 1;
   self->type = type == NULL || strcmp (type, "n") == 0 ? 'n' : strcmp (type, "s") == 0 ? 's' : 't';
+  self->is_formula = FALSE;
   g_string_truncate (self->cell.text, 0);
 }
 
@@ -98,6 +100,9 @@ say (const Sheet *self)
   guint64 number;
   double value;
 
+  /* A formula of texts may come to an empty one. */
+  if (self->is_formula && self->type == 'n' && self->cell.text->len == 0)
+    return g_strdup (SAFEGUARD_CASE_NOT_CALCULATED);
   if (self->type == 's')
     return g_ascii_string_to_unsigned (self->cell.text->str, 10, 0, G_MAXUINT32, &number, NULL)
                ? g_strdup (safeguard_case_workbook_get_text (self->workbook, number))
@@ -123,20 +128,28 @@ refuse_text (Sheet *self)
   safeguard_case_markup_stop (&self->cell.markup, error);
 }
 
+void
+safeguard_case_sheet_add_text (GString *csv, const char *text)
+{
+  gsize before = csv->len, length = strlen (text), most = 2 * length + 2;
+
+  g_string_set_size (csv, before + most);
+  g_string_set_size (csv, before + csv_write (csv->str + before, most, text, length));
+  for (char *c = csv->str + before; *c != '\0'; c++)
+    if (g_ascii_iscntrl (*c))
+      *c = ' ';
+}
+
 static void
 end_cell (Sheet *self)
 {
   g_autofree char *text = say (self);
-  gsize length = text != NULL ? strlen (text) : 0, before = self->csv->len, n_marks = 2;
+  gsize length = text != NULL ? strlen (text) : 0, n_marks = 2;
 
   if (text == NULL && self->cell.text->len > 0)
     refuse_text (self);
   for (gsize i = 0; i < length; i++)
-    {
-      if (g_ascii_iscntrl (text[i]))
-        text[i] = ' ';
-      n_marks += text[i] == '"' ? 1 : 0;
-    }
+    n_marks += text[i] == '"' ? 1 : 0;
   if (length == 0 || !count (self, length + n_marks + self->at - self->column))
     return;
   self->n_cells += self->at - self->column;
@@ -147,10 +160,7 @@ end_cell (Sheet *self)
     }
   for (self->column = MAX (self->column, 1); self->column < self->at; self->column++)
     g_string_append_c (self->csv, ',');
-  before = self->csv->len;
-  g_string_set_size (self->csv, before + 2 * length + 2);
-  g_string_set_size (self->csv,
-                     before + csv_write (self->csv->str + before, 2 * length + 2, text, length));
+  safeguard_case_sheet_add_text (self->csv, text);
 }
 
 static void
@@ -164,7 +174,10 @@ on_begin (SafeguardCaseMarkup *markup, const char *name, SafeguardCaseAttributes
     begin_cell (self, safeguard_case_attributes_get (attributes, "r"),
                 safeguard_case_attributes_get (attributes, "t"));
   else
-    safeguard_case_cell_text_begin (&self->cell, name);
+    {
+      self->is_formula = self->is_formula || strcmp (name, "f") == 0;
+      safeguard_case_cell_text_begin (&self->cell, name);
+    }
 }
 
 static void
@@ -187,6 +200,9 @@ safeguard_case_workbook_read_sheet (SafeguardCaseWorkbook *workbook,
   g_autoptr (GString) value = g_string_new (NULL);
   g_autoptr (GString) csv = g_string_new (NULL);
   Sheet self = {{{.reader = &reader}, .text = value}, workbook, csv};
+
+  if (sheet->csv != NULL)
+    return g_bytes_ref (sheet->csv);
 
   return safeguard_case_workbook_read_part (workbook, sheet->part, &self.cell.markup, error)
              ? g_string_free_to_bytes (g_steal_pointer (&csv))

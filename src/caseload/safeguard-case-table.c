@@ -3,9 +3,10 @@
 
 #include <string.h>
 
+#include "safeguard-cell-private.h"
 #include "safeguard-error-private.h"
-#include "safeguard-extract-private.h"
 #include "safeguard-issue-private.h"
+#include "safeguard-month-first-private.h"
 
 /* A table: the files of the looked-after return, the lists of Annex A, or a council's own. Its
  * columns are known by their names. */
@@ -22,61 +23,66 @@ typedef struct
   GArray *fields;                   /* of SafeguardCaseField, by column */
   int group;                        /* the column of --by; -1: there is none */
   int child;
+  gboolean counts;  /* it tells what happened to the children */
+  int team, worker; /* -1: there is no such column */
+  SafeguardMonthFirst month_first;
 } Columns;
 
 static void
 columns_clear (Columns *self)
 {
   g_clear_pointer (&self->fields, g_array_unref);
+  safeguard_month_first_clear (&self->month_first);
 }
 
-static gboolean
-is_group (const char *name, const char *by)
-{
-  return by != NULL && g_ascii_strcasecmp (name, by) == 0;
-}
-
-/* How many columns of a row have a name that is known, if the id of a child is among them. */
+/* How many columns of a row have a name that is known, if the id of a child is among them. Of two
+ * for one field the one that is named more exactly has it: Case ID stands beside Child ID, and the
+ * number of a referral beside its day. */
 static guint
-read_names (Columns *self, const SafeguardExtractRow *row, const char *by)
+read_names (Columns *self, const SafeguardExtractRow *row)
 {
-  guint32 seen = 0;
-  guint n = 0;
+  guint places[SAFEGUARD_CASE_N_FIELDS], ranks[SAFEGUARD_CASE_N_FIELDS];
+  const SafeguardCaseField none = SAFEGUARD_CASE_N_FIELDS;
+  guint64 seen = 0;
+  guint n = 0, rank;
 
   g_array_set_size (self->fields, 0);
-  self->child = self->group = -1;
+  self->group = -1;
   for (guint i = 0; i < row->n_held; i++)
     {
-      SafeguardCaseField field = safeguard_case_field_find (safeguard_extract_field (row, i));
+      const char *name = safeguard_extract_field (row, i);
+      SafeguardCaseField field = safeguard_case_field_find_ranked (name, &rank);
 
-      if (field != SAFEGUARD_CASE_N_FIELDS && (seen & (1u << field)) != 0)
-        field = SAFEGUARD_CASE_N_FIELDS;
-      if (field != SAFEGUARD_CASE_N_FIELDS)
-        {
-          seen |= 1u << field;
-          n++;
-        }
-      if (field == SAFEGUARD_CASE_FIELD_CHILD)
-        self->child = (int)i;
-      if (is_group (safeguard_extract_field (row, i), by))
-        self->group = (int)i;
-      g_array_append_val (self->fields, field);
+      g_array_append_val (self->fields, none);
+      if (field == none || ((seen & SAFEGUARD_CASE_BIT (field)) != 0 && rank >= ranks[field]))
+        continue;
+      if ((seen & SAFEGUARD_CASE_BIT (field)) != 0)
+        g_array_index (self->fields, SafeguardCaseField, places[field]) = none;
+      else
+        n++;
+      seen |= SAFEGUARD_CASE_BIT (field);
+      places[field] = i;
+      ranks[field] = rank;
+      g_array_index (self->fields, SafeguardCaseField, i) = field;
     }
+  if ((seen & SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_CHILD)) == 0)
+    return 0;
+  self->child = (int)places[SAFEGUARD_CASE_FIELD_CHILD];
 
-  return self->child >= 0 ? n : 0;
+  return n;
 }
 
 /* Columns by which a list is about something else, though its others have names that are known: the
  * assessments of early help, and those who adopt. */
 static const char *const of_others[]
-    = {"Organisation completing assessment", "Individual adopter identifier", NULL};
+    = {"organisationcompletingassessment", "individualadopteridentifier", NULL};
 
 static gboolean
 is_of_others (const SafeguardExtractRow *names)
 {
   for (guint i = 0; i < names->n_held; i++)
     for (guint j = 0; of_others[j] != NULL; j++)
-      if (g_ascii_strcasecmp (safeguard_extract_field (names, i), of_others[j]) == 0)
+      if (safeguard_case_name_is (safeguard_extract_field (names, i), of_others[j]))
         return TRUE;
 
   return FALSE;
@@ -90,22 +96,34 @@ forget_names (Columns *self)
       g_array_index (self->fields, SafeguardCaseField, i) = SAFEGUARD_CASE_N_FIELDS;
 }
 
+static guint
+read_names_at (Columns *self, const SafeguardExtract *extract, guint place)
+{
+  const SafeguardExtractRow *row = place < safeguard_extract_get_n_rows (extract)
+                                       ? safeguard_extract_get_row (extract, place)
+                                       : NULL;
+
+  return row != NULL && row->fault == NULL ? read_names (self, row) : 0;
+}
+
 /* FALSE if no row names the id of a child. */
 static gboolean
-find_names (Columns *self, const SafeguardExtract *extract, const char *by)
+find_names (Columns *self, const SafeguardExtract *extract)
 {
-  guint n_rows = MIN (safeguard_extract_get_n_rows (extract), MAX_ABOVE);
-
-  for (guint i = 0; i < n_rows; i++)
+  for (guint i = 0; i < MAX_ABOVE; i++)
     {
-      const SafeguardExtractRow *row = safeguard_extract_get_row (extract, i);
+      guint n = read_names_at (self, extract, i), below = 0;
 
-      if (row->fault != NULL || read_names (self, row, by) == 0)
+      if (n == 0)
         continue;
-      if (is_of_others (row))
-        forget_names (self);
-      self->names = row;
+      /* Above the names may stand what several of them have in common. */
+      for (; (below = read_names_at (self, extract, i + 1)) > n; i++)
+        n = below;
+      read_names_at (self, extract, i);
+      self->names = safeguard_extract_get_row (extract, i);
       self->place = i;
+      if (is_of_others (self->names))
+        forget_names (self);
       return TRUE;
     }
 
@@ -120,7 +138,7 @@ count_columns (const Columns *self)
 
 /* The delimiter by which the most columns are found. */
 static char
-find_delimiter (const char *name, const char *text, gsize length, const char *by)
+find_delimiter (const char *name, const char *text, gsize length)
 {
   static const char delimiters[] = ",;\t|";
   char best = ',';
@@ -132,7 +150,7 @@ find_delimiter (const char *name, const char *text, gsize length, const char *by
           = safeguard_extract_read (name, text, MIN (length, SAMPLE), "UTF-8", *c, NULL);
       Columns columns = {.fields = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseField))};
 
-      if (extract != NULL && find_names (&columns, extract, by) && count_columns (&columns) > most)
+      if (extract != NULL && find_names (&columns, extract) && count_columns (&columns) > most)
         {
           most = count_columns (&columns);
           best = *c;
@@ -153,122 +171,241 @@ is_empty (const SafeguardExtractRow *row)
   return TRUE;
 }
 
+/* --- values */
+
 static void
-tell_field (SafeguardCaseRows *self, const char *name, guint line, SafeguardCaseField field)
+tell_not_calculated (SafeguardCaseRows *self,
+                     const SafeguardCaseSpot *spot,
+                     SafeguardCaseField field,
+                     SafeguardCaseCost cost)
 {
-  g_autofree char *message = g_strdup_printf ("%s cannot be read, and is taken as not recorded",
-                                              safeguard_case_field_get_name (field));
+  g_autofree char *message = g_strconcat (
+      safeguard_case_field_get_name (field), " is a formula that was never calculated, and ",
+      cost == SAFEGUARD_CASE_COSTS_ROW       ? "the row is left out"
+      : cost == SAFEGUARD_CASE_COSTS_NOTHING ? "is taken as it is written"
+                                             : "is taken as not recorded",
+      ": open the workbook in Excel, save it, and read it again", NULL);
 
-  safeguard_case_rows_tell (self,
-                            safeguard_case_field_says (field) == SAFEGUARD_CASE_SAYS_DAY
-                                ? SAFEGUARD_ERROR_IMPOSSIBLE_DATE
-                                : SAFEGUARD_ERROR_WRONG_VALUE,
-                            name, line, message);
+  safeguard_case_rows_tell (self, spot, field, cost, SAFEGUARD_ERROR_WRONG_VALUE, message);
 }
 
-/* The text without the blanks around it. */
-static const char *
-trim (const char *text, gsize *length)
-{
-  while (g_ascii_isspace (*text))
-    text++;
-  *length = strlen (text);
-  while (*length > 0 && g_ascii_isspace (text[*length - 1]))
-    (*length)--;
-
-  return text;
-}
-
-/* A day without its look: 45327 is 5 February 2024. */
 static gboolean
-read_number_of_day (const SafeguardCaseRows *self,
-                    const char *text,
-                    gsize length,
-                    SafeguardDayNumber *out)
+read_day (const SafeguardCaseRows *self,
+          const SafeguardCell *cell,
+          gboolean month_first,
+          SafeguardDayNumber *out)
 {
-  const char *digits = "0123456789";
-
-  if (length < 5 || strspn (text, digits) != 5 || (length > 5 && text[5] != '.'))
-    return FALSE;
-  *out = self->day_0 + (SafeguardDayNumber)g_ascii_strtoull (text, NULL, 10);
-
-  return TRUE;
+  return safeguard_cell_read_number_of_day (cell->text, cell->length, self->day_0, out)
+         || safeguard_cell_read_day (cell->text, cell->length, month_first, out);
 }
 
 /* FALSE if the text is nothing that the field can say. */
 static gboolean
-take_field (const SafeguardCaseRows *self,
-            SafeguardCaseFrame *frame,
-            SafeguardCaseField field,
-            const char *text)
+set_field (const SafeguardCaseRows *self,
+           SafeguardCaseFrame *frame,
+           SafeguardCaseField field,
+           const SafeguardCell *cell,
+           gboolean month_first)
 {
-  SafeguardDayNumber day;
-  gsize length;
+  SafeguardDayNumber day = 0;
+  gboolean good;
 
-  text = trim (text, &length);
-  /* What a formula found nothing for. */
-  if (length == 4 && strncmp (text, "#N/A", 4) == 0)
-    length = 0;
-  if (!safeguard_case_frame_set (frame, field, text, length))
+  if (safeguard_case_field_says (field) == SAFEGUARD_CASE_SAYS_DAY)
     {
-      if (safeguard_case_field_says (field) != SAFEGUARD_CASE_SAYS_DAY
-          || !read_number_of_day (self, text, length, &day))
-        return FALSE;
-      frame->days[field] = day;
+      good = cell->length == 0 || read_day (self, cell, month_first, &day);
+      safeguard_case_frame_set (frame, field, "", 0);
+      frame->days[field] = good ? day : 0;
+      return good;
     }
 
+  gsize length = safeguard_cell_measure_whole (cell->text, cell->length);
+  g_autofree char *text = g_strndup (cell->text, length);
+
+  return safeguard_case_frame_set (frame, field, text, length);
+}
+
+static void
+take_field (SafeguardCaseRows *self,
+            SafeguardCaseFrame *frame,
+            const SafeguardCaseSpot *spot,
+            SafeguardCaseField field,
+            const char *text,
+            gboolean month_first)
+{
+  SafeguardCell cell = safeguard_cell_read (text);
+
+  if (cell.kind == SAFEGUARD_CELL_NOT_CALCULATED && !safeguard_case_field_is_holder (field))
+    {
+      safeguard_case_frame_set (frame, field, "", 0);
+      tell_not_calculated (self, spot, field, SAFEGUARD_CASE_COSTS_VALUE);
+    }
+  else if (!set_field (self, frame, field, &cell, month_first))
+    safeguard_case_rows_tell_unread (self, spot, field);
+}
+
+/* --- rows */
+
+/* A line of dashes says nothing. */
+static gboolean
+says_more_than_marks (const SafeguardCell *cell)
+{
+  for (gsize i = 0; i < cell->length; i++)
+    if (g_ascii_isalnum (cell->text[i]) || (guchar)cell->text[i] >= 0x80)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* The first cell of a row that says something; NULL if none does. */
+static const char *
+find_first (const SafeguardExtractRow *row)
+{
+  for (guint i = 0; i < row->n_held; i++)
+    {
+      SafeguardCell cell = safeguard_cell_read (row->held[i]);
+
+      if (says_more_than_marks (&cell))
+        return row->held[i];
+    }
+
+  return NULL;
+}
+
+/* "Total", "Grand total: 312" */
+static gboolean
+is_total (const char *text)
+{
+  static const char *const totals[] = {"total", "totals", "grand total", "subtotal", "sub-total"};
+  SafeguardCell cell = safeguard_cell_read (text);
+
+  if (cell.length == 0 || strchr ("TtGgSs", cell.text[0]) == NULL)
+    return FALSE;
+  for (guint i = 0; i < G_N_ELEMENTS (totals); i++)
+    if (cell.length >= strlen (totals[i])
+        && g_ascii_strncasecmp (cell.text, totals[i], strlen (totals[i])) == 0
+        && (cell.length == strlen (totals[i]) || strchr (" :(", cell.text[strlen (totals[i])])))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* What reports have among and below their rows: sums, the names once more on each page, and a line
+ * that stands alone, such as the day of the report. */
+static gboolean
+is_no_child (const SafeguardCaseRows *self,
+             const Columns *columns,
+             const SafeguardExtractRow *row,
+             const SafeguardCell *id)
+{
+  const char *first = find_first (row);
+
+  if (first == NULL || is_total (first)
+      || strcmp (safeguard_extract_field (row, (guint)columns->child),
+                 self->called[SAFEGUARD_CASE_FIELD_CHILD])
+             == 0)
+    return TRUE;
+  if (columns->fields->len < 2 || memchr (id->text, ' ', id->length) == NULL)
+    return FALSE;
+  for (guint i = 0; i < row->n_held; i++)
+    if (row->held[i] != first && safeguard_cell_read (row->held[i]).length > 0)
+      return FALSE;
+
   return TRUE;
+}
+
+/* NULL if there is none. (transfer full) */
+static char *
+read_id (SafeguardCaseRows *self, const SafeguardCaseSpot *spot, const SafeguardCell *cell)
+{
+  /* No child is lost: what is written tells one row from another, if anything is. */
+  if (cell->kind == SAFEGUARD_CELL_NOT_CALCULATED)
+    {
+      gboolean is_written = cell->length > 1;
+
+      tell_not_calculated (self, spot, SAFEGUARD_CASE_FIELD_CHILD,
+                           is_written ? SAFEGUARD_CASE_COSTS_NOTHING : SAFEGUARD_CASE_COSTS_ROW);
+      return is_written ? g_strndup (cell->text, cell->length) : NULL;
+    }
+  if (!says_more_than_marks (cell) || cell->kind == SAFEGUARD_CELL_IS_ERROR)
+    {
+      safeguard_case_rows_tell (self, spot, SAFEGUARD_CASE_FIELD_CHILD, SAFEGUARD_CASE_COSTS_ROW,
+                                SAFEGUARD_ERROR_MALFORMED_ROW,
+                                "a row has no id of a child, and is left out");
+      return NULL;
+    }
+
+  gboolean is_shortened;
+  char *id = safeguard_cell_to_id (cell, &is_shortened);
+
+  if (is_shortened)
+    safeguard_case_rows_tell (self, spot, SAFEGUARD_CASE_FIELD_CHILD, SAFEGUARD_CASE_COSTS_NOTHING,
+                              SAFEGUARD_ERROR_WRONG_VALUE,
+                              "a spreadsheet has shortened the id of a child, which may now stand "
+                              "for several: save the column of ids as text");
+
+  return id;
+}
+
+static gboolean
+has_holders (const Columns *columns)
+{
+  return columns->team >= 0 || columns->worker >= 0;
 }
 
 /* FALSE if the row has no child. */
 static gboolean
 read_row (SafeguardCaseRows *self,
-          const char *name,
+          const SafeguardCaseSpot *spot,
           const Columns *columns,
           const SafeguardExtractRow *row)
 {
   SafeguardCaseFrame frame;
-  const char *id = safeguard_extract_field (row, (guint)columns->child);
-  g_autofree char *bare = g_strstrip (g_strdup (id));
+  SafeguardCell id = safeguard_cell_read (safeguard_extract_field (row, (guint)columns->child));
+  g_autofree char *bare = NULL;
   guint32 child;
 
-  if (row->fault != NULL || *bare == '\0')
+  if (row->fault != NULL)
     {
-      safeguard_case_rows_tell (self, SAFEGUARD_ERROR_MALFORMED_ROW, name, row->line,
-                                row->fault != NULL ? row->fault
-                                                   : "a row has no id of a child, and is left out");
+      safeguard_case_rows_tell (self, spot, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_ROW,
+                                SAFEGUARD_ERROR_MALFORMED_ROW, row->fault);
       return FALSE;
     }
-  child = safeguard_case_rows_get_child (self, bare);
+  bare = is_no_child (self, columns, row, &id) ? NULL : read_id (self, spot, &id);
+  if (bare == NULL)
+    return FALSE;
   safeguard_case_frame_clear (&frame);
   for (guint i = 0; i < MIN (row->n_fields, columns->fields->len); i++)
     {
       SafeguardCaseField field = g_array_index (columns->fields, SafeguardCaseField, i);
 
-      if (field != SAFEGUARD_CASE_N_FIELDS
-          && !take_field (self, &frame, field, safeguard_extract_field (row, i)))
-        tell_field (self, name, row->line, field);
+      if (field != SAFEGUARD_CASE_N_FIELDS && field != SAFEGUARD_CASE_FIELD_CHILD)
+        take_field (self, &frame, spot, field, safeguard_extract_field (row, i),
+                    safeguard_month_first_has (&columns->month_first, i));
     }
+  if (has_holders (columns))
+    safeguard_case_rows_take_holder (
+        self, bare, &frame,
+        columns->team >= 0 ? safeguard_extract_field (row, (guint)columns->team) : NULL,
+        columns->worker >= 0 ? safeguard_extract_field (row, (guint)columns->worker) : NULL);
+  if (!columns->counts)
+    return TRUE;
+  child = safeguard_case_rows_get_child (self, bare);
   if (columns->group >= 0 && (guint)columns->group < row->n_fields)
     safeguard_case_rows_set_group (self, child,
                                    safeguard_extract_field (row, (guint)columns->group));
-  safeguard_case_rows_check_frame (self, &frame, NULL, name, row->line);
+  safeguard_case_rows_check_frame (self, &frame, NULL, spot);
   safeguard_case_rows_add_frame (self, &frame, child, 0);
 
   return TRUE;
 }
 
-/* Whether a row can say more than that there is a child. */
+/* Whether a row can say more than that there is a child, and who works with it. */
 static gboolean
 has_use (const Columns *columns)
 {
   for (guint i = 0; i < columns->fields->len; i++)
-    {
-      SafeguardCaseField field = g_array_index (columns->fields, SafeguardCaseField, i);
-
-      if (field != SAFEGUARD_CASE_N_FIELDS && field != SAFEGUARD_CASE_FIELD_CHILD)
-        return TRUE;
-    }
+    if (safeguard_case_field_is_event (g_array_index (columns->fields, SafeguardCaseField, i)))
+      return TRUE;
 
   return columns->group >= 0;
 }
@@ -289,6 +426,8 @@ name_kind (const Columns *columns)
       {SAFEGUARD_CASE_FIELD_ENQUIRY, "list of section 47 enquiries"},
       {SAFEGUARD_CASE_FIELD_ASSESSMENT, "list of assessments"},
       {SAFEGUARD_CASE_FIELD_REFERRAL, "list of referrals"},
+      {SAFEGUARD_CASE_FIELD_WORKER, "list of who works with which child"},
+      {SAFEGUARD_CASE_FIELD_TEAM, "list of who works with which child"},
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
@@ -300,8 +439,15 @@ name_kind (const Columns *columns)
 }
 
 static void
-tell_columns (SafeguardCaseRows *self, SafeguardCaseFile *file, const Columns *columns)
+tell_columns (SafeguardCaseRows *self, SafeguardCaseFile *file, Columns *columns)
 {
+  for (guint i = 0; i < columns->names->n_held; i++)
+    if (safeguard_case_rows_have_name (self, safeguard_extract_field (columns->names, i))
+        && columns->group < 0)
+      columns->group = (int)i;
+  columns->counts = has_use (columns);
+  columns->team = columns->worker = -1;
+  memset (self->called, 0, sizeof self->called);
   for (guint i = 0; i < columns->fields->len; i++)
     {
       SafeguardCaseField field = g_array_index (columns->fields, SafeguardCaseField, i);
@@ -311,7 +457,47 @@ tell_columns (SafeguardCaseRows *self, SafeguardCaseFile *file, const Columns *c
       safeguard_case_rows_have_field (self, field);
       g_ptr_array_add (file->understood, g_strdup (safeguard_extract_field (columns->names, i)));
       g_ptr_array_add (file->understood, g_strdup (safeguard_case_field_get_name (field)));
+      self->called[field] = g_ptr_array_index (file->understood, file->understood->len - 2);
+      if (field == SAFEGUARD_CASE_FIELD_TEAM)
+        columns->team = (int)i;
+      if (field == SAFEGUARD_CASE_FIELD_WORKER)
+        columns->worker = (int)i;
     }
+}
+
+/* Looks through the whole table, if any of it may have the month first. */
+static gboolean
+find_month_first (SafeguardCaseRows *self,
+                  const char *name,
+                  Columns *columns,
+                  SafeguardExtract *extract,
+                  GError **error)
+{
+  SafeguardMonthFirst *found = &columns->month_first;
+
+  if (!safeguard_month_first_find (found, extract, error))
+    return FALSE;
+  /* It holds the first rows anew. */
+  find_names (columns, extract);
+
+  const SafeguardCaseSpot spot = {name, columns->names->line, columns->names->line};
+
+  for (guint i = 0; i < columns->fields->len; i++)
+    {
+      SafeguardCaseField field = g_array_index (columns->fields, SafeguardCaseField, i);
+
+      if (field == SAFEGUARD_CASE_N_FIELDS
+          || safeguard_case_field_says (field) != SAFEGUARD_CASE_SAYS_DAY
+          || !safeguard_month_first_has (found, i))
+        continue;
+      safeguard_case_rows_tell (self, &spot, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_NOTHING,
+                                SAFEGUARD_ERROR_WRONG_VALUE,
+                                "days are written with the month first, as 9/28/2009 is, and are "
+                                "read so");
+      break;
+    }
+
+  return TRUE;
 }
 
 static void
@@ -325,34 +511,73 @@ refuse_names (const char *name, GError **error)
   safeguard_error_set_issue (error, issue);
 }
 
+/* Takes the rows that @extract holds, from @first on. @more: lines of the rows so far, beyond one
+ * for each. */
+static guint
+read_rows (SafeguardCaseRows *self,
+           const char *name,
+           const Columns *columns,
+           const SafeguardExtract *extract,
+           guint first,
+           guint *more)
+{
+  guint n_children = 0;
+
+  for (guint i = 0; i < safeguard_extract_get_n_rows (extract); i++)
+    {
+      const SafeguardExtractRow *row = safeguard_extract_get_row (extract, i);
+      const SafeguardCaseSpot spot = {name, row->line, row->line - *more};
+
+      if (i >= first && (row->fault != NULL || !is_empty (row)))
+        n_children += read_row (self, &spot, columns, row) ? 1 : 0;
+      *more += row->n_lines - 1;
+    }
+
+  return n_children;
+}
+
+/* UNKNOWN_COLUMN if it is no list of children. @untold: its bytes are those of the file. */
 static gboolean
 read_extract (SafeguardCaseRows *self,
               const char *name,
-              const SafeguardExtract *extract,
+              SafeguardExtract *extract,
+              gboolean untold,
               GError **error)
 {
+  gsize before = 0;
+  guint more = 0, first_row = self->rows->len;
+  gboolean good = TRUE;
   Columns columns = {.fields = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseField))};
   SafeguardCaseFile *file;
 
-  if (!find_names (&columns, extract, self->by))
+  if (!find_names (&columns, extract))
     {
       columns_clear (&columns);
       refuse_names (name, error);
       return FALSE;
     }
+  if (!find_month_first (self, name, &columns, extract, error))
+    {
+      columns_clear (&columns);
+      return FALSE;
+    }
   file = safeguard_case_rows_add_file (self, name, name_kind (&columns));
   tell_columns (self, file, &columns);
-  for (guint i = columns.place + 1;
-       i < safeguard_extract_get_n_rows (extract) && has_use (&columns); i++)
+  for (guint first = columns.place + 1; good && (columns.counts || has_holders (&columns))
+                                        && safeguard_extract_get_n_rows (extract) > 0;
+       first = 0)
     {
-      const SafeguardExtractRow *row = safeguard_extract_get_row (extract, i);
+      gsize read = safeguard_extract_get_read (extract);
 
-      if (row->fault != NULL || !is_empty (row))
-        file->n_children += read_row (self, name, &columns, row) ? 1 : 0;
+      file->n_children += read_rows (self, name, &columns, extract, first, &more);
+      good = safeguard_case_rows_go_on (self, untold ? read - before : 0, error)
+             && safeguard_extract_read_on (extract, error);
+      before = read;
     }
   columns_clear (&columns);
+  safeguard_case_rows_end_file (self, first_row, 0);
 
-  return TRUE;
+  return good;
 }
 
 gboolean
@@ -363,10 +588,10 @@ safeguard_case_rows_read_table (SafeguardCaseRows *self,
 {
   gsize length;
   const char *text = g_bytes_get_data (bytes, &length);
-  g_autoptr (SafeguardExtract) extract = safeguard_extract_read (
-      name, text, length, "UTF-8", find_delimiter (name, text, length, self->by), error);
+  g_autoptr (SafeguardExtract) extract = safeguard_extract_read_part (
+      name, bytes, "UTF-8", find_delimiter (name, text, length), error);
 
-  return extract != NULL && read_extract (self, name, extract, error);
+  return extract != NULL && read_extract (self, name, extract, TRUE, error);
 }
 
 gboolean
@@ -375,16 +600,22 @@ safeguard_case_rows_read_sheet (SafeguardCaseRows *self,
                                 GBytes *csv,
                                 GError **error)
 {
-  gsize length;
-  const char *text = g_bytes_get_data (csv, &length);
+  gboolean is_empty = g_bytes_get_size (csv) == 0;
   g_autoptr (SafeguardExtract) extract
-      = length > 0 ? safeguard_extract_read (name, text, length, "UTF-8", ',', error) : NULL;
-  g_autoptr (GError) no_list = NULL;
+      = is_empty ? NULL : safeguard_extract_read_part (name, csv, "UTF-8", ',', error);
+  g_autoptr (GError) failure = NULL;
 
-  if (length > 0 && extract == NULL)
+  if (!is_empty && extract == NULL)
     return FALSE;
-  if (extract == NULL || !read_extract (self, name, extract, &no_list))
-    safeguard_case_rows_add_file (self, name, "no list of children");
+  if (extract != NULL && read_extract (self, name, extract, FALSE, &failure))
+    return TRUE;
+  if (failure != NULL
+      && !g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_COLUMN))
+    {
+      g_propagate_error (error, g_steal_pointer (&failure));
+      return FALSE;
+    }
+  safeguard_case_rows_add_file (self, name, "no list of children");
 
   return TRUE;
 }

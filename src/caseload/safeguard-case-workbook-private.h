@@ -2,8 +2,9 @@
 #pragma once
 
 #include "safeguard-case-markup-private.h"
+#include "safeguard-case-rows-private.h"
 
-/* A workbook of Excel (.xlsx) is a zip of parts in XML. */
+/* A workbook, of Excel (.xlsx) or OpenDocument (.ods), is a zip of parts in XML. */
 
 /* Above what the lists of any council come to. */
 #define SAFEGUARD_WORKBOOK_MAX_BYTES (256 * 1024 * 1024)
@@ -16,12 +17,15 @@ typedef struct
 {
   char *name; /* as on its tab */
   char *part;
+  GBytes *csv; /* NULL: it has not been read */
 } SafeguardCaseSheet;
 
-/* NULL with TOO_LARGE, MALFORMED_TEXT, or WRONG_VALUE if it is a zip of something else. @bytes have
- * to outlive it. */
-SafeguardCaseWorkbook *
-safeguard_case_workbook_open (const char *name, GBytes *bytes, GError **error);
+/* NULL with TOO_LARGE, MALFORMED_TEXT, STOPPED, or WRONG_VALUE if it is a zip of something else.
+ * @bytes, and @rows, for which it is read, have to outlive it. */
+SafeguardCaseWorkbook *safeguard_case_workbook_open (const char *name,
+                                                     GBytes *bytes,
+                                                     SafeguardCaseRows *rows,
+                                                     GError **error);
 void safeguard_case_workbook_free (SafeguardCaseWorkbook *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardCaseWorkbook, safeguard_case_workbook_free)
 /* SafeguardCaseSheet, in the order of the tabs. */
@@ -33,7 +37,17 @@ GBytes *safeguard_case_workbook_read_sheet (SafeguardCaseWorkbook *self,
                                             const SafeguardCaseSheet *sheet,
                                             GError **error);
 
-/* --- for the reader of a sheet */
+/* --- for the readers of sheets */
+
+/* What stands in a cell with a formula and no value. */
+#define SAFEGUARD_CASE_NOT_CALCULATED "="
+
+/* Adds a field of CSV, in quotation marks. */
+void safeguard_case_sheet_add_text (GString *csv, const char *text);
+/* Adds the sheets of an OpenDocument spreadsheet. */
+gboolean safeguard_case_workbook_read_opendocument (SafeguardCaseWorkbook *self,
+                                                    GPtrArray *sheets,
+                                                    GError **error);
 
 /* Reads a part. @markup has its reader. MALFORMED_TEXT if it is missing or damaged. */
 gboolean safeguard_case_workbook_read_part (SafeguardCaseWorkbook *self,

@@ -5,13 +5,15 @@
 
 #include "safeguard-case-part-private.h"
 #include "safeguard-error-private.h"
+#include "safeguard-extract-private.h"
 
 struct _SafeguardCaseWorkbook
 {
   const char *name;
   zip_t *zip;
-  guint64 n_left; /* bytes that may still be unpacked */
-  gsize n_said;   /* bytes that the cells came to so far */
+  GHashTable *places; /* of the parts in the zip, from 1, by their names as make_name() has them */
+  SafeguardCaseUnpacking unpacking;
+  gsize n_said; /* bytes that the cells came to so far */
   gboolean from_1904;
   GPtrArray *sheets;
   GStringChunk *chunk;
@@ -25,6 +27,7 @@ sheet_free (gpointer data)
 
   g_free (self->name);
   g_free (self->part);
+  g_clear_pointer (&self->csv, g_bytes_unref);
   g_free (self);
 }
 
@@ -35,6 +38,7 @@ safeguard_case_workbook_free (SafeguardCaseWorkbook *self)
     return;
 
   g_clear_pointer (&self->zip, zip_discard);
+  g_hash_table_unref (self->places);
   g_ptr_array_unref (self->sheets);
   g_ptr_array_unref (self->texts);
   g_string_chunk_free (self->chunk);
@@ -69,6 +73,35 @@ safeguard_case_workbook_count (SafeguardCaseWorkbook *self, gsize said)
 
 /* --- parts */
 
+/* Programs on .NET part the folders with a backslash, and capitals do not matter. (transfer full)
+ */
+static char *
+make_name (const char *part)
+{
+  return g_strdelimit (g_ascii_strdown (part + strspn (part, "/\\"), -1), "\\", '/');
+}
+
+/* Where the part is in the zip; -1: it has none. */
+static zip_int64_t
+find_part (const SafeguardCaseWorkbook *self, const char *part)
+{
+  g_autofree char *name = make_name (part);
+
+  return (zip_int64_t)GPOINTER_TO_SIZE (g_hash_table_lookup (self->places, name)) - 1;
+}
+
+static void
+find_parts (SafeguardCaseWorkbook *self)
+{
+  for (zip_int64_t i = zip_get_num_entries (self->zip, 0); i > 0; i--)
+    {
+      const char *name = zip_get_name (self->zip, (zip_uint64_t)(i - 1), 0);
+
+      if (name != NULL)
+        g_hash_table_replace (self->places, make_name (name), GSIZE_TO_POINTER ((gsize)i));
+    }
+}
+
 static void
 refuse_damaged (const char *name, GError **error)
 {
@@ -84,7 +117,7 @@ safeguard_case_workbook_read_part (SafeguardCaseWorkbook *self,
                                    SafeguardCaseMarkup *markup,
                                    GError **error)
 {
-  zip_int64_t place = zip_name_locate (self->zip, part, ZIP_FL_NOCASE);
+  zip_int64_t place = find_part (self, part);
   zip_file_t *file = place >= 0 ? zip_fopen_index (self->zip, (zip_uint64_t)place, 0) : NULL;
   g_autoptr (GInputStream) stream = NULL;
   g_autoptr (GError) found = NULL;
@@ -94,12 +127,13 @@ safeguard_case_workbook_read_part (SafeguardCaseWorkbook *self,
       refuse_damaged (self->name, error);
       return FALSE;
     }
-  stream = safeguard_case_part_new (self->name, file, &self->n_left);
+  stream = safeguard_case_part_new (self->name, file, &self->unpacking);
   markup->name = self->name;
   if (safeguard_case_markup_read (markup, stream, &found))
     return TRUE;
   /* Whatever else is wrong with a part, its user can only copy the workbook again. */
-  if (g_error_matches (found, SAFEGUARD_ERROR, SAFEGUARD_ERROR_TOO_LARGE))
+  if (g_error_matches (found, SAFEGUARD_ERROR, SAFEGUARD_ERROR_TOO_LARGE)
+      || g_error_matches (found, SAFEGUARD_ERROR, SAFEGUARD_ERROR_STOPPED))
     g_propagate_error (error, g_steal_pointer (&found));
   else
     refuse_damaged (self->name, error);
@@ -113,30 +147,42 @@ typedef struct
 {
   SafeguardCaseMarkup markup;
   SafeguardCaseWorkbook *workbook;
-  GHashTable *parts; /* where they are, by their ids; the shared texts stand under "" */
-  GHashTable *taken; /* those that are sheets already: no program writes two of one */
+  GHashTable *parts;  /* where they are, by their ids; the shared texts stand under "", ... */
+  char **first;       /* ... and the part with which a document begins here */
+  const char *folder; /* from which the relations point, with its slash */
+  GHashTable *taken;  /* those that are sheets already: no program writes two of one */
 } Contents;
 
 /* What a relation points to, from the top of the zip. */
 static char *
-resolve (const char *target)
+resolve (const char *folder, const char *target)
 {
-  return target[0] == '/' ? g_strdup (target + 1) : g_strconcat ("xl/", target, NULL);
+  gboolean is_whole = target[0] == '/' || target[0] == '\\';
+  g_autofree char *written = is_whole ? g_strdup (target) : g_strconcat ("/", folder, target, NULL);
+  g_autofree char *path = NULL;
+
+  g_strdelimit (written, "\\", '/');
+  path = g_canonicalize_filename (written, "/");
+
+  return g_strdup (path + 1);
 }
 
 static void
 on_relation (SafeguardCaseMarkup *markup, const char *name, SafeguardCaseAttributes attributes)
 {
-  GHashTable *parts = ((Contents *)markup)->parts;
+  const Contents *self = (const Contents *)markup;
+  GHashTable *parts = self->parts;
   const char *id = safeguard_case_attributes_get (attributes, "Id");
   const char *type = safeguard_case_attributes_get (attributes, "Type");
   const char *target = safeguard_case_attributes_get (attributes, "Target");
 
   if (strcmp (name, "Relationship") != 0 || id == NULL || type == NULL || target == NULL)
     return;
+  if (g_str_has_suffix (type, "/officeDocument") && *self->first == NULL)
+    *self->first = resolve (self->folder, target);
   if (g_str_has_suffix (type, "/sharedStrings"))
-    g_hash_table_replace (parts, g_strdup (""), resolve (target));
-  g_hash_table_replace (parts, g_strdup (id), resolve (target));
+    g_hash_table_replace (parts, g_strdup (""), resolve (self->folder, target));
+  g_hash_table_replace (parts, g_strdup (id), resolve (self->folder, target));
 }
 
 static void
@@ -225,8 +271,28 @@ on_text_end (SafeguardCaseMarkup *markup, const char *name)
   g_string_truncate (text, 0);
 }
 
+/* The part that has the sheets, whatever its name is. (transfer full) */
+static char *
+find_first (SafeguardCaseWorkbook *self, GError **error)
+{
+  static const SafeguardCaseMarkupReader relations = {on_relation, NULL, NULL, NULL};
+  g_autoptr (GHashTable) parts = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  char *first = NULL;
+  Contents contents = {{.reader = &relations}, self, parts, &first, "", NULL};
+
+  if (find_part (self, "_rels/.rels") < 0)
+    return g_strdup ("xl/workbook.xml");
+  if (!safeguard_case_workbook_read_part (self, "_rels/.rels", &contents.markup, error))
+    {
+      g_free (first);
+      return NULL;
+    }
+
+  return first != NULL ? first : g_strdup ("xl/workbook.xml");
+}
+
 static gboolean
-read_contents (SafeguardCaseWorkbook *self, GError **error)
+read_excel (SafeguardCaseWorkbook *self, const char *first, GError **error)
 {
   static const SafeguardCaseMarkupReader relations = {on_relation, NULL, NULL, NULL};
   static const SafeguardCaseMarkupReader contents = {on_content, NULL, NULL, NULL};
@@ -235,23 +301,102 @@ read_contents (SafeguardCaseWorkbook *self, GError **error)
   g_autoptr (GHashTable) parts = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   g_autoptr (GHashTable) taken = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GString) text = g_string_new (NULL);
-  Contents in_relations = {{.reader = &relations}, self, parts, taken};
-  Contents in_contents = {{.reader = &contents}, self, parts, taken};
+  const char *slash = strrchr (first, '/'), *name = slash != NULL ? slash + 1 : first;
+  g_autofree char *folder = g_strndup (first, (gsize)(name - first));
+  g_autofree char *beside = g_strconcat (folder, "_rels/", name, ".rels", NULL);
+  g_autofree char *other = NULL;
+  Contents in_relations = {{.reader = &relations}, self, parts, &other, folder, taken};
+  Contents in_contents = {{.reader = &contents}, self, parts, &other, folder, taken};
   Texts in_texts = {{{.reader = &shared}, .text = text}, self};
 
-  /* Another kind of document that is packed so. */
-  if (zip_name_locate (self->zip, "xl/workbook.xml", ZIP_FL_NOCASE) < 0)
-    return TRUE;
-  if (!safeguard_case_workbook_read_part (self, "xl/_rels/workbook.xml.rels", &in_relations.markup,
-                                          error)
-      || !safeguard_case_workbook_read_part (self, "xl/workbook.xml", &in_contents.markup, error))
+  if (!safeguard_case_workbook_read_part (self, beside, &in_relations.markup, error)
+      || !safeguard_case_workbook_read_part (self, first, &in_contents.markup, error))
     return FALSE;
 
   const char *part = g_hash_table_lookup (parts, "");
 
   /* Some programs name it and write none, where no cell has a text. */
-  return part == NULL || zip_name_locate (self->zip, part, ZIP_FL_NOCASE) < 0
+  return part == NULL || find_part (self, part) < 0
          || safeguard_case_workbook_read_part (self, part, &in_texts.cell.markup, error);
+}
+
+typedef struct
+{
+  SafeguardCaseMarkup markup;
+  gboolean is_encrypted;
+} Manifest;
+
+static void
+on_manifest (SafeguardCaseMarkup *markup, const char *name, SafeguardCaseAttributes attributes)
+{
+  if (strcmp (name, "encryption-data") == 0)
+    ((Manifest *)markup)->is_encrypted = TRUE;
+}
+
+static gboolean
+read_opendocument (SafeguardCaseWorkbook *self, GError **error)
+{
+  static const SafeguardCaseMarkupReader reader = {on_manifest, NULL, NULL, NULL};
+  Manifest manifest = {{.reader = &reader}, FALSE};
+
+  /* It is only asked for a password: without it the sheets tell what is wrong. */
+  if (find_part (self, "META-INF/manifest.xml") >= 0)
+    safeguard_case_workbook_read_part (self, "META-INF/manifest.xml", &manifest.markup, NULL);
+  if (!manifest.is_encrypted)
+    return safeguard_case_workbook_read_opendocument (self, self->sheets, error);
+  safeguard_extract_refuse_encrypted (self->name, error);
+
+  return FALSE;
+}
+
+static gboolean
+read_contents (SafeguardCaseWorkbook *self, GError **error)
+{
+  g_autofree char *first = NULL;
+
+  if (find_part (self, "encrypted-package") >= 0)
+    {
+      safeguard_extract_refuse_encrypted (self->name, error);
+      return FALSE;
+    }
+  if (find_part (self, "content.xml") >= 0)
+    return read_opendocument (self, error);
+  first = find_first (self, error);
+  if (first == NULL)
+    return FALSE;
+
+  /* Another kind of document is packed so too. */
+  return find_part (self, first) < 0 || !g_str_has_suffix (first, ".xml")
+         || g_str_has_prefix (first, "word/") || g_str_has_prefix (first, "ppt/")
+         || read_excel (self, first, error);
+}
+
+/* What a zip is that has no sheets, and how its tables can be read. */
+static void
+refuse_other (const SafeguardCaseWorkbook *self, GError **error)
+{
+  static const struct
+  {
+    const char *part, *message, *advice;
+  } kinds[] = {
+      {"xl/workbook.bin", "found a binary workbook (.xlsb), expected a workbook (.xlsx or .ods)",
+       "Open it in Excel and save it as an Excel Workbook (.xlsx)."},
+      {"Index/Document.iwa", "found a table of Numbers, expected a workbook (.xlsx or .ods)",
+       "Open it in Numbers and export it to Excel."},
+      {"word/document.xml", "found a text document, expected a workbook (.xlsx or .ods)",
+       "Copy its tables into a workbook."},
+      {"", "found a zip without sheets, expected a workbook (.xlsx or .ods)",
+       "If there are files in it, unpack them and name each."},
+  };
+  SafeguardPlace place = {self->name, 0, 0, NULL};
+  guint i = 0;
+
+  while (i + 1 < G_N_ELEMENTS (kinds) && find_part (self, kinds[i].part) < 0)
+    i++;
+
+  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+      SAFEGUARD_ERROR_WRONG_VALUE, &place, kinds[i].message, kinds[i].advice);
+  safeguard_error_set_issue (error, issue);
 }
 
 /* --- the whole */
@@ -270,6 +415,7 @@ check_size (SafeguardCaseWorkbook *self, GError **error)
           && (part.valid & ZIP_STAT_SIZE) != 0 && g_str_has_suffix (part.name, ".xml"))
         n += MIN (part.size, SAFEGUARD_WORKBOOK_MAX_BYTES + 1);
     }
+  self->unpacking.unpacked = n;
   if (n <= SAFEGUARD_WORKBOOK_MAX_BYTES)
     return TRUE;
 
@@ -298,13 +444,17 @@ open_zip (GBytes *bytes)
 }
 
 SafeguardCaseWorkbook *
-safeguard_case_workbook_open (const char *name, GBytes *bytes, GError **error)
+safeguard_case_workbook_open (const char *name,
+                              GBytes *bytes,
+                              SafeguardCaseRows *rows,
+                              GError **error)
 {
   g_autoptr (SafeguardCaseWorkbook) self = g_new0 (SafeguardCaseWorkbook, 1);
-  SafeguardPlace place = {name, 0, 0, NULL};
 
   self->name = name;
-  self->n_left = SAFEGUARD_WORKBOOK_MAX_BYTES;
+  self->places = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->unpacking = (SafeguardCaseUnpacking){
+      .left = SAFEGUARD_WORKBOOK_MAX_BYTES, .packed = g_bytes_get_size (bytes), .rows = rows};
   self->sheets = g_ptr_array_new_with_free_func (sheet_free);
   self->chunk = g_string_chunk_new (64 * 1024);
   self->texts = g_ptr_array_new ();
@@ -314,12 +464,12 @@ safeguard_case_workbook_open (const char *name, GBytes *bytes, GError **error)
       refuse_damaged (name, error);
       return NULL;
     }
+  find_parts (self);
   if (!check_size (self, error) || !read_contents (self, error))
     return NULL;
   if (self->sheets->len == 0)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, &place, NULL,
-                           "found a zip without sheets, expected a workbook of Excel (.xlsx)");
+      refuse_other (self, error);
       return NULL;
     }
 

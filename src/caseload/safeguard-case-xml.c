@@ -45,16 +45,19 @@ typedef struct
   GString *text; /* of the element that is open */
   gboolean reads_text;
   gboolean has_child;
+  gboolean is_again; /* the return had a record of the child before */
   gboolean has_reference_day, has_episodes_of_care; /* by which a return is known */
   guint32 child;
   guint referrals; /* of the child so far */
-  guint n_children, line_of_child;
+  guint n_children;
+  guint year; /* the financial one of the return; 0: it does not say */
+  SafeguardCaseSpot child_began;
 } Reading;
 
-static guint
-line_of (const Reading *self)
+static SafeguardCaseSpot
+spot_of (const Reading *self)
 {
-  return safeguard_case_markup_get_line (&self->markup);
+  return (SafeguardCaseSpot){self->markup.name, safeguard_case_markup_get_line (&self->markup), 0};
 }
 
 static void
@@ -74,18 +77,24 @@ add_element (Reading *self, const char *name)
 
   element->name = g_strdup (name);
   element->field = safeguard_case_field_find (name);
+  /* No return tells who works with a child. */
+  if (safeguard_case_field_is_holder (element->field))
+    element->field = SAFEGUARD_CASE_N_FIELDS;
   if (g_ascii_strcasecmp (name, "Child") == 0)
     element->meaning = A_CHILD;
   else if (g_ascii_strcasecmp (name, "CINdetails") == 0)
     element->meaning = A_CASE;
+  else if (element->field != SAFEGUARD_CASE_FIELD_CHILD
+           && safeguard_case_rows_have_name (self->rows, name))
+    element->meaning = GROUP;
   else if (element->field != SAFEGUARD_CASE_N_FIELDS)
     element->meaning = FIELD;
   else if (g_ascii_strcasecmp (name, "LEA") == 0)
     element->meaning = AUTHORITY;
-  else if (self->rows->by != NULL && g_ascii_strcasecmp (name, self->rows->by) == 0)
-    element->meaning = GROUP;
   g_hash_table_insert (self->elements, element->name, element);
   safeguard_case_rows_have_field (self->rows, element->field);
+  if (element->field != SAFEGUARD_CASE_N_FIELDS)
+    self->rows->called[element->field] = element->name;
   if (element->field == SAFEGUARD_CASE_FIELD_REFERENCE_DAY)
     self->has_reference_day = TRUE;
   if (element->field == SAFEGUARD_CASE_FIELD_CARE_EPISODE)
@@ -112,6 +121,23 @@ find_element (Reading *self, const char *name)
   return element;
 }
 
+/* The cases of a child are numbered through its return, however many records they are in. */
+static void
+begin_case (Reading *self)
+{
+  self->referrals = MIN (self->referrals + 1, SAFEGUARD_CASE_MAX_REFERRALS);
+  if (!self->has_child)
+    return;
+  g_array_index (self->rows->children, SafeguardCaseChild, self->child).referrals
+      = (guint16)self->referrals;
+  if (self->is_again)
+    safeguard_case_rows_tell (self->rows, &self->child_began, SAFEGUARD_CASE_N_FIELDS,
+                              SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_DUPLICATE_ID,
+                              "8510: a child has more than one record in the return, and its cases "
+                              "are put together");
+  self->is_again = FALSE;
+}
+
 static void
 on_begin (SafeguardCaseMarkup *markup, const char *name, SafeguardCaseAttributes attributes)
 {
@@ -126,10 +152,10 @@ on_begin (SafeguardCaseMarkup *markup, const char *name, SafeguardCaseAttributes
     {
       self->has_child = FALSE;
       self->referrals = 0;
-      self->line_of_child = line_of (self);
+      self->child_began = spot_of (self);
     }
   else if (element->meaning == A_CASE)
-    self->referrals = MIN (self->referrals + 1, SAFEGUARD_CASE_MAX_REFERRALS);
+    begin_case (self);
   g_string_truncate (self->text, 0);
   self->reads_text = element->meaning != OTHER;
 }
@@ -164,12 +190,22 @@ trim (Reading *self)
 static void
 take_id (Reading *self)
 {
+  SafeguardCaseChild *known;
+
   trim (self);
   if (self->text->len == 0)
     return;
   self->has_child = TRUE;
   self->child = safeguard_case_rows_get_child (self->rows, self->text->str);
-  self->n_children++;
+  known = &g_array_index (self->rows->children, SafeguardCaseChild, self->child);
+  self->is_again = known->in_return == self->rows->n_returns + 1;
+  if (!self->is_again)
+    {
+      known->in_return = (guint16)(self->rows->n_returns + 1);
+      known->referrals = 0;
+      self->n_children++;
+    }
+  self->referrals = known->referrals;
 }
 
 /* The referral that is being read; 0 outside of any. */
@@ -185,12 +221,10 @@ number_referral (const Reading *self)
 static void
 add_frame (Reading *self, guint depth)
 {
-  const SafeguardCaseFrame *frame = &self->frames[depth];
+  SafeguardCaseFrame *frame = &self->frames[depth];
+  const SafeguardCaseSpot spot = spot_of (self);
 
-  safeguard_case_rows_check_frame (self->rows, frame, depth > 0 ? frame - 1 : NULL,
-                                   self->markup.name, line_of (self));
-  if (self->rows->year_end != 0)
-    safeguard_case_rows_check_year (self->rows, frame, self->markup.name, line_of (self));
+  safeguard_case_rows_check_frame (self->rows, frame, depth > 0 ? frame - 1 : NULL, &spot);
   safeguard_case_rows_add_frame (self->rows, frame, self->child, number_referral (self));
 }
 
@@ -201,14 +235,26 @@ take_reference_day (Reading *self, SafeguardDayNumber day)
   gint year = safeguard_day_number_get_financial_year (day);
 
   SafeguardDayNumber end = safeguard_financial_year_end (year);
+  const SafeguardCaseSpot spot = spot_of (self);
 
+  /* A census is prepared during its year, and not before. */
+  if (self->rows->today != 0 && safeguard_financial_year_begin (year) > self->rows->today)
+    {
+      safeguard_case_rows_tell (
+          self->rows, &spot, SAFEGUARD_CASE_FIELD_REFERENCE_DAY, SAFEGUARD_CASE_COSTS_VALUE,
+          SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
+          "the reference date is of a year that is still to come, and is left "
+          "out");
+      return;
+    }
+  self->year = (guint)year;
   /* Of several years the latest is looked at. */
   self->rows->year_end = MAX (self->rows->year_end, end);
   if (self->rows->since == 0 || safeguard_financial_year_begin (year) < self->rows->since)
     self->rows->since = safeguard_financial_year_begin (year);
   if (day != end)
-    safeguard_case_rows_tell (self->rows, SAFEGUARD_ERROR_WRONG_VALUE, self->markup.name,
-                              line_of (self),
+    safeguard_case_rows_tell (self->rows, &spot, SAFEGUARD_CASE_FIELD_REFERENCE_DAY,
+                              SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_WRONG_VALUE,
                               "the reference date is no 31 March, and the year is the one in "
                               "which it lies");
 }
@@ -223,24 +269,36 @@ take_field (Reading *self, SafeguardCaseField field)
     return;
   frame = &self->frames[self->markup.depth - 1];
   /* One of several in a row, such as the reviews of a plan. */
-  if ((frame->has & (1u << field)) != 0 && self->has_child)
+  if ((frame->has & SAFEGUARD_CASE_BIT (field)) != 0 && self->has_child)
     {
       add_frame (self, self->markup.depth - 1);
       safeguard_case_frame_clear (frame);
     }
   if (!safeguard_case_frame_set (frame, field, self->text->str, self->text->len))
     {
-      g_autofree char *message = g_strdup_printf ("%s cannot be read, and is taken as not recorded",
-                                                  safeguard_case_field_get_name (field));
+      const SafeguardCaseSpot spot = spot_of (self);
 
-      safeguard_case_rows_tell (self->rows,
-                                safeguard_case_field_says (field) == SAFEGUARD_CASE_SAYS_DAY
-                                    ? SAFEGUARD_ERROR_IMPOSSIBLE_DATE
-                                    : SAFEGUARD_ERROR_WRONG_VALUE,
-                                self->markup.name, line_of (self), message);
+      safeguard_case_rows_tell_unread (self->rows, &spot, field);
     }
   else if (field == SAFEGUARD_CASE_FIELD_REFERENCE_DAY && frame->days[field] != 0)
     take_reference_day (self, frame->days[field]);
+}
+
+static void
+take_authority (Reading *self)
+{
+  SafeguardCaseRows *rows = self->rows;
+  guint64 number;
+
+  trim (self);
+  if (rows->reading != 0 || self->text->len == 0)
+    return;
+  if (rows->authority == NULL)
+    rows->authority = g_strdup (self->text->str);
+  else if (strcmp (rows->authority, self->text->str) != 0)
+    rows->mixed = TRUE;
+  if (g_ascii_string_to_unsigned (self->text->str, 10, 1, G_MAXUINT16, &number, NULL))
+    rows->reading = (guint)number;
 }
 
 static void
@@ -261,27 +319,27 @@ on_end (SafeguardCaseMarkup *markup, const char *name)
     {
       trim (self);
       safeguard_case_rows_set_group (self->rows, self->child, self->text->str);
+      if (element->field != SAFEGUARD_CASE_N_FIELDS)
+        take_field (self, element->field);
     }
-  else if (element->meaning == AUTHORITY && self->reads_text && self->rows->authority == NULL)
-    {
-      trim (self);
-      self->rows->authority = g_strdup (self->text->str);
-    }
+  else if (element->meaning == AUTHORITY && self->reads_text)
+    take_authority (self);
   else if (frame != NULL && frame->has != 0 && self->has_child)
     add_frame (self, depth);
   if (element->meaning == A_CHILD && !self->has_child)
-    safeguard_case_rows_tell (self->rows, SAFEGUARD_ERROR_MISSING_KEY, self->markup.name,
-                              self->line_of_child, "a child has no id, and is left out");
+    safeguard_case_rows_tell (self->rows, &self->child_began, SAFEGUARD_CASE_N_FIELDS,
+                              SAFEGUARD_CASE_COSTS_ROW, SAFEGUARD_ERROR_MISSING_KEY,
+                              "a child has no id, and is left out");
   self->reads_text = FALSE;
 }
 
 static void
 on_read (SafeguardCaseMarkup *markup, gsize read)
 {
-  const Reading *self = (const Reading *)markup;
+  GError *error = NULL;
 
-  if (self->rows->watch != NULL)
-    self->rows->watch (read, self->rows->watch_data);
+  if (!safeguard_case_rows_go_on (((const Reading *)markup)->rows, read, &error))
+    safeguard_case_markup_stop (markup, error);
 }
 
 static const char *
@@ -302,6 +360,7 @@ safeguard_case_rows_read_xml (SafeguardCaseRows *self,
   static const SafeguardCaseMarkupReader reader = {on_begin, on_text, on_end, on_read};
   Reading *reading;
   gboolean whole;
+  guint first_row = self->rows->len;
 
   if (self->n_returns == SAFEGUARD_CASE_MAX_RETURNS)
     {
@@ -316,6 +375,8 @@ safeguard_case_rows_read_xml (SafeguardCaseRows *self,
   reading->rows = self;
   reading->text = g_string_new (NULL);
   reading->elements = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, element_free);
+  memset (self->called, 0, sizeof self->called);
+  self->reading = 0;
   whole = safeguard_case_markup_read (&reading->markup, stream, error);
   if (whole && reading->n_children == 0)
     {
@@ -328,8 +389,10 @@ safeguard_case_rows_read_xml (SafeguardCaseRows *self,
       SafeguardCaseFile *file = safeguard_case_rows_add_file (self, name, kind_of (reading));
 
       file->n_children = reading->n_children;
+      safeguard_case_rows_end_file (self, first_row, reading->year);
       self->n_returns++;
     }
+  self->reading = 0;
   g_hash_table_unref (reading->elements);
   g_string_free (reading->text, TRUE);
   g_free (reading);

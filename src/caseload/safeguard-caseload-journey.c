@@ -3,7 +3,7 @@
 
 #include "safeguard-case-gather-private.h"
 #include "safeguard-error-private.h"
-#include "safeguard-json-private.h"
+#include "safeguard-event-private.h"
 
 /* One child of a council's files as a record of its own: what happened, event by event. */
 
@@ -22,36 +22,45 @@ typedef struct
   gboolean no_plan;
 } Says;
 
-static char *
-write_payload (const Teller *self, const Says *says)
+/* (transfer full) */
+static SafeguardDocument *
+make_payload (const Teller *self, const Says *says)
 {
-  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+  static const char *const nothing[] = {NULL};
+  gboolean latest = (self->row->says & SAFEGUARD_CASE_LATEST) != 0;
+  SafeguardNode members[] = {
+      {.key = "strand", .text = says->strand, .quoted = TRUE},
+      {.key = "under", .text = says->under, .quoted = TRUE},
+      {.key = "plan", .text = says->no_plan ? "false" : NULL},
+      {.key = "latest", .text = latest ? "true" : NULL},
+  };
+  SafeguardNode map = {.kind = SAFEGUARD_NODE_MAP};
 
-  safeguard_json_begin_object (builder);
-  if (says->strand != NULL)
-    safeguard_json_add_text (builder, "strand", says->strand);
-  if (says->under != NULL)
-    safeguard_json_add_text (builder, "under", says->under);
-  if (says->no_plan)
-    safeguard_json_add_boolean (builder, "plan", FALSE);
-  if ((self->row->says & SAFEGUARD_CASE_LATEST) != 0)
-    safeguard_json_add_boolean (builder, "latest", TRUE);
-  safeguard_json_end_object (builder);
+  for (guint i = G_N_ELEMENTS (members); i > 0; i--)
+    if (members[i - 1].text != NULL)
+      {
+        members[i - 1].next = map.first;
+        map.first = &members[i - 1];
+      }
 
-  return safeguard_json_to_text (builder);
+  return safeguard_document_excerpt ("payload", &map, nothing);
 }
 
 /* A day that no file has is no event. */
 static gboolean
 tell (const Teller *self, const char *type, SafeguardDayNumber day, const Says *says)
 {
-  g_autofree char *when = day != 0 ? safeguard_day_number_to_iso (day) : NULL;
-  g_autofree char *payload = write_payload (self, says);
-  g_autoptr (SafeguardEvent) event = NULL;
-
-  if (when == NULL)
+  if (day == 0)
     return TRUE;
-  event = safeguard_event_new_full (type, when, NULL, NULL, NULL, payload, self->error);
+
+  g_autoptr (SafeguardDocument) payload = make_payload (self, says);
+  gboolean says_more = safeguard_document_get_root (payload)->n_children > 0;
+  g_autoptr (SafeguardEvent) event
+      = safeguard_event_make (&(SafeguardEventParts){.type = type,
+                                                     .when = safeguard_moment_from_day (day),
+                                                     .payload = says_more ? NULL : "{}",
+                                                     .read = payload},
+                              self->error);
 
   return event != NULL && safeguard_record_append (self->journey, event, self->error);
 }
@@ -157,15 +166,18 @@ limit_to_files (const SafeguardCaseload *self,
   };
   g_autoptr (GPtrArray) held = g_ptr_array_new ();
   g_autoptr (GDate) since = safeguard_day_number_to_date (find_first_day (self, rows));
+  SafeguardDayNumber reviews = safeguard_case_rows_find_reviews (self->rows);
 
   for (guint i = 0; i < SAFEGUARD_CASE_KNOWS_N; i++)
     if (safeguard_case_rows_know (self->rows, (SafeguardCaseKnows)i))
       g_ptr_array_add (held, (gpointer)names[i]);
-  if (safeguard_case_rows_have_old_reviews (self->rows, self->year.from))
-    g_ptr_array_add (held, (gpointer) "earlier-looked-after-reviews");
   SAFEGUARD_FOREACH_CASE_ROW (care, rows, SAFEGUARD_CASE_CARE)
-  if ((care->says & SAFEGUARD_CASE_VISITS_KNOWN) != 0)
-    g_ptr_array_add (held, (gpointer) "latest-looked-after-visit");
+  {
+    if (care->from >= reviews)
+      g_ptr_array_add (held, (gpointer) "earlier-looked-after-reviews");
+    if ((care->says & SAFEGUARD_CASE_VISITS_KNOWN) != 0)
+      g_ptr_array_add (held, (gpointer) "latest-looked-after-visit");
+  }
   g_ptr_array_add (held, NULL);
 
   return safeguard_journey_set_held (journey, (const char *const *)held->pdata, since, error);
@@ -213,7 +225,7 @@ safeguard_caseload_make_journey (SafeguardCaseload *self,
     if (g_array_index (self->rows->rows, SafeguardCaseRow, i).child == place - 1)
       g_array_append_vals (rows, &g_array_index (self->rows->rows, SafeguardCaseRow, i), 1);
   if (rows->len > 0)
-    safeguard_case_gather (rows, self->year.to);
+    safeguard_case_rows_gather (self->rows, place - 1, rows, self->year.to);
   if (!limit_to_files (self, rows, journey, error))
     return NULL;
   for (guint i = 0; i < rows->len; i++)

@@ -23,6 +23,18 @@ write_published (gpointer item, SafeguardJson *builder)
 }
 
 static void
+write_left_out (SafeguardMeasure *measure, SafeguardJson *builder)
+{
+  if (safeguard_measure_get_left_out (measure) == 0)
+    return;
+  safeguard_json_set_name (builder, "left_out");
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_integer (builder, "number", safeguard_measure_get_left_out (measure));
+  safeguard_json_add_text (builder, "reason", safeguard_measure_get_left_out_reason (measure));
+  safeguard_json_end_object (builder);
+}
+
+static void
 write_measure (gpointer item, SafeguardJson *builder)
 {
   GListModel *readings = safeguard_measure_get_readings (item);
@@ -34,6 +46,7 @@ write_measure (gpointer item, SafeguardJson *builder)
     safeguard_json_add_text (builder, "group", safeguard_measure_get_group (item));
   write_figures (item, builder);
   safeguard_json_add_text (builder, "counted", safeguard_measure_get_counted (item));
+  write_left_out (item, builder);
   safeguard_json_add_boolean (builder, "published", safeguard_measure_is_published (item));
   safeguard_json_set_name (builder, "other_readings");
   safeguard_json_begin_object (builder);
@@ -70,6 +83,39 @@ write_file (gpointer item, SafeguardJson *builder)
   safeguard_json_end_object (builder);
 }
 
+/* The first of them. */
+static void
+write_faults (const SafeguardCaseRows *rows, SafeguardJson *builder)
+{
+  static const char *const costs[] = {
+      [SAFEGUARD_CASE_COSTS_NOTHING] = NULL,
+      [SAFEGUARD_CASE_COSTS_VALUE] = "value",
+      [SAFEGUARD_CASE_COSTS_ROW] = "row",
+  };
+
+  safeguard_json_add_integer (builder, "faults", (gint64)rows->n_told);
+  safeguard_json_add_integer (builder, "rows_left_out", (gint64)rows->n_left_out);
+  safeguard_json_begin_list (builder, "fault_list");
+  for (guint i = 0; i < rows->faults->len; i++)
+    {
+      const SafeguardCaseFault *fault = &g_array_index (rows->faults, SafeguardCaseFault, i);
+
+      safeguard_json_begin_object (builder);
+      safeguard_json_add_text (builder, "file", safeguard_issue_get_source (fault->issue));
+      if (fault->row != 0)
+        safeguard_json_add_integer (builder, "row", fault->row);
+      else
+        safeguard_json_add_integer (builder, "line", safeguard_issue_get_line (fault->issue));
+      if (safeguard_issue_get_path (fault->issue) != NULL)
+        safeguard_json_add_text (builder, "column", safeguard_issue_get_path (fault->issue));
+      safeguard_json_add_text (builder, "message", safeguard_issue_get_message (fault->issue));
+      if (costs[fault->cost] != NULL)
+        safeguard_json_add_text (builder, "left_out", costs[fault->cost]);
+      safeguard_json_end_object (builder);
+    }
+  safeguard_json_end_array (builder);
+}
+
 static void
 write_states (SafeguardCaseload *self, SafeguardJson *builder)
 {
@@ -96,17 +142,35 @@ write_states (SafeguardCaseload *self, SafeguardJson *builder)
 }
 
 static void
-write_unknown (SafeguardCaseload *self, SafeguardJson *builder)
+write_unknown (const SafeguardCaseload *self, SafeguardJson *builder)
 {
-  safeguard_json_begin_list (builder, "unknown");
-  for (guint i = 0; i < SAFEGUARD_CASE_KNOWS_N; i++)
-    {
-      const char *unknown = safeguard_case_rows_get_unknown (self->rows, (SafeguardCaseKnows)i);
+  g_autoptr (GPtrArray) unknown = safeguard_caseload_list_unknown (self);
 
-      if (unknown != NULL)
-        safeguard_json_put_text (builder, unknown);
-    }
+  safeguard_json_begin_list (builder, "unknown");
+  for (guint i = 0; i < unknown->len; i++)
+    safeguard_json_put_text (builder, g_ptr_array_index (unknown, i));
   safeguard_json_end_array (builder);
+}
+
+void
+safeguard_caseload_write (SafeguardCaseload *self, SafeguardJson *builder)
+{
+  g_autoptr (GListModel) measures = safeguard_caseload_get_measures (self);
+
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_integer (builder, "safeguard-caseload", 1);
+  safeguard_json_add_day (builder, "from", self->year.from);
+  safeguard_json_add_day (builder, "to", self->year.to);
+  safeguard_json_add_text (builder, "edition", self->edition);
+  safeguard_json_add_integer (builder, "children", self->rows->ids->len);
+  safeguard_json_add_items (builder, "files", self->rows->files, write_file);
+  write_faults (self->rows, builder);
+  write_unknown (self, builder);
+  write_states (self, builder);
+  safeguard_json_add_list (builder, "measures", measures, write_measure);
+  if (self->published->len > 0)
+    safeguard_json_add_text (builder, "published_by", SAFEGUARD_PUBLISHED_CREDIT);
+  safeguard_json_end_object (builder);
 }
 
 /**
@@ -126,24 +190,111 @@ safeguard_caseload_to_json (SafeguardCaseload *self)
   g_return_val_if_fail (SAFEGUARD_IS_CASELOAD (self) && self->rules != NULL, NULL);
 
   g_autoptr (SafeguardJson) builder = safeguard_json_new ();
-  g_autoptr (GListModel) measures = safeguard_caseload_get_measures (self);
 
-  safeguard_json_begin_object (builder);
-  safeguard_json_add_integer (builder, "safeguard-caseload", 1);
-  safeguard_json_add_day (builder, "from", self->year.from);
-  safeguard_json_add_day (builder, "to", self->year.to);
-  safeguard_json_add_text (builder, "edition", self->edition);
-  safeguard_json_add_integer (builder, "children", self->rows->ids->len);
-  safeguard_json_add_items (builder, "files", self->rows->files, write_file);
-  safeguard_json_add_integer (builder, "faults", (gint64)self->rows->n_told);
-  write_unknown (self, builder);
-  write_states (self, builder);
-  safeguard_json_add_list (builder, "measures", measures, write_measure);
-  if (self->published->len > 0)
-    safeguard_json_add_text (builder, "published_by", SAFEGUARD_PUBLISHED_CREDIT);
-  safeguard_json_end_object (builder);
+  safeguard_caseload_write (self, builder);
 
   return safeguard_json_to_text (builder);
+}
+
+/* --- who is overdue */
+
+static void
+write_child (const SafeguardCaseload *self, guint32 child, SafeguardJson *builder)
+{
+  const char *id = g_ptr_array_index (self->rows->ids, child);
+  const SafeguardCaseHolder *holder = safeguard_case_rows_get_holder (self->rows, id);
+
+  safeguard_json_add_text (builder, "child", id);
+  if (holder != NULL && holder->team != NULL)
+    safeguard_json_add_text (builder, "team", holder->team);
+  if (holder != NULL && holder->worker != NULL)
+    safeguard_json_add_text (builder, "worker", holder->worker);
+}
+
+static void
+write_deadline (const SafeguardCaseload *self,
+                const SafeguardCaseDuty *duty,
+                SafeguardJson *builder)
+{
+  safeguard_json_begin_object (builder);
+  write_child (self, duty->child, builder);
+  safeguard_json_add_text (builder, "duty", safeguard_case_duty_get_id (duty->kind));
+  safeguard_json_add_text (builder, "name", safeguard_case_duty_get_name (duty->kind));
+  safeguard_json_add_day (builder, "from", duty->from);
+  safeguard_json_add_day (builder, "due", duty->due);
+  if (duty->state == SAFEGUARD_CASE_STATE_OVERDUE)
+    safeguard_json_add_integer (builder, "days_late", (gint64)self->year.to - duty->due);
+  safeguard_json_end_object (builder);
+}
+
+/* At most @most of them, with how many there are. */
+static void
+write_deadlines (const SafeguardCaseload *self,
+                 const char *name,
+                 const GPtrArray *duties,
+                 guint most,
+                 SafeguardJson *builder)
+{
+  safeguard_json_set_name (builder, name);
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_integer (builder, "number", duties->len);
+  safeguard_json_begin_list (builder, "rows");
+  for (guint i = 0; i < MIN (duties->len, most); i++)
+    write_deadline (self, g_ptr_array_index (duties, i), builder);
+  safeguard_json_end_array (builder);
+  safeguard_json_end_object (builder);
+}
+
+void
+safeguard_caseload_write_deadlines (SafeguardCaseload *self, guint most, SafeguardJson *builder)
+{
+  g_autoptr (GPtrArray) overdue = safeguard_caseload_find_overdue (self);
+  g_autoptr (GPtrArray) soon = safeguard_caseload_find_due_within (self, SAFEGUARD_CASE_SOON);
+
+  write_deadlines (self, "overdue", overdue, most, builder);
+  write_deadlines (self, "due_soon", soon, most, builder);
+}
+
+/* --- the children behind a measure */
+
+static void
+write_counted (const SafeguardCaseload *self,
+               const SafeguardCaseCounted *one,
+               SafeguardJson *builder)
+{
+  guint late = safeguard_caseload_count_days_late (self, one->due, one->done);
+
+  safeguard_json_begin_object (builder);
+  write_child (self, one->child, builder);
+  safeguard_json_add_boolean (builder, "in_numerator", one->hit);
+  if (one->from != 0)
+    safeguard_json_add_day (builder, "from", one->from);
+  if (one->due != 0)
+    safeguard_json_add_day (builder, "due", one->due);
+  if (one->done != 0)
+    safeguard_json_add_day (builder, "done", one->done);
+  if (late > 0)
+    safeguard_json_add_integer (builder, "days_late", late);
+  safeguard_json_end_object (builder);
+}
+
+void
+safeguard_caseload_write_counted (SafeguardCaseload *self,
+                                  SafeguardMeasureKind kind,
+                                  guint most,
+                                  SafeguardJson *builder)
+{
+  g_autoptr (GArray) counted = safeguard_caseload_find_counted (self, kind);
+
+  safeguard_json_set_name (builder, "counted");
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_text (builder, "measure", safeguard_measure_entries[kind].id);
+  safeguard_json_add_integer (builder, "number", counted->len);
+  safeguard_json_begin_list (builder, "rows");
+  for (guint i = 0; i < MIN (counted->len, most); i++)
+    write_counted (self, &g_array_index (counted, SafeguardCaseCounted, i), builder);
+  safeguard_json_end_array (builder);
+  safeguard_json_end_object (builder);
 }
 
 /* --- one child */

@@ -4,6 +4,7 @@
 #include <safeguard/safeguard.h>
 
 #include "safeguard-case-count-private.h"
+#include "safeguard-json-private.h"
 #include "safeguard-published-private.h"
 
 struct _SafeguardCaseload
@@ -13,7 +14,8 @@ struct _SafeguardCaseload
   SafeguardCaseRows *rows;
   SafeguardCaseRules *rules;
   SafeguardCaseYear year;
-  gboolean year_is_guessed; /* from the latest day in the files */
+  gboolean year_is_guessed;     /* from the latest day in the files, ... */
+  SafeguardDayNumber last_told; /* ... which is this */
   char *edition;
   GArray *duties;  /* of SafeguardCaseDuty, in the order of the children */
   GArray *tallies; /* of SafeguardTally: of all, then of each group */
@@ -28,8 +30,10 @@ SafeguardMeasure *safeguard_measure_new (SafeguardMeasureKind kind,
                                          gint year,
                                          const SafeguardTally *tally,
                                          const GPtrArray *published);
-/* @record keeps the id of the child alive. */
-SafeguardDeadline *safeguard_deadline_new (const char *child, const SafeguardCaseDuty *duty);
+/* @holder may be NULL. */
+SafeguardDeadline *safeguard_deadline_new (const char *child,
+                                           const SafeguardCaseHolder *holder,
+                                           const SafeguardCaseDuty *duty);
 
 /* How the files are to be looked at; each may be NULL. */
 typedef struct
@@ -39,9 +43,47 @@ typedef struct
   SafeguardDayNumber today; /* nothing is judged as of a later day; 0: that is not known */
 } SafeguardCaseSaid;
 
-/* As safeguard_caseload_read(); @watch is told of long files as they are read. */
+/* As safeguard_caseload_read(); @watch is told of long files as they are read, and may have it end
+ * with STOPPED. */
 SafeguardCaseload *safeguard_caseload_read_watched (const char *const *paths,
                                                     const SafeguardCaseSaid *said,
                                                     SafeguardCaseWatch watch,
                                                     gpointer data,
                                                     GError **error);
+/* The same of files in memory, which end in NULL. @names has one for each; NULL: they are called
+ * "file 1", "file 2" and so on. */
+SafeguardCaseload *safeguard_caseload_read_bytes_watched (GBytes *const *files,
+                                                          const char *const *names,
+                                                          const SafeguardCaseSaid *said,
+                                                          SafeguardCaseWatch watch,
+                                                          gpointer data,
+                                                          GError **error);
+
+/* What the files say nothing of, in words, and is not judged therefore; (transfer full). */
+GPtrArray *safeguard_caseload_list_unknown (const SafeguardCaseload *self);
+
+/* What "soon" is wherever it is not asked for, in working days. */
+#define SAFEGUARD_CASE_SOON 10
+
+/* Of borrowed SafeguardCaseDuty, the earliest due first; (transfer container). */
+GPtrArray *safeguard_caseload_find_overdue (SafeguardCaseload *self);
+GPtrArray *safeguard_caseload_find_due_within (SafeguardCaseload *self, guint working_days);
+
+/* Those that a measure counts, the latest first; (transfer full), of SafeguardCaseCounted. */
+GArray *safeguard_caseload_find_counted (SafeguardCaseload *self, SafeguardMeasureKind kind);
+/* How many days after it was due it was done, or is not yet at the end of the last day; 0: it is
+ * not late. */
+guint safeguard_caseload_count_days_late (const SafeguardCaseload *self,
+                                          SafeguardDayNumber due,
+                                          SafeguardDayNumber done);
+
+/* The totals of safeguard_caseload_to_json(), as one object. */
+void safeguard_caseload_write (SafeguardCaseload *self, SafeguardJson *builder);
+/* Who is overdue for what, and who falls due soon, at most so many rows of each. */
+void
+safeguard_caseload_write_deadlines (SafeguardCaseload *self, guint most, SafeguardJson *builder);
+/* The children behind a measure, at most so many rows. */
+void safeguard_caseload_write_counted (SafeguardCaseload *self,
+                                       SafeguardMeasureKind kind,
+                                       guint most,
+                                       SafeguardJson *builder);

@@ -95,20 +95,20 @@ read_lists (SafeguardCaseRows *rows, const char *name, GBytes *bytes, GError **e
 static gboolean
 read_bytes (SafeguardCaseRows *rows, const char *name, GBytes *bytes, GError **error)
 {
-  g_autoptr (GInputStream) stream = NULL;
+  g_autoptr (GInputStream) stream
+      = is_xml (bytes) ? g_memory_input_stream_new_from_bytes (bytes) : NULL;
 
-  if (!is_xml (bytes))
-    return read_lists (rows, name, bytes, error);
-  stream = g_memory_input_stream_new_from_bytes (bytes);
+  rows->untold = g_bytes_get_size (bytes);
 
-  return safeguard_case_rows_read_xml (rows, name, stream, error);
+  return (stream != NULL ? safeguard_case_rows_read_xml (rows, name, stream, error)
+                         : read_lists (rows, name, bytes, error))
+         && safeguard_case_rows_go_on (rows, rows->untold, error);
 }
 
 static gboolean
 read_file (SafeguardCaseRows *rows, const char *path, GError **error)
 {
-  g_autoptr (GFile) file = g_file_new_for_path (path);
-  g_autoptr (GFileInputStream) stream = NULL;
+  g_autoptr (GInputStream) stream = NULL;
   g_autofree char *name = g_path_get_basename (path);
   /* What was read of a pipe is gone. */
   gboolean once = !g_file_test (path, G_FILE_TEST_IS_REGULAR);
@@ -123,15 +123,40 @@ read_file (SafeguardCaseRows *rows, const char *path, GError **error)
     {
       g_autoptr (GBytes) bytes = safeguard_file_read (path, SAFEGUARD_EXTRACT_MAX_BYTES + 1, error);
 
-      return bytes != NULL && read_lists (rows, name, bytes, error);
+      return bytes != NULL && read_bytes (rows, name, bytes, error);
     }
-  stream = g_file_read (file, NULL, error);
+  stream = safeguard_file_open (path, error);
+  rows->untold = G_MAXSIZE;
 
-  return stream != NULL
-         && safeguard_case_rows_read_xml (rows, name, G_INPUT_STREAM (stream), error);
+  return stream != NULL && safeguard_case_rows_read_xml (rows, name, stream, error);
 }
 
 /* --- the year */
+
+/* The later of its days; one that is still to come is none. */
+static SafeguardDayNumber
+find_last_day (const SafeguardCaseRow *row, SafeguardDayNumber today)
+{
+  SafeguardDayNumber last = today != 0 ? today : G_MAXUINT32;
+
+  return MAX (row->from <= last ? row->from : 0, row->to <= last ? row->to : 0);
+}
+
+/* Whether a year that few of the days lie in has none before it for so long that it was mistyped.
+ */
+static gboolean
+stands_alone (const guint *numbers, gint year, guint n)
+{
+  const gint gap = 5;
+
+  if (numbers[year] >= (n + 3) / 4)
+    return FALSE;
+  for (gint before = year - 1; before > 0 && before >= year - gap; before--)
+    if (numbers[before] > 0)
+      return FALSE;
+
+  return TRUE;
+}
 
 /* The last year in which one in a hundred of the days lies: a year that was mistyped does not
  * count. 0 if there is no day. */
@@ -140,11 +165,13 @@ guess_year (const SafeguardCaseRows *rows)
 {
   g_autofree guint *numbers = g_new0 (guint, LAST_YEAR + 1);
   guint n = 0;
+  gint alone = 0;
 
   for (guint i = 0; i < rows->rows->len; i++)
     {
       const SafeguardCaseRow *row = &g_array_index (rows->rows, SafeguardCaseRow, i);
-      gint year = safeguard_day_number_get_financial_year (MAX (row->from, row->to));
+      SafeguardDayNumber day = find_last_day (row, rows->today);
+      gint year = day != 0 ? safeguard_day_number_get_financial_year (day) : 0;
 
       if (year < 1 || year > LAST_YEAR)
         continue;
@@ -153,14 +180,28 @@ guess_year (const SafeguardCaseRows *rows)
     }
   for (gint year = LAST_YEAR; n > 0 && year > 0; year--)
     if (numbers[year] > 0 && numbers[year] >= n / 100)
-      return year;
+      {
+        /* What is still to come has been left out where the day of today is known. */
+        if (rows->today != 0 || !stands_alone (numbers, year, n))
+          return year;
+        alone = MAX (alone, year);
+      }
 
-  return 0;
+  return alone;
 }
 
 static void
-refuse_year (GError **error)
+refuse_year (const SafeguardCaseRows *rows, GError **error)
 {
+  if (rows->has_later)
+    {
+      g_autofree char *today = safeguard_day_number_to_text (rows->today);
+
+      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
+                           "every day in the files lies after today, which is %s", today);
+      return;
+    }
+
   g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
       SAFEGUARD_ERROR_MISSING_KEY, NULL, "no file has a day from which something is counted",
       "Add a file that has such days: referrals, child protection plans or episodes of care.");
@@ -174,7 +215,7 @@ read_year (const char *said, gint *year, SafeguardDayNumber *last, GError **erro
 {
   SafeguardMoment moment;
 
-  if (strlen (said) < strlen ("2024-03-31") || !safeguard_moment_parse (said, NULL, &moment, NULL))
+  if (!safeguard_moment_parse (said, NULL, &moment, NULL))
     return safeguard_financial_year_parse (said, year, error);
   *year = safeguard_day_number_get_financial_year (moment.day);
   *last = moment.day;
@@ -194,10 +235,19 @@ find_year (SafeguardCaseload *self, const char *said, SafeguardDayNumber today, 
     year = safeguard_day_number_get_financial_year (self->rows->year_end);
   self->year_is_guessed = year == 0;
   if (year == 0)
-    year = guess_year (self->rows);
+    {
+      SafeguardDayNumber day = safeguard_case_rows_find_last_day (self->rows);
+
+      year = day != 0 ? MIN (guess_year (self->rows), safeguard_day_number_get_financial_year (day))
+                      : 0;
+      self->last_told = day;
+      /* A list says how things stood when it was drawn; a return, at the end of its year. */
+      if (self->rows->is_snapshot && self->rows->care_year == 0)
+        last = MIN (day, safeguard_financial_year_end (year));
+    }
   if (year == 0)
     {
-      refuse_year (error);
+      refuse_year (self->rows, error);
       return FALSE;
     }
   self->year.from = safeguard_financial_year_begin (year);
@@ -216,7 +266,7 @@ static void
 find_published (SafeguardCaseload *self, const char *area)
 {
   gint year = safeguard_day_number_get_financial_year (self->year.to);
-  const char *authority = area != NULL ? area : self->rows->authority;
+  const char *authority = area != NULL ? area : !self->rows->mixed ? self->rows->authority : NULL;
   SafeguardPublished *found[]
       = {authority != NULL ? safeguard_published_find (authority, year) : NULL,
          safeguard_published_find (NULL, year)};
@@ -293,6 +343,7 @@ add_up (SafeguardCaseload *self)
 
         all->numerators[j] += group->numerators[j];
         all->denominators[j] += group->denominators[j];
+        all->left_out[j] += group->left_out[j];
       }
 }
 
@@ -307,24 +358,83 @@ judge (SafeguardCaseload *self)
 
   g_array_set_size (self->tallies, self->groups->len);
   safeguard_case_rows_judge (self->rows, self->rules, &self->year, self->duties, self->tallies,
-                             group_of);
+                             group_of, NULL);
   add_up (self);
+}
+
+/* --- what is not known */
+
+/* Whether a file tells of referrals of the year before, or how many there were. */
+static gboolean
+knows_earlier_referrals (const SafeguardCaseload *self)
+{
+  if (self->rows->since != 0 && self->rows->since < self->year.from)
+    return TRUE;
+  for (guint i = 0; i < self->rows->rows->len; i++)
+    {
+      const SafeguardCaseRow *row = &g_array_index (self->rows->rows, SafeguardCaseRow, i);
+
+      if (row->kind == SAFEGUARD_CASE_REFERRAL
+          && ((row->says & SAFEGUARD_CASE_COUNTED) != 0
+              || (self->rows->since == 0 && row->from != 0 && row->from < self->year.from)))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+GPtrArray *
+safeguard_caseload_list_unknown (const SafeguardCaseload *self)
+{
+  const SafeguardTally *all = &g_array_index (self->tallies, SafeguardTally, 0);
+  GPtrArray *unknown = g_ptr_array_new_with_free_func (g_free);
+
+  for (guint i = 0; i < SAFEGUARD_CASE_KNOWS_N; i++)
+    if (safeguard_case_rows_get_unknown (self->rows, (SafeguardCaseKnows)i) != NULL)
+      g_ptr_array_add (
+          unknown, g_strdup (safeguard_case_rows_get_unknown (self->rows, (SafeguardCaseKnows)i)));
+  if (all->denominators[SAFEGUARD_MEASURE_RE_REFERRALS] > 0 && !knows_earlier_referrals (self))
+    {
+      g_autofree char *year = safeguard_financial_year_to_text (
+          safeguard_day_number_get_financial_year (self->year.from) - 1);
+
+      g_ptr_array_add (
+          unknown,
+          g_strdup_printf ("referrals of %s, so that \"referred again\" is too low", year));
+    }
+  if (self->rows->n_lost > 0)
+    g_ptr_array_add (unknown,
+                     g_strdup_printf ("what became of %u %s who only an earlier return has",
+                                      self->rows->n_lost,
+                                      self->rows->n_lost == 1 ? "child" : "children"));
+
+  return unknown;
 }
 
 /* What is left to do once the files are read. */
 static gboolean
-finish (SafeguardCaseload *self,
-        const char *year,
-        const char *area,
-        SafeguardCatalogue *catalogue,
-        SafeguardDayNumber today,
-        GError **error)
+finish (SafeguardCaseload *self, const SafeguardCaseSaid *said, GError **error)
 {
-  if (!find_year (self, year, today, error) || !find_rules (self, catalogue, area, error))
+  if (!safeguard_case_rows_check_by (self->rows, error)
+      || !find_year (self, said->year, said->today, error)
+      || !find_rules (self, said->catalogue, said->area, error))
     return FALSE;
   judge (self);
 
   return TRUE;
+}
+
+static SafeguardCaseload *
+begin (const SafeguardCaseSaid *said, SafeguardCaseWatch watch, gpointer data)
+{
+  SafeguardCaseload *self = g_object_new (SAFEGUARD_TYPE_CASELOAD, NULL);
+
+  self->rows = safeguard_case_rows_new (said->by);
+  self->rows->watch = watch;
+  self->rows->watch_data = data;
+  self->rows->today = said->today;
+
+  return self;
 }
 
 SafeguardCaseload *
@@ -334,18 +444,35 @@ safeguard_caseload_read_watched (const char *const *paths,
                                  gpointer data,
                                  GError **error)
 {
-  g_autoptr (SafeguardCaseload) self = g_object_new (SAFEGUARD_TYPE_CASELOAD, NULL);
+  g_autoptr (SafeguardCaseload) self = begin (said, watch, data);
 
-  self->rows = safeguard_case_rows_new (said->by);
-  self->rows->watch = watch;
-  self->rows->watch_data = data;
   for (guint i = 0; paths[i] != NULL; i++)
     if (!read_file (self->rows, paths[i], error))
       return NULL;
 
-  return finish (self, said->year, said->area, said->catalogue, said->today, error)
-             ? g_steal_pointer (&self)
-             : NULL;
+  return finish (self, said, error) ? g_steal_pointer (&self) : NULL;
+}
+
+SafeguardCaseload *
+safeguard_caseload_read_bytes_watched (GBytes *const *files,
+                                       const char *const *names,
+                                       const SafeguardCaseSaid *said,
+                                       SafeguardCaseWatch watch,
+                                       gpointer data,
+                                       GError **error)
+{
+  g_autoptr (SafeguardCaseload) self = begin (said, watch, data);
+
+  for (gsize i = 0; files[i] != NULL; i++)
+    {
+      g_autofree char *name
+          = names != NULL ? g_strdup (names[i]) : g_strdup_printf ("file %" G_GSIZE_FORMAT, i + 1);
+
+      if (!read_bytes (self->rows, name, files[i], error))
+        return NULL;
+    }
+
+  return finish (self, said, error) ? g_steal_pointer (&self) : NULL;
 }
 
 /**
@@ -415,18 +542,9 @@ safeguard_caseload_read_bytes (GBytes *const *files,
   g_return_val_if_fail (catalogue == NULL || SAFEGUARD_IS_CATALOGUE (catalogue), NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  g_autoptr (SafeguardCaseload) self = g_object_new (SAFEGUARD_TYPE_CASELOAD, NULL);
+  const SafeguardCaseSaid said = {year, by, area, catalogue, 0};
 
-  self->rows = safeguard_case_rows_new (by);
-  for (gsize i = 0; files[i] != NULL; i++)
-    {
-      g_autofree char *name = g_strdup_printf ("file %" G_GSIZE_FORMAT, i + 1);
-
-      if (!read_bytes (self->rows, name, files[i], error))
-        return NULL;
-    }
-
-  return finish (self, year, area, catalogue, 0, error) ? g_steal_pointer (&self) : NULL;
+  return safeguard_caseload_read_bytes_watched (files, NULL, &said, NULL, NULL, error);
 }
 
 /* --- what it holds */
@@ -555,11 +673,10 @@ compare_due (gconstpointer a, gconstpointer b)
   return one->child < two->child ? -1 : one->child > two->child;
 }
 
-static GListModel *
-list_deadlines (SafeguardCaseload *self, SafeguardCaseState state, SafeguardDayNumber until)
+static GPtrArray *
+find_duties (SafeguardCaseload *self, SafeguardCaseState state, SafeguardDayNumber until)
 {
-  g_autoptr (GPtrArray) found = g_ptr_array_new ();
-  GPtrArray *deadlines = g_ptr_array_new_with_free_func (g_object_unref);
+  GPtrArray *found = g_ptr_array_new ();
 
   for (guint i = 0; i < self->duties->len; i++)
     {
@@ -569,12 +686,78 @@ list_deadlines (SafeguardCaseload *self, SafeguardCaseState state, SafeguardDayN
         g_ptr_array_add (found, duty);
     }
   g_ptr_array_sort (found, compare_due);
+
+  return found;
+}
+
+GPtrArray *
+safeguard_caseload_find_overdue (SafeguardCaseload *self)
+{
+  return find_duties (self, SAFEGUARD_CASE_STATE_OVERDUE, G_MAXUINT32);
+}
+
+GPtrArray *
+safeguard_caseload_find_due_within (SafeguardCaseload *self, guint working_days)
+{
+  return find_duties (self, SAFEGUARD_CASE_STATE_RUNNING,
+                      safeguard_case_rules_add_working_days (self->rules, self->year.to,
+                                                             (int)MIN (working_days, 2500)));
+}
+
+guint
+safeguard_caseload_count_days_late (const SafeguardCaseload *self,
+                                    SafeguardDayNumber due,
+                                    SafeguardDayNumber done)
+{
+  SafeguardDayNumber day = done != 0 ? done : self->year.to;
+
+  return due != 0 && day > due ? day - due : 0;
+}
+
+static int
+compare_counted (gconstpointer a, gconstpointer b, gpointer data)
+{
+  const SafeguardCaseCounted *one = a, *two = b;
+  guint late = safeguard_caseload_count_days_late (data, one->due, one->done);
+  guint later = safeguard_caseload_count_days_late (data, two->due, two->done);
+
+  if (late != later)
+    return late > later ? -1 : 1;
+  if (one->hit != two->hit)
+    return one->hit ? -1 : 1;
+
+  return one->child < two->child ? -1 : one->child > two->child;
+}
+
+GArray *
+safeguard_caseload_find_counted (SafeguardCaseload *self, SafeguardMeasureKind kind)
+{
+  g_autoptr (GArray) duties = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseDuty));
+  g_autoptr (GArray) tallies = g_array_new (FALSE, TRUE, sizeof (SafeguardTally));
+  SafeguardCaseCounting counting
+      = {kind, g_array_new (FALSE, FALSE, sizeof (SafeguardCaseCounted))};
+
+  g_array_set_size (tallies, 1);
+  safeguard_case_rows_judge (self->rows, self->rules, &self->year, duties, tallies, NULL,
+                             &counting);
+  g_array_sort_with_data (counting.found, compare_counted, self);
+
+  return counting.found;
+}
+
+static GListModel *
+list_deadlines (SafeguardCaseload *self, GPtrArray *found)
+{
+  GPtrArray *deadlines = g_ptr_array_new_with_free_func (g_object_unref);
+
   for (guint i = 0; i < found->len; i++)
     {
       const SafeguardCaseDuty *duty = g_ptr_array_index (found, i);
+      const char *child = g_ptr_array_index (self->rows->ids, duty->child);
 
-      g_ptr_array_add (deadlines, safeguard_deadline_new (
-                                      g_ptr_array_index (self->rows->ids, duty->child), duty));
+      g_ptr_array_add (
+          deadlines,
+          safeguard_deadline_new (child, safeguard_case_rows_get_holder (self->rows, child), duty));
     }
 
   return safeguard_list_new_take (SAFEGUARD_TYPE_DEADLINE, deadlines);
@@ -595,7 +778,9 @@ safeguard_caseload_get_overdue (SafeguardCaseload *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_CASELOAD (self) && self->rules != NULL, NULL);
 
-  return list_deadlines (self, SAFEGUARD_CASE_STATE_OVERDUE, G_MAXUINT32);
+  g_autoptr (GPtrArray) overdue = safeguard_caseload_find_overdue (self);
+
+  return list_deadlines (self, overdue);
 }
 
 /**
@@ -614,9 +799,9 @@ safeguard_caseload_get_due_within (SafeguardCaseload *self, guint working_days)
 {
   g_return_val_if_fail (SAFEGUARD_IS_CASELOAD (self) && self->rules != NULL, NULL);
 
-  return list_deadlines (self, SAFEGUARD_CASE_STATE_RUNNING,
-                         safeguard_case_rules_add_working_days (self->rules, self->year.to,
-                                                                (int)MIN (working_days, 2500)));
+  g_autoptr (GPtrArray) soon = safeguard_caseload_find_due_within (self, working_days);
+
+  return list_deadlines (self, soon);
 }
 
 /**
@@ -637,8 +822,9 @@ safeguard_caseload_get_issues (SafeguardCaseload *self)
 
   GPtrArray *issues = g_ptr_array_new_with_free_func (g_object_unref);
 
-  for (guint i = 0; i < self->rows->issues->len; i++)
-    g_ptr_array_add (issues, g_object_ref (g_ptr_array_index (self->rows->issues, i)));
+  for (guint i = 0; i < self->rows->faults->len; i++)
+    g_ptr_array_add (
+        issues, g_object_ref (g_array_index (self->rows->faults, SafeguardCaseFault, i).issue));
 
   return safeguard_list_new_take (SAFEGUARD_TYPE_ISSUE, issues);
 }

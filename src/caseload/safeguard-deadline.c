@@ -15,6 +15,7 @@ struct _SafeguardDeadline
   GObject parent_instance;
 
   char *child;
+  char *team, *worker;
   SafeguardCaseDuty duty;
 };
 
@@ -26,6 +27,8 @@ safeguard_deadline_finalize (GObject *object)
   SafeguardDeadline *self = SAFEGUARD_DEADLINE (object);
 
   g_free (self->child);
+  g_free (self->team);
+  g_free (self->worker);
 
   G_OBJECT_CLASS (safeguard_deadline_parent_class)->finalize (object);
 }
@@ -42,11 +45,15 @@ safeguard_deadline_init (SafeguardDeadline *self)
 }
 
 SafeguardDeadline *
-safeguard_deadline_new (const char *child, const SafeguardCaseDuty *duty)
+safeguard_deadline_new (const char *child,
+                        const SafeguardCaseHolder *holder,
+                        const SafeguardCaseDuty *duty)
 {
   SafeguardDeadline *self = g_object_new (SAFEGUARD_TYPE_DEADLINE, NULL);
 
   self->child = g_strdup (child);
+  self->team = holder != NULL ? g_strdup (holder->team) : NULL;
+  self->worker = holder != NULL ? g_strdup (holder->worker) : NULL;
   self->duty = *duty;
 
   return self;
@@ -68,6 +75,42 @@ safeguard_deadline_get_child (SafeguardDeadline *self)
   g_return_val_if_fail (SAFEGUARD_IS_DEADLINE (self), NULL);
 
   return self->child;
+}
+
+/**
+ * safeguard_deadline_get_team:
+ * @self: a deadline
+ *
+ * Gets the team that works with the child: of several lists, that of the latest open case.
+ *
+ * Returns: (transfer none) (nullable): the team as the files have it, or %NULL if none names it
+ *
+ * Since: 1.2
+ */
+const char *
+safeguard_deadline_get_team (SafeguardDeadline *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_DEADLINE (self), NULL);
+
+  return self->team;
+}
+
+/**
+ * safeguard_deadline_get_worker:
+ * @self: a deadline
+ *
+ * Gets who works with the child: of several lists, that of the latest open case.
+ *
+ * Returns: (transfer none) (nullable): the worker as the files have it, or %NULL if none names one
+ *
+ * Since: 1.2
+ */
+const char *
+safeguard_deadline_get_worker (SafeguardDeadline *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_DEADLINE (self), NULL);
+
+  return self->worker;
 }
 
 /**

@@ -20,7 +20,7 @@ struct _SafeguardMeasure
   const SafeguardMeasureEntry *entry;
   char *group;
   char *year;
-  guint numerator, denominator;
+  guint numerator, denominator, left_out;
   GListModel *readings;
   GListModel *figures; /* as published */
 };
@@ -85,6 +85,7 @@ safeguard_measure_new (SafeguardMeasureKind kind,
   self->year = safeguard_financial_year_to_text (year);
   self->numerator = tally->numerators[kind];
   self->denominator = tally->denominators[kind];
+  self->left_out = tally->left_out[kind];
   for (guint i = kind + 1; !self->entry->is_reading && i < SAFEGUARD_MEASURE_N
                            && safeguard_measure_entries[i].is_reading;
        i++)
@@ -220,6 +221,43 @@ safeguard_measure_get_denominator (SafeguardMeasure *self)
   g_return_val_if_fail (SAFEGUARD_IS_MEASURE (self), 0);
 
   return self->denominator;
+}
+
+/**
+ * safeguard_measure_get_left_out:
+ * @self: a measure
+ *
+ * Gets how many it does not count, though they belong to the same work: a share of what was
+ * completed says nothing of what is overdue.
+ *
+ * Returns: the number
+ *
+ * Since: 1.2
+ */
+guint
+safeguard_measure_get_left_out (SafeguardMeasure *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_MEASURE (self), 0);
+
+  return self->left_out;
+}
+
+/**
+ * safeguard_measure_get_left_out_reason:
+ * @self: a measure
+ *
+ * Gets what those that are left out have in common, to be read behind "they are".
+ *
+ * Returns: (transfer none) (nullable): the words, such as "overdue", or %NULL if none are left out
+ *
+ * Since: 1.2
+ */
+const char *
+safeguard_measure_get_left_out_reason (SafeguardMeasure *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_MEASURE (self), NULL);
+
+  return self->left_out > 0 ? self->entry->without : NULL;
 }
 
 /**

@@ -42,19 +42,16 @@ safeguard_command_begin (SafeguardCommand *self)
 {
   SafeguardJson *request = safeguard_json_new ();
   g_autofree char *day = safeguard_cli_today ();
-  g_autofree char *on = safeguard_cli_read_day (self->on);
-  g_autofree char *at = safeguard_cli_read_day (self->at);
-  g_autofree char *known_on = safeguard_cli_read_day (self->known_on);
 
   safeguard_json_begin_object (request);
   safeguard_json_set_name (request, "safeguard-request");
   safeguard_json_put_integer (request, 1);
   safeguard_command_add (request, "verb", self->verb->ask);
   safeguard_command_add (request, "policy", self->policy);
-  safeguard_command_add (request, "on", on);
+  safeguard_command_add (request, "on", self->on);
   safeguard_command_add (request, "today", day);
-  safeguard_command_add (request, "at", at);
-  safeguard_command_add (request, "known-on", known_on);
+  safeguard_command_add (request, "at", self->at);
+  safeguard_command_add (request, "known-on", self->known_on);
   safeguard_json_set_name (request, "explain");
   safeguard_json_put_boolean (request, self->explain);
   /* People are told what has run out; a program is refused unless it asks for that. */
@@ -491,6 +488,22 @@ print_cut (JsonObject *answer)
   safeguard_page_close (&page, stderr);
 }
 
+/* Below the answer, or beside it where a program reads that: a wrong guess is to be seen. */
+static void
+print_guesses (SafeguardCommand *self, SafeguardPage *page)
+{
+  if (self->guesses == NULL)
+    return;
+  if (self->json || prints_file (self))
+    safeguard_cli_print_line (stderr, "%s.", self->guesses->str);
+  else
+    {
+      g_autofree char *text = g_strconcat (self->guesses->str, ".", NULL);
+
+      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", text);
+    }
+}
+
 /* The picture goes into its file and not into what is printed. One that cannot be written costs
  * nobody the answer, which says so as it does where there is none. */
 static void
@@ -549,6 +562,8 @@ safeguard_command_print (SafeguardCommand *self, JsonNode *answer, SafeguardCliP
       if (self->append != NULL)
         g_string_truncate (page.text, 0);
     }
+  if (error == NULL)
+    print_guesses (self, &page);
 
   const char *no_picture = safeguard_json_text (object, "no_svg");
   gboolean written = safeguard_page_close (&page, stdout);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-deadline-private.h"
 #include "safeguard-cli-first-private.h"
+#include "safeguard-cli-note-private.h"
 #include "safeguard-cli-private.h"
 
 #include <string.h>
@@ -50,50 +51,13 @@ print_changes (JsonObject *result, SafeguardPage *page)
     }
 }
 
-/* 'marks on his arm': an injury that needs explaining */
-static void
-print_taken (JsonObject *answer, SafeguardPage *page)
-{
-  guint n = safeguard_json_length (answer, "taken");
-  const char *last = NULL;
-  g_autoptr (GString) text = g_string_new (NULL);
-
-  if (n > 0)
-    safeguard_page_heading (page, "What was understood");
-  for (guint i = 0; i < n; i++)
-    {
-      JsonObject *taken = safeguard_json_element (answer, "taken", i);
-      const char *said = safeguard_json_text (taken, "said");
-      const char *words = safeguard_json_text (taken, "words");
-
-      /* The same words may speak of several things. */
-      if (g_strcmp0 (words, last) != 0 && last != NULL)
-        {
-          safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ", text->str);
-          g_string_truncate (text, 0);
-        }
-      if (text->len == 0)
-        g_string_append_printf (text, "'%s': ", words);
-      else
-        g_string_append (text, "; ");
-      last = words;
-      g_string_append (text, safeguard_json_text (taken, "for"));
-      if (strcmp (said, "of-something-else") == 0)
-        g_string_append (text, ", in a story; not counted");
-      else if (strcmp (said, "present") != 0)
-        g_string_append (text, ", which is not clear; it is asked about");
-    }
-  if (n > 0)
-    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ", text->str);
-}
-
 static void
 print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   JsonObject *result = safeguard_json_object (answer, "result");
 
   safeguard_cli_print_summary (answer, page);
-  print_taken (answer, page);
+  safeguard_cli_print_taken (answer, page);
   safeguard_cli_print_ruling (command, answer, page);
   if (!command->explain)
     {
@@ -107,50 +71,6 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   print_changes (result, page);
 }
 
-/* A name without blanks that has a slash or an ending is a file, and so is whatever exists. */
-static gboolean
-names_file (const char *text)
-{
-  const char *ending = strrchr (text, '.');
-
-  return strcmp (text, "-") == 0 || g_file_test (text, G_FILE_TEST_EXISTS)
-         || (strpbrk (text, " \t\n") == NULL
-             && (strpbrk (text, "/\\") != NULL || (ending != NULL && ending[1] != '\0')));
-}
-
-static gboolean
-is_note (char *const *rest)
-{
-  for (guint i = 0; rest[i] != NULL; i++)
-    if (names_file (rest[i]))
-      return FALSE;
-
-  return rest[0] != NULL;
-}
-
-/* What somebody writes of a child is never refused. */
-static int
-ask_note (SafeguardCommand *command)
-{
-  g_autofree char *note = g_strjoinv (" ", command->rest);
-
-  if (!safeguard_command_check_policy (command, 1, G_MAXUINT))
-    return SAFEGUARD_EXIT_MISUSED;
-
-  g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
-
-  safeguard_json_set_name (request, "leave-out-unknown");
-  safeguard_json_put_boolean (request, TRUE);
-  safeguard_json_set_name (request, "input");
-  safeguard_json_begin_object (request);
-  safeguard_json_begin_list (request, "present");
-  safeguard_json_put_text (request, note);
-  safeguard_json_end_array (request);
-  safeguard_json_end_object (request);
-
-  return safeguard_command_ask (command, request, NULL, print);
-}
-
 static int
 run (SafeguardCommand *command)
 {
@@ -159,8 +79,8 @@ run (SafeguardCommand *command)
   safeguard_cli_speak_for_now (command);
   if (file == NULL && safeguard_cli_can_interview ())
     return safeguard_cli_interview (command, print);
-  if (file != NULL && is_note (command->rest))
-    return ask_note (command);
+  if (file != NULL && safeguard_cli_is_note (command->rest))
+    return safeguard_cli_ask_note (command, print);
   if (file != NULL && command->rest[1] == NULL && safeguard_cli_holds_cases (file))
     return safeguard_cli_judge_cases (command, file);
 

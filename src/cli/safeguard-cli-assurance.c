@@ -1,13 +1,56 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-cli-private.h"
+#include "safeguard-cli-first-private.h"
 
 /* The verbs of risk, of checklists and of assurance. */
 
 /* --- risk */
 
+#define MOST_RISKS 15
+
+/* What somebody has to take up comes before what stays where it is, and that before what is closed.
+ */
+static guint
+rank_risk (JsonObject *result)
+{
+  const char *handling = safeguard_json_text (result, "handling");
+
+  if (safeguard_json_boolean (result, "closed"))
+    return 3;
+
+  return g_strcmp0 (handling, "escalated") == 0 ? 0 : g_strcmp0 (handling, "kept") == 0 ? 2 : 1;
+}
+
+/* "  risk-2: A risk scored 15 goes up to the Executive." */
+static void
+print_register (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+{
+  guint n = safeguard_json_length (answer, "risks"), shown = 0;
+  g_autofree char *heading
+      = safeguard_cli_count (n, "risk on the register", "risks on the register");
+
+  safeguard_page_heading (page, heading);
+  for (guint rank = 0; rank < 4; rank++)
+    for (guint i = 0; i < n; i++)
+      {
+        JsonObject *risk = safeguard_json_element (answer, "risks", i);
+        JsonObject *result = safeguard_json_object (risk, "result");
+        g_autofree char *first = g_strdup_printf ("  %s: ", safeguard_json_text (result, "id"));
+
+        if (rank_risk (result) == rank && (command->explain || shown++ < MOST_RISKS))
+          safeguard_page_short (page, first, safeguard_json_text (risk, "headline"));
+      }
+  safeguard_page_more (page, shown > MOST_RISKS ? shown - MOST_RISKS : 0, "with --explain");
+}
+
 static void
 print_risk (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
+  if (json_object_has_member (answer, "risks"))
+    {
+      print_register (command, answer, page);
+      return;
+    }
+
   static const SafeguardColumn columns[] = {
       {"Scored", "at", safeguard_json_moment},
       {"Score", "score", safeguard_json_number},
@@ -58,7 +101,7 @@ const SafeguardCliVerb safeguard_cli_risk = {
     .arguments = "--score N | FILE",
     .summary = "what becomes of a risk by its score: kept, or up to another body",
     .details
-    = "FILE holds one risk of a register:\n"
+    = "FILE holds one risk of a register, or a list of them:\n"
       "  {\"id\": ID, \"events\": [{\"type\": \"raised\", \"at\": TIME, \"by\": BODY},\n"
       "   {\"type\": \"scored\", \"at\": TIME, \"score\": N}, ...]}; also escalated and closed.\n\n"
       "Examples:\n"
@@ -132,14 +175,20 @@ const SafeguardCliVerb safeguard_cli_check = {
 
 /* --- assurance */
 
+/* "Data for the data set: nothing from police", or "to come from police"; NULL if all is there. */
 static char *
 key_of (JsonObject *due)
 {
   g_autofree char *missing = safeguard_json_names (due, "missing");
+  g_autofree char *to_come = safeguard_json_names (due, "to_come");
 
-  return missing != NULL
-             ? g_strdup_printf ("%s: nothing from %s", safeguard_json_text (due, "name"), missing)
-             : NULL;
+  /* Of a period that has only begun nobody owes anything yet. */
+  if (missing == NULL && (to_come == NULL || safeguard_json_length (due, "supplied") == 0))
+    return NULL;
+
+  return g_strdup_printf ("%s: %s from %s", safeguard_json_text (due, "name"),
+                          missing != NULL ? "nothing" : "still to come",
+                          missing != NULL ? missing : to_come);
 }
 
 /* What the same agencies did not supply in several periods, once. */

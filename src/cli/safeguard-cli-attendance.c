@@ -134,12 +134,13 @@ const SafeguardCliVerb safeguard_cli_attendance = {
     .ask = "attendance",
     .arguments = "FILE",
     .summary = "who attended, whether each minimum can still be met, what may be missed",
-    .details = "FILE holds the meetings of one body over a period:\n"
-               "  {\"body\": BODY, \"from\": DATE, \"to\": DATE,\n"
-               "   \"meetings\": [{\"at\": TIME, \"held\": true, \"present\": [SEAT...]}, ...],\n"
-               "   \"planned\": [DATE...], \"classes\": {SEAT: CLASS or PER CENT}}\n\n"
-               "Examples:\n"
-               "  safeguard attendance --policy stockport --on 2012-04-02 meetings.json",
+    .details
+    = "FILE holds the meetings of one body over a period:\n"
+      "  {\"body\": BODY, \"from\": DATE, \"to\": DATE,\n"
+      "   \"meetings\": [{\"at\": TIME, \"held\": true, \"present\": [SEAT or AGENCY...]}, ...],\n"
+      "   \"planned\": [DATE...], \"classes\": {SEAT: CLASS or PER CENT}}\n\n"
+      "Examples:\n"
+      "  safeguard attendance --policy stockport --on 2012-04-02 meetings.json",
     .takes = SAFEGUARD_TAKES_CASE | SAFEGUARD_TAKES_SVG,
     .run = run_attendance,
 };

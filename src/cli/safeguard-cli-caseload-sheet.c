@@ -30,6 +30,13 @@ add_cell (GString *row, const char *text)
   g_string_set_size (row, before + csv_write (row->str + before, 2 * length + 2, safe, length));
 }
 
+/* What no file tells is an empty cell. */
+static const char *
+say (const char *text)
+{
+  return text != NULL ? text : "";
+}
+
 static void
 add_deadlines (GString *sheet, GListModel *deadlines)
 {
@@ -47,6 +54,8 @@ add_deadlines (GString *sheet, GListModel *deadlines)
       add_cell (sheet, safeguard_deadline_get_state (deadline));
       add_cell (sheet, days[0]);
       add_cell (sheet, days[1]);
+      add_cell (sheet, say (safeguard_deadline_get_team (deadline)));
+      add_cell (sheet, say (safeguard_deadline_get_worker (deadline)));
       g_string_append (sheet, "\r\n");
     }
 }
@@ -56,7 +65,8 @@ safeguard_cli_caseload_deadlines_to_csv (SafeguardCaseload *caseload, guint work
 {
   g_autoptr (GListModel) overdue = safeguard_caseload_get_overdue (caseload);
   g_autoptr (GListModel) soon = safeguard_caseload_get_due_within (caseload, working_days);
-  GString *sheet = g_string_new ("\"child\",\"what\",\"state\",\"from\",\"due\"\r\n");
+  GString *sheet
+      = g_string_new ("\"child\",\"what\",\"state\",\"from\",\"due\",\"team\",\"worker\"\r\n");
 
   add_deadlines (sheet, overdue);
   add_deadlines (sheet, soon);

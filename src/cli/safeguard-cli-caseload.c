@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "safeguard-caseload-private.h"
@@ -15,8 +16,6 @@
 
 /* The files of a council: a summary first, then who is overdue or falls due soon. */
 
-/* What "soon" is, in working days. */
-#define SOON 10
 /* Of a list on the first screen. */
 #define A_FEW 5
 
@@ -84,13 +83,14 @@ add_deadline (GPtrArray *rows, SafeguardDeadline *deadline)
   json_object_set_string_member (row, "child", safeguard_deadline_get_child (deadline));
   json_object_set_string_member (row, "name", safeguard_deadline_get_name (deadline));
   json_object_set_string_member (row, "due", day);
+  json_object_set_string_member (row, "team", safeguard_deadline_get_team (deadline));
+  json_object_set_string_member (row, "worker", safeguard_deadline_get_worker (deadline));
   g_ptr_array_add (rows, row);
 }
 
-static const SafeguardColumn deadline_columns[] = {{"Due", "due", NULL},
-                                                   {"What", "name", NULL},
-                                                   {"Child", "child", NULL, TRUE},
-                                                   {NULL, NULL, NULL}};
+static const SafeguardColumn deadline_columns[]
+    = {{"Due", "due", NULL},   {"What", "name", NULL},     {"Child", "child", NULL, TRUE},
+       {"Team", "team", NULL}, {"Worker", "worker", NULL}, {NULL, NULL, NULL}};
 
 /* --- pages */
 
@@ -118,6 +118,19 @@ name_published (const GPtrArray *published, guint place)
   return g_strdup_printf ("%s %s", one->name, year);
 }
 
+/* Beside a share of what was done, what was not. */
+static void
+print_left_out (SafeguardPage *page, SafeguardMeasure *measure)
+{
+  guint n = safeguard_measure_get_left_out (measure);
+  g_autofree char *text = g_strdup_printf (
+      "%s: %u more %s %s, and not counted here.", safeguard_measure_get_name (measure), n,
+      n == 1 ? "is" : "are", n > 0 ? safeguard_measure_get_left_out_reason (measure) : "");
+
+  if (n > 0 && safeguard_measure_get_group (measure) == NULL)
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", text);
+}
+
 static void
 print_measures (SafeguardPage *page, SafeguardCaseload *caseload, gboolean readings)
 {
@@ -143,6 +156,8 @@ print_measures (SafeguardPage *page, SafeguardCaseload *caseload, gboolean readi
         add_measure (rows, safeguard_list_peek (others, j), "  or ", published);
     }
   safeguard_page_table (page, NULL, columns, rows);
+  for (guint i = 0; i < g_list_model_get_n_items (measures); i++)
+    print_left_out (page, safeguard_list_peek (measures, i));
   if (published->len > 0)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "",
                               "Published: " SAFEGUARD_PUBLISHED_CREDIT ".");
@@ -178,8 +193,8 @@ add_number (JsonObject *row, const char *name, guint number)
 static void
 print_summary (SafeguardPage *page, SafeguardCaseload *caseload)
 {
-  SafeguardDayNumber soon
-      = safeguard_case_rules_add_working_days (caseload->rules, caseload->year.to, SOON);
+  SafeguardDayNumber soon = safeguard_case_rules_add_working_days (
+      caseload->rules, caseload->year.to, SAFEGUARD_CASE_SOON);
   g_autofree char *day = safeguard_day_number_to_text (soon);
   g_autofree char *heading = g_strdup_printf ("Due by %s", day);
   const SafeguardColumn columns[]
@@ -219,22 +234,26 @@ print_heading (SafeguardPage *page, SafeguardCaseload *caseload)
 
   safeguard_page_heading (page, text);
   if (caseload->year_is_guessed)
-    safeguard_page_line (page, SAFEGUARD_TONE_FAINT,
-                         "The year is the last that the files tell of; --year names another.");
+    {
+      g_autofree char *last = safeguard_day_number_to_text (caseload->last_told);
+      g_autofree char *told = g_strdup_printf (
+          "The last day in the files is %s; --year names another year or day.", last);
+
+      safeguard_page_line (page, SAFEGUARD_TONE_FAINT, told);
+    }
 }
 
 static void
 print_unknown (SafeguardPage *page, const SafeguardCaseload *caseload)
 {
-  for (guint i = 0; i < SAFEGUARD_CASE_KNOWS_N; i++)
-    {
-      const char *unknown = safeguard_case_rows_get_unknown (caseload->rows, (SafeguardCaseKnows)i);
-      g_autofree char *text
-          = unknown != NULL ? g_strdup_printf ("Not in the files, and so not judged: %s.", unknown)
-                            : NULL;
+  g_autoptr (GPtrArray) unknown = safeguard_caseload_list_unknown (caseload);
 
-      if (text != NULL)
-        safeguard_page_line (page, SAFEGUARD_TONE_PLAIN, text);
+  for (guint i = 0; i < unknown->len; i++)
+    {
+      g_autofree char *text = g_strdup_printf ("Not in the files, and so not judged: %s.",
+                                               (const char *)g_ptr_array_index (unknown, i));
+
+      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", text);
     }
 }
 
@@ -286,7 +305,7 @@ static void
 print_page (SafeguardCommand *command, SafeguardCaseload *caseload, SafeguardPage *page)
 {
   g_autoptr (GListModel) overdue = safeguard_caseload_get_overdue (caseload);
-  g_autoptr (GListModel) soon = safeguard_caseload_get_due_within (caseload, SOON);
+  g_autoptr (GListModel) soon = safeguard_caseload_get_due_within (caseload, SAFEGUARD_CASE_SOON);
   guint n = g_list_model_get_n_items (overdue);
 
   print_heading (page, caseload);
@@ -347,6 +366,21 @@ print_text (const char *text)
   return fputs (text, stdout) != EOF ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
 }
 
+/* Excel takes a file for UTF-8 by its mark of byte order alone. Another program that reads it from
+ * here knows its encoding, and text in ASCII needs none. */
+static int
+print_csv (const char *text)
+{
+  struct stat file;
+  gboolean is_new_file
+      = fstat (STDOUT_FILENO, &file) == 0 && S_ISREG (file.st_mode) && file.st_size == 0;
+
+  if (is_new_file && !g_str_is_ascii (text) && fputs ("\357\273\277", stdout) == EOF)
+    return SAFEGUARD_EXIT_REFUSED;
+
+  return print_text (text);
+}
+
 /* --- to be published */
 
 #define LEAST_PUBLISHED 5
@@ -391,7 +425,7 @@ print_measures_for_others (SafeguardCommand *command, SafeguardCaseload *caseloa
     {
       g_autofree char *csv = safeguard_cli_caseload_measures_to_csv (answer);
 
-      return print_text (csv);
+      return print_csv (csv);
     }
   if (command->json)
     return puts (text) != EOF ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
@@ -407,7 +441,7 @@ static int
 print_calendar (SafeguardCaseload *caseload)
 {
   g_autoptr (GDateTime) now = g_date_time_new_now_utc ();
-  g_autofree char *text = safeguard_caseload_to_icalendar (caseload, SOON, now);
+  g_autofree char *text = safeguard_caseload_to_icalendar (caseload, SAFEGUARD_CASE_SOON, now);
 
   return print_text (text);
 }
@@ -415,9 +449,9 @@ print_calendar (SafeguardCaseload *caseload)
 static int
 print_sheet (SafeguardCaseload *caseload)
 {
-  g_autofree char *text = safeguard_cli_caseload_deadlines_to_csv (caseload, SOON);
+  g_autofree char *text = safeguard_cli_caseload_deadlines_to_csv (caseload, SAFEGUARD_CASE_SOON);
 
-  return print_text (text);
+  return print_csv (text);
 }
 
 /* The same files as they tell of the year before; NULL, said beside the answer, if nothing can be
@@ -475,7 +509,7 @@ check_forms (SafeguardCommand *command)
 #define TELL_EACH ((gsize)16 << 20)
 
 /* How much has been read, on a terminal; wiped away at the end. */
-static void
+static gboolean
 show_progress (gsize read, gpointer data)
 {
   gsize *all = data, before = *all;
@@ -483,6 +517,8 @@ show_progress (gsize read, gpointer data)
   *all += read;
   if (*all / TELL_EACH != before / TELL_EACH)
     fprintf (stderr, "\r%" G_GSIZE_FORMAT " MB read", *all >> 20);
+
+  return TRUE;
 }
 
 static SafeguardCaseload *

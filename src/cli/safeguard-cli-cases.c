@@ -41,15 +41,6 @@ safeguard_cli_holds_cases (const char *file)
   return first != NULL && safeguard_lines_are_records (first, strlen (first), next);
 }
 
-/* "case-17", as the line has it, or "line 4". */
-static char *
-name_of (GBytes *line, guint number)
-{
-  char *id = safeguard_refusal_find_id (line);
-
-  return id != NULL ? id : g_strdup_printf ("line %u", number);
-}
-
 /* "present[0]: ", where in its line something is wrong; (transfer full) */
 static char *
 path_of (JsonObject *error)
@@ -118,10 +109,11 @@ typedef struct
   SafeguardCommand *command;
   SafeguardDoor *door;
   char *request;
-  gint64 minute;         /* in which the request was written */
-  const GError *failure; /* why no case can be judged; NULL: each can */
-  char *notice;          /* that was said last: whose rules answer */
-  GPtrArray *lines;      /* of Line, for people */
+  SafeguardDocument *read; /* the request, for all cases; NULL: it cannot be read */
+  gint64 minute;           /* in which the request was written */
+  const GError *failure;   /* why no case can be judged; NULL: each can */
+  char *notice;            /* that was said last: whose rules answer */
+  GPtrArray *lines;        /* of Line, for people */
 } Asked;
 
 /* What people read of a case. */
@@ -210,9 +202,9 @@ print_notice (Asked *asked, JsonObject *answer)
   asked->notice = g_strdup (notice);
 }
 
-/* FALSE if the case was refused. */
+/* FALSE if the case was refused. @id may be NULL. */
 static gboolean
-print_one (Asked *asked, GBytes *line, guint number, const char *text)
+print_one (Asked *asked, const char *id, guint number, const char *text)
 {
   if (asked->command->json)
     {
@@ -223,7 +215,8 @@ print_one (Asked *asked, GBytes *line, guint number, const char *text)
   g_autoptr (JsonNode) node = safeguard_json_read (text);
   JsonObject *answer = json_node_get_object (node);
   JsonObject *error = safeguard_json_object (answer, "error");
-  g_autofree char *name = name_of (line, number);
+  /* "case-17", as the line has it, or "line 4" */
+  g_autofree char *name = id != NULL ? g_strdup (id) : g_strdup_printf ("line %u", number);
   g_autofree char *said = say (answer);
   g_autofree char *left_out = say_left_out (answer);
   gboolean ended = g_str_has_suffix (said, "?") || g_str_has_suffix (said, ".");
@@ -252,7 +245,9 @@ write_request (Asked *asked)
       safeguard_command_leave_out (asked->command, request);
       safeguard_json_end_object (request);
       g_free (asked->request);
+      g_clear_pointer (&asked->read, safeguard_document_unref);
       asked->request = safeguard_json_to_text (request);
+      asked->read = safeguard_document_read_request (asked->request, NULL);
       asked->minute = minute;
     }
 
@@ -265,15 +260,19 @@ judge_line (Asked *asked, char *line, gsize length, guint number)
 {
   g_autoptr (GBytes) bytes = g_bytes_new_take (line, length);
   const SafeguardBeside beside = {"input", NULL, bytes};
-  const SafeguardAside aside
-      = {.beside = &beside, .n_beside = 1, .headline = !asked->command->json, .is_of_many = TRUE};
+  g_autofree char *id = NULL;
   const char *request = write_request (asked);
+  const SafeguardAside aside = {.beside = &beside,
+                                .n_beside = 1,
+                                .headline = !asked->command->json,
+                                .request = asked->read,
+                                .id = &id};
   g_autofree char *answer
       = asked->failure == NULL
             ? safeguard_door_answer_in_a_line (asked->door, request, &aside)
             : safeguard_door_refuse_in_a_line (asked->door, asked->failure, request, 0, &aside);
 
-  return print_one (asked, bytes, number, answer);
+  return print_one (asked, id, number, answer);
 }
 
 /* Where a value of a list ends: at the comma or the bracket behind it. */
@@ -410,6 +409,7 @@ safeguard_cli_judge_cases (SafeguardCommand *command, const char *file)
     status = judge_lines (&asked, input, &error);
   print_lines (&asked);
   g_free (asked.request);
+  g_clear_pointer (&asked.read, safeguard_document_unref);
   g_free (asked.notice);
   if (error == NULL)
     return status;

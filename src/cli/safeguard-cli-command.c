@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-cli-day-private.h"
 #include "safeguard-cli-private.h"
 
 #include <string.h>
@@ -315,6 +316,15 @@ name_policy (SafeguardCommand *self)
   self->national = TRUE;
 }
 
+/* "- baby not breathing", as lists are written: a blank behind the hyphen makes it no option. */
+static void
+take_bullets (char **words)
+{
+  for (guint i = 0; words[i] != NULL; i++)
+    if (words[i][0] == '-' && words[i][1] == ' ')
+      memmove (words[i], words[i] + 2, strlen (words[i] + 2) + 1);
+}
+
 gboolean
 safeguard_command_parse (SafeguardCommand *self, char ***words, int *status)
 {
@@ -329,11 +339,13 @@ safeguard_command_parse (SafeguardCommand *self, char ***words, int *status)
   g_option_context_set_summary (context, self->verb->summary);
   g_option_context_set_description (context, self->verb->details);
   g_option_context_set_main_group (context, group);
+  take_bullets (*words);
   if (self->verb->takes_negative)
     take_negative (self, *words);
   if (g_option_context_parse_strv (context, words, &error))
     {
       name_policy (self);
+      safeguard_command_take_days (self);
       if (self->fund == NULL)
         self->fund = g_strdup (self->append);
       return check_trust (self, status);
@@ -360,6 +372,8 @@ safeguard_command_clear (SafeguardCommand *self)
     g_clear_pointer (texts[i], g_free);
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     g_clear_pointer (lists[i], g_strfreev);
+  if (self->guesses != NULL)
+    g_string_free (g_steal_pointer (&self->guesses), TRUE);
 }
 
 int

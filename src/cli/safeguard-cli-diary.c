@@ -249,6 +249,107 @@ print_nothing (JsonObject *answer, const char *nothing, SafeguardPage *page)
   safeguard_page_heading (page, text);
 }
 
+/* "1 of 4" */
+static char *
+say_done (JsonObject *rounds, const char *member)
+{
+  return g_strdup_printf ("%" G_GINT64_FORMAT " of %" G_GINT64_FORMAT,
+                          json_object_get_int_member (rounds, "done"),
+                          json_object_get_int_member (rounds, "due"));
+}
+
+#define MOST_MISSED 4
+
+/* "Sat 30 Sep 2017, Sun 31 Dec 2017 and 7 more" */
+static char *
+list_missed (JsonObject *rounds, const char *member)
+{
+  JsonArray *days = json_object_get_array_member (rounds, "missed");
+  guint n = json_array_get_length (days);
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < MIN (n, MOST_MISSED); i++)
+    {
+      SafeguardDayNumber day;
+      g_autofree char *words
+          = safeguard_day_number_parse (json_array_get_string_element (days, i), NULL, &day, NULL)
+                ? safeguard_day_number_to_text (day)
+                : NULL;
+
+      g_string_append_printf (text, "%s%s", i > 0 ? ", " : "", safeguard_or_dash (words));
+    }
+  if (n > MOST_MISSED)
+    g_string_append_printf (text, " and %u more", n - MOST_MISSED);
+
+  return g_string_free (text, FALSE);
+}
+
+/* What came back and was not done each time. */
+static GPtrArray *
+list_not_kept (JsonObject *answer)
+{
+  GPtrArray *rows = g_ptr_array_new ();
+
+  for (guint i = 0; i < safeguard_json_length (answer, "rounds"); i++)
+    {
+      JsonObject *rounds = safeguard_json_element (answer, "rounds", i);
+
+      if (safeguard_json_length (rounds, "missed") > 0)
+        g_ptr_array_add (rows, rounds);
+    }
+
+  return rows;
+}
+
+/* One that was missed once and stands among what is overdue needs no second line. */
+static gboolean
+is_told_as_overdue (JsonObject *answer, JsonObject *rounds)
+{
+  for (guint i = 0; i < safeguard_json_length (answer, "entries"); i++)
+    {
+      JsonObject *entry = safeguard_json_element (answer, "entries", i);
+
+      if (safeguard_json_boolean (entry, "overdue") && safeguard_json_length (rounds, "missed") == 1
+          && g_strcmp0 (safeguard_json_text (entry, "clock"), safeguard_json_text (rounds, "clock"))
+                 == 0
+          && g_strcmp0 (safeguard_json_text (entry, "record"),
+                        safeguard_json_text (rounds, "record"))
+                 == 0)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+#define MOST_NOT_KEPT 2
+
+/* How many lines it took. */
+static guint
+print_not_kept (JsonObject *answer, SafeguardPage *page)
+{
+  g_autoptr (GPtrArray) rows = list_not_kept (answer);
+  guint n = 0;
+
+  for (guint i = 0; i < rows->len; i++)
+    {
+      JsonObject *rounds = g_ptr_array_index (rows, i);
+      g_autofree char *done = say_done (rounds, NULL);
+      g_autofree char *missed = list_missed (rounds, NULL);
+      g_autofree char *first = g_strdup_printf ("  %s: ", done);
+      g_autofree char *text
+          = g_strdup_printf ("%s (missed by %s)", safeguard_json_text (rounds, "name"), missed);
+
+      if (is_told_as_overdue (answer, rounds) || n++ >= MOST_NOT_KEPT)
+        continue;
+      if (n == 1)
+        safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "Not done each time");
+      safeguard_page_short (page, first, text);
+    }
+  safeguard_page_more (page, n > MOST_NOT_KEPT ? n - MOST_NOT_KEPT : 0, "with --explain");
+
+  return n > 0 ? MIN (n, MOST_NOT_KEPT + 1) + 1 : 0;
+}
+
 static void
 print_first (JsonObject *answer, const char *nothing, SafeguardPage *page)
 {
@@ -260,6 +361,7 @@ print_first (JsonObject *answer, const char *nothing, SafeguardPage *page)
   guint n_undated = loose->len;
   guint n_before
       = MIN (n_overdue, MOST_OVERDUE) + MIN (n_next, MOST_NEXT) + MIN (ending->len, MOST_ENDING);
+  guint n_not_kept = 0;
   guint most = MIN (MOST_UNDATED, MAX (MOST_TOGETHER - n_before, 2));
   g_autofree char *at = safeguard_json_moment (answer, "at");
   g_autofree char *undated
@@ -277,10 +379,13 @@ print_first (JsonObject *answer, const char *nothing, SafeguardPage *page)
   safeguard_page_heading (page, at != NULL ? heading : plain);
   if (n_overdue > 0)
     print_some (answer, dated, TRUE, MOST_OVERDUE, page);
+  n_not_kept = print_not_kept (answer, page);
+  /* It is one screen all the same. */
+  most = MAX (most - MIN (most, n_not_kept), 2);
   if (n_next > 0)
     {
       safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "Due next");
-      print_some (answer, dated, FALSE, MOST_NEXT, page);
+      print_some (answer, dated, FALSE, MOST_NEXT - n_not_kept, page);
     }
   if (ending->len > 0)
     {
@@ -317,6 +422,14 @@ print_off (JsonObject *answer, SafeguardPage *page)
   safeguard_page_more (page, n > MOST_OFF ? n - MOST_OFF : 0, "with --explain");
 }
 
+static const SafeguardColumn rounds_columns[] = {
+    {"What", "name"},
+    {"Whose duty", "holder", safeguard_json_words},
+    {"Done", "done", say_done},
+    {"Missed by", "missed", list_missed},
+    {NULL},
+};
+
 static void
 print_tables (JsonObject *answer,
               const SafeguardColumn *dated,
@@ -327,7 +440,9 @@ print_tables (JsonObject *answer,
   g_autoptr (GPtrArray) later = list_dated (answer, "later", FALSE);
   g_autoptr (GPtrArray) ending = list_dated (answer, "entries", TRUE);
   g_autoptr (GPtrArray) loose = list_undated (answer);
+  g_autoptr (GPtrArray) not_kept = list_not_kept (answer);
 
+  safeguard_page_table (page, "Not done each time", rounds_columns, not_kept);
   safeguard_page_table (page, "In the order in which it falls due", dated, inside);
   safeguard_page_table (page, "Running by then, and due after it", dated, later);
   safeguard_page_table (page, ENDING, dated, ending);
@@ -362,11 +477,43 @@ print_alarms (JsonObject *answer, SafeguardPage *page)
     }
 }
 
+#define MOST_MATTERS 5
+
+/* "  plan-1: The actions are carried out (since Wed 15 Jan 2020; the Practice Improvement ...)" */
+static void
+print_matters (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+{
+  guint n = safeguard_json_length (answer, "matters");
+  guint shown = command->explain || n <= MOST_MATTERS ? n : MOST_MATTERS;
+
+  if (n > 0)
+    safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "Open, and no time limit is set");
+  for (guint i = 0; i < shown; i++)
+    {
+      JsonObject *matter = safeguard_json_element (answer, "matters", i);
+      const char *holder = safeguard_json_text (matter, "holder");
+      g_autofree char *since = safeguard_json_moment (matter, "since");
+      g_autofree char *first = g_strdup_printf ("  %s: ", safeguard_json_text (matter, "record"));
+      g_autofree char *text
+          = g_strdup_printf ("%s (since %s%s%s)", safeguard_json_text (matter, "name"), since,
+                             holder != NULL ? "; " : "", holder != NULL ? holder : "");
+
+      safeguard_page_short (page, first, text);
+    }
+  safeguard_page_more (page, n - shown, "with --explain");
+}
+
 static void
 print_diary (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
+  gboolean any = safeguard_json_length (answer, "entries") > 0
+                 || safeguard_json_length (answer, "undated") > 0
+                 || safeguard_json_length (answer, "matters") == 0;
+
   print_alarms (answer, page);
-  print_first (answer, "Nothing is open in this window", page);
+  if (any)
+    print_first (answer, "Nothing is open in this window", page);
+  print_matters (command, answer, page);
   if (!command->explain)
     {
       print_off (answer, page);
@@ -379,11 +526,8 @@ print_diary (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 static void
 add_window (SafeguardCommand *command, SafeguardJson *request)
 {
-  g_autofree char *from = safeguard_cli_read_day (command->from);
-  g_autofree char *to = safeguard_cli_read_day (command->to);
-
-  safeguard_command_add (request, "from", from);
-  safeguard_command_add (request, "to", to);
+  safeguard_command_add (request, "from", command->from);
+  safeguard_command_add (request, "to", command->to);
 }
 
 /* Whatever moment a calendar file speaks for, it is made now: of two files a calendar program keeps
@@ -427,7 +571,7 @@ run_duties (SafeguardCommand *command)
   if (!command->json && !command->ics && command->at == NULL && command->from == NULL
       && command->to == NULL && command->rest == NULL)
     {
-      command->from = g_strdup ("today");
+      command->from = safeguard_cli_today ();
       command->to = safeguard_cli_in_years (1);
     }
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);

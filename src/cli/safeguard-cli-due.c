@@ -5,6 +5,9 @@
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-deadline-private.h"
 
+/* In days. What began before is asked about for its date, and not for what is late. */
+#define LATELY 92
+
 /* What is held several times in a year, such as a meeting, is due on no one day: the end of the
  * year is the limit of the last of them only. */
 static gboolean
@@ -90,7 +93,8 @@ add_events (SafeguardCommand *command, SafeguardJson *request)
           return FALSE;
         }
 
-      g_autofree char *day = safeguard_cli_read_day (sign + 1);
+      g_autofree char *day = g_strdup (sign + 1);
+      safeguard_command_take_day (command, &day, SAFEGUARD_CLI_DAY_LAST, NULL);
       safeguard_command_add (request, id, day);
     }
   safeguard_json_end_object (request);
@@ -118,6 +122,17 @@ take_arguments (SafeguardCommand *command)
     g_strfreev (left);
 }
 
+/* What fell due since then is late, and hours may have ended this morning. */
+static gboolean
+began_lately (const char *from)
+{
+  SafeguardMoment moment;
+  SafeguardDayNumber today = safeguard_cli_today_number ();
+
+  return safeguard_moment_parse (from, NULL, &moment, NULL) && moment.day <= today
+         && moment.day + LATELY > today;
+}
+
 static int
 run (SafeguardCommand *command)
 {
@@ -132,11 +147,14 @@ run (SafeguardCommand *command)
   if (!g_utf8_validate (command->clock, -1, NULL) || !g_utf8_validate (command->from, -1, NULL))
     return safeguard_command_misuse (command, "an argument is not valid UTF-8");
 
+  safeguard_command_take_day (command, &command->from, SAFEGUARD_CLI_DAY_LAST, NULL);
+  if (began_lately (command->from))
+    safeguard_cli_speak_for_now (command);
+
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
-  g_autofree char *from = safeguard_cli_read_day (command->from);
 
   safeguard_command_add (request, "clock", command->clock);
-  safeguard_command_add (request, "from", from);
+  safeguard_command_add (request, "from", command->from);
   safeguard_json_set_name (request, "readings");
   safeguard_json_put_boolean (request, command->readings);
   if (!add_events (command, request))
@@ -153,13 +171,16 @@ const SafeguardCliVerb safeguard_cli_due = {
     .details
     = "WHAT, or --clock, is named as people name it: icpc, \"rapid review\", lado. WHEN, or "
       "--from, is\n"
-      "when its start event happened: 2026-01-05, 5/1/2026, today, or with a time of day. Without\n"
-      "--policy, national guidance answers. A reading of the document that starts from another "
-      "event takes its date\n"
-      "from --event; without it, the due day of the clock which that event meets is assumed, and\n"
-      "marked so.\n\n"
+      "when its start event happened: 2026-01-05, 5/1/2026, \"Mon 5 Jan 2026 2.30pm\", now, \"2am "
+      "today\",\n"
+      "Monday. Without --policy, national guidance answers. A reading of the document that starts "
+      "from\n"
+      "another event takes its date from --event; without it, the due day of the clock which that "
+      "event\n"
+      "meets is assumed, and marked so.\n\n"
       "Examples:\n"
       "  safeguard due icpc today\n"
+      "  safeguard due \"police protection\" \"yesterday 23:30\"\n"
       "  safeguard due --clock notify-panel --from 2026-01-05\n"
       "  safeguard due --policy stockport --clock rapid-review --from 2019-10-09 --readings\n"
       "  safeguard due -p stockport -c rapid-review -f 2019-10-09 --readings \\\n"

@@ -31,6 +31,26 @@ print_missing (SafeguardCommand *command, JsonObject *result, SafeguardPage *pag
     }
 }
 
+#define MOST_ABSENT 5
+
+/* "the chair; the Lead Member; and 3 more"; NULL if somebody was there for every seat. */
+static char *
+list_absent (SafeguardCommand *command, JsonObject *result)
+{
+  guint n = safeguard_json_length (result, "absent");
+  guint shown = command->explain || n <= MOST_ABSENT ? n : MOST_ABSENT;
+  GString *names = g_string_new (NULL);
+
+  for (guint i = 0; i < shown; i++)
+    g_string_append_printf (
+        names, "%s%s", i > 0 ? "; " : "",
+        safeguard_json_text (safeguard_json_element (result, "absent", i), "name"));
+  if (n > shown)
+    g_string_append_printf (names, "; and %u more", n - shown);
+
+  return g_string_free (names, n == 0);
+}
+
 static void
 print_meeting (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
@@ -42,9 +62,11 @@ print_meeting (SafeguardCommand *command, JsonObject *answer, SafeguardPage *pag
   };
   JsonObject *result = safeguard_json_object (answer, "result");
   g_autofree char *when = safeguard_json_moment (result, "when");
+  g_autofree char *absent = list_absent (command, result);
 
   safeguard_cli_print_summary (answer, page);
   safeguard_page_field (page, "met", when);
+  safeguard_page_field (page, "absent", absent);
   print_missing (command, result, page);
   safeguard_page_list (page, "At its items", items, result, "items");
   safeguard_cli_print_ruling (command, answer, page);

@@ -78,7 +78,7 @@ static void
 print_absence (JsonObject *answer, SafeguardPage *page)
 {
   static const char *const lists[]
-      = {"seats", "checklists", "decisions", "agencies", "reports", "audits"};
+      = {"seats", "checklists", "decisions", "agencies", "reports", "audits", "expectations"};
 
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     if (json_object_has_member (answer, lists[i]) && safeguard_json_length (answer, lists[i]) == 0)
@@ -108,6 +108,8 @@ safeguard_cli_print_held (JsonObject *answer, gboolean remarks, SafeguardPage *p
                                             {"Goes to", "recipients", ids_in_words},
                                             {"When", "limit"},
                                             {NULL}};
+  static const SafeguardColumn expectations[]
+      = {{"What is expected", "name"}, {"In the set", "set", safeguard_json_words}, {NULL}};
   static const SafeguardColumn audits[] = {{"Audit", "name"},
                                            {"By", "by_names"},
                                            {"Of", "topics", ids_in_words},
@@ -126,6 +128,7 @@ safeguard_cli_print_held (JsonObject *answer, gboolean remarks, SafeguardPage *p
   safeguard_page_list (page, "Agencies", agencies, answer, "agencies");
   safeguard_page_list (page, "Reports", reports, answer, "reports");
   safeguard_page_list (page, "Audits", audits, answer, "audits");
+  safeguard_page_list (page, "What is expected", expectations, answer, "expectations");
   if (safeguard_json_object (answer, "money") != NULL)
     print_money (safeguard_json_object (answer, "money"), page);
 }

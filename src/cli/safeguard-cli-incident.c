@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-deadline-private.h"
+#include "safeguard-cli-note-private.h"
 
 static void
 print_all (JsonObject *result, SafeguardPage *page)
@@ -20,6 +21,7 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   JsonObject *result = safeguard_json_object (answer, "result");
 
   safeguard_cli_print_summary (answer, page);
+  safeguard_cli_print_taken (answer, page);
   if (command->explain)
     print_all (result, page);
   safeguard_cli_print_ruling (command, answer, page);
@@ -34,6 +36,8 @@ static int
 run (SafeguardCommand *command)
 {
   safeguard_cli_speak_for_now (command);
+  if (command->rest != NULL && safeguard_cli_is_note (command->rest))
+    return safeguard_cli_ask_note (command, print);
 
   return safeguard_command_ask_record (command, print);
 }
@@ -44,11 +48,13 @@ const SafeguardCliVerb safeguard_cli_incident = {
     .arguments = "FILE",
     .summary = "whether a serious incident is notifiable, to whom and by when",
     .details
-    = "FILE holds what is known of the incident; a fact that it does not name is unknown:\n"
+    = "In place of FILE it takes a note, in your own words, and says what it understood.\n\n"
+      "FILE holds what is known of the incident; a fact that it does not name is unknown:\n"
       "  {\"aware\": {\"local-authority\": TIME, \"partners\": TIME}, \"notified\": TIME,\n"
       "   \"present\": [FACT...], \"absent\": [FACT...], \"events\": {EVENT: TIME}}\n"
       "safeguard policy show --section facts AREA lists the facts.\n\n"
       "Examples:\n"
+      "  safeguard incident \"baby found dead this morning, bruises on his head\"\n"
       "  safeguard incident incident.json\n"
       "  safeguard incident --policy stockport --at 2019-10-11T12:00 --explain incident.json",
     .takes = SAFEGUARD_TAKES_CASE | SAFEGUARD_TAKES_SVG,

@@ -179,9 +179,8 @@ find_moment (SafeguardCommand *command, SafeguardCaseload *caseload, GError **er
 {
   g_autoptr (GDate) last = safeguard_caseload_get_last_day (caseload);
   SafeguardMoment moment = safeguard_moment_from_day (safeguard_day_number_from_date (last));
-  g_autofree char *at = safeguard_cli_read_day (command->at);
 
-  if (at != NULL && !safeguard_moment_parse (at, NULL, &moment, error))
+  if (command->at != NULL && !safeguard_moment_parse (command->at, NULL, &moment, error))
     return NULL;
   if (!moment.has_time)
     moment = safeguard_moment_from_instant (safeguard_moment_end (&moment));

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include <string.h>
 
+#include "safeguard-cli-day-private.h"
 #include "safeguard-cli-private.h"
 
 static void
@@ -87,6 +88,7 @@ begin_pack (SafeguardCommand *command)
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
   safeguard_command_add (request, "name", command->name);
+  safeguard_command_take_day (command, &command->from, SAFEGUARD_CLI_DAY_ALONE, NULL);
   safeguard_command_add (request, "from", command->from);
   add_texts (request, "recipes", command->recipes);
   add_answers (request, command->answers);

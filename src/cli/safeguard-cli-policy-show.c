@@ -321,8 +321,8 @@ print_first (JsonObject *answer, SafeguardPage *page)
   g_autofree char *heading = g_strdup_printf ("What is held for %s, as in force on %s", area, on);
   g_autofree char *ask = g_strdup_printf (
       "safeguard policy show --section NAME %s, where NAME is layers, levels, governance, seats, "
-      "decisions, agencies, reports, audits, money, checklists, responsibilities, facts, "
-      "timescales, procedures, contacts, definitions, priorities, commitments, figures or "
+      "decisions, agencies, reports, audits, expectations, money, checklists, responsibilities, "
+      "facts, timescales, procedures, contacts, definitions, priorities, commitments, figures or "
       "not-shown; --explain shows everything",
       area);
 
@@ -344,29 +344,18 @@ static const char *
 find_section (const char *typed)
 {
   static const char *const sections[][2] = {
-      {"layers", "documents"},
-      {"layers", "editions"},
-      {"levels", "levels of need"},
-      {"levels", "thresholds"},
-      {"governance", "who decides"},
-      {"governance", "bodies"},
-      {"governance", "boards"},
-      {"governance", "votes"},
-      {"seats", "members"},
-      {"decisions", "decision rights"},
-      {"money", "funding"},
-      {"money", "budget"},
-      {"money", "contributions"},
-      {"responsibilities", "duties"},
-      {"facts", "questions"},
-      {"timescales", "time limits"},
-      {"timescales", "deadlines"},
-      {"timescales", "clocks"},
-      {"procedures", "disagreements"},
-      {"procedures", "escalation"},
-      {"procedures", "disputes"},
-      {"procedures", "reviews"},
-      {"contacts", "telephone numbers"},
+      {"layers", "documents"},       {"layers", "editions"},
+      {"levels", "levels of need"},  {"levels", "thresholds"},
+      {"governance", "who decides"}, {"governance", "bodies"},
+      {"governance", "boards"},      {"governance", "votes"},
+      {"seats", "members"},          {"decisions", "decision rights"},
+      {"money", "funding"},          {"money", "budget"},
+      {"money", "contributions"},    {"responsibilities", "duties"},
+      {"expectations", "standards"}, {"facts", "questions"},
+      {"timescales", "time limits"}, {"timescales", "deadlines"},
+      {"timescales", "clocks"},      {"procedures", "disagreements"},
+      {"procedures", "escalation"},  {"procedures", "disputes"},
+      {"procedures", "reviews"},     {"contacts", "telephone numbers"},
       {"not-shown", "not held"},
   };
   g_autoptr (SafeguardNames) names = safeguard_names_new ();
@@ -439,8 +428,8 @@ const SafeguardCliVerb safeguard_cli_policy_show = {
       "priorities, commitments, figures and what the source could not show. --json lists the\n"
       "agencies, bodies and roles too.\n\n"
       "--section NAME shows one part: layers, levels, governance, seats, decisions, agencies,\n"
-      "reports, audits, money, checklists, responsibilities, facts, timescales, procedures,\n"
-      "contacts, definitions, priorities, commitments, figures or not-shown.\n"
+      "reports, audits, expectations, money, checklists, responsibilities, facts, timescales,\n"
+      "procedures, contacts, definitions, priorities, commitments, figures or not-shown.\n"
       "--of WHO shows what an agency, a body or the holder of a seat is there to do.\n\n"
       "Examples:\n"
       "  safeguard policy show --section priorities --on 2019-10-01 cheshire-west-and-chester\n"

@@ -120,6 +120,7 @@ struct _SafeguardCommand
   char *by;
   char *child;
   gboolean require_signed;
+  GString *guesses; /* which days were guessed, or NULL */
 };
 
 extern const SafeguardCliVerb safeguard_cli_assess;

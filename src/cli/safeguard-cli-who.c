@@ -75,8 +75,13 @@ print_rights (SafeguardCommand *command,
       JsonObject *right = safeguard_json_element (who, list, i);
 
       if ((may == NULL || g_strcmp0 (safeguard_json_text (right, "may"), may) == 0) && n++ < most)
-        g_string_append_printf (text, "%s%s", n > 1 ? "; " : "",
-                                safeguard_json_text (right, "words"));
+        {
+          const char *terms = safeguard_json_text (right, "terms");
+
+          g_string_append_printf (text, "%s%s%s%s%s", n > 1 ? "; " : "",
+                                  safeguard_json_text (right, "words"), terms != NULL ? " (" : "",
+                                  terms != NULL ? terms : "", terms != NULL ? ")" : "");
+        }
     }
   g_autofree char *all = end_list (text, n, most);
 
@@ -130,12 +135,19 @@ print_why (JsonObject *cited, SafeguardPage *page)
 static void
 print_whole (SafeguardCommand *command, JsonObject *who, guint most, SafeguardPage *page)
 {
+  const char *led_by = safeguard_json_text (who, "asked");
+  g_autofree char *asked = led_by != NULL ? begin_sentence (led_by) : NULL;
   g_autofree char *says = begin_sentence (safeguard_json_text (who, "says"));
 
+  if (asked != NULL)
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "", asked);
   safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "", says);
   safeguard_page_field (page, "chair", safeguard_json_text (who, "chair_name"));
   safeguard_page_field (page, "led by", safeguard_json_text (who, "lead_name"));
+  safeguard_page_field (page, "acts for", safeguard_json_text (who, "acts_for_name"));
   safeguard_page_field (page, "also", safeguard_json_text (who, "others"));
+  safeguard_page_field (page, "has in it", safeguard_json_text (who, "has_in_it"));
+  safeguard_page_field (page, "goes to", safeguard_json_text (who, "goes_to"));
   print_seats (who, most, page);
   print_names (who, "takes_part", "takes part", page);
   print_rights (command, who, "decides", "yes", "may", page);
@@ -173,8 +185,14 @@ print_terms (JsonObject *act, GPtrArray *told, SafeguardPage *page)
       JsonObject *right = safeguard_json_element (act, "rights", i);
       g_autofree char *before = safeguard_json_joined (right, "before");
       const char *open = safeguard_json_text (right, "open");
+      const char *terms = safeguard_json_text (right, "terms");
 
       safeguard_page_field (page, "  first", before);
+      if (terms != NULL && !g_ptr_array_find_with_equal_func (told, terms, g_str_equal, NULL))
+        {
+          g_ptr_array_add (told, (gpointer)terms);
+          safeguard_page_field (page, "  how", terms);
+        }
       if (open == NULL || g_ptr_array_find_with_equal_func (told, open, g_str_equal, NULL))
         continue;
       g_ptr_array_add (told, (gpointer)open);

@@ -32,13 +32,21 @@ run (SafeguardCommand *command)
   if (!safeguard_command_check_arguments (command, 2, 2))
     return SAFEGUARD_EXIT_MISUSED;
 
+  if (!g_utf8_validate (command->rest[0], -1, NULL))
+    return safeguard_command_misuse (command, "an argument is not valid UTF-8");
+
   const char *days = command->negative != NULL ? command->negative : command->rest[1];
-  if (!g_utf8_validate (command->rest[0], -1, NULL) || !read_number (days, &number))
+  if (!read_number (days, &number))
     return safeguard_command_misuse (command, "N is a whole number of days, not '%s'", days);
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
-  g_autofree char *date = safeguard_cli_read_day (command->rest[0]);
-  safeguard_command_add (request, "date", date);
+
+  /* Days are counted back from what is still to come. */
+  safeguard_command_take_day (command, &command->rest[0],
+                              SAFEGUARD_CLI_DAY_ALONE
+                                  | (number < 0 ? SAFEGUARD_CLI_DAY_NEXT : SAFEGUARD_CLI_DAY_LAST),
+                              NULL);
+  safeguard_command_add (request, "date", command->rest[0]);
   safeguard_json_set_name (request, "days");
   safeguard_json_put_integer (request, number);
 

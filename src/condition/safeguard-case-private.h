@@ -9,6 +9,7 @@ struct _SafeguardCase
   SafeguardRecord parent_instance;
 
   SafeguardFacts *facts;
+  GPtrArray *doubted; /* facts that it speaks of without saying that they are so: their ids */
 };
 
 struct _SafeguardCaseClass

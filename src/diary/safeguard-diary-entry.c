@@ -376,10 +376,7 @@ safeguard_diary_entry_get_due_time (SafeguardDiaryEntry *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_DIARY_ENTRY (self), NULL);
 
-  if (!self->due.has_time)
-    return NULL;
-
-  SafeguardMoment moment = safeguard_moment_from_instant (self->due.instant);
+  SafeguardMoment moment = safeguard_due_to_moment (&self->due);
 
   return safeguard_moment_to_date_time (&moment);
 }
@@ -400,18 +397,9 @@ safeguard_diary_entry_get_due_text (SafeguardDiaryEntry *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_DIARY_ENTRY (self), NULL);
 
-  char *text = g_atomic_pointer_get (&self->due_text);
-  if (text != NULL || self->due.day == 0)
-    return text;
+  SafeguardMoment due = safeguard_due_to_moment (&self->due);
 
-  /* Of two threads that ask at once the first is heard: an entry is shared, and stays as it is. */
-  SafeguardMoment moment = self->due.has_time ? safeguard_moment_from_instant (self->due.instant)
-                                              : safeguard_moment_from_day (self->due.day);
-  text = safeguard_moment_to_iso (&moment);
-  if (!g_atomic_pointer_compare_and_exchange (&self->due_text, NULL, text))
-    g_free (text);
-
-  return g_atomic_pointer_get (&self->due_text);
+  return safeguard_moment_keep_iso (&due, &self->due_text);
 }
 
 /**

@@ -59,8 +59,7 @@ make_summary (const SafeguardDiaryEntry *entry)
 static void
 append_due (GString *text, const SafeguardDiaryEntry *entry)
 {
-  SafeguardMoment due = entry->due.has_time ? safeguard_moment_from_instant (entry->due.instant)
-                                            : safeguard_moment_from_day (entry->due.day);
+  SafeguardMoment due = safeguard_due_to_moment (&entry->due);
   g_autofree char *day = safeguard_moment_to_text (&due);
 
   if (is_on_no_set_day (entry))

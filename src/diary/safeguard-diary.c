@@ -269,7 +269,7 @@ remove_record (SafeguardDiary *self, const char *record, GPtrArray *gone)
   GPtrArray *earlier = g_hash_table_lookup (self->earlier, record);
 
   if (earlier != NULL)
-    g_ptr_array_extend (gone, earlier, (GCopyFunc)g_object_ref, NULL);
+    g_ptr_array_extend (gone, earlier, safeguard_list_copy_object, NULL);
   g_hash_table_remove (self->earlier, record);
   if (slots == NULL)
     return FALSE;

@@ -322,9 +322,12 @@ safeguard_move_to_event (SafeguardMove *self, GDateTime *recorded, GError **erro
   g_return_val_if_fail (recorded != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  SafeguardMoment moment = safeguard_moment_from_date_time (recorded);
-  g_autofree char *when = safeguard_moment_to_iso (&moment);
   g_autofree char *payload = write_payload (self);
 
-  return safeguard_event_new_full ("redated", when, NULL, recorded, NULL, payload, error);
+  return safeguard_event_make (
+      &(SafeguardEventParts){.type = "redated",
+                             .when = safeguard_moment_from_date_time (recorded),
+                             .recorded = recorded,
+                             .payload = payload},
+      error);
 }

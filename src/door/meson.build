@@ -6,6 +6,7 @@ safeguard_sources += files(
   'safeguard-door-assess.c',
   'safeguard-door-assurance.c',
   'safeguard-door-attendance.c',
+  'safeguard-door-caseload.c',
   'safeguard-door-check.c',
   'safeguard-door-diary.c',
   'safeguard-door-due.c',
@@ -39,6 +40,12 @@ safeguard_sources += files(
   'safeguard-scenarios.c',
   'safeguard-who-page.c',
 )
+request_schema = files('safeguard-request.schema.json')
+safeguard_generated += custom_target('request-keys',
+  input: request_schema,
+  output: ['safeguard-request-keys-private.h', 'safeguard-request-keys.c'],
+  command: [python, keys_script, '@OUTPUT@', '@INPUT@'],
+)
 # For editors, and for programs that make types of them.
-install_data('safeguard-request.schema.json', 'safeguard-ruling.schema.json',
+install_data(request_schema, 'safeguard-ruling.schema.json',
   install_dir: get_option('datadir') / 'safeguard-' + api_version)

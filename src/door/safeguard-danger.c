@@ -9,6 +9,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-scraps-private.h"
+#include "safeguard-words-private.h"
 
 /* The danger that a record names, wherever it stands. */
 
@@ -55,13 +56,34 @@ is_denied_beside (const SafeguardNode *node)
   return FALSE;
 }
 
+/* "baby not breathing": in people's own words. */
+static gboolean
+tells_danger (const char *text)
+{
+  if (strchr (text, ' ') == NULL)
+    return FALSE;
+
+  g_autoptr (GPtrArray) taken = safeguard_words_read (text);
+
+  for (guint i = 0; i < taken->len; i++)
+    {
+      const SafeguardTaken *one = g_ptr_array_index (taken, i);
+
+      if (one->said == SAFEGUARD_SAID_PRESENT
+          && one->meaning->leads_to == SAFEGUARD_LEADS_TO_DANGER)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 /* @is_danger: a key above the node names it. */
 static Says
 read_scalar (const SafeguardVocabulary *words, const SafeguardNode *node, gboolean is_danger)
 {
   if (is_danger)
     return safeguard_danger_is_affirmed (words, node->text) ? SAYS_DANGER : SAYS_NOTHING;
-  if (safeguard_danger_is_name (words, node->text))
+  if (safeguard_danger_is_name (words, node->text) || tells_danger (node->text))
     return is_denied_beside (node) ? SAYS_NOTHING : SAYS_DANGER;
 
   return names_end (words, node->text) ? SAYS_ENDED : SAYS_NOTHING;

@@ -5,9 +5,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-names-private.h"
 #include "safeguard-record-kinds-private.h"
-
-static const char *const judgement_keys[]
-    = {"level", "duty", "signs", "by", "when", "reason", NULL};
+#include "safeguard-request-keys-private.h"
 
 static const char *
 text_of (SafeguardRequest *request, const SafeguardNode *map, const char *key)
@@ -79,7 +77,7 @@ add_judgement (SafeguardRequest *request,
       = safeguard_node_as_texts (safeguard_node_get (node, "signs"), request->log);
   gint64 level = 0;
 
-  safeguard_node_check_keys (node, judgement_keys, request->log);
+  safeguard_node_check_keys (node, safeguard_request_judgement_keys, request->log);
   if (duty == NULL)
     read_level (request, safeguard_node_require (node, "level", request->log), thresholds, &level);
   safeguard_node_require (node, "when", request->log);

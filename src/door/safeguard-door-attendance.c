@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-record-kinds-private.h"
+#include "safeguard-request-keys-private.h"
 
 /* Who was at the meetings of a body over a period. */
 
-static const char *const meeting_keys[] = {"at", "held", "present", "recorded", NULL};
+/* What is the event's own; who was there is its payload. */
+static const char *const event_keys[] = {"at", "held", "recorded", NULL};
 
 /* {"at", "held", "present": [..]} as an event; a day alone is a meeting that is planned. */
 static SafeguardEvent *
@@ -11,18 +13,18 @@ read_meeting (SafeguardRequest *request, const SafeguardNode *node, GError **err
 {
   const char *at = safeguard_node_require_text (node, "at", request->log);
   const SafeguardNode *held_node = safeguard_node_get (node, "held");
-  const SafeguardNode *present_node = safeguard_node_get (node, "present");
   gboolean held = TRUE;
-  g_autofree const char **present = NULL;
-  g_autofree char *payload = NULL;
+  g_autoptr (SafeguardDocument) payload = NULL;
   g_autoptr (GDateTime) recorded = NULL;
   SafeguardMoment moment;
 
-  safeguard_node_check_keys (node, meeting_keys, request->log);
+  safeguard_node_check_keys (node, safeguard_request_held_meeting_keys, request->log);
   safeguard_node_as_boolean (held_node, request->log, &held);
-  if (held)
-    present_node = safeguard_node_require (node, "present", request->log);
-  present = safeguard_node_as_texts (present_node, request->log);
+
+  const SafeguardNode *present = held ? safeguard_node_require (node, "present", request->log)
+                                      : safeguard_node_get (node, "present");
+  /* Whoever reads the payload hears no complaint. */
+  g_free (safeguard_node_as_texts (present, request->log));
   if (safeguard_node_as_moment (safeguard_node_get (node, "recorded"), request->log, &moment))
     {
       SafeguardMoment end = safeguard_moment_from_instant (safeguard_moment_end (&moment));
@@ -31,18 +33,12 @@ read_meeting (SafeguardRequest *request, const SafeguardNode *node, GError **err
     }
   if (!safeguard_request_check (request, error))
     return NULL;
-  if (held)
-    {
-      g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+  payload = safeguard_document_excerpt ("payload", node, event_keys);
 
-      safeguard_json_begin_object (builder);
-      safeguard_json_add_texts (builder, "present", present);
-      safeguard_json_end_object (builder);
-      payload = safeguard_json_to_text (builder);
-    }
-
-  return safeguard_event_new_full (held ? "held" : "not-held", at, NULL, recorded, NULL, payload,
-                                   error);
+  return safeguard_event_make_at (&(SafeguardEventParts){.type = held ? "held" : "not-held",
+                                                         .recorded = recorded,
+                                                         .read = payload},
+                                  at, error);
 }
 
 static gboolean

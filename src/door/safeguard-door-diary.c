@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-kept-records-private.h"
 
+#include "safeguard-clock-rounds-private.h"
 #include "safeguard-diary-entry-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-policy-show-private.h"
+#include "safeguard-proceeding-private.h"
+#include "safeguard-request-keys-private.h"
 #include "safeguard-ruling-findings-private.h"
 #include "safeguard-timescales-private.h"
 
@@ -96,6 +99,96 @@ write_entries (const char *name, GListModel *entries, GDateTime *at, SafeguardJs
   safeguard_json_begin_list (builder, name);
   for (guint i = 0; i < g_list_model_get_n_items (entries); i++)
     write_entry (safeguard_list_peek (entries, i), at, builder);
+  safeguard_json_end_array (builder);
+}
+
+static gboolean
+has_open_clock (SafeguardProceedingRuling *ruling)
+{
+  for (guint i = 0; i < ruling->clocks.clocks->len; i++)
+    if (safeguard_diary_entry_is_open (g_ptr_array_index (ruling->clocks.clocks, i)))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* What is open and has no time limit is somebody's move all the same: an action plan, an audit. */
+static void
+write_matters (const GPtrArray *records, SafeguardJson *builder)
+{
+  safeguard_json_begin_list (builder, "matters");
+  for (guint i = 0; i < records->len; i++)
+    {
+      const SafeguardKeptRecord *record = g_ptr_array_index (records, i);
+      SafeguardProceedingRuling *ruling = SAFEGUARD_IS_PROCEEDING_RULING (record->ruling)
+                                              ? SAFEGUARD_PROCEEDING_RULING (record->ruling)
+                                              : NULL;
+
+      if (ruling == NULL || ruling->progress->outcome != NULL
+          || ruling->progress->stage == SAFEGUARD_NO_STAGE || has_open_clock (ruling))
+        continue;
+
+      const GArray *visits = ruling->progress->visits;
+      const SafeguardVisit *last = &g_array_index (visits, SafeguardVisit, visits->len - 1);
+      g_autofree char *holder = safeguard_proceeding_ruling_get_holder_name (ruling);
+
+      safeguard_json_begin_object (builder);
+      safeguard_json_add_text (builder, "record", record->id);
+      safeguard_json_add_text (builder, "kind", ruling->kind);
+      safeguard_json_add_text (builder, "stage", safeguard_proceeding_ruling_get_stage (ruling));
+      safeguard_json_add_text (
+          builder, "name",
+          safeguard_procedure_get_stage (ruling->procedure, (guint)ruling->progress->stage)->name);
+      safeguard_json_add_text (builder, "holder", *holder != '\0' ? holder : NULL);
+      safeguard_json_add_day (builder, "since", last->entered.day);
+      safeguard_json_end_object (builder);
+    }
+  safeguard_json_end_array (builder);
+}
+
+/* How often each duty of a partnership that comes back was due in the window, and was done: what is
+ * overdue is one line, however many rounds were missed. */
+static void
+write_rounds (const GPtrArray *records, const Window *window, SafeguardJson *builder)
+{
+  SafeguardDayNumber from
+      = window->from != NULL ? safeguard_day_number_from_date (window->from) : 0;
+  SafeguardDayNumber to = window->to != NULL ? safeguard_day_number_from_date (window->to) : 0;
+
+  safeguard_json_begin_list (builder, "rounds");
+  for (guint i = 0; i < records->len; i++)
+    {
+      const SafeguardKeptRecord *record = g_ptr_array_index (records, i);
+      g_autoptr (GListModel) clocks = SAFEGUARD_IS_DUTIES_RULING (record->ruling)
+                                          ? safeguard_ruling_get_clocks (record->ruling)
+                                          : NULL;
+
+      for (guint j = 0; clocks != NULL && j < g_list_model_get_n_items (clocks); j++)
+        {
+          SafeguardClock *clock = safeguard_list_peek (clocks, j);
+          g_auto (SafeguardRounds) rounds;
+
+          if (!safeguard_clock_count_rounds (clock, from, to, &rounds))
+            continue;
+          safeguard_json_begin_object (builder);
+          safeguard_json_add_text (builder, "record", record->id);
+          safeguard_json_add_text (builder, "clock", safeguard_clock_get_id (clock));
+          safeguard_json_add_text (builder, "name", safeguard_clock_get_name (clock));
+          safeguard_json_add_text (builder, "holder", safeguard_clock_get_holder (clock));
+          safeguard_json_add_integer (builder, "due", rounds.due);
+          safeguard_json_add_integer (builder, "done", rounds.done);
+          safeguard_json_begin_list (builder, "missed");
+          for (guint k = 0; k < rounds.missed->len; k++)
+            {
+              g_autofree char *day = safeguard_day_number_to_iso (
+                  g_array_index (rounds.missed, SafeguardDayNumber, k));
+
+              safeguard_json_put_text (builder, day);
+            }
+          safeguard_json_end_array (builder);
+          safeguard_json_end_object (builder);
+        }
+    }
   safeguard_json_end_array (builder);
 }
 
@@ -271,6 +364,8 @@ write_diary (SafeguardRequest *request,
   write_alarms (records, builder);
   write_entries ("entries", entries, at, builder);
   write_entries ("undated", undated, at, builder);
+  write_matters (records, builder);
+  write_rounds (records, window, builder);
   write_outside (diary, window, builder);
   if (window->later && window->to != NULL)
     write_later (diary, window, builder);
@@ -318,7 +413,7 @@ judge_duties (SafeguardRequest *request, SafeguardPolicy *policy, GError **error
       && safeguard_node_get (request->root, "input-text") == NULL)
     return SAFEGUARD_RULING (
         safeguard_policy_assess_duties (policy, SAFEGUARD_RECORD (nothing), at));
-  if (!safeguard_request_read_input (request, safeguard_duties_keys, error))
+  if (!safeguard_request_read_input (request, safeguard_request_duties_keys, error))
     return NULL;
   subject.record = request->input;
 

@@ -19,6 +19,7 @@ typedef struct
   SafeguardClock *clock;
   SafeguardAtOnce *at_once; /* or NULL */
   SafeguardCalendar *calendar;
+  SafeguardPolicy *policy;
   const SafeguardTimescaleRule *part; /* what is owed first, before the clock; NULL: nothing */
   SafeguardDayNumber today;           /* nobody is asked to act on a day that has passed */
 } SafeguardClockRuling;
@@ -38,6 +39,7 @@ safeguard_clock_ruling_finalize (GObject *object)
   g_clear_pointer (&((SafeguardClockRuling *)object)->at_once, safeguard_at_once_free);
   g_clear_object (&((SafeguardClockRuling *)object)->clock);
   g_clear_object (&((SafeguardClockRuling *)object)->calendar);
+  g_clear_object (&((SafeguardClockRuling *)object)->policy);
 
   G_OBJECT_CLASS (safeguard_clock_ruling_parent_class)->finalize (object);
 }
@@ -61,16 +63,13 @@ safeguard_clock_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *bui
   safeguard_json_end_object (builder);
 }
 
-/* Whether somebody still has to do it, by one day or at once. */
+/* Whether somebody still has to do it. */
 static gboolean
 is_owed (SafeguardClock *clock)
 {
-  const char *by;
-
-  return safeguard_clock_get_met_text (clock) == NULL && safeguard_clock_find_fallen (clock) == NULL
+  return clock->dates.met.day == 0 && safeguard_clock_find_fallen (clock) == NULL
          && clock->started.day != 0
-         && safeguard_clock_get_kind (clock) != SAFEGUARD_TIMESCALE_KIND_NOT_BEFORE
-         && (clock->dates.due.day != 0 || safeguard_clock_peek_at_once (clock, &by) != NULL);
+         && safeguard_clock_get_kind (clock) != SAFEGUARD_TIMESCALE_KIND_NOT_BEFORE;
 }
 
 /* A protection that ends is no task of whoever has until then: what comes next is. */
@@ -85,25 +84,6 @@ has_ended (const SafeguardClockRuling *self)
              || (state == SAFEGUARD_CLOCK_STATE_NOT_ASKED && clock->dates.due.day < self->today));
 }
 
-/* "Meeting of the Executive: 4 times in each year", which is no one day. */
-static gboolean
-tell_rhythm (SafeguardClock *clock, SafeguardSummaryParts *out)
-{
-  if (clock->rule->part == SAFEGUARD_PART_NOT_SAID && clock->rule->repeats.times <= 1)
-    return FALSE;
-
-  g_autofree char *who = g_strdup (safeguard_clock_get_holder (clock));
-
-  out->urgency = SAFEGUARD_URGENCY_NEXT;
-  out->headline = safeguard_phrase_fill ("summary-limit", "name", safeguard_clock_get_name (clock),
-                                         "limit", clock->rule->limit_text, (char *)NULL);
-  safeguard_summary_add_step (out, safeguard_clock_get_name (clock),
-                              who != NULL ? g_strdelimit (who, "-", ' ') : NULL,
-                              clock->rule->limit_text, 0);
-
-  return TRUE;
-}
-
 static void
 safeguard_clock_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
@@ -111,13 +91,15 @@ safeguard_clock_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts
   const SafeguardMoment *at = ruling->at.day != 0 ? &ruling->at : &clock->started;
   SafeguardCalendar *calendar = ((SafeguardClockRuling *)ruling)->calendar;
   g_autoptr (SafeguardWhomToRing) ring = safeguard_whom_to_ring (ruling->layers, calendar, at);
-  const SafeguardLimitScreen screen = {out,
-                                       ruling->layers,
-                                       calendar,
-                                       at,
-                                       ring,
-                                       safeguard_at_once_say_when (at),
-                                       safeguard_step_name_event};
+  const SafeguardLimitScreen screen
+      = {out,
+         ruling->layers,
+         calendar,
+         at,
+         ring,
+         safeguard_at_once_say_when (at),
+         safeguard_step_name_event,
+         safeguard_policy_peek_timescales (((SafeguardClockRuling *)ruling)->policy)};
   gboolean dated = clock->dates.due.day != 0;
 
   if (has_ended ((SafeguardClockRuling *)ruling))
@@ -154,15 +136,12 @@ safeguard_clock_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts
       safeguard_limit_screen_add_steps (&screen, clock->rule, clock);
       return;
     }
-  if (tell_rhythm (clock, out) || !is_owed (clock))
+  if (!is_owed (clock) || safeguard_limit_screen_tell_undated (&screen, clock))
     return;
 
   g_autofree char *by = safeguard_limit_screen_say_by (&screen, clock);
 
-  out->urgency = !dated ? SAFEGUARD_URGENCY_NOW
-                 : safeguard_limit_is_late (clock) || clock->dates.due.day == at->day
-                     ? SAFEGUARD_URGENCY_TODAY
-                     : SAFEGUARD_URGENCY_BY;
+  out->urgency = safeguard_limit_screen_rate (&screen, clock);
   safeguard_limit_screen_tell (&screen, clock->rule, clock, by);
   safeguard_limit_screen_add_steps (&screen, clock->rule, clock);
   if (dated && ruling->at.day == 0
@@ -211,12 +190,11 @@ add_rest (const SafeguardTimescaleRule *rule,
           SafeguardRecord *record,
           GError **error)
 {
-  g_autofree char *when = safeguard_moment_to_iso (from);
   SafeguardMoment moment;
 
   for (guint i = 0; rule->start.events[i] != NULL; i++)
     if (!safeguard_record_find_first (record, rule->start.events[i], &moment)
-        && !safeguard_record_append_event (record, rule->start.events[i], when, error))
+        && !safeguard_record_append_at (record, rule->start.events[i], from, error))
       return FALSE;
 
   return TRUE;
@@ -358,6 +336,7 @@ safeguard_door_due (SafeguardRequest *request, SafeguardJson *builder, GError **
   ((SafeguardClockRuling *)ruling)->at_once = find_at_once (request, policy, clock, &from);
   g_set_object (&((SafeguardClockRuling *)ruling)->calendar,
                 safeguard_timescales_peek_calendar (safeguard_policy_peek_timescales (policy)));
+  g_set_object (&((SafeguardClockRuling *)ruling)->policy, policy);
   ((SafeguardClockRuling *)ruling)->part = find_part (policy, clock);
   ((SafeguardClockRuling *)ruling)->today = request->today;
   safeguard_ruling_set_up (ruling, safeguard_policy_peek_layers (policy), request->at);

@@ -5,12 +5,10 @@
 #include "safeguard-division-private.h"
 #include "safeguard-gap-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-request-keys-private.h"
 
 /* What each contributor gives: of a sum, or as the documents have it without one; and beside what
  * it gives in another financial year. */
-
-static const char *const shares_keys[]
-    = {"pence", "flat", "for-each", "proportions", "caps", "floors", "uplift", NULL};
 
 /* The division of one year, or of a sum that is of none. */
 typedef struct
@@ -100,7 +98,7 @@ read_question (SafeguardRequest *request, Year years[2], GError **error)
 
   if ((request->beside != NULL || safeguard_node_get (request->root, "input-text") != NULL
        || safeguard_node_get (request->root, "input") != NULL)
-      && !safeguard_request_read_input (request, shares_keys, error))
+      && !safeguard_request_read_input (request, safeguard_request_shares_keys, error))
     return FALSE;
   if (!read_year (request, "year", &years[0], error)
       || !read_year (request, "against", &years[1], error))

@@ -2,12 +2,8 @@
 #include "safeguard-record-kinds-private.h"
 
 #include "safeguard-record-private.h"
+#include "safeguard-request-keys-private.h"
 
-const char *const safeguard_meeting_keys[] = {"body", "at", "present", "events", "items", NULL};
-static const char *const attendee_keys[]
-    = {"person", "agency", "role", "as", "for", "authority", "nominated", NULL};
-static const char *const item_keys[] = {"id", "at", NULL};
-const char *const safeguard_vote_keys[] = {"decision", "at", "votes", "conflicts", "events", NULL};
 static const char *const presences[] = {"member", "substitute", "observer", "adviser", NULL};
 static const char *const ballots[] = {"yes", "no", "abstain", "absent", NULL};
 
@@ -79,7 +75,7 @@ fill_attendee (SafeguardRequest *request,
   const char *seat = safeguard_node_as_text (safeguard_node_get (node, "for"), log);
   int presence = as != NULL ? safeguard_node_as_choice (as, presences, log) : 0;
 
-  safeguard_node_check_keys (node, attendee_keys, log);
+  safeguard_node_check_keys (node, safeguard_request_attendee_keys, log);
   if (!safeguard_request_check (request, error))
     return FALSE;
 
@@ -131,7 +127,7 @@ fill_items (SafeguardRequest *request,
       GError *failure = NULL;
       const char *id, *at;
 
-      if (!safeguard_node_check_keys (child, item_keys, request->log))
+      if (!safeguard_node_check_keys (child, safeguard_request_item_keys, request->log))
         return safeguard_request_check (request, error);
       id = safeguard_node_require_text (child, "id", request->log);
       at = safeguard_node_as_text (safeguard_node_get (child, "at"), request->log);
@@ -174,7 +170,7 @@ safeguard_record_read_meeting (SafeguardRequest *request,
 {
   g_autoptr (SafeguardMeeting) meeting = NULL;
 
-  if (!safeguard_node_check_keys (node, safeguard_meeting_keys, request->log))
+  if (!safeguard_node_check_keys (node, safeguard_request_meeting_keys, request->log))
     {
       safeguard_request_check (request, error);
       return NULL;
@@ -290,7 +286,7 @@ read_vote (SafeguardRequest *request,
 {
   g_autoptr (SafeguardVote) vote = NULL;
 
-  if (!safeguard_node_check_keys (node, safeguard_vote_keys, request->log))
+  if (!safeguard_node_check_keys (node, safeguard_request_vote_keys, request->log))
     {
       safeguard_request_check (request, error);
       return NULL;

@@ -2,8 +2,7 @@
 #include <string.h>
 
 #include "safeguard-record-kinds-private.h"
-
-static const char *const aware_keys[] = {"local-authority", "partners", NULL};
+#include "safeguard-request-keys-private.h"
 
 /* When @who became aware; one day for all is the authority's. */
 static const SafeguardNode *
@@ -14,7 +13,7 @@ get_awareness (const SafeguardNode *record, const char *who)
   if (aware == NULL || aware->kind != SAFEGUARD_NODE_SCALAR)
     return safeguard_node_get (aware, who);
 
-  return strcmp (who, aware_keys[0]) == 0 ? aware : NULL;
+  return strcmp (who, "local-authority") == 0 ? aware : NULL;
 }
 
 /* FALSE, with a complaint, if what is said of who was aware cannot be read. */
@@ -24,7 +23,7 @@ check_awareness (SafeguardRequest *request, const SafeguardNode *record)
   const SafeguardNode *aware = safeguard_node_get (record, "aware");
 
   return aware == NULL || aware->kind == SAFEGUARD_NODE_SCALAR
-         || safeguard_node_check_keys (aware, aware_keys, request->log);
+         || safeguard_node_check_keys (aware, safeguard_request_aware_keys, request->log);
 }
 
 /* Its duties run from when the authority knows, however long ago it happened: the rules are those
@@ -44,7 +43,10 @@ safeguard_incident_find_day (SafeguardRequest *request, const SafeguardNode *rec
     return 0;
   for (guint i = 0; i < G_N_ELEMENTS (known); i++)
     if (safeguard_node_as_moment (known[i], request->log, &moment))
-      return moment.day;
+      {
+        safeguard_request_keep_moment (request, known[i], &moment);
+        return moment.day;
+      }
   safeguard_node_as_day (safeguard_node_get (record, "date"), request->log, &day);
 
   return day != 0 && request->lapsed ? MAX (day, safeguard_request_get_asked_day (request)) : day;

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-journey-private.h"
 #include "safeguard-record-kinds-private.h"
-
-const char *const safeguard_journey_keys[] = {"id", "kind", "holds", "since", "events", NULL};
+#include "safeguard-words-private.h"
 
 /* The day that picks the editions: the one that is asked for, or that of the last event. A day that
  * cannot be is told of when the events are read. */
@@ -22,7 +21,10 @@ safeguard_journey_find_day (SafeguardRequest *request, const SafeguardNode *reco
 
       if (at != NULL && at->kind == SAFEGUARD_NODE_SCALAR
           && safeguard_moment_parse (at->text, NULL, &moment, NULL))
-        last = MAX (last, moment.day);
+        {
+          safeguard_request_keep_moment (request, at, &moment);
+          last = MAX (last, moment.day);
+        }
     }
 
   return last;
@@ -74,6 +76,51 @@ find_sign_in (const SafeguardStepEntry *entry)
     }
 }
 
+/* The step that a meaning of somebody's words is on a child's way; NULL: it is none. */
+static const char *
+find_step_of (const SafeguardMeaning *meaning)
+{
+  const SafeguardStepEntry *entry = NULL;
+
+  for (guint i = 0; entry == NULL && meaning->counts_as[i] != NULL; i++)
+    entry = safeguard_step_find_id (meaning->counts_as[i]);
+  if (entry != NULL)
+    return entry->id;
+
+  switch (meaning->leads_to)
+    {
+    case SAFEGUARD_LEADS_TO_DANGER:
+      return "immediate-danger";
+    case SAFEGUARD_LEADS_TO_ENQUIRIES:
+      return "significant-harm-suspected";
+    case SAFEGUARD_LEADS_TO_SIGN:
+      return "signs-of-harm";
+    default:
+      return NULL;
+    }
+}
+
+/* The gravest step that the words of an event tell of; NULL: none. */
+static const char *
+find_sign_of_words (const SafeguardNode *type)
+{
+  g_autoptr (GPtrArray) taken = type != NULL && type->kind == SAFEGUARD_NODE_SCALAR
+                                    ? safeguard_words_read (type->text)
+                                    : g_ptr_array_new ();
+  const SafeguardMeaning *gravest = NULL;
+
+  for (guint i = 0; i < taken->len; i++)
+    {
+      const SafeguardTaken *one = g_ptr_array_index (taken, i);
+
+      if (one->said == SAFEGUARD_SAID_PRESENT
+          && (gravest == NULL || one->meaning->leads_to > gravest->leads_to))
+        gravest = one->meaning;
+    }
+
+  return gravest != NULL ? find_step_of (gravest) : NULL;
+}
+
 /* A slip in its date makes no sign of harm go away: it counts from today, beside what is told of
  * the date. */
 static void
@@ -84,15 +131,12 @@ keep_sign (SafeguardRequest *request, SafeguardJourney *journey, const Safeguard
   const SafeguardStepEntry *entry = type != NULL && type->kind == SAFEGUARD_NODE_SCALAR
                                         ? safeguard_step_find (type->text)
                                         : NULL;
-  SafeguardDayNumber day = request->at.day != 0 ? request->at.day : request->today;
-  const char *sign = entry != NULL ? find_sign_in (entry) : NULL;
+  const SafeguardMoment when
+      = safeguard_moment_from_day (request->at.day != 0 ? request->at.day : request->today);
+  const char *sign = entry != NULL ? find_sign_in (entry) : find_sign_of_words (type);
 
-  if (sign == NULL || day == 0)
-    return;
-
-  g_autofree char *when = safeguard_day_number_to_iso (day);
-
-  safeguard_record_append_event (SAFEGUARD_RECORD (journey), sign, when, NULL);
+  if (sign != NULL && when.day != 0)
+    safeguard_record_append_at (SAFEGUARD_RECORD (journey), sign, &when, NULL);
 }
 
 /* A day after today is a slip as well, where it is of what nobody plans. A sign of harm is asked
@@ -105,6 +149,81 @@ is_still_to_come (const SafeguardRequest *request, SafeguardEvent *event)
   return request->today != 0 && safeguard_event_peek_moment (event)->day > request->today
          && entry != NULL && entry->step != SAFEGUARD_STEP_SIGN_OF_HARM
          && find_sign_in (entry) != NULL;
+}
+
+/* What happened in people's own words: "came to school with a black eye". TRUE if that is a step or
+ * a sign of harm, each of which is an event of that moment. What is doubted counts as a sign here,
+ * where nobody can be asked. */
+static gboolean
+take_words (SafeguardRequest *request, SafeguardJourney *journey, const SafeguardNode *event)
+{
+  const SafeguardNode *type = safeguard_node_get (event, "type");
+  const char *at = safeguard_node_as_text (safeguard_node_get (event, "at"), request->log);
+  g_autoptr (GPtrArray) taken = type != NULL && type->kind == SAFEGUARD_NODE_SCALAR
+                                    ? safeguard_words_read (type->text)
+                                    : NULL;
+  gboolean understood = FALSE;
+
+  for (guint i = 0; at != NULL && taken != NULL && i < taken->len; i++)
+    {
+      const SafeguardTaken *one = g_ptr_array_index (taken, i);
+      const char *step = one->said == SAFEGUARD_SAID_PRESENT || one->said == SAFEGUARD_SAID_DOUBTED
+                             ? find_step_of (one->meaning)
+                             : NULL;
+
+      if (step != NULL)
+        understood |= safeguard_record_append_event (SAFEGUARD_RECORD (journey), step, at, NULL);
+    }
+  if (understood)
+    safeguard_request_tell_taken (request, taken);
+
+  return understood;
+}
+
+static gboolean
+has_no_day (const SafeguardNode *event)
+{
+  return event->kind == SAFEGUARD_NODE_MAP && safeguard_node_get (event, "at") == NULL
+         && safeguard_node_get (event, "type") != NULL;
+}
+
+/* FALSE if the record has it not. */
+static gboolean
+add_event (SafeguardRequest *request,
+           SafeguardJourney *journey,
+           const SafeguardNode *node,
+           GError **error)
+{
+  /* Among the complaints of the request it would end the answer. */
+  if (has_no_day (node))
+    {
+      safeguard_error_set (error, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, NULL, NULL,
+                           "it does not say when: 'at' is missing");
+      safeguard_request_locate (node, error);
+      return FALSE;
+    }
+
+  GError *failure = NULL;
+  g_autoptr (SafeguardEvent) event = safeguard_record_read_event (request, node, &failure);
+
+  if (event != NULL && safeguard_record_append (SAFEGUARD_RECORD (journey), event, &failure))
+    {
+      if (is_still_to_come (request, event))
+        keep_sign (request, journey, node);
+      return TRUE;
+    }
+  if ((event != NULL || g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_WRONG_VALUE))
+      && take_words (request, journey, node))
+    {
+      g_error_free (failure);
+      return TRUE;
+    }
+  if (event != NULL)
+    safeguard_record_place_error (node, failure, error);
+  else
+    g_propagate_error (error, failure);
+
+  return FALSE;
 }
 
 static gboolean
@@ -120,20 +239,9 @@ read_events (SafeguardRequest *request,
   SAFEGUARD_NODE_FOREACH (node, events)
     {
       GError *failure = NULL;
-      g_autoptr (SafeguardEvent) event = safeguard_record_read_event (request, node, &failure);
 
-      if (event != NULL && safeguard_record_append (SAFEGUARD_RECORD (journey), event, &failure))
-        {
-          if (is_still_to_come (request, event))
-            keep_sign (request, journey, node);
-          continue;
-        }
-      if (event != NULL)
-        {
-          GError *unplaced = g_steal_pointer (&failure);
-
-          safeguard_record_place_error (node, unplaced, &failure);
-        }
+      if (add_event (request, journey, node, &failure))
+        continue;
       if (!leave_out (request, journey, failure))
         {
           g_propagate_error (error, failure);

@@ -2,12 +2,9 @@
 #include "safeguard-record-kinds-private.h"
 
 #include "safeguard-catalogue-private.h"
+#include "safeguard-request-keys-private.h"
 
 /* The record of a partnership, as a FILE holds it. */
-
-static const char *const organisation_keys[] = {"organisation", "agency", "from", "until", NULL};
-static const char *const succession_keys[] = {"organisation", "successor", "when", NULL};
-static const char *const term_keys[] = {"seat", "person", "from", "until", NULL};
 
 /* Adds one entry of a list to the record; @node is a map with the keys that it may have. */
 typedef gboolean (*AddEntry) (SafeguardRequest *request,
@@ -59,7 +56,7 @@ add_organisation (SafeguardRequest *request,
   const char *until = read_day (request, node, "until");
   GError *failure = NULL;
 
-  safeguard_node_check_keys (node, organisation_keys, request->log);
+  safeguard_node_check_keys (node, safeguard_request_organisation_keys, request->log);
   if (!safeguard_request_check (request, error))
     return FALSE;
 
@@ -80,7 +77,7 @@ add_succession (SafeguardRequest *request,
   GError *failure = NULL;
 
   safeguard_node_require (node, "when", request->log);
-  safeguard_node_check_keys (node, succession_keys, request->log);
+  safeguard_node_check_keys (node, safeguard_request_succession_keys, request->log);
   if (!safeguard_request_check (request, error))
     return FALSE;
 
@@ -108,7 +105,7 @@ add_term (SafeguardRequest *request,
   const char *until = read_day (request, node, "until");
   GError *failure = NULL;
 
-  safeguard_node_check_keys (node, term_keys, request->log);
+  safeguard_node_check_keys (node, safeguard_request_term_keys, request->log);
   if (!safeguard_request_check (request, error))
     return FALSE;
 

@@ -6,10 +6,9 @@
 #include "safeguard-json-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-request-keys-private.h"
 
 /* Two policies side by side: what differs, what it does to cases, and to how many. */
-
-static const char *const side_keys[] = {"policy", "on", "pack-text", "pack-name", "file", NULL};
 
 /* --- which policies */
 
@@ -124,7 +123,7 @@ read_side (SafeguardRequest *request, const char *key, GError **error)
 
   if (node != NULL && node->kind == SAFEGUARD_NODE_SCALAR)
     return find_named (request, node, node->text, 0, error);
-  if (node == NULL || !safeguard_node_check_keys (node, side_keys, request->log))
+  if (node == NULL || !safeguard_node_check_keys (node, safeguard_request_side_keys, request->log))
     {
       safeguard_request_check (request, error);
       return NULL;

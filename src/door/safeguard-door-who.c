@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-request-private.h"
 
+#include "safeguard-document-write-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-who-page-private.h"
 #include "safeguard-who-private.h"
@@ -61,12 +62,57 @@ write_answer (SafeguardRequest *request,
   return good;
 }
 
+/* The answer as the page takes it. */
+typedef struct
+{
+  SafeguardRequest *request;
+  const Question *question;
+  SafeguardPolicy *policy;
+  SafeguardGovernance *governance;
+  gboolean good;
+  GError *error; /* of what is no answer */
+} Answer;
+
+static void
+write_for_page (gpointer item, SafeguardJson *json)
+{
+  Answer *self = item;
+
+  safeguard_door_begin_answer_of (self->policy, json);
+  self->good = write_answer (self->request, self->question, self->governance, json, &self->error);
+  safeguard_json_end_object (json);
+}
+
+static gboolean
+write_page (Answer *answer, SafeguardJson *builder, GError **error)
+{
+  g_autoptr (SafeguardDocument) document
+      = safeguard_document_write ("answer", write_for_page, answer, error);
+
+  if (!answer->good)
+    {
+      g_clear_error (error);
+      g_propagate_error (error, answer->error);
+      return FALSE;
+    }
+  if (document == NULL)
+    return FALSE;
+
+  g_autofree char *text = safeguard_who_page_write (safeguard_document_get_root (document),
+                                                    safeguard_policy_get_notice (answer->policy));
+
+  safeguard_door_begin_answer_of (answer->policy, builder);
+  safeguard_json_add_text (builder, "format", "html");
+  safeguard_json_add_text (builder, "text", text);
+
+  return TRUE;
+}
+
 gboolean
 safeguard_door_who (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
   Question question = {0};
   g_autoptr (SafeguardPolicy) policy = NULL;
-  g_autoptr (SafeguardJson) answer = safeguard_json_new ();
   SafeguardGovernance *governance;
 
   if (!read_question (request, &question, error))
@@ -78,25 +124,18 @@ safeguard_door_who (SafeguardRequest *request, SafeguardJson *builder, GError **
       safeguard_request_place (request, "policy", error);
       return FALSE;
     }
-  safeguard_door_begin_answer_of (policy, question.page ? answer : builder);
-  if (!write_answer (request, &question, governance, question.page ? answer : builder, error))
-    return FALSE;
   if (question.page)
     {
-      safeguard_json_end_object (answer);
-      g_autofree char *told = safeguard_json_to_text (answer);
-      g_autoptr (SafeguardDocument) document
-          = safeguard_document_read_record ("answer", told, strlen (told), error);
+      Answer answer = {request, &question, policy, governance, FALSE, NULL};
 
-      if (document == NULL)
+      if (!write_page (&answer, builder, error))
         return FALSE;
-
-      g_autofree char *text = safeguard_who_page_write (safeguard_document_get_root (document),
-                                                        safeguard_policy_get_notice (policy));
-
+    }
+  else
+    {
       safeguard_door_begin_answer_of (policy, builder);
-      safeguard_json_add_text (builder, "format", "html");
-      safeguard_json_add_text (builder, "text", text);
+      if (!write_answer (request, &question, governance, builder, error))
+        return FALSE;
     }
   safeguard_json_end_object (builder);
 

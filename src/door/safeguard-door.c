@@ -220,8 +220,8 @@ safeguard_door_write_issue (gpointer issue, SafeguardJson *builder)
   safeguard_json_end_object (builder);
 }
 
-static void
-add_version (SafeguardJson *builder)
+void
+safeguard_door_add_version (SafeguardJson *builder)
 {
   safeguard_json_add_text (builder, "library_version", safeguard_get_version ());
 }
@@ -231,7 +231,7 @@ safeguard_door_write_error (const GError *error, SafeguardJson *builder)
 {
   safeguard_json_begin_object (builder);
   write_issue (safeguard_error_peek_issue (error), builder);
-  add_version (builder);
+  safeguard_door_add_version (builder);
   safeguard_json_end_object (builder);
 }
 
@@ -336,7 +336,7 @@ end_answer (SafeguardJson *answer, const SafeguardRequest *request)
     }
   if (request->draws)
     add_picture (answer, request);
-  add_version (answer);
+  safeguard_door_add_version (answer);
 
   return safeguard_json_to_text (answer);
 }
@@ -350,6 +350,18 @@ safeguard_door_get_danger (SafeguardDoor *self)
   return (const SafeguardVocabulary *)self->danger;
 }
 
+/* The id of one case among many, out of what was read of it. (transfer full) (nullable) */
+static char *
+find_id (const SafeguardRequest *request)
+{
+  const SafeguardNode *id = safeguard_node_get (request->input, "id");
+
+  if (request->input_document == NULL || request->is_note)
+    return safeguard_refusal_find_id (request->beside[0].bytes);
+
+  return id != NULL && id->kind == SAFEGUARD_NODE_SCALAR ? g_strdup (id->text) : NULL;
+}
+
 static char *
 answer_request (SafeguardDoor *self,
                 const char *request,
@@ -359,7 +371,7 @@ answer_request (SafeguardDoor *self,
   SafeguardRequest read;
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardJson) answer = begin ();
-  gboolean good = safeguard_request_read (&read, self->catalogue, request, &error);
+  gboolean good = safeguard_request_read (&read, self->catalogue, request, aside->request, &error);
   char *text;
 
   read.door = self;
@@ -368,7 +380,10 @@ answer_request (SafeguardDoor *self,
   read.progress = aside->progress;
   read.progress_data = aside->progress_data;
   read.headline = aside->headline;
-  if (good && answer_verb (&read, answer, &error))
+  good = good && answer_verb (&read, answer, &error);
+  if (aside->id != NULL)
+    *aside->id = find_id (&read);
+  if (good)
     text = end_answer (answer, &read);
   else
     {

@@ -3,6 +3,7 @@
 
 #include "safeguard-fund-private.h"
 #include "safeguard-fund-text-private.h"
+#include "safeguard-request-keys-private.h"
 
 #include <string.h>
 
@@ -22,9 +23,6 @@ struct _SafeguardFundEntries
   GPtrArray *events; /* of SafeguardEvent */
   GArray *places;    /* of Place, one an event */
 };
-
-/* A fund is a list by itself too, and a record such as a diary has. */
-static const char *const fund_keys[] = {"entries", "events", "id", "kind", NULL};
 
 static SafeguardFundEntries *
 entries_new (const SafeguardNode *list)
@@ -88,7 +86,7 @@ add_part (SafeguardFundEntries *self,
   if (list == NULL)
     return add_event (self, request, root, &place, error);
   if (list != root)
-    safeguard_node_check_keys (root, fund_keys, request->log);
+    safeguard_node_check_keys (root, safeguard_request_fund_keys, request->log);
   if (safeguard_node_get (root, "entries") != NULL && safeguard_node_get (root, "events") != NULL)
     safeguard_node_complain (root, request->log, SAFEGUARD_ERROR_DUPLICATE_KEY, NULL,
                              "a fund has its events under \"entries\" or \"events\", not both");
@@ -178,7 +176,7 @@ read_entries (SafeguardRequest *request, GError **error)
                  ? read_text (request, called != NULL ? called : "input", held, error)
                  : NULL;
     }
-  if (!safeguard_request_read_input (request, fund_keys, error))
+  if (!safeguard_request_read_input (request, safeguard_request_fund_keys, error))
     return NULL;
   list = safeguard_fund_find_list (request->input);
   if (list == NULL)
@@ -245,6 +243,32 @@ get_policy (SafeguardRequest *request,
   return policy;
 }
 
+/* The policy by which a financial year is held: that of the arrangements which the year ends with,
+ * or has come to at the moment that is asked for. Contributions are agreed for the year as a whole,
+ * and a document that begins in it says what they are. NULL if the area has none of its own then.
+ */
+static SafeguardPolicy *
+get_policy_of_year (SafeguardRequest *request, SafeguardDayNumber first_day_of_year)
+{
+  SafeguardDayNumber last
+      = safeguard_financial_year_end (safeguard_day_number_get_financial_year (first_day_of_year));
+  SafeguardDayNumber at = request->at.day;
+  gboolean lapsed = request->lapsed;
+  SafeguardPolicy *policy;
+
+  if (request->on != 0)
+    return NULL;
+  /* National rules, which stand in for an area without its own, have no fund. */
+  request->lapsed = FALSE;
+  policy = safeguard_request_get_policy (request, NULL,
+                                         at > first_day_of_year && at < last ? at : last, NULL);
+  request->lapsed = lapsed;
+  if (policy != NULL && safeguard_policy_get_funding (policy, NULL) == NULL)
+    g_clear_object (&policy);
+
+  return policy;
+}
+
 /* --- the record */
 
 /* @failure at the place in the text of the event that was refused. */
@@ -301,6 +325,35 @@ get_funding (SafeguardRequest *request, SafeguardPolicy *policy, GError **error)
   return funding;
 }
 
+/* The fund of a year by the arrangements that it ends with; NULL if those do not know what it was
+ * entered under, which is that of the arrangements with which it began. */
+static SafeguardFund *
+read_year (SafeguardRequest *request,
+           const SafeguardFundEntries *entries,
+           SafeguardDayNumber day,
+           SafeguardFunding **funding,
+           SafeguardPolicy **policy)
+{
+  g_autoptr (SafeguardPolicy) own = get_policy_of_year (request, day);
+  SafeguardIssueLog *log = request->log;
+  SafeguardFund *fund;
+
+  if (own == NULL)
+    return NULL;
+  /* What it complains of is told by the other policy, if at all. */
+  request->log = safeguard_issue_log_new (TRUE);
+  fund = make_fund (request, entries, safeguard_policy_get_funding (own, NULL), NULL);
+  safeguard_issue_log_free (request->log);
+  request->log = log;
+  if (fund != NULL)
+    {
+      *funding = safeguard_policy_get_funding (own, NULL);
+      *policy = g_steal_pointer (&own);
+    }
+
+  return fund;
+}
+
 SafeguardFund *
 safeguard_fund_read (SafeguardRequest *request,
                      SafeguardDayNumber day,
@@ -312,6 +365,13 @@ safeguard_fund_read (SafeguardRequest *request,
 
   if (entries == NULL)
     return NULL;
+  if (day != 0 && safeguard_request_check (request, NULL))
+    {
+      SafeguardFund *fund = read_year (request, entries, day, funding, policy);
+
+      if (fund != NULL)
+        return fund;
+    }
   day = day != 0 ? day : first_day (request, entries, 0);
   if (!safeguard_request_check (request, error))
     return NULL;

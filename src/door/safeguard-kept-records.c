@@ -135,6 +135,37 @@ find_kind (SafeguardRequest *request, const SafeguardNode *node)
   return kind != NULL ? kind : safeguard_record_kind_find ("dispute", SAFEGUARD_TAKEN_BY_DIARY);
 }
 
+/* Of what no ladder is named after, the partnership may have a procedure: an action plan, an audit.
+ * Where it has none either, the first answer stands. */
+static SafeguardRuling *
+judge_kind (SafeguardSubject *subject, const SafeguardRecordKind *kind, GError **error)
+{
+  GError *unknown = NULL;
+  SafeguardRuling *ruling = safeguard_subject_judge (subject, kind, &unknown);
+
+  if (ruling == NULL && strcmp (kind->name, "dispute") == 0
+      && g_error_matches (unknown, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_KIND))
+    {
+      SafeguardSubject work = *subject;
+
+      work.policy = NULL;
+      ruling = safeguard_subject_judge (
+          &work, safeguard_record_kind_find ("workstream", SAFEGUARD_TAKEN_BY_VERB), NULL);
+      if (ruling != NULL)
+        {
+          g_clear_error (&unknown);
+          g_clear_object (&subject->policy);
+          subject->policy = work.policy;
+        }
+      else
+        g_clear_object (&work.policy);
+    }
+  if (unknown != NULL)
+    g_propagate_error (error, unknown);
+
+  return ruling;
+}
+
 static SafeguardKeptRecord *
 kept_record_new (SafeguardRequest *request, const SafeguardNode *node, GError **error)
 {
@@ -144,7 +175,7 @@ kept_record_new (SafeguardRequest *request, const SafeguardNode *node, GError **
   SafeguardSubject subject = {request, node, request->root, NULL, at};
 
   record->id = safeguard_node_require_text (node, "id", request->log);
-  record->ruling = safeguard_subject_judge (&subject, kind, error);
+  record->ruling = judge_kind (&subject, kind, error);
   record->policy = subject.policy;
 
   if (record->ruling != NULL)

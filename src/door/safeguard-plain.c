@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-door-caseload-private.h"
 #include "safeguard-json-private.h"
-#include "safeguard-request-private.h"
 
 #include <safeguard/safeguard-plain.h>
 
@@ -76,8 +76,9 @@ safeguard_plain_open (const char *packs)
   return opened;
 }
 
-char *
-safeguard_plain_answer (int64_t number, const char *request)
+/* The door that is to answer; NULL, with the last error, if nothing can. (transfer full) */
+static SafeguardDoor *
+begin_answer (gint64 number, const char *request)
 {
   g_autoptr (SafeguardDoor) door = find_door (number);
 
@@ -88,7 +89,103 @@ safeguard_plain_answer (int64_t number, const char *request)
     }
   keep_error (NULL);
 
-  return safeguard_door_answer (door, request);
+  return g_steal_pointer (&door);
+}
+
+char *
+safeguard_plain_answer (int64_t number, const char *request)
+{
+  g_autoptr (SafeguardDoor) door = begin_answer (number, request);
+
+  return door != NULL ? safeguard_door_answer (door, request) : NULL;
+}
+
+/* --- files */
+
+typedef struct
+{
+  int (*watch) (int64_t read, int64_t all, void *user);
+  void *user;
+  gint64 read, all;
+} Watched;
+
+static gboolean
+tell (gsize read, gpointer data)
+{
+  Watched *self = data;
+
+  self->read += (gint64)read;
+
+  return self->watch (self->read, self->all, self->user) == 0;
+}
+
+static gboolean
+refuse_files (GError **error, const char *what)
+{
+  safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL, "%s", what);
+
+  return FALSE;
+}
+
+/* How many bytes all files have. */
+static gboolean
+add_up (const void *data, const int64_t *sizes, int32_t n_files, gint64 *all, GError **error)
+{
+  *all = 0;
+  if (n_files <= 0 || sizes == NULL)
+    return refuse_files (error, n_files < 0 ? "the number of files is below nothing"
+                                            : "there is no file to read");
+  for (int32_t i = 0; i < n_files; i++)
+    {
+      if (sizes[i] < 0 || sizes[i] > (gint64)(G_MAXSSIZE - *all))
+        return refuse_files (error, "a file has a size that no file can have");
+      *all += sizes[i];
+    }
+
+  return *all == 0 || data != NULL || refuse_files (error, "the files have a size and no bytes");
+}
+
+/* Nothing of them is copied. (transfer full) */
+static GPtrArray *
+borrow_files (const char *data, const int64_t *sizes, int32_t n_files)
+{
+  GPtrArray *files = g_ptr_array_new_with_free_func ((GDestroyNotify)g_bytes_unref);
+  gsize at = 0;
+
+  for (int32_t i = 0; i < n_files; i++)
+    {
+      g_ptr_array_add (files,
+                       g_bytes_new_static (sizes[i] > 0 ? data + at : NULL, (gsize)sizes[i]));
+      at += (gsize)sizes[i];
+    }
+  g_ptr_array_add (files, NULL);
+
+  return files;
+}
+
+char *
+safeguard_plain_caseload (int64_t number,
+                          const char *request,
+                          const void *data,
+                          const int64_t *sizes,
+                          int32_t n_files,
+                          int (*watch) (int64_t read, int64_t all, void *user),
+                          void *user)
+{
+  g_autoptr (SafeguardDoor) door = begin_answer (number, request);
+  g_autoptr (GError) error = NULL;
+  Watched watched = {.watch = watch, .user = user};
+
+  if (door == NULL)
+    return NULL;
+  if (!add_up (data, sizes, n_files, &watched.all, &error))
+    return safeguard_door_error_to_line (error);
+
+  g_autoptr (GPtrArray) bytes = borrow_files (data, sizes, n_files);
+  const SafeguardCaseFiles files
+      = {(GBytes *const *)bytes->pdata, (guint)n_files, watch != NULL ? tell : NULL, &watched};
+
+  return safeguard_door_answer_caseload (door, request, &files);
 }
 
 void

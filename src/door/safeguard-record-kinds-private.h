@@ -22,13 +22,13 @@ typedef enum
   SAFEGUARD_TAKEN_BY_VERB = 1 << 0,
   SAFEGUARD_TAKEN_TO_COMPARE = 1 << 1, /* under two policies */
   SAFEGUARD_TAKEN_BY_DIARY = 1 << 2,   /* and by the statistics: the record says its "kind" */
-} SafeguardTaken;
+} SafeguardTakenBy;
 
 /* One kind of record: all that the door knows of it. */
 typedef struct
 {
   const char *name; /* of the verb that judges one */
-  SafeguardTaken taken;
+  SafeguardTakenBy taken;
   const char *const *keys; /* that a record has */
   /* The day whose editions judge it; 0 if the record says none. */
   SafeguardDayNumber (*find_day) (SafeguardRequest *request, const SafeguardNode *record);
@@ -42,14 +42,16 @@ typedef struct
   const char *signs[2]; /* keys that no other kind has */
   const char *beside;   /* what a request may say beside the record; NULL: nothing */
   gboolean alone;       /* that may be asked without a record */
+  /* Under which name a list of such records is answered; NULL: one is judged at a time. */
+  const char *register_name;
   /* Writes of the answer what its headline is made of; NULL: all of it is written. */
   void (*write_headline) (SafeguardRuling *ruling, SafeguardJson *builder);
 } SafeguardRecordKind;
 
 /* The kind of that name, among those that are taken there; NULL if there is none. */
-const SafeguardRecordKind *safeguard_record_kind_find (const char *name, SafeguardTaken taken);
+const SafeguardRecordKind *safeguard_record_kind_find (const char *name, SafeguardTakenBy taken);
 /* Adds the names of those that are taken there. */
-void safeguard_record_kind_add_names (GPtrArray *names, SafeguardTaken taken);
+void safeguard_record_kind_add_names (GPtrArray *names, SafeguardTakenBy taken);
 /* What a record for comparing looks like, by the keys that it has. */
 const SafeguardRecordKind *safeguard_record_kind_recognise (const SafeguardNode *record);
 /* Judges the record by the policy of its day, which is put into @subject: (transfer full). */

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-level-ruling-private.h"
+#include "safeguard-request-keys-private.h"
 
 /* Every kind of record, once. The verbs, comparing, the diary and the statistics read this table;
  * a new kind is one entry and the function that judges it. */
@@ -40,7 +41,7 @@ find_asked (SafeguardRequest *request, const SafeguardNode *record)
 static SafeguardDayNumber
 find_beginning (SafeguardRequest *request, const SafeguardNode *record)
 {
-  SafeguardDayNumber day = safeguard_record_find_day (record, request->log);
+  SafeguardDayNumber day = safeguard_record_find_day (request, record);
 
   return day != 0 ? day : request->at.day;
 }
@@ -52,7 +53,7 @@ find_period (SafeguardRequest *request, const SafeguardNode *record)
   SafeguardDayNumber day = 0;
 
   if (safeguard_node_get (record, "events") != NULL)
-    day = safeguard_record_find_day (record, request->log);
+    day = safeguard_record_find_day (request, record);
   if (day == 0)
     safeguard_node_as_day (safeguard_node_get (record, "from"), request->log, &day);
 
@@ -61,7 +62,6 @@ find_period (SafeguardRequest *request, const SafeguardNode *record)
 
 /* --- the kinds */
 
-#define KEYS(...) ((const char *const[]){__VA_ARGS__, NULL})
 #define VERB SAFEGUARD_TAKEN_BY_VERB
 #define COMPARE SAFEGUARD_TAKEN_TO_COMPARE
 #define DIARY SAFEGUARD_TAKEN_BY_DIARY
@@ -70,7 +70,7 @@ static const SafeguardRecordKind kinds[] = {
     {
         .name = "assess",
         .taken = VERB | COMPARE,
-        .keys = KEYS ("id", "date", "present", "absent", "facts", "events", "judgements"),
+        .keys = safeguard_request_contact_keys,
         .find_day = find_date,
         .judge = safeguard_judge_concern,
         .write_headline = safeguard_level_ruling_write_headline,
@@ -82,7 +82,7 @@ static const SafeguardRecordKind kinds[] = {
     {
         .name = "vote",
         .taken = VERB | COMPARE,
-        .keys = safeguard_vote_keys,
+        .keys = safeguard_request_vote_keys,
         .find_day = find_moment,
         .judge = safeguard_judge_vote,
         .no_rule = SAFEGUARD_ERROR_UNKNOWN_DECISION,
@@ -91,7 +91,7 @@ static const SafeguardRecordKind kinds[] = {
     {
         .name = "meeting",
         .taken = VERB | COMPARE,
-        .keys = safeguard_meeting_keys,
+        .keys = safeguard_request_meeting_keys,
         .find_day = find_moment,
         .judge = safeguard_judge_meeting,
         .no_rule = SAFEGUARD_ERROR_UNKNOWN_BODY,
@@ -100,18 +100,19 @@ static const SafeguardRecordKind kinds[] = {
     {
         .name = "risk",
         .taken = VERB | COMPARE,
-        .keys = KEYS ("id", "events"),
+        .keys = safeguard_request_log_keys,
         .find_day = find_period,
         .judge = safeguard_judge_risk,
         .no_rule = SAFEGUARD_ERROR_UNKNOWN_KIND,
         .signs = {"score"},
         .beside = "score",
         .alone = TRUE,
+        .register_name = "risks",
     },
     {
         .name = "incident",
         .taken = VERB | COMPARE,
-        .keys = KEYS ("id", "date", "aware", "notified", "present", "absent", "facts", "events"),
+        .keys = safeguard_request_incident_keys,
         .find_day = safeguard_incident_find_day,
         .judge = safeguard_judge_incident,
         .no_rule = SAFEGUARD_ERROR_UNKNOWN_KIND,
@@ -122,7 +123,7 @@ static const SafeguardRecordKind kinds[] = {
     {
         .name = "check",
         .taken = VERB | COMPARE,
-        .keys = KEYS ("date", "present", "absent", "facts"),
+        .keys = safeguard_request_check_keys,
         .find_day = find_date,
         .judge = safeguard_judge_check,
         .no_rule = SAFEGUARD_ERROR_UNKNOWN_CHECKLIST,
@@ -133,7 +134,7 @@ static const SafeguardRecordKind kinds[] = {
     {
         .name = "dispute",
         .taken = VERB | COMPARE | DIARY,
-        .keys = safeguard_dispute_keys,
+        .keys = safeguard_request_dispute_keys,
         .find_day = find_beginning,
         .judge = safeguard_judge_dispute,
         .no_rule = SAFEGUARD_ERROR_UNKNOWN_KIND,
@@ -142,7 +143,7 @@ static const SafeguardRecordKind kinds[] = {
     {
         .name = "review",
         .taken = VERB | COMPARE | DIARY,
-        .keys = safeguard_review_keys,
+        .keys = safeguard_request_matter_keys,
         .find_day = find_beginning,
         .judge = safeguard_judge_review,
         .no_rule = SAFEGUARD_ERROR_UNKNOWN_KIND,
@@ -150,7 +151,7 @@ static const SafeguardRecordKind kinds[] = {
     {
         .name = "journey",
         .taken = VERB | COMPARE | DIARY,
-        .keys = safeguard_journey_keys,
+        .keys = safeguard_request_journey_keys,
         .find_day = safeguard_journey_find_day,
         .judge = safeguard_judge_journey,
         .no_rule = SAFEGUARD_ERROR_SECTION_ABSENT,
@@ -160,7 +161,7 @@ static const SafeguardRecordKind kinds[] = {
     {
         .name = "workstream",
         .taken = VERB | COMPARE,
-        .keys = safeguard_review_keys,
+        .keys = safeguard_request_matter_keys,
         .find_day = find_period,
         .judge = safeguard_judge_workstream,
         .no_rule = SAFEGUARD_ERROR_UNKNOWN_KIND,
@@ -168,57 +169,56 @@ static const SafeguardRecordKind kinds[] = {
     {
         .name = "assurance",
         .taken = VERB,
-        .keys = KEYS ("id", "from", "to", "events"),
+        .keys = safeguard_request_assurance_keys,
         .find_day = find_period,
         .judge = safeguard_judge_assurance,
     },
     {
         .name = "attendance",
         .taken = VERB,
-        .keys = KEYS ("body", "from", "to", "meetings", "planned", "classes"),
+        .keys = safeguard_request_attendance_keys,
         .find_day = find_period,
         .judge = safeguard_judge_attendance,
     },
     {
         .name = "decisions",
         .taken = VERB,
-        .keys = KEYS ("id", "events"),
+        .keys = safeguard_request_log_keys,
         .find_day = find_period,
         .judge = safeguard_judge_decisions,
     },
     {
         .name = "information",
         .taken = VERB,
-        .keys = KEYS ("id", "events"),
+        .keys = safeguard_request_log_keys,
         .find_day = find_period,
         .judge = safeguard_judge_information,
     },
     {
         .name = "partnership",
         .taken = VERB,
-        .keys
-        = KEYS ("organisations", "successions", "seats", "delegations", "substitutes", "meetings"),
+        .keys = safeguard_request_partnership_keys,
         .find_day = find_asked,
         .judge = safeguard_judge_partnership,
     },
     {
         .name = "duties",
         .taken = DIARY,
-        .keys = safeguard_duties_keys,
+        .keys = safeguard_request_duties_keys,
         .find_day = find_asked,
         .judge = safeguard_judge_duties,
     },
     {
         .name = "fund",
         .taken = DIARY,
-        .keys = safeguard_matter_keys,
+        .keys = (const char *const[]){"id", "kind", "parties", "events", NULL},
         .find_day = find_beginning,
         .judge = safeguard_judge_fund,
     },
 };
 
 const SafeguardRecordKind *
-safeguard_record_kind_find (const char *name, SafeguardTaken taken)
+safeguard_record_kind_find (const char *name, SafeguardTakenBy taken)
 {
   for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
     if ((kinds[i].taken & taken) != 0 && strcmp (kinds[i].name, name) == 0)
@@ -228,7 +228,7 @@ safeguard_record_kind_find (const char *name, SafeguardTaken taken)
 }
 
 void
-safeguard_record_kind_add_names (GPtrArray *names, SafeguardTaken taken)
+safeguard_record_kind_add_names (GPtrArray *names, SafeguardTakenBy taken)
 {
   for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
     if ((kinds[i].taken & taken) != 0)
@@ -307,8 +307,8 @@ judge (SafeguardSubject *subject, const SafeguardRecordKind *kind, GError **erro
   return ruling;
 }
 
-SafeguardRuling *
-safeguard_subject_judge (SafeguardSubject *subject, const SafeguardRecordKind *kind, GError **error)
+static SafeguardRuling *
+judge_on_its_day (SafeguardSubject *subject, const SafeguardRecordKind *kind, GError **error)
 {
   SafeguardRequest *request = subject->request;
   SafeguardDayNumber day = 0;
@@ -330,6 +330,53 @@ safeguard_subject_judge (SafeguardSubject *subject, const SafeguardRecordKind *k
   return subject->policy != NULL ? judge (subject, kind, error) : NULL;
 }
 
+SafeguardRuling *
+safeguard_subject_judge (SafeguardSubject *subject, const SafeguardRecordKind *kind, GError **error)
+{
+  SafeguardRuling *ruling = judge_on_its_day (subject, kind, error);
+
+  safeguard_request_forget_moments (subject->request);
+
+  return ruling;
+}
+
+/* A register: each record by itself, with its answer in a line. */
+static gboolean
+judge_register (SafeguardRequest *request,
+                const SafeguardRecordKind *kind,
+                SafeguardJson *builder,
+                GError **error)
+{
+  g_autoptr (GDateTime) at = safeguard_moment_to_date_time (&request->at);
+
+  safeguard_json_begin_object (builder);
+  safeguard_json_begin_list (builder, kind->register_name);
+  SAFEGUARD_NODE_FOREACH (child, request->input)
+    {
+      SafeguardSubject subject = {request, child, request->root, NULL, at};
+      g_autoptr (SafeguardRuling) ruling = safeguard_subject_judge (&subject, kind, error);
+      g_autoptr (SafeguardPolicy) policy = subject.policy;
+
+      if (ruling == NULL)
+        {
+          safeguard_request_place_at (child, error);
+          return FALSE;
+        }
+
+      g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (ruling);
+
+      safeguard_json_begin_object (builder);
+      safeguard_json_add_text (builder, "headline", safeguard_summary_get_headline (summary));
+      safeguard_json_set_name (builder, "result");
+      SAFEGUARD_RULING_GET_CLASS (ruling)->write_result (ruling, builder);
+      safeguard_json_end_object (builder);
+    }
+  safeguard_json_end_array (builder);
+  safeguard_json_end_object (builder);
+
+  return TRUE;
+}
+
 gboolean
 safeguard_door_judge (SafeguardRequest *request,
                       const SafeguardRecordKind *kind,
@@ -344,6 +391,10 @@ safeguard_door_judge (SafeguardRequest *request,
   request->spares = request->leaves_out && kind->spares;
   if (needs_record && !safeguard_request_read_input (request, kind->keys, error))
     return FALSE;
+
+  if (request->input != NULL && request->input->kind == SAFEGUARD_NODE_LIST)
+    return judge_register (request, kind, builder, error)
+           && safeguard_request_check_unread (request, &own, error);
 
   g_autoptr (GDateTime) at = safeguard_moment_to_date_time (&request->at);
   SafeguardSubject subject = {request, request->input, request->root, NULL, at};

@@ -6,20 +6,12 @@
 /* What stands in a FILE of one matter: {"id", "kind", "parties": [...], "events": [{"type", "at",
  * "by", "id", "recorded", ...}]}. */
 
-extern const char *const safeguard_matter_keys[];
-extern const char *const safeguard_dispute_keys[];
-/* Of what a partnership did, and of the days that it set. */
-extern const char *const safeguard_duties_keys[];
-/* A review may have the partners' vote on notifying beside it. */
-extern const char *const safeguard_review_keys[];
-extern const char *const safeguard_journey_keys[];
-extern const char *const safeguard_meeting_keys[];
-extern const char *const safeguard_vote_keys[];
 /* A day that has to be there; NULL, with a complaint, without one. (transfer full) */
 GDate *
 safeguard_record_require_day (SafeguardRequest *request, const SafeguardNode *map, const char *key);
 /* The day of the first thing that happened, which is the day of what is judged; 0 without one. */
-SafeguardDayNumber safeguard_record_find_day (const SafeguardNode *matter, SafeguardIssueLog *log);
+SafeguardDayNumber safeguard_record_find_day (SafeguardRequest *request,
+                                              const SafeguardNode *matter);
 /* The same of an incident: when who was aware of it, or the date that is given. */
 SafeguardDayNumber safeguard_incident_find_day (SafeguardRequest *request,
                                                 const SafeguardNode *record);

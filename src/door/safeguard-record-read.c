@@ -3,20 +3,14 @@
 
 #include "safeguard-json-private.h"
 #include "safeguard-record-private.h"
+#include "safeguard-request-keys-private.h"
 
 #include <string.h>
 
-const char *const safeguard_matter_keys[] = {"id", "kind", "parties", "events", NULL};
-const char *const safeguard_dispute_keys[] = {"id", "kind", "about", "parties", "events", NULL};
-const char *const safeguard_duties_keys[]
-    = {"id", "kind", "parties", "events", "year-begins", "meetings", NULL};
-const char *const safeguard_review_keys[] = {"id", "kind", "parties", "events", "vote", NULL};
-/* What an event has of its own; everything else is its payload. */
-static const char *const event_keys[] = {"type", "at", "by", "id", "recorded", NULL};
-
 SafeguardDayNumber
-safeguard_record_find_day (const SafeguardNode *matter, SafeguardIssueLog *log)
+safeguard_record_find_day (SafeguardRequest *request, const SafeguardNode *matter)
 {
+  SafeguardIssueLog *log = request->log;
   const SafeguardNode *events = safeguard_node_require (matter, "events", log);
   SafeguardDayNumber first = 0;
 
@@ -25,11 +19,14 @@ safeguard_record_find_day (const SafeguardNode *matter, SafeguardIssueLog *log)
 
   SAFEGUARD_NODE_FOREACH (event, events)
     {
+      const SafeguardNode *at
+          = safeguard_node_is_map (event, log) ? safeguard_node_require (event, "at", log) : NULL;
       SafeguardMoment moment;
 
-      if (safeguard_node_is_map (event, log)
-          && safeguard_node_as_moment (safeguard_node_require (event, "at", log), log, &moment)
-          && (first == 0 || moment.day < first))
+      if (!safeguard_node_as_moment (at, log, &moment))
+        continue;
+      safeguard_request_keep_moment (request, at, &moment);
+      if (first == 0 || moment.day < first)
         first = moment.day;
     }
 
@@ -48,34 +45,41 @@ safeguard_record_require_day (SafeguardRequest *request, const SafeguardNode *ma
 
 /* --- events */
 
-/* "Rapid review done" as "rapid-review-done": people write events as they speak of them. (transfer
- * full) (nullable) */
+/* "Rapid review done" as "rapid-review-done", "C&F" as "c-and-f": people write events as they speak
+ * of them. (transfer full) (nullable) */
 static char *
 hyphenate (const char *type)
 {
-  char *id = type != NULL ? g_malloc (strlen (type) + 1) : NULL, *end = id;
+  if (type == NULL)
+    return NULL;
 
-  for (const char *letter = type; letter != NULL && *letter != '\0'; letter++)
-    if (*letter == '\'')
-      continue;
-    else if (*letter != ' ' && *letter != '_' && *letter != '-')
-      *end++ = g_ascii_tolower (*letter);
-    else if (end > id && end[-1] != '-')
-      *end++ = '-';
-  if (id != NULL)
-    *end = '\0';
+  GString *id = g_string_new (NULL);
 
-  return id;
+  for (const char *letter = type; *letter != '\0'; letter++)
+    if (*letter == '&')
+      g_string_append (id, id->len > 0 && id->str[id->len - 1] != '-' ? "-and-" : "and-");
+    else if (strchr (" _-,/'", *letter) == NULL)
+      g_string_append_c (id, g_ascii_tolower (*letter));
+    else if (*letter != '\'' && id->len > 0 && id->str[id->len - 1] != '-')
+      g_string_append_c (id, '-');
+  if (id->len > 0 && id->str[id->len - 1] == '-')
+    g_string_truncate (id, id->len - 1);
+
+  return g_string_free (id, FALSE);
 }
 
 static SafeguardEvent *
 make_event (SafeguardRequest *request, const SafeguardNode *node, GError **error)
 {
   const char *type = safeguard_node_require_text (node, "type", request->log);
-  const char *when = safeguard_node_require_text (node, "at", request->log);
+  const SafeguardNode *at = safeguard_node_require (node, "at", request->log);
+  const char *when = safeguard_node_as_text (at, request->log);
+  SafeguardEventParts parts = {.type = NULL};
+  gboolean is_read = safeguard_request_take_moment (request, at, &parts.when);
   const char *by = safeguard_node_as_text (safeguard_node_get (node, "by"), request->log);
   const char *id = safeguard_node_as_text (safeguard_node_get (node, "id"), request->log);
-  g_autoptr (SafeguardDocument) payload = safeguard_document_excerpt ("payload", node, event_keys);
+  g_autoptr (SafeguardDocument) payload
+      = safeguard_document_excerpt ("payload", node, safeguard_request_event_keys);
   g_autofree char *event = hyphenate (type);
   g_autoptr (GDateTime) recorded = NULL;
   SafeguardMoment moment;
@@ -89,7 +93,13 @@ make_event (SafeguardRequest *request, const SafeguardNode *node, GError **error
   if (!safeguard_request_check (request, error))
     return NULL;
 
-  return safeguard_event_new_read (event, when, id, recorded, by, payload, error);
+  parts.type = event;
+  parts.id = id;
+  parts.recorded = recorded;
+  parts.by = by;
+  parts.read = payload;
+
+  return safeguard_event_make_at (&parts, is_read ? NULL : when, error);
 }
 
 /* Where in the event the error is: at the actor, the stage, the time, or what it is. */

@@ -64,11 +64,9 @@ safeguard_refusal_add_danger (SafeguardDoor *door,
 {
   const SafeguardVocabulary *words = safeguard_door_get_danger (door);
   g_auto (SafeguardDanger) danger = {0};
-  g_autofree char *id
-      = aside->is_of_many ? safeguard_refusal_find_id (aside->beside[0].bytes) : NULL;
 
-  if (id != NULL)
-    safeguard_json_add_text (answer, "id", id);
+  if (aside->id != NULL && *aside->id != NULL)
+    safeguard_json_add_text (answer, "id", *aside->id);
   look_beside (words, aside, &danger);
   if (!danger.is_named && !safeguard_danger_read (words, "request", request, length, &danger))
     return;
@@ -96,6 +94,8 @@ safeguard_door_refuse_in_a_line (SafeguardDoor *self,
 {
   g_autoptr (SafeguardJson) answer = safeguard_json_new_line ();
 
+  if (aside->id != NULL)
+    *aside->id = safeguard_refusal_find_id (aside->beside[0].bytes);
   safeguard_refusal_begin (answer, error);
   safeguard_refusal_add_danger (self, request, length, aside, answer);
 

@@ -123,7 +123,7 @@ leave_out_keys (SafeguardRequest *request, const char *const *keys, gboolean har
       GError *error = NULL;
 
       if (g_strv_contains (keys, child->key) || g_str_has_prefix (child->key, "x-")
-          || is_harmless (child) != harmless)
+          || is_harmless (child) != harmless || safeguard_request_is_told (child))
         continue;
       safeguard_error_set (&error, SAFEGUARD_ERROR_UNKNOWN_KEY, NULL,
                            safeguard_nearest (child->key, keys), "nothing reads the key '%.60s'",

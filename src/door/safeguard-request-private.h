@@ -27,6 +27,7 @@ typedef struct
   SafeguardCatalogue *catalogue; /* as known, if the request says so */
   SafeguardDocument *document;
   SafeguardDocument *input_document; /* of "input-text", or of the bytes beside the request */
+  gboolean is_note;                  /* which was made of words that are no record */
   const SafeguardNode *root;
   const SafeguardNode *input;    /* NULL until read */
   const SafeguardBeside *beside; /* NULL if the input is in the request */
@@ -55,6 +56,10 @@ typedef struct
   GPtrArray *cut;           /* of SafeguardIssue: lines that were not written to their end */
   /* Keys that the verb does not read, and without which it answers alike. */
   SafeguardIssueLog *unread;
+  /* When the things happened that the record under judgement tells of, see
+   * safeguard_request_keep_moment(); NULL: nothing was kept. The first @n_taken are used up. */
+  GArray *moments;
+  guint n_taken;
   /* The day whose editions answered; 0: none did yet; G_MAXUINT32: those of several. */
   SafeguardDayNumber judged_on;
   /* A record that two policies are asked of: @everything has the facts of both, of which each
@@ -86,10 +91,12 @@ typedef struct
 gboolean safeguard_request_check_unread (SafeguardRequest *request,
                                          const SafeguardVerbKeys *own,
                                          GError **error);
-/* FALSE, with an error, if the request cannot be read. */
+/* FALSE, with an error, if the request cannot be read. @document is what was read of @text before;
+ * NULL: nothing was. */
 gboolean safeguard_request_read (SafeguardRequest *request,
                                  SafeguardCatalogue *catalogue,
                                  const char *text,
+                                 SafeguardDocument *document,
                                  GError **error);
 /* Reads "input" or "input-text" into the request; a map with @keys, which end in NULL. */
 gboolean
@@ -108,6 +115,8 @@ safeguard_request_take_first (SafeguardRequest *request, const char *key, GError
  * as in a file of many, and decides nothing. */
 void safeguard_request_check_id (SafeguardRequest *request, const SafeguardNode *record);
 void safeguard_request_clear (SafeguardRequest *request);
+/* Complains if the request lacks "safeguard-request", or is of a later library. */
+void safeguard_request_check_format (const SafeguardNode *root, SafeguardIssueLog *log);
 /* Has it told beside the answer that a line was left out. */
 void safeguard_request_tell_cut (SafeguardRequest *request, SafeguardIssue *issue);
 /* TRUE if nothing was complained of so far; else the first complaint is set. */
@@ -144,6 +153,18 @@ gboolean safeguard_request_fill_events (SafeguardRequest *request,
                                         SafeguardPolicy *policy,
                                         SafeguardRecord *record,
                                         GError **error);
+/* The days of a record pick the editions before there are events to take them. Keeps what @node was
+ * read as for the event that is made of it ... */
+void safeguard_request_keep_moment (SafeguardRequest *request,
+                                    const SafeguardNode *node,
+                                    const SafeguardMoment *moment);
+/* ... which takes it; FALSE if it is still to be read. Each is there once, in the order of keeping.
+ */
+gboolean safeguard_request_take_moment (SafeguardRequest *request,
+                                        const SafeguardNode *node,
+                                        SafeguardMoment *out);
+/* Before the record is freed, as its nodes are known by their addresses. */
+void safeguard_request_forget_moments (SafeguardRequest *request);
 /* Appends an event at the moment that @node, which may be NULL, holds. */
 gboolean safeguard_request_add_event (SafeguardRequest *request,
                                       const SafeguardNode *node,
@@ -186,12 +207,28 @@ void safeguard_request_leave_out_keys (SafeguardRequest *request, const char *co
 /* Whether what was left out there may be a sign of harm that nobody understood: a ward, a day or a
  * level is none, and of a fact that contradicts itself what is feared counts. */
 gboolean safeguard_request_may_be_a_sign (const SafeguardRequest *request, guint left_out);
-/* Reads in @text, which @error refuses as no fact, what people say in their own words. TRUE if it
- * says something that the lexicon has; the answer names that. */
-gboolean safeguard_request_take_words (SafeguardRequest *request,
-                                       const char *text,
-                                       SafeguardCase *record,
-                                       GError **error);
+/* Records a fact by its name, or what people say in their own words, which the answer names. */
+gboolean safeguard_request_add_said (SafeguardRequest *request,
+                                     const char *said,
+                                     SafeguardCase *record,
+                                     GError **error);
+/* Records what a box of a form or a column of an export says that no fact is named after: its
+ * heading if it is ticked, or else what was filled in under it. FALSE if it is not understood. */
+gboolean safeguard_request_take_box (SafeguardRequest *request,
+                                     const SafeguardNode *box,
+                                     SafeguardCase *record);
+/* Whether a key that no record has stands before something that people tell: "Concern: not
+ * breathing".
+ */
+gboolean safeguard_request_is_told (const SafeguardNode *node);
+/* A text that is no record, as one that has it under "present"; NULL: it may be a broken record.
+ * (transfer full) */
+SafeguardDocument *safeguard_request_read_note (const SafeguardBeside *beside);
+/* The answer names what was taken of somebody's words: of SafeguardTaken. */
+void safeguard_request_tell_taken (SafeguardRequest *request, GPtrArray *taken);
+/* "yes", "0", a tick: FALSE if @text is no answer of that kind. @answer is -1 where it says that
+ * nobody knows. */
+gboolean safeguard_request_read_flag (const char *text, int *answer);
 /* As "taken", if there is anything. */
 void safeguard_request_write_taken (const SafeguardRequest *request, SafeguardJson *builder);
 /* Looks for danger in @node, on which the ruling will be silent: it is told beside the answer. */
@@ -258,8 +295,12 @@ typedef struct
   /* Of one case among many a line is shown: its error, or as much of the answer as
    * SafeguardRecordKind writes for that. */
   gboolean headline;
-  /* The text beside the request is one case of many: a refusal says which. */
-  gboolean is_of_many;
+  /* The text beside the request is one case of many, of all of which the same is asked: the request
+   * as it was read for them, or NULL, ... */
+  SafeguardDocument *request;
+  /* ... and where the id of the case goes, which a refusal has too; it is NULL if the case has
+   * none. (transfer full) */
+  char **id;
 } SafeguardAside;
 
 /* As safeguard_door_answer, without line breaks. (transfer full) */
@@ -278,9 +319,12 @@ char *safeguard_door_refuse_in_a_line (SafeguardDoor *self,
 gboolean safeguard_door_line_is_error (const char *line);
 /* The words that name danger, collected when something is refused for the first time. Borrowed. */
 const SafeguardVocabulary *safeguard_door_get_danger (SafeguardDoor *self);
+/* "library_version", which every answer has. */
+void safeguard_door_add_version (SafeguardJson *builder);
 /* `{"error":{...}` */
 void safeguard_refusal_begin (SafeguardJson *answer, const GError *error);
-/* ... `,"danger":{...}`, if any text of what was asked names it. */
+/* ... `,"id":"..."` of one case of many, and `,"danger":{...}`, if any text of what was asked names
+ * it. */
 void safeguard_refusal_add_danger (SafeguardDoor *door,
                                    const char *request,
                                    gsize length,

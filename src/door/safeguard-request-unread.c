@@ -4,14 +4,10 @@
 #include <string.h>
 
 #include "safeguard-nearest-private.h"
+#include "safeguard-request-keys-private.h"
 
 /* Keys of a request that belong to other verbs. One that could have changed the answer is refused;
  * any other is told beside it. */
-
-/* How it is answered, and what was known when. */
-static const char *const common_keys[]
-    = {"safeguard-request", "verb", "today", "known-on", "explain", "readings", "lapsed",
-       "leave-out-unknown", "svg",  NULL};
 
 static const char *const day_keys[] = {"on", "at", "date", "from", "to", NULL};
 
@@ -96,8 +92,8 @@ safeguard_request_check_unread (SafeguardRequest *request,
   SAFEGUARD_NODE_FOREACH (node, request->root)
     {
       const char *instead = find_instead (request, own, node->key);
-      gboolean is_read
-          = g_strv_contains (common_keys, node->key) || g_strv_contains (own->keys, node->key);
+      gboolean is_read = g_strv_contains (safeguard_request_any_verb_keys, node->key)
+                         || g_strv_contains (own->keys, node->key);
 
       if (is_read && instead == NULL)
         continue;

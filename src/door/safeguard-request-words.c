@@ -3,137 +3,193 @@
 
 #include <string.h>
 
-#include "safeguard-concern-private.h"
-#include "safeguard-nearest-private.h"
-#include "safeguard-words-private.h"
+#include "safeguard-case-words-private.h"
+#include "safeguard-document-json-private.h"
+#include "safeguard-encoding-private.h"
+#include "safeguard-json-private.h"
 
 /* What a record says in people's own words, as facts of the policy. */
 
 /* More than anybody reads of one answer. */
 #define MOST_TAKEN 100
 
-/* What a meaning counts as where the policy has none of its facts. */
-static const char *
-get_stand_in (SafeguardLeadsTo leads_to)
+void
+safeguard_request_tell_taken (SafeguardRequest *request, GPtrArray *taken)
 {
-  switch (leads_to)
-    {
-    case SAFEGUARD_LEADS_TO_DANGER:
-      return "immediate-danger";
-    case SAFEGUARD_LEADS_TO_ENQUIRIES:
-      return "likely-significant-harm";
-    case SAFEGUARD_LEADS_TO_SIGN:
-      return "signs-of-harm";
-    case SAFEGUARD_LEADS_TO_NEED:
-      return "significant-welfare-concern";
-    case SAFEGUARD_LEADS_TO_HELP:
-      return "additional-need";
-    default:
-      return NULL;
-    }
-}
-
-/* What the text denies, dates or doubts counts neither way, and is asked about. */
-static void
-take_fact (SafeguardConcern *concern, const char *fact, SafeguardSaid said)
-{
-  SafeguardFacts *facts = SAFEGUARD_CASE (concern)->facts;
-  const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (facts);
-  int index = safeguard_vocabulary_find (vocabulary, fact);
-
-  if (index == SAFEGUARD_NO_FACT
-      || safeguard_vocabulary_get_fact (vocabulary, (guint)index)->type != SAFEGUARD_FACT_FLAG)
-    return;
-  if (said != SAFEGUARD_SAID_PRESENT)
-    safeguard_concern_doubt (concern, fact);
-  else if (!safeguard_facts_is_known (facts, (guint)index))
-    safeguard_facts_set_flag (facts, (guint)index, TRUE, NULL);
-}
-
-static gboolean
-is_held (const SafeguardVocabulary *vocabulary, const char *fact)
-{
-  return fact != NULL && safeguard_vocabulary_find (vocabulary, fact) != SAFEGUARD_NO_FACT;
-}
-
-/* Whether the policy has a fact for all that the text says. Of a text that says an age and nothing
- * else hardly anything is understood. */
-static gboolean
-can_take (SafeguardCase *record, const GPtrArray *taken)
-{
-  const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (record->facts);
-  gboolean understood = FALSE;
-
-  for (guint i = 0; i < taken->len; i++)
-    {
-      const SafeguardMeaning *meaning = ((SafeguardTaken *)g_ptr_array_index (taken, i))->meaning;
-
-      if (meaning->leads_to != SAFEGUARD_LEADS_TO_NONE
-          && !is_held (vocabulary, meaning->counts_as[0])
-          && !is_held (vocabulary, get_stand_in (meaning->leads_to)))
-        return FALSE;
-      understood = understood || strcmp (meaning->id, "age") != 0;
-    }
-
-  return understood;
-}
-
-/* "complex-neds" is the name of a fact with a slip in it, which only whoever wrote it can mend. */
-static gboolean
-is_misspelt_name (const char *text, const GError *error)
-{
-  const char *nearest = safeguard_issue_get_nearest (safeguard_error_peek_issue (error));
-
-  return nearest != NULL && strpbrk (text, " \t\n") == NULL
-         && safeguard_nearly_alike (text, nearest);
-}
-
-static void
-take_meaning (SafeguardConcern *concern, const SafeguardTaken *taken)
-{
-  const SafeguardVocabulary *vocabulary
-      = safeguard_facts_get_vocabulary (SAFEGUARD_CASE (concern)->facts);
-  const char *const *facts = taken->meaning->counts_as;
-  const char *stand_in = get_stand_in (taken->meaning->leads_to);
-
-  if (taken->said == SAFEGUARD_SAID_IN_A_TALE)
-    return;
-  for (guint i = 0; facts[i] != NULL; i++)
-    take_fact (concern, facts[i], taken->said);
-  if (!is_held (vocabulary, facts[0]) && stand_in != NULL)
-    take_fact (concern, stand_in, taken->said);
+  if (request->taken->len < MOST_TAKEN)
+    g_ptr_array_add (request->taken, g_ptr_array_ref (taken));
 }
 
 gboolean
-safeguard_request_take_words (SafeguardRequest *request,
-                              const char *text,
-                              SafeguardCase *record,
-                              GError **error)
+safeguard_request_add_said (SafeguardRequest *request,
+                            const char *said,
+                            SafeguardCase *record,
+                            GError **error)
 {
-  if (!SAFEGUARD_IS_CONCERN (record) || request->everything != NULL || error == NULL
-      || !g_error_matches (*error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_FACT)
-      || is_misspelt_name (text, *error))
-    return FALSE;
-  if (strlen (text) > SAFEGUARD_WORDS_MAX_LENGTH)
-    {
-      g_clear_error (error);
-      safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
-                           "this note is too long to be read: %d bytes are the most",
-                           SAFEGUARD_WORDS_MAX_LENGTH);
-      return FALSE;
-    }
+  g_autoptr (GPtrArray) taken = NULL;
 
-  g_autoptr (GPtrArray) taken = safeguard_words_read (text);
-
-  if (!can_take (record, taken))
+  if (!safeguard_case_add_said (record, said, &taken, error))
     return FALSE;
-  for (guint i = 0; i < taken->len; i++)
-    take_meaning (SAFEGUARD_CONCERN (record), g_ptr_array_index (taken, i));
-  if (request->taken->len < MOST_TAKEN)
-    g_ptr_array_add (request->taken, g_steal_pointer (&taken));
-  g_clear_error (error);
+  if (taken != NULL)
+    safeguard_request_tell_taken (request, taken);
 
   return TRUE;
+}
+
+/* --- forms and exports */
+
+/* "Domestic abuse", "domesticAbuse" and "DOMESTIC_ABUSE" as words. (transfer full) */
+static char *
+divide_heading (const char *heading)
+{
+  GString *text = g_string_new (NULL);
+
+  for (const char *c = heading; *c != '\0'; c++)
+    {
+      if (c > heading && g_ascii_isupper (*c) && g_ascii_islower (c[-1]))
+        g_string_append_c (text, ' ');
+      g_string_append_c (text, *c == '_' ? ' ' : *c);
+    }
+
+  return g_string_free (text, FALSE);
+}
+
+static gboolean
+take_text (SafeguardRequest *request, const char *text, SafeguardCase *record)
+{
+  g_autoptr (GPtrArray) taken = safeguard_case_take_words (record, text, NULL);
+
+  if (taken != NULL)
+    safeguard_request_tell_taken (request, taken);
+
+  return taken != NULL;
+}
+
+static gboolean
+take_value (SafeguardRequest *request,
+            const char *heading,
+            const SafeguardNode *value,
+            SafeguardCase *record)
+{
+  /* A code means something under its heading only: "factors", "3A". */
+  g_autofree char *text
+      = value->kind == SAFEGUARD_NODE_SCALAR ? g_strconcat (heading, " ", value->text, NULL) : NULL;
+
+  return text != NULL && take_text (request, text, record);
+}
+
+/* "Is the child safe?": "no" says that the child is not safe. (transfer full); NULL: it says of
+ * nothing good that it is not so. */
+static char *
+deny_heading (const char *heading)
+{
+  static const char *const good[] = {"safe", "breathing",  "conscious", "awake", "well",
+                                     "fed",  "responsive", "ok",        "okay",  "alright"};
+  g_auto (GStrv) words = g_strsplit_set (heading, " ?", -1);
+  g_autoptr (GString) text = g_string_new (NULL);
+  gboolean is_denied = FALSE;
+
+  for (guint i = 0; words[i] != NULL; i++)
+    {
+      gboolean is_good = FALSE;
+
+      for (guint j = 0; j < G_N_ELEMENTS (good); j++)
+        is_good = is_good || g_ascii_strcasecmp (words[i], good[j]) == 0;
+      g_string_append_printf (text, "%s%s ", is_good ? "not " : "", words[i]);
+      is_denied = is_denied || is_good;
+    }
+
+  return is_denied ? g_string_free (g_steal_pointer (&text), FALSE) : NULL;
+}
+
+gboolean
+safeguard_request_take_box (SafeguardRequest *request,
+                            const SafeguardNode *box,
+                            SafeguardCase *record)
+{
+  g_autofree char *heading = divide_heading (box->key);
+  gboolean taken = FALSE;
+  int answer;
+
+  if (box->kind == SAFEGUARD_NODE_SCALAR && safeguard_request_read_flag (box->text, &answer))
+    {
+      g_autoptr (GPtrArray) meant = safeguard_words_read (heading);
+      g_autofree char *denied = answer == 0 ? deny_heading (heading) : NULL;
+
+      if (denied != NULL)
+        return take_text (request, denied, record);
+
+      /* A box that is not ticked says that nobody ticked it. */
+      return answer == 1 ? safeguard_request_add_said (request, heading, record, NULL)
+                         : meant->len > 0;
+    }
+  if (box->kind == SAFEGUARD_NODE_SCALAR)
+    return take_value (request, heading, box, record);
+  if (box->kind == SAFEGUARD_NODE_LIST)
+    SAFEGUARD_NODE_FOREACH (value, box)
+      {
+        if (!take_value (request, heading, value, record))
+          return FALSE;
+        taken = TRUE;
+      }
+
+  return taken;
+}
+
+gboolean
+safeguard_request_is_told (const SafeguardNode *node)
+{
+  static const char *const keys[]
+      = {"present", "absent", "facts",    "events", "judgements", "date", "id",
+         "kind",    "aware",  "notified", "score",  "at",         NULL};
+
+  if (node->key == NULL || node->kind != SAFEGUARD_NODE_SCALAR || g_strv_contains (keys, node->key)
+      || strchr (node->text, ' ') == NULL || safeguard_danger_is_denied (node->text))
+    return FALSE;
+
+  g_autofree char *text = g_strconcat (node->key, ": ", node->text, NULL);
+  g_autoptr (GPtrArray) taken = safeguard_words_read (text);
+
+  for (guint i = 0; i < taken->len; i++)
+    if (((SafeguardTaken *)g_ptr_array_index (taken, i))->meaning->leads_to
+        >= SAFEGUARD_LEADS_TO_SIGN)
+      return TRUE;
+
+  return FALSE;
+}
+
+SafeguardDocument *
+safeguard_request_read_note (const SafeguardBeside *beside)
+{
+  gsize length;
+  const char *text = g_bytes_get_data (beside->bytes, &length);
+  g_autofree char *decoded = NULL;
+
+  /* One word is no note. */
+  if (text == NULL || g_strstr_len (text, (gssize)length, " ") == NULL
+      || safeguard_json_is_likely (text, length)
+      || !safeguard_encoding_decode (beside->name, &text, &length, &decoded, NULL))
+    return NULL;
+
+  g_autofree char *note = g_strndup (text, length);
+  g_autoptr (SafeguardJson) record = safeguard_json_new ();
+
+  safeguard_json_begin_object (record);
+  safeguard_json_begin_list (record, "present");
+  safeguard_json_put_text (record, note);
+  safeguard_json_end_array (record);
+  safeguard_json_end_object (record);
+
+  g_autofree char *written = safeguard_json_to_text (record);
+
+  return safeguard_document_read_record (beside->name, written, strlen (written), NULL);
+}
+
+/* "boy": who is spoken of, and nothing of what happened. */
+static gboolean
+says_no_more_than_age (const SafeguardTaken *taken)
+{
+  return strcmp (taken->meaning->id, "age") == 0 && strpbrk (taken->words, "0123456789") == NULL;
 }
 
 static void
@@ -147,6 +203,8 @@ write_taken (const SafeguardTaken *taken, SafeguardJson *builder)
   safeguard_json_add_text (builder, "for", taken->meaning->name);
   safeguard_json_add_text (builder, "fact", taken->meaning->counts_as[0]);
   safeguard_json_add_text (builder, "said", said[taken->said]);
+  if (taken->or_else != NULL)
+    safeguard_json_add_text (builder, "or_else", taken->or_else);
   safeguard_json_end_object (builder);
 }
 
@@ -161,7 +219,8 @@ safeguard_request_write_taken (const SafeguardRequest *request, SafeguardJson *b
       const GPtrArray *texts = g_ptr_array_index (request->taken, i);
 
       for (guint j = 0; j < texts->len; j++)
-        write_taken (g_ptr_array_index (texts, j), builder);
+        if (!says_no_more_than_age (g_ptr_array_index (texts, j)))
+          write_taken (g_ptr_array_index (texts, j), builder);
     }
   safeguard_json_end_array (builder);
 }

@@ -5,81 +5,21 @@
 #include <string.h>
 
 #include "safeguard-list-private.h"
+#include "safeguard-record-kinds-private.h"
+#include "safeguard-request-keys-private.h"
+#include "safeguard-words-private.h"
 
 /* The format of requests that this library reads; an older one stays readable for ever. */
 #define REQUEST_FORMAT 1
 
-static const char *const request_keys[] = {
-    "safeguard-request",
-    "verb",
-    "policy",
-    "on",
-    "today",
-    "at",
-    "known-on",
-    "explain",
-    "readings",
-    "clock",
-    "from",
-    "events",
-    "input",
-    "input-text",
-    "input-name",
-    "date",
-    "days",
-    "inputs",
-    "to",
-    "holidays",
-    "icalendar",
-    "svg",
-    "stamp",
-    "score",
-    "body",
-    "act",
-    "matter",
-    "checklist",
-    "year",
-    "against",
-    "format",
-    "mapping",
-    "entries",
-    "event",
-    "meeting",
-    "vote",
-    "section",
-    "of",
-    "first",
-    "second",
-    "release-note",
-    "as",
-    "group",
-    "threshold",
-    "scenarios-text",
-    "scenarios-name",
-    "profile",
-    "profile-text",
-    "code",
-    "name",
-    "recipes",
-    "answers",
-    "lapsed",
-    "leave-out-unknown",
-    "who",
-    "decides",
-    "about",
-    NULL,
-};
-
-static void
-read_format (SafeguardRequest *request)
+void
+safeguard_request_check_format (const SafeguardNode *root, SafeguardIssueLog *log)
 {
-  const SafeguardNode *node
-      = safeguard_node_require (request->root, "safeguard-request", request->log);
+  const SafeguardNode *node = safeguard_node_require (root, "safeguard-request", log);
   gint64 format;
 
-  if (safeguard_node_as_integer (node, 1, G_MAXINT, request->log, &format)
-      && format > REQUEST_FORMAT)
-    safeguard_node_complain (node, request->log, SAFEGUARD_ERROR_NEWER_FORMAT, NULL,
+  if (safeguard_node_as_integer (node, 1, G_MAXINT, log, &format) && format > REQUEST_FORMAT)
+    safeguard_node_complain (node, log, SAFEGUARD_ERROR_NEWER_FORMAT, NULL,
                              "the request is written in format %" G_GINT64_FORMAT
                              ", this library reads up to %d",
                              format, REQUEST_FORMAT);
@@ -115,6 +55,7 @@ gboolean
 safeguard_request_read (SafeguardRequest *request,
                         SafeguardCatalogue *catalogue,
                         const char *text,
+                        SafeguardDocument *document,
                         GError **error)
 {
   *request = (SafeguardRequest){0};
@@ -127,14 +68,15 @@ safeguard_request_read (SafeguardRequest *request,
   request->cut = g_ptr_array_new_with_free_func (g_object_unref);
   request->taken = g_ptr_array_new_with_free_func ((GDestroyNotify)g_ptr_array_unref);
   request->unread = safeguard_issue_log_new (TRUE);
-  request->document = safeguard_document_read_request (text, error);
+  request->document = document != NULL ? safeguard_document_ref (document)
+                                       : safeguard_document_read_request (text, error);
   if (request->document == NULL)
     return FALSE;
 
   request->root = safeguard_document_get_root (request->document);
-  if (safeguard_node_check_keys (request->root, request_keys, request->log))
+  if (safeguard_node_check_keys (request->root, safeguard_request_keys, request->log))
     {
-      read_format (request);
+      safeguard_request_check_format (request->root, request->log);
       request->verb = safeguard_node_require_text (request->root, "verb", request->log);
       safeguard_node_as_boolean (safeguard_node_get (request->root, "explain"), request->log,
                                  &request->explain);
@@ -161,6 +103,33 @@ read_beside (const SafeguardBeside *beside, gboolean is_settings, GError **error
                      : safeguard_document_read_record (beside->name, text, length, error);
 }
 
+/* People save what they wrote as it is: a text that is no record is a note, which is never refused.
+ */
+static SafeguardDocument *
+read_record (SafeguardRequest *request, GError **error)
+{
+  const SafeguardBeside *beside = &request->beside[0];
+  g_autoptr (GError) failure = NULL;
+  SafeguardDocument *record = read_beside (beside, FALSE, &failure);
+  SafeguardDocument *note = NULL;
+
+  if (request->spares
+      && (record == NULL
+              ? g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_MALFORMED_TEXT)
+              : safeguard_document_get_root (record)->kind == SAFEGUARD_NODE_SCALAR))
+    note = safeguard_request_read_note (beside);
+  if (note != NULL)
+    {
+      g_clear_pointer (&record, safeguard_document_unref);
+      request->is_note = TRUE;
+      return note;
+    }
+  if (record == NULL)
+    g_propagate_error (error, g_steal_pointer (&failure));
+
+  return record;
+}
+
 SafeguardLines *
 safeguard_request_read_lines (SafeguardRequest *request)
 {
@@ -180,6 +149,16 @@ safeguard_request_read_lines (SafeguardRequest *request)
   return text != NULL ? safeguard_lines_new (name, text, length) : NULL;
 }
 
+/* Whether a list of such records is answered too: a register. */
+static gboolean
+takes_list (const SafeguardRequest *request)
+{
+  const SafeguardRecordKind *kind
+      = safeguard_record_kind_find (request->verb, SAFEGUARD_TAKEN_BY_VERB);
+
+  return kind != NULL && kind->register_name != NULL;
+}
+
 /* What the user wrote stands in a text of its own, so that places in errors are places in it. */
 gboolean
 safeguard_request_read_input (SafeguardRequest *request, const char *const *keys, GError **error)
@@ -190,7 +169,7 @@ safeguard_request_read_input (SafeguardRequest *request, const char *const *keys
       = safeguard_node_as_text (safeguard_node_get (request->root, "input-name"), request->log);
 
   if (request->beside != NULL)
-    request->input_document = read_beside (&request->beside[0], FALSE, error);
+    request->input_document = read_record (request, error);
   else if (text != NULL)
     request->input_document = safeguard_document_read_record (name != NULL ? name : "input", text,
                                                               strlen (text), error);
@@ -203,7 +182,8 @@ safeguard_request_read_input (SafeguardRequest *request, const char *const *keys
     request->input = safeguard_node_require (request->root, "input", request->log);
   if (request->input != NULL && request->spares && request->input->kind == SAFEGUARD_NODE_MAP)
     safeguard_request_leave_out_keys (request, keys);
-  else if (request->input != NULL)
+  else if (request->input != NULL
+           && !(request->input->kind == SAFEGUARD_NODE_LIST && takes_list (request)))
     safeguard_node_check_keys (request->input, keys, request->log);
 
   return safeguard_request_check (request, error);
@@ -297,6 +277,7 @@ safeguard_request_clear (SafeguardRequest *request)
   g_clear_pointer (&request->unread, safeguard_issue_log_free);
   g_clear_pointer (&request->picture, g_free);
   g_clear_pointer (&request->more, g_ptr_array_unref);
+  g_clear_pointer (&request->moments, g_array_unref);
   g_clear_object (&request->catalogue);
   g_clear_pointer (&request->stand_ins, g_ptr_array_unref);
   g_clear_object (&request->in_part);
@@ -495,9 +476,9 @@ add_flag (SafeguardRequest *request,
           AddFlag add,
           GError **error)
 {
-  return add (record, fact, error)
-         || (add == safeguard_case_add_present
-             && safeguard_request_take_words (request, fact, record, error))
+  return (add == safeguard_case_add_present
+              ? safeguard_request_add_said (request, fact, record, error)
+              : add (record, fact, error))
          || safeguard_request_leave_out_fact (request, node, fact, record, error);
 }
 
@@ -567,14 +548,20 @@ static const struct
   const char *text;
   int answer; /* -1: it stays unknown */
 } flag_words[] = {
-    {"present", 1},       {"absent", 0},   {"1", 1},          {"0", 0},
-    {"suspected", 1},     {"unknown", -1}, {"not known", -1}, {"not-known", -1},
-    {"not recorded", -1}, {"null", -1},    {"", -1},
+    {"present", 1},    {"absent", 0},     {"1", 1},
+    {"0", 0},          {"suspected", 1},  {"unknown", -1},
+    {"not known", -1}, {"not-known", -1}, {"not recorded", -1},
+    {"null", -1},      {"", -1},          {"x", 1},
+    {"ticked", 1},     {"checked", 1},    {"✓", 1},
+    {"✔", 1},          {"possible", 1},   {"possibly", 1},
+    {"probable", 1},   {"likely", 1},     {"maybe", 1},
+    {"y?", 1},         {"yes?", 1},       {"?", -1},
+    {"☑", 1},          {"none", 0},       {"nil", 0},
+    {"☒", 1},          {"☐", -1},         {"not ticked", -1},
 };
 
-/* FALSE if @text is no word for a flag. */
-static gboolean
-read_flag (const char *text, int *answer)
+gboolean
+safeguard_request_read_flag (const char *text, int *answer)
 {
   *answer = safeguard_word_to_answer (text);
   for (guint i = 0; *answer < 0 && i < G_N_ELEMENTS (flag_words); i++)
@@ -587,6 +574,19 @@ read_flag (const char *text, int *answer)
   return *answer >= 0;
 }
 
+/* "disabled": "AUT": more than whether it is so. */
+static gboolean
+is_filled_in (const SafeguardNode *flag)
+{
+  int answer;
+  g_autoptr (GPtrArray) taken = flag->kind == SAFEGUARD_NODE_SCALAR && g_ascii_isalpha (*flag->text)
+                                        && !safeguard_request_read_flag (flag->text, &answer)
+                                    ? safeguard_words_read (flag->text)
+                                    : NULL;
+
+  return taken != NULL ? taken->len > 0 : flag->kind == SAFEGUARD_NODE_LIST;
+}
+
 /* A value is read as what it looks like; the case refuses one that is not what the fact holds. */
 static gboolean
 fill_fact (SafeguardRequest *request,
@@ -594,14 +594,23 @@ fill_fact (SafeguardRequest *request,
            const SafeguardNode *fact,
            GError **error)
 {
-  const char *text = safeguard_node_as_text (fact, request->log);
   int type = type_of_fact (record, fact->key), answer;
   gint64 number = 0;
   char *end = NULL;
 
+  if ((type < 0 || (type == SAFEGUARD_FACT_FLAG && is_filled_in (fact)))
+      && safeguard_request_take_box (request, fact, record))
+    return TRUE;
+
+  /* The path of another complaint would tell the name. */
+  if (type < 0)
+    return safeguard_case_add_present (record, fact->key, error);
+
+  const char *text = safeguard_node_as_text (fact, request->log);
+
   if (text == NULL)
     return safeguard_request_check_or_spare (request, error);
-  if (type == SAFEGUARD_FACT_FLAG && read_flag (text, &answer))
+  if (type == SAFEGUARD_FACT_FLAG && safeguard_request_read_flag (text, &answer))
     return answer < 0
            || (answer == 1 ? safeguard_case_add_present (record, fact->key, error)
                            : safeguard_case_add_absent (record, fact->key, error));
@@ -643,6 +652,10 @@ fill_case (SafeguardRequest *request,
       if (!fill_fact (request, record, fact, error)
           && !safeguard_request_leave_out_fact (request, fact, fact->key, record, error))
         return FALSE;
+  if (request->spares)
+    SAFEGUARD_NODE_FOREACH (box, node)
+      if (safeguard_request_is_told (box))
+        safeguard_request_take_box (request, box, record);
   safeguard_request_hear_of_case (request, node, record);
 
   return safeguard_request_check_or_spare (request, error);
@@ -688,6 +701,49 @@ safeguard_request_overhears (SafeguardRequest *request, const char *what, GError
   return FALSE;
 }
 
+typedef struct
+{
+  const SafeguardNode *node;
+  SafeguardMoment moment;
+} KeptMoment;
+
+void
+safeguard_request_keep_moment (SafeguardRequest *request,
+                               const SafeguardNode *node,
+                               const SafeguardMoment *moment)
+{
+  const KeptMoment kept = {node, *moment};
+
+  if (request->moments == NULL)
+    request->moments = g_array_new (FALSE, FALSE, sizeof (KeptMoment));
+  g_array_append_val (request->moments, kept);
+}
+
+gboolean
+safeguard_request_take_moment (SafeguardRequest *request,
+                               const SafeguardNode *node,
+                               SafeguardMoment *out)
+{
+  const KeptMoment *next = request->moments != NULL && request->n_taken < request->moments->len
+                               ? &g_array_index (request->moments, KeptMoment, request->n_taken)
+                               : NULL;
+
+  if (next == NULL || next->node != node)
+    return FALSE;
+  *out = next->moment;
+  request->n_taken++;
+
+  return TRUE;
+}
+
+void
+safeguard_request_forget_moments (SafeguardRequest *request)
+{
+  if (request->moments != NULL)
+    g_array_set_size (request->moments, 0);
+  request->n_taken = 0;
+}
+
 gboolean
 safeguard_request_add_event (SafeguardRequest *request,
                              const SafeguardNode *node,
@@ -696,6 +752,7 @@ safeguard_request_add_event (SafeguardRequest *request,
                              GError **error)
 {
   const char *when = safeguard_node_as_text (node, request->log);
+  SafeguardEventParts parts = {.type = type};
   SafeguardMoment before;
 
   if (when == NULL)
@@ -707,10 +764,14 @@ safeguard_request_add_event (SafeguardRequest *request,
       safeguard_request_locate (node, error);
       return FALSE;
     }
-  if (safeguard_record_append_event (record, type, when, error))
-    return TRUE;
 
+  gboolean is_read = safeguard_request_take_moment (request, node, &parts.when);
+  g_autoptr (SafeguardEvent) event = safeguard_event_make_at (&parts, is_read ? NULL : when, error);
+
+  if (event != NULL && safeguard_record_append (record, event, error))
+    return TRUE;
   safeguard_request_locate (node, error);
+
   return FALSE;
 }
 

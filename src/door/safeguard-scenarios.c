@@ -4,13 +4,13 @@
 #include <string.h>
 
 #include "safeguard-json-private.h"
+#include "safeguard-keys-private.h"
 #include "safeguard-list-private.h"
 
 /* The scenarios that stand beside a pack: requests to the door, and what is to be in the answer. */
 
 #define SCENARIOS_FORMAT 1
 
-static const char *const file_keys[] = {"safeguard-scenarios", "pack", "note", "scenarios", NULL};
 /* What a scenario says beside the request: `day` is the request's `on`, which editors of YAML 1.1
  * take for a yes. */
 static const char *const own_keys[] = {"name", "note", "day", "expect", NULL};
@@ -145,18 +145,8 @@ run_scenario (const Run *run, const SafeguardNode *scenario)
 static SafeguardPack *
 find_pack (SafeguardDoor *door, const char *id)
 {
-  SafeguardEditions *editions
-      = safeguard_catalogue_peek_editions (safeguard_door_peek_catalogue (door));
-
-  for (guint i = 0; i < safeguard_editions_get_n_packs (editions); i++)
-    {
-      SafeguardPack *pack = safeguard_editions_get_pack (editions, i);
-
-      if (strcmp (safeguard_pack_get_id (pack), id) == 0)
-        return pack;
-    }
-
-  return NULL;
+  return safeguard_editions_find (
+      safeguard_catalogue_peek_editions (safeguard_door_peek_catalogue (door)), id);
 }
 
 /* The scenarios of a text; NULL, with a complaint, if it is not one. @pack is put in if it is NULL.
@@ -172,7 +162,7 @@ read_file (SafeguardDoor *door,
   if (!safeguard_node_is_map (root, log))
     return NULL;
 
-  safeguard_node_refuse_keys (root, file_keys, log);
+  safeguard_node_refuse_keys (root, safeguard_scenarios_keys, log);
   safeguard_node_as_integer (safeguard_node_require (root, "safeguard-scenarios", log), 1,
                              SCENARIOS_FORMAT, log, &format);
 

@@ -139,7 +139,7 @@ add_rights (
           g_string_append (page, "<ul>\n");
         }
       any = TRUE;
-      add_item (page, text_of (right, "words"), text_of (right, "note"));
+      add_item (page, text_of (right, "words"), text_of (right, "terms"));
     }
   if (any)
     g_string_append (page, "</ul>\n");
@@ -198,10 +198,12 @@ add_article (GString *page,
              const char *notice)
 {
   g_autofree char *name = begin_sentence (text_of (who, "name"));
-  const char *says = strstr (text_of (who, "says"), ": ");
+  const char *led_by = text_of (who, "asked"), *says = strstr (text_of (who, "says"), ": ");
+  g_autofree char *asked = led_by != NULL ? begin_sentence (led_by) : NULL;
 
   g_string_append (page, "<article>\n");
   add_element (page, "h1", name);
+  add_element (page, "p", asked);
   if (says != NULL && length_of (who, "seats") == 0)
     {
       g_autofree char *sentence = begin_sentence (says + 2);

@@ -9,11 +9,15 @@
 
 #include <string.h>
 
-/* The first screen of an answer on a disagreement: it is settled today, and never holds up help for
- * the child. The words stand in the packs. */
+/* The first screen of an answer on a disagreement: whose move it is and by when, and that help for
+ * the child never waits for it. The words stand in the packs. */
 
-/* What is done at the stage, whichever that is. */
+/* What is done at the stage, whichever that is, and where it goes if that does not settle it. */
 #define STAGE "stage"
+#define NEXT_STAGE "next-stage"
+/* Whose move it is no policy that is held says. */
+#define NO_STAGE "no-stage"
+#define BEGAN_AT "began-at-"
 
 static const SafeguardStageRule *
 find_stage (SafeguardProceedingRuling *self)
@@ -23,22 +27,82 @@ find_stage (SafeguardProceedingRuling *self)
              : NULL;
 }
 
-/* The kind of disagreement, or the stage that it is at. */
+/* The kind of disagreement, the stage that it is at or, with "began-at-" before it, has been at
+ * from the start, or that no stage is known. */
 static gboolean
 holds (gpointer ruling, const char *rule)
 {
   SafeguardProceedingRuling *self = ruling;
   const SafeguardStageRule *stage = find_stage (self);
 
+  if (strcmp (rule, NO_STAGE) == 0)
+    return stage == NULL;
+  if (stage != NULL && g_str_has_prefix (rule, BEGAN_AT))
+    return self->progress->visits->len == 1 && strcmp (rule + strlen (BEGAN_AT), stage->id) == 0;
+
   return strcmp (SAFEGUARD_DISPUTE_RULING (ruling)->ladder->kind, rule) == 0
          || (stage != NULL && strcmp (stage->id, rule) == 0);
+}
+
+static void
+add_next_stage (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
+{
+  const SafeguardStageRule *stage = find_stage (self);
+
+  if (stage == NULL || stage->leads_to->len == 0)
+    return;
+
+  const SafeguardStageRule *next
+      = safeguard_procedure_get_stage (self->procedure, g_array_index (stage->leads_to, guint, 0));
+  g_autofree char *act
+      = safeguard_phrase_fill ("summary-next-stage", "stage", next->name, (char *)NULL);
+
+  safeguard_summary_add_step (out, act, safeguard_phrase ("summary-either"), NULL, 0);
 }
 
 static void
 add_stage (gpointer ruling, const char *rule, SafeguardSummaryParts *out)
 {
   if (strcmp (rule, STAGE) == 0)
-    safeguard_proceeding_ruling_add_stage (ruling, safeguard_phrase ("summary-today"), out);
+    safeguard_proceeding_ruling_add_stage (ruling, safeguard_phrase ("summary-agreed-day"), out);
+  else if (strcmp (rule, NEXT_STAGE) == 0)
+    add_next_stage (ruling, out);
+}
+
+/* Who has to act, and what they do. (transfer full) */
+static char *
+say_move (SafeguardProceedingRuling *self, const SafeguardStageRule *stage, gboolean yours)
+{
+  const char *task = self->progress->task != NULL ? self->progress->task
+                                                  : safeguard_node_say (stage->node, "do");
+  g_autofree char *holder = safeguard_proceeding_ruling_get_holder_name (self);
+  g_autofree char *who
+      = safeguard_summary_make_sentence (yours || *holder == '\0' ? stage->name : holder);
+  g_autofree char *act = NULL;
+
+  if (task == NULL)
+    return safeguard_phrase_fill ("summary-their-move", "act", stage->name, (char *)NULL);
+  if (yours && self->progress->stage == 0)
+    return safeguard_phrase_fill ("summary-your-move", "act", task, (char *)NULL);
+  act = safeguard_phrase_fill ("summary-limit", "name", who, "limit", task, (char *)NULL);
+
+  return safeguard_phrase_fill ("summary-their-move", "act", act, (char *)NULL);
+}
+
+/* Where no day is set nobody is late, and nothing happens by itself. */
+static void
+tell_move (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
+{
+  g_auto (GStrv) holders = safeguard_proceeding_ruling_get_holders (self);
+  gboolean yours = g_strv_contains ((const char *const *)holders, SAFEGUARD_ACTOR_PARTIES);
+
+  g_free (out->headline);
+  g_free (out->brief);
+  out->urgency = SAFEGUARD_URGENCY_NEXT;
+  out->headline = say_move (self, find_stage (self), yours);
+  out->brief = g_strdup (
+      safeguard_phrase (yours ? "summary-your-move-short" : "summary-their-move-short"));
+  safeguard_summary_add_notice (out, safeguard_phrase ("summary-agree-day"));
 }
 
 /* The edition that has run out, if the ladder stands in one; or NULL. */
@@ -85,6 +149,16 @@ add_doubts (SafeguardDisputeRuling *self, SafeguardSummaryParts *out)
 
       safeguard_summary_add_notice (out, says);
     }
+}
+
+static void
+tell_outcome (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+{
+  const GPtrArray *findings = safeguard_ruling_peek_own_findings (ruling);
+
+  for (guint i = 0; i < findings->len && out->headline == NULL; i++)
+    if (strcmp (safeguard_finding_get_code (g_ptr_array_index (findings, i)), "matter-closed") == 0)
+      safeguard_summary_tell_finding (out, g_ptr_array_index (findings, i));
 }
 
 /* Whoever is on the wrong ladder has to know first, and whose move it is may be left open. */
@@ -162,7 +236,10 @@ safeguard_dispute_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPar
       return;
     }
   if (proceeding->progress->outcome != NULL)
-    return;
+    {
+      tell_outcome (ruling, out);
+      return;
+    }
   safeguard_summary_add_notice (out, safeguard_phrase ("summary-dispute"));
   if (elsewhere != NULL)
     {
@@ -171,7 +248,24 @@ safeguard_dispute_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPar
     }
   add_findings (ruling, out);
   add_doubts (self, out);
-  if (!safeguard_screens_show (self->escalation->screens, &subject, out)
-      && proceeding->progress->stage != SAFEGUARD_NO_STAGE)
-    safeguard_proceeding_ruling_tell_stage (proceeding, safeguard_phrase ("summary-today"), out);
+
+  const SafeguardScreen *screen = safeguard_screens_show (self->escalation->screens, &subject, out);
+
+  if (safeguard_procedure_get_reference (proceeding->procedure)->name != NULL)
+    {
+      g_free (out->brief);
+      out->brief = g_strdup (safeguard_phrase ("summary-own-policy"));
+    }
+  /* A pack may say itself how soon; else the stage does, and where none is known it is today. */
+  if (out->urgency == SAFEGUARD_URGENCY_UNKNOWN && screen != NULL)
+    out->urgency = SAFEGUARD_URGENCY_TODAY;
+  else if (screen != NULL)
+    return;
+  if (proceeding->progress->stage == SAFEGUARD_NO_STAGE)
+    return;
+  if (screen == NULL)
+    safeguard_proceeding_ruling_tell_stage (proceeding, safeguard_phrase ("summary-agreed-day"),
+                                            out);
+  if (!safeguard_proceeding_ruling_tell_day (proceeding, out))
+    tell_move (proceeding, out);
 }

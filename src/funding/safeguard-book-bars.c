@@ -57,7 +57,8 @@ safeguard_book_bar_decision (SafeguardBook *self, const SafeguardFundAct *act)
   if (*list != '\0')
     return g_strdup_printf ("these tests are not answered: %s", list);
   if (whose != NULL
-      && g_strcmp0 (safeguard_actors_find (self->funding->actors, act->by, NULL), whose) != 0)
+      && g_strcmp0 (safeguard_actors_find_called (self->funding->actors, act->by, NULL), whose)
+             != 0)
     return g_strdup_printf ("it is for %s to decide",
                             safeguard_actors_name (self->funding->actors, whose));
 

@@ -86,6 +86,25 @@ take_case (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   return TRUE;
 }
 
+/* A policy has facts that are no yes or no, such as the age of a child. They are no test of a
+ * business case, and an answer to one says nothing of it. */
+static gboolean
+is_no_test (const SafeguardChecklist *tests, const char *id)
+{
+  int fact = safeguard_vocabulary_find (tests->vocabulary, id);
+
+  if (fact < 0
+      || safeguard_vocabulary_get_fact (tests->vocabulary, (guint)fact)->type
+             != SAFEGUARD_FACT_NUMBER)
+    return FALSE;
+  for (guint i = 0; i < tests->tests->len; i++)
+    if (safeguard_table_uses (
+            ((SafeguardChecklistTest *)g_ptr_array_index (tests->tests, i))->table, (guint)fact))
+      return FALSE;
+
+  return TRUE;
+}
+
 static gboolean
 take_test (SafeguardBook *self, SafeguardFundAct *act, GError **error)
 {
@@ -99,6 +118,9 @@ take_test (SafeguardBook *self, SafeguardFundAct *act, GError **error)
                            "the documents held for the fund have no tests of a business case");
       return FALSE;
     }
+
+  if (is_no_test (safeguard_funding_get_tests (self->funding), act->test))
+    return TRUE;
 
   return (act->answer ? safeguard_case_add_present : safeguard_case_add_absent) (
       SAFEGUARD_CASE (found->check), act->test, error);
@@ -188,7 +210,7 @@ take_decision (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   SafeguardSpendingCase *found = safeguard_book_find_case (self, act->target, error);
   gboolean decides = act->type == SAFEGUARD_FUND_DECIDED;
   const char *whose = decides ? self->funding->decision_by : self->funding->signature_by;
-  const char *who = safeguard_actors_find (self->funding->actors, act->by, NULL);
+  const char *who = safeguard_actors_find_called (self->funding->actors, act->by, NULL);
 
   if (found == NULL)
     return FALSE;

@@ -106,10 +106,14 @@ add_ruling (SafeguardEvent *event,
   old[strlen (old) - 1] = '\0';
   payload = g_strdup_printf ("%s, \"ruling\": %s}", old, ruling_text);
 
-  return safeguard_event_new_full (
-      safeguard_event_get_event_type (event), safeguard_event_get_when_text (event),
-      safeguard_event_get_id (event), safeguard_event_get_recorded (event),
-      safeguard_event_get_by (event), payload, error);
+  return safeguard_event_make (
+      &(SafeguardEventParts){.type = safeguard_event_get_event_type (event),
+                             .when = *safeguard_event_peek_moment (event),
+                             .id = safeguard_event_get_id (event),
+                             .recorded = safeguard_event_get_recorded (event),
+                             .by = safeguard_event_get_by (event),
+                             .payload = payload},
+      error);
 }
 
 static SafeguardEvent *

@@ -131,11 +131,15 @@ static void
 append (Importing *self, const SafeguardMappedRow *row)
 {
   g_autofree char *id = safeguard_imported_make_id (self->imported, row);
-  g_autofree char *day = safeguard_day_number_to_iso (row->day);
   g_autofree char *payload = payload_of (self, row, self->extract->columns.mapping->source);
   GError *error = NULL;
-  g_autoptr (SafeguardEvent) event = safeguard_event_new_full (
-      row->refund ? "entry" : row->rule->type, day, id, self->recorded, NULL, payload, &error);
+  g_autoptr (SafeguardEvent) event = safeguard_event_make (
+      &(SafeguardEventParts){.type = row->refund ? "entry" : row->rule->type,
+                             .when = safeguard_moment_from_day (row->day),
+                             .id = id,
+                             .recorded = self->recorded,
+                             .payload = payload},
+      &error);
 
   if (event == NULL || !safeguard_record_append (SAFEGUARD_RECORD (self->fund), event, &error))
     {

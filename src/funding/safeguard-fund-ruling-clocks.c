@@ -17,9 +17,9 @@
 static void
 add_event (SafeguardRecord *record, const char *type, SafeguardDayNumber day)
 {
-  g_autofree char *when = safeguard_day_number_to_iso (day);
+  const SafeguardMoment when = safeguard_moment_from_day (day);
 
-  safeguard_record_append_event (record, type, when, NULL);
+  safeguard_record_append_at (record, type, &when, NULL);
 }
 
 /* Half a contribution meets no clock: what is outstanding has to be nothing, and the last that was

@@ -114,7 +114,7 @@ struct _SafeguardFunding
   GObject parent_instance;
 
   SafeguardLayers *layers;
-  SafeguardGaps *gaps;
+  const SafeguardGaps *gaps;
   SafeguardActors *actors;
   GPtrArray *headings;     /* of SafeguardHeading */
   GPtrArray *contributors; /* of SafeguardContributor */

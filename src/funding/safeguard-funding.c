@@ -33,7 +33,6 @@ clear_rules (SafeguardFunding *self)
 
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     g_clear_pointer (lists[i], g_ptr_array_unref);
-  g_clear_pointer (&self->gaps, safeguard_gaps_free);
   g_clear_pointer (&self->timescales, safeguard_timescales_unref);
   g_clear_pointer (&self->standstill_clocks, g_strfreev);
   g_free (self->contribution_clock);

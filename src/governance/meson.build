@@ -26,6 +26,7 @@ safeguard_sources += files(
   'safeguard-meeting-ruling.c',
   'safeguard-meeting.c',
   'safeguard-minimums-compile.c',
+  'safeguard-offices.c',
   'safeguard-partnership-ruling-findings.c',
   'safeguard-partnership-ruling.c',
   'safeguard-partnership.c',

@@ -59,13 +59,18 @@ right_at (const SafeguardAssuranceRules *self, guint n)
   return g_ptr_array_index (self->rights, n);
 }
 
+static gboolean
+is_alike (const SafeguardRight *one, const SafeguardRight *other)
+{
+  return strcmp (one->act, other->act) == 0 && g_strcmp0 (one->matter, other->matter) == 0
+         && one->forbidden == other->forbidden;
+}
+
 static const SafeguardRight *
 find_right (const SafeguardAssuranceRules *self, const SafeguardRight *like, guint before)
 {
   for (guint i = 0; i < MIN (self->rights->len, before); i++)
-    if (strcmp (right_at (self, i)->act, like->act) == 0
-        && g_strcmp0 (right_at (self, i)->matter, like->matter) == 0
-        && right_at (self, i)->forbidden == like->forbidden)
+    if (is_alike (right_at (self, i), like))
       return right_at (self, i);
 
   return NULL;
@@ -103,6 +108,67 @@ before_text (const SafeguardAssuranceRules *self, const SafeguardRight *right)
                                      : safeguard_phrase_fill ("is-one-of", "list", list, NULL);
 }
 
+/* "executive until Sun 28 Jun 2020 (left open)": whose it is not for all the time, or not for sure.
+ */
+static char *
+held_for_text (const SafeguardAssuranceRules *self, const SafeguardRight *like)
+{
+  g_autoptr (GPtrArray) terms = g_ptr_array_new_with_free_func (g_free);
+
+  for (guint i = 0; i < self->rights->len; i++)
+    {
+      const SafeguardRight *right = right_at (self, i);
+
+      if (!is_alike (right, like) || (right->from == 0 && right->until == 0 && right->gap == NULL))
+        continue;
+
+      char *bodies = safeguard_differences_list ((const char *const *)right->bodies);
+      char *text = safeguard_differences_date (
+          bodies != NULL ? bodies : g_strdup (safeguard_phrase ("is-anybody")), right->from,
+          right->until);
+
+      if (right->gap != NULL)
+        {
+          g_autofree char *sure = text;
+
+          text = safeguard_phrase_fill ("is-open-holder", "what", sure, NULL);
+        }
+      g_ptr_array_add (terms, text);
+    }
+  g_ptr_array_add (terms, NULL);
+
+  return safeguard_differences_list ((const char *const *)terms->pdata);
+}
+
+/* "practice-improvement together with the Executive": what it is tied to, of each that has terms.
+ */
+static char *
+terms_text (const SafeguardAssuranceRules *self, const SafeguardRight *like)
+{
+  g_autoptr (GPtrArray) terms = g_ptr_array_new_with_free_func (g_free);
+
+  for (guint i = 0; i < self->rights->len; i++)
+    {
+      const SafeguardRight *right = right_at (self, i);
+
+      if (is_alike (right, like) && right->with != NULL)
+        g_ptr_array_add (terms, safeguard_differences_list ((const char *const *)right->with));
+    }
+  g_ptr_array_add (terms, NULL);
+
+  return safeguard_differences_list ((const char *const *)terms->pdata);
+}
+
+static gboolean
+is_reserved (const SafeguardAssuranceRules *self, const SafeguardRight *like)
+{
+  for (guint i = 0; i < self->rights->len; i++)
+    if (is_alike (right_at (self, i), like) && right_at (self, i)->reserved)
+      return TRUE;
+
+  return FALSE;
+}
+
 static void
 compare_right (const SafeguardAssuranceRules *const sides[2],
                const SafeguardRight *first,
@@ -129,9 +195,18 @@ compare_right (const SafeguardAssuranceRules *const sides[2],
   g_autofree char *second_bodies = bodies_text (sides[1], second);
   g_autofree char *first_before = before_text (sides[0], first);
   g_autofree char *second_before = before_text (sides[1], second);
+  g_autofree char *first_days = held_for_text (sides[0], first);
+  g_autofree char *second_days = held_for_text (sides[1], second);
+  g_autofree char *first_terms = terms_text (sides[0], first);
+  g_autofree char *second_terms = terms_text (sides[1], second);
 
   safeguard_differences_add_term (out, &rule, "whose", first_bodies, second_bodies, citations);
   safeguard_differences_add_term (out, &rule, "before", first_before, second_before, citations);
+  safeguard_differences_add_term (out, &rule, "with", first_terms, second_terms, citations);
+  safeguard_differences_add_term (out, &rule, "held-for", first_days, second_days, citations);
+  safeguard_differences_add_term (
+      out, &rule, "reserved", safeguard_phrase (is_reserved (sides[0], first) ? "is-yes" : "is-no"),
+      safeguard_phrase (is_reserved (sides[1], second) ? "is-yes" : "is-no"), citations);
 }
 
 static void

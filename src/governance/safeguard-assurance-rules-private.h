@@ -45,6 +45,7 @@ typedef struct
   char *id;
   char *name;
   char **bodies; /* empty: anybody */
+  char **with;   /* those who do it together with them; or NULL */
   char *act;
   char *matter;  /* NULL: whatever it is about, of what is forbidden */
   GArray *after; /* of guint: positions of rights */
@@ -57,7 +58,7 @@ typedef struct
   SafeguardDayNumber from;
   SafeguardDayNumber until; /* 0: no end */
   char *gap;                /* whose it is, is left open; or NULL */
-  char *note;               /* or NULL */
+  char *note;               /* on what terms, in words that go on with the right; or NULL */
   GListModel *citations;
 } SafeguardRight;
 
@@ -91,7 +92,7 @@ struct _SafeguardAssuranceRules
   SafeguardLayers *layers;
   SafeguardTimescales *timescales;
   SafeguardActors *actors;
-  SafeguardGaps *gaps;
+  const SafeguardGaps *gaps;
   GPtrArray *bodies; /* of SafeguardNamed */
   SafeguardRiskRules risks;
   GPtrArray *rights;     /* of SafeguardRight */
@@ -176,7 +177,7 @@ gboolean
 safeguard_event_check_type (SafeguardEvent *event, const char *const *types, GError **error);
 /* What the event carries under @key; FALSE with MISSING_KEY if it carries nothing. (transfer full)
  */
-char *safeguard_event_require_text (SafeguardEvent *event, const char *key, GError **error);
+const char *safeguard_event_require_text (SafeguardEvent *event, const char *key, GError **error);
 /* Who the event says did it is a body of the partnership, or an actor; nobody is TRUE too. */
 gboolean safeguard_assurance_rules_check_by (const SafeguardAssuranceRules *self,
                                              SafeguardEvent *event,

@@ -88,7 +88,6 @@ safeguard_assurance_rules_free (SafeguardAssuranceRules *self)
     }
   g_clear_pointer (&self->timescales, safeguard_timescales_unref);
   g_clear_pointer (&self->actors, safeguard_actors_unref);
-  g_clear_pointer (&self->gaps, safeguard_gaps_free);
   safeguard_risk_rules_clear (&self->risks);
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     g_clear_pointer (lists[i], g_ptr_array_unref);
@@ -300,13 +299,13 @@ safeguard_event_check_type (SafeguardEvent *event, const char *const *types, GEr
   return FALSE;
 }
 
-char *
+const char *
 safeguard_event_require_text (SafeguardEvent *event, const char *key, GError **error)
 {
-  g_autofree char *text = safeguard_event_find_particular (event, key);
+  const char *text = safeguard_event_peek_particular (event, key);
 
   if (text != NULL && *text != '\0')
-    return g_steal_pointer (&text);
+    return text;
 
   safeguard_error_set (error, SAFEGUARD_ERROR_MISSING_KEY, NULL, NULL, "'%.60s' needs its '%s'",
                        safeguard_event_get_event_type (event), key);
@@ -320,7 +319,7 @@ safeguard_assurance_rules_check_by (const SafeguardAssuranceRules *self,
 {
   const char *by = safeguard_event_get_by (event);
 
-  return by == NULL || safeguard_actors_find (self->actors, by, NULL) != NULL
+  return by == NULL || safeguard_actors_understand (self->actors, by, NULL) != NULL
          || safeguard_assurance_rules_require_body (self, by, error);
 }
 

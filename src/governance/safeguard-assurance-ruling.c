@@ -274,7 +274,12 @@ add_sunsets (SafeguardAssuranceRuling *self, GPtrArray *out)
           /* Without a moment nothing has passed yet. */
           gboolean passed = at.day > day;
 
-          g_ptr_array_add (out, safeguard_finding_new (passed ? "sunset-passed" : "sunset-comes",
+          /* "One or two years" has two last days. */
+          gboolean open = safeguard_provision_get_value (provision, "gap") != NULL;
+
+          g_ptr_array_add (out, safeguard_finding_new (passed ? "sunset-passed"
+                                                       : open ? "sunset-open"
+                                                              : "sunset-comes",
                                                        provision->citations, NULL, "name",
                                                        what != NULL ? what : provision->name,
                                                        "when", when, NULL));
@@ -471,6 +476,52 @@ safeguard_assurance_ruling_write_result (SafeguardRuling *ruling, SafeguardJson 
   safeguard_json_end_object (builder);
 }
 
+/* 0 where it is made on request. */
+static guint
+months_of (SafeguardProvision *submission)
+{
+  const char *per = safeguard_provision_get_value (submission, "per");
+
+  if (g_strcmp0 (per, "month") == 0)
+    return 1;
+  if (g_strcmp0 (per, "half-year") == 0)
+    return 6;
+
+  if (g_strcmp0 (per, "quarter") == 0)
+    return 3;
+
+  return g_strcmp0 (per, "year") == 0 ? 12 : 0;
+}
+
+/* The first screen names so many agencies; the rest is counted. */
+#define MOST_NAMED 4
+
+/* The agencies whose data are still to come for a period that is not over, where they were asked
+ * for them or somebody has supplied theirs; (transfer full), or NULL if there are none. */
+static char *
+say_to_come (SafeguardAssuranceRuling *self)
+{
+  g_autoptr (GPtrArray) ids = g_ptr_array_new ();
+
+  for (guint i = 0; i < self->dues->len; i++)
+    {
+      const Due *due = g_ptr_array_index (self->dues, i);
+
+      if (is_over (self, due) || (due->supplied->len == 0 && months_of (due->provision) > 0))
+        continue;
+      for (guint j = 0; j < due->missing->len; j++)
+        safeguard_texts_add_once (ids, g_ptr_array_index (due->missing, j));
+    }
+  if (ids->len == 0)
+    return NULL;
+  if (ids->len <= MOST_NAMED)
+    return list_of (rules_of (self), ids);
+
+  g_autofree char *n = g_strdup_printf ("%u", ids->len);
+
+  return safeguard_phrase_fill ("summary-many-agencies", "n", n, (char *)NULL);
+}
+
 /* Where nobody has supplied anything and nothing is missing, none was due. */
 static void
 safeguard_assurance_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
@@ -478,6 +529,7 @@ safeguard_assurance_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryP
   SafeguardAssuranceRuling *self = SAFEGUARD_ASSURANCE_RULING (ruling);
   const SafeguardPeriod period = {self->from, self->to};
   g_autofree char *when = period_text (&period);
+  g_autofree char *to_come = say_to_come (self);
   guint missing = 0;
   guint supplied = 0;
 
@@ -490,10 +542,12 @@ safeguard_assurance_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryP
     }
 
   out->urgency = SAFEGUARD_URGENCY_NEXT;
-  out->headline = safeguard_phrase_fill (missing > 0    ? "summary-data-missing"
-                                         : supplied > 0 ? "summary-data-supplied"
-                                                        : "summary-no-data-owed",
-                                         "period", when, (char *)NULL);
+  out->headline
+      = safeguard_phrase_fill (missing > 0       ? "summary-data-missing"
+                               : to_come != NULL ? "summary-data-to-come"
+                               : supplied > 0    ? "summary-data-supplied"
+                                                 : "summary-no-data-owed",
+                               "who", to_come != NULL ? to_come : "", "period", when, (char *)NULL);
 }
 
 static void
@@ -519,23 +573,6 @@ safeguard_assurance_ruling_init (SafeguardAssuranceRuling *self)
 }
 
 /* --- what happened */
-
-/* 0 where it is made on request. */
-static guint
-months_of (SafeguardProvision *submission)
-{
-  const char *per = safeguard_provision_get_value (submission, "per");
-
-  if (g_strcmp0 (per, "month") == 0)
-    return 1;
-  if (g_strcmp0 (per, "half-year") == 0)
-    return 6;
-
-  if (g_strcmp0 (per, "quarter") == 0)
-    return 3;
-
-  return g_strcmp0 (per, "year") == 0 ? 12 : 0;
-}
 
 static void
 make_dues (SafeguardAssuranceRuling *self)
@@ -567,7 +604,7 @@ static const char *
 find_by (const SafeguardAssuranceRules *rules, SafeguardEvent *event)
 {
   const char *by = safeguard_event_get_by (event);
-  const char *actor = by != NULL ? safeguard_actors_find (rules->actors, by, NULL) : NULL;
+  const char *actor = by != NULL ? safeguard_actors_understand (rules->actors, by, NULL) : NULL;
 
   return actor != NULL ? actor : by;
 }
@@ -597,11 +634,12 @@ find_requested (SafeguardAssuranceRuling *self, SafeguardProvision *provision)
 static void
 take_request (SafeguardAssuranceRuling *self, SafeguardEvent *event)
 {
-  g_autofree char *id = safeguard_event_find_particular (event, "submission");
-  g_autofree char *of = safeguard_event_find_particular (event, "of");
+  const char *id = safeguard_event_peek_particular (event, "submission");
+  const char *of = safeguard_event_peek_particular (event, "of");
   SafeguardProvision *provision
       = safeguard_provisions_find (rules_of (self), "submissions", id, NULL);
-  const char *asked = of != NULL ? safeguard_actors_find (rules_of (self)->actors, of, NULL) : NULL;
+  const char *asked
+      = of != NULL ? safeguard_actors_understand (rules_of (self)->actors, of, NULL) : NULL;
   g_autoptr (GPtrArray) all = NULL;
   Due *due;
 
@@ -621,8 +659,8 @@ take_request (SafeguardAssuranceRuling *self, SafeguardEvent *event)
 static void
 take_submission (SafeguardAssuranceRuling *self, SafeguardEvent *event)
 {
-  g_autofree char *id = safeguard_event_find_particular (event, "submission");
-  g_autofree char *text = safeguard_event_find_particular (event, "for");
+  const char *id = safeguard_event_peek_particular (event, "submission");
+  const char *text = safeguard_event_peek_particular (event, "for");
   const char *by = find_by (rules_of (self), event);
   SafeguardDayNumber day = 0;
 
@@ -646,7 +684,7 @@ take_coverage (SafeguardAssuranceRuling *self,
                const char *key,
                const char *section)
 {
-  g_autofree char *id = safeguard_event_find_particular (event, key);
+  const char *id = safeguard_event_peek_particular (event, key);
   SafeguardDayNumber day = safeguard_event_peek_moment (event)->day;
 
   if (day >= self->from && day <= self->to)
@@ -658,7 +696,7 @@ take_coverage (SafeguardAssuranceRuling *self,
 static void
 take_rating (SafeguardAssuranceRuling *self, SafeguardEvent *event, GHashTable *latest)
 {
-  g_autofree char *id = safeguard_event_find_particular (event, "expectation");
+  const char *id = safeguard_event_peek_particular (event, "expectation");
   SafeguardProvision *provision
       = safeguard_provisions_find (rules_of (self), "expectations", id, NULL);
   const char *by = find_by (rules_of (self), event);
@@ -671,7 +709,7 @@ take_rating (SafeguardAssuranceRuling *self, SafeguardEvent *event, GHashTable *
   g_hash_table_insert (latest, key, rating);
   rating->provision = provision;
   rating->by = g_strdup (by);
-  rating->rating = safeguard_event_find_particular (event, "rating");
+  rating->rating = g_strdup (safeguard_event_peek_particular (event, "rating"));
   rating->when = g_strdup (safeguard_event_get_when_text (event));
   rating->when_words = safeguard_moment_to_text (safeguard_event_peek_moment (event));
   g_ptr_array_add (self->ratings, rating);
@@ -699,8 +737,8 @@ drop_superseded (SafeguardAssuranceRuling *self)
 static void
 take_action (SafeguardAssuranceRuling *self, SafeguardEvent *event, gboolean opens)
 {
-  g_autofree char *id = safeguard_event_find_particular (event, "expectation");
-  g_autofree char *name = safeguard_event_find_particular (event, "action");
+  const char *id = safeguard_event_peek_particular (event, "expectation");
+  const char *name = safeguard_event_peek_particular (event, "action");
   int found = safeguard_index_find (self->action_names, name);
   Action *action;
 
@@ -715,7 +753,7 @@ take_action (SafeguardAssuranceRuling *self, SafeguardEvent *event, gboolean ope
     return;
   action = g_new0 (Action, 1);
   action->provision = safeguard_provisions_find (rules_of (self), "expectations", id, NULL);
-  action->action = g_steal_pointer (&name);
+  action->action = g_strdup (name);
   action->opened = g_strdup (safeguard_event_get_when_text (event));
   action->opened_words = safeguard_moment_to_text (safeguard_event_peek_moment (event));
   safeguard_index_add (self->action_names, action->action, self->actions->len);

@@ -81,9 +81,9 @@ safeguard_assurance_copy_as_known (SafeguardRecord *record, GDateTime *known)
 static gboolean
 check_asked (const SafeguardAssuranceRules *rules, SafeguardEvent *event, GError **error)
 {
-  g_autofree char *of = safeguard_event_find_particular (event, "of");
+  const char *of = safeguard_event_peek_particular (event, "of");
 
-  return of == NULL || safeguard_actors_find (rules->actors, of, error) != NULL;
+  return of == NULL || safeguard_actors_understand (rules->actors, of, error) != NULL;
 }
 
 static gboolean
@@ -92,8 +92,7 @@ check_particulars (const SafeguardAssuranceRules *rules,
                    guint kind,
                    GError **error)
 {
-  g_autofree char *other = NULL;
-  g_autofree char *id = NULL;
+  const char *other = NULL, *id;
   SafeguardDayNumber day;
 
   if (kinds[kind].particular != NULL)

@@ -61,6 +61,12 @@ void safeguard_seat_attendance_add_findings (SafeguardSeatAttendance *self, GPtr
 char **safeguard_attendance_read_present (SafeguardEvent *event, GError **error);
 /* What people call the body; borrowed. */
 const char *safeguard_attendance_ruling_get_name (const SafeguardAttendanceRuling *self);
+/* Whom the entry of a meeting stands for: the id of a seat of the body, which may be the only one
+ * of an agency, or that of an agency. Borrowed; NULL with UNKNOWN_SEAT and the nearest. */
+const char *safeguard_attendance_find_present (const SafeguardGovernance *governance,
+                                               const char *body,
+                                               const char *said,
+                                               GError **error);
 const SafeguardSeatTerms *safeguard_seats_find (const SafeguardAssuranceRules *self,
                                                 const char *body,
                                                 const char *seat,

@@ -110,16 +110,25 @@ safeguard_attendance_ruling_summarise (SafeguardRuling *ruling, SafeguardSummary
   SafeguardAttendanceRuling *self = SAFEGUARD_ATTENDANCE_RULING (ruling);
   const char *name = safeguard_attendance_ruling_get_name (self);
   guint below = 0;
+  guint open = 0;
 
   for (guint i = 0; i < self->seats->len; i++)
-    below += safeguard_seat_attendance_get_reachable (g_ptr_array_index (self->seats, i))
-             == SAFEGUARD_ANSWER_NO;
+    {
+      SafeguardAnswer reachable
+          = safeguard_seat_attendance_get_reachable (g_ptr_array_index (self->seats, i));
+
+      below += reachable == SAFEGUARD_ANSWER_NO;
+      open += reachable == SAFEGUARD_ANSWER_UNDECIDED;
+    }
 
   g_autofree char *n = g_strdup_printf ("%u", below);
   g_autofree char *all = g_strdup_printf ("%u", self->seats->len);
   g_autofree char *text
-      = safeguard_phrase_fill (below == 0 ? "summary-attended" : "summary-not-attended", "name",
-                               name, "n", n, "all", all, (char *)NULL);
+      = safeguard_phrase_fill (below > 0                              ? "summary-not-attended"
+                               : self->held + self->planned->len == 0 ? "summary-not-met"
+                               : open == self->seats->len             ? "summary-attendance-open"
+                                                                      : "summary-attended",
+                               "name", name, "n", n, "all", all, (char *)NULL);
 
   out->urgency = SAFEGUARD_URGENCY_NEXT;
   out->headline = safeguard_summary_make_sentence (text);
@@ -148,7 +157,8 @@ safeguard_attendance_ruling_init (SafeguardAttendanceRuling *self)
 /* The meetings that count, one a day and hour. */
 typedef struct
 {
-  GHashTable *attended; /* seat -> how often */
+  GHashTable *attended; /* seat or agency, borrowed -> how often */
+  GPtrArray *present;   /* the same ids, in the order in which they first came */
   GHashTable *days;     /* set of the moments that were decided: held or not held */
 } Tally;
 
@@ -168,12 +178,17 @@ take_held (SafeguardAttendanceRuling *self, SafeguardEvent *event, Tally *tally)
 
   self->held++;
   for (guint i = 0; present[i] != NULL; i++)
-    if (g_hash_table_add (seen, present[i]))
-      {
-        guint n = GPOINTER_TO_UINT (g_hash_table_lookup (tally->attended, present[i]));
+    {
+      const char *id
+          = safeguard_attendance_find_present (self->governance, self->body, present[i], NULL);
+      guint n = GPOINTER_TO_UINT (g_hash_table_lookup (tally->attended, id));
 
-        g_hash_table_insert (tally->attended, g_strdup (present[i]), GUINT_TO_POINTER (n + 1));
-      }
+      if (!g_hash_table_add (seen, (gpointer)id))
+        continue;
+      if (n == 0)
+        g_ptr_array_add (tally->present, (gpointer)id);
+      g_hash_table_insert (tally->attended, (gpointer)id, GUINT_TO_POINTER (n + 1));
+    }
 }
 
 static void
@@ -269,23 +284,40 @@ find_terms (const SafeguardAssuranceRules *rules,
 }
 
 static void
+count_seat (SafeguardAttendanceRuling *self,
+            SafeguardAttendance *attendance,
+            const SafeguardSeatTerms *seat,
+            const Tally *tally)
+{
+  SafeguardSeatCount count
+      = {.held = self->held,
+         .attended = GPOINTER_TO_UINT (g_hash_table_lookup (tally->attended, seat->id))};
+  SafeguardSeatAttendance *attended;
+
+  find_terms (self->governance->assurance, seat,
+              g_hash_table_lookup (attendance->supplied, seat->id), &count);
+  attended = safeguard_seat_attendance_new (seat, &count, self->planned);
+  self->undecided = self->undecided || safeguard_seat_attendance_is_open (attended);
+  g_ptr_array_add (self->seats, attended);
+}
+
+/* The seats of the body, then the agencies that came and have none of their own. */
+static void
 count_seats (SafeguardAttendanceRuling *self, SafeguardAttendance *attendance, const Tally *tally)
 {
   const SafeguardAssuranceRules *rules = self->governance->assurance;
 
   for (guint i = 0; i < rules->seats->len; i++)
+    if (safeguard_seat_terms_is_of (g_ptr_array_index (rules->seats, i), self->body))
+      count_seat (self, attendance, g_ptr_array_index (rules->seats, i), tally);
+  for (guint i = 0; i < tally->present->len; i++)
     {
-      const SafeguardSeatTerms *seat = g_ptr_array_index (rules->seats, i);
-      SafeguardSeatCount count = {.held = self->held};
-      SafeguardSeatAttendance *attended;
+      char *id = g_ptr_array_index (tally->present, i);
+      const SafeguardSeatTerms agency
+          = {.id = id, .name = (char *)safeguard_actors_name (rules->actors, id)};
 
-      if (!safeguard_seat_terms_is_of (seat, self->body))
-        continue;
-      count.attended = GPOINTER_TO_UINT (g_hash_table_lookup (tally->attended, seat->id));
-      find_terms (rules, seat, g_hash_table_lookup (attendance->supplied, seat->id), &count);
-      attended = safeguard_seat_attendance_new (seat, &count, self->planned);
-      self->undecided = self->undecided || safeguard_seat_attendance_is_open (attended);
-      g_ptr_array_add (self->seats, attended);
+      if (safeguard_seats_find (rules, self->body, id, NULL) == NULL)
+        count_seat (self, attendance, &agency, tally);
     }
 }
 
@@ -350,7 +382,8 @@ safeguard_governance_assess_attendance (SafeguardGovernance *self,
   if (!safeguard_assurance_rules_check_policy (self->assurance, attendance->governance->assurance,
                                                error))
     return NULL;
-  tally.attended = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  tally.attended = g_hash_table_new (g_str_hash, g_str_equal);
+  tally.present = g_ptr_array_new ();
   tally.days = g_hash_table_new (NULL, NULL);
   ruling = g_object_new (SAFEGUARD_TYPE_ATTENDANCE_RULING, NULL);
   safeguard_ruling_set_up (SAFEGUARD_RULING (ruling), self->layers, moment);
@@ -366,6 +399,7 @@ safeguard_governance_assess_attendance (SafeguardGovernance *self,
   g_array_sort (ruling->planned, compare_days);
   count_seats (ruling, attendance, &tally);
   g_hash_table_unref (tally.attended);
+  g_ptr_array_unref (tally.present);
   g_hash_table_unref (tally.days);
 
   return ruling;

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-attendance-private.h"
+#include "safeguard-offices-private.h"
 
 #include <string.h>
 
@@ -7,9 +8,9 @@
  * SafeguardAttendance:
  *
  * Who came to the meetings of one body over a period: events "held" (with the seats
- * that were filled: `{"present": ["chair"]}`), "not-held" and "planned". Which seat is
- * of which class, or what its minimum is, may be supplied where the documents do not
- * say.
+ * that were filled, or the agencies that came: `{"present": ["chair", "police"]}`), "not-held"
+ * and "planned". Which seat is of which class, or what its minimum is, may be supplied where the
+ * documents do not say.
  *
  * Its thread rule is that of [class@Record].
  *
@@ -96,16 +97,61 @@ char **
 safeguard_attendance_read_present (SafeguardEvent *event, GError **error)
 {
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
-  g_autoptr (SafeguardDocument) document = safeguard_event_read_payload (event, error);
-  const SafeguardNode *node;
+  const SafeguardNode *payload = safeguard_event_peek_payload (event, error);
 
-  if (document == NULL)
+  if (payload == NULL)
     return NULL;
-  node = safeguard_node_require (safeguard_document_get_root (document), "present", log);
 
-  g_autofree const char **present = safeguard_node_as_texts (node, log);
+  g_autofree const char **present
+      = safeguard_node_as_texts (safeguard_node_require (payload, "present", log), log);
 
   return safeguard_issue_log_check (log, error) ? g_strdupv ((char **)present) : NULL;
+}
+
+/* The only seat that an agency has in the body; NULL if it has none or several. */
+static const char *
+find_only_seat (const SafeguardGovernance *governance, const char *body, const char *agency)
+{
+  const char *found = NULL;
+
+  for (guint i = 0; i < governance->seats->len; i++)
+    {
+      const SafeguardSeat *seat = g_ptr_array_index (governance->seats, i);
+
+      if (!safeguard_seat_is_of (seat, body) || g_strcmp0 (seat->agency, agency) != 0)
+        continue;
+      if (found != NULL)
+        return NULL;
+      found = seat->id;
+    }
+
+  return found;
+}
+
+const char *
+safeguard_attendance_find_present (const SafeguardGovernance *governance,
+                                   const char *body,
+                                   const char *said,
+                                   GError **error)
+{
+  g_autoptr (GError) unknown = NULL;
+  const SafeguardSeatTerms *seat
+      = safeguard_seats_find (governance->assurance, body, said, &unknown);
+  const char *agency;
+  const char *only;
+
+  if (seat != NULL)
+    return seat->id;
+  /* Many documents name the agencies of a body and not who sits for them. */
+  agency = safeguard_actors_find_called (governance->actors, said, NULL);
+  if (agency == NULL)
+    {
+      g_propagate_error (error, g_steal_pointer (&unknown));
+      return NULL;
+    }
+  only = find_only_seat (governance, body, agency);
+
+  return only != NULL ? only : agency;
 }
 
 static gboolean
@@ -124,7 +170,7 @@ safeguard_attendance_accepts_event (SafeguardRecord *record, SafeguardEvent *eve
   if (present == NULL)
     return FALSE;
   for (guint i = 0; present[i] != NULL; i++)
-    if (safeguard_seats_find (self->governance->assurance, self->body, present[i], error) == NULL)
+    if (safeguard_attendance_find_present (self->governance, self->body, present[i], error) == NULL)
       return FALSE;
 
   return TRUE;
@@ -175,11 +221,13 @@ safeguard_attendance_new (SafeguardGovernance *governance,
 
   SafeguardDayNumber first, last;
 
-  if (!safeguard_assurance_rules_require_body (governance->assurance, body, error)
+  g_autofree char *id = safeguard_offices_understand (governance, body);
+
+  if (!safeguard_assurance_rules_require_body (governance->assurance, id, error)
       || !safeguard_period_read (from, to, &first, &last, error))
     return NULL;
 
-  return attendance_new (governance, body, first, last);
+  return attendance_new (governance, id, first, last);
 }
 
 /**

@@ -5,6 +5,7 @@
 
 #include "safeguard-finding-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-offices-private.h"
 #include "safeguard-phrase-private.h"
 
 /**
@@ -88,15 +89,19 @@ add_finding (SafeguardDecisionLogRuling *self, const Decision *decision, GPtrArr
   g_autofree char *holders
       = safeguard_assurance_rules_list_bodies (rules, (const char *const *)who);
   const char *by = decision->by;
+  g_autofree char *told = right != NULL ? safeguard_right_terms_in_words (rules, right) : NULL;
+  g_autofree char *terms
+      = told != NULL ? safeguard_phrase_fill ("decision-terms", "terms", told, NULL) : NULL;
   g_autofree char *limit
       = right != NULL && right->until != 0 ? safeguard_day_number_to_text (right->until) : NULL;
 
-  g_ptr_array_add (out, safeguard_finding_new (
-                            codes[decision->state], right != NULL ? right->citations : NULL, NULL,
-                            "act", right != NULL ? right->name : decision->act, "when", when, "who",
-                            by != NULL ? safeguard_assurance_rules_body_name (rules, by) : "",
-                            "holders", holders, "other", before != NULL ? before->name : "",
-                            "limit", limit != NULL ? limit : "", NULL));
+  g_ptr_array_add (out,
+                   safeguard_finding_new (
+                       codes[decision->state], right != NULL ? right->citations : NULL, NULL, "act",
+                       right != NULL ? right->name : decision->act, "when", when, "who",
+                       by != NULL ? safeguard_assurance_rules_body_name (rules, by) : "", "holders",
+                       holders, "other", before != NULL ? before->name : "", "limit",
+                       limit != NULL ? limit : "", "terms", terms != NULL ? terms : "", NULL));
 }
 
 static void
@@ -271,13 +276,13 @@ take_event (SafeguardDecisionLogRuling *self, SafeguardEvent *event, GHashTable 
   SafeguardRightFound found;
 
   const char *by = safeguard_event_get_by (event);
-  g_autofree char *matter = safeguard_event_find_particular (event, "matter");
+  const char *matter = safeguard_event_peek_particular (event, "matter");
 
   decision.act
       = safeguard_rights_understand_act (self->governance, safeguard_event_get_event_type (event));
   decision.matter = safeguard_rights_understand_matter (self->governance, decision.act, matter);
-  decision.about = safeguard_event_find_particular (event, "about");
-  decision.by = by != NULL ? safeguard_rights_understand_body (self->governance, by) : NULL;
+  decision.about = g_strdup (safeguard_event_peek_particular (event, "about"));
+  decision.by = by != NULL ? safeguard_offices_find_called (self->governance, by) : NULL;
   decision.when = *safeguard_event_peek_moment (event);
   safeguard_rights_judge (self->governance, decision.by, decision.act, decision.matter,
                           decision.when.day, &found);

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-offices-private.h"
 #include "safeguard-rights-private.h"
 
 /**
@@ -42,17 +43,15 @@ safeguard_decision_log_accepts_event (SafeguardRecord *record,
 {
   SafeguardDecisionLog *self = SAFEGUARD_DECISION_LOG (record);
   const char *by = safeguard_event_get_by (event);
-  g_autofree char *matter = NULL;
 
   g_return_val_if_fail (self->governance != NULL, FALSE);
 
-  matter = safeguard_event_require_text (event, "matter", error);
+  const char *matter = safeguard_event_require_text (event, "matter", error);
 
   if (matter == NULL)
     return FALSE;
 
-  g_autofree char *whose
-      = by != NULL ? safeguard_rights_understand_body (self->governance, by) : NULL;
+  g_autofree char *whose = by != NULL ? safeguard_offices_find_called (self->governance, by) : NULL;
   g_autofree char *act
       = safeguard_rights_understand_act (self->governance, safeguard_event_get_event_type (event));
   g_autofree char *about = safeguard_rights_understand_matter (self->governance, act, matter);

@@ -164,8 +164,8 @@ compare_life (const SafeguardComparedRule *rule,
               const SafeguardBody *second,
               SafeguardDifferences *out)
 {
-  static const char *const terms[]
-      = {"body-kind", "exists-from", "exists-until", "succeeds", "meets", "left-open"};
+  static const char *const terms[] = {"body-kind", "exists-from", "exists-until", "succeeds",
+                                      "meets",     "left-open",   "members",      "is-a-meeting"};
   GListModel *const citations[2] = {first->citations, second->citations};
   const SafeguardBody *const bodies[2] = {first, second};
   char *texts[2][G_N_ELEMENTS (terms)];
@@ -180,6 +180,8 @@ compare_life (const SafeguardComparedRule *rule,
       texts[side][3] = safeguard_differences_list ((const char *const *)body->succeeds);
       texts[side][4] = meets_text (sides[side], body);
       texts[side][5] = body->gap != NULL ? g_strdup (safeguard_phrase ("is-left-open")) : NULL;
+      texts[side][6] = g_strdup (body->members);
+      texts[side][7] = g_strdup (safeguard_phrase (body->no_meeting ? "is-no" : "is-yes"));
     }
   for (guint i = 0; i < G_N_ELEMENTS (terms); i++)
     {

@@ -60,6 +60,8 @@ typedef struct
   char *chair;
   char **succeeds;
   char **meets;
+  char *members;       /* who belongs to it, in words, where the text names no seats; or NULL */
+  gboolean no_meeting; /* it stands for several groups, and nobody sits on it */
   char *gap;
   GListModel *citations;
   SafeguardDecision *quorum;
@@ -95,7 +97,7 @@ struct _SafeguardGovernance
 
   SafeguardLayers *layers;
   SafeguardActors *actors;
-  SafeguardGaps *gaps;
+  const SafeguardGaps *gaps;
   GPtrArray *bodies; /* of SafeguardBody */
   GPtrArray *seats;  /* of SafeguardSeat */
   GPtrArray *votes;  /* of SafeguardVoteRule */
@@ -105,7 +107,9 @@ struct _SafeguardGovernance
   SafeguardIndex *body_places; /* of each list by id */
   SafeguardIndex *seat_places;
   SafeguardIndex *vote_places;
-  SafeguardUnderstood *said_bodies; /* what people call them */
+  GHashTable *offices;                /* of one name: id -> the first of them, both borrowed */
+  SafeguardUnderstood *said_bodies;   /* what people call them */
+  SafeguardUnderstood *called_bodies; /* the same, where nothing is guessed */
   SafeguardUnderstood *said_acts;
   SafeguardUnderstood *said_matters;
   GListModel *substitutes;   /* citations of what is said of substitutes; may be NULL */

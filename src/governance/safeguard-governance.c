@@ -28,7 +28,6 @@ static void
 clear_rules (SafeguardGovernance *self)
 {
   g_clear_pointer (&self->actors, safeguard_actors_unref);
-  g_clear_pointer (&self->gaps, safeguard_gaps_free);
   g_clear_pointer (&self->bodies, g_ptr_array_unref);
   g_clear_pointer (&self->seats, g_ptr_array_unref);
   g_clear_pointer (&self->votes, g_ptr_array_unref);
@@ -39,7 +38,9 @@ clear_rules (SafeguardGovernance *self)
   safeguard_index_free (self->body_places);
   safeguard_index_free (self->seat_places);
   safeguard_index_free (self->vote_places);
+  g_clear_pointer (&self->offices, g_hash_table_unref);
   safeguard_understood_free (self->said_bodies);
+  safeguard_understood_free (self->called_bodies);
   safeguard_understood_free (self->said_acts);
   safeguard_understood_free (self->said_matters);
   g_clear_object (&self->substitutes);

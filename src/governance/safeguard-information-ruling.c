@@ -123,24 +123,48 @@ safeguard_information_ruling_write_result (SafeguardRuling *ruling, SafeguardJso
   safeguard_json_end_object (builder);
 }
 
+/* How many answers are missing of a request: those of everybody who has to answer it, or one where
+ * no document says who has to and nobody did. */
+static guint
+count_missing_answers (const SafeguardInformationRequest *request)
+{
+  guint n = 0;
+  gboolean anybody = FALSE;
+  gboolean named = FALSE;
+
+  for (guint i = 0; i < request->answers->len; i++)
+    {
+      const SafeguardInformationAnswer *answer = g_ptr_array_index (request->answers, i);
+
+      named = named || answer->has_to;
+      anybody = anybody || answer->answered.day != 0;
+      n += answer->has_to && answer->answered.day == 0;
+    }
+
+  return named || anybody ? n : 1;
+}
+
 static guint
 count_unanswered (const SafeguardInformationRuling *self)
 {
   guint n = 0;
 
   for (guint i = 0; i < self->requests->len; i++)
-    {
-      const SafeguardInformationRequest *request = g_ptr_array_index (self->requests, i);
-
-      for (guint j = 0; j < request->answers->len; j++)
-        {
-          const SafeguardInformationAnswer *answer = g_ptr_array_index (request->answers, j);
-
-          n += answer->has_to && answer->answered.day == 0;
-        }
-    }
+    n += count_missing_answers (g_ptr_array_index (self->requests, i));
 
   return n;
+}
+
+/* That all is done is said only of what there was. */
+static const char *
+pick_phrase (const SafeguardInformationRuling *self, guint missing)
+{
+  if (missing > 0)
+    return "summary-not-handed-over";
+  if (self->requests->len == 0)
+    return self->items->len > 0 ? "summary-only-handed-over" : "summary-no-requests";
+
+  return self->items->len > 0 ? "summary-all-handed-over" : "summary-all-answered";
 }
 
 static void
@@ -157,9 +181,8 @@ safeguard_information_ruling_summarise (SafeguardRuling *ruling, SafeguardSummar
   g_autofree char *n_items = g_strdup_printf ("%u", items);
 
   out->urgency = SAFEGUARD_URGENCY_NEXT;
-  out->headline = safeguard_phrase_fill (answers + items == 0 ? "summary-all-handed-over"
-                                                              : "summary-not-handed-over",
-                                         "answers", n_answers, "items", n_items, (char *)NULL);
+  out->headline = safeguard_phrase_fill (pick_phrase (self, answers + items), "answers", n_answers,
+                                         "items", n_items, (char *)NULL);
 }
 
 static void
@@ -272,7 +295,7 @@ take_request (SafeguardInformationRuling *self, SafeguardEvent *event, const cha
   SafeguardInformationRequest *request = require_request (self, about);
   const char *type = safeguard_event_get_event_type (event);
   const char *by = safeguard_event_get_by (event);
-  const char *agency = by != NULL ? safeguard_actors_find (actors_of (self), by, NULL) : NULL;
+  const char *agency = by != NULL ? safeguard_actors_understand (actors_of (self), by, NULL) : NULL;
   SafeguardInformationAnswer *answer;
 
   if (strcmp (type, SAFEGUARD_INFORMATION_REQUESTED) == 0)
@@ -291,7 +314,7 @@ take_item (SafeguardInformationRuling *self, SafeguardEvent *event, const char *
 {
   SafeguardInformationItem *item = require_item (self, id, NULL);
   const char *type = safeguard_event_get_event_type (event);
-  g_autofree char *trail = safeguard_event_find_particular (event, "trail");
+  const char *trail = safeguard_event_peek_particular (event, "trail");
 
   item->state = strcmp (type, SAFEGUARD_INFORMATION_AGREED) == 0 ? SAFEGUARD_INFORMATION_AGREED
                 : strcmp (type, SAFEGUARD_INFORMATION_RETAINED) == 0
@@ -304,8 +327,8 @@ take_item (SafeguardInformationRuling *self, SafeguardEvent *event, const char *
 static void
 take_event (SafeguardInformationRuling *self, SafeguardEvent *event)
 {
-  g_autofree char *about = safeguard_event_find_particular (event, "about");
-  g_autofree char *item = safeguard_event_find_particular (event, "item");
+  const char *about = safeguard_event_peek_particular (event, "about");
+  const char *item = safeguard_event_peek_particular (event, "item");
 
   if (item != NULL)
     take_item (self, event, item);

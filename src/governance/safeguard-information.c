@@ -70,19 +70,16 @@ safeguard_information_log_accepts_event (SafeguardRecord *record,
                                          GError **error)
 {
   SafeguardInformationLog *self = SAFEGUARD_INFORMATION_LOG (record);
-  g_autofree char *subject = NULL;
 
   g_return_val_if_fail (self->governance != NULL, FALSE);
 
-  if (!safeguard_event_check_type (event, event_types, error)
-      || !check_by (self->governance->assurance, event, error))
-    return FALSE;
-  subject = safeguard_event_require_text (
-      event,
-      g_strv_contains (event_types + 3, safeguard_event_get_event_type (event)) ? "item" : "about",
-      error);
+  const char *subject = g_strv_contains (event_types + 3, safeguard_event_get_event_type (event))
+                            ? "item"
+                            : "about";
 
-  return subject != NULL;
+  return safeguard_event_check_type (event, event_types, error)
+         && check_by (self->governance->assurance, event, error)
+         && safeguard_event_require_text (event, subject, error) != NULL;
 }
 
 static void

@@ -180,6 +180,43 @@ safeguard_attendee_get_agency (const SafeguardAttendee *attendee)
   return attendee->agency;
 }
 
+static gboolean
+is_filled (const SafeguardRoll *self, const SafeguardSeat *seat)
+{
+  for (guint i = 0; i < self->meeting->attendees->len; i++)
+    {
+      const SafeguardAttendee *attendee = g_ptr_array_index (self->meeting->attendees, i);
+      const char *agency = safeguard_attendee_get_agency (attendee);
+
+      if (is_there (self, attendee->person)
+          && (attendee->seat == seat
+              || (attendee->seat == NULL && agency != NULL
+                  && g_strcmp0 (agency, seat->agency) == 0)))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+GPtrArray *
+safeguard_roll_list_absent (const SafeguardRoll *self)
+{
+  const GPtrArray *seats = self->meeting->governance->seats;
+  GPtrArray *absent = g_ptr_array_new ();
+
+  for (guint i = 0; i < seats->len; i++)
+    {
+      SafeguardSeat *seat = g_ptr_array_index (seats, i);
+
+      /* Some get the papers, or come for one item. */
+      if (seat->klass != SAFEGUARD_SEAT_PAPERS_ONLY && seat->klass != SAFEGUARD_SEAT_ITEM_ONLY
+          && safeguard_seat_is_of (seat, self->meeting->body->id) && !is_filled (self, seat))
+        g_ptr_array_add (absent, seat);
+    }
+
+  return absent;
+}
+
 gboolean
 safeguard_attendee_is_in_two_seats (const SafeguardAttendee *a, const SafeguardAttendee *b)
 {

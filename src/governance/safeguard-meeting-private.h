@@ -71,6 +71,8 @@ void safeguard_roll_free (SafeguardRoll *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardRoll, safeguard_roll_free)
 SafeguardStanding safeguard_roll_get_standing (const SafeguardRoll *self,
                                                const SafeguardAttendee *attendee);
+/* The seats of the body for which nobody is there; borrowed, (transfer container). */
+GPtrArray *safeguard_roll_list_absent (const SafeguardRoll *self);
 /* When the meeting came to the item. */
 SafeguardMoment safeguard_meeting_item_get_moment (SafeguardMeeting *self,
                                                    const SafeguardMeetingItem *item);

@@ -131,6 +131,25 @@ list_next (SafeguardMeetingRuling *self, const SafeguardStanding *standings)
   return next;
 }
 
+/* "the chair, the Lead Member and the police" */
+static void
+add_absent (SafeguardMeetingRuling *self, const SafeguardRoll *roll, GPtrArray *out)
+{
+  g_autoptr (GPtrArray) absent = safeguard_roll_list_absent (roll);
+  g_autoptr (GString) seats = g_string_new (NULL);
+
+  for (guint i = 0; i < absent->len; i++)
+    g_string_append_printf (seats, "%s%s",
+                            i == 0                 ? ""
+                            : i == absent->len - 1 ? " and "
+                                                   : ", ",
+                            ((SafeguardSeat *)g_ptr_array_index (absent, i))->name);
+  if (absent->len > 0)
+    g_ptr_array_add (out,
+                     safeguard_finding_new ("seats-absent", NULL, NULL, "body",
+                                            self->meeting->body->name, "seats", seats->str, NULL));
+}
+
 static void
 add_attendees (SafeguardMeetingRuling *self, GPtrArray *out)
 {
@@ -150,6 +169,7 @@ add_attendees (SafeguardMeetingRuling *self, GPtrArray *out)
       for (guint other = next[i]; other != 0; other = next[other])
         add_pair (self, attendee, g_ptr_array_index (attendees, other), out);
     }
+  add_absent (self, roll, out);
 }
 
 void

@@ -168,6 +168,25 @@ write_items (SafeguardMeetingRuling *self, SafeguardJson *builder)
 }
 
 static void
+write_absent (SafeguardMeetingRuling *self, SafeguardJson *builder)
+{
+  g_autoptr (SafeguardRoll) roll = safeguard_roll_new (self->meeting, &self->at);
+  g_autoptr (GPtrArray) absent = safeguard_roll_list_absent (roll);
+
+  safeguard_json_begin_list (builder, "absent");
+  for (guint i = 0; i < absent->len; i++)
+    {
+      const SafeguardSeat *seat = g_ptr_array_index (absent, i);
+
+      safeguard_json_begin_object (builder);
+      safeguard_json_add_text (builder, "seat", seat->id);
+      safeguard_json_add_text (builder, "name", seat->name);
+      safeguard_json_end_object (builder);
+    }
+  safeguard_json_end_array (builder);
+}
+
+static void
 safeguard_meeting_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *builder)
 {
   SafeguardMeetingRuling *self = SAFEGUARD_MEETING_RULING (ruling);
@@ -189,6 +208,7 @@ safeguard_meeting_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *b
           ? safeguard_table_get_row (quorum->table, (guint)self->answer.row)->id
           : NULL);
   write_missing (missing, complete, builder);
+  write_absent (self, builder);
   write_items (self, builder);
   safeguard_json_begin_list (builder, "trace");
   if (explained.table != NULL)

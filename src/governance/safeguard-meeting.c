@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-meeting-private.h"
-#include "safeguard-rights-private.h"
+#include "safeguard-offices-private.h"
 
 #include "safeguard-nearest-private.h"
 
@@ -223,7 +223,7 @@ safeguard_meeting_new (SafeguardGovernance *governance,
   SafeguardMoment moment;
   GError *failure = NULL;
 
-  g_autofree char *id = safeguard_rights_understand_body (governance, body);
+  g_autofree char *id = safeguard_offices_understand (governance, body);
 
   found = safeguard_governance_find_body (governance, id, &failure);
   if (found == NULL || !safeguard_moment_parse (when, NULL, &moment, &failure))
@@ -323,9 +323,9 @@ safeguard_meeting_add_attendee (SafeguardMeeting *self,
   attendee->role = g_strdup (role);
   if (role != NULL && as != SAFEGUARD_PRESENCE_SUBSTITUTE)
     {
-      g_autofree char *id = safeguard_rights_understand_body (self->governance, role);
+      g_autofree char *id = safeguard_offices_understand (self->governance, role);
 
-      attendee->seat = safeguard_governance_find_seat (self->governance, id, NULL);
+      attendee->seat = safeguard_offices_find_seat (self->governance, id, self->body->id);
     }
   add_attendee (self, attendee);
 

@@ -353,7 +353,7 @@ safeguard_partnership_add_organisation (SafeguardPartnership *self,
 
   SAFEGUARD_HOLD_RECORD (self);
   SafeguardDayNumber days[2];
-  const char *own = safeguard_actors_find (self->governance->actors, agency, error);
+  const char *own = safeguard_actors_understand (self->governance->actors, agency, error);
 
   if (own == NULL
       || !safeguard_governance_check_text (organisation, "the id of an organisation", error)
@@ -607,7 +607,7 @@ safeguard_partnership_get_organisations (SafeguardPartnership *self,
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
   SAFEGUARD_HOLD_RECORD (self);
-  const char *own = safeguard_actors_find (self->governance->actors, agency, error);
+  const char *own = safeguard_actors_understand (self->governance->actors, agency, error);
 
   return own != NULL ? list_terms (self, SAFEGUARD_TERM_ORGANISATION, own, on) : NULL;
 }

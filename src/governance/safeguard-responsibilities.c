@@ -6,6 +6,7 @@
 
 #include "safeguard-list-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-offices-private.h"
 
 /* What an agency, a body or the holder of a seat is there to do, without a day: the rest of the
  * clocks is in the timescales, what may be decided in the rights. */
@@ -27,8 +28,9 @@ names_holder (const Holder *self, SafeguardProvision *provision)
   g_autoptr (GPtrArray) ids
       = safeguard_provision_list_agencies (self->governance->assurance, provision, "of");
 
-  if (of != NULL && g_strv_contains (of, self->id))
-    return TRUE;
+  for (guint i = 0; of != NULL && of[i] != NULL; i++)
+    if (safeguard_offices_are_one (self->governance, of[i], self->id))
+      return TRUE;
 
   return g_ptr_array_find_with_equal_func (ids, self->id, g_str_equal, NULL)
          || (self->actor != NULL
@@ -141,7 +143,9 @@ require_holder (const Holder *self, GError **error)
 static GPtrArray *
 list_named (SafeguardGovernance *self, const char *of, gboolean roles, GError **error)
 {
-  g_autofree char *id = safeguard_rights_understand_body (self, of);
+  g_autofree char *id = safeguard_provision_is_of_all (of)
+                            ? g_strdup (of)
+                            : safeguard_offices_understand (self, of);
   const Holder holder = {self, id, safeguard_actors_find (self->actors, id, NULL)};
   GPtrArray *list;
 
@@ -149,7 +153,12 @@ list_named (SafeguardGovernance *self, const char *of, gboolean roles, GError **
     return NULL;
   list = list_of (&holder, TRUE);
   if (roles)
-    add_of (&holder, self->roles, FALSE, list);
+    {
+      g_autoptr (GPtrArray) expected = safeguard_provisions_list (self->assurance, "expectations");
+
+      add_of (&holder, expected, FALSE, list);
+      add_of (&holder, self->roles, FALSE, list);
+    }
 
   return list;
 }

@@ -5,6 +5,7 @@
 
 #include "safeguard-finding-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-offices-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-ruling-findings-private.h"
 #include "safeguard-screen-private.h"
@@ -94,6 +95,34 @@ add_before (SafeguardRightRuling *self, GPtrArray *out)
     }
 }
 
+/* ", for the local authority, together with the Executive: once it is completed", or nothing:
+ * without it a decision that is shared would be told as one of its own. */
+static char *
+terms_of (SafeguardRightRuling *self)
+{
+  const SafeguardAssuranceRules *rules = rules_of (self);
+  const SafeguardRight *right = right_of (self);
+  const char *acts_for = self->found.acts_for;
+  GString *text = g_string_new (NULL);
+  g_autofree char *terms = NULL;
+
+  if (self->found.ground != SAFEGUARD_RIGHT_HELD)
+    return g_string_free (text, FALSE);
+  if (acts_for != NULL && safeguard_rights_is_agency (self->governance, acts_for)
+      && !safeguard_offices_are_one (self->governance, acts_for, self->body))
+    {
+      g_autofree char *agency = safeguard_phrase_fill (
+          "right-for", "agency", safeguard_assurance_rules_body_name (rules, acts_for), NULL);
+
+      g_string_append_printf (text, ", %s", agency);
+    }
+  terms = safeguard_right_terms_in_words (rules, right);
+  if (terms != NULL)
+    g_string_append_printf (text, "%s%s", right->with != NULL ? ", " : ": ", terms);
+
+  return g_string_free (text, FALSE);
+}
+
 static void
 safeguard_right_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
 {
@@ -111,13 +140,14 @@ safeguard_right_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
   g_autofree char *limit
       = right != NULL && right->until != 0 ? safeguard_day_number_to_text (right->until) : NULL;
   gboolean duty = self->found.ground == SAFEGUARD_RIGHT_HELD && right->duty;
+  g_autofree char *terms = terms_of (self);
 
   g_ptr_array_add (out,
                    safeguard_finding_new (duty ? "right-duty" : codes[self->found.ground],
                                           right != NULL ? right->citations : NULL, NULL, "who",
                                           safeguard_assurance_rules_body_name (rules, self->body),
                                           "act", act, "matter", matter, "holders", holders, "limit",
-                                          limit != NULL ? limit : "", NULL));
+                                          limit != NULL ? limit : "", "terms", terms, NULL));
   add_before (self, out);
 }
 
@@ -226,7 +256,7 @@ safeguard_right_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts
   const SafeguardScreenSubject subject
       = {.ruling = self, .layers = ruling->layers, .at = &ruling->at, .holds = holds};
 
-  if (safeguard_screens_show (self->governance->screens, &subject, out))
+  if (safeguard_screens_show (self->governance->screens, &subject, out) != NULL)
     return;
   safeguard_summary_tell_finding (out, g_ptr_array_index (findings, 0));
   if (self->may == SAFEGUARD_ANSWER_YES || self->may == SAFEGUARD_ANSWER_NO)
@@ -290,8 +320,8 @@ answer_of (SafeguardRightGround ground)
  *
  * Says whether a body may do something in a matter, and what comes before. It may not only
  * where a document forbids it, keeps it to another, or gave it for a time that has passed;
- * that another is named for it takes it from nobody, and the answer is undecided. A seat
- * acts for its agency, a delegate for whoever delegated, and a body in which the
+ * that another is named for it takes it from nobody, and the answer is undecided. A statutory
+ * member acts for its agency, a delegate for whoever delegated, and a body in which the
  * safeguarding partners alone decide for them together. A question may name whom an
  * incident is notified to in place of the incident.
  *
@@ -313,7 +343,7 @@ safeguard_governance_may (SafeguardGovernance *self,
   g_return_val_if_fail (body != NULL && act != NULL && matter != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  g_autofree char *whose = safeguard_rights_understand_body (self, body);
+  g_autofree char *whose = safeguard_offices_find_called (self, body);
   g_autofree char *what = safeguard_rights_understand_act (self, act);
   g_autofree char *about = safeguard_rights_understand_matter (self, what, matter);
   SafeguardRightRuling *ruling;

@@ -29,6 +29,7 @@ static const char *const acts[] = {
     " decide resolve settle ",
     " decide commission ",
     " agree appoint ",
+    " prepare draft write ",
     " chair preside-over ",
     " host hold ",
 };

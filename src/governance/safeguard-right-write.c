@@ -2,6 +2,7 @@
 #include "safeguard-rights-private.h"
 
 #include "safeguard-json-private.h"
+#include "safeguard-phrase-private.h"
 
 /* One right as every answer tells it. */
 
@@ -23,6 +24,20 @@ safeguard_right_in_words (const SafeguardAssuranceRules *self, const SafeguardRi
   return g_strconcat (act, matter != NULL ? " " : NULL, matter, NULL);
 }
 
+char *
+safeguard_right_terms_in_words (const SafeguardAssuranceRules *self, const SafeguardRight *right)
+{
+  g_autofree char *names = NULL;
+  g_autofree char *together = NULL;
+
+  if (right->with == NULL || right->with[0] == NULL)
+    return g_strdup (right->note);
+  names = safeguard_assurance_rules_list_bodies (self, (const char *const *)right->with);
+  together = safeguard_phrase_fill ("right-together", "others", names, (char *)NULL);
+
+  return g_strconcat (together, right->note != NULL ? ", " : NULL, right->note, NULL);
+}
+
 void
 safeguard_right_write (const SafeguardAssuranceRules *self,
                        const SafeguardRight *right,
@@ -30,6 +45,8 @@ safeguard_right_write (const SafeguardAssuranceRules *self,
 {
   g_autofree char *words = safeguard_right_in_words (self, right);
   g_autofree char *holders = safeguard_right_holders_in_words (self, right);
+  g_autofree char *terms = safeguard_right_terms_in_words (self, right);
+  static const char *const nobody[] = {NULL};
 
   safeguard_json_add_text (builder, "right", right->id);
   safeguard_json_add_text (builder, "name", right->name);
@@ -40,4 +57,7 @@ safeguard_right_write (const SafeguardAssuranceRules *self,
   safeguard_json_add_texts (builder, "who", (const char *const *)right->bodies);
   safeguard_json_add_boolean (builder, "forbidden", right->forbidden);
   safeguard_json_add_text (builder, "gap", right->gap);
+  safeguard_json_add_texts (builder, "with",
+                            right->with != NULL ? (const char *const *)right->with : nobody);
+  safeguard_json_add_text (builder, "terms", terms);
 }

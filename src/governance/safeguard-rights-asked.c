@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-names-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-offices-private.h"
 #include "safeguard-rights-private.h"
 
 #include <string.h>
@@ -18,20 +19,16 @@ right_at (const SafeguardGovernance *self, guint i)
 gboolean
 safeguard_rights_require_body (SafeguardGovernance *self, const char *id, GError **error)
 {
-  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
-  g_auto (GStrv) ids = NULL;
+  g_autoptr (SafeguardNames) names = NULL;
 
   if (safeguard_actors_find (self->actors, id, NULL) != NULL
       || safeguard_assurance_rules_require_body (self->assurance, id, NULL)
       || safeguard_governance_find_seat (self, id, NULL) != NULL)
     return TRUE;
 
-  g_strv_builder_addv (builder, (const char **)self->body_ids);
-  g_strv_builder_addv (builder, (const char **)safeguard_actors_get_ids (self->actors));
-  g_strv_builder_addv (builder, (const char **)self->seat_ids);
-  ids = g_strv_builder_end (builder);
+  names = safeguard_offices_list_names (self);
   safeguard_error_set (
-      error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, safeguard_nearest (id, (const char *const *)ids),
+      error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, safeguard_names_nearest (names, id),
       "%s has no body, organisation or seat '%.60s'", safeguard_layers_get_area (self->layers), id);
 
   return FALSE;
@@ -59,47 +56,6 @@ safeguard_rights_know_matter (const SafeguardGovernance *self, const char *matte
 }
 
 /* --- what is meant */
-
-static char *
-find_body (const SafeguardGovernance *self, const char *said)
-{
-  g_autoptr (SafeguardNames) names = safeguard_names_new ();
-  const char *const *actors = safeguard_actors_get_ids (self->actors);
-  const char *found;
-
-  if (g_strv_contains (actors, said) || g_strv_contains ((const char *const *)self->body_ids, said)
-      || g_strv_contains ((const char *const *)self->seat_ids, said))
-    return g_strdup (said);
-  for (guint i = 0; i < self->bodies->len; i++)
-    {
-      const SafeguardBody *body = g_ptr_array_index (self->bodies, i);
-
-      safeguard_names_add (names, body->id, NULL);
-      safeguard_names_add (names, body->id, body->name);
-    }
-  for (guint i = 0; actors[i] != NULL; i++)
-    {
-      const char *own = safeguard_actors_find (self->actors, actors[i], NULL);
-
-      safeguard_names_add (names, own, actors[i]);
-      safeguard_names_add (names, own, safeguard_actors_name (self->actors, own));
-    }
-  for (guint i = 0; i < self->seats->len; i++)
-    {
-      const SafeguardSeat *seat = g_ptr_array_index (self->seats, i);
-
-      safeguard_names_add (names, seat->id, NULL);
-      safeguard_names_add (names, seat->id, seat->name);
-    }
-  found = safeguard_names_understand (names, said);
-  if (found != NULL)
-    return g_strdup (found);
-
-  /* "designated nurse", where the seat is that of the Designated Nurse or Doctor. */
-  char *resolved = safeguard_names_resolve (names, said);
-
-  return resolved != NULL ? resolved : g_strdup (said);
-}
 
 static char *
 find_act (const SafeguardGovernance *self, const char *said)
@@ -175,12 +131,6 @@ understand (const SafeguardGovernance *self,
 }
 
 char *
-safeguard_rights_understand_body (const SafeguardGovernance *self, const char *said)
-{
-  return understand (self, self->said_bodies, said, find_body);
-}
-
-char *
 safeguard_rights_understand_act (const SafeguardGovernance *self, const char *said)
 {
   return understand (self, self->said_acts, said, find_act);
@@ -203,7 +153,7 @@ find_matter (const SafeguardGovernance *self, const char *act, const char *said)
     safeguard_names_add (names, words[i], NULL);
   found = safeguard_names_understand (names, said);
   if (found == NULL)
-    body = safeguard_rights_understand_body (self, said);
+    body = safeguard_offices_find_called (self, said);
   if (body != NULL && is_known (self, FALSE, body))
     return g_steal_pointer (&body);
   if (found == NULL)

@@ -5,6 +5,7 @@
 
 #include "safeguard-assurance-private.h"
 #include "safeguard-gap-private.h"
+#include "safeguard-offices-private.h"
 
 /* Who may do what: the one answer that a question about a body, a log of decisions and what is said
  * of a body all rest on. */
@@ -70,6 +71,21 @@ find_body (const SafeguardGovernance *self, const char *id)
   return NULL;
 }
 
+gboolean
+safeguard_rights_is_agency (const SafeguardGovernance *self, const char *id)
+{
+  const char *own = own_id (self, id);
+
+  if (safeguard_actors_is_partner (self->actors, own)
+      || safeguard_provisions_find (self->assurance, "agencies", own, NULL) != NULL)
+    return TRUE;
+  for (guint i = 0; i < self->seats->len; i++)
+    if (g_strcmp0 (((const SafeguardSeat *)g_ptr_array_index (self->seats, i))->agency, own) == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
 /* Whoever observes, reads the papers or comes for an item commits nobody. */
 static gboolean
 commits_its_agency (const SafeguardSeat *seat)
@@ -78,9 +94,19 @@ commits_its_agency (const SafeguardSeat *seat)
          && seat->klass != SAFEGUARD_SEAT_PAPERS_ONLY && seat->klass != SAFEGUARD_SEAT_ITEM_ONLY;
 }
 
-/* A seat acts for its agency, and the seat of a chair is that chair. */
+/* The text has a statutory member in a group for the agency. Another officer of it sits there for
+ * what they know, and its duties are not theirs. */
 static gboolean
-sits_for (const SafeguardGovernance *self, const char *id, const char *holder)
+acts_for_its_agency (const SafeguardSeat *seat)
+{
+  return seat->klass == SAFEGUARD_SEAT_STATUTORY;
+}
+
+typedef gboolean (*SeatFunc) (const SafeguardSeat *seat);
+
+/* The seat of a chair is that chair; one of an agency is the agency's where @is_its says so. */
+static gboolean
+sits_for (const SafeguardGovernance *self, const char *id, const char *holder, SeatFunc is_its)
 {
   const char *own = own_id (self, id);
 
@@ -91,7 +117,7 @@ sits_for (const SafeguardGovernance *self, const char *id, const char *holder)
       if (strcmp (seat->id, own) != 0 && strcmp (seat->id, id) != 0)
         continue;
       if (g_strcmp0 (seat->agency, holder) == 0)
-        return commits_its_agency (seat);
+        return is_its (seat);
       for (guint j = 0; seat->klass == SAFEGUARD_SEAT_CHAIR && seat->bodies[j] != NULL; j++)
         {
           const SafeguardBody *body = find_body (self, seat->bodies[j]);
@@ -135,6 +161,10 @@ is_the_partners (const SafeguardGovernance *self, const char *id)
       g_hash_table_add (partners, seat->agency);
     }
 
+  /* Nobody decides in it, and nobody acts for nobody. */
+  if (g_hash_table_size (partners) == 0)
+    return FALSE;
+
   return g_hash_table_size (partners) == count_partners (self);
 }
 
@@ -143,8 +173,8 @@ safeguard_rights_acts_for (const SafeguardGovernance *self, const char *id, cons
 {
   const char *one = own_id (self, id), *other = own_id (self, holder);
 
-  return strcmp (one, other) == 0 || is_led_by (self, other, one) || is_led_by (self, one, other)
-         || sits_for (self, id, other)
+  return safeguard_offices_are_one (self, one, other) || is_led_by (self, other, one)
+         || is_led_by (self, one, other) || sits_for (self, id, other, acts_for_its_agency)
          || (strcmp (other, "safeguarding-partners") == 0 && is_the_partners (self, id));
 }
 
@@ -166,8 +196,8 @@ static const char *
 find_forbidden (const SafeguardGovernance *self, char **forbidden, const char *body)
 {
   for (guint i = 0; forbidden[i] != NULL; i++)
-    if (strcmp (own_id (self, forbidden[i]), own_id (self, body)) == 0
-        || sits_for (self, body, own_id (self, forbidden[i])))
+    if (safeguard_offices_are_one (self, own_id (self, forbidden[i]), own_id (self, body))
+        || sits_for (self, body, own_id (self, forbidden[i]), commits_its_agency))
       return forbidden[i];
 
   return NULL;

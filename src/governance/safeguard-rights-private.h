@@ -34,9 +34,8 @@ typedef struct
   const char *gap;      /* what leaves it open, or NULL */
 } SafeguardRightFound;
 
-/* What people call a body, an organisation or a seat, an act and a matter, by the ids that the
- * policy has; what means none of them, or several, stays as it is. (transfer full) */
-char *safeguard_rights_understand_body (const SafeguardGovernance *self, const char *said);
+/* What people call an act and a matter, by the ids that the policy has; what means none of them, or
+ * several, stays as it is. (transfer full) */
 char *safeguard_rights_understand_act (const SafeguardGovernance *self, const char *said);
 /* @act has been understood, or is NULL for any. */
 char *safeguard_rights_understand_matter (const SafeguardGovernance *self,
@@ -54,6 +53,10 @@ char *safeguard_right_in_words (const SafeguardAssuranceRules *self, const Safeg
 /* "the Executive and the Partnership", or "anybody"; (transfer full) */
 char *safeguard_right_holders_in_words (const SafeguardAssuranceRules *self,
                                         const SafeguardRight *right);
+/* "together with the Executive; once it is completed": all that the text ties it to; NULL if
+ * nothing. (transfer full) */
+char *safeguard_right_terms_in_words (const SafeguardAssuranceRules *self,
+                                      const SafeguardRight *right);
 /* Its members, in the JSON object that @builder is in. */
 void safeguard_right_write (const SafeguardAssuranceRules *self,
                             const SafeguardRight *right,
@@ -86,7 +89,10 @@ void safeguard_rights_judge (const SafeguardGovernance *self,
                              const char *matter,
                              SafeguardDayNumber day,
                              SafeguardRightFound *out);
-/* Whether it is the same, leads or is led by it, sits for it, or is its members in another body. */
+/* Whether it is one of the safeguarding partners or of the agencies that have a seat or a part. */
+gboolean safeguard_rights_is_agency (const SafeguardGovernance *self, const char *id);
+/* Whether it is the same, leads or is led by it, is its statutory member, or is its members in
+ * another body. */
 gboolean
 safeguard_rights_acts_for (const SafeguardGovernance *self, const char *id, const char *holder);
 /* What is said of the body and of whom it acts for. (transfer container): of SafeguardRight */

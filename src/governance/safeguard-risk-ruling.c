@@ -120,8 +120,13 @@ safeguard_risk_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
   SafeguardRiskRuling *self = SAFEGUARD_RISK_RULING (ruling);
   const SafeguardAssuranceRules *rules = rules_of (self);
 
-  add_handling (self, out);
-  if (self->finder != NULL)
+  /* Nobody keeps or manages what is closed. */
+  if (self->closed != NULL)
+    g_ptr_array_add (out,
+                     safeguard_finding_new ("risk-closed", NULL, NULL, "when", self->closed, NULL));
+  else
+    add_handling (self, out);
+  if (self->finder != NULL && self->closed == NULL)
     g_ptr_array_add (
         out, safeguard_finding_new (
                  "risk-on-register", self->finder->citations, NULL, "who",
@@ -136,9 +141,6 @@ safeguard_risk_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
                                                                               : "risk-went-up-kept",
                                 NULL, NULL, "when", self->went_up, "score", score, NULL));
     }
-  if (self->closed != NULL)
-    g_ptr_array_add (out,
-                     safeguard_finding_new ("risk-closed", NULL, NULL, "when", self->closed, NULL));
 }
 
 static void
@@ -147,7 +149,7 @@ safeguard_risk_ruling_add_questions (SafeguardRuling *ruling, GPtrArray *out)
   SafeguardRiskRuling *self = SAFEGUARD_RISK_RULING (ruling);
   SafeguardExplained explained = explain (self);
 
-  if (explained.table != NULL)
+  if (explained.table != NULL && self->closed == NULL)
     safeguard_explained_add_questions (&explained, NULL, out);
 }
 
@@ -157,7 +159,7 @@ safeguard_risk_ruling_add_undecided (SafeguardRuling *ruling, GPtrArray *out)
   SafeguardRiskRuling *self = SAFEGUARD_RISK_RULING (ruling);
   SafeguardExplained explained = explain (self);
 
-  if (self->handling != SAFEGUARD_RISK_HANDLING_UNDECIDED)
+  if (self->handling != SAFEGUARD_RISK_HANDLING_UNDECIDED || self->closed != NULL)
     return;
   if (explained.table != NULL)
     safeguard_explained_add_undecided (&explained, rules_of (self)->gaps, out);
@@ -338,8 +340,13 @@ take_event (SafeguardRiskRuling *self, SafeguardEvent *event)
       g_free (self->closed);
       self->closed = safeguard_moment_to_text (safeguard_event_peek_moment (event));
     }
-  else if (strcmp (type, "raised") == 0 && by != NULL)
-    take_raised (self, by);
+  else if (strcmp (type, "raised") == 0)
+    {
+      /* Raised anew, it is open again. */
+      g_clear_pointer (&self->closed, g_free);
+      if (by != NULL)
+        take_raised (self, by);
+    }
 }
 
 /**

@@ -41,7 +41,7 @@ safeguard_risk_copy_as_known (SafeguardRecord *record, GDateTime *known)
 gboolean
 safeguard_risk_read_score (SafeguardEvent *event, gint64 *out, GError **error)
 {
-  g_autofree char *text = safeguard_event_require_text (event, "score", error);
+  const char *text = safeguard_event_require_text (event, "score", error);
   char *end = NULL;
 
   if (text == NULL)

@@ -97,7 +97,12 @@ add_members (const SafeguardGovernance *self, const SafeguardBody *body, GPtrArr
   const char *const of[] = {body->id, NULL};
   guint n = 0;
 
-  for (guint i = 0; i < self->seats->len; i++)
+  if (body->members != NULL)
+    {
+      g_string_append (text, body->members);
+      n++;
+    }
+  for (guint i = 0; i < self->seats->len && !body->no_meeting; i++)
     {
       const SafeguardSeat *seat = g_ptr_array_index (self->seats, i);
       const char *klass = safeguard_seat_get_class (seat);
@@ -169,7 +174,8 @@ right_in_words (const SafeguardGovernance *self, const SafeguardRight *right)
   g_autofree char *made = NULL;
   const char *comma = strstr (right->name, ", ");
 
-  if (right->matter == NULL || comma == NULL || right->name + strlen (right->act) != comma)
+  if (right->act == NULL || right->matter == NULL || comma == NULL
+      || right->name + strlen (right->act) != comma)
     return g_strconcat (right->forbidden ? "May not: " : "", right->name, NULL);
   made = g_strndup (right->name, (gsize)(comma - right->name));
 
@@ -185,7 +191,8 @@ add_rights (const SafeguardGovernance *self, GPtrArray *out)
     {
       const SafeguardRight *right = g_ptr_array_index (self->assurance->rights, i);
 
-      if (right->bodies[0] != NULL && !right->implied
+      /* One without an act has been complained of. */
+      if (right->act != NULL && right->bodies[0] != NULL && !right->implied
           && safeguard_right_is_in_time (right, safeguard_layers_get_on (self->layers)))
         add_role (out, g_strdup (right->id), right_in_words (self, right),
                   (const char *const *)right->bodies, right->note, right->citations);

@@ -70,12 +70,14 @@ add_entry (SafeguardVoteRuling *self, const SafeguardVoterEntry *entry, GPtrArra
   const char *decision = self->vote->rule->name;
   gboolean observer = entry->seat != NULL && entry->seat->klass == SAFEGUARD_SEAT_OBSERVER;
   gboolean voted = entry->ballot == SAFEGUARD_BALLOT_YES || entry->ballot == SAFEGUARD_BALLOT_NO;
+  g_autofree char *voters = safeguard_assurance_rules_list_bodies (
+      self->vote->governance->assurance, (const char *const *)self->vote->rule->voters);
 
   if (entry->place < 0 && voted)
-    g_ptr_array_add (
-        out, safeguard_finding_new (observer ? "vote-by-observer" : "vote-without-right",
-                                    observer ? entry->seat->citations : self->vote->rule->citations,
-                                    NULL, "who", who, "decision", decision, NULL));
+    g_ptr_array_add (out, safeguard_finding_new (
+                              observer ? "vote-by-observer" : "vote-without-right",
+                              observer ? entry->seat->citations : self->vote->rule->citations, NULL,
+                              "who", who, "decision", decision, "voters", voters, NULL));
   if (entry->conflict)
     g_ptr_array_add (out,
                      safeguard_finding_new (entry->place >= 0 && voted ? "conflict-and-voted"
@@ -88,7 +90,7 @@ add_signature (SafeguardVoteRuling *self, SafeguardEvent *event, GPtrArray *out)
 {
   const SafeguardVoteRule *rule = self->vote->rule;
   const SafeguardActors *actors = self->vote->governance->actors;
-  const char *by = safeguard_actors_find (actors, safeguard_event_get_by (event), NULL);
+  const char *by = safeguard_actors_find_called (actors, safeguard_event_get_by (event), NULL);
   g_autofree char *when = safeguard_moment_to_text (safeguard_event_peek_moment (event));
   gboolean right = rule->sign_off == NULL || strcmp (by, rule->sign_off) == 0;
 
@@ -110,7 +112,7 @@ add_sign_off (SafeguardVoteRuling *self, GPtrArray *out)
   for (guint i = 0; i < safeguard_record_get_n_events (record); i++)
     {
       SafeguardEvent *event = safeguard_record_peek_event (record, i);
-      const char *by = safeguard_actors_find (actors, safeguard_event_get_by (event), NULL);
+      const char *by = safeguard_actors_find_called (actors, safeguard_event_get_by (event), NULL);
 
       signed_off = signed_off || g_strcmp0 (by, rule->sign_off) == 0;
       add_signature (self, event, out);

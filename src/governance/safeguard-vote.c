@@ -103,7 +103,8 @@ safeguard_vote_accepts_event (SafeguardRecord *record, SafeguardEvent *event, GE
       return FALSE;
     }
 
-  return safeguard_actors_find (SAFEGUARD_VOTE (record)->governance->actors, by, error) != NULL;
+  return safeguard_actors_find_called (SAFEGUARD_VOTE (record)->governance->actors, by, error)
+         != NULL;
 }
 
 static void
@@ -201,7 +202,7 @@ require_entry (SafeguardVote *self, const char *voter, GError **error)
   if (agency == NULL && seat == NULL)
     {
       g_clear_error (&failure);
-      agency = safeguard_actors_understand (self->governance->actors, voter, &failure);
+      agency = safeguard_actors_find_called (self->governance->actors, voter, &failure);
     }
   id = agency != NULL ? agency : voter;
   if (agency == NULL && seat == NULL)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-assurance-private.h"
+#include "safeguard-offices-private.h"
 #include "safeguard-partnership-private.h"
 #include "safeguard-responsibilities-private.h"
 #include "safeguard-rights-private.h"
@@ -20,6 +21,7 @@ typedef struct
   const SafeguardBody *body;
   const SafeguardSeat *seat;
   gboolean actor;
+  const char *asked; /* "a midwife works for: an NHS trust", where that led here; or NULL */
 } Who;
 
 static Who
@@ -64,9 +66,37 @@ kind_of (const Who *who)
   return is_partner (who) || find_agency (who) != NULL ? "agency" : "office";
 }
 
+/* The agency for which the holder of the post may act, by the text; NULL where that is none. What
+ * the agency may and owes stands under the agency. */
+static const char *
+find_agency_of_post (const Who *who)
+{
+  const SafeguardGovernance *self = who->governance;
+  g_autofree const char **ids = safeguard_actors_list_ids (self->actors);
+
+  for (guint i = 0; who->body == NULL && ids[i] != NULL; i++)
+    if (strcmp (ids[i], who->own) != 0 && safeguard_rights_is_agency (self, ids[i])
+        && !safeguard_rights_is_agency (self, who->own)
+        && safeguard_rights_acts_for (self, who->id, ids[i]))
+      return ids[i];
+
+  return NULL;
+}
+
+/* Whether what is said of @holder belongs to an agency, and @who is a post or a body. */
+static gboolean
+is_of_agency (const Who *who, const char *holder)
+{
+  const SafeguardGovernance *self = who->governance;
+
+  return !safeguard_rights_is_agency (self, who->own) && safeguard_rights_is_agency (self, holder)
+         && !safeguard_offices_are_one (self, holder, who->own);
+}
+
 /* --- who sits there */
 
-/* The seats of a body, those that an agency fills, or the seat itself. (transfer container) */
+/* The seats of a body, those that an agency fills, or the seat itself and what else is called by
+ * its name. (transfer container) */
 static GPtrArray *
 list_seats (const Who *who)
 {
@@ -75,9 +105,14 @@ list_seats (const Who *who)
   for (guint i = 0; i < who->governance->seats->len; i++)
     {
       const SafeguardSeat *seat = g_ptr_array_index (who->governance->seats, i);
-      gboolean is_its = who->body != NULL   ? safeguard_seat_is_of (seat, who->id)
-                        : who->seat != NULL ? seat == who->seat
-                                            : g_strcmp0 (seat->agency, who->own) == 0;
+
+      if (who->body != NULL && who->body->no_meeting)
+        break;
+
+      gboolean is_its = who->body != NULL
+                            ? safeguard_seat_is_of (seat, who->id)
+                            : safeguard_offices_are_one (who->governance, seat->id, who->id)
+                                  || (who->seat == NULL && g_strcmp0 (seat->agency, who->own) == 0);
 
       if (is_its)
         g_ptr_array_add (list, (gpointer)seat);
@@ -254,6 +289,19 @@ write_right (const Who *who, const SafeguardRight *right, SafeguardJson *builder
   safeguard_json_end_object (builder);
 }
 
+/* Whether it is its own, or that of others than an agency, such as the partners together. */
+static gboolean
+is_its_own (const Who *who, const SafeguardRight *right)
+{
+  for (guint i = 0; right->bodies[i] != NULL; i++)
+    if (strcmp (right->bodies[i], who->id) == 0
+        || (safeguard_rights_acts_for (who->governance, who->id, right->bodies[i])
+            && !is_of_agency (who, right->bodies[i])))
+      return TRUE;
+
+  return FALSE;
+}
+
 /* What is said of it by name comes before what it does for others. */
 static void
 write_rights (const Who *who, const char *id, const char *name, SafeguardJson *builder)
@@ -268,7 +316,8 @@ write_rights (const Who *who, const char *id, const char *name, SafeguardJson *b
       {
         const SafeguardRight *right = g_ptr_array_index (rights, i);
 
-        if (g_strv_contains ((const char *const *)right->bodies, id) == !others)
+        if (g_strv_contains ((const char *const *)right->bodies, id) == !others
+            && (strcmp (id, who->id) != 0 || is_its_own (who, right)))
           write_right (who, right, builder);
       }
   safeguard_json_end_array (builder);
@@ -276,7 +325,8 @@ write_rights (const Who *who, const char *id, const char *name, SafeguardJson *b
 
 /* --- what it owes */
 
-/* What one agency owes, its seats owe for it; what is owed together, whoever acts for all. */
+/* What an agency owes stands under the agency, and under no post; what is owed together, under
+ * whoever acts for all. */
 static gboolean
 owes_for (const Who *who, const char *holder)
 {
@@ -285,9 +335,8 @@ owes_for (const Who *who, const char *holder)
 
   if (strcmp (holder, who->id) == 0 || g_strcmp0 (own, who->own) == 0)
     return TRUE;
-  if (own != NULL && safeguard_actors_is_partner (actors, own))
-    return who->seat != NULL && g_strcmp0 (who->seat->agency, own) == 0
-           && safeguard_rights_acts_for (who->governance, who->id, own);
+  if ((own != NULL && safeguard_actors_is_partner (actors, own)) || is_of_agency (who, holder))
+    return FALSE;
   if (strcmp (holder, PARTNERS) == 0 && is_partner (who))
     return TRUE;
 
@@ -302,7 +351,8 @@ begin_debt (const Who *who,
             const char *holder,
             SafeguardJson *builder)
 {
-  gboolean own = holder == NULL || strcmp (holder, who->id) == 0 || strcmp (holder, who->own) == 0;
+  gboolean own = holder == NULL || strcmp (holder, who->id) == 0
+                 || safeguard_offices_are_one (who->governance, holder, who->own);
 
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "kind", kind);
@@ -330,27 +380,26 @@ owes_clock (const Who *who, const SafeguardTimescaleRule *rule)
                                                   safeguard_layers_get_on (self->layers));
 }
 
-/* Its own first. @told gets the ids. */
+/* Its own, or those that it owes for others. @told gets the ids. */
 static void
-write_clocks (const Who *who, GHashTable *told, SafeguardJson *builder)
+write_clocks (const Who *who, gboolean for_others, GHashTable *told, SafeguardJson *builder)
 {
   SafeguardTimescales *timescales = who->governance->assurance->timescales;
 
-  for (guint others = 0; others < 2; others++)
-    for (guint i = 0; i < safeguard_timescales_get_n (timescales); i++)
-      {
-        const SafeguardTimescaleRule *rule = safeguard_timescales_peek_nth (timescales, i);
-        gboolean own = is_met_by (who, rule->id) || g_strcmp0 (rule->holder, who->id) == 0
-                       || g_strcmp0 (rule->holder, who->own) == 0;
+  for (guint i = 0; i < safeguard_timescales_get_n (timescales); i++)
+    {
+      const SafeguardTimescaleRule *rule = safeguard_timescales_peek_nth (timescales, i);
+      gboolean own = is_met_by (who, rule->id) || g_strcmp0 (rule->holder, who->id) == 0
+                     || g_strcmp0 (rule->holder, who->own) == 0;
 
-        if (own != !others || !owes_clock (who, rule))
-          continue;
-        g_hash_table_add (told, rule->id);
-        begin_debt (who, "clock", rule->id, rule->name, own ? NULL : rule->holder, builder);
-        safeguard_json_add_text (builder, "limit", rule->limit_text);
-        safeguard_json_add_list (builder, "citations", rule->citations, safeguard_citation_write);
-        safeguard_json_end_object (builder);
-      }
+      if (own == for_others || !owes_clock (who, rule))
+        continue;
+      g_hash_table_add (told, rule->id);
+      begin_debt (who, "clock", rule->id, rule->name, own ? NULL : rule->holder, builder);
+      safeguard_json_add_text (builder, "limit", rule->limit_text);
+      safeguard_json_add_list (builder, "citations", rule->citations, safeguard_citation_write);
+      safeguard_json_end_object (builder);
+    }
 }
 
 static gboolean
@@ -371,8 +420,12 @@ is_by (const Who *who, SafeguardProvision *provision)
   g_autoptr (GPtrArray) by
       = safeguard_provision_list_agencies (who->governance->assurance, provision, "by");
 
-  return g_ptr_array_find_with_equal_func (by, who->own, g_str_equal, NULL)
-         || g_ptr_array_find_with_equal_func (by, who->id, g_str_equal, NULL);
+  for (guint i = 0; i < by->len; i++)
+    if (safeguard_offices_are_one (who->governance, g_ptr_array_index (by, i), who->own)
+        || strcmp (g_ptr_array_index (by, i), who->id) == 0)
+      return TRUE;
+
+  return FALSE;
 }
 
 /* Reports, submissions and audits that have no clock among those told. */
@@ -397,9 +450,26 @@ write_provided (const Who *who, const char *section, GHashTable *told, Safeguard
     }
 }
 
-/* What it is there to do, without a day. */
+/* By itself, and not as one of many. */
+static gboolean
+is_named_in (const Who *who, SafeguardProvision *provision)
+{
+  const char *const *of = safeguard_provision_get_values (provision, "of");
+
+  for (guint i = 0; of != NULL && of[i] != NULL; i++)
+    {
+      const char *own = safeguard_actors_find (who->governance->actors, of[i], NULL);
+
+      if (safeguard_offices_are_one (who->governance, own != NULL ? own : of[i], who->own))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* What it is there to do, without a day: what is said of it by itself, or of others too. */
 static void
-write_responsibilities (const Who *who, SafeguardJson *builder)
+write_responsibilities (const Who *who, gboolean by_itself, SafeguardJson *builder)
 {
   g_autoptr (GPtrArray) list = safeguard_responsibilities_list (who->governance, who->id, NULL);
 
@@ -407,7 +477,7 @@ write_responsibilities (const Who *who, SafeguardJson *builder)
     {
       SafeguardProvision *provision = g_ptr_array_index (list, i);
 
-      if (safeguard_provision_is_role (provision))
+      if (safeguard_provision_is_role (provision) || is_named_in (who, provision) != by_itself)
         continue;
       begin_debt (who, "responsibilities", provision->id, provision->name, NULL, builder);
       safeguard_json_add_text (builder, "limit", NULL);
@@ -424,10 +494,13 @@ write_owed (const Who *who, SafeguardJson *builder)
   g_autoptr (GHashTable) told = g_hash_table_new (g_str_hash, g_str_equal);
 
   safeguard_json_begin_list (builder, "owes");
-  write_clocks (who, told, builder);
+  /* What somebody is there for is not lost among what the agency owes. */
+  write_clocks (who, FALSE, told, builder);
+  write_responsibilities (who, TRUE, builder);
+  write_clocks (who, TRUE, told, builder);
   for (guint i = 0; i < G_N_ELEMENTS (sections); i++)
     write_provided (who, sections[i], told, builder);
-  write_responsibilities (who, builder);
+  write_responsibilities (who, FALSE, builder);
   safeguard_json_end_array (builder);
 }
 
@@ -449,17 +522,28 @@ sum_up_body (const Who *who, const GPtrArray *seats)
 {
   guint n = count_places (seats);
 
+  /* What some seats add up to is not who belongs to it. */
+  if (who->body->members != NULL)
+    return g_strdup (who->body->members);
+
   return n > 0 ? g_strdup_printf ("%u %s", n, n == 1 ? "seat" : "seats")
                : g_strdup ("who sits on it is not said here");
 }
 
 static char *
-sum_up_seat (const Who *who)
+sum_up_seat (const Who *who, const GPtrArray *seats)
 {
   const SafeguardGovernance *self = who->governance;
   const char *agency = who->seat->agency;
-  g_autofree char *bodies = safeguard_assurance_rules_list_bodies (
-      self->assurance, (const char *const *)who->seat->bodies);
+  g_autoptr (GPtrArray) ids = g_ptr_array_new ();
+
+  for (guint i = 0; i < seats->len; i++)
+    for (char **id = ((const SafeguardSeat *)g_ptr_array_index (seats, i))->bodies; *id != NULL;
+         id++)
+      add_member (ids, *id);
+  g_ptr_array_add (ids, NULL);
+  g_autofree char *bodies
+      = safeguard_assurance_rules_list_bodies (self->assurance, (const char *const *)ids->pdata);
 
   return g_strconcat ("a seat on ", bodies, agency != NULL ? ", for " : NULL,
                       agency != NULL ? name_of (self, agency) : NULL, NULL);
@@ -472,7 +556,7 @@ sum_up (const Who *who, const GPtrArray *seats, const char *const *members)
   const SafeguardGovernance *self = who->governance;
   const char *note = safeguard_actors_get_note (self->actors, who->own);
   g_autofree char *what = who->body != NULL   ? sum_up_body (who, seats)
-                          : who->seat != NULL ? sum_up_seat (who)
+                          : who->seat != NULL ? sum_up_seat (who, seats)
                           : members[0] != NULL
                               ? safeguard_assurance_rules_list_bodies (self->assurance, members)
                           : is_partner (who) ? g_strdup ("one of the safeguarding partners")
@@ -496,6 +580,7 @@ write_body (const Who *who, SafeguardJson *builder)
   safeguard_json_add_text (builder, "reports_to", body->reports_to);
   safeguard_json_add_text (builder, "reports_to_name",
                            body->reports_to != NULL ? name_of (self, body->reports_to) : NULL);
+  safeguard_json_add_text (builder, "members_in_words", body->members);
   safeguard_json_add_boolean (builder, "quorum_held", body->quorum->table != NULL);
   safeguard_json_add_text (builder, "open",
                            body->gap != NULL ? safeguard_gaps_says (self->gaps, body->gap) : NULL);
@@ -525,6 +610,7 @@ write_who (const Who *who, SafeguardJson *builder)
   g_autoptr (GPtrArray) seats = list_seats (who);
   g_autofree const char **members = list_members (who);
   g_autofree char *says = sum_up (who, seats, members);
+  const char *agency = find_agency_of_post (who);
   GListModel *citations = who->body != NULL ? who->body->citations
                           : who->seat != NULL
                               ? who->seat->citations
@@ -535,10 +621,15 @@ write_who (const Who *who, SafeguardJson *builder)
   safeguard_json_add_text (builder, "name", name_of (self, who->id));
   safeguard_json_add_text (builder, "kind", kind_of (who));
   safeguard_json_add_text (builder, "says", says);
+  if (who->asked != NULL)
+    safeguard_json_add_text (builder, "asked", who->asked);
   safeguard_json_add_text (builder, "note", safeguard_actors_get_note (self->actors, who->own));
   if (who->body != NULL)
     write_body (who, builder);
   write_leads (who, builder);
+  safeguard_json_add_text (builder, "acts_for", agency);
+  safeguard_json_add_text (builder, "acts_for_name",
+                           agency != NULL ? name_of (self, agency) : NULL);
   safeguard_json_begin_list (builder, "seats");
   for (guint i = 0; i < seats->len; i++)
     write_seat (self, g_ptr_array_index (seats, i), builder);
@@ -580,45 +671,125 @@ write_meeting (const SafeguardGovernance *self, SafeguardProvision *meeting, Saf
   safeguard_json_end_object (builder);
 }
 
+/* --- a report or an audit */
+
+/* "what was done, local reviews"; NULL if the text does not say. (transfer full) */
+static char *
+ids_in_words (SafeguardProvision *provision, const char *key)
+{
+  char **ids = (char **)safeguard_provision_get_values (provision, key);
+
+  return ids != NULL ? g_strdelimit (g_strjoinv (", ", ids), "-", ' ') : NULL;
+}
+
+/* "Annual report: by the three partners, once in each year" */
+static char *
+sum_up_provided (const SafeguardGovernance *self,
+                 SafeguardProvision *provision,
+                 const char *const *by)
+{
+  const char *clock = safeguard_provision_get_value (provision, "clocks");
+  const SafeguardTimescaleRule *rule
+      = clock != NULL ? safeguard_timescales_find (self->assurance->timescales, clock, NULL) : NULL;
+  const char *limit = rule != NULL ? rule->limit_text : NULL;
+  g_autofree char *names = safeguard_assurance_rules_list_bodies (self->assurance, by);
+
+  return g_strconcat (provision->name, by[0] != NULL ? ": by " : "", by[0] != NULL ? names : "",
+                      limit != NULL ? ", " : NULL, limit, NULL);
+}
+
+/* Who makes it, how often, what is in it. */
+static void
+write_provided_alone (const SafeguardGovernance *self,
+                      SafeguardProvision *provision,
+                      const char *kind,
+                      SafeguardJson *builder)
+{
+  g_autoptr (GPtrArray) by = safeguard_provision_list_agencies (self->assurance, provision, "by");
+  const gboolean report = strcmp (kind, "report") == 0;
+  g_autofree char *has = ids_in_words (provision, report ? "contents" : "topics");
+  g_autofree char *to = ids_in_words (provision, "recipients");
+  const char *const *ids;
+
+  g_ptr_array_add (by, NULL);
+  ids = (const char *const *)by->pdata;
+  g_autofree char *says = sum_up_provided (self, provision, ids);
+
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_text (builder, "id", provision->id);
+  safeguard_json_add_text (builder, "name", provision->name);
+  safeguard_json_add_text (builder, "kind", kind);
+  safeguard_json_add_text (builder, "says", says);
+  safeguard_json_add_text (builder, "note", safeguard_provision_get_value (provision, "note"));
+  write_named (self, "members", ids, builder);
+  safeguard_json_add_text (builder, "has_in_it", has);
+  safeguard_json_add_text (builder, "goes_to", to);
+  safeguard_json_add_list (builder, "citations", provision->citations, safeguard_citation_write);
+  safeguard_json_end_object (builder);
+}
+
 /* --- what people call it */
 
 static SafeguardProvision *
-find_meeting (const SafeguardGovernance *self, const char *said)
+find_called (const SafeguardGovernance *self, const char *section, const char *said)
 {
-  g_autoptr (GPtrArray) meetings = safeguard_provisions_list (self->assurance, MEETINGS);
+  g_autoptr (GPtrArray) provisions = safeguard_provisions_list (self->assurance, section);
   g_autoptr (SafeguardNames) names = safeguard_names_new ();
   const char *id;
 
-  for (guint i = 0; i < meetings->len; i++)
+  for (guint i = 0; i < provisions->len; i++)
     {
-      SafeguardProvision *meeting = g_ptr_array_index (meetings, i);
+      SafeguardProvision *provision = g_ptr_array_index (provisions, i);
 
-      safeguard_names_add (names, meeting->id, NULL);
-      safeguard_names_add (names, meeting->id, meeting->name);
+      safeguard_names_add (names, provision->id, NULL);
+      safeguard_names_add (names, provision->id, provision->name);
     }
   id = safeguard_names_understand (names, said);
 
-  return id != NULL ? safeguard_provisions_find (self->assurance, MEETINGS, id, NULL) : NULL;
+  return id != NULL ? safeguard_provisions_find (self->assurance, section, id, NULL) : NULL;
 }
 
-/* The bodies and who acts in them first: of many, those are told. */
+/* What leads to an agency without being it: "a midwife works for: an NHS trust". NULL where @said
+ * is
+ * @who itself. (transfer full) */
+static char *
+tell_whom_for (const Who *who, const char *said)
+{
+  SafeguardCalled called;
+
+  if (strcmp (said, who->id) == 0)
+    return NULL;
+  safeguard_offices_look_up (who->governance, said, &called);
+  if (called.id == NULL || !called.leads_to || strcmp (called.id, who->own) != 0)
+    return NULL;
+
+  g_autofree char *text = safeguard_called_to_text (&called);
+
+  return g_strconcat (text, ": ", name_of (who->governance, who->id), NULL);
+}
+
+/* What is near is told, and nothing else. */
 static void
 refuse (SafeguardGovernance *self, const char *said, GError **error)
 {
-  g_autoptr (SafeguardNames) names = safeguard_names_new ();
-  g_autofree const char **actors = safeguard_actors_list_ids (self->actors);
-  g_autofree char *subject = g_strdup_printf ("%s has no body, agency or seat",
-                                              safeguard_layers_get_area (self->layers));
-  const char *const *const lists[]
-      = {(const char *const *)self->body_ids, actors, (const char *const *)self->seat_ids};
+  g_autoptr (SafeguardNames) names = safeguard_offices_list_names (self);
+  const char *area = safeguard_layers_get_area (self->layers);
+  g_autofree char *subject = g_strdup_printf ("%s has no body, agency or seat", area);
+  SafeguardCalled called;
+  guint n_likely;
+  g_autofree const char **ids = safeguard_names_rank (names, said, &n_likely);
 
-  for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
-    for (guint j = 0; lists[i][j] != NULL; j++)
-      {
-        safeguard_names_add (names, lists[i][j], NULL);
-        safeguard_names_add (names, lists[i][j], name_of (self, lists[i][j]));
-      }
-  safeguard_names_refuse (names, said, SAFEGUARD_ERROR_UNKNOWN_BODY, subject, error);
+  safeguard_offices_look_up (self, said, &called);
+  g_autofree char *why = safeguard_called_explain (&called, area);
+
+  if (why != NULL)
+    safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, NULL, "%s '%.80s': %s", subject,
+                         said, why);
+  else if (n_likely > 0)
+    safeguard_names_refuse (names, said, SAFEGUARD_ERROR_UNKNOWN_BODY, subject, error);
+  else
+    safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, NULL,
+                         "%s '%.80s', and none that is called nearly so", subject, said);
 }
 
 gboolean
@@ -627,24 +798,37 @@ safeguard_who_write (SafeguardGovernance *self,
                      SafeguardJson *builder,
                      GError **error)
 {
-  g_autofree char *id = safeguard_rights_understand_body (self, said);
+  static const char *const provided[][2] = {{"reports", "report"}, {"audits", "audit"}};
+  g_autofree char *id = safeguard_offices_understand (self, said);
   Who who = look_up (self, id);
+  g_autofree char *asked = tell_whom_for (&who, said);
   SafeguardProvision *meeting;
+
+  who.asked = asked;
 
   if (who.body != NULL || who.seat != NULL || who.actor)
     {
       write_who (&who, builder);
       return TRUE;
     }
-  meeting = find_meeting (self, said);
-  if (meeting == NULL)
+  meeting = find_called (self, MEETINGS, said);
+  if (meeting != NULL)
     {
-      refuse (self, said, error);
-      return FALSE;
+      write_meeting (self, meeting, builder);
+      return TRUE;
     }
-  write_meeting (self, meeting, builder);
+  for (guint i = 0; i < G_N_ELEMENTS (provided); i++)
+    {
+      SafeguardProvision *provision = find_called (self, provided[i][0], said);
 
-  return TRUE;
+      if (provision == NULL)
+        continue;
+      write_provided_alone (self, provision, provided[i][1], builder);
+      return TRUE;
+    }
+  refuse (self, said, error);
+
+  return FALSE;
 }
 
 void

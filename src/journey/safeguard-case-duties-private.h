@@ -112,11 +112,11 @@ typedef struct
 {
   const SafeguardCaseRules *rules;
   const SafeguardCaseYear *year;
-  guint32 knows;        /* a bit for each SafeguardCaseKnows */
-  gboolean old_reviews; /* reviews of looked-after children from before the year are recorded */
-  guint32 child;        /* its place among the children */
-  GArray *rows;         /* of this child, as safeguard_case_gather() leaves them */
-  GArray *duties;       /* of SafeguardCaseDuty; they are added */
+  guint32 knows;                    /* a bit for each SafeguardCaseKnows */
+  SafeguardDayNumber reviews_since; /* from which on all reviews of looked-after children are */
+  guint32 child;                    /* its place among the children */
+  GArray *rows;                     /* of this child, as safeguard_case_gather() leaves them */
+  GArray *duties;                   /* of SafeguardCaseDuty; they are added */
   SafeguardCaseJudged judged;
   gpointer data;
   SafeguardDayNumber since; /* from which on assessments are recorded; 0: from that of the year */

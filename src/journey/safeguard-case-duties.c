@@ -329,6 +329,7 @@ typedef struct
   const SafeguardCaseLimit *limits; /* for each review in turn; the last for all that follow */
   guint n_limits;
   gboolean from_first_day; /* one on the day of the start counts too */
+  gboolean start_unknown;  /* it began by @from */
 } Reviewed;
 
 static gboolean
@@ -342,6 +343,14 @@ has_review (const Reviewed *self, const SafeguardCaseRow *review)
 {
   return is_of (review, self->strand) && (self->to == 0 || review->from <= self->to)
          && (review->from > self->from || (self->from_first_day && review->from == self->from));
+}
+
+/* One that is held by the day on which the first is due is the first. */
+static gboolean
+is_first_review (const SafeguardCaseJudge *judge, const Reviewed *self, SafeguardDayNumber day)
+{
+  return !self->start_unknown
+         && day <= safeguard_case_rules_find_due (judge->rules, self->limits[0], self->from);
 }
 
 /* Adds a duty for each review that was held, and for the one that comes next. What came before the
@@ -358,6 +367,11 @@ judge_reviews (SafeguardCaseJudge *judge, const Reviewed *self, gboolean whole)
       continue;
     if ((review->says & SAFEGUARD_CASE_LATEST) != 0)
       last = 0;
+    if (last == 0 && is_first_review (judge, self, review->from))
+      {
+        last = self->from;
+        n = 0;
+      }
     if (last != 0)
       add_duty (judge, self->duty, self->limits[MIN (n, self->n_limits - 1)], self->episode, last,
                 review->from, 0);
@@ -385,6 +399,7 @@ judge_plan (SafeguardCaseJudge *judge, const SafeguardCaseRow *plan)
       plan->to,
       limits,
       G_N_ELEMENTS (limits),
+      FALSE,
       FALSE,
   };
 
@@ -417,6 +432,8 @@ judge_latest_visit (SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
       = MAX (find_latest (judge, SAFEGUARD_CASE_PLACEMENT, care, care->from), care->from);
   SafeguardDayNumber visited = find_latest (judge, SAFEGUARD_CASE_VISIT, care, placed);
 
+  if ((care->says & SAFEGUARD_CASE_SHORT_BREAKS) != 0)
+    return;
   add_duty (judge, SAFEGUARD_CASE_DUTY_CARE_VISIT,
             visited != 0 ? SAFEGUARD_CASE_LIMIT_LATER_VISIT : SAFEGUARD_CASE_LIMIT_FIRST_VISIT, 0,
             visited != 0 ? visited : placed, 0, 0);
@@ -438,6 +455,7 @@ judge_placement (SafeguardCaseJudge *judge, const SafeguardCaseRow *care, Safegu
       limits,
       G_N_ELEMENTS (limits),
       TRUE,
+      FALSE,
   };
 
   FOREACH_ROW (placement, judge, SAFEGUARD_CASE_PLACEMENT)
@@ -462,12 +480,28 @@ judge_every_visit (SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
     judge_placement (judge, care, placement->from);
 }
 
+/* The looked-after return has no reviews of children in short breaks: of one without any it is not
+ * known whether there were some. A list with a place for the latest would have it. */
+static gboolean
+knows_reviews (const SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
+{
+  if (!knows (judge, SAFEGUARD_CASE_KNOWS_CARE_REVIEWS))
+    return FALSE;
+
+  return (care->says & SAFEGUARD_CASE_SHORT_BREAKS) == 0
+         || (care->says & SAFEGUARD_CASE_VISITS_KNOWN) != 0
+         || find_latest (judge, SAFEGUARD_CASE_CARE_REVIEW, care, care->from) != 0;
+}
+
 static void
 judge_care (SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
 {
   static const SafeguardCaseLimit limits[]
       = {SAFEGUARD_CASE_LIMIT_FIRST_CARE_REVIEW, SAFEGUARD_CASE_LIMIT_SECOND_CARE_REVIEW,
          SAFEGUARD_CASE_LIMIT_LATER_CARE_REVIEW};
+  /* A series of short breaks is reviewed within three months, and then every six: regulation 48 of
+   * the Care Planning, Placement and Case Review (England) Regulations 2010. */
+  guint skipped = (care->says & SAFEGUARD_CASE_SHORT_BREAKS) != 0 ? 1 : 0;
   Reviewed reviewed = {
       SAFEGUARD_CASE_DUTY_CARE_REVIEW,
       SAFEGUARD_CASE_CARE_REVIEW,
@@ -475,15 +509,14 @@ judge_care (SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
       care->strand,
       care->from,
       care->to,
-      limits,
-      G_N_ELEMENTS (limits),
+      limits + skipped,
+      G_N_ELEMENTS (limits) - skipped,
       FALSE,
+      (care->says & SAFEGUARD_CASE_LATEST) != 0,
   };
 
-  if (knows (judge, SAFEGUARD_CASE_KNOWS_CARE_REVIEWS))
-    judge_reviews (judge, &reviewed,
-                   (care->says & SAFEGUARD_CASE_LATEST) == 0
-                       && (judge->old_reviews || care->from >= judge->year->from));
+  if (knows_reviews (judge, care))
+    judge_reviews (judge, &reviewed, !reviewed.start_unknown && care->from >= judge->reviews_since);
   if (knows (judge, SAFEGUARD_CASE_KNOWS_EVERY_VISIT))
     judge_every_visit (judge, care);
   else if (care->to == 0 && (care->says & SAFEGUARD_CASE_VISITS_KNOWN) != 0)

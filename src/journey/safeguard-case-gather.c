@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-case-gather-private.h"
+
+#include "safeguard-case-overlaps-private.h"
 #include "safeguard-case-returns-private.h"
 
 static SafeguardCaseRow *
@@ -20,7 +22,7 @@ leave_out_later (GArray *rows, SafeguardDayNumber until)
 
       if (row.to > until)
         row.to = 0;
-      if (row.from != 0 && row.from <= until)
+      if (row.from != 0 ? row.from <= until : row.kind == SAFEGUARD_CASE_ASSESSMENT && row.to != 0)
         *row_at (rows, n++) = row;
     }
   g_array_set_size (rows, n);
@@ -31,9 +33,19 @@ leave_out_later (GArray *rows, SafeguardDayNumber until)
 static void
 append (GArray *rows, const SafeguardCaseRow *episode, SafeguardCaseKind kind, guint8 says)
 {
-  SafeguardCaseRow row = {episode->child, 0, (guint8)kind, says, episode->from, 0, 0};
+  guint8 short_breaks = episode->says & SAFEGUARD_CASE_SHORT_BREAKS;
+  SafeguardCaseRow row
+      = {episode->child, 0, (guint8)kind, says | short_breaks, episode->from, 0, 0};
 
   g_array_append_val (rows, row);
+}
+
+/* Short breaks are not the same care as what comes before or after them. */
+static gboolean
+begins_care (GArray *rows, int open, const SafeguardCaseRow *episode)
+{
+  return open < 0 || (episode->says & SAFEGUARD_CASE_BEGINS_CARE) != 0
+         || ((row_at (rows, (guint)open)->says ^ episode->says) & SAFEGUARD_CASE_SHORT_BREAKS) != 0;
 }
 
 /* Rows are in the order of their days. */
@@ -48,11 +60,14 @@ join_episodes (GArray *rows)
 
       if (episode.kind != SAFEGUARD_CASE_CARE_EPISODE)
         continue;
-      if (open < 0 || (episode.says & SAFEGUARD_CASE_BEGINS_CARE) != 0)
+      if (begins_care (rows, open, &episode))
         {
+          gboolean is_start = open >= 0 || (episode.says & SAFEGUARD_CASE_BEGINS_CARE) != 0;
+
+          if (open >= 0)
+            row_at (rows, (guint)open)->to = episode.from;
           /* Where the file begins in the middle, the first day of care is not known. */
-          append (rows, &episode, SAFEGUARD_CASE_CARE,
-                  (episode.says & SAFEGUARD_CASE_BEGINS_CARE) != 0 ? 0 : SAFEGUARD_CASE_LATEST);
+          append (rows, &episode, SAFEGUARD_CASE_CARE, is_start ? 0 : SAFEGUARD_CASE_LATEST);
           open = (int)rows->len - 1;
         }
       if ((episode.says & SAFEGUARD_CASE_MOVES) != 0)
@@ -160,9 +175,15 @@ safeguard_case_gather (GArray *rows, SafeguardDayNumber until)
   leave_out_later (rows, until);
   safeguard_case_join_returns (rows);
   g_array_sort (rows, compare_things);
+  safeguard_case_find_copies (rows);
+  safeguard_case_find_starts (rows);
+  g_array_sort (rows, compare_things);
+  merge_alike (rows);
   join_episodes (rows);
   g_array_sort (rows, compare_things);
   merge_alike (rows);
+  safeguard_case_join_overlaps (rows);
+  g_array_sort (rows, compare_things);
   number_referrals (rows);
   for (guint i = 0; i < rows->len; i++)
     {
@@ -171,5 +192,6 @@ safeguard_case_gather (GArray *rows, SafeguardDayNumber until)
       if (row->episode == 0 && follows_referral (row->kind))
         row->episode = find_referral (rows, row->from);
     }
+  safeguard_case_join_conferences (rows);
   g_array_sort (rows, compare_episodes);
 }

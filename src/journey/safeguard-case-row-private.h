@@ -24,9 +24,11 @@ typedef enum
 enum
 {
   SAFEGUARD_CASE_NO_FURTHER_ACTION = 1 << 0,
+  SAFEGUARD_CASE_SHORT_BREAKS = 1 << 0, /* of care and its episodes: an agreed series of them */
   SAFEGUARD_CASE_NOT_REQUIRED = 1 << 1, /* of an enquiry: no conference */
-  SAFEGUARD_CASE_LATEST = 1 << 2,       /* there may have been others before */
-  SAFEGUARD_CASE_BEGINS_CARE = 1 << 3,  /* of an episode of care */
+  /* There may have been others before, and of a referral or care it began by then. */
+  SAFEGUARD_CASE_LATEST = 1 << 2,
+  SAFEGUARD_CASE_BEGINS_CARE = 1 << 3, /* of an episode of care */
   /* Of a referral: its assessment has a place in the same row, and that is empty. */
   SAFEGUARD_CASE_NOT_ASSESSED = 1 << 3,
   SAFEGUARD_CASE_ENDS_CARE = 1 << 4,

@@ -47,10 +47,8 @@ owed_clear (gpointer data)
 static void
 append (SafeguardRecord *record, const char *type, const SafeguardMoment *moment)
 {
-  g_autofree char *when = moment->day != 0 ? safeguard_moment_to_iso (moment) : NULL;
-
-  if (when != NULL)
-    safeguard_record_append_event (record, type, when, NULL);
+  if (moment->day != 0)
+    safeguard_record_append_at (record, type, moment, NULL);
 }
 
 /* The rule for one round: what comes back is a clock each time. */
@@ -64,7 +62,9 @@ make_rule (const SafeguardTimescaleRule *rule, const Round *round)
       once->limit = once->stated = rule->repeats.every;
       once->at_latest.unit = SAFEGUARD_UNIT_NONE;
     }
-  once->repeats.kind = SAFEGUARD_REPEATS_NEVER;
+  /* A day of the year, or so many times in one, is the limit itself. */
+  if (once->repeats.kind == SAFEGUARD_REPEATS_EVERY)
+    once->repeats.kind = SAFEGUARD_REPEATS_NEVER;
   if (round->written != 0)
     once->limit = once->stated = (SafeguardLimit){SAFEGUARD_UNIT_DAY, round->written};
   /* Of what began on a day without a time, the last day is known though the hour is not. */
@@ -284,7 +284,8 @@ add_duties (Finder *self)
       .rules = self->journey->journeys->rules,
       .year = &year,
       .knows = held != 0 ? held : G_MAXUINT32,
-      .old_reviews = held == 0 || (held & SAFEGUARD_HELD_EARLIER_REVIEWS) != 0,
+      .reviews_since
+      = held == 0 || (held & SAFEGUARD_HELD_EARLIER_REVIEWS) != 0 ? 0 : self->journey->since,
       .rows = self->way->rows,
       .duties = self->duties,
       .judged = take_duties,
@@ -368,7 +369,7 @@ was_done_by_now (const Finder *self, const char *timescale, guint strand)
 static SafeguardDayNumber
 find_written_end (const Finder *self, const SafeguardTimescaleRule *rule, guint event)
 {
-  g_autofree char *until = NULL;
+  const char *until;
   SafeguardMoment moment;
   SafeguardDayNumber from = event_at (self, event)->at.day;
   gboolean extended = strcmp (rule->id, SAFEGUARD_TIMESCALE_ORDER_EXTENDED) == 0;
@@ -377,7 +378,7 @@ find_written_end (const Finder *self, const SafeguardTimescaleRule *rule, guint 
 
   if (!extended && strcmp (rule->id, SAFEGUARD_TIMESCALE_ORDER) != 0)
     return 0;
-  until = safeguard_event_find_particular (g_ptr_array_index (self->way->kept, event), "until");
+  until = safeguard_event_peek_particular (g_ptr_array_index (self->way->kept, event), "until");
   if (until == NULL || !safeguard_moment_parse (until, NULL, &moment, NULL) || moment.day < from
       || moment.day > from + most)
     return 0;

@@ -46,20 +46,13 @@ find_clock (const GArray *owed, guint strand)
   return found;
 }
 
-static SafeguardMoment
-get_latest_end (const SafeguardClock *clock)
-{
-  return clock->dates.due.has_time ? safeguard_moment_from_instant (clock->dates.due.instant)
-                                   : safeguard_moment_from_day (clock->dates.due.day);
-}
-
 /* No day while it lasts. What is recorded as its end after the latest one that the law allows came
  * too late to be that. */
 static SafeguardMoment
 find_end (const SafeguardStrand *strand, const SafeguardClock *clock)
 {
   if (clock != NULL && clock->state == SAFEGUARD_CLOCK_STATE_EXPIRED)
-    return get_latest_end (clock);
+    return safeguard_due_to_moment (&clock->dates.due);
   if (clock != NULL && clock->dates.met.day != 0)
     return clock->dates.met;
 
@@ -168,7 +161,8 @@ ends_at_unknown_hour (const SafeguardProtection *self)
 static char *
 say_end (const SafeguardProtection *self)
 {
-  SafeguardMoment end = self->ended.day != 0 ? self->ended : get_latest_end (self->clock);
+  SafeguardMoment end
+      = self->ended.day != 0 ? self->ended : safeguard_due_to_moment (&self->clock->dates.due);
   g_autofree char *when = safeguard_moment_to_text (&end);
   gboolean by_itself = self->clock != NULL && self->clock->state == SAFEGUARD_CLOCK_STATE_EXPIRED;
 
@@ -228,7 +222,7 @@ safeguard_protection_write (const SafeguardProtection *self,
   safeguard_json_add_text (builder, "name", safeguard_strand_kind_get_name (strand->kind));
   safeguard_json_add_day (builder, "from", strand->from);
   safeguard_json_add_text (builder, "ends_at_latest",
-                           self->clock != NULL ? self->clock->due_text : NULL);
+                           self->clock != NULL ? safeguard_clock_get_due_text (self->clock) : NULL);
   safeguard_json_add_text (builder, "ended", ended);
   safeguard_json_add_boolean (builder, "whereabouts_known", !self->lost);
   safeguard_json_end_object (builder);

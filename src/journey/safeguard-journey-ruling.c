@@ -7,6 +7,7 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-finding-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-limit-screen-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-stance-private.h"
@@ -250,7 +251,8 @@ safeguard_owed_is_at_once (const SafeguardOwed *owed)
 }
 
 /* The lower, the sooner: where harm is suspected nothing comes before talking about it, and while a
- * child is protected nothing before the enquiries. */
+ * child is protected nothing before the enquiries. Then comes what a child's safety asks for with
+ * no number of days, then the nearest day, and last what no day is set for. */
 static int
 rank (const SafeguardJourneyRuling *self, const SafeguardOwed *owed)
 {
@@ -262,22 +264,46 @@ rank (const SafeguardJourneyRuling *self, const SafeguardOwed *owed)
   if (lasts && is_of (owed, "section-47-enquiry"))
     return 1;
 
-  return owed->clock->dates.due.day != 0 ? 2 : 3;
+  if (safeguard_limit_is_now (owed->clock))
+    return 2;
+
+  return safeguard_limit_find_day (owed->clock) != 0 ? 3 : 4;
+}
+
+/* What is due on one day comes in the order of the policy. */
+static int
+compare_places (SafeguardTimescales *timescales, const char *one, const char *other)
+{
+  for (guint i = 0; i < safeguard_timescales_get_n (timescales); i++)
+    {
+      const char *id = safeguard_timescales_peek_nth (timescales, i)->id;
+
+      if (strcmp (id, one) == 0)
+        return strcmp (id, other) == 0 ? 0 : -1;
+      if (strcmp (id, other) == 0)
+        return 1;
+    }
+
+  return 0;
 }
 
 static int
-compare_next (gconstpointer a, gconstpointer b, gpointer self)
+compare_next (gconstpointer a, gconstpointer b, gpointer data)
 {
+  const SafeguardJourneyRuling *self = data;
   const SafeguardOwed *one = *(const SafeguardOwed *const *)a;
   const SafeguardOwed *other = *(const SafeguardOwed *const *)b;
   int order = rank (self, one) - rank (self, other);
 
+  SafeguardDayNumber day = safeguard_limit_find_day (one->clock);
+  SafeguardDayNumber other_day = safeguard_limit_find_day (other->clock);
+
   if (order != 0)
     return order;
 
-  return one->clock->dates.due.day < other->clock->dates.due.day
-             ? -1
-             : one->clock->dates.due.day > other->clock->dates.due.day;
+  return day != other_day ? (day < other_day ? -1 : 1)
+                          : compare_places (self->journeys->timescales, one->clock->rule->id,
+                                            other->clock->rule->id);
 }
 
 /* A power that ends by itself is nothing to be done by then. */
@@ -291,8 +317,9 @@ is_next (const SafeguardOwed *owed)
     case SAFEGUARD_CLOCK_STATE_RUNNING:
     case SAFEGUARD_CLOCK_STATE_OVERDUE:
     case SAFEGUARD_CLOCK_STATE_PAUSED:
-    case SAFEGUARD_CLOCK_STATE_UNDECIDED:
       return !owed->unknown;
+    /* Whether it was in time, nobody can say without the hour; that it was done is known. */
+    case SAFEGUARD_CLOCK_STATE_UNDECIDED:
     case SAFEGUARD_CLOCK_STATE_NOT_ASKED:
       return !owed->unknown && owed->clock->dates.met.day == 0;
     default:
@@ -361,8 +388,8 @@ write_owed (const SafeguardJourneyRuling *self, const SafeguardOwed *owed, Safeg
   safeguard_json_add_text (builder, "strand", strand != NULL ? strand->label : NULL);
   safeguard_json_add_text (builder, "holder", safeguard_clock_get_holder (clock));
   safeguard_json_add_day (builder, "from", clock->started.day);
-  safeguard_json_add_text (builder, "due", clock->due_text);
-  safeguard_json_add_text (builder, "done", clock->met_text);
+  safeguard_json_add_text (builder, "due", safeguard_clock_get_due_text (clock));
+  safeguard_json_add_text (builder, "done", safeguard_clock_get_met_text (clock));
   safeguard_json_add_text (builder, "left", clock->left);
   if (late > 0)
     safeguard_json_add_integer (builder, "days_late", late);

@@ -229,7 +229,7 @@ safeguard_journey_ruling_advise (const SafeguardJourneyRuling *self,
   g_autoptr (SafeguardSignAdvice) advice = safeguard_sign_advice_compile (
       self->journeys->layers, safeguard_facts_get_vocabulary (facts), log);
 
-  safeguard_sign_advice_give (advice, facts, contact, told, TRUE, out);
+  safeguard_sign_advice_give (advice, facts, NULL, NULL, contact, told, TRUE, out);
 }
 
 /* --- what is said of it */

@@ -71,6 +71,9 @@ typedef struct
 
 /* By an id or by what people call it; NULL if none is meant. */
 const SafeguardStepEntry *safeguard_step_find (const char *word);
+/* What people say of a step in the words of its names: "strat held today" as "strategy". (transfer
+ * full) */
+char *safeguard_step_reword (const char *said);
 /* By its id alone. */
 const SafeguardStepEntry *safeguard_step_find_id (const char *id);
 /* What people call it, "Referral"; NULL if it is none. */

@@ -1,7 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-journey-steps-private.h"
 
+#include "safeguard-index-private.h"
+
 #include <string.h>
+
+/* Nobody says more of a step. */
+#define MOST_LENGTH 80
 
 static const SafeguardStepEntry entries[] = {
     {"immediate-danger", SAFEGUARD_STEP_DANGER, "Immediate danger", {"immediate-risk"}},
@@ -60,6 +65,16 @@ static const SafeguardStepEntry entries[] = {
      SAFEGUARD_STEP_SIGN_OF_HARM,
      "The child went missing",
      {"goes-missing", "missing-from-care", "missing-from-home"}},
+    {"child-found-or-returned",
+     SAFEGUARD_STEP_OTHER,
+     "The child was found or came back",
+     {"child-back", "child-found", "child-returned", "came-back", "returned-home",
+      "found-by-police", "found-safe", "returned-from-missing", "returned-from-missing-episode",
+      "back-home"}},
+    {"return-home-interview-held",
+     SAFEGUARD_STEP_OTHER,
+     "Return home interview",
+     {"rhi", "rhi-completed", "return-interview", "independent-return-interview"}},
     {"seen-by-childrens-doctor", SAFEGUARD_STEP_OTHER, "Seen by a children's doctor", {NULL}},
     {"self-harm", SAFEGUARD_STEP_SIGN_OF_HARM, "Self-harm", {NULL}},
     {"suicidal", SAFEGUARD_STEP_SIGN_OF_HARM, "Talk of suicide", {"talk-of-suicide"}},
@@ -92,15 +107,18 @@ static const SafeguardStepEntry entries[] = {
      "Emergency protection order ended",
      {"epo-ended", "epo-discharged", "epo-expired", "emergency-protection-order-discharged"}},
 
-    {"contact-received", SAFEGUARD_STEP_CONTACT, "Contact", {"contact"}},
-    {"early-help-began", SAFEGUARD_STEP_EARLY_HELP, "Early help began", {"early-help"}},
+    {"contact-received", SAFEGUARD_STEP_CONTACT, "Contact", {"contact", "rang-the-front-door"}},
+    {"early-help-began",
+     SAFEGUARD_STEP_EARLY_HELP,
+     "Early help began",
+     {"early-help", "taf", "tac", "team-around-the-family", "team-around-the-child"}},
     {"early-help-ended", SAFEGUARD_STEP_EARLY_HELP_ENDED, "Early help ended", {NULL}},
 
     {"referral-received", SAFEGUARD_STEP_REFERRAL, "Referral", {"referral", "re-referral"}},
     {"referral-decided",
      SAFEGUARD_STEP_DECISION,
      "Decision on the referral",
-     {"decision", "referral-accepted"}},
+     {"decision", "referral-accepted", "referral-not-accepted", "threshold-decision"}},
     {"no-further-action", SAFEGUARD_STEP_NO_FURTHER_ACTION, "No further action", {"nfa"}},
     {"assessment-started",
      SAFEGUARD_STEP_ASSESSMENT_STARTED,
@@ -109,7 +127,8 @@ static const SafeguardStepEntry entries[] = {
     {"assessment-completed",
      SAFEGUARD_STEP_ASSESSMENT_COMPLETED,
      "Assessment",
-     {"assessment", "assessment-authorised", "single-assessment"}},
+     {"assessment", "assessment-authorised", "single-assessment", "cafa", "c-and-f",
+      "c-and-f-completed", "child-and-family-assessment", "social-work-assessment"}},
     {"child-in-need-plan-began",
      SAFEGUARD_STEP_NEED_PLAN,
      "Child in need plan",
@@ -126,15 +145,15 @@ static const SafeguardStepEntry entries[] = {
     {"strategy-discussion",
      SAFEGUARD_STEP_ENQUIRY,
      "Strategy discussion",
-     {"strategy-meeting", "strat-meeting", "strategy-discussion-held"}},
+     {"strategy-meeting", "strategy"}},
     {"section-47-enquiry-started",
      SAFEGUARD_STEP_ENQUIRY,
      "The section 47 enquiry began",
-     {"section-47-enquiry", "s47", "section-47-enquiry-began"}},
+     {"section-47-enquiry", "s47", "section-47-enquiry-began", "section-47-began"}},
     {"section-47-enquiry-completed",
      SAFEGUARD_STEP_ENQUIRY_COMPLETED,
      "Section 47 enquiry",
-     {"section-47-enquiry-ended"}},
+     {"section-47-enquiry-ended", "section-47-completed", "section-47-ended"}},
     {"conference-not-required",
      SAFEGUARD_STEP_CONFERENCE_NOT_REQUIRED,
      "No conference is required",
@@ -146,7 +165,7 @@ static const SafeguardStepEntry entries[] = {
     {"initial-conference-held",
      SAFEGUARD_STEP_CONFERENCE,
      "Initial child protection conference",
-     {"icpc", "initial-conference", "initial-child-protection-conference",
+     {"icpc", "icpcc", "initial-conference", "initial-child-protection-conference",
       "transfer-in-conference"}},
     {"no-child-protection-plan",
      SAFEGUARD_STEP_NO_PLAN,
@@ -156,7 +175,10 @@ static const SafeguardStepEntry entries[] = {
      SAFEGUARD_STEP_PLAN,
      "Child protection plan",
      {"child-protection-plan", "cp-plan", "plan-began"}},
-    {"core-group-held", SAFEGUARD_STEP_CORE_GROUP, "Core group", {"core-group"}},
+    {"core-group-held",
+     SAFEGUARD_STEP_CORE_GROUP,
+     "Core group",
+     {"core-group", "cg", "first-core-group"}},
     {"review-conference-held",
      SAFEGUARD_STEP_PLAN_REVIEW,
      "Review conference",
@@ -216,7 +238,8 @@ static const SafeguardStepEntry entries[] = {
      SAFEGUARD_STEP_MOVED_OUT,
      "Moved to another area",
      {"transfer-out", "moved-out", "moved-away", "left-the-area", "moved-out-of-area",
-      "moved-to-another-council", "moved-to-another-local-authority"}},
+      "moved-to-another-council", "moved-to-another-local-authority",
+      "transferred-to-another-council", "transferred-to-another-local-authority"}},
     {"other-area-told",
      SAFEGUARD_STEP_TOLD_ELSEWHERE,
      "The other area was told of the move",
@@ -239,6 +262,7 @@ make_names (void)
 
   for (guint i = 0; i < G_N_ELEMENTS (entries); i++)
     {
+      safeguard_names_add (names, entries[i].id, NULL);
       safeguard_names_add (names, entries[i].id, entries[i].name);
       for (guint j = 0; j < G_N_ELEMENTS (entries[i].also) && entries[i].also[j] != NULL; j++)
         safeguard_names_add (names, entries[i].id, entries[i].also[j]);
@@ -261,11 +285,11 @@ safeguard_step_peek_names (void)
 const SafeguardStepEntry *
 safeguard_step_find_id (const char *id)
 {
-  for (guint i = 0; i < G_N_ELEMENTS (entries); i++)
-    if (strcmp (entries[i].id, id) == 0)
-      return &entries[i];
+  static gsize index;
+  int place
+      = safeguard_index_find_in (&index, entries, sizeof entries[0], G_N_ELEMENTS (entries), id);
 
-  return NULL;
+  return place != SAFEGUARD_NOWHERE ? &entries[place] : NULL;
 }
 
 const char *
@@ -321,12 +345,16 @@ const SafeguardStepEntry *
 safeguard_step_find (const char *word)
 {
   const SafeguardStepEntry *entry = find_written (word);
-  const char *id = NULL;
+  const char *id
+      = entry == NULL ? safeguard_names_understand (safeguard_step_peek_names (), word) : NULL;
 
-  if (entry == NULL)
-    id = safeguard_names_understand (safeguard_step_peek_names (), word);
+  if (entry != NULL || id != NULL || strlen (word) > MOST_LENGTH)
+    return id != NULL ? safeguard_step_find_id (id) : entry;
 
-  return id != NULL ? safeguard_step_find_id (id) : entry;
+  g_autofree char *reworded = safeguard_step_reword (word);
+  g_autofree char *meant = safeguard_names_resolve (safeguard_step_peek_names (), reworded);
+
+  return meant != NULL ? safeguard_step_find_id (meant) : NULL;
 }
 
 const char *const *

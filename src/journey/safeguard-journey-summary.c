@@ -45,25 +45,6 @@ find_owed (const Screen *screen, const char *timescale)
   return NULL;
 }
 
-/* What is the first part of something larger, which is owed too, leaves the headline to that,
- * unless it is late. */
-static const SafeguardOwed *
-find_first (const Screen *screen)
-{
-  const SafeguardOwed *first = owed_at (screen, 0);
-
-  for (guint i = 1; i < screen->next->len && !safeguard_limit_is_late (first->clock); i++)
-    {
-      const SafeguardNode *after
-          = safeguard_timescale_rule_find_screen (owed_at (screen, i)->clock->rule, "after");
-
-      if (after != NULL && g_strcmp0 (after->text, first->clock->rule->id) == 0)
-        return owed_at (screen, i);
-    }
-
-  return first;
-}
-
 static void
 add_first_part (const Screen *screen, const SafeguardTimescaleRule *rule)
 {
@@ -74,6 +55,24 @@ add_first_part (const Screen *screen, const SafeguardTimescaleRule *rule)
     return;
   safeguard_limit_screen_add_steps (&screen->limits, part->clock->rule, part->clock);
   g_ptr_array_remove (screen->next, (gpointer)part);
+}
+
+/* Of what begins with @rule, the whole of it is told. */
+static void
+add_rest (const Screen *screen, const SafeguardTimescaleRule *rule)
+{
+  for (guint i = 0; i < screen->next->len; i++)
+    {
+      const SafeguardOwed *owed = owed_at (screen, i);
+      const SafeguardNode *after
+          = safeguard_timescale_rule_find_screen (owed->clock->rule, "after");
+
+      if (after == NULL || g_strcmp0 (after->text, rule->id) != 0)
+        continue;
+      safeguard_limit_screen_add_steps (&screen->limits, owed->clock->rule, owed->clock);
+      g_ptr_array_remove (screen->next, (gpointer)owed);
+      return;
+    }
 }
 
 static void
@@ -336,23 +335,26 @@ tell_acts (const Screen *screen, guint from, guint to)
     }
 }
 
-/* Returns the clock that has the headline. */
+/* What comes first. Returns its clock. */
 static SafeguardClock *
 tell_owed (const Screen *screen)
 {
-  const SafeguardOwed *first = find_first (screen);
+  const SafeguardOwed *first = owed_at (screen, 0);
   SafeguardClock *clock = first->clock;
+
+  g_ptr_array_remove (screen->next, (gpointer)first);
+  if (safeguard_limit_screen_tell_undated (&screen->limits, clock))
+    return clock;
+
   g_autofree char *by = safeguard_limit_screen_say_by (&screen->limits, clock);
 
-  screen->out->urgency = safeguard_owed_is_at_once (first) ? SAFEGUARD_URGENCY_NOW
-                         : safeguard_limit_is_late (clock) || clock->dates.due.day == 0
-                                 || clock->dates.due.day == screen->limits.at->day
-                             ? SAFEGUARD_URGENCY_TODAY
-                             : SAFEGUARD_URGENCY_BY;
-  g_ptr_array_remove (screen->next, (gpointer)first);
+  screen->out->urgency = safeguard_owed_is_at_once (first)
+                             ? SAFEGUARD_URGENCY_NOW
+                             : safeguard_limit_screen_rate (&screen->limits, clock);
   safeguard_limit_screen_tell (&screen->limits, clock->rule, clock, by);
-  add_first_part (screen, clock->rule);
   safeguard_limit_screen_add_steps (&screen->limits, clock->rule, clock);
+  if (!safeguard_limit_is_late (clock))
+    add_rest (screen, clock->rule);
 
   return clock;
 }
@@ -438,14 +440,15 @@ safeguard_journey_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPar
       &ruling->at);
   const char *when = safeguard_at_once_say_when (&ruling->at);
   gboolean discussed = FALSE;
-  const Screen screen = {.self = self,
-                         .out = out,
-                         .limits = {out, self->journeys->layers,
-                                    safeguard_timescales_peek_calendar (self->journeys->timescales),
-                                    &ruling->at, ring, when, safeguard_step_name_event},
-                         .when = when,
-                         .next = next,
-                         .discussed = &discussed};
+  const Screen screen
+      = {.self = self,
+         .out = out,
+         .limits = {out, self->journeys->layers,
+                    safeguard_timescales_peek_calendar (self->journeys->timescales), &ruling->at,
+                    ring, when, safeguard_step_name_event, self->journeys->timescales},
+         .when = when,
+         .next = next,
+         .discussed = &discussed};
 
   fill_screen (&screen);
 }

@@ -185,6 +185,7 @@ means (const SafeguardWayEvent *event, char **types)
 
       if (strcmp (types[i], event->type) == 0 || strcmp (types[i], event->said) == 0
           || (entry != NULL && entry->step != SAFEGUARD_STEP_SIGN_OF_HARM
+              && entry->step != SAFEGUARD_STEP_OTHER
               && (entry->step == event->step
                   || (entry->step == SAFEGUARD_STEP_DECISION
                       && event->step == SAFEGUARD_STEP_NO_FURTHER_ACTION))))

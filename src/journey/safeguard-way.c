@@ -559,11 +559,11 @@ typedef struct
 static gboolean
 happen (SafeguardWay *way, const Waiting *waiting, SafeguardHarmWatch *harm)
 {
-  g_autofree char *label = safeguard_event_find_particular (waiting->event, "strand");
-  g_autofree char *under = safeguard_event_find_particular (waiting->event, "under");
-  g_autofree char *plan = safeguard_event_find_particular (waiting->event, "plan");
-  g_autofree char *latest = safeguard_event_find_particular (waiting->event, "latest");
-  g_autofree char *about = safeguard_event_find_particular (waiting->event, "about");
+  const char *label = safeguard_event_peek_particular (waiting->event, "strand");
+  const char *under = safeguard_event_peek_particular (waiting->event, "under");
+  const char *plan = safeguard_event_peek_particular (waiting->event, "plan");
+  const char *latest = safeguard_event_peek_particular (waiting->event, "latest");
+  const char *about = safeguard_event_peek_particular (waiting->event, "about");
   SafeguardHappening happening = {
       way,
       waiting->entry,

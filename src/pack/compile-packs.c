@@ -4,10 +4,10 @@
 #include "safeguard-digest-private.h"
 #include "safeguard-document-image-private.h"
 
-/* Usage: compile-packs IMAGES PACK...
+/* Usage: compile-packs IMAGES FILE...
  *
- * Reads each pack that comes with the library, once, when the library is built, and writes what was
- * read: a map from the names of the files to their images. */
+ * Reads each pack that comes with the library, and the list of authorities, once, when the library
+ * is built, and writes what was read: a map from the names of the files to their images. */
 
 static GVariant *
 compile (const char *path, GError **error)
@@ -53,7 +53,7 @@ main (int argc, char **argv)
 
   if (argc < 3)
     {
-      fprintf (stderr, "Usage: %s IMAGES PACK...\n", argv[0]);
+      fprintf (stderr, "Usage: %s IMAGES FILE...\n", argv[0]);
       return 2;
     }
   if (compile_all (argv + 2, argv[1], &error))

@@ -11,6 +11,8 @@ struct _SafeguardDocument
   GStringChunk *texts; /* what was kept one by one; NULL: nothing */
   char *written;       /* the texts of what was read as JSON; else NULL */
   GPtrArray *blocks;   /* of the nodes behind the first few, which never move once made; or NULL */
+  SafeguardNode *free; /* the next node of the last block, ... */
+  guint n_free;        /* ... and how many it has left */
   guint n_nodes;
   gboolean is_record;   /* of what happened, rather than of rules */
   gboolean is_request;  /* and its own plain values say what is asked of records */

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include <openssl/evp.h>
 #include <safeguard/safeguard.h>
 
 /* An Ed25519 signature, whoever made it. */
 #define SAFEGUARD_SIGNATURE_BYTES 64
 
-typedef EVP_PKEY SafeguardKey;
+/* An EVP_PKEY: who includes this needs no header of OpenSSL. */
+typedef struct evp_pkey_st SafeguardKey;
 
 /* A public key as PEM or as its 32 bytes. NULL with SAFEGUARD_ERROR_UNUSABLE_KEY. */
 SafeguardKey *safeguard_key_read_public (const char *path, GError **error);
@@ -15,6 +15,8 @@ SafeguardKey *safeguard_key_read_public (const char *path, GError **error);
 SafeguardKey *safeguard_key_read_private (const char *path, GError **error);
 /* "sha256:..." over the public key in DER form; (transfer full). */
 char *safeguard_key_get_fingerprint (SafeguardKey *key);
+
+void safeguard_key_free (SafeguardKey *key);
 
 /* *@good is whether @signature is the key's over @text, which stands in @path. FALSE with
  * UNUSABLE_KEY if OpenSSL cannot check it, which says nothing of the signature. */

@@ -131,6 +131,12 @@ safeguard_key_get_fingerprint (SafeguardKey *key)
   return hex != NULL ? g_strconcat ("sha256:", hex, NULL) : NULL;
 }
 
+void
+safeguard_key_free (SafeguardKey *key)
+{
+  EVP_PKEY_free (key);
+}
+
 gboolean
 safeguard_key_verify (SafeguardKey *key,
                       const char *path,

@@ -69,6 +69,20 @@ SafeguardPack *safeguard_layers_find_unchecked (const SafeguardLayers *self,
  * layer that has it; a rule with `off:` is left out. (transfer full): GArray of SafeguardRule. */
 GArray *
 safeguard_layers_collect (const SafeguardLayers *self, const char *section, SafeguardIssueLog *log);
+/* What is read of the layers once for every ruling, on whatever day. */
+typedef enum
+{
+  SAFEGUARD_KEPT_GAPS,
+  SAFEGUARD_KEPT_CONTACTS,
+  SAFEGUARD_KEPT_N,
+} SafeguardKept;
+
+/* Keeps what a higher floor read with the layers, which free it with @clear: the first that is
+ * given stays. NULL asks for it. Borrowed. */
+gconstpointer safeguard_layers_keep (const SafeguardLayers *self,
+                                     SafeguardKept what,
+                                     gpointer read,
+                                     GDestroyNotify clear);
 /* A section that is not a set of rules: from the highest layer that has it. NULL if none does. */
 const SafeguardNode *
 safeguard_layers_get (const SafeguardLayers *self, const char *section, SafeguardPack **pack);

@@ -31,6 +31,9 @@ struct _SafeguardLayers
   GPtrArray *resolved;    /* the packs as they were found, before anything was decided in them */
   GPtrArray *ended;       /* those of them that had run out; NULL: none */
   SafeguardLayers *whole; /* whose packs these are, on another day; NULL: their own */
+  /* For every ruling, once somebody asked. */
+  gpointer kept[SAFEGUARD_KEPT_N];
+  GDestroyNotify free_kept[SAFEGUARD_KEPT_N];
 };
 
 static char *
@@ -47,6 +50,12 @@ digest_of (GPtrArray *packs)
     }
 
   return g_strconcat ("sha256:", g_checksum_get_string (checksum), NULL);
+}
+
+static gpointer
+copy_pack (gconstpointer pack, gpointer data)
+{
+  return safeguard_pack_ref ((gpointer)pack);
 }
 
 SafeguardLayers *
@@ -75,7 +84,7 @@ safeguard_layers_new (const char *area,
     }
   self->missing = g_strdupv ((char **)missing);
   self->digest = digest_of (packs);
-  self->resolved = g_ptr_array_copy (self->packs, (GCopyFunc)safeguard_pack_ref, NULL);
+  self->resolved = g_ptr_array_copy (self->packs, copy_pack, NULL);
 
   return self;
 }
@@ -155,6 +164,8 @@ safeguard_layers_unref (SafeguardLayers *self)
   g_clear_object (&self->decisions);
   g_clear_pointer (&self->replaced, g_ptr_array_unref);
   g_clear_pointer (&self->switched_off, g_array_unref);
+  for (guint i = 0; i < SAFEGUARD_KEPT_N; i++)
+    g_clear_pointer (&self->kept[i], self->free_kept[i]);
   g_free (self);
 }
 
@@ -357,6 +368,31 @@ safeguard_layers_collect (const SafeguardLayers *self, const char *section, Safe
   drop_switched_off (rules);
 
   return rules;
+}
+
+gconstpointer
+safeguard_layers_keep (const SafeguardLayers *self,
+                       SafeguardKept what,
+                       gpointer read,
+                       GDestroyNotify clear)
+{
+  G_LOCK_DEFINE_STATIC (keeping);
+  SafeguardLayers *whole = self->whole != NULL ? self->whole : (SafeguardLayers *)self;
+
+  if (read == NULL)
+    return g_atomic_pointer_get (&whole->kept[what]);
+
+  G_LOCK (keeping);
+  if (whole->kept[what] == NULL)
+    {
+      whole->free_kept[what] = clear;
+      g_atomic_pointer_set (&whole->kept[what], read);
+    }
+  else
+    clear (read);
+  G_UNLOCK (keeping);
+
+  return whole->kept[what];
 }
 
 const SafeguardNode *

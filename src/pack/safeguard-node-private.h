@@ -145,6 +145,12 @@ gboolean safeguard_node_refuse_keys (const SafeguardNode *map,
                                      const char *const *known,
                                      SafeguardIssueLog *log);
 const char *safeguard_node_as_text (const SafeguardNode *node, SafeguardIssueLog *log);
+/* A text on which nothing rests is looked up where the source says it, and not copied: complained
+ * of when its rule is read, and NULL if there is none when somebody is told of it. */
+void safeguard_node_check_texts (const SafeguardNode *map,
+                                 const char *const *keys,
+                                 SafeguardIssueLog *log);
+const char *safeguard_node_say (const SafeguardNode *map, const char *key);
 /* What people and programs write for yes and no where nothing else can be meant: "Y", "on",
  * "False"; 1 or 0, and -1 for any other word. */
 int safeguard_word_to_answer (const char *text);

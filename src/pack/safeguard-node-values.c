@@ -143,6 +143,21 @@ safeguard_node_as_text (const SafeguardNode *node, SafeguardIssueLog *log)
   return NULL;
 }
 
+void
+safeguard_node_check_texts (const SafeguardNode *map,
+                            const char *const *keys,
+                            SafeguardIssueLog *log)
+{
+  for (guint i = 0; keys[i] != NULL; i++)
+    safeguard_node_as_text (safeguard_node_get (map, keys[i]), log);
+}
+
+const char *
+safeguard_node_say (const SafeguardNode *map, const char *key)
+{
+  return safeguard_node_as_text (safeguard_node_get (map, key), NULL);
+}
+
 const char *
 safeguard_node_as_id (const SafeguardNode *node, SafeguardIssueLog *log)
 {

@@ -4,7 +4,8 @@
 
 #include <string.h>
 
-#define BLOCK_NODES 256
+/* Of nodes that are made at once: a large document asks for many, and most are small. */
+#define MOST_NODES 256
 /* With the document itself: an event has a handful, and there are many thousand events. */
 #define FIRST_NODES 8
 
@@ -50,11 +51,16 @@ safeguard_document_add_node (SafeguardDocument *self)
   g_assert (self->image == NULL);
   if (n < FIRST_NODES)
     node = &self->nodes[n];
-  else if ((n - FIRST_NODES) % BLOCK_NODES == 0)
-    node = add_block (self, g_new0 (SafeguardNode, BLOCK_NODES));
   else
-    node = (SafeguardNode *)g_ptr_array_index (self->blocks, self->blocks->len - 1)
-           + (n - FIRST_NODES) % BLOCK_NODES;
+    {
+      if (self->n_free == 0)
+        {
+          self->n_free = MIN (4 * n, MOST_NODES);
+          self->free = add_block (self, g_new0 (SafeguardNode, self->n_free));
+        }
+      self->n_free--;
+      node = self->free++;
+    }
   node->document = self;
 
   return node;
@@ -262,6 +268,10 @@ complain (const SafeguardNode *node,
           const char *nearest,
           const char *message)
 {
+  /* Without a log it was told where the same was read with one. */
+  if (log == NULL)
+    return;
+
   /* A path costs a walk along its lists; a full log has no use for it. */
   g_autofree char *path = NULL;
   g_autofree char *discreet

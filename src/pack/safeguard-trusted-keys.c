@@ -49,7 +49,7 @@ safeguard_trusted_keys_class_init (SafeguardTrustedKeysClass *klass)
 static void
 safeguard_trusted_keys_init (SafeguardTrustedKeys *self)
 {
-  self->keys = g_ptr_array_new_with_free_func ((GDestroyNotify)EVP_PKEY_free);
+  self->keys = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_key_free);
 }
 
 /**
@@ -275,7 +275,7 @@ safeguard_sign_file (const char *path, const char *key, GError **error)
   g_autoptr (GBytes) signature = safeguard_key_sign (signer, key, text, error);
   if (signature != NULL && write_signature (path, signature, error))
     fingerprint = safeguard_key_get_fingerprint (signer);
-  EVP_PKEY_free (signer);
+  safeguard_key_free (signer);
 
   return fingerprint;
 }

@@ -836,7 +836,7 @@ timescales:
     cite: {document: arrangements, section: section 6.2}
   training-themes-update:
     name: Update on key themes of training for the Quality Assurance and Scrutiny Group
-    limit: 1 year
+    limit: none
     starts: not-stated
     met-by: training-themes-reported
     holder: training-and-development-officer
@@ -851,7 +851,7 @@ timescales:
         cite: {document: arrangements, section: section 6.2}
   partnership-update:
     name: Update with key messages from the partnership
-    limit: 2 months
+    limit: none
     starts: not-stated
     met-by: partnership-update-sent
     holder: business-manager
@@ -1107,6 +1107,22 @@ reviews:
       - {document: arrangements, section: section 4.5}
       - {document: arrangements, section: section 8}
     stages:
+      - id: awareness
+        name: Somebody is aware of an incident
+        do: decide whether the incident meets the criteria; if it does, notify the Panel
+        holder: local-authority
+        leads-to: [case-review-form, notification, rapid-review, learning-review]
+        clocks: [notify-panel]
+        cite:
+          - {document: children-act-2004, section: section 16C(1)}
+          - {document: arrangements, section: section 8}
+      - id: case-review-form
+        name: The Business Manager has a Case Review Notification form
+        do: co-ordinate a teleconference between the safeguarding partners
+        holder: business-manager
+        leads-to: [notification, rapid-review, learning-review]
+        clocks: [notify-panel]
+        cite: {document: arrangements, section: section 8}
       - id: rapid-review
         name: Rapid review
         do: "gather the facts, settle what keeps children safe now, look at what could be better, decide what follows, and send it to the Panel"
@@ -1149,33 +1165,34 @@ reviews:
     acts:
       # What comes before the notification.
       case-review-form-submitted:
-        stage: awareness
         name: A partner submits a Case Review Notification form to the Business Manager
+        enters: case-review-form
         repeats: true
         note: any partner can say that a case may meet the criteria
         cite: {document: arrangements, section: section 8}
       teleconference-held:
-        stage: [awareness, notification]
+        stage: [awareness, case-review-form, notification]
         name: The safeguarding partners confer by teleconference
+        do: have the partners decide whether the incident is notified
         expects: [case-review-form-submitted]
         note: the Business Manager co-ordinates it
         cite: {document: arrangements, section: section 8}
       partners-for-notifying:
-        stage: [awareness, notification]
+        stage: [awareness, case-review-form, notification]
         name: A partner is for notifying
         by: [local-authority, health, police, director-of-childrens-services, director-of-quality-and-patient-experience, detective-superintendent]
         repeats: true
         note: the Director of Children's Services may notify alone, and notifies if the other two want it
         cite: {document: arrangements, section: section 8}
       partners-against-notifying:
-        stage: [awareness, notification]
+        stage: [awareness, case-review-form, notification]
         name: A partner is against notifying
         by: [local-authority, health, police, director-of-childrens-services, director-of-quality-and-patient-experience, detective-superintendent]
         repeats: true
         note: the Director of Children's Services may notify alone, and notifies if the other two want it
         cite: {document: arrangements, section: section 8}
       notification-sent:
-        stage: [awareness, notification]
+        stage: [awareness, case-review-form, notification]
         name: The Panel is notified
         by: [local-authority, director-of-childrens-services]
         enters: rapid-review
@@ -1337,6 +1354,8 @@ escalation:
           name: The three safeguarding partners determine the resolution
           do: determine how the disagreement is resolved
           holder: safeguarding-partners
+          # What all three disagree on is theirs to determine; it may go up later.
+          first-when: {all: [partners-only, {parties: {at-least: 3}}]}
           leads-to: [chief-officers]
           clocks: [dispute-resolution]
           note: where necessary; they have primacy
@@ -1350,7 +1369,6 @@ escalation:
             - {id: accountable-officer, until: 2022-06-30}
             - {id: accountable-officer, from: 2022-07-01, gap: officers-of-the-ccg}
           when: {any: [partners-split, partners-only]}
-          first-when: {all: [partners-only, {parties: {at-least: 3}}]}
           clocks: [dispute-resolution]
           gap: no-police-officer-named
           note: where the safeguarding partners disagree among themselves it may have to go here
@@ -1384,6 +1402,8 @@ governance:
   bodies:
     partnership:
       name: the Safeguarding Children Partnership
+      members: no meeting in itself; it stands for all that is done together, the meetings of its groups among it
+      no-meeting: true
       kind: partnership
       quorum: {gap: quorum}
       gap: partnership-is-no-meeting
@@ -1677,6 +1697,61 @@ governance:
       agency: probation
       gap: classes-of-seats-in-the-groups
       cite: {document: arrangements, section: section 3.4}
+    # The safeguarding partners are in every group.
+    exploitation-local-authority:
+      name: a representative of the council, at the level that fits
+      body: exploitation
+      agency: local-authority
+      gap: classes-of-seats-in-the-groups
+      cite: {document: arrangements, section: section 3.1}
+    exploitation-health:
+      name: a representative of the clinical commissioning groups, at the level that fits
+      body: exploitation
+      agency: health
+      gap: classes-of-seats-in-the-groups
+      cite: {document: arrangements, section: section 3.1}
+    exploitation-police:
+      name: a representative of Cheshire Police, at the level that fits
+      body: exploitation
+      agency: police
+      gap: classes-of-seats-in-the-groups
+      cite: {document: arrangements, section: section 3.1}
+    practice-improvement-local-authority:
+      name: a representative of the council, at the level that fits
+      body: practice-improvement
+      agency: local-authority
+      gap: classes-of-seats-in-the-groups
+      cite: {document: arrangements, section: section 3.1}
+    practice-improvement-health:
+      name: a representative of the clinical commissioning groups, at the level that fits
+      body: practice-improvement
+      agency: health
+      gap: classes-of-seats-in-the-groups
+      cite: {document: arrangements, section: section 3.1}
+    practice-improvement-police:
+      name: a representative of Cheshire Police, at the level that fits
+      body: practice-improvement
+      agency: police
+      gap: classes-of-seats-in-the-groups
+      cite: {document: arrangements, section: section 3.1}
+    hub-local-authority:
+      name: a representative of the council, at the level that fits
+      body: training-and-development
+      agency: local-authority
+      gap: classes-of-seats-in-the-groups
+      cite: {document: arrangements, section: section 3.1}
+    hub-health:
+      name: a representative of the clinical commissioning groups, at the level that fits
+      body: training-and-development
+      agency: health
+      gap: classes-of-seats-in-the-groups
+      cite: {document: arrangements, section: section 3.1}
+    hub-police:
+      name: a representative of Cheshire Police, at the level that fits
+      body: training-and-development
+      agency: police
+      gap: classes-of-seats-in-the-groups
+      cite: {document: arrangements, section: section 3.1}
     exploitation-youth-justice:
       name: the Youth Justice Service
       body: exploitation
@@ -1934,8 +2009,15 @@ governance:
       body: quality-assurance
       act: oversee
       matter: action-plan
-      note: it also tests what the plan achieves
+      note: for a practice review, where it also tests what the plan achieves; for a task and finish group, together with the Practice Improvement Group
       cite: {document: arrangements, section: section 4.3}
+    - id: practice-improvement-oversees-action-plan
+      body: practice-improvement
+      act: oversee
+      matter: action-plan
+      with: quality-assurance
+      note: for a task and finish group
+      cite: {document: arrangements, section: section 4.8}
     - id: quality-assurance-develops-framework
       body: quality-assurance
       act: develop
@@ -1963,7 +2045,7 @@ governance:
       body: quality-assurance
       act: oversee
       matter: section-157-audit
-      note: "printed as 157 and 157; elsewhere 157/175"
+      # Printed as 157 and 157; elsewhere 157/175.
       cite:
         - {document: arrangements, section: section 4.3}
         - {document: arrangements, section: section 6.1}
@@ -1971,7 +2053,7 @@ governance:
       body: quality-assurance
       act: oversee
       matter: section-175-audit
-      note: "printed as 157 and 157; elsewhere 157/175"
+      # Printed as 157 and 157; elsewhere 157/175.
       cite:
         - {document: arrangements, section: section 4.3}
         - {document: arrangements, section: section 6.1}
@@ -2388,28 +2470,34 @@ governance:
     active-partner:
       name: "Is an active and effective partner, through the groups and by passing information on"
       set: members
+      of: [partners, relevant-agencies]
       cite: {document: arrangements, section: section 3.4}
-    contributes: {name: Contributes resources, set: members, cite: {document: arrangements, section: section 3.4}}
+    contributes: {name: Contributes resources, set: members, of: [partners, relevant-agencies], cite: {document: arrangements, section: section 3.4}}
     management-information:
       name: Supplies management information and takes part in quality assurance
       set: members
+      of: [partners, relevant-agencies]
       cite: {document: arrangements, section: section 3.4}
-    shares-information: {name: Shares information to keep children safe, set: members, cite: {document: arrangements, section: section 3.4}}
+    shares-information: {name: Shares information to keep children safe, set: members, of: [partners, relevant-agencies], cite: {document: arrangements, section: section 3.4}}
     supports-staff-to-take-part:
       name: Finds staff for the partnership's activities and supports them
       set: members
+      of: [partners, relevant-agencies]
       cite: {document: arrangements, section: section 3.4}
     disseminates-policies:
       name: Sees to it that policies and procedures are known and followed in the organisation
       set: members
+      of: [partners, relevant-agencies]
       cite: {document: arrangements, section: section 3.4}
     represents-the-partnership:
       name: Speaks for the partnership within the organisation
       set: members
+      of: [partners, relevant-agencies]
       cite: {document: arrangements, section: section 3.4}
     reports-difficulties:
       name: "Reports difficulties, risks and changes of structure or resources to the Executive"
       set: members
+      of: [partners, relevant-agencies]
       cite: {document: arrangements, section: section 3.4}
 
   # What has no day, and decides nothing.

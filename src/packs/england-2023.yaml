@@ -52,6 +52,18 @@ sources:
   child-death-guidance:
     title: Child death review guidance
     note: read in agreeing public pages, not in its full wording
+  fgm-act-2003:
+    title: Female Genital Mutilation Act 2003
+    law: true
+    url: https://www.legislation.gov.uk/ukpga/2003/31
+  fgm-procedure:
+    title: "Mandatory reporting of female genital mutilation: procedural information (2015, updated 2020)"
+    by: Home Office
+    url: https://www.gov.uk/government/publications/mandatory-reporting-of-female-genital-mutilation-procedural-information
+    note: its beginning was read
+  health-of-looked-after-children:
+    title: Promoting the health and well-being of looked-after children (2015)
+    note: read as councils and health services quote it
 status:
   reading: the project's own reading of statutes, regulations and agreeing public pages
 
@@ -254,7 +266,8 @@ timescales:
   notify-panel:
     name: Notification of a serious incident
     also: [5-day-notification, five-day-notification, serious-incident-notification,
-           incident-notification, sin, notification-to-the-panel, panel-notification]
+           incident-notification, sin, notification-to-the-panel, panel-notification,
+           serious-incident]
     limit: 5 working days
     starts: authority-aware
     met-by: notification-sent
@@ -310,7 +323,8 @@ timescales:
     cite: {document: working-together}
   notify-looked-after-death:
     name: Notification of the death of a looked-after child
-    also: [sos, ofsted-notification, notification-to-ofsted, lac-death, cla-death]
+    also: [sos, ofsted-notification, notification-to-ofsted, lac-death, cla-death, death-in-care,
+           death-of-a-child-in-care, death-of-a-looked-after-child]
     limit: 5 working days
     starts: authority-aware
     met-by: secretary-of-state-and-ofsted-notified
@@ -327,7 +341,8 @@ timescales:
     cite: {document: working-together, section: chapter 5}
   referral-decision:
     name: Decision on a referral
-    also: [referral, contact, mash-decision, decision-on-a-referral]
+    also: [referral, contact, mash-decision, decision-on-a-referral, referral-response,
+           referral-outcome, mash-referral, response-to-a-referral]
     limit: 1 working day
     starts: referral-received
     met-by: referral-decided
@@ -496,7 +511,9 @@ timescales:
   return-home-interview:
     name: Return home interview
     also: [rhi, return-interview, missing-interview, missing-from-home-interview,
-           missing-person-interview, independent-return-interview]
+           missing-person-interview, independent-return-interview, missing-child-interview,
+           missing-from-care-interview, runaway-interview, return-home,
+           return-from-missing-interview, independent-return-home-interview]
     limit: 72 hours
     starts: child-found-or-returned
     met-by: return-home-interview-held
@@ -505,7 +522,9 @@ timescales:
   lado-informed:
     name: Designated officer told of an allegation
     also: [lado, lado-referral, lado-notification, allegation, allegation-against-staff,
-           managing-allegations, designated-officer]
+           managing-allegations, designated-officer, allegation-against-a-teacher,
+           allegation-about-a-teacher, allegation-about-staff, allegation-against-a-professional,
+           staff-allegation, position-of-trust]
     limit: 1 working day
     starts: allegation-known
     met-by: designated-officer-informed
@@ -515,7 +534,8 @@ timescales:
     cite: {document: working-together}
   private-fostering-visit:
     name: Visit to a privately fostered child
-    also: [private-fostering, first-visit]
+    also: [private-fostering, first-visit, privately-fostered, privately-fostered-child,
+           private-foster-visit, private-foster-carer-visit]
     limit: 7 working days
     starts: private-fostering-notified
     met-by: private-fostering-visited
@@ -545,7 +565,8 @@ timescales:
     cite: {document: private-fostering}
   police-protection:
     name: Police protection
-    also: [police-powers, police-powers-of-protection, section-46, ppo, pp]
+    also: [police-powers, police-powers-of-protection, section-46, ppo, pp,
+           police-protection-order, emergency-police-protection]
     limit: 72 hours
     starts: taken-into-police-protection
     met-by: police-protection-ended
@@ -557,7 +578,7 @@ timescales:
     cite: {document: children-act-1989, section: section 46}
   emergency-protection-order:
     name: Emergency protection order
-    also: [epo, section-44]
+    also: [epo, section-44, emergency-order, emergency-protection]
     limit: 8 days
     day-one: same
     starts: emergency-protection-order-made
@@ -629,6 +650,81 @@ timescales:
         changes: {limit: 24 hours}
         note: the forms of some areas ask for it within 24 hours
         cite: {document: child-death-guidance}
+  fgm-report:
+    name: Report of female genital mutilation to the police
+    also: [fgm, fgm-found, fgm-disclosure, fgm-notification, fgm-reporting, fgm-mandatory-reporting, fgm-police-report,
+           mandatory-reporting, female-genital-mutilation]
+    limit: 1 working day
+    starts: fgm-found
+    met-by: fgm-reported
+    holder: practitioner
+    note: >-
+      For a girl under 18. Each professional who found it or was told reports it in person, to the police where the
+      girl lives. The Act allows one month at most; the government's procedure asks for the next working day.
+    verified: false
+    because: the month was read in the Act; the next working day in one page only
+    cite:
+      - {document: fgm-procedure}
+      - {document: fgm-act-2003, section: section 5B(5)}
+    readings:
+      - id: the-act
+        changes: {limit: 1 month}
+        note: the most that the Act allows
+        cite: {document: fgm-act-2003, section: section 5B(5)}
+  pre-birth-assessment:
+    name: Assessment before the birth
+    also: [pre-birth, prebirth-assessment, unborn-baby-assessment, unborn-child-assessment, unborn-assessment, unborn-baby,
+           unborn-child, pre-birth-conference]
+    limit: none
+    starts: risk-to-unborn-child-known
+    met-by: pre-birth-assessment-completed
+    holder: local-authority
+    note: >-
+      No week is set nationally. The areas that were read begin it around week 14 or 16 of the pregnancy.
+    cite: {document: working-together, verified: false, because: "read in the procedures of areas, not in the guidance"}
+  private-fostering-notice:
+    name: Notice to the council of private fostering
+    also: [private-fostering-notification, notification-of-private-fostering, telling-the-council-of-private-fostering]
+    limit: 6 weeks
+    direction: before
+    starts: private-fostering-begins
+    met-by: private-fostering-notified
+    note: the carer, the parent and whoever arranges it tell the council; at once if it begins sooner
+    cite: {document: private-fostering}
+  young-carers-assessment:
+    name: Assessment of a young carer
+    also: [young-carer, young-carer-assessment]
+    limit: none
+    starts: young-carer-known
+    met-by: young-carer-assessed
+    holder: local-authority
+    note: no number of days is set nationally
+    cite: {document: children-act-1989, section: section 17ZA}
+  # What starts it is an event of its own: records of children seldom hold health assessments, and would all be late.
+  initial-health-assessment:
+    name: First health assessment of a looked-after child
+    also: [iha, initial-health, initial-lac-health-assessment, health-assessment, lac-health-assessment,
+           cla-health-assessment, lac-medical, looked-after-health-assessment, first-health-assessment]
+    limit: 20 working days
+    starts: first-day-in-care
+    met-by: initial-health-assessment-completed
+    holder: local-authority
+    cite: {document: health-of-looked-after-children}
+  review-health-assessment:
+    name: Further health assessment of a looked-after child
+    also: [rha, review-health, health-review, lac-health-review]
+    limit: 6 months
+    starts: initial-health-assessment-completed
+    met-by: review-health-assessment-completed
+    holder: local-authority
+    repeats: {every: 6 months}
+    note: every six months for a child under five; from five on every twelve
+    cite: {document: health-of-looked-after-children}
+    readings:
+      - id: from-five-on
+        changes: {limit: 12 months, repeats: {every: 12 months}}
+        note: for a child of five or older
+        cite: {document: health-of-looked-after-children}
   # The duty of a partnership that comes back.
   yearly-report:
     name: Yearly report of the safeguarding partners
@@ -1161,7 +1257,8 @@ governance:
       act: agree
       matter: partnership-chair
       after: [leads-appoint-delegates]
-      note: from among the delegated safeguarding partners; read in one secondary page
+      # Read in one secondary page.
+      note: from among the delegated safeguarding partners
       cite: {document: working-together}
     - id: partners-publish-yearly-report
       body: safeguarding-partners
@@ -1210,7 +1307,7 @@ governance:
       body: independent-scrutineer
       act: scrutinise
       matter: arrangements
-      note: read in one secondary page
+      # Read in one secondary page.
       cite: {document: working-together}
   multi-agency-meetings:
     strategy-discussion:

@@ -55,7 +55,6 @@ thresholds:
   duties:
     - id: early-help
       name: Early help (part of family help)
-      when: {any: [complex-needs, increasing-unmet-need, additional-need, needs-unclear]}
       do: begin an early help assessment
       who: a lead practitioner from any agency that knows the family
       agreement: the family agrees to the service; sharing the concern does not wait for that

@@ -31,10 +31,20 @@ sources:
     title: Female Genital Mutilation Act 2003
     law: true
     url: https://www.legislation.gov.uk/ukpga/2003/31
+  education-act-1996:
+    title: Education Act 1996
+    law: true
+    url: https://www.legislation.gov.uk/ukpga/1996/56
   private-fostering-regulations:
     title: Children (Private Arrangements for Fostering) Regulations 2005
     law: true
     url: https://www.legislation.gov.uk/uksi/2005/1533
+  forced-marriage-guidance:
+    title: The right to choose, guidance on forced marriage (2023)
+    note: read as areas quote it
+  eating-disorder-standard:
+    title: Access and waiting time standard for children and young people with an eating disorder (2015)
+    by: NHS England
   prevent-guidance:
     title: Counter-Terrorism and Security Act 2015, section 36, and the guidance on Channel
 status:
@@ -242,7 +252,7 @@ facts:
       was there any?
     help: For example, a long journey abroad is planned and the child is afraid of it.
     group: harmful-practice
-    also: [fgm, female-genital-mutilation, forced-marriage, honour-based-abuse]
+    also: [fgm, female-genital-mutilation]
     cite: {document: children-act-1989, section: section 47(1)(b)}
   fgm-found:
     name: female genital mutilation found
@@ -342,6 +352,167 @@ facts:
     ask: Is there one need only, which universal services can meet?
     cite: {document: working-together}
 
+  # What else the law ties to a duty, or changes what to do. New facts stand last: programs that pack cases count on
+  # the places of the others.
+  forced-marriage:
+    name: forced marriage
+    ask: Is there a risk that the child is made to marry, or was the child married?
+    help: For example, a wedding or a long journey is planned. Family and religion do not make it lawful.
+    group: harmful-practice
+    cite: {document: forced-marriage-guidance}
+  honour-based-abuse:
+    name: abuse in the name of honour
+    ask: Is the child hurt, threatened or watched in the name of the family's honour?
+    help: Several relatives may take part.
+    group: harmful-practice
+    also: [honour-based-violence, hba, hbv]
+    cite: {document: children-act-1989, section: section 47(1)(b)}
+  abuse-linked-to-faith-or-belief:
+    name: abuse linked to faith or belief
+    ask: Is the child hurt, or called possessed or a witch, because of a belief?
+    help: The belief is no offence; the harm is.
+    group: harmful-practice
+    also: [witchcraft, spirit-possession]
+    cite: {document: children-act-1989, section: section 47(1)(b)}
+  family-without-a-home:
+    name: no home
+    ask: Has the family nowhere to live, or will it lose its home soon?
+    help: Also a family that gets no help with housing because of its immigration status.
+    also: [homeless, homelessness, homeless-family, no-recourse-to-public-funds, nrpf]
+    cite: &from-general-knowledge
+      {document: working-together, verified: false, because: this rests on general knowledge; no source was read for it}
+  nobody-to-care:
+    name: nobody able to care for the child
+    ask: Is there nobody who can care for the child?
+    help: Lost, left, or with a carer who cannot care, whatever the reason.
+    also: [abandoned, nobody-to-care-for-the-child, carer-cannot-care]
+    cite: {document: children-act-1989, section: section 20(1), verified: false, because: the section itself was not read}
+  unaccompanied-asylum-seeker:
+    name: unaccompanied child
+    ask: Did the child come to the country without a parent or carer?
+    group: special-circumstances
+    also: [unaccompanied-child, unaccompanied-asylum-seeking-child, uasc, unaccompanied-minor]
+    cite: {document: children-act-1989, section: sections 17 and 20}
+  age-disputed:
+    name: disputed age
+    ask: Does anybody doubt that the person is under 18?
+    also: [disputed-age, age-dispute]
+    cite: {document: children-act-1989, section: sections 17 and 20}
+  child-protection-plan:
+    name: child protection plan
+    ask: Has the child a child protection plan?
+    also: [on-a-child-protection-plan, cp-plan]
+    cite: *from-general-knowledge
+  home-educated:
+    name: home education
+    ask: Is the child taught at home?
+    also: [elective-home-education, ehe, home-schooled, home-education]
+    cite: {document: education-act-1996, section: sections 7 and 437}
+  in-custody:
+    name: custody
+    ask: Is the child in custody?
+    group: special-circumstances
+    cite: *from-general-knowledge
+  kinship-care:
+    name: care by relatives
+    ask: Does the child live with relatives or friends, under an order or by agreement?
+    also: [special-guardianship]
+    cite: *from-general-knowledge
+  protective-factor:
+    name: something that protects the child
+    ask: Is there something that protects the child?
+    help: It is good to know, and lowers no answer.
+    also: [protective-factors]
+    cite: *from-general-knowledge
+  sexual-activity:
+    name: sexual activity
+    ask: Does the child have sex?
+    help: Under 13 nobody can agree to it.
+    group: abuse-and-neglect
+    also: [sexually-active, underage-sex]
+    cite: *from-general-knowledge
+
+  # Around the child: the question of harm comes first.
+  person-posing-a-risk:
+    name: somebody dangerous around the child
+    ask: Does somebody who may be dangerous to children live with the child, or meet the child?
+    help: For example, somebody convicted of hurting a child.
+    also: [sex-offender, registered-sex-offender, sex-offender-in-the-home, risk-to-children]
+    cite: {document: children-act-1989, section: section 47(1)(b)}
+  sibling-harmed:
+    name: brother or sister harmed
+    ask: Was a brother, a sister or another child of the home harmed?
+    also: [harmed-sibling, sibling-abused]
+    cite: {document: children-act-1989, section: section 47(1)(b)}
+  suspect-released:
+    name: suspect released
+    ask: Was somebody who is suspected of harming a child released, bailed or not charged?
+    also: [suspect-bailed, released-on-bail, released-under-investigation]
+    cite: {document: children-act-1989, section: section 47(1)(b)}
+  allegation-against-staff:
+    name: allegation against somebody who works with children
+    ask: Is it about somebody who works with children, paid or not?
+    also: [allegation-against-teacher, allegation-against-a-professional, position-of-trust]
+    cite: {document: working-together}
+  harms-others:
+    name: child who harms others
+    ask: Does the child hurt other children, or touch them sexually?
+    help: A child who harms others may have been harmed.
+    also: [harmful-sexual-behaviour, hsb]
+    cite: *from-general-knowledge
+  substance-misuse-in-the-family:
+    name: drink or drugs in the family
+    ask: Does a parent or carer drink too much, or take drugs?
+    also: [parental-substance-misuse, parents-alcohol-or-drugs, parental-drug-misuse, parental-alcohol-misuse]
+    cite: {document: children-act-1989, section: sections 17 and 47}
+
+  # Around the child: no duty by themselves, and reason to ask who cares for whom.
+  mental-health-problems-in-the-family:
+    name: mental ill-health of a parent
+    ask: Has a parent or carer a mental illness?
+    help: Delusions or thoughts of suicide that involve the child are danger.
+    also: [parental-mental-health, parental-mental-ill-health]
+    cite: {document: children-act-1989, section: sections 17 and 47}
+  learning-disability-in-the-family:
+    name: learning disability of a parent
+    ask: Has a parent or carer a learning disability?
+    also: [parental-learning-disability]
+    cite: *from-general-knowledge
+  illness-in-the-family:
+    name: illness in the family
+    ask: Is a parent or carer ill or disabled?
+    also: [parental-illness, parent-ill]
+    cite: *from-general-knowledge
+  parent-in-prison:
+    name: parent in prison
+    ask: Is a parent or carer in prison?
+    also: [parental-imprisonment]
+    cite: *from-general-knowledge
+  eating-disorder:
+    name: eating disorder
+    ask: Has the child an eating disorder, or signs of one?
+    also: [anorexia, bulimia]
+    cite: {document: eating-disorder-standard}
+  child-misuses-substances:
+    name: the child's own drink or drugs
+    ask: Does the child drink or take drugs?
+    also: [child-substance-misuse, child-drug-use, child-alcohol-use]
+    cite: *from-general-knowledge
+  bullying:
+    name: bullying
+    ask: Is the child bullied?
+    help: Hurting, threatening or sexual touching is abuse, by a child too.
+    also: [bullied]
+    cite: *from-general-knowledge
+  age:
+    name: age in years
+    ask: How old is the child?
+    help: In full years; 0 for a baby. From 18 on adult safeguarding answers.
+    type: number
+    least: 0
+    most: 25
+    cite: {document: children-act-1989, section: section 105}
+
 thresholds:
   # A "no" to harm suffered does not answer whether harm is likely.
   harm:
@@ -359,6 +530,13 @@ thresholds:
       - goes-missing
       - radicalisation
       - child-seriously-harmed
+      - person-posing-a-risk
+      - sibling-harmed
+      - suspect-released
+      - allegation-against-staff
+      - harms-others
+      - substance-misuse-in-the-family
+      - sexual-activity
     # Each is reasonable cause to suspect significant harm, though nobody can say yet that there is any.
     stand:
       - child-told
@@ -372,6 +550,9 @@ thresholds:
       - criminal-exploitation
       - modern-slavery
       - harmful-practice
+      - forced-marriage
+      - honour-based-abuse
+      - abuse-linked-to-faith-or-belief
       - fgm-found
       - abuse-or-neglect-known-or-suspected
       - harm-of-long-ago
@@ -449,6 +630,14 @@ thresholds:
       do: "Hold a strategy discussion: agree with the police and health how to keep the child safe."
       who: social worker
       by: today
+    assess-disabled-child:
+      do: Finish the assessment of what the disabled child needs.
+      who: children's social care
+      clock: assessment
+    safe-bed:
+      do: "Find a safe place for tonight, then look at what they need."
+      who: social worker
+      by: tonight
     reply:
       do: Decide what happens next, and tell whoever called.
       who: social worker
@@ -461,7 +650,7 @@ thresholds:
   # Whatever comes first: what the family is told where they may be the danger, the most careful words first, and what
   # nobody may forget.
   beside-any-duty:
-    - when: {any: [harmful-practice, fgm-found]}
+    - when: {any: [harmful-practice, fgm-found, forced-marriage, honour-based-abuse]}
       family: quiet
       in-danger: true
     - when: harm-of-long-ago
@@ -480,7 +669,10 @@ thresholds:
       family: Tell the parents, unless home may be the cause. Ask the child how.
       steps:
         - {do: Listen. Have the wounds seen to., who: an adult whom the child trusts, by: now}
-    - when: {all: [non-mobile-baby-with-bruise, {none: [seen-by-childrens-doctor]}]}
+    - when:
+        all:
+          - {any: [non-mobile-baby-with-bruise, {all: [unexplained-injury, {age: {under: 1}}]}]}
+          - {none: [seen-by-childrens-doctor]}
       steps:
         - {do: Have a children's doctor see the baby., who: children's social care, by: now}
     # What is reason by itself is discussed at once, whatever else comes first.
@@ -497,9 +689,25 @@ thresholds:
           - criminal-exploitation
           - modern-slavery
           - harmful-practice
+          - forced-marriage
+          - honour-based-abuse
+          - abuse-linked-to-faith-or-belief
           - fgm-found
           - harm-of-long-ago
       steps: [strategy-discussion]
+    # What the police or a court protect for a time; the days run from when it began.
+    - when: in-police-protection
+      steps:
+        - do: Settle where the child is safe next. Police protection ends by then, or sooner; ask the police.
+          who: social worker
+          clock: police-protection
+          by: within 72 hours of its start
+    - when: emergency-protection-order
+      steps:
+        - do: Settle where the child is safe next. The order ends by itself, on the day written in it.
+          who: social worker
+          clock: emergency-protection-order
+          by: within eight days of the order
     - when: young-carer
       steps:
         - {do: "Say what the child does at home, and ask for a young carer's assessment. Child or parent may ask too.", who: whoever knows, by: today}
@@ -515,9 +723,92 @@ thresholds:
       steps:
         - {do: Tell the council who cares for the child. Do not assume that others have., who: "carer, parent or whoever finds out", by: today, contact: true}
         - {do: Visit the home and see the child., who: the council, by: within seven working days}
-    - when: homeless-at-16-or-17
+    - when: {any: [homeless-at-16-or-17, {all: [family-without-a-home, {age: {at-least: 16, at-most: 17}}]}]}
+      steps: [safe-bed]
+    - when: disabled
+      steps: [assess-disabled-child]
+    - when: unborn-child
       steps:
-        - {do: "Find a safe place for tonight, then look at what they need.", who: social worker, by: tonight}
+        - {do: Say what worries you and when the baby is due., who: "midwife, or whoever knows", by: as soon as anything worries you, contact: true}
+    - when: nobody-to-care
+      steps:
+        - {do: Stay with the child until somebody comes., who: whoever is there, by: now}
+        - {do: "Take the child in, or find somebody safe who can care for them.", who: social worker, by: today}
+    - when: unaccompanied-asylum-seeker
+      steps:
+        - {do: Give the child a safe home for tonight. Look for signs of trafficking., who: social worker, by: tonight}
+    - when: age-disputed
+      steps:
+        - {do: Treat them as a child until their age is assessed., who: everybody who meets them, by: now}
+    - when: child-protection-plan
+      steps:
+        - &own-worker
+          do: "Tell the child's own social worker what is new. Nobody answers? Ask for the duty social worker."
+          who: whoever knows
+          by: today
+          contact: true
+        - &new-discussion {do: Weigh whether a new strategy discussion is needed., who: the child's social worker, by: today}
+    - when: family-without-a-home
+      steps:
+        - {do: Ask the council's housing office for a place to stay., who: "the family, with whoever knows", by: today}
+    - when: home-educated
+      steps:
+        - do: "Ask the parents how the child is taught, if anybody doubts that it is enough."
+          who: the council's education service
+          by: with at least 15 days to answer
+    - when: {any: [in-custody, kinship-care]}
+      steps:
+        - {do: Ask who cares for the child and whom the child trusts there., who: whoever knows the child, by: today}
+    - when: {age: {at-least: 18}}
+      steps:
+        - do: "From 18 on it is for adult safeguarding: tell the council's adult social care. Are there children there too?"
+          who: whoever knows of it
+          by: today
+    - when: person-posing-a-risk
+      steps:
+        - {do: Find out with the police and probation how dangerous the person is., who: social worker, by: today}
+    - when: sibling-harmed
+      steps:
+        - {do: See that every child of the home is safe., who: social worker, by: today}
+    - when: suspect-released
+      steps:
+        - {do: Look again at how every child whom the suspect can reach is kept safe., who: police and social worker, by: "before the release, or else today"}
+    - when: allegation-against-staff
+      steps:
+        - &designated-officer
+          do: "Tell the council's designated officer, who deals with allegations against people who work with children."
+          who: the employer
+          clock: lado-informed
+    - when: harms-others
+      steps:
+        - {do: Ask what each of the children needs to be safe., who: social worker, by: today}
+    - when: forced-marriage
+      steps:
+        - {do: Call 999 if the child may be taken away soon., who: whoever knows, by: now}
+    - when: mental-health-problems-in-the-family
+      steps:
+        - do: Does the parent think of suicide, or see the child as part of a delusion? Tell children's social care at once.
+          who: whoever knows the parent
+          by: now
+    - when:
+        any:
+          - mental-health-problems-in-the-family
+          - substance-misuse-in-the-family
+          - learning-disability-in-the-family
+          - illness-in-the-family
+          - parent-in-prison
+      steps:
+        - {do: "Ask who cares for the child, and whether the child cares for a parent.", who: whoever knows the family, by: today}
+    - when: eating-disorder
+      steps:
+        - {do: Ask for the eating disorder team., who: "the family, or their GP", by: today}
+        - {do: Begin treatment., who: the eating disorder team, by: "within one week if it is urgent, else within four"}
+    - when: child-misuses-substances
+      steps:
+        - {do: "Ask who gives it to the child, and what for.", who: an adult whom the child trusts, by: today}
+    - when: bullying
+      steps:
+        - {do: Stop it. Ask both children what happened., who: the school, by: today}
   # The most serious first. What is low is not told before harm has been asked about.
   duties:
     - id: immediate-protection
@@ -620,6 +911,7 @@ thresholds:
     # A sign that stands by itself, which only children's social care ends.
     - id: suspected-harm
       name: Suspected harm
+      when: {all: [sexual-activity, {age: {under: 13}}]}
       urgency: today
       headline: Tell children's social care today
       short: "Today: tell children's social care"
@@ -628,17 +920,24 @@ thresholds:
         - strategy-discussion
       family: open
       in-case:
-        - when: non-mobile-baby-with-bruise
+        - when: {any: [non-mobile-baby-with-bruise, {all: [unexplained-injury, {age: {under: 1}}]}]}
           urgency: now
           headline: Call children's social care now
           short: "Now: call children's social care"
           steps:
             - {do: "Call children's social care, whatever the explanation.", who: whoever saw it, by: now, contact: true}
             - strategy-discussion
-        - when: harmful-practice
+        - when: {any: [harmful-practice, forced-marriage, honour-based-abuse]}
           headline: Tell children's social care today. Do not warn the family.
           steps:
             - {do: "Say what worries you, and any travel plans.", who: whoever is worried, by: today, contact: true}
+            - strategy-discussion
+        - when: nobody-to-care
+          urgency: now
+          headline: Call children's social care now. Stay with the child.
+          short: "Now: call social care, stay with the child"
+          steps:
+            - {do: "Call children's social care, and say what you know.", who: whoever is there, by: now, contact: true}
             - strategy-discussion
         - when: harm-of-long-ago
           headline: Tell children's social care today. That person may still reach children.
@@ -651,6 +950,14 @@ thresholds:
             - do: Nobody answers? Keep the child with you; call 999 if home may be unsafe.
               who: safeguarding lead
               by: before the child goes home
+        # The child who is born and hurt comes first.
+        - &born-and-hurt
+          when: {all: [unborn-child, {any: [unexplained-injury, non-accidental-injury, abuse]}]}
+          headline: Tell children's social care today. Say that a child is hurt and a baby is due.
+          short: "Today: tell children's social care"
+          steps:
+            - {do: "Say what you see, and how it is explained.", who: whoever knows of it, by: today, contact: true}
+            - {do: "Plan how the baby will be safe, with a parent who is no danger.", who: social worker and midwife, by: now}
         - when: unborn-child
           headline: Tell children's social care today. Do not wait for the birth.
           steps:
@@ -689,18 +996,27 @@ thresholds:
         - weigh-harm
       family: open
       in-case:
+        - when: nobody-to-care
+          urgency: now
+          headline: Call children's social care now. Stay with the child.
+          short: "Now: call social care, stay with the child"
+          steps:
+            - {do: "Call children's social care, and say what you know.", who: whoever is there, by: now, contact: true}
+            - reply
         - when: {all: [neglect, help-refused]}
           headline: Tell children's social care today, even though the parents said no
           short: "Today: tell children's social care"
           steps:
             - {do: "Say what you see, how often, and what was refused.", who: safeguarding lead, by: today, contact: true}
             - reply
-        - when: unborn-child
-          headline: Tell children's social care today. Do not wait for the birth.
-          short: "Today: tell children's social care"
+        - when: allegation-against-staff
+          headline: See that no child is left with that person, and tell social care today
+          short: "Today: keep children from that person"
           steps:
-            - {do: Say what worries you and when the baby is due., who: "midwife, or whoever knows", by: today, contact: true}
-            - {do: "Plan how the baby will be safe, with a parent who is no danger.", who: social worker and midwife, by: now}
+            - {do: See that no child is left with the person whom it is about., who: the employer, by: now}
+            - *designated-officer
+            - weigh-harm
+          family: Agree with the designated officer who tells them.
         - when: neglect
           headline: Tell children's social care today. You do not need to be sure.
           short: "Today: tell children's social care"
@@ -713,6 +1029,13 @@ thresholds:
           steps:
             - {do: "Say what you know, and where the child sleeps tonight.", who: whoever knows of it, by: today, contact: true}
             - reply
+        - *born-and-hurt
+        - when: unborn-child
+          headline: Tell children's social care today. Do not wait for the birth.
+          short: "Today: tell children's social care"
+          steps:
+            - {do: Say what worries you and when the baby is due., who: "midwife, or whoever knows", by: today, contact: true}
+            - {do: "Plan how the baby will be safe, with a parent who is no danger.", who: social worker and midwife, by: now}
         - when: signs-of-harm
           headline: Tell children's social care today. You do not need to be sure.
           short: "Today: tell children's social care"
@@ -768,6 +1091,11 @@ thresholds:
           - young-carer
           - privately-fostered
           - homeless-at-16-or-17
+          - family-without-a-home
+          - nobody-to-care
+          - unaccompanied-asylum-seeker
+          - age-disputed
+          - child-protection-plan
       urgency: next
       headline: Ask social care to assess what the child needs
       steps:
@@ -776,18 +1104,56 @@ thresholds:
         - {do: Finish the assessment., who: children's social care, clock: assessment}
       family: agree
       in-case:
-        - when: homeless-at-16-or-17
+        - when: nobody-to-care
+          urgency: now
+          headline: Call children's social care now. Stay with the child.
+          short: "Now: call social care, stay with the child"
+          steps:
+            - {do: Call children's social care., who: whoever is there, by: now, contact: true}
+          family: Tell the parents where the child is, unless that could put anyone at risk.
+          once-referred:
+            urgency: now
+            headline: See that somebody safe cares for the child now
+            steps:
+              - {do: See the child., who: social worker, by: now}
+              - reply
+            family: Tell the parents where the child is, unless that could put anyone at risk.
+        - when: {any: [unaccompanied-asylum-seeker, age-disputed]}
+          urgency: today
+          headline: Get the child a safe home for tonight from social care
+          short: Get the child a safe home for tonight
+          steps:
+            - {do: "Call the children's social care where the child is now.", who: whoever is there, by: now, contact: true}
+            - reply
+            - {do: Finish the assessment., who: children's social care, clock: assessment}
+          family: Ask the child first if it is safe to call the family.
+          once-referred:
+            urgency: today
+            headline: Get the child a safe home for tonight
+            steps:
+              - {do: See the child., who: social worker, by: now}
+              - reply
+              - {do: Finish the assessment., who: children's social care, clock: assessment}
+            family: Ask the child first if it is safe to call the family.
+        - when: child-protection-plan
+          urgency: today
+          headline: Tell the child's social worker today what is new
+          steps:
+            - *own-worker
+            - *new-discussion
+          family: open
+        - when: {any: [homeless-at-16-or-17, {all: [family-without-a-home, {age: {at-least: 16, at-most: 17}}]}]}
           urgency: today
           headline: Get a safe bed for tonight from social care
           steps:
             - {do: "Call together; do not just send them to housing.", who: whoever is there, by: now, contact: true}
-            - {do: "Find a safe place for tonight, then look at what they need.", who: social worker, by: tonight}
+            - safe-bed
           family: Ask them first if it is safe to call home.
           once-referred:
             urgency: today
             headline: Find a safe bed for tonight
             steps:
-              - {do: "Find a safe place for tonight, then look at what they need.", who: social worker, by: tonight}
+              - safe-bed
               - reply
             family: Ask them first if it is safe to call home.
         - when: privately-fostered
@@ -810,7 +1176,21 @@ thresholds:
           steps:
             - {do: Say what the child does at home and what they need. Child or parent may ask too., who: whoever knows, by: today, contact: true}
             - reply
-            - {do: Finish the assessment of what the disabled child needs., who: children's social care, clock: assessment}
+            - assess-disabled-child
+        - when: disabled
+          steps:
+            - {do: Send what you know to children's social care., who: whoever knows of it, by: today, contact: true}
+            - reply
+            - assess-disabled-child
+          once-referred:
+            steps:
+              - reply
+              - {do: See the child. Choose an earlier day if the child needs it., who: social worker or lead practitioner, by: now}
+              - assess-disabled-child
+        - when: family-without-a-home
+          urgency: today
+          headline: Is there a bed for tonight? If not, call social care now.
+          short: "Today: is there a bed for tonight?"
         - when: young-carer
           headline: Ask the council for a young carer's assessment
           steps:
@@ -832,7 +1212,19 @@ thresholds:
       cite: {document: children-act-1989, section: section 17(10)}
     - id: early-help
       name: Early help
-      when: {any: [complex-needs, increasing-unmet-need, additional-need, needs-unclear]}
+      when:
+        any:
+          - complex-needs
+          - increasing-unmet-need
+          - additional-need
+          - needs-unclear
+          - mental-health-problems-in-the-family
+          - learning-disability-in-the-family
+          - illness-in-the-family
+          - parent-in-prison
+          - eating-disorder
+          - child-misuses-substances
+          - bullying
       urgency: next
       headline: Offer the family an early help assessment
       steps:
@@ -872,19 +1264,28 @@ thresholds:
       name: Report of female genital mutilation
       when: fgm-found
       stays: true
+      steps:
+        - {do: "Report it to the police yourself, on 101.", who: &who-reports "the teacher, nurse, doctor or social worker who found it or was told", clock: fgm-report}
       do: report it to the police yourself, on 101
-      who: the teacher, nurse, doctor or social worker who found it or was told
-      by: the end of the next working day
+      who: *who-reports
+      by: the end of the next working day; the Act sets one month at most
+      clocks: [fgm-report]
       verified: false
-      because: the day was read in one page only
+      because: the next working day was read in one page only; the month is the Act's
       cite: {document: fgm-act-2003, section: section 5B}
     - id: return-interview
       name: Return home interview
       when: goes-missing
       stays: true
+      steps:
+        - do: "Offer the child a talk about why they left, with somebody independent."
+          who: the council
+          clock: return-home-interview
+          by: 72 hours after the child is found or returns
       do: offer the child a talk about why they left, with somebody independent
       who: the council
       by: 72 hours after the child is found or returns
+      clocks: [return-home-interview]
       cite: {document: missing-guidance}
     - id: prevent-referral
       name: Prevent referral
@@ -918,23 +1319,23 @@ escalation:
   first-screens:
     - id: about-a-child
       fits: between-practitioners
-      urgency: today
       headline: Talk together today about what the child needs.
       short: "Today: talk about what the child needs"
       steps:
         - {do: Say what you fear for the child and what you want. Keep helping meanwhile., who: those who disagree, by: today}
         - stage
-        - {do: "Not settled? Go to the managers of both.", who: either of you, by: today}
+        - next-stage
+        - {do: "Not settled? Go to the managers of both.", who: either of you, by: today, fits: no-stage}
       family: Tell them what help goes on.
       why: Each area has its own steps.
       cite: {document: working-together, verified: false, because: what the guidance says of disagreements was not read}
     - id: between-the-partners
       fits: between-partners
-      urgency: today
       headline: Meet today and settle it between you.
       steps:
         - {do: Say what each choice means for children., who: the partners who disagree, by: today}
         - stage
-        - {do: "Still stuck? Ask your chief officers.", who: any of you, by: on a day that you set when you meet}
+        - next-stage
+        - {do: "Still stuck? Ask your chief officers.", who: any of you, by: on a day that you set when you meet, fits: no-stage}
       why: The partners have an equal and joint duty, and decide together.
       cite: {document: children-act-2004, section: section 16E}

@@ -114,7 +114,8 @@ reviews:
       verified: false
       because: read in one secondary page
       cite: {document: child-death-guidance}
-  # The words of the first screen, the most urgent first.
+  # The words of the first screen, the most urgent first. The step `share-recommendations` stands in the pack of an
+  # area whose arrangements say who gets what the rapid review recommends.
   steps:
     notify:
       do: Notify the national panel, which reviews such harm.
@@ -176,7 +177,7 @@ reviews:
       recent: true
       urgency: now
       headline: "Start the joint response now, if nobody has."
-      steps: [other-children, joint-response, review, tell-of-child-in-care, tell-of-care-leaver]
+      steps: [other-children, joint-response, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
       family: Agree with the police who speaks to them. Be kind; blame nobody.
       why: The national panel has been notified, and a rapid review follows.
       cite: {document: panel-questions}
@@ -192,6 +193,7 @@ reviews:
         - {do: "Notify the national panel, and write down why it is late.", who: the council where it happened, fits: abuse-here, clock: notify-panel}
         - {do: "Notify the national panel, and write down why it is late.", who: the council where the child normally lives, fits: abuse-outside-england, clock: notify-panel}
         - review
+        - share-recommendations
         - tell-of-child-in-care
         - tell-of-care-leaver
       family: Say who is told and why, unless that could put anyone at risk.
@@ -202,7 +204,7 @@ reviews:
       clock: rapid-review
       headline: "Hold the rapid review {by}."
       short: "Rapid review {by}"
-      steps: [strategy-discussion, other-children, joint-response, review, tell-of-child-in-care, tell-of-care-leaver]
+      steps: [strategy-discussion, other-children, joint-response, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
       family: Tell them that there is a review, and how to have their say.
       why: The national panel has been notified, and a rapid review follows.
       cite: {document: panel-questions}
@@ -211,7 +213,7 @@ reviews:
       clock: notify-panel
       urgency: now
       headline: Start the joint response now.
-      steps: [other-children, joint-response, notify, notify-from-home, judge, review, tell-of-child-in-care, tell-of-care-leaver]
+      steps: [other-children, joint-response, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
       family: Agree with the police who speaks to them. Be kind; blame nobody.
       why: Suspecting abuse is enough to notify.
       cite: {document: children-act-2004, section: section 16C}
@@ -219,7 +221,7 @@ reviews:
       fits: joint-response
       urgency: now
       headline: Start the joint response now.
-      steps: [other-children, joint-response, notify, notify-from-home, judge, review, tell-of-child-in-care, tell-of-care-leaver]
+      steps: [other-children, joint-response, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
       family: Agree with the police who speaks to them. Be kind; blame nobody.
       why: A sudden death is looked into at once, and together.
       verified: false
@@ -229,7 +231,7 @@ reviews:
       fits: [other-children, strategy-discussion]
       urgency: today
       headline: Find out today which children are still at risk.
-      steps: [strategy-discussion, other-children, notify, notify-from-home, judge, review, tell-of-child-in-care, tell-of-care-leaver]
+      steps: [strategy-discussion, other-children, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
       family: >-
         Say who will be told and why, unless that could put anyone at risk. If a child told you, say that they were right
         to.

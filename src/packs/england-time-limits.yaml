@@ -22,20 +22,26 @@ event-names:
   authority-aware: the council knew of it
   child-death-known: the child's death was known
   child-found-or-returned: the child was found or came back
+  fgm-found: it was found, or the girl told of it
   first-day-absent: the first day of absence
+  first-day-in-care: the child came into care
   initial-assessment-completed: the initial assessment was finished
+  initial-health-assessment-completed: the first health assessment
   local-review-decided: a local review was decided on
   local-review-published: publication of the local review
   notification-sent: the national panel was notified
   partners-aware: the partners knew of it
   private-fostering-a-year-old: one year of private fostering
+  private-fostering-begins: the private fostering begins
   private-fostering-known: the council knew of the private fostering
   private-fostering-notified: the council was told of the private fostering
   raised: the disagreement was raised
+  risk-to-unborn-child-known: somebody knew of a risk to the unborn child
   rapid-review-sent: the rapid review was sent
   serious-case-review-decided: a serious case review was decided on
   transferred-in: the council was told that a child with a plan had moved there
   transferred-out: the other council was told of the move
+  young-carer-known: the council knew of the young carer
 
 timescale-words:
   notify-panel:
@@ -47,6 +53,10 @@ timescale-words:
       steps:
         - {do: See that the child and every other child there are safe., who: social worker on duty, by: now, contact: true}
         - {do: "Notify the national panel, which reviews such harm.", who: the council where it happened}
+        - do: Hold the rapid review, a first look at what to learn.
+          who: council, health and police
+          clock: rapid-review
+          provided: the panel is told today
       family: "Say who is told and why, unless that could put anyone at risk."
   referral-decision:
     at-once: send the referral, with all that is known; do not keep it for the next working day
@@ -211,6 +221,69 @@ timescale-words:
         - {do: See that no child is left with the person whom it is about., who: the employer, by: now}
         - {do: "Tell the council's designated officer, who deals with allegations against people who work with children.", who: the employer, contact: allegations}
       family: Agree with the designated officer who tells them.
+  fgm-report:
+    at-once: see that the girl and her sisters are safe, and tell children's social care
+    at-once-by: whoever found it or was told
+    first-screen:
+      headline: Report it to the police yourself {by}
+      short: report it to the police
+      steps:
+        - {do: Tell children's social care. Are her sisters at risk?, who: whoever found it or was told, by: today, contact: true}
+        - {do: "Report it to the police, on 101; 999 if a girl is in danger. Nobody can do it for you.", who: "the teacher, nurse, doctor or social worker who found it or was told"}
+      family: Do not ask or tell the family first. It could put the child at risk.
+      why: The Act allows one month at most; the government's procedure asks for the next working day
+  pre-birth-assessment:
+    at-once: tell children's social care of the risk; do not wait for the birth
+    at-once-by: the midwife, or whoever knows
+    first-screen:
+      headline: Begin the assessment before the birth {by}
+      short: assess before the birth
+      steps:
+        - {do: Say what worries you and when the baby is due., who: "midwife, or whoever knows", by: now, contact: true}
+        - {do: "Begin the assessment, and plan how the baby will be safe.", who: social worker and midwife}
+      family: Tell both parents what is looked into, unless that could put anyone at risk.
+      why: "No week is set nationally; areas begin around week 14 or 16"
+  young-carers-assessment:
+    at-once: see that the child does nothing dangerous or too heavy at home
+    at-once-by: whoever knows
+    first-screen:
+      headline: Ask the council for a young carer's assessment
+      short: assess the young carer
+      steps:
+        - {do: Say what the child does at home. Child or parent may ask too., who: whoever knows, by: today, contact: true}
+        - {do: "Assess what the young carer needs, and ask what they miss.", who: children's social care, by: soon; no number of days is set}
+      family: Ask them what help would lighten the child's load.
+      why: The council has to assess a child who may need support; no number of days is set
+  initial-health-assessment:
+    at-once: have a doctor see a child who is hurt or ill
+    at-once-by: whoever cares for the child
+    first-screen:
+      headline: Have a doctor assess the child's health {by}
+      short: health assessment
+      steps:
+        - {do: Ask the health team for it. Send the consent along., who: social worker, by: now}
+        - {do: Assess the child's health., who: a doctor}
+      family: Ask the parents what illnesses there were.
+  review-health-assessment:
+    at-once: have a doctor see a child who is hurt or ill
+    at-once-by: whoever cares for the child
+    first-screen:
+      headline: Have the child's health assessed again {by}
+      short: health assessment
+      steps:
+        - {do: Ask the health team for it., who: social worker, by: now}
+        - {do: Assess the child's health., who: a nurse or a doctor}
+      family: Ask the carer what has changed.
+  private-fostering-notice:
+    at-once: find out who cares for the child, and tell the council
+    at-once-by: whoever knows
+    first-screen:
+      headline: Tell the council of the private fostering {by}
+      late: Tell the council of the private fostering today
+      short: tell the council
+      steps:
+        - {do: Tell the council who will care for the child. At once if it begins sooner., who: "carer, parent and whoever arranges it"}
+      family: Say that the council must know and will visit.
   private-fostering-visit:
     at-once: find out who cares for the child, and visit sooner if anybody is worried
     at-once-by: the social worker on duty
@@ -305,14 +378,19 @@ timescale-words:
       steps:
         - {do: Send the full report to the national panel and the Secretary of State., who: "council, health and police"}
   notify-looked-after-death:
-    first-screen: &death-in-care
+    first-screen:
       headline: Tell Ofsted and the Secretary of State {by}
       short: tell Ofsted
       steps:
-        - {do: Tell Ofsted and the Secretary of State., who: the council that looked after them}
+        - {do: "If the child was looked after and has died, tell Ofsted and the Secretary of State.", who: the council that looked after them}
       family: "Speak to them first, in person."
   notify-care-leaver-death:
-    first-screen: *death-in-care
+    first-screen:
+      headline: Tell Ofsted and the Secretary of State {by}
+      short: tell Ofsted
+      steps:
+        - {do: "If a care leaver under 25 has died, tell Ofsted and the Secretary of State.", who: the council that looked after them}
+      family: "Speak to them first, in person."
   yearly-report:
     first-screen:
       headline: Publish the yearly report {by}

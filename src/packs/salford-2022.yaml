@@ -851,6 +851,24 @@ reviews:
       - {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
       - {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
     stages:
+      - id: awareness
+        name: Somebody is aware of an incident
+        do: decide whether the incident meets the criteria; if it does, notify the Panel
+        holder: local-authority
+        leads-to: [referral-to-sub-group, notification, rapid-review, learning-review]
+        clocks: [notify-panel]
+        cite:
+          - {document: children-act-2004, section: section 16C(1)}
+          - {document: working-together, section: chapter 4}
+      - id: referral-to-sub-group
+        name: The Practice Review sub-group has the case
+        do: "consider the case, and settle which type of review it is and who carries it out"
+        holder: practice-review
+        leads-to: [notification, rapid-review, learning-review]
+        clocks: [notify-panel]
+        cite:
+          - {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
+          - {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
       - id: rapid-review
         name: Rapid review
         do: "gather the facts, settle what keeps children safe now, look at what could be better, decide what follows, and send it to the Panel"
@@ -890,8 +908,8 @@ reviews:
     acts:
       # The rapid review, overseen by the sub-group through panels that meet for it.
       referred-to-practice-review-sub-group:
-        stage: awareness
         name: A case is referred to the Practice Review sub-group
+        enters: referral-to-sub-group
         repeats: true
         note: for any kind of review of practice, good practice among them
         cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
@@ -976,7 +994,7 @@ reviews:
         note: only the Panel decides on a national review
         cite: {document: children-act-2004, section: section 16B}
       learning-review-decided:
-        stage: [awareness, rapid-review, with-the-panel]
+        stage: [awareness, referral-to-sub-group, rapid-review, with-the-panel]
         name: Another review of practice is decided
         by: [practice-review, rapid-review-panel, safeguarding-partners, local-authority, health, police]
         note: it may look at a theme and not at one case
@@ -1503,6 +1521,23 @@ governance:
       matter: dispute
       note: finally
       cite: {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
+    - id: business-support-drafts-annual-report
+      body: business-support
+      act: draft
+      matter: annual-report
+      cite: {document: arrangements, section: section 10.1}
+    - id: practice-review-coordinates-audits
+      body: practice-review
+      act: coordinate
+      matter: audit
+      note: as it does all reviews of practice
+      cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
+    - id: business-support-administers-audits
+      body: business-support
+      act: administer
+      matter: audit
+      note: those of several agencies
+      cite: {document: arrangements, section: section 10.1}
     - id: effectiveness-oversees-annual-report
       body: strategic-effectiveness
       act: oversee
@@ -1589,13 +1624,15 @@ governance:
       body: partnership
       act: select
       matter: reviewer
-      note: by its representatives together with the Practice Review group
+      with: practice-review
+      note: by its representatives
       cite: {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
     - id: practice-review-selects-reviewer
       body: practice-review
       act: select
       matter: reviewer
-      note: together with representatives of the partnership
+      with: partnership
+      note: by its representatives
       cite: {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
     - id: practice-review-escalates-non-compliance
       body: practice-review

@@ -781,6 +781,7 @@ actors:
       - {document: commitment, section: section 9}
   stockport-nhs-foundation-trust:
     name: Stockport NHS Foundation Trust
+    also: [hospital]
     cite:
       - {document: commitment, section: section 5}
       - {document: commitment, section: section 9}
@@ -1811,6 +1812,12 @@ governance:
       body: performance-management
       act: develop
       matter: performance-framework
+      cite: {document: commitment, section: Appendix 2}
+    - id: audits-overseen
+      body: performance-management
+      act: oversee
+      matter: audit
+      note: a rolling programme of annual audit, and audits of the year's priorities
       cite: {document: commitment, section: Appendix 2}
     - {id: audit-outcomes-shared, body: performance-management, act: share, matter: audit-outcomes, note: with the Board, cite: {document: commitment, section: Appendix 2}}
     - id: audit-outcomes-passed-on
@@ -3133,6 +3140,21 @@ governance:
       of: [training-chair]
       set: roles
       cite: {document: commitment, section: Appendix 7}
+
+  audits:
+    rolling-programme:
+      name: The rolling programme of annual audit and scrutiny of safeguarding processes and outcomes
+      by: performance-management
+      clocks: [safeguarding-audit]
+      cite: {document: commitment, section: Appendix 2}
+    priorities:
+      name: Audits of the priorities that are agreed for each year
+      by: performance-management
+      cite: {document: commitment, section: Appendix 2}
+    joint:
+      name: Joint audits by the Board partners, as part of peer review
+      by: partnership
+      cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
 
   reports:
     annual-report:

@@ -2457,45 +2457,55 @@ governance:
       body: learning-and-improvement
       act: consider
       matter: serious-case-review
-      note: reported
+      note: as reported for 2017/18
       cite: {document: report, section: Learning and Improvement Committee}
+    # The role was to pass; the report names no day.
+    - id: somebody-develops-policy
+      body: [policy-and-practice, learning-and-improvement]
+      act: develop
+      matter: policy
+      until: 2018-03-31
+      gap: end-of-the-policy-and-practice-group
+      note: as reported for 2017/18
+      cite: {document: report, section: Policy and Practice Sub Group}
     - id: learning-takes-on-policy
       body: learning-and-improvement
       act: develop
       matter: policy
+      from: 2018-04-01
       reserved: true
-      note: reported; the role of the Policy and Practice sub-group was to go to it
+      note: the role of the Policy and Practice sub-group was to go to it, as reported for 2017/18
       cite: {document: report, section: Policy and Practice Sub Group}
     - id: quality-assurance-oversees-audit
       body: quality-assurance
       act: oversee
       matter: audit
-      note: reported
+      note: as reported for 2017/18
       cite: {document: report, section: Quality Assurance Sub Group}
     - id: quality-assurance-oversees-action-plan
       body: quality-assurance
       act: oversee
       matter: action-plan
-      note: reported; of serious case reviews
+      note: of serious case reviews, as reported for 2017/18
       cite: {document: report, section: Quality Assurance Sub Group}
     - id: implementation-receives-reports
       body: implementation
       act: receive
       matter: sub-group-report
-      note: reported
+      note: as reported for 2017/18
       cite: {document: report, section: Implementation Sub Group}
     - id: board-receives-reports
       body: partnership
       act: receive
       matter: sub-group-report
       after: [implementation-receives-reports]
-      note: reported
+      note: as reported for 2017/18
       cite: {document: report, section: Implementation Sub Group}
     - id: complex-safeguarding-develops-strategy
       body: complex-safeguarding
       act: develop
       matter: complex-safeguarding-strategy
-      note: reported
+      note: as reported for 2017/18
       cite:
         - {document: report, section: Child Sexual Exploitation}
         - {document: report, section: Complex Safeguarding Sub Group}
@@ -2504,44 +2514,44 @@ governance:
       act: endorse
       matter: complex-safeguarding-strategy
       after: [complex-safeguarding-develops-strategy]
-      note: reported
+      note: as reported for 2017/18
       cite: {document: report, section: Complex safeguarding}
     - id: communication-develops-strategy
       body: communication
       act: develop
       matter: publication-strategy
-      note: reported
+      note: as reported for 2017/18
       cite: {document: report, section: Communication Sub Group}
     - id: board-agrees-publication-strategy
       body: partnership
       act: agree
       matter: publication-strategy
       after: [communication-develops-strategy]
-      note: reported; in September 2017
+      note: in September 2017, as reported for 2017/18
       cite: {document: report, section: Communication Sub Group}
     - id: board-oversees-private-fostering-report
       body: partnership
       act: oversee
       matter: private-fostering-report
-      note: reported
+      note: as reported for 2017/18
       cite: {document: report, section: Private Fostering}
     - id: board-agrees-visits
       body: partnership
       act: agree
       matter: front-line-visits
-      note: reported; in February 2018
+      note: in February 2018, as reported for 2017/18
       cite: {document: report, section: Section 11 Audits}
     - id: chair-presents-annual-report
       body: independent-chair
       act: present
       matter: annual-report
-      note: reported
+      note: as reported for 2017/18
       cite: {document: report, section: Membership}
     - id: chair-challenges-attendance
       body: independent-chair
       act: challenge
       matter: attendance
-      note: reported
+      note: as reported for 2017/18
       cite:
         - {document: report, section: Membership}
         - {document: report, section: Structure}
@@ -2550,38 +2560,38 @@ governance:
       act: decide
       matter: charge-for-non-attendance
       reserved: true
-      note: reported; while there was no training manager
+      note: while there was no training manager, as reported for 2017/18
       cite: {document: report, section: Training - Learning and Development}
     - id: private-fostering-oversees-its-work
       body: private-fostering
       act: oversee
       matter: private-fostering-work
-      note: reported; the audit of case files, the action plan, the policy, publicity and training
+      note: the audit of case files, the action plan, the policy, publicity and training, as reported for 2017/18
       cite: {document: report, section: Private Fostering}
     - id: designated-officer-oversees-investigation
       body: designated-officer
       act: oversee
       matter: allegation-investigation
       reserved: true
-      note: reported; somebody else conducts it
+      note: somebody else conducts it, as reported for 2017/18
       cite: {document: report, section: Local Authority Designated Officer}
     - id: reviewing-officer-reviews-care-plan
       body: independent-reviewing-officer
       act: review
       matter: care-plan
-      note: reported; of every looked-after child and care leaver
+      note: of every looked-after child and care leaver, as reported for 2017/18
       cite: {document: report, section: Looked After Children}
     - id: authority-assesses-private-fostering
       body: local-authority
       act: assess
       matter: private-fostering-arrangement
-      note: reported; it has to be told of one, and to find whether it is suitable
+      note: it has to be told of one, and to find whether it is suitable, as reported for 2017/18
       cite: {document: report, section: Private Fostering}
     - id: steering-group-reviews-audit-actions
       body: domestic-abuse-steering-group
       act: review
       matter: domestic-abuse-audit-actions
-      note: reported; during 2018/19
+      note: during 2018/19, as reported for 2017/18
       cite: {document: report, section: Domestic violence and abuse}
 
   checklists:

@@ -1227,22 +1227,26 @@ reviews:
     rows:
       - id: abuse-here
         when: {all: [abuse-or-neglect-known-or-suspected, {any: [child-died, child-seriously-harmed]}, in-area]}
-        then: {by: local-authority, to: [panel, department-for-education, ofsted], clocks: [notify-panel, rapid-review], rapid-review: true}
+        then: {by: local-authority, to: [panel], clocks: [notify-panel, rapid-review], rapid-review: true}
         note: >-
-          The notification goes to the Panel ("Reporting Serious Incidents"); what the rapid review
-          recommends goes to the Panel, the Department for Education and Ofsted ("Rapid Review Panel").
-        cite:
-          - {document: arrangements, section: Reporting Serious Incidents}
-          - {document: arrangements, section: Governance arrangements, paragraph: Rapid Review Panel}
+          The notification goes to the Panel; what the rapid review recommends is another paper, which also goes
+          to the Department for Education and Ofsted ("Rapid Review Panel").
+        cite: {document: arrangements, section: Reporting Serious Incidents}
       - id: abuse-outside-england
         when: {all: [abuse-or-neglect-known-or-suspected, {any: [child-died, child-seriously-harmed]}, normally-resident-here, outside-england]}
-        then: {by: local-authority, to: [panel, department-for-education, ofsted], clocks: [notify-panel, rapid-review], rapid-review: true}
+        then: {by: local-authority, to: [panel], clocks: [notify-panel, rapid-review], rapid-review: true}
         note: >-
-          The notification goes to the Panel ("Reporting Serious Incidents"); what the rapid review
-          recommends goes to the Panel, the Department for Education and Ofsted ("Rapid Review Panel").
-        cite:
-          - {document: arrangements, section: Reporting Serious Incidents}
-          - {document: arrangements, section: Governance arrangements, paragraph: Rapid Review Panel}
+          The notification goes to the Panel; what the rapid review recommends is another paper, which also goes
+          to the Department for Education and Ofsted ("Rapid Review Panel").
+        cite: {document: arrangements, section: Reporting Serious Incidents}
+  steps:
+    share-recommendations:
+      do: >-
+        Send what the rapid review recommends to the Child Safeguarding Practice Review Panel, the Department for
+        Education and Ofsted.
+      who: the Rapid Review Panel
+      by: once it is held
+      fits: [abuse-here, abuse-outside-england]
   procedure:
     name: The life of a review in Stockport
     cite:
@@ -1447,14 +1451,14 @@ escalation:
     cite: {document: arrangements, section: How to report a concern about a child, paragraph: Members of the public}
   # The words of the first screen.
   first-screens:
-    - id: up-to-the-chief-officers
-      fits: chief-officers
+    - id: between-the-three-partners
+      fits: [began-at-three-partners, chief-officers]
       urgency: today
       headline: Meet today and settle it between you.
       steps:
         - {do: Say what each choice means for children., who: the three partners, by: today}
         - {do: "Still stuck? Ask your three chief officers.", who: any of you, by: on a day that you set when you meet}
-      why: The three partners decide together; their chief officers come next.
+      why: The three partners have primacy in determining it; where they cannot, it may go up to their chief officers.
       cite: {document: arrangements, section: Escalation and Dispute Resolution}
   ladders:
     between-partners:
@@ -1482,6 +1486,8 @@ escalation:
           name: The three statutory partners determine the resolution
           do: determine how the disagreement is resolved
           holder: safeguarding-partners
+          # What all three disagree on is theirs to determine; it may go up later.
+          first-when: {all: [partners-only, {parties: {at-least: 3}}]}
           leads-to: [mediation, chief-officers]
           clocks: [dispute-resolution]
           note: where necessary; they have primacy
@@ -1509,7 +1515,6 @@ escalation:
             - {id: chair-of-the-ccg, or: accountable-officer-of-the-ccg, from: 2022-07-01, gap: officers-of-the-ccg}
             - {id: chief-constable}
           when: {any: [partners-split, partners-only]}
-          first-when: {all: [partners-only, {parties: {at-least: 3}}]}
           clocks: [dispute-resolution]
           note: >-
             Where the statutory partners disagree among themselves it may have to go here: the Leader or
@@ -1555,6 +1560,7 @@ governance:
         - {document: arrangements, section: Governance arrangements, paragraph: Safeguarding Children Executive}
     partnership:
       name: the full Stockport Safeguarding Partnership
+      members: senior leaders of all the agencies of the partnership
       kind: partnership
       meets: [development-day, mid-year-review]
       quorum: {gap: quorum}
@@ -1565,6 +1571,7 @@ governance:
         - {document: arrangements, section: Escalation and Dispute Resolution}
     practice-improvement:
       name: the Practice Improvement Partnership
+      members: senior representatives of the statutory partners and of the relevant agencies, who can decide for them
       kind: group
       reports-to: executive
       quorum: {gap: quorum}
@@ -1576,6 +1583,7 @@ governance:
         - {document: arrangements, section: Governance arrangements, paragraph: Partnership Groups}
     quality-assurance:
       name: the Quality Assurance and Scrutiny Partnership
+      members: senior representatives of the statutory partners and of the relevant agencies, who can decide for them
       kind: group
       reports-to: executive
       quorum: {gap: quorum}
@@ -1587,6 +1595,7 @@ governance:
         - {document: arrangements, section: Governance arrangements, paragraph: Partnership Groups}
     rapid-review-panel:
       name: the Rapid Review Panel
+      members: senior representatives of the statutory partners and of the relevant agencies, who can decide for them
       kind: panel
       reports-to: practice-improvement
       quorum: {gap: quorum}
@@ -1595,6 +1604,7 @@ governance:
       cite: {document: arrangements, section: Governance arrangements, paragraph: Rapid Review Panel}
     complex-safeguarding:
       name: the joint working group on complex safeguarding
+      members: representatives of the children's and of the adults' side of the partnership
       kind: working-group
       reports-to: executive
       quorum: {gap: quorum}
@@ -1605,6 +1615,7 @@ governance:
         - {document: arrangements, section: Governance arrangements, paragraph: Complex Safeguarding}
     early-help-and-prevention:
       name: the joint working group on early help and prevention
+      members: representatives of the children's and of the adults' side of the partnership
       kind: working-group
       reports-to: executive
       quorum: {gap: quorum}
@@ -1615,6 +1626,7 @@ governance:
         - {document: arrangements, section: Governance arrangements, paragraph: Early Help and Prevention}
     training-and-development:
       name: the joint working group on training and development
+      members: representatives of the children's and of the adults' side of the partnership
       kind: working-group
       reports-to: executive
       quorum: {gap: quorum}
@@ -1817,19 +1829,22 @@ governance:
       body: practice-improvement
       act: agree
       matter: work-plan
-      note: with the Executive
+      with: executive
+      note: at the start of the year
       cite: {document: arrangements, section: Governance arrangements, paragraph: Accountability and Delegated Authority}
     - id: quality-assurance-agrees-work-plan
       body: quality-assurance
       act: agree
       matter: work-plan
-      note: with the Executive
+      with: executive
+      note: at the start of the year
       cite: {document: arrangements, section: Governance arrangements, paragraph: Accountability and Delegated Authority}
     - id: executive-agrees-work-plan
       body: executive
       act: agree
       matter: work-plan
-      note: with each group
+      with: [practice-improvement, quality-assurance]
+      note: each its own, at the start of the year
       cite: {document: arrangements, section: Governance arrangements, paragraph: Accountability and Delegated Authority}
     - id: practice-improvement-oversees-action-plan
       body: practice-improvement
@@ -1860,7 +1875,7 @@ governance:
       act: sign-off
       matter: action-plan
       after: [quality-assurance-recommends-action-plan]
-      note: "the recommendation is printed, the decision on it is not"
+      # The recommendation is printed, the decision on it is not.
       cite: {document: arrangements, section: Local Child Safeguarding Practice Reviews}
     - id: practice-improvement-oversees-case-reviews
       body: practice-improvement
@@ -2414,39 +2429,70 @@ governance:
     active-partner:
       name: Is an active and effective partner in safeguarding
       set: relevant-agencies
+      of: relevant-agencies
       cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
     outcomes-at-the-centre:
       name: Puts children's outcomes at the centre of every decision
       set: relevant-agencies
+      of: relevant-agencies
       cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
     contributes:
       name: "Contributes money, and staff for tasks such as audits"
       set: relevant-agencies
+      of: relevant-agencies
       cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
     management-information:
       name: Supplies management information and takes part in quality assurance
       set: relevant-agencies
+      of: relevant-agencies
       cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
     shares-information:
       name: Shares information to keep children safe
       set: relevant-agencies
+      of: relevant-agencies
       cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
     supports-staff-to-take-part:
       name: Finds staff for the partnership's activities and supports them
       set: relevant-agencies
+      of: relevant-agencies
       cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
     disseminates-policies:
       name: Sees to it that policies and procedures are known and followed in the organisation
       set: relevant-agencies
+      of: relevant-agencies
       cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
     represents-the-partnership:
       name: Speaks for the partnership within the organisation
       set: relevant-agencies
+      of: relevant-agencies
       cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
     reports-difficulties:
       name: "Reports difficulties, risks and changes of structure or resources"
       set: relevant-agencies
+      of: relevant-agencies
       cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
+
+  audits:
+    year:
+      name: Audits by several agencies and by single ones, from the plan of the year
+      by: quality-assurance
+      clocks: [audit-plan]
+      note: the plan has the methods; findings are reported, completed actions signed off, and a re-audit shows what they achieved
+      cite:
+        - {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
+        - {document: arrangements, section: Governance arrangements, paragraph: Quality Assurance and Scrutiny Partnership}
+    section-11:
+      name: Section 11 audits
+      by: quality-assurance
+      note: they also look at how well disagreements are escalated
+      cite:
+        - {document: arrangements, section: Governance arrangements, paragraph: Quality Assurance and Scrutiny Partnership}
+        - {document: arrangements, section: Escalation and Dispute Resolution}
+    education:
+      name: Audits of schools and colleges under sections 175 and 157, and of the Prevent duty
+      by: safeguarding-children-in-education
+      note: the Senior Advisor for Safeguarding in Education designs them, sends them out and puts the answers together
+      cite: {document: arrangements, section: "How early years settings, schools and other educational establishments will be included"}
 
   reports:
     annual-report:

@@ -227,8 +227,16 @@ safeguard_caseload_to_svg (SafeguardCaseload *self, SafeguardCaseload *before)
   guint n = safeguard_caseload_get_n_children (self);
   g_autofree char *says = g_strdup_printf ("%u %s in the files", n, n == 1 ? "child" : "children");
   SafeguardSvg *svg = safeguard_svg_new (answer, says);
+  g_autoptr (GPtrArray) unknown = safeguard_caseload_list_unknown (self);
 
   safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN, says);
+  for (guint i = 0; i < unknown->len; i++)
+    {
+      g_autofree char *text
+          = g_strconcat ("Not in the files: ", g_ptr_array_index (unknown, i), ".", NULL);
+
+      safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN, text);
+    }
   if (before != NULL && !holds_any (measures, earlier))
     safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN, "The year before is not in the files.");
   safeguard_svg_add_per_cents (svg);

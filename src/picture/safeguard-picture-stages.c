@@ -86,7 +86,8 @@ safeguard_picture_say_task (SafeguardRuling *ruling)
   const char *task = progress->task;
 
   if (task == NULL && progress->stage != SAFEGUARD_NO_STAGE)
-    task = safeguard_procedure_get_stage (self->procedure, (guint)progress->stage)->task;
+    task = safeguard_node_say (
+        safeguard_procedure_get_stage (self->procedure, (guint)progress->stage)->node, "do");
 
   return task != NULL && progress->outcome == NULL ? g_strdup_printf ("Do now: %s", task) : NULL;
 }

@@ -2,6 +2,7 @@
 safeguard_sources += files(
   'safeguard-assess-contact.c',
   'safeguard-authorities.c',
+  'safeguard-bundled-images.c',
   'safeguard-catalogue-check.c',
   'safeguard-catalogue-find.c',
   'safeguard-catalogue-installed.c',
@@ -29,6 +30,7 @@ safeguard_sources += files(
   'safeguard-policy-diff.c',
   'safeguard-policy-held.c',
   'safeguard-policy-impact.c',
+  'safeguard-policy-keys.c',
   'safeguard-policy-overlays.c',
   'safeguard-policy-show.c',
   'safeguard-policy.c',

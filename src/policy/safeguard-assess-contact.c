@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-catalogue-private.h"
 
+#include "safeguard-case-words-private.h"
 #include "safeguard-moment-private.h"
 
 /* As the command has them: the packs of the library and those that are installed. */
@@ -41,6 +42,15 @@ find_thresholds (SafeguardCatalogue *catalogue,
   return *policy != NULL ? safeguard_policy_get_thresholds (*policy, error) : NULL;
 }
 
+/* The name of a fact, or people's own words. */
+static gboolean
+add_said (SafeguardCase *record, const char *said, GError **error)
+{
+  g_autoptr (GPtrArray) taken = NULL;
+
+  return safeguard_case_add_said (record, said, &taken, error);
+}
+
 static gboolean
 add_facts (SafeguardConcern *concern,
            const char *const *facts,
@@ -57,7 +67,8 @@ add_facts (SafeguardConcern *concern,
 /**
  * safeguard_assess_contact:
  * @area: an area as people write it, such as "leeds" or "Hull City Council"
- * @present: (array zero-terminated=1): what is known of the child, as ids of facts
+ * @present: (array zero-terminated=1): what is known of the child, as ids of facts or in
+ *   people's own words, such as "bruise on a baby"
  * @absent: (nullable) (array zero-terminated=1): what is known not to be so; what is in neither
  *   list is unknown, not absent
  * @at: (nullable): the moment that is asked about; %NULL for now
@@ -104,7 +115,7 @@ safeguard_assess_contact (const char *area,
 
   g_autoptr (SafeguardConcern) concern = safeguard_concern_new (thresholds);
 
-  if (!add_facts (concern, present, safeguard_case_add_present, error)
+  if (!add_facts (concern, present, add_said, error)
       || !add_facts (concern, absent, safeguard_case_add_absent, error))
     return NULL;
 

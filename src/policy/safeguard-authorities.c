@@ -3,10 +3,11 @@
 
 #include <string.h>
 
-#include "safeguard-document-private.h"
+#include "safeguard-bundled-images-private.h"
 #include "safeguard-packs.h"
 
-#define AUTHORITIES "/org/safeguard/authorities/england.yaml"
+#define FILE_NAME "england.yaml"
+#define AUTHORITIES "/org/safeguard/authorities/" FILE_NAME
 
 /* The list that comes with the library, read when it is first asked for and kept. */
 typedef struct
@@ -38,17 +39,35 @@ add_name (Authorities *self, const char *name)
   g_ptr_array_add (self->names, (gpointer)name);
 }
 
-static Authorities *
-read_authorities (void)
+static SafeguardDocument *
+read_text (void)
 {
-  Authorities *self = g_new0 (Authorities, 1);
   g_autoptr (GBytes) bytes = g_resource_lookup_data (safeguard_packs_get_resource (), AUTHORITIES,
                                                      G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
   gsize length;
   const char *text = g_bytes_get_data (bytes, &length);
+
+  return safeguard_document_read ("authorities", text, length, NULL);
+}
+
+static SafeguardDocument *
+read_document (void)
+{
+  g_autoptr (GHashTable) images = safeguard_bundled_images_open ();
+  GVariant *image = g_hash_table_lookup (images, FILE_NAME);
+
+  return image != NULL ? safeguard_document_from_image ("authorities", image,
+                                                        safeguard_document_image_get_digest (image))
+                       : read_text ();
+}
+
+static Authorities *
+read_authorities (void)
+{
+  Authorities *self = g_new0 (Authorities, 1);
   const SafeguardNode *list;
 
-  self->document = safeguard_document_read ("authorities", text, length, NULL);
+  self->document = read_document ();
   list = safeguard_node_get (safeguard_document_get_root (self->document), "authorities");
   self->all = g_array_new (FALSE, FALSE, sizeof (SafeguardAuthority));
   self->by_name = g_hash_table_new (g_str_hash, g_str_equal);

@@ -13,17 +13,9 @@
 static SafeguardEditions *
 with_pack (SafeguardCatalogue *self, SafeguardPack *pack, SafeguardIssueLog *log)
 {
-  SafeguardEditions *all = safeguard_catalogue_peek_editions (self);
-  SafeguardEditions *editions = safeguard_editions_new ();
+  SafeguardEditions *editions
+      = safeguard_editions_with (safeguard_catalogue_peek_editions (self), pack, FALSE, log);
 
-  for (guint i = 0; i < safeguard_editions_get_n_packs (all); i++)
-    {
-      SafeguardPack *other = safeguard_editions_get_pack (all, i);
-
-      if (strcmp (safeguard_pack_get_id (other), safeguard_pack_get_id (pack)) != 0)
-        safeguard_editions_add (editions, other, log);
-    }
-  safeguard_editions_add (editions, pack, log);
   safeguard_editions_check_overlays (editions, safeguard_authorities_has, log);
 
   return editions;
@@ -140,16 +132,23 @@ leave_out_others (GListModel *found, GListModel *below, const char *name)
   return safeguard_list_new_take (SAFEGUARD_TYPE_ISSUE, own);
 }
 
+/* Most packs of a folder stand on the same national ones, which are checked once. */
 static GListModel *
-check_below (const SafeguardLayers *layers)
+check_below (SafeguardCatalogue *self, const SafeguardLayers *layers)
 {
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
-  SafeguardLayers *below = layers_below (layers);
+  g_autoptr (SafeguardLayers) below = layers_below (layers);
+  GListModel *complaints = below != NULL ? safeguard_catalogue_find_checked (self, below) : NULL;
 
+  if (complaints != NULL)
+    return complaints;
   if (below != NULL)
-    safeguard_policy_check (below, log);
+    safeguard_policy_check (safeguard_layers_ref (below), log);
+  complaints = safeguard_issue_log_to_list (log);
+  if (below != NULL)
+    safeguard_catalogue_keep_checked (self, below, complaints);
 
-  return safeguard_issue_log_to_list (log);
+  return complaints;
 }
 
 /* Gives what the layers below have wrong by themselves. */
@@ -169,7 +168,7 @@ check_pack (SafeguardCatalogue *self, SafeguardPack *pack, SafeguardIssueLog *lo
   if (layers == NULL)
     return safeguard_list_new_empty (SAFEGUARD_TYPE_ISSUE);
 
-  below = check_below (layers);
+  below = check_below (self, layers);
   check_layers (layers, pack, log);
   g_autoptr (SafeguardLayers) kept = safeguard_layers_ref (layers);
   if (!safeguard_policy_check (layers, log))

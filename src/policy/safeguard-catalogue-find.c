@@ -7,16 +7,6 @@
 
 /* Policies by what an officer types: an area and a day, an edition, or the file of a pack. */
 
-static SafeguardPack *
-find_edition (const SafeguardEditions *editions, const char *id)
-{
-  for (guint i = 0; i < safeguard_editions_get_n_packs (editions); i++)
-    if (strcmp (safeguard_pack_get_id (safeguard_editions_get_pack (editions, i)), id) == 0)
-      return safeguard_editions_get_pack (editions, i);
-
-  return NULL;
-}
-
 static gboolean
 is_area (const SafeguardEditions *editions, const char *name)
 {
@@ -75,7 +65,7 @@ safeguard_catalogue_find_policy_on (SafeguardCatalogue *self,
                                     GError **error)
 {
   SafeguardEditions *editions = safeguard_catalogue_peek_editions (self);
-  SafeguardPack *edition = find_edition (editions, name);
+  SafeguardPack *edition = safeguard_editions_find (editions, name);
 
   /* Where an area has one edition of the same name, a day still asks for the area. */
   if (day != 0 && is_area (editions, name))
@@ -145,40 +135,15 @@ safeguard_catalogue_find_policy (SafeguardCatalogue *self,
                                     : NULL;
 }
 
-/* The editions with the pack in the place of whatever its area has on the same days: a draft that
- * is to follow an edition need not wait until that has ended. An overlay takes no place. */
-static SafeguardEditions *
-with_pack (SafeguardCatalogue *self, SafeguardPack *pack, SafeguardIssueLog *log)
-{
-  SafeguardEditions *all = safeguard_catalogue_peek_editions (self);
-  SafeguardEditions *editions = safeguard_editions_new ();
-  SafeguardDayNumber to = safeguard_pack_get_to (pack);
-
-  for (guint i = 0; i < safeguard_editions_get_n_packs (all); i++)
-    {
-      SafeguardPack *other = safeguard_editions_get_pack (all, i);
-      SafeguardDayNumber other_to = safeguard_pack_get_to (other);
-      gboolean same_area
-          = strcmp (safeguard_pack_get_area (other), safeguard_pack_get_area (pack)) == 0;
-      gboolean together = (to == 0 || safeguard_pack_get_from (other) <= to)
-                          && (other_to == 0 || other_to >= safeguard_pack_get_from (pack));
-
-      if (strcmp (safeguard_pack_get_id (other), safeguard_pack_get_id (pack)) != 0
-          && (safeguard_pack_is_overlay (pack) || !same_area || !together))
-        safeguard_editions_add (editions, other, log);
-    }
-  safeguard_editions_add (editions, pack, log);
-
-  return editions;
-}
-
+/* A draft that is to follow an edition need not wait until that has ended. */
 static SafeguardPolicy *
 compile_on_top (SafeguardCatalogue *self,
                 SafeguardPack *pack,
                 SafeguardDayNumber day,
                 SafeguardIssueLog *log)
 {
-  g_autoptr (SafeguardEditions) editions = with_pack (self, pack, log);
+  g_autoptr (SafeguardEditions) editions
+      = safeguard_editions_with (safeguard_catalogue_peek_editions (self), pack, TRUE, log);
   SafeguardDayNumber on = day != 0 ? day : safeguard_pack_get_from (pack);
   GError *error = NULL;
   SafeguardLayers *layers = check_in_force (pack, on, &error)

@@ -56,6 +56,13 @@ void safeguard_catalogue_refuse_area (SafeguardCatalogue *self, const char *name
 SafeguardPolicy *safeguard_catalogue_find_kept (SafeguardCatalogue *self, const char *key);
 /* ... and kept, as far as there is room. */
 void safeguard_catalogue_keep (SafeguardCatalogue *self, const char *key, SafeguardPolicy *policy);
+/* What a check found in the same layers on the same day, if they were the last that were kept here;
+ * a new reference, or NULL. */
+GListModel *safeguard_catalogue_find_checked (SafeguardCatalogue *self,
+                                              const SafeguardLayers *layers);
+void safeguard_catalogue_keep_checked (SafeguardCatalogue *self,
+                                       SafeguardLayers *layers,
+                                       GListModel *complaints);
 /* The policy that @layers make, which it takes: one that was compiled of the same packs and
  * decisions serves every day on which they hold. */
 SafeguardPolicy *

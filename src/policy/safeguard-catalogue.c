@@ -6,14 +6,11 @@
 #include "safeguard-file-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-authorities-private.h"
+#include "safeguard-bundled-images-private.h"
 #include "safeguard-packs.h"
 #include "safeguard-trusted-keys-private.h"
-#ifdef SAFEGUARD_PACK_IMAGES
-#include "safeguard-images.h"
-#endif
 
 #define BUNDLED "/org/safeguard/packs"
-#define IMAGES "/org/safeguard/images/packs.images"
 
 /* Of one day: a few kilobytes each ... */
 #define MAX_KEPT 1024
@@ -40,9 +37,11 @@ struct _SafeguardCatalogue
   SafeguardEditions *editions;
   SafeguardTrustedKeys *keys; /* NULL: no signature is looked at */
   GListModel *issues;
-  GMutex lock;          /* over what is kept below; nothing else ever changes */
-  GHashTable *policies; /* "day/area", the day as a number -> SafeguardPolicy */
-  GPtrArray *compiled;  /* the policies that others are made of, the last used last */
+  GMutex lock;              /* over what is kept below; nothing else ever changes */
+  GHashTable *policies;     /* "day/area", the day as a number -> SafeguardPolicy */
+  GPtrArray *compiled;      /* the policies that others are made of, the last used last */
+  SafeguardLayers *checked; /* the last ones that were checked by themselves; or NULL */
+  GListModel *complaints;   /* of these */
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardCatalogue, safeguard_catalogue, G_TYPE_OBJECT)
@@ -52,11 +51,13 @@ safeguard_catalogue_finalize (GObject *object)
 {
   SafeguardCatalogue *self = SAFEGUARD_CATALOGUE (object);
 
-  g_clear_pointer (&self->editions, safeguard_editions_free);
+  g_clear_pointer (&self->editions, safeguard_editions_unref);
   g_clear_object (&self->issues);
   g_clear_object (&self->keys);
   g_clear_pointer (&self->policies, g_hash_table_unref);
   g_clear_pointer (&self->compiled, g_ptr_array_unref);
+  g_clear_pointer (&self->checked, safeguard_layers_unref);
+  g_clear_object (&self->complaints);
   g_mutex_clear (&self->lock);
 
   G_OBJECT_CLASS (safeguard_catalogue_parent_class)->finalize (object);
@@ -104,37 +105,6 @@ take_pack (const Loading *loading, SafeguardPack *pack, gboolean is_bundled, cha
     safeguard_pack_check_sections (pack, loading->log);
   safeguard_editions_add (loading->editions, pack, loading->log);
   safeguard_pack_unref (pack);
-}
-
-/* What the bundled packs were read as when the library was built, by the names of their files;
- * empty where it could not be. */
-static GHashTable *
-open_images (void)
-{
-  GHashTable *images
-      = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_variant_unref);
-#ifdef SAFEGUARD_PACK_IMAGES
-  g_autoptr (GBytes) bytes = g_resource_lookup_data (safeguard_images_get_resource (), IMAGES,
-                                                     G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
-
-  g_autoptr (GVariant) all
-      = g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE_VARDICT, bytes, TRUE));
-  GVariantIter iter;
-  GVariant *image;
-  char *name;
-
-  g_variant_iter_init (&iter, all);
-  while (g_variant_iter_next (&iter, "{sv}", &name, &image))
-    if (safeguard_document_image_get_digest (image) != NULL)
-      g_hash_table_insert (images, name, image);
-    else
-      {
-        g_free (name);
-        g_variant_unref (image);
-      }
-#endif
-
-  return images;
 }
 
 /* Of the bundled pack that has this name, borrowed, or NULL. */
@@ -328,7 +298,7 @@ load (const char *const *paths,
 {
   g_autoptr (SafeguardCatalogue) self = g_object_new (SAFEGUARD_TYPE_CATALOGUE, NULL);
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
-  g_autoptr (GHashTable) images = open_images ();
+  g_autoptr (GHashTable) images = safeguard_bundled_images_open ();
   Loading loading = {
       safeguard_editions_new (), keys, images, SAFEGUARD_PRECEDENCE_BUNDLED, TRUE, log, leaves_out};
 
@@ -610,6 +580,35 @@ safeguard_catalogue_keep (SafeguardCatalogue *self, const char *key, SafeguardPo
       self->policies = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_object_unref);
     }
   g_hash_table_insert (self->policies, g_strdup (key), g_object_ref (policy));
+  g_mutex_unlock (&self->lock);
+}
+
+GListModel *
+safeguard_catalogue_find_checked (SafeguardCatalogue *self, const SafeguardLayers *layers)
+{
+  GListModel *complaints = NULL;
+
+  g_mutex_lock (&self->lock);
+  if (self->checked != NULL
+      && safeguard_layers_get_on (self->checked) == safeguard_layers_get_on (layers)
+      && safeguard_layers_are_same (self->checked, layers))
+    complaints = g_object_ref (self->complaints);
+  g_mutex_unlock (&self->lock);
+
+  return complaints;
+}
+
+void
+safeguard_catalogue_keep_checked (SafeguardCatalogue *self,
+                                  SafeguardLayers *layers,
+                                  GListModel *complaints)
+{
+  g_autoptr (SafeguardLayers) before = NULL;
+
+  g_mutex_lock (&self->lock);
+  before = self->checked;
+  self->checked = safeguard_layers_ref (layers);
+  g_set_object (&self->complaints, complaints);
   g_mutex_unlock (&self->lock);
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-policy-private.h"
 
-#include "safeguard-assurance-rules-private.h"
+#include "safeguard-assurance-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-ruling-private.h"
 #include "safeguard-started-clocks-private.h"
@@ -83,13 +83,13 @@ static SafeguardRecord *
 make_chronology (SafeguardLayers *layers, SafeguardRecord *record)
 {
   SafeguardRecord *chronology = SAFEGUARD_RECORD (safeguard_chronology_new ());
-  g_autofree char *first
-      = safeguard_day_number_to_iso (safeguard_pack_get_from (safeguard_layers_get_own (layers)));
+  const SafeguardMoment first
+      = safeguard_moment_from_day (safeguard_pack_get_from (safeguard_layers_get_own (layers)));
   SafeguardMoment moment;
 
   safeguard_record_take_events (chronology, record);
   if (!safeguard_record_find_first (record, IN_FORCE, &moment))
-    safeguard_record_append_event (chronology, IN_FORCE, first, NULL);
+    safeguard_record_append_at (chronology, IN_FORCE, &first, NULL);
 
   return chronology;
 }
@@ -124,23 +124,125 @@ has_ended (SafeguardPolicy *policy, const SafeguardTimescaleRule *rule)
              safeguard_layers_get_on (safeguard_policy_peek_layers (policy)));
 }
 
-/* Ends in NULL; borrowed. */
-static GPtrArray *
-list_ended (SafeguardPolicy *self)
+/* A body that meets so often in its first year meets after it too: its source leaves open how
+ * often, and not whether. */
+static gboolean
+is_rhythm_open (SafeguardPolicy *policy, const SafeguardTimescaleRule *rule)
+{
+  const SafeguardAssuranceRules *rules
+      = safeguard_governance_peek_assurance (safeguard_policy_get_governance (policy, NULL));
+  g_autoptr (GPtrArray) sunsets = safeguard_provisions_list (rules, "sunset");
+
+  for (guint i = 0; i < sunsets->len; i++)
+    {
+      SafeguardProvision *sunset = g_ptr_array_index (sunsets, i);
+      const char *const *clocks = safeguard_provision_get_values (sunset, "clocks");
+
+      if (clocks != NULL && g_strv_contains (clocks, rule->id))
+        return rule->kind == SAFEGUARD_TIMESCALE_KIND_DUTY
+               && rule->repeats.kind != SAFEGUARD_REPEATS_NEVER
+               && safeguard_provision_get_value (sunset, "gap") != NULL;
+    }
+
+  return FALSE;
+}
+
+/* Without a limit, and never done with: it goes on, and nobody can say by when. */
+static SafeguardTimescaleRule *
+drop_rhythm (const SafeguardTimescaleRule *other)
+{
+  SafeguardTimescaleRule *rule = safeguard_timescale_rule_dup (other);
+
+  rule->repeats = (SafeguardRepeats){SAFEGUARD_REPEATS_NEVER};
+  rule->limit = rule->stated = (SafeguardLimit){SAFEGUARD_UNIT_NONE, 0};
+  g_ptr_array_unref (rule->readings);
+  rule->readings = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_timescale_rule_unref);
+  g_strfreev (rule->met_by);
+  rule->met_by = g_new0 (char *, 1);
+  safeguard_timescale_rule_retell (rule);
+
+  return rule;
+}
+
+/* The timescales as they hold on the day of the policy; @ended gets the ids of those that no longer
+ * do, borrowed, and ends in NULL. (transfer full) */
+static SafeguardTimescales *
+find_what_holds (SafeguardPolicy *self, GPtrArray *ended)
 {
   SafeguardTimescales *timescales = safeguard_policy_peek_timescales (self);
-  GPtrArray *ended = g_ptr_array_new ();
+  GPtrArray *rules
+      = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_timescale_rule_unref);
 
   for (guint i = 0; i < safeguard_timescales_get_n (timescales); i++)
     {
       const SafeguardTimescaleRule *rule = safeguard_timescales_peek_nth (timescales, i);
+      gboolean over = is_duty_of_partnership (rule) && has_ended (self, rule);
+      gboolean open = over && is_rhythm_open (self, rule);
 
-      if (is_duty_of_partnership (rule) && has_ended (self, rule))
+      g_ptr_array_add (rules, open ? drop_rhythm (rule)
+                                   : safeguard_timescale_rule_ref ((SafeguardTimescaleRule *)rule));
+      if (over && !open)
         g_ptr_array_add (ended, rule->id);
     }
   g_ptr_array_add (ended, NULL);
 
-  return ended;
+  return safeguard_timescales_with_rules (timescales, rules);
+}
+
+/* --- what an event on the record brings once */
+
+static gboolean
+is_brought_by_events (const SafeguardTimescaleRule *rule)
+{
+  return rule->kind == SAFEGUARD_TIMESCALE_KIND_DUTY && rule->start.kind == SAFEGUARD_START_EVENT
+         && rule->repeats.kind == SAFEGUARD_REPEATS_NEVER && !rule->before && !rule->covered;
+}
+
+static gboolean
+is_one_of (SafeguardEvent *event, char **types)
+{
+  return g_strv_contains ((const char *const *)types, safeguard_event_get_event_type (event));
+}
+
+/* Of several events of a kind, such as trainings, each brings its own: what was done is for the
+ * first that still lacked it. */
+static void
+start_for_each (SafeguardDutiesRuling *ruling,
+                SafeguardTimescales *timescales,
+                const SafeguardTimescaleRule *rule,
+                SafeguardRecord *record)
+{
+  const SafeguardMoment *at = &SAFEGUARD_RULING (ruling)->at;
+  g_autofree guint *order = safeguard_record_order (record);
+  guint n = safeguard_record_get_n_events (record);
+  g_autofree gboolean *taken = g_new0 (gboolean, (gsize)n + 1);
+
+  for (guint i = 0; i < n; i++)
+    {
+      SafeguardEvent *event = safeguard_record_peek_event (record, order[i]);
+      g_autoptr (SafeguardChronology) own = safeguard_chronology_new ();
+      const char *ids[] = {rule->id, NULL};
+      SafeguardStartedClocks one;
+
+      if (!is_one_of (event, rule->start.events))
+        continue;
+      safeguard_record_append (SAFEGUARD_RECORD (own), event, NULL);
+      for (guint j = i + 1; j < n; j++)
+        {
+          SafeguardEvent *later = safeguard_record_peek_event (record, order[j]);
+
+          if (taken[j] || !is_one_of (later, rule->met_by))
+            continue;
+          taken[j] = TRUE;
+          safeguard_record_append (SAFEGUARD_RECORD (own), later, NULL);
+          break;
+        }
+      safeguard_started_clocks_init (&one);
+      safeguard_started_clocks_start (&one, timescales, ids, SAFEGUARD_RECORD (own), at);
+      safeguard_started_clocks_add_clocks (&one, ruling->clocks.clocks);
+      safeguard_started_clocks_add_failures (&one, ruling->clocks.failures);
+      safeguard_started_clocks_clear (&one);
+    }
 }
 
 /* Whether the first day is a guess: no document gives it, and the record does not say. */
@@ -162,8 +264,10 @@ is_first_day_assumed (SafeguardLayers *layers, SafeguardRecord *record)
  *
  * Gets the duties that come back and those that the arrangements bring once, from the
  * first day on which they are in force, each as a clock. Those of a single child that
- * come back are among them only if the record has what starts them. What was for a time
- * that has passed by the day of the policy is left out.
+ * come back are among them only if the record has what starts them, and so is what an event
+ * on it brings once, such as the follow-up of a training. What was for a time that has
+ * passed by the day of the policy is left out; or, where only how often it is done is open
+ * since, it has no day.
  *
  * The partnership's own calendar dates them, where its layers state one. Where nothing but
  * a first day that no source gives would date a duty, it is never overdue; what a source
@@ -193,10 +297,14 @@ safeguard_policy_assess_duties_planned (SafeguardPolicy *self,
   SAFEGUARD_HOLD_RECORD (record);
   SafeguardDutiesRuling *ruling = g_object_new (SAFEGUARD_TYPE_DUTIES_RULING, NULL);
   SafeguardLayers *layers = safeguard_policy_peek_layers (self);
-  g_autoptr (GPtrArray) ended = list_ended (self);
+  g_autoptr (GPtrArray) ended = g_ptr_array_new ();
+  g_autoptr (SafeguardTimescales) current = find_what_holds (self, ended);
+  g_autoptr (SafeguardPlanner) own = planner == NULL ? safeguard_timescales_read_planner (
+                                         safeguard_policy_peek_timescales (self), NULL, NULL)
+                                                     : NULL;
   g_autoptr (SafeguardTimescales) timescales = safeguard_timescales_of_partnership (
-      safeguard_policy_peek_timescales (self), planner, IN_FORCE,
-      is_first_day_assumed (layers, record), (const char *const *)ended->pdata);
+      current, planner != NULL ? planner : own, IN_FORCE, is_first_day_assumed (layers, record),
+      (const char *const *)ended->pdata);
   g_autoptr (SafeguardRecord) chronology = make_chronology (layers, record);
   SafeguardMoment moment = safeguard_moment_from_date_time (at);
 
@@ -207,6 +315,8 @@ safeguard_policy_assess_duties_planned (SafeguardPolicy *self,
 
       const char *ids[] = {rule->id, NULL};
 
+      if (!is_duty_of_partnership (rule) && is_brought_by_events (rule))
+        start_for_each (ruling, timescales, rule, record);
       if (!is_duty_of_partnership (rule) || rule->covered)
         continue;
       /* Where the source does not say what it counts from, there is a duty all the same. */

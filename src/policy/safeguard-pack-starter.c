@@ -85,23 +85,13 @@ check_follows (SafeguardPack *last, gboolean short_pack, SafeguardDayNumber from
   return refuse (error, SAFEGUARD_ERROR_EDITIONS_OVERLAP, message);
 }
 
-static gboolean
-is_taken (const SafeguardEditions *editions, const char *id)
-{
-  for (guint i = 0; i < safeguard_editions_get_n_packs (editions); i++)
-    if (strcmp (safeguard_pack_get_id (safeguard_editions_get_pack (editions, i)), id) == 0)
-      return TRUE;
-
-  return FALSE;
-}
-
 /* "stockport-2025"; with the whole day if there is an edition of that year already. */
 static char *
 make_id (const SafeguardEditions *editions, const char *area, const char *from)
 {
   char *id = g_strdup_printf ("%s-%.4s", area, from);
 
-  if (!is_taken (editions, id))
+  if (safeguard_editions_find (editions, id) == NULL)
     return id;
   g_free (id);
 

@@ -34,7 +34,7 @@ struct _SafeguardPolicyDiff
   char **labels;
   GListModel *differences;
   char **unfinished;
-  SafeguardGaps *gaps[2];            /* that each declares */
+  const SafeguardGaps *gaps[2];      /* that each declares */
   SafeguardJoinedVocabulary *joined; /* of the facts of both; NULL with an error */
   GError *join_error;
 };
@@ -51,8 +51,6 @@ safeguard_policy_diff_finalize (GObject *object)
   g_strfreev (self->labels);
   g_clear_object (&self->differences);
   g_strfreev (self->unfinished);
-  safeguard_gaps_free (self->gaps[0]);
-  safeguard_gaps_free (self->gaps[1]);
   g_clear_pointer (&self->joined, safeguard_joined_vocabulary_unref);
   g_clear_error (&self->join_error);
 
@@ -196,7 +194,7 @@ list_missing (SafeguardPolicy *self, SafeguardPolicy *other)
   return g_strv_builder_end (ids);
 }
 
-static SafeguardGaps *
+static const SafeguardGaps *
 gaps_of (SafeguardPolicy *policy)
 {
   g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
@@ -218,6 +216,8 @@ compare_rest (SafeguardPolicyDiff *self, SafeguardDifferences *out)
   safeguard_gaps_diff (self->gaps[0], self->gaps[1], out);
   safeguard_particulars_diff (safeguard_policy_peek_particulars (first),
                               safeguard_policy_peek_particulars (second), out);
+  safeguard_policy_keys_diff (safeguard_policy_peek_layers (first),
+                              safeguard_policy_peek_layers (second), out);
 }
 
 /**

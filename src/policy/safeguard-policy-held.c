@@ -170,6 +170,28 @@ safeguard_policy_write_audits (SafeguardPolicy *policy, const char *part, Safegu
   safeguard_json_end_array (builder);
 }
 
+/* What is expected of agencies and of the partnership, its standards among it. */
+void
+safeguard_policy_write_expectations (SafeguardPolicy *policy,
+                                     const char *part,
+                                     SafeguardJson *builder)
+{
+  const SafeguardAssuranceRules *rules = rules_of (policy);
+  g_autoptr (GPtrArray) list = list_section (rules, "expectations");
+
+  safeguard_json_begin_list (builder, "expectations");
+  for (guint i = 0; i < list->len; i++)
+    {
+      SafeguardProvision *expected = g_ptr_array_index (list, i);
+
+      begin_provision (expected, builder);
+      safeguard_json_add_text (builder, "set", safeguard_provision_get_value (expected, "set"));
+      write_texts (expected, "of", "of", builder);
+      end_provision (expected, builder);
+    }
+  safeguard_json_end_array (builder);
+}
+
 /* The safeguarding partners are among them, whether or not a document lists how they take part. */
 void
 safeguard_policy_write_agencies (SafeguardPolicy *policy, const char *part, SafeguardJson *builder)

@@ -27,6 +27,9 @@ void
 safeguard_policy_write_reports (SafeguardPolicy *policy, const char *part, SafeguardJson *builder);
 void
 safeguard_policy_write_audits (SafeguardPolicy *policy, const char *part, SafeguardJson *builder);
+void safeguard_policy_write_expectations (SafeguardPolicy *policy,
+                                          const char *part,
+                                          SafeguardJson *builder);
 void
 safeguard_policy_write_agencies (SafeguardPolicy *policy, const char *part, SafeguardJson *builder);
 void

@@ -271,6 +271,7 @@ const SafeguardPolicyPart safeguard_policy_parts[] = {
     {"agencies", safeguard_policy_write_agencies},
     {"reports", safeguard_policy_write_reports},
     {"audits", safeguard_policy_write_audits},
+    {"expectations", safeguard_policy_write_expectations},
     {"money", safeguard_policy_write_money},
     {"responsibilities", write_responsibilities},
     {"facts", write_facts},

@@ -12,14 +12,9 @@ typedef enum
   ESCALATION,
   FUNDING,
   GOVERNANCE,
-  N_SECTIONS,
-  JOURNEYS = N_SECTIONS, /* of the time limits alone */
+  JOURNEYS,
   N_ROOMS,
 } Room;
-
-/* The pack's section of each. */
-static const char *const sections[N_SECTIONS]
-    = {"thresholds", "reviews", "escalation", "funding", "governance"};
 
 /**
  * SafeguardPolicy:
@@ -104,6 +99,96 @@ has (const SafeguardPolicy *self, const char *section)
   return safeguard_layers_get (self->layers, section, NULL) != NULL;
 }
 
+/* --- the rooms */
+
+/* Of a room whose rules stand in a section of the packs: itself on another day, and what its own
+ * check finds beyond what compiling it does. */
+#define DEFINE_ROOM(name, NAME)                                                                    \
+  static GObject *name##_on (GObject *whole, SafeguardLayers *layers)                              \
+  {                                                                                                \
+    return (GObject *)safeguard_##name##_on (SAFEGUARD_##NAME (whole), layers);                    \
+  }                                                                                                \
+                                                                                                   \
+  static void name##_check (GObject *room, SafeguardIssueLog *log)                                 \
+  {                                                                                                \
+    safeguard_##name##_check (SAFEGUARD_##NAME (room), log);                                       \
+  }
+
+DEFINE_ROOM (thresholds, THRESHOLDS)
+DEFINE_ROOM (reviews, REVIEWS)
+DEFINE_ROOM (escalation, ESCALATION)
+DEFINE_ROOM (funding, FUNDING)
+DEFINE_ROOM (governance, GOVERNANCE)
+
+static GObject *
+thresholds_compile (SafeguardPolicy *self, SafeguardIssueLog *log)
+{
+  return (GObject *)safeguard_thresholds_compile (self->layers, self->vocabulary, self->timescales,
+                                                  log);
+}
+
+static GObject *
+reviews_compile (SafeguardPolicy *self, SafeguardIssueLog *log)
+{
+  return (GObject *)safeguard_reviews_compile (self->layers, self->vocabulary, self->timescales,
+                                               self->actors, log);
+}
+
+static GObject *
+escalation_compile (SafeguardPolicy *self, SafeguardIssueLog *log)
+{
+  return (GObject *)safeguard_escalation_compile (self->layers, self->timescales, self->actors,
+                                                  log);
+}
+
+static GObject *
+funding_compile (SafeguardPolicy *self, SafeguardIssueLog *log)
+{
+  return (GObject *)safeguard_funding_compile (self->layers, self->vocabulary, self->timescales,
+                                               self->actors, log);
+}
+
+static GObject *
+governance_compile (SafeguardPolicy *self, SafeguardIssueLog *log)
+{
+  return (GObject *)safeguard_governance_compile (self->layers, self->vocabulary, self->timescales,
+                                                  self->actors, log);
+}
+
+static GObject *
+journeys_compile (SafeguardPolicy *self, SafeguardIssueLog *log)
+{
+  return self->calendar != NULL
+             ? (GObject *)safeguard_journeys_new (self->layers, self->timescales, NULL)
+             : NULL;
+}
+
+static GObject *
+journeys_on (GObject *whole, SafeguardLayers *layers)
+{
+  return (GObject *)safeguard_journeys_new (layers, SAFEGUARD_JOURNEYS (whole)->timescales, NULL);
+}
+
+static const struct
+{
+  const char *section; /* of the packs; NULL: it is made of the time limits alone */
+  const char *called;  /* where the documents have none */
+  GObject *(*compile) (SafeguardPolicy *self, SafeguardIssueLog *log);
+  GObject *(*on) (GObject *whole, SafeguardLayers *layers);
+  void (*check) (GObject *room, SafeguardIssueLog *log);
+} rooms[N_ROOMS] = {
+    [THRESHOLDS]
+    = {"thresholds", "levels of need", thresholds_compile, thresholds_on, thresholds_check},
+    [REVIEWS]
+    = {"reviews", "rules for serious incidents", reviews_compile, reviews_on, reviews_check},
+    [ESCALATION] = {"escalation", "ladders for disagreements", escalation_compile, escalation_on,
+                    escalation_check},
+    [FUNDING] = {"funding", "rules of a pooled fund", funding_compile, funding_on, funding_check},
+    [GOVERNANCE] = {"governance", "rules of who sits where and who decides what",
+                    governance_compile, governance_on, governance_check},
+    [JOURNEYS] = {NULL, "all time limits of a child's way", journeys_compile, journeys_on, NULL},
+};
+
 /* A room has complained of a gap that is declared wrongly; once is enough. */
 static void
 compile_particulars (SafeguardPolicy *self, SafeguardIssueLog *log)
@@ -111,10 +196,10 @@ compile_particulars (SafeguardPolicy *self, SafeguardIssueLog *log)
   g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
   gboolean told = FALSE;
 
-  for (guint i = 0; i < N_SECTIONS; i++)
-    told = told || has (self, sections[i]);
+  for (guint i = 0; i < N_ROOMS; i++)
+    told = told || (rooms[i].section != NULL && has (self, rooms[i].section));
 
-  g_autoptr (SafeguardGaps) gaps = safeguard_gaps_compile (self->layers, told ? unheard : log);
+  const SafeguardGaps *gaps = safeguard_gaps_compile (self->layers, told ? unheard : log);
   safeguard_particulars_compile (&self->particulars, self->layers, self->actors, gaps, log);
   self->has_particulars = TRUE;
 }
@@ -135,34 +220,9 @@ failed (SafeguardIssueLog *log, guint *errors)
 static GObject *
 compile_room (SafeguardPolicy *self, Room room, SafeguardIssueLog *log)
 {
-  if (room < N_SECTIONS && !has (self, sections[room]))
-    return NULL;
-
-  switch (room)
-    {
-    case THRESHOLDS:
-      return (GObject *)safeguard_thresholds_compile (self->layers, self->vocabulary,
-                                                      self->timescales, log);
-    case REVIEWS:
-      return (GObject *)safeguard_reviews_compile (self->layers, self->vocabulary, self->timescales,
-                                                   self->actors, log);
-    case ESCALATION:
-      return (GObject *)safeguard_escalation_compile (self->layers, self->timescales, self->actors,
-                                                      log);
-    case FUNDING:
-      return (GObject *)safeguard_funding_compile (self->layers, self->vocabulary, self->timescales,
-                                                   self->actors, log);
-    case GOVERNANCE:
-      return (GObject *)safeguard_governance_compile (self->layers, self->vocabulary,
-                                                      self->timescales, self->actors, log);
-    case JOURNEYS:
-      return self->calendar != NULL
-                 ? (GObject *)safeguard_journeys_new (self->layers, self->timescales, NULL)
-                 : NULL;
-    case N_ROOMS:
-    default:
-      return NULL;
-    }
+  return rooms[room].section == NULL || has (self, rooms[room].section)
+             ? rooms[room].compile (self, log)
+             : NULL;
 }
 
 static void
@@ -267,34 +327,6 @@ safeguard_policy_on (SafeguardPolicy *self, const SafeguardLayers *layers)
   return same;
 }
 
-/* The room of @whole on the day of @layers. */
-static GObject *
-room_on (GObject *whole, Room room, SafeguardLayers *layers)
-{
-  if (whole == NULL)
-    return NULL;
-
-  switch (room)
-    {
-    case THRESHOLDS:
-      return (GObject *)safeguard_thresholds_on (SAFEGUARD_THRESHOLDS (whole), layers);
-    case REVIEWS:
-      return (GObject *)safeguard_reviews_on (SAFEGUARD_REVIEWS (whole), layers);
-    case ESCALATION:
-      return (GObject *)safeguard_escalation_on (SAFEGUARD_ESCALATION (whole), layers);
-    case FUNDING:
-      return (GObject *)safeguard_funding_on (SAFEGUARD_FUNDING (whole), layers);
-    case GOVERNANCE:
-      return (GObject *)safeguard_governance_on (SAFEGUARD_GOVERNANCE (whole), layers);
-    case JOURNEYS:
-      return (GObject *)safeguard_journeys_new (layers, SAFEGUARD_JOURNEYS (whole)->timescales,
-                                                NULL);
-    case N_ROOMS:
-    default:
-      return NULL;
-    }
-}
-
 /* Borrowed; NULL if the documents have none. */
 static gpointer
 get_room (SafeguardPolicy *self, Room room)
@@ -310,8 +342,12 @@ get_room (SafeguardPolicy *self, Room room)
     {
       g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
 
-      made = self->whole != NULL ? room_on (get_room (self->whole, room), room, self->layers)
-                                 : compile_room (self, room, unheard);
+      GObject *whole = self->whole != NULL ? get_room (self->whole, room) : NULL;
+
+      if (self->whole == NULL)
+        made = compile_room (self, room, unheard);
+      else if (whole != NULL)
+        made = rooms[room].on (whole, self->layers);
       g_atomic_pointer_set (&self->rooms[room], made);
     }
   g_mutex_unlock (&self->lock);
@@ -322,16 +358,9 @@ get_room (SafeguardPolicy *self, Room room)
 static void
 check_rooms (SafeguardPolicy *self, SafeguardIssueLog *log)
 {
-  if (self->rooms[THRESHOLDS] != NULL)
-    safeguard_thresholds_check (SAFEGUARD_THRESHOLDS (self->rooms[THRESHOLDS]), log);
-  if (self->rooms[REVIEWS] != NULL)
-    safeguard_reviews_check (SAFEGUARD_REVIEWS (self->rooms[REVIEWS]), log);
-  if (self->rooms[ESCALATION] != NULL)
-    safeguard_escalation_check (SAFEGUARD_ESCALATION (self->rooms[ESCALATION]), log);
-  if (self->rooms[GOVERNANCE] != NULL)
-    safeguard_governance_check (SAFEGUARD_GOVERNANCE (self->rooms[GOVERNANCE]), log);
-  if (self->rooms[FUNDING] != NULL)
-    safeguard_funding_check (SAFEGUARD_FUNDING (self->rooms[FUNDING]), log);
+  for (Room room = 0; room < N_ROOMS; room++)
+    if (self->rooms[room] != NULL && rooms[room].check != NULL)
+      rooms[room].check (self->rooms[room], log);
   safeguard_particulars_check (self->layers, log);
 }
 
@@ -626,6 +655,18 @@ safeguard_policy_get_timescale (SafeguardPolicy *self, const char *id, GError **
   return safeguard_timescales_get (self->timescales, id, error);
 }
 
+/* As get_room, with an error if there is none. */
+static gpointer
+require_room (SafeguardPolicy *self, Room room, GError **error)
+{
+  gpointer made = get_room (self, room);
+
+  if (made == NULL)
+    refuse_absent (self, rooms[room].called, error);
+
+  return made;
+}
+
 /**
  * safeguard_policy_get_thresholds:
  * @self: a policy
@@ -645,12 +686,7 @@ safeguard_policy_get_thresholds (SafeguardPolicy *self, GError **error)
   g_return_val_if_fail (SAFEGUARD_IS_POLICY (self) && self->layers != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  SafeguardThresholds *thresholds = get_room (self, THRESHOLDS);
-
-  if (thresholds == NULL)
-    refuse_absent (self, "levels of need", error);
-
-  return thresholds;
+  return require_room (self, THRESHOLDS, error);
 }
 
 /**
@@ -672,12 +708,7 @@ safeguard_policy_get_reviews (SafeguardPolicy *self, GError **error)
   g_return_val_if_fail (SAFEGUARD_IS_POLICY (self) && self->layers != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  SafeguardReviews *reviews = get_room (self, REVIEWS);
-
-  if (reviews == NULL)
-    refuse_absent (self, "rules for serious incidents", error);
-
-  return reviews;
+  return require_room (self, REVIEWS, error);
 }
 
 /**
@@ -699,12 +730,7 @@ safeguard_policy_get_journeys (SafeguardPolicy *self, GError **error)
   g_return_val_if_fail (SAFEGUARD_IS_POLICY (self) && self->layers != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  SafeguardJourneys *journeys = get_room (self, JOURNEYS);
-
-  if (journeys == NULL)
-    refuse_absent (self, "all time limits of a child's way", error);
-
-  return journeys;
+  return require_room (self, JOURNEYS, error);
 }
 
 /**
@@ -726,12 +752,7 @@ safeguard_policy_get_escalation (SafeguardPolicy *self, GError **error)
   g_return_val_if_fail (SAFEGUARD_IS_POLICY (self) && self->layers != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  SafeguardEscalation *escalation = get_room (self, ESCALATION);
-
-  if (escalation == NULL)
-    refuse_absent (self, "ladders for disagreements", error);
-
-  return escalation;
+  return require_room (self, ESCALATION, error);
 }
 
 /**
@@ -753,12 +774,7 @@ safeguard_policy_get_governance (SafeguardPolicy *self, GError **error)
   g_return_val_if_fail (SAFEGUARD_IS_POLICY (self) && self->layers != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  SafeguardGovernance *governance = get_room (self, GOVERNANCE);
-
-  if (governance == NULL)
-    refuse_absent (self, "rules of who sits where and who decides what", error);
-
-  return governance;
+  return require_room (self, GOVERNANCE, error);
 }
 
 /**
@@ -780,10 +796,5 @@ safeguard_policy_get_funding (SafeguardPolicy *self, GError **error)
   g_return_val_if_fail (SAFEGUARD_IS_POLICY (self) && self->layers != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  SafeguardFunding *funding = get_room (self, FUNDING);
-
-  if (funding == NULL)
-    refuse_absent (self, "rules of a pooled fund", error);
-
-  return funding;
+  return require_room (self, FUNDING, error);
 }

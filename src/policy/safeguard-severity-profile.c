@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-catalogue-private.h"
+#include "safeguard-keys-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-packs.h"
 
@@ -34,8 +35,6 @@ struct _SafeguardSeverityProfile
 
 G_DEFINE_FINAL_TYPE (SafeguardSeverityProfile, safeguard_severity_profile, G_TYPE_OBJECT)
 
-static const char *const profile_keys[] = {"safeguard-profile", "says", "codes", NULL};
-static const char *const weight_keys[] = {"as", "off", "because", NULL};
 static const char *const severities[] = {"information", "warning", "error", NULL};
 
 static void
@@ -119,7 +118,7 @@ read_weight (SafeguardSeverityProfile *self, const SafeguardNode *node, Safeguar
     return;
   if (node->kind == SAFEGUARD_NODE_MAP)
     {
-      safeguard_node_refuse_keys (node, weight_keys, log);
+      safeguard_node_refuse_keys (node, safeguard_profile_weight_keys, log);
       off = safeguard_node_get (node, "off");
       as = off == NULL ? safeguard_node_require (node, "as", log) : NULL;
     }
@@ -152,7 +151,7 @@ read_profile (SafeguardSeverityProfile *self, const SafeguardNode *root, Safegua
   if (!safeguard_node_is_map (root, log))
     return;
 
-  safeguard_node_refuse_keys (root, profile_keys, log);
+  safeguard_node_refuse_keys (root, safeguard_profile_keys, log);
   safeguard_node_as_text (safeguard_node_get (root, "says"), log);
   safeguard_node_as_integer (safeguard_node_require (root, "safeguard-profile", log), 1,
                              PROFILE_FORMAT, log, &format);

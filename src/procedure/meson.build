@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
   'safeguard-actors.c',
+  'safeguard-common-names.c',
   'safeguard-holder-statistic.c',
   'safeguard-next-step.c',
+  'safeguard-places.c',
   'safeguard-procedure-check.c',
   'safeguard-procedure-compile.c',
   'safeguard-procedure-condition.c',

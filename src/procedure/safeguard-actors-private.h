@@ -19,9 +19,13 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardActors, safeguard_actors_unref)
 /* The actor's own id, where @id is that or another that means the same; borrowed. NULL with
  * UNKNOWN_ACTOR and the nearest. */
 const char *safeguard_actors_find (const SafeguardActors *self, const char *id, GError **error);
-/* The same of what people write in records: a name, other words, initials such as "DCS". */
+/* The same of what people write in records: a name, other words, initials such as "DCS", a post
+ * that works for the agency. */
 const char *
 safeguard_actors_understand (const SafeguardActors *self, const char *said, GError **error);
+/* The same of a name or an abbreviation alone, and no post: where money or a vote rests on it. */
+const char *
+safeguard_actors_find_called (const SafeguardActors *self, const char *said, GError **error);
 /* Whether it sits for one of @ids, an agency or a body, and so acts for it. */
 gboolean
 safeguard_actors_sits_for (const SafeguardActors *self, const char *id, const char *const *ids);

@@ -30,20 +30,6 @@ act_at (const Comparison *self, guint side, guint n)
 
 /* --- what a stage says, as texts that are equal exactly if it is the same */
 
-/* @what, which it takes, with the day filled into a phrase beside it. */
-static char *
-add_day (char *what, const char *phrase, SafeguardDayNumber number)
-{
-  g_autofree char *taken = what;
-  g_autofree char *day = NULL;
-
-  if (number == 0)
-    return g_steal_pointer (&taken);
-  day = safeguard_day_number_to_text (number);
-
-  return safeguard_phrase_fill (phrase, "what", taken, "day", day, NULL);
-}
-
 /* "independent-chair or vice-chair until Thu 31 Mar 2022" */
 static char *
 holder_text (const SafeguardHolderTerm *term)
@@ -51,7 +37,7 @@ holder_text (const SafeguardHolderTerm *term)
   char *who = term->or_id != NULL
                   ? safeguard_phrase_fill ("is-or", "one", term->id, "other", term->or_id, NULL)
                   : g_strdup (term->id);
-  g_autofree char *text = add_day (add_day (who, "is-from", term->from), "is-until", term->until);
+  g_autofree char *text = safeguard_differences_date (who, term->from, term->until);
 
   return term->gap != NULL ? safeguard_phrase_fill ("is-open-holder", "what", text, NULL)
                            : g_steal_pointer (&text);
@@ -93,7 +79,16 @@ limits_text (const Comparison *self, guint side, const SafeguardStageRule *stage
   return safeguard_differences_list ((const char *const *)limits->pdata);
 }
 
-/* Where it leads, in its order; by the names of the first procedure. */
+/* By the names of the first procedure. */
+static const char *
+stage_name (const Comparison *self, guint side, guint n)
+{
+  return side == 1 && self->firsts[n] != SAFEGUARD_NO_STAGE
+             ? stage_at (self, 0, (guint)self->firsts[n])->id
+             : stage_at (self, side, n)->id;
+}
+
+/* Where it leads, in its order. */
 static char *
 leads_to_text (const Comparison *self, guint side, const SafeguardStageRule *stage)
 {
@@ -101,10 +96,8 @@ leads_to_text (const Comparison *self, guint side, const SafeguardStageRule *sta
 
   for (guint i = 0; i < stage->leads_to->len; i++)
     {
-      guint to = g_array_index (stage->leads_to, guint, i);
-      gboolean known = side == 1 && self->firsts[to] != SAFEGUARD_NO_STAGE;
       g_autofree char *words = safeguard_differences_words (
-          known ? stage_at (self, 0, (guint)self->firsts[to])->id : stage_at (self, side, to)->id);
+          stage_name (self, side, g_array_index (stage->leads_to, guint, i)));
       g_autofree char *before = text;
 
       text = before != NULL
@@ -293,6 +286,8 @@ compare_stage (Comparison *self, guint one, guint two)
   safeguard_differences_add_term (self->out, &rule, "left-open", open_text (first->gap),
                                   open_text (second->gap), citations);
   compare_conditions (self, &rule, &when[0], &when[1], citations);
+  safeguard_differences_add_key (self->out, &rule, "first-when", "first-when", first->node,
+                                 second->node, citations);
   clear_texts (texts);
 }
 
@@ -324,18 +319,74 @@ compare_stages (Comparison *self)
 
 /* --- steps */
 
+/* The steps at @places. */
 static char *
-after_text (const Comparison *self, guint side, const SafeguardActRule *act)
+acts_text (const Comparison *self, guint side, const GArray *places)
 {
   g_autoptr (GPtrArray) ids = g_ptr_array_new ();
 
-  for (guint i = 0; i < act->after->len; i++)
-    g_ptr_array_add (ids, act_at (self, side, g_array_index (act->after, guint, i))->id);
+  for (guint i = 0; i < places->len; i++)
+    g_ptr_array_add (ids, act_at (self, side, g_array_index (places, guint, i))->id);
   g_ptr_array_add (ids, NULL);
-  g_autofree char *list = safeguard_differences_list ((const char *const *)ids->pdata);
+
+  return safeguard_differences_list ((const char *const *)ids->pdata);
+}
+
+/* The stages at @places. */
+static char *
+stages_text (const Comparison *self, guint side, const GArray *places)
+{
+  g_autoptr (GPtrArray) ids = g_ptr_array_new ();
+
+  for (guint i = 0; i < places->len; i++)
+    g_ptr_array_add (ids, (char *)stage_name (self, side, g_array_index (places, guint, i)));
+  g_ptr_array_add (ids, NULL);
+
+  return safeguard_differences_list ((const char *const *)ids->pdata);
+}
+
+static char *
+after_text (const Comparison *self, guint side, const SafeguardActRule *act)
+{
+  g_autofree char *list = acts_text (self, side, act->after);
 
   return list == NULL || !act->any ? g_steal_pointer (&list)
                                    : safeguard_phrase_fill ("is-one-of", "list", list, NULL);
+}
+
+/* What it does to the matter, where it belongs, and what goes with it. */
+static void
+compare_effects (Comparison *self,
+                 const SafeguardComparedRule *rule,
+                 const SafeguardActRule *const acts[2],
+                 GListModel *const citations[2])
+{
+  static const char *const terms[]
+      = {"enters", "act-in", "act-stage", "expects", "implies", "requires", "times", "reopens"};
+  char *texts[2][G_N_ELEMENTS (terms)];
+
+  for (guint side = 0; side < 2; side++)
+    {
+      const SafeguardActRule *act = acts[side];
+      const char *enters
+          = act->enters != SAFEGUARD_NO_STAGE ? stage_name (self, side, (guint)act->enters) : NULL;
+
+      texts[side][0] = safeguard_differences_words (enters);
+      texts[side][1] = stages_text (self, side, act->in);
+      texts[side][2] = stages_text (self, side, act->stages);
+      texts[side][3] = acts_text (self, side, act->expects);
+      texts[side][4] = acts_text (self, side, act->implies);
+      texts[side][5] = safeguard_differences_list ((const char *const *)act->particulars);
+      texts[side][6] = g_strdup (safeguard_phrase (act->repeats ? "is-yes" : "is-no"));
+      texts[side][7] = g_strdup (safeguard_phrase (act->reopens ? "is-yes" : "is-no"));
+    }
+  for (guint i = 0; i < G_N_ELEMENTS (terms); i++)
+    {
+      safeguard_differences_add_term (self->out, rule, terms[i], texts[0][i], texts[1][i],
+                                      citations);
+      g_free (texts[0][i]);
+      g_free (texts[1][i]);
+    }
 }
 
 static void
@@ -360,6 +411,7 @@ compare_act (Comparison *self, const SafeguardActRule *first, const SafeguardAct
   safeguard_differences_add_term (self->out, &rule, "before", first_after, second_after, citations);
   safeguard_differences_add_term (self->out, &rule, "outcome", first->closes, second->closes,
                                   citations);
+  compare_effects (self, &rule, (const SafeguardActRule *const[]){first, second}, citations);
   compare_conditions (self, &rule, &when[0], &when[1], citations);
   clear_texts (texts);
 }

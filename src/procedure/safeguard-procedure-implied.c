@@ -70,10 +70,7 @@ safeguard_procedure_append_implied (const SafeguardProcedure *self,
     {
       const char *id = safeguard_procedure_get_act (self, i)->id;
 
-      if (recorded[i] || implied[i].day == 0 || !only_starts_clocks (self, id))
-        continue;
-
-      g_autofree char *when = safeguard_moment_to_iso (&implied[i]);
-      safeguard_record_append_event (chronology, id, when, NULL);
+      if (!recorded[i] && implied[i].day != 0 && only_starts_clocks (self, id))
+        safeguard_record_append_at (chronology, id, &implied[i], NULL);
     }
 }

@@ -15,7 +15,7 @@ struct _SafeguardProcedure
   SafeguardLayers *layers;
   SafeguardTimescales *timescales;
   SafeguardActors *actors;
-  SafeguardGaps *gaps;
+  const SafeguardGaps *gaps;
   SafeguardVocabulary *vocabulary;
   GPtrArray *stages; /* of SafeguardStageRule */
   GPtrArray *acts;   /* of SafeguardActRule */

@@ -36,9 +36,8 @@ typedef struct
   gboolean optional;          /* entered only by naming it */
   gboolean final;             /* what is decided here ends the matter */
   char *gap;                  /* what the document leaves open about it, or NULL */
-  char *task;                 /* what is to be done there, as people say it; or NULL */
   GListModel *citations;
-  const SafeguardNode *node;
+  const SafeguardNode *node; /* it says under "do" what is to be done there */
 } SafeguardStageRule;
 
 /* What an act does beside having happened. */

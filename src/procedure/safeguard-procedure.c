@@ -38,7 +38,6 @@ stage_rule_free (SafeguardStageRule *self)
   g_free (self->id);
   g_free (self->name);
   g_free (self->gap);
-  g_free (self->task);
   g_array_unref (self->holders);
   g_array_unref (self->leads_to);
   g_array_unref (self->clocks);
@@ -158,7 +157,6 @@ safeguard_procedure_unref (SafeguardProcedure *self)
   g_clear_pointer (&self->timescales, safeguard_timescales_unref);
   g_clear_pointer (&self->actors, safeguard_actors_unref);
   g_free (self->place);
-  g_clear_pointer (&self->gaps, safeguard_gaps_free);
   g_clear_pointer (&self->vocabulary, safeguard_vocabulary_unref);
   safeguard_index_free (self->act_by_id);
   safeguard_index_free (self->stage_by_id);

@@ -84,6 +84,9 @@ const char **safeguard_proceeding_ruling_list_holders (SafeguardProceedingRuling
 SafeguardClock *safeguard_proceeding_ruling_add_stage (SafeguardProceedingRuling *self,
                                                        const char *by,
                                                        SafeguardSummaryParts *out);
+/* The headline is what is owed by a day, the nearest first. FALSE if no day is set. */
+gboolean safeguard_proceeding_ruling_tell_day (SafeguardProceedingRuling *self,
+                                               SafeguardSummaryParts *out);
 /* The stage is all that there is to say: @by says by when where no time limit does, or is NULL. */
 void safeguard_proceeding_ruling_tell_stage (SafeguardProceedingRuling *self,
                                              const char *by,

@@ -131,7 +131,7 @@ write_task (const SafeguardProgress *progress,
             const SafeguardStageRule *stage,
             SafeguardJson *builder)
 {
-  const char *task = stage != NULL ? stage->task : NULL;
+  const char *task = stage != NULL ? safeguard_node_say (stage->node, "do") : NULL;
 
   safeguard_json_add_text (builder, "do",
                            stage != NULL && progress->task != NULL ? progress->task : task);
@@ -217,9 +217,8 @@ append_derived (SafeguardRecord *record, const char *what, const char *stage, Sa
     return;
 
   g_autofree char *type = g_strconcat (what, "-", stage, NULL);
-  g_autofree char *text = safeguard_moment_to_iso (&when);
 
-  safeguard_record_append_event (record, type, text, NULL);
+  safeguard_record_append_at (record, type, &when, NULL);
 }
 
 /* Whether a clock counts back from such an event: its date may be planned, and lie ahead. */
@@ -240,15 +239,6 @@ may_be_planned (SafeguardProceedingRuling *self, const char *type)
   return FALSE;
 }
 
-/* An event under the id of what people called otherwise: limits know the id alone. */
-static void
-append_as (SafeguardRecord *record, const char *id, SafeguardEvent *event)
-{
-  g_autofree char *when = safeguard_moment_to_iso (safeguard_event_peek_moment (event));
-
-  safeguard_record_append_event (record, id, when, NULL);
-}
-
 static void
 append_happened (SafeguardProceedingRuling *self, SafeguardRecord *from, SafeguardRecord *to)
 {
@@ -267,10 +257,11 @@ append_happened (SafeguardProceedingRuling *self, SafeguardRecord *from, Safegua
       if (!safeguard_progress_has_happened (safeguard_event_peek_moment (event), until)
           && !may_be_planned (self, id))
         continue;
+      /* Limits know the id alone, whatever people called it. */
       if (strcmp (id, type) == 0)
         safeguard_record_append (to, event, NULL);
       else
-        append_as (to, id, event);
+        safeguard_record_append_at (to, id, safeguard_event_peek_moment (event), NULL);
     }
 }
 

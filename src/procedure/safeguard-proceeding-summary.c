@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-proceeding-private.h"
 
+#include "safeguard-clock-private.h"
 #include "safeguard-limit-screen-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-screen-private.h"
@@ -37,26 +38,19 @@ safeguard_proceeding_ruling_add_stage (SafeguardProceedingRuling *self,
 
   const SafeguardStageRule *stage
       = safeguard_procedure_get_stage (self->procedure, (guint)self->progress->stage);
-  const char *act = self->progress->task != NULL ? self->progress->task : stage->task;
+  const char *act = self->progress->task != NULL ? self->progress->task
+                                                 : safeguard_node_say (stage->node, "do");
   g_autofree char *holder = safeguard_proceeding_ruling_get_holder_name (self);
   SafeguardClock *clock = find_clock (self, stage);
-  g_autoptr (GDate) day = clock != NULL ? safeguard_clock_get_due_day (clock) : NULL;
-  g_autofree char *due = day != NULL ? safeguard_summary_say_by (clock) : g_strdup (by);
+  SafeguardDayNumber day = clock != NULL ? clock->dates.due.day : 0;
+  g_autofree char *due = day != 0 ? safeguard_summary_say_by (clock) : g_strdup (by);
 
-  if (day != NULL)
+  if (day != 0)
     safeguard_summary_rest_on (out, SAFEGUARD_RULING (self)->layers, clock);
   safeguard_screen_add_rule (out, act != NULL ? act : stage->name, *holder != '\0' ? holder : NULL,
-                             due, day != NULL ? safeguard_day_number_from_date (day) : 0, NULL);
+                             due, day, NULL);
 
-  return day != NULL ? clock : NULL;
-}
-
-static SafeguardDayNumber
-due_of (SafeguardClock *clock)
-{
-  g_autoptr (GDate) day = clock != NULL ? safeguard_clock_get_due_day (clock) : NULL;
-
-  return day != NULL ? safeguard_day_number_from_date (day) : 0;
+  return clock;
 }
 
 /* What is owed by a day sooner than the stage asks for something leads; @stage_clock may be NULL.
@@ -70,8 +64,8 @@ find_sooner (SafeguardProceedingRuling *self, SafeguardClock *stage_clock)
     {
       SafeguardClock *clock = g_ptr_array_index (self->clocks.clocks, i);
 
-      if (safeguard_summary_is_owed (clock) && due_of (clock) != 0
-          && (found == NULL || due_of (clock) < due_of (found)))
+      if (safeguard_summary_is_owed (clock)
+          && (found == NULL || clock->dates.due.day < found->dates.due.day))
         found = clock;
     }
 
@@ -93,6 +87,31 @@ add_other_clocks (SafeguardProceedingRuling *self,
   safeguard_summary_add_clocks (out, SAFEGUARD_RULING (self)->layers, list);
 }
 
+static void
+tell_clock (SafeguardProceedingRuling *self, SafeguardClock *clock, SafeguardSummaryParts *out)
+{
+  g_autofree char *due = safeguard_summary_say_by (clock);
+  gboolean today = clock->dates.due.day == SAFEGUARD_RULING (self)->at.day;
+
+  safeguard_limit_tell_headline (out, clock->rule, clock, due);
+  out->urgency = today || safeguard_clock_get_state (clock) == SAFEGUARD_CLOCK_STATE_OVERDUE
+                     ? SAFEGUARD_URGENCY_TODAY
+                     : SAFEGUARD_URGENCY_BY;
+}
+
+gboolean
+safeguard_proceeding_ruling_tell_day (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
+{
+  const SafeguardStageRule *stage
+      = safeguard_procedure_get_stage (self->procedure, (guint)self->progress->stage);
+  SafeguardClock *clock = find_sooner (self, find_clock (self, stage));
+
+  if (clock != NULL)
+    tell_clock (self, clock, out);
+
+  return clock != NULL;
+}
+
 void
 safeguard_proceeding_ruling_tell_stage (SafeguardProceedingRuling *self,
                                         const char *by,
@@ -103,7 +122,7 @@ safeguard_proceeding_ruling_tell_stage (SafeguardProceedingRuling *self,
   SafeguardClock *own = find_clock (self, stage);
   SafeguardClock *clock = find_sooner (self, own);
 
-  out->urgency = by != NULL ? SAFEGUARD_URGENCY_TODAY : SAFEGUARD_URGENCY_NEXT;
+  out->urgency = SAFEGUARD_URGENCY_NEXT;
   if (clock != own)
     add_other_clocks (self, own, out);
   safeguard_proceeding_ruling_add_stage (self, by, out);
@@ -111,13 +130,6 @@ safeguard_proceeding_ruling_tell_stage (SafeguardProceedingRuling *self,
     add_other_clocks (self, own, out);
   out->why = safeguard_summary_cite (stage->name, stage->citations);
   out->headline = g_strdup (stage->name);
-  if (clock == NULL)
-    return;
-
-  g_autofree char *due = safeguard_summary_say_by (clock);
-
-  safeguard_limit_tell_headline (out, clock->rule, clock, due);
-  out->urgency = safeguard_clock_get_state (clock) == SAFEGUARD_CLOCK_STATE_OVERDUE
-                     ? SAFEGUARD_URGENCY_TODAY
-                     : SAFEGUARD_URGENCY_BY;
+  if (clock != NULL)
+    tell_clock (self, clock, out);
 }

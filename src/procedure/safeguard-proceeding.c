@@ -42,11 +42,11 @@ check_payload (SafeguardProceeding *self,
                const SafeguardActRule *act,
                GError **error)
 {
-  g_autoptr (SafeguardDocument) document = safeguard_event_read_payload (event, error);
+  const SafeguardNode *payload = safeguard_event_peek_payload (event, error);
 
-  if (document == NULL)
+  if (payload == NULL)
     return FALSE;
-  if (safeguard_document_get_root (document)->kind != SAFEGUARD_NODE_MAP)
+  if (payload->kind != SAFEGUARD_NODE_MAP)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_TYPE, NULL, NULL,
                            "the payload of '%.80s' is no JSON object", act->id);
@@ -55,7 +55,7 @@ check_payload (SafeguardProceeding *self,
   if (act->role != SAFEGUARD_ACT_ESCALATES)
     return TRUE;
 
-  g_autofree char *to = safeguard_event_find_particular (event, "to");
+  const char *to = safeguard_event_peek_particular (event, "to");
 
   return to == NULL
          || safeguard_procedure_understand_stage (self->procedure, to, error) != SAFEGUARD_NO_STAGE;

@@ -92,6 +92,3 @@ gboolean safeguard_progress_is_in_order (const SafeguardProgress *self,
                                          guint *missing);
 gboolean safeguard_stage_rule_leads_to (const SafeguardStageRule *self, guint stage);
 gboolean safeguard_positions_contain (const GArray *positions, guint position);
-
-/* One text of an event's payload, which is a JSON object: (transfer full), NULL without it. */
-char *safeguard_event_find_particular (SafeguardEvent *event, const char *name);

@@ -45,16 +45,6 @@ safeguard_stage_rule_leads_to (const SafeguardStageRule *self, guint stage)
   return safeguard_positions_contain (self->leads_to, stage);
 }
 
-char *
-safeguard_event_find_particular (SafeguardEvent *event, const char *name)
-{
-  g_autoptr (SafeguardDocument) document = safeguard_event_read_payload (event, NULL);
-  const SafeguardNode *node
-      = document != NULL ? safeguard_node_get (safeguard_document_get_root (document), name) : NULL;
-
-  return node != NULL && node->kind == SAFEGUARD_NODE_SCALAR ? g_strdup (node->text) : NULL;
-}
-
 static void
 remark (Replay *replay, SafeguardRemarkKind kind, int other, const char *who)
 {
@@ -195,8 +185,8 @@ judge_particulars (Replay *replay)
 {
   for (guint i = 0; replay->rule->particulars[i] != NULL; i++)
     {
-      g_autofree char *text
-          = safeguard_event_find_particular (replay->event, replay->rule->particulars[i]);
+      const char *text
+          = safeguard_event_peek_particular (replay->event, replay->rule->particulars[i]);
 
       if (text == NULL || *text == '\0')
         remark (replay, SAFEGUARD_REMARK_LACKS, SAFEGUARD_NO_STAGE, replay->rule->particulars[i]);
@@ -403,7 +393,7 @@ began_there (const Replay *replay, int to)
 static void
 escalate (Replay *replay)
 {
-  g_autofree char *named = safeguard_event_find_particular (replay->event, "to");
+  const char *named = safeguard_event_peek_particular (replay->event, "to");
   int to = named != NULL ? safeguard_procedure_understand_stage (replay->procedure, named, NULL)
                          : find_stage_above (replay);
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-statistics-private.h"
 
+#include "safeguard-clock-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-proceeding-private.h"
@@ -173,7 +174,7 @@ add_clock (SafeguardStatistics *self, SafeguardClock *clock)
   int late = safeguard_clock_count_days_late (clock);
 
   if (safeguard_clock_get_kind (clock) != SAFEGUARD_TIMESCALE_KIND_DUTY
-      || safeguard_clock_get_due_text (clock) == NULL)
+      || clock->dates.due.day == 0)
     return;
 
   holder = find_holder (self, safeguard_clock_get_holder (clock));

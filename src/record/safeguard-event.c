@@ -24,10 +24,10 @@ struct _SafeguardEvent
 
   char *id;
   char *type;
-  char *when; /* once somebody asked for it, as what follows unless it was given */
+  char *when; /* once somebody asked for it */
   char *by;
   char *payload;
-  SafeguardDocument *read; /* the payload of one that was made of what had been read; else NULL */
+  SafeguardDocument *read; /* the payload, once it was read; or NULL */
   GDateTime *recorded;
   SafeguardMoment moment;
 };
@@ -79,43 +79,51 @@ is_event_type (const char *type)
   return in_word;
 }
 
-/* Takes @text, unless another thread was first. */
-static void
-keep_text (char **place, char *text)
+static gboolean
+check_type (const char *type, GError **error)
 {
-  if (!g_atomic_pointer_compare_and_exchange (place, NULL, text))
-    g_free (text);
+  if (is_event_type (type))
+    return TRUE;
+  safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
+                       "'%.80s' is no event; one is lower-case words divided by hyphens", type);
+
+  return FALSE;
 }
 
-/* Without its payload. The texts are UTF-8. */
+/* Of what was checked before. */
 static SafeguardEvent *
-make (const char *type,
-      const char *when,
-      const char *id,
-      GDateTime *recorded,
-      const char *by,
-      GError **error)
+make (const SafeguardEventParts *parts)
 {
-  SafeguardMoment moment;
-
-  if (!is_event_type (type))
-    {
-      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                           "'%.80s' is no event; one is lower-case words divided by hyphens", type);
-      return NULL;
-    }
-  if (!safeguard_moment_parse (when, NULL, &moment, error))
-    return NULL;
-
   SafeguardEvent *self = g_object_new (SAFEGUARD_TYPE_EVENT, NULL);
 
-  self->type = g_strdup (type);
-  self->moment = moment;
-  self->id = g_strdup (id);
-  self->recorded = recorded != NULL ? g_date_time_ref (recorded) : NULL;
-  self->by = g_strdup (by);
+  self->type = g_strdup (parts->type);
+  self->moment = parts->when;
+  self->id = g_strdup (parts->id);
+  self->recorded = parts->recorded != NULL ? g_date_time_ref (parts->recorded) : NULL;
+  self->by = g_strdup (parts->by);
+  self->payload = g_strdup (parts->payload);
+  self->read = parts->read != NULL ? safeguard_document_ref (parts->read) : NULL;
 
   return self;
+}
+
+SafeguardEvent *
+safeguard_event_make (const SafeguardEventParts *parts, GError **error)
+{
+  return check_type (parts->type, error) && safeguard_day_number_check (parts->when.day, error)
+             ? make (parts)
+             : NULL;
+}
+
+SafeguardEvent *
+safeguard_event_make_at (const SafeguardEventParts *parts, const char *when, GError **error)
+{
+  SafeguardEventParts whole = *parts;
+
+  return check_type (parts->type, error)
+                 && (when == NULL || safeguard_moment_parse (when, NULL, &whole.when, error))
+             ? make (&whole)
+             : NULL;
 }
 
 /**
@@ -184,29 +192,10 @@ safeguard_event_new_full (const char *type,
         return NULL;
       }
 
-  SafeguardEvent *self = make (type, when, id, recorded, by, error);
-
-  if (self != NULL)
-    self->payload = g_strdup (payload);
-
-  return self;
-}
-
-SafeguardEvent *
-safeguard_event_new_read (const char *type,
-                          const char *when,
-                          const char *id,
-                          GDateTime *recorded,
-                          const char *by,
-                          SafeguardDocument *payload,
-                          GError **error)
-{
-  SafeguardEvent *self = make (type, when, id, recorded, by, error);
-
-  if (self != NULL)
-    self->read = safeguard_document_ref (payload);
-
-  return self;
+  return safeguard_event_make_at (
+      &(SafeguardEventParts){
+          .type = type, .id = id, .recorded = recorded, .by = by, .payload = payload},
+      when, error);
 }
 
 /**
@@ -243,10 +232,7 @@ safeguard_event_get_when_text (SafeguardEvent *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_EVENT (self), NULL);
 
-  if (g_atomic_pointer_get (&self->when) == NULL && self->moment.day != 0)
-    keep_text (&self->when, safeguard_moment_to_iso (&self->moment));
-
-  return g_atomic_pointer_get (&self->when);
+  return safeguard_moment_keep_iso (&self->moment, &self->when);
 }
 
 /**
@@ -357,14 +343,18 @@ safeguard_event_get_payload (SafeguardEvent *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_EVENT (self), NULL);
 
-  if (self->read == NULL || safeguard_document_get_root (self->read)->n_children == 0)
-    return self->payload;
-  if (g_atomic_pointer_get (&self->payload) == NULL)
+  const SafeguardDocument *read = g_atomic_pointer_get (&self->read);
+
+  if (g_atomic_pointer_get (&self->payload) == NULL && read != NULL
+      && safeguard_document_get_root (read)->n_children > 0)
     {
       g_autoptr (SafeguardJson) builder = safeguard_json_new ();
 
-      safeguard_node_append_json (safeguard_document_get_root (self->read), builder);
-      keep_text (&self->payload, safeguard_json_to_text (builder));
+      safeguard_node_append_json (safeguard_document_get_root (read), builder);
+
+      char *text = safeguard_json_to_text (builder);
+      if (!g_atomic_pointer_compare_and_exchange (&self->payload, NULL, text))
+        g_free (text);
     }
 
   return g_atomic_pointer_get (&self->payload);
@@ -373,12 +363,38 @@ safeguard_event_get_payload (SafeguardEvent *self)
 SafeguardDocument *
 safeguard_event_read_payload (SafeguardEvent *self, GError **error)
 {
-  if (self->read != NULL)
-    return safeguard_document_ref (self->read);
+  SafeguardDocument *read = g_atomic_pointer_get (&self->read);
+
+  if (read != NULL)
+    return safeguard_document_ref (read);
 
   return self->payload != NULL ? safeguard_document_read_record ("payload", self->payload,
                                                                  strlen (self->payload), error)
                                : safeguard_document_excerpt ("payload", NULL, NULL);
+}
+
+const SafeguardNode *
+safeguard_event_peek_payload (SafeguardEvent *self, GError **error)
+{
+  if (g_atomic_pointer_get (&self->read) == NULL)
+    {
+      SafeguardDocument *read = safeguard_event_read_payload (self, error);
+
+      if (read == NULL)
+        return NULL;
+      if (!g_atomic_pointer_compare_and_exchange (&self->read, NULL, read))
+        safeguard_document_unref (read);
+    }
+
+  return safeguard_document_get_root (g_atomic_pointer_get (&self->read));
+}
+
+const char *
+safeguard_event_peek_particular (SafeguardEvent *self, const char *name)
+{
+  const SafeguardNode *node = safeguard_node_get (safeguard_event_peek_payload (self, NULL), name);
+
+  return node != NULL && node->kind == SAFEGUARD_NODE_SCALAR ? node->text : NULL;
 }
 
 const SafeguardMoment *

@@ -35,6 +35,11 @@ struct _SafeguardRecordClass
 /* Takes over the events of a record of the same kind, which accepted them. @self is new: no other
  * thread has it yet, and no lock is taken. */
 void safeguard_record_take_events (SafeguardRecord *self, SafeguardRecord *from);
+/* As safeguard_record_append_event(), of a moment that is known. */
+gboolean safeguard_record_append_at (SafeguardRecord *self,
+                                     const char *type,
+                                     const SafeguardMoment *when,
+                                     GError **error);
 /* The first moment at which an event of @type happened. FALSE if it never did. @type is any string.
  */
 gboolean

@@ -134,6 +134,18 @@ safeguard_record_append_event (SafeguardRecord *self,
   return event != NULL && safeguard_record_append (self, event, error);
 }
 
+gboolean
+safeguard_record_append_at (SafeguardRecord *self,
+                            const char *type,
+                            const SafeguardMoment *when,
+                            GError **error)
+{
+  g_autoptr (SafeguardEvent) event
+      = safeguard_event_make (&(SafeguardEventParts){.type = type, .when = *when}, error);
+
+  return event != NULL && safeguard_record_append (self, event, error);
+}
+
 /**
  * safeguard_record_get_events:
  * @self: a record

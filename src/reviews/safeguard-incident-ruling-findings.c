@@ -3,6 +3,7 @@
 
 #include "safeguard-reviews-private.h"
 
+#include "safeguard-clock-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 
@@ -61,15 +62,15 @@ find_clock (SafeguardIncidentRuling *self, const char *id)
   return NULL;
 }
 
-/* The day on which they can still be notified: the last one for it, or today once that has passed;
- * (transfer full) */
-static char *
-last_day (SafeguardIncidentRuling *self, const char *due)
+/* When they can still be notified at the latest: by the limit for it, or today once that has
+ * passed. */
+static SafeguardMoment
+last_moment (SafeguardIncidentRuling *self, const SafeguardClock *clock)
 {
-  const SafeguardMoment *at = &SAFEGUARD_RULING (self)->at;
-  g_autofree char *today = at->day != 0 ? safeguard_day_number_to_iso (at->day) : NULL;
+  SafeguardDayNumber today = SAFEGUARD_RULING (self)->at.day;
 
-  return g_strdup (today != NULL && strncmp (today, due, strlen (today)) > 0 ? today : due);
+  return today > clock->dates.due.day ? safeguard_moment_from_day (today)
+                                      : safeguard_due_to_moment (&clock->dates.due);
 }
 
 /* The chronology as it will be if they are notified then; NULL if they have been, or if the last
@@ -80,18 +81,18 @@ expect_notification (SafeguardIncidentRuling *self, const SafeguardCriterion *cr
   SafeguardClock *clock = find_clock (self, criterion->clocks[0]);
   const SafeguardTimescaleRule *rule
       = safeguard_timescales_find (self->reviews->timescales, criterion->clocks[0], NULL);
-  const char *due = clock != NULL ? safeguard_clock_get_due_text (clock) : NULL;
 
-  if (due == NULL || rule == NULL || rule->met_by[0] == NULL
-      || safeguard_clock_get_met_text (clock) != NULL || self->reviews->procedure == NULL)
+  if (clock == NULL || clock->dates.due.day == 0 || rule == NULL || rule->met_by[0] == NULL
+      || clock->dates.met.day != 0 || self->reviews->procedure == NULL)
     return NULL;
 
   SafeguardRecord *expected = SAFEGUARD_RECORD (safeguard_chronology_new ());
 
   for (guint i = 0; i < safeguard_record_get_n_events (self->chronology); i++)
     safeguard_record_append (expected, safeguard_record_peek_event (self->chronology, i), NULL);
-  g_autofree char *day = last_day (self, due);
-  safeguard_record_append_event (expected, rule->met_by[0], day, NULL);
+
+  const SafeguardMoment last = last_moment (self, clock);
+  safeguard_record_append_at (expected, rule->met_by[0], &last, NULL);
   safeguard_procedure_append_implied (self->reviews->procedure, expected, expected, G_MAXINT64);
 
   return expected;
@@ -112,10 +113,9 @@ write_what_follows (SafeguardIncidentRuling *self,
     {
       SafeguardClock *clock = find_clock (self, criterion->clocks[i]);
       g_autoptr (SafeguardClock) latest
-          = clock != NULL && safeguard_clock_get_due_text (clock) == NULL
-                ? safeguard_timescales_start (self->reviews->timescales, criterion->clocks[i],
-                                              expected, G_MININT64, NULL)
-                : NULL;
+          = clock != NULL && clock->dates.due.day == 0 ? safeguard_timescales_start (
+                self->reviews->timescales, criterion->clocks[i], expected, G_MININT64, NULL)
+                                                       : NULL;
 
       if (latest == NULL)
         continue;
@@ -199,13 +199,12 @@ add_conditional (SafeguardIncidentRuling *self, GPtrArray *out)
   for (guint i = 0; i < self->conditional.clocks->len; i++)
     {
       SafeguardClock *clock = g_ptr_array_index (self->conditional.clocks, i);
-      g_autoptr (GDate) due = safeguard_clock_get_due_day (clock);
+      SafeguardDayNumber due = clock->dates.due.day;
 
-      if (due == NULL
-          || safeguard_started_clocks_has (&self->clocks, safeguard_clock_get_id (clock)))
+      if (due == 0 || safeguard_started_clocks_has (&self->clocks, safeguard_clock_get_id (clock)))
         continue;
 
-      g_autofree char *text = safeguard_day_number_to_text (safeguard_day_number_from_date (due));
+      g_autofree char *text = safeguard_day_number_to_text (due);
       g_autoptr (GListModel) citations = safeguard_clock_get_citations (clock);
       g_ptr_array_add (out,
                        safeguard_finding_new ("if-notifiable-due", citations, NULL, "name",

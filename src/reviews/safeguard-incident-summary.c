@@ -128,7 +128,7 @@ safeguard_incident_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPa
     }
   if (danger != SAFEGUARD_TRUTH_ABSENT && is_anything_done_at_once (self))
     safeguard_summary_add_notice (out, safeguard_phrase ("summary-danger"));
-  if (safeguard_screens_show (self->reviews->screens, &subject, out))
+  if (safeguard_screens_show (self->reviews->screens, &subject, out) != NULL)
     return;
   add_all_acts (self, out);
   if (out->steps->len == 0

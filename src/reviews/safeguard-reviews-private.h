@@ -57,7 +57,7 @@ struct _SafeguardReviews
   SafeguardTimescales *timescales;
   SafeguardSilences *silences;
   SafeguardVocabulary *vocabulary;
-  SafeguardGaps *gaps;
+  const SafeguardGaps *gaps;
   GPtrArray *criteria;             /* of SafeguardCriterion */
   GPtrArray *acts;                 /* of SafeguardIncidentAct */
   GPtrArray *screens;              /* of SafeguardScreen */

@@ -23,7 +23,6 @@ clear_rules (SafeguardReviews *self)
 {
   g_clear_pointer (&self->timescales, safeguard_timescales_unref);
   g_clear_pointer (&self->vocabulary, safeguard_vocabulary_unref);
-  g_clear_pointer (&self->gaps, safeguard_gaps_free);
   g_clear_pointer (&self->criteria, g_ptr_array_unref);
   g_clear_pointer (&self->acts, g_ptr_array_unref);
   g_clear_pointer (&self->screens, g_ptr_array_unref);

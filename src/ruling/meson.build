@@ -16,6 +16,7 @@ safeguard_sources += files(
   'safeguard-gap.c',
   'safeguard-gaps-diff.c',
   'safeguard-gaps.c',
+  'safeguard-key-differences.c',
   'safeguard-limit-screen.c',
   'safeguard-listed-differences.c',
   'safeguard-overlay-findings.c',

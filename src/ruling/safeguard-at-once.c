@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-at-once-private.h"
 
+#include "safeguard-clock-private.h"
 #include "safeguard-phrase-private.h"
 
 /* When people say "tonight". */
 #define EVENING 17
-#define MORNING 6
+#define MORNING 5
 
 const char *
 safeguard_at_once_say_when (const SafeguardMoment *at)
@@ -19,7 +20,7 @@ safeguard_at_once_say_when (const SafeguardMoment *at)
 static gboolean
 is_done_with (SafeguardClock *clock)
 {
-  return (safeguard_clock_get_met_text (clock) != NULL && !safeguard_clock_repeats (clock))
+  return (clock->dates.met.day != 0 && !safeguard_clock_repeats (clock))
          || safeguard_clock_get_state (clock) == SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE
          || safeguard_clock_find_fallen (clock) != NULL;
 }
@@ -29,8 +30,7 @@ is_done_with (SafeguardClock *clock)
 static SafeguardDayNumber
 find_until (SafeguardClock *clock, SafeguardCalendar *calendar, const SafeguardMoment *at)
 {
-  g_autoptr (GDate) due_day = safeguard_clock_get_due_day (clock);
-  SafeguardDayNumber due = due_day != NULL ? safeguard_day_number_from_date (due_day) : 0;
+  SafeguardDayNumber due = clock->dates.due.day;
   SafeguardDayNumber next = calendar != NULL ? safeguard_working_days_add (
                                 safeguard_calendar_peek_working_days (calendar), at->day, 1)
                                              : 0;

@@ -20,7 +20,7 @@ struct _SafeguardChecklist
 
   SafeguardLayers *layers;
   SafeguardVocabulary *vocabulary;
-  SafeguardGaps *gaps;
+  const SafeguardGaps *gaps;
   char *id;
   char *name;
   char *where; /* "governance/checklists/lay-member": where its gaps are declared */

@@ -22,7 +22,6 @@ static void
 clear_rules (SafeguardChecklist *self)
 {
   g_clear_pointer (&self->vocabulary, safeguard_vocabulary_unref);
-  g_clear_pointer (&self->gaps, safeguard_gaps_free);
   g_free (self->id);
   g_free (self->name);
   g_free (self->where);

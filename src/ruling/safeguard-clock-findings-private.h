@@ -10,5 +10,4 @@ char *safeguard_clock_name_due (SafeguardClock *clock);
  * readings, what is doubtful, pauses that no source allows. */
 void safeguard_clocks_add_findings (GListModel *clocks, GPtrArray *findings);
 /* The points that documents leave open about the @clocks: adds SafeguardGap, each id once. */
-void
-safeguard_clocks_add_undecided (const SafeguardLayers *layers, GListModel *clocks, GPtrArray *out);
+void safeguard_clocks_add_undecided (SafeguardLayers *layers, GListModel *clocks, GPtrArray *out);

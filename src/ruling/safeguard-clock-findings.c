@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-clock-findings-private.h"
 
+#include "safeguard-clock-private.h"
 #include "safeguard-finding-private.h"
 #include "safeguard-gap-private.h"
 #include "safeguard-list-private.h"
@@ -12,33 +13,22 @@
 char *
 safeguard_clock_name_due (SafeguardClock *clock)
 {
-  g_autoptr (GDateTime) time = safeguard_clock_get_due_time (clock);
-  g_autoptr (GDate) day = safeguard_clock_get_due_day (clock);
+  SafeguardMoment due = safeguard_due_to_moment (&clock->dates.due);
 
-  if (time != NULL)
-    {
-      SafeguardMoment moment = safeguard_moment_from_date_time (time);
-      return safeguard_moment_to_text (&moment);
-    }
-
-  return day != NULL ? safeguard_day_number_to_text (safeguard_day_number_from_date (day)) : NULL;
+  return due.day != 0 ? safeguard_moment_to_text (&due) : NULL;
 }
 
-/* "2019-11-20" as "Wed 20 Nov 2019"; empty for NULL. (transfer full). */
+/* "Wed 20 Nov 2019"; empty for no moment. (transfer full). */
 static char *
-day_text (const char *iso)
+name_moment (SafeguardMoment moment)
 {
-  SafeguardMoment moment;
-
-  return iso != NULL && safeguard_moment_parse (iso, NULL, &moment, NULL)
-             ? safeguard_moment_to_text (&moment)
-             : g_strdup ("");
+  return moment.day != 0 ? safeguard_moment_to_text (&moment) : g_strdup ("");
 }
 
 static gboolean
 is_done (SafeguardClock *clock)
 {
-  return safeguard_clock_get_met_text (clock) != NULL && !safeguard_clock_repeats (clock)
+  return clock->dates.met.day != 0 && !safeguard_clock_repeats (clock)
          && safeguard_clock_get_kind (clock) == SAFEGUARD_TIMESCALE_KIND_DUTY;
 }
 
@@ -70,7 +60,7 @@ finding_code (SafeguardClock *clock, gboolean has_due)
       return NULL;
     }
 
-  if (safeguard_clock_get_started_text (clock) == NULL)
+  if (clock->started.day == 0)
     return "clock-waits";
   if (safeguard_clock_get_paused_since (clock, &since))
     return NULL;
@@ -129,7 +119,7 @@ add_clock_finding (SafeguardClock *clock, GPtrArray *findings)
 
   if (strcmp (code, "clock-no-limit") == 0)
     add_at_once (clock, findings);
-  g_autofree char *met = day_text (safeguard_clock_get_met_text (clock));
+  g_autofree char *met = name_moment (clock->dates.met);
   g_autofree char *from = safeguard_differences_words (safeguard_clock_get_starts (clock));
   g_autoptr (GListModel) citations = safeguard_clock_get_citations (clock);
   g_ptr_array_add (findings, safeguard_finding_new (
@@ -176,8 +166,8 @@ add_window_finding (SafeguardClock *clock, GPtrArray *findings)
   if (!safeguard_clock_is_before_window (clock))
     return;
 
-  g_autofree char *met = day_text (safeguard_clock_get_met_text (clock));
-  g_autofree char *opens = day_text (safeguard_clock_get_opens_text (clock));
+  g_autofree char *met = name_moment (clock->dates.met);
+  g_autofree char *opens = name_moment (safeguard_due_to_moment (&clock->dates.opens));
   g_autoptr (GListModel) citations = safeguard_clock_get_citations (clock);
   g_ptr_array_add (findings, safeguard_finding_new ("clock-before-window", citations, NULL, "name",
                                                     safeguard_clock_get_name (clock), "met", met,
@@ -188,12 +178,10 @@ add_window_finding (SafeguardClock *clock, GPtrArray *findings)
 static void
 add_window (SafeguardClock *clock, GPtrArray *findings)
 {
-  const char *opens = safeguard_clock_get_opens_text (clock);
-
-  if (opens == NULL || safeguard_clock_get_met_text (clock) != NULL)
+  if (clock->dates.opens.day == 0 || clock->dates.met.day != 0)
     return;
 
-  g_autofree char *day = day_text (opens);
+  g_autofree char *day = name_moment (safeguard_due_to_moment (&clock->dates.opens));
   g_autoptr (GListModel) citations = safeguard_clock_get_citations (clock);
   g_ptr_array_add (findings,
                    safeguard_finding_new ("clock-window", citations, NULL, "name",
@@ -208,7 +196,7 @@ add_fallen (SafeguardClock *clock, GPtrArray *findings)
   if (event == NULL)
     return;
 
-  g_autofree char *when = day_text (safeguard_event_get_when_text (event));
+  g_autofree char *when = name_moment (*safeguard_event_peek_moment (event));
   g_autoptr (GListModel) citations = safeguard_clock_get_citations (clock);
   g_ptr_array_add (findings, safeguard_finding_new ("clock-fell-away", citations, NULL, "name",
                                                     safeguard_clock_get_name (clock), "event",
@@ -226,8 +214,8 @@ add_standing_again (SafeguardClock *clock, GPtrArray *findings)
   if (event == NULL)
     return;
 
-  g_autofree char *when = day_text (safeguard_event_get_when_text (event));
-  g_autofree char *before = day_text (safeguard_event_get_when_text (fallen));
+  g_autofree char *when = name_moment (*safeguard_event_peek_moment (event));
+  g_autofree char *before = name_moment (*safeguard_event_peek_moment (fallen));
   g_autoptr (GListModel) citations = safeguard_clock_get_citations (clock);
   g_ptr_array_add (
       findings, safeguard_finding_new (
@@ -290,17 +278,18 @@ static void
 add_reading_findings (SafeguardClock *clock, GPtrArray *findings)
 {
   g_autoptr (GListModel) readings = safeguard_clock_get_readings (clock);
-  const char *own = safeguard_clock_get_due_text (clock);
+  SafeguardMoment own = safeguard_due_to_moment (&clock->dates.due);
 
   for (guint i = 0; i < g_list_model_get_n_items (readings); i++)
     {
       SafeguardClock *reading = safeguard_list_peek (readings, i);
-      const char *other = safeguard_clock_get_due_text (reading);
-      g_autofree char *due = safeguard_clock_name_due (reading);
+      SafeguardMoment other = safeguard_due_to_moment (&reading->dates.due);
 
-      if (due == NULL || own == NULL || g_strcmp0 (own, other) == 0)
+      if (own.day == 0 || other.day == 0
+          || (own.has_time == other.has_time && safeguard_moment_compare (&own, &other) == 0))
         continue;
 
+      g_autofree char *due = safeguard_moment_to_text (&other);
       g_autoptr (GListModel) citations = safeguard_clock_get_citations (reading);
       g_ptr_array_add (findings, safeguard_finding_new ("readings-differ", citations, NULL, "name",
                                                         safeguard_clock_get_name (clock), "reading",
@@ -328,18 +317,18 @@ add_note (SafeguardClock *clock, GPtrArray *findings)
 static void
 add_looser_findings (SafeguardClock *clock, GPtrArray *findings)
 {
-  g_autoptr (GDate) own = safeguard_clock_get_due_day (clock);
+  SafeguardDayNumber own = clock->dates.due.day;
   g_autofree char *own_text = safeguard_clock_name_due (clock);
   g_autoptr (SafeguardClock) below = safeguard_clock_get_overridden (clock);
 
-  while (own != NULL && below != NULL)
+  while (own != 0 && below != NULL)
     {
-      g_autoptr (GDate) other = safeguard_clock_get_due_day (below);
+      SafeguardDayNumber other = below->dates.due.day;
       g_autofree char *other_text = safeguard_clock_name_due (below);
       g_autoptr (GListModel) citations = safeguard_clock_get_citations (below);
       SafeguardClock *next = safeguard_clock_get_overridden (below);
 
-      if (other != NULL && g_date_compare (own, other) > 0)
+      if (other != 0 && own > other)
         g_ptr_array_add (findings,
                          safeguard_finding_new ("looser-than-overridden", citations, NULL, "name",
                                                 safeguard_clock_get_name (clock), "due", own_text,
@@ -403,16 +392,6 @@ safeguard_clocks_add_findings (GListModel *clocks, GPtrArray *findings)
   add_vain_pause (clocks, findings);
 }
 
-static gboolean
-has_gap (GPtrArray *gaps, const char *id)
-{
-  for (guint i = 0; i < gaps->len; i++)
-    if (g_strcmp0 (safeguard_gap_get_id (g_ptr_array_index (gaps, i)), id) == 0)
-      return TRUE;
-
-  return FALSE;
-}
-
 /* Whether what was late was late in earnest hangs on a day that nobody knows. */
 static void
 add_relaxation_gap (SafeguardClock *clock, GPtrArray *out)
@@ -421,7 +400,7 @@ add_relaxation_gap (SafeguardClock *clock, GPtrArray *out)
   GPtrArray *readings;
 
   if (relaxation == NULL || relaxation->until != 0 || !is_late (clock)
-      || has_gap (out, relaxation->id))
+      || safeguard_gaps_are_told (out, relaxation->id))
     return;
 
   readings = g_ptr_array_new ();
@@ -435,11 +414,10 @@ add_relaxation_gap (SafeguardClock *clock, GPtrArray *out)
 
 /* What each reading of the start or the limit would make of it. */
 static GListModel *
-due_days (SafeguardClock *clock, const SafeguardNode *could_be, SafeguardIssueLog *log)
+due_days (SafeguardClock *clock, char *const *answers)
 {
   GPtrArray *items = g_ptr_array_new ();
   g_autoptr (GListModel) readings = safeguard_clock_get_readings (clock);
-  g_autofree const char **answers = safeguard_node_as_texts (could_be, log);
 
   for (guint i = 0; answers != NULL && answers[i] != NULL; i++)
     {
@@ -459,44 +437,32 @@ due_days (SafeguardClock *clock, const SafeguardNode *could_be, SafeguardIssueLo
 }
 
 static void
-add_declared_gaps (SafeguardClock *clock, GArray *gaps, SafeguardIssueLog *log, GPtrArray *out)
+add_declared_gaps (SafeguardClock *clock, const GPtrArray *gaps, GPtrArray *out)
 {
   g_autofree char *where = g_strconcat ("timescales/", safeguard_clock_get_id (clock), NULL);
 
   for (guint i = 0; i < gaps->len; i++)
     {
-      const SafeguardRule *rule = &g_array_index (gaps, SafeguardRule, i);
-      const SafeguardNode *place = safeguard_node_get (rule->node, "where");
-      const SafeguardNode *says = safeguard_node_get (rule->node, "says");
+      const SafeguardDeclaredGap *gap = g_ptr_array_index (gaps, i);
 
-      if (place == NULL || g_strcmp0 (place->text, where) != 0 || has_gap (out, rule->id))
-        continue;
-
-      g_autoptr (GListModel) citations
-          = safeguard_pack_read_citations (rule->pack, rule->node, log);
-      g_ptr_array_add (out, safeguard_gap_new (
-                                rule->id, says != NULL ? says->text : NULL,
-                                due_days (clock, safeguard_node_get (rule->node, "could-be"), log),
-                                citations));
+      if (g_strcmp0 (gap->where, where) == 0 && !safeguard_gaps_are_told (out, gap->id))
+        g_ptr_array_add (out, safeguard_gap_new (gap->id, gap->says,
+                                                 due_days (clock, gap->could_be), gap->citations));
     }
 }
 
 void
-safeguard_clocks_add_undecided (const SafeguardLayers *layers, GListModel *clocks, GPtrArray *out)
+safeguard_clocks_add_undecided (SafeguardLayers *layers, GListModel *clocks, GPtrArray *out)
 {
-  guint n = g_list_model_get_n_items (clocks);
-
-  if (n == 0)
-    return;
-
-  /* Those who compiled the gaps complained of them. */
+  /* Those who compiled the rooms complained of them. */
   g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
-  g_autoptr (GArray) gaps = safeguard_layers_collect (layers, "gaps", unheard);
-  for (guint i = 0; i < n; i++)
+  const GPtrArray *gaps = safeguard_gaps_list (safeguard_gaps_compile (layers, unheard));
+
+  for (guint i = 0; i < g_list_model_get_n_items (clocks); i++)
     {
       SafeguardClock *clock = safeguard_list_peek (clocks, i);
 
       add_relaxation_gap (clock, out);
-      add_declared_gaps (clock, gaps, unheard, out);
+      add_declared_gaps (clock, gaps, out);
     }
 }

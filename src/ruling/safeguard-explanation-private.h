@@ -75,9 +75,9 @@ GPtrArray *safeguard_explained_list_changes (const SafeguardExplained *self,
 /* The gaps that a policy declares: what its documents leave open. */
 typedef struct _SafeguardGaps SafeguardGaps;
 
-SafeguardGaps *safeguard_gaps_compile (SafeguardLayers *layers, SafeguardIssueLog *log);
-void safeguard_gaps_free (SafeguardGaps *self);
-G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardGaps, safeguard_gaps_free)
+/* Read once for all who ask, and again where there is something to complain of. They live as long
+ * as the layers; borrowed. */
+const SafeguardGaps *safeguard_gaps_compile (SafeguardLayers *layers, SafeguardIssueLog *log);
 /* FALSE, with a complaint about @node, if the policy declares no gap of that name. */
 gboolean safeguard_gaps_require (const SafeguardGaps *self,
                                  const char *id,

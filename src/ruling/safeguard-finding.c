@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-finding-private.h"
 
-#include <string.h>
-
+#include "safeguard-index-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
@@ -81,11 +80,13 @@ safeguard_finding_registry (gsize *n_entries)
 static const SafeguardFindingEntry *
 lookup (const char *code)
 {
-  for (gsize i = 0; i < G_N_ELEMENTS (registry); i++)
-    if (strcmp (registry[i].code, code) == 0)
-      return &registry[i];
+  static gsize index;
+  int place = safeguard_index_find_in (&index, registry, sizeof registry[0],
+                                       G_N_ELEMENTS (registry), code);
 
-  g_return_val_if_reached (&registry[0]);
+  g_return_val_if_fail (place != SAFEGUARD_NOWHERE, &registry[0]);
+
+  return &registry[place];
 }
 
 SafeguardFinding *

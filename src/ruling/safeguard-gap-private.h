@@ -18,6 +18,8 @@ typedef struct
 
 /* Borrowed: of SafeguardDeclaredGap. */
 const GPtrArray *safeguard_gaps_list (const SafeguardGaps *self);
+/* Whether one of that id is among @gaps, of SafeguardGap. */
+gboolean safeguard_gaps_are_told (const GPtrArray *gaps, const char *id);
 SafeguardReading *safeguard_reading_new (const char *id, const char *answer);
 /* @readings: (transfer full), a list of SafeguardReading; @citations: borrowed. */
 SafeguardGap *

@@ -4,6 +4,7 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-layers-private.h"
 #include "safeguard-summary-private.h"
+#include "safeguard-timescales-private.h"
 #include "safeguard-whom-to-ring-private.h"
 
 /* A time limit on a first screen, in the words that the packs have for it. */
@@ -16,10 +17,23 @@ typedef struct
   const SafeguardWhomToRing *ring;
   const char *when;                           /* "tonight" or "today" */
   const char *(*name_event) (const char *id); /* what people call an event; NULL if nothing */
+  SafeguardTimescales *timescales;            /* of what follows a step; NULL: nothing is told */
 } SafeguardLimitScreen;
 
 gboolean safeguard_limit_is_late (const SafeguardClock *clock);
-/* "by Tue 2 Mar 2027", or where no day is set "today"; @clock may be NULL. (transfer full) */
+/* Whether a child's safety asks for it as soon as it is owed, with no number of days. */
+gboolean safeguard_limit_is_now (SafeguardClock *clock);
+/* The last day on which it is in time, also of hours that began on a day without a time; 0: no day
+ * is set. */
+SafeguardDayNumber safeguard_limit_find_day (const SafeguardClock *clock);
+/* How soon somebody has to act on what @clock has. */
+SafeguardUrgency safeguard_limit_screen_rate (const SafeguardLimitScreen *self,
+                                              SafeguardClock *clock);
+/* What is owed by no day in particular, such as a meeting four times a year, or the answer of
+ * somebody whom no limit binds: its name, and how often. FALSE if @clock is none of these. */
+gboolean safeguard_limit_screen_tell_undated (const SafeguardLimitScreen *self,
+                                              SafeguardClock *clock);
+/* "by Tue 2 Mar 2027", or where it is owed at once "today"; @clock may be NULL. (transfer full) */
 char *safeguard_limit_screen_say_by (const SafeguardLimitScreen *self, SafeguardClock *clock);
 /* Headline and short line of a time limit; @by says by when, and @clock may be NULL. */
 void safeguard_limit_tell_headline (SafeguardSummaryParts *out,

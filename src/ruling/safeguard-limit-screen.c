@@ -17,32 +17,99 @@ fill_words (const char *words, const char *name, const char *text)
   return words != NULL ? safeguard_template_fill (words, arguments) : NULL;
 }
 
-static const char *
-text_of (const SafeguardNode *map, const char *key)
-{
-  return safeguard_node_as_text (safeguard_node_get (map, key), NULL);
-}
-
 gboolean
 safeguard_limit_is_late (const SafeguardClock *clock)
 {
   return clock != NULL && clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE;
 }
 
-/* "by Tue 2 Mar 2027", or where no day is set "today"; @clock may be NULL. (transfer full) */
+/* --- how soon */
+
+SafeguardDayNumber
+safeguard_limit_find_day (const SafeguardClock *clock)
+{
+  const SafeguardLimit *limit = &clock->rule->limit;
+
+  if (clock->dates.due.day != 0)
+    return clock->dates.due.day;
+
+  /* Hours that make whole days end on a known day, whatever the hour at which they began. */
+  return clock->started.day != 0 && limit->unit == SAFEGUARD_UNIT_HOURS && limit->count % 24 == 0
+             ? clock->started.day + (SafeguardDayNumber)limit->count / 24
+             : 0;
+}
+
+/* "In the middle of each year", "4 times in each year": no one day. */
+static gboolean
+has_rhythm (const SafeguardClock *clock)
+{
+  return clock->rule->part != SAFEGUARD_PART_NOT_SAID || clock->rule->repeats.times > 1;
+}
+
+/* Its source sets no day; where one is only not known, the school days for instance, it does. */
+static gboolean
+is_undated (const SafeguardClock *clock)
+{
+  return has_rhythm (clock)
+         || (clock->dates.due.day == 0 && clock->rule->limit.unit == SAFEGUARD_UNIT_NONE);
+}
+
+gboolean
+safeguard_limit_is_now (SafeguardClock *clock)
+{
+  const char *by;
+
+  return safeguard_clock_peek_at_once (clock, &by) != NULL && !has_rhythm (clock)
+         && (is_undated (clock) || clock->rule->limit.unit == SAFEGUARD_UNIT_AT_ONCE);
+}
+
+SafeguardUrgency
+safeguard_limit_screen_rate (const SafeguardLimitScreen *self, SafeguardClock *clock)
+{
+  SafeguardDayNumber day = safeguard_limit_find_day (clock);
+
+  if (safeguard_limit_is_now (clock))
+    return SAFEGUARD_URGENCY_NOW;
+  if (is_undated (clock))
+    return SAFEGUARD_URGENCY_NEXT;
+
+  return safeguard_limit_is_late (clock) || day == 0 || day == self->at->day
+             ? SAFEGUARD_URGENCY_TODAY
+             : SAFEGUARD_URGENCY_BY;
+}
+
+static const char *
+say_rhythm (const SafeguardClock *clock)
+{
+  return has_rhythm (clock) || clock->rule->readings->len > 1 ? clock->rule->limit_text
+                                                              : safeguard_phrase ("summary-no-day");
+}
+
 char *
 safeguard_limit_screen_say_by (const SafeguardLimitScreen *self, SafeguardClock *clock)
 {
-  gboolean today = clock != NULL && clock->dates.due.day == self->at->day;
-  g_autofree char *day = clock != NULL && !today ? safeguard_clock_name_due (clock) : NULL;
+  SafeguardDayNumber due = clock != NULL ? safeguard_limit_find_day (clock) : 0;
 
-  return day != NULL ? safeguard_phrase_fill (safeguard_limit_is_late (clock) ? "summary-was-due"
-                                                                              : "summary-by",
-                                              "day", day, (char *)NULL)
-                     : g_strdup (self->when);
+  if (clock != NULL && is_undated (clock) && !safeguard_limit_is_now (clock))
+    return g_strdup (say_rhythm (clock));
+  if (due == 0 || due == self->at->day)
+    return g_strdup (self->when);
+
+  g_autofree char *named = safeguard_clock_name_due (clock);
+  g_autofree char *day = named == NULL ? safeguard_day_number_to_text (due) : NULL;
+
+  return safeguard_phrase_fill (safeguard_limit_is_late (clock) ? "summary-was-due" : "summary-by",
+                                "day", named != NULL ? named : day, (char *)NULL);
 }
 
 /* --- steps */
+
+/* The day of a step; 0 for a rhythm, which has no one day. */
+static SafeguardDayNumber
+find_due (const SafeguardClock *clock)
+{
+  return is_undated (clock) ? 0 : safeguard_limit_find_day (clock);
+}
 
 /* Whom a step says to ring. (transfer full), or NULL */
 static char *
@@ -66,9 +133,28 @@ safeguard_limit_screen_add_step (const SafeguardLimitScreen *self,
 {
   g_autofree char *contact = name_contact (self, step);
 
-  g_ptr_array_add (
-      self->out->steps,
-      safeguard_summary_step_new (text_of (step, "do"), text_of (step, "who"), by, due, contact));
+  g_ptr_array_add (self->out->steps,
+                   safeguard_summary_step_new (safeguard_node_say (step, "do"),
+                                               safeguard_node_say (step, "who"), by, due, contact));
+}
+
+/* What follows has a day of its own, which counts from when this is done: today, say. */
+static void
+add_following_step (const SafeguardLimitScreen *self, const SafeguardNode *step)
+{
+  g_autoptr (SafeguardClock) clock
+      = self->timescales != NULL && self->at->day != 0 ? safeguard_timescales_start_from (
+            self->timescales, safeguard_node_say (step, "clock"), self->at, NULL, G_MININT64, NULL)
+                                                       : NULL;
+  g_autofree char *day = clock != NULL ? safeguard_clock_name_due (clock) : NULL;
+
+  if (day == NULL)
+    return;
+
+  g_autofree char *by = safeguard_phrase_fill ("summary-by-provided", "day", day, "provided",
+                                               safeguard_node_say (step, "provided"), (char *)NULL);
+
+  safeguard_limit_screen_add_step (self, step, by, clock->dates.due.day);
 }
 
 /* A step that does not say by when is due when the time limit is. */
@@ -77,14 +163,20 @@ add_step_of_limit (const SafeguardLimitScreen *self,
                    const SafeguardNode *step,
                    SafeguardClock *clock)
 {
-  g_autofree char *by = fill_words (text_of (step, "by"), "when", self->when);
+  if (safeguard_node_get (step, "clock") != NULL)
+    {
+      add_following_step (self, step);
+      return;
+    }
+
+  g_autofree char *by = fill_words (safeguard_node_say (step, "by"), "when", self->when);
   g_autofree char *own = by == NULL ? safeguard_limit_screen_say_by (self, clock) : NULL;
 
   if (by == NULL && clock != NULL)
     safeguard_summary_rest_on (self->out, self->layers, clock);
 
   safeguard_limit_screen_add_step (self, step, by != NULL ? by : own,
-                                   by == NULL && clock != NULL ? clock->dates.due.day : 0);
+                                   by == NULL && clock != NULL ? find_due (clock) : 0);
 }
 
 /* An area's own time limit may have no words but its name. */
@@ -97,7 +189,7 @@ add_name (const SafeguardLimitScreen *self, SafeguardClock *clock)
   safeguard_summary_rest_on (self->out, self->layers, clock);
   safeguard_summary_add_step (self->out, safeguard_clock_get_name (clock),
                               who != NULL ? g_strdelimit (who, "-", ' ') : NULL, by,
-                              clock->dates.due.day);
+                              find_due (clock));
 }
 
 /* @clock may be NULL: the thing is owed, and no event has started its time limit. */
@@ -125,7 +217,7 @@ safeguard_limit_screen_add_act (const SafeguardLimitScreen *self, SafeguardClock
 
   if (steps != NULL)
     SAFEGUARD_NODE_FOREACH (step, steps)
-      if (safeguard_node_get (step, "by") == NULL)
+      if (safeguard_node_get (step, "by") == NULL && safeguard_node_get (step, "clock") == NULL)
         act = step;
   if (act != NULL)
     add_step_of_limit (self, act, clock);
@@ -219,6 +311,21 @@ safeguard_limit_screen_tell (const SafeguardLimitScreen *self,
   self->out->family = g_strdup (
       safeguard_node_as_text (safeguard_timescale_rule_find_screen (rule, "family"), NULL));
   self->out->why = say_why (self, rule, clock);
+}
+
+gboolean
+safeguard_limit_screen_tell_undated (const SafeguardLimitScreen *self, SafeguardClock *clock)
+{
+  if (safeguard_limit_screen_rate (self, clock) != SAFEGUARD_URGENCY_NEXT)
+    return FALSE;
+
+  self->out->urgency = SAFEGUARD_URGENCY_NEXT;
+  self->out->headline
+      = safeguard_phrase_fill ("summary-limit", "name", safeguard_clock_get_name (clock), "limit",
+                               say_rhythm (clock), (char *)NULL);
+  add_name (self, clock);
+
+  return TRUE;
 }
 
 /* Whoever has to decide where the child is safe next needs somebody to ask on a working day, unless

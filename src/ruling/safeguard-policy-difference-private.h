@@ -53,6 +53,20 @@ typedef enum
   SAFEGUARD_ASPECT_COMMITMENT,
   SAFEGUARD_ASPECT_NOT_SHOWN,
   SAFEGUARD_ASPECT_FIGURE,
+  SAFEGUARD_ASPECT_DUTY,
+  SAFEGUARD_ASPECT_HARM,
+  SAFEGUARD_ASPECT_FACT,
+  SAFEGUARD_ASPECT_ROUTE,
+  SAFEGUARD_ASPECT_SHARING,
+  SAFEGUARD_ASPECT_CONSENT,
+  SAFEGUARD_ASPECT_AT_ONCE,
+  SAFEGUARD_ASPECT_NOTIFICATION,
+  SAFEGUARD_ASPECT_HOLIDAY,
+  SAFEGUARD_ASPECT_CALENDAR,
+  SAFEGUARD_ASPECT_WHISTLEBLOWING,
+  SAFEGUARD_ASPECT_SUBSTITUTES,
+  SAFEGUARD_ASPECT_TWO_SEATS,
+  SAFEGUARD_ASPECT_ATTENDANCE,
 } SafeguardAspect;
 
 /* The rule that is compared. @name is what its pack calls it; NULL where the aspect says it all. */
@@ -104,6 +118,23 @@ void safeguard_differences_add_term (SafeguardDifferences *self,
                                      const char *first,
                                      const char *second,
                                      GListModel *const citations[2]);
+/* What two packs say, each in several places (of const SafeguardNode) or in none: of texts in a
+ * pack's own words whether there are any, of lists and conditions what is in them, in whatever
+ * order. For what no table decides. */
+void safeguard_differences_add_said (SafeguardDifferences *self,
+                                     const SafeguardComparedRule *rule,
+                                     const char *term,
+                                     const GPtrArray *first,
+                                     const GPtrArray *second,
+                                     GListModel *const citations[2]);
+/* The same of a key of two rules, either of which may be NULL. */
+void safeguard_differences_add_key (SafeguardDifferences *self,
+                                    const SafeguardComparedRule *rule,
+                                    const char *key,
+                                    const char *term,
+                                    const SafeguardNode *first,
+                                    const SafeguardNode *second,
+                                    GListModel *const citations[2]);
 /* A day that moves: what is @begun falls due on other days. */
 void safeguard_differences_add_move (SafeguardDifferences *self,
                                      const SafeguardComparedRule *rule,
@@ -141,6 +172,10 @@ char *safeguard_differences_words (const char *id);
 /* Ids as words, in alphabetical order, so that two lists of the same are the same text; NULL if
  * there are none. (transfer full) */
 char *safeguard_differences_list (const char *const *ids);
+
+/* "executive from Sat 1 Jan 2022 until Thu 31 Mar 2022": @what, which it takes, with the days that
+ * are not 0. (transfer full) */
+char *safeguard_differences_date (char *what, SafeguardDayNumber from, SafeguardDayNumber until);
 
 /* What each declares that its documents leave open, and could be. */
 void safeguard_gaps_diff (const SafeguardGaps *first,

@@ -116,6 +116,20 @@ static const char *const aspects[] = {
     [SAFEGUARD_ASPECT_COMMITMENT] = "aspect-commitment",
     [SAFEGUARD_ASPECT_NOT_SHOWN] = "aspect-not-shown",
     [SAFEGUARD_ASPECT_FIGURE] = "aspect-figure",
+    [SAFEGUARD_ASPECT_DUTY] = "aspect-duty",
+    [SAFEGUARD_ASPECT_HARM] = "aspect-harm",
+    [SAFEGUARD_ASPECT_FACT] = "aspect-fact",
+    [SAFEGUARD_ASPECT_ROUTE] = "aspect-route",
+    [SAFEGUARD_ASPECT_SHARING] = "aspect-sharing",
+    [SAFEGUARD_ASPECT_CONSENT] = "aspect-consent",
+    [SAFEGUARD_ASPECT_AT_ONCE] = "aspect-at-once",
+    [SAFEGUARD_ASPECT_NOTIFICATION] = "aspect-notification",
+    [SAFEGUARD_ASPECT_HOLIDAY] = "aspect-holiday",
+    [SAFEGUARD_ASPECT_CALENDAR] = "aspect-calendar",
+    [SAFEGUARD_ASPECT_WHISTLEBLOWING] = "aspect-whistleblowing",
+    [SAFEGUARD_ASPECT_SUBSTITUTES] = "aspect-substitutes",
+    [SAFEGUARD_ASPECT_TWO_SEATS] = "aspect-two-seats",
+    [SAFEGUARD_ASPECT_ATTENDANCE] = "aspect-attendance",
 };
 
 static char *
@@ -153,6 +167,26 @@ safeguard_differences_list (const char *const *ids)
   g_autofree char *joined = g_strjoinv (", ", (char **)sorted->pdata);
 
   return safeguard_differences_words (joined);
+}
+
+/* @what, which it takes, with the day filled into a phrase beside it. */
+static char *
+add_day (char *what, const char *phrase, SafeguardDayNumber number)
+{
+  g_autofree char *taken = what;
+  g_autofree char *day = NULL;
+
+  if (number == 0)
+    return g_steal_pointer (&taken);
+  day = safeguard_day_number_to_text (number);
+
+  return safeguard_phrase_fill (phrase, "what", taken, "day", day, NULL);
+}
+
+char *
+safeguard_differences_date (char *what, SafeguardDayNumber from, SafeguardDayNumber until)
+{
+  return add_day (add_day (what, "is-from", from), "is-until", until);
 }
 
 char *
@@ -345,6 +379,12 @@ safeguard_citations_gather (const GPtrArray *lists)
   return safeguard_list_new_take (SAFEGUARD_TYPE_CITATION, citations);
 }
 
+static gpointer
+copy_text (gconstpointer text, gpointer data)
+{
+  return g_strdup (text);
+}
+
 static void
 add_list (SafeguardDifferences *self,
           const SafeguardComparedRule *rule,
@@ -355,7 +395,7 @@ add_list (SafeguardDifferences *self,
 {
   Parts parts = {.code = code};
   g_autoptr (GListModel) cited = safeguard_citations_gather (citations);
-  g_autoptr (GPtrArray) texts = g_ptr_array_copy ((GPtrArray *)names, (GCopyFunc)g_strdup, NULL);
+  g_autoptr (GPtrArray) texts = g_ptr_array_copy ((GPtrArray *)names, copy_text, NULL);
 
   g_ptr_array_set_free_func (texts, g_free);
   g_ptr_array_add (texts, NULL);
@@ -538,13 +578,20 @@ is_of_one (SafeguardPolicyDifference *self)
   return self->answers[0] == NULL && self->answers[1] == NULL;
 }
 
-/* The part of differences @from to @to, which are of one room. */
+static const char *
+room_at (const GPtrArray *found, guint i)
+{
+  return ((SafeguardPolicyDifference *)g_ptr_array_index (found, i))->room;
+}
+
+/* Those of one room, of which the first stands at @from. */
 static void
-sort_part (GPtrArray *found, guint from, guint to, GPtrArray *out)
+sort_part (GPtrArray *found, guint from, GPtrArray *out)
 {
   for (guint of_one = 0; of_one < 2; of_one++)
-    for (guint i = from; i < to; i++)
-      if (is_of_one (g_ptr_array_index (found, i)) == (of_one != 0))
+    for (guint i = from; i < found->len; i++)
+      if (is_of_one (g_ptr_array_index (found, i)) == (of_one != 0)
+          && strcmp (room_at (found, i), room_at (found, from)) == 0)
         g_ptr_array_add (out, g_object_ref (g_ptr_array_index (found, i)));
 }
 
@@ -552,20 +599,11 @@ void
 safeguard_differences_sort (SafeguardDifferences *self)
 {
   GPtrArray *sorted = g_ptr_array_new_with_free_func (g_object_unref);
-  guint from = 0;
+  g_autoptr (GHashTable) rooms = g_hash_table_new (g_str_hash, g_str_equal);
 
-  for (guint i = 1; i <= self->found->len; i++)
-    {
-      SafeguardPolicyDifference *first = g_ptr_array_index (self->found, from);
-
-      if (i < self->found->len
-          && strcmp (((SafeguardPolicyDifference *)g_ptr_array_index (self->found, i))->room,
-                     first->room)
-                 == 0)
-        continue;
-      sort_part (self->found, from, i, sorted);
-      from = i;
-    }
+  for (guint i = 0; i < self->found->len; i++)
+    if (g_hash_table_add (rooms, (gpointer)room_at (self->found, i)))
+      sort_part (self->found, i, sorted);
   g_ptr_array_unref (self->found);
   self->found = sorted;
 }

@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "safeguard-clock-findings-private.h"
+#include "safeguard-clock-private.h"
+#include "safeguard-limit-screen-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-ruling-findings-private.h"
@@ -21,25 +23,16 @@ safeguard_summary_is_owed (SafeguardClock *clock)
   SafeguardClockState state = safeguard_clock_get_state (clock);
 
   return safeguard_clock_get_kind (clock) == SAFEGUARD_TIMESCALE_KIND_DUTY
-         && safeguard_clock_get_due_text (clock) != NULL
+         && clock->dates.due.day != 0
          && (state == SAFEGUARD_CLOCK_STATE_RUNNING || state == SAFEGUARD_CLOCK_STATE_OVERDUE
-             || (state == SAFEGUARD_CLOCK_STATE_NOT_ASKED
-                 && safeguard_clock_get_met_text (clock) == NULL));
-}
-
-static SafeguardDayNumber
-due_of (SafeguardClock *clock)
-{
-  g_autoptr (GDate) day = safeguard_clock_get_due_day (clock);
-
-  return day != NULL ? safeguard_day_number_from_date (day) : 0;
+             || (state == SAFEGUARD_CLOCK_STATE_NOT_ASKED && clock->dates.met.day == 0));
 }
 
 static int
 compare_due (gconstpointer a, gconstpointer b)
 {
-  SafeguardDayNumber one = due_of (*(SafeguardClock *const *)a);
-  SafeguardDayNumber other = due_of (*(SafeguardClock *const *)b);
+  SafeguardDayNumber one = (*(SafeguardClock *const *)a)->dates.due.day;
+  SafeguardDayNumber other = (*(SafeguardClock *const *)b)->dates.due.day;
 
   return one < other ? -1 : one > other;
 }
@@ -51,6 +44,23 @@ safeguard_summary_say_by (SafeguardClock *clock)
   g_autofree char *day = safeguard_clock_name_due (clock);
 
   return safeguard_phrase_fill (late ? "summary-was-due" : "summary-by", "day", day, (char *)NULL);
+}
+
+SafeguardSummaryStep *
+safeguard_summary_step_new_timed (
+    const char *act, const char *who, const char *by, SafeguardClock *clock, const char *contact)
+{
+  SafeguardDayNumber due = clock != NULL ? clock->dates.due.day : 0;
+  g_autofree char *said = due != 0 ? safeguard_summary_say_by (clock) : NULL;
+
+  if (due == 0 && clock != NULL && (due = safeguard_limit_find_day (clock)) != 0)
+    {
+      g_autofree char *day = safeguard_day_number_to_text (due);
+
+      said = safeguard_phrase_fill ("summary-by", "day", day, (char *)NULL);
+    }
+
+  return safeguard_summary_step_new (act, who, said != NULL ? said : by, due, contact);
 }
 
 void
@@ -74,7 +84,8 @@ safeguard_summary_add_clocks (SafeguardSummaryParts *self,
       if (who != NULL)
         g_strdelimit (who, "-", ' ');
       safeguard_summary_rest_on (self, layers, clock);
-      safeguard_summary_add_step (self, safeguard_clock_get_name (clock), who, by, due_of (clock));
+      safeguard_summary_add_step (self, safeguard_clock_get_name (clock), who, by,
+                                  clock->dates.due.day);
       if (late || self->urgency < SAFEGUARD_URGENCY_BY)
         self->urgency = MAX (self->urgency, late ? SAFEGUARD_URGENCY_TODAY : SAFEGUARD_URGENCY_BY);
     }
@@ -216,6 +227,83 @@ fill (SafeguardRuling *self, SafeguardSummaryParts *parts)
     parts->brief = shorten (parts->headline);
 }
 
+/* The sooner of two clocks, of which @other is dropped or taken. */
+static void
+take_sooner (SafeguardClock **soonest, SafeguardDayNumber own, SafeguardClock *other)
+{
+  SafeguardDayNumber day = other->dates.due.day;
+
+  if (day != 0 && day < (*soonest != NULL ? (*soonest)->dates.due.day : own))
+    g_set_object (soonest, other);
+}
+
+static gboolean
+cites_same_document (SafeguardClock *clock, SafeguardClock *other)
+{
+  g_autoptr (GListModel) first = safeguard_clock_get_citations (clock);
+  g_autoptr (GListModel) second = safeguard_clock_get_citations (other);
+
+  return g_list_model_get_n_items (first) == 0 || g_list_model_get_n_items (second) == 0
+         || g_strcmp0 (safeguard_citation_get_document (safeguard_list_peek (first, 0)),
+                       safeguard_citation_get_document (safeguard_list_peek (second, 0)))
+                == 0;
+}
+
+/* The same duty under the rules that the area's own take the place of, or as national guidance
+ * reads it, where that is due sooner; NULL if none is. (transfer full) */
+static SafeguardClock *
+find_sooner (SafeguardClock *clock)
+{
+  SafeguardDayNumber own = clock->dates.due.day;
+  SafeguardClock *below = safeguard_clock_get_overridden (clock), *soonest = NULL;
+  g_autoptr (GListModel) readings = below != NULL ? safeguard_clock_get_readings (clock) : NULL;
+
+  while (below != NULL)
+    {
+      SafeguardClock *next = safeguard_clock_get_overridden (below);
+
+      take_sooner (&soonest, own, below);
+      g_object_unref (below);
+      below = next;
+    }
+  for (guint i = 0; readings != NULL && i < g_list_model_get_n_items (readings); i++)
+    {
+      SafeguardClock *reading = safeguard_list_peek (readings, i);
+
+      if (reading->assumed[0] == NULL && !cites_same_document (clock, reading))
+        take_sooner (&soonest, own, reading);
+    }
+
+  return soonest;
+}
+
+/* An area's own limit may be later than that of national guidance: whoever waits for the later day
+ * has to know of the earlier one. */
+static void
+add_sooner (SafeguardRuling *self, SafeguardSummaryParts *parts)
+{
+  g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (self);
+
+  for (guint i = 0; i < g_list_model_get_n_items (clocks); i++)
+    {
+      SafeguardClock *clock = safeguard_list_peek (clocks, i);
+      g_autoptr (SafeguardClock) sooner
+          = safeguard_summary_is_owed (clock) ? find_sooner (clock) : NULL;
+
+      if (sooner == NULL)
+        continue;
+
+      g_autoptr (GListModel) citations = safeguard_clock_get_citations (sooner);
+      g_autofree char *source = safeguard_summary_cite (NULL, citations);
+      g_autofree char *day = safeguard_clock_name_due (sooner);
+      g_autofree char *notice = safeguard_phrase_fill (
+          "summary-sooner", "name", safeguard_clock_get_name (clock), "source",
+          source != NULL ? source : safeguard_clock_get_edition (sooner), "day", day, (char *)NULL);
+
+      safeguard_summary_add_notice (parts, notice);
+    }
+}
+
 /* What was read of the area's own document more than a year ago may be otherwise by now. */
 static void
 add_age (SafeguardRuling *self, SafeguardSummaryParts *parts)
@@ -269,6 +357,7 @@ safeguard_ruling_get_summary (SafeguardRuling *self)
   if (SAFEGUARD_RULING_GET_CLASS (self)->summarise != NULL)
     SAFEGUARD_RULING_GET_CLASS (self)->summarise (self, &parts);
   fill (self, &parts);
+  add_sooner (self, &parts);
   add_edition (&parts, self->layers);
   g_clear_object (&parts.limits);
 

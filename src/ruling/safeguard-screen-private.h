@@ -11,15 +11,11 @@
 
 typedef struct
 {
-  char *rule; /* one of the room's own, which says the rest; or NULL */
-  char *act;
-  char *who;
-  char *by;
-  char **fits;       /* rules of the room, one of which has to hold; NULL: it is for all */
-  char *clock;       /* by its day; without one the step is left out */
-  char *provided;    /* where the clock does not run yet: what has to happen today for its day */
-  gboolean if_open;  /* only while it is not known whether the clock runs */
-  gboolean contacts; /* children's social care is contacted for it */
+  const SafeguardNode *said; /* the words of the step; or the id of a rule that has them */
+  char **fits;               /* rules of the room, one of which has to hold; NULL: it is for all */
+  char *clock;               /* by its day; without one the step is left out */
+  gboolean if_open;          /* only while it is not known whether the clock runs */
+  gboolean contacts;         /* children's social care is contacted for it */
 } SafeguardScreenStep;
 
 typedef struct
@@ -27,13 +23,10 @@ typedef struct
   char **fits; /* rules of the room, one of which has to hold */
   char *clock; /* which has to be owed; or NULL */
   gboolean late;
-  gboolean recent;          /* the clock began within the last days */
-  SafeguardUrgency urgency; /* unknown: that of the clock */
-  char *headline;
-  char *brief;
-  char *family;
-  char *why;
-  GPtrArray *steps; /* of SafeguardScreenStep */
+  gboolean recent;           /* the clock began within the last days */
+  SafeguardUrgency urgency;  /* unknown: that of the clock */
+  const SafeguardNode *said; /* the words of the screen */
+  GPtrArray *steps;          /* of SafeguardScreenStep */
   GListModel *citations;
 } SafeguardScreen;
 
@@ -65,10 +58,10 @@ void safeguard_screen_add_rule (SafeguardSummaryParts *out,
                                 const char *by,
                                 SafeguardDayNumber due,
                                 const char *contact);
-/* Fills in @out from the first that fits; FALSE if none does. */
-gboolean safeguard_screens_show (const GPtrArray *screens,
-                                 const SafeguardScreenSubject *subject,
-                                 SafeguardSummaryParts *out);
+/* Fills in @out from the first that fits, and returns it; NULL if none does. */
+const SafeguardScreen *safeguard_screens_show (const GPtrArray *screens,
+                                               const SafeguardScreenSubject *subject,
+                                               SafeguardSummaryParts *out);
 /* What is done for a child in danger, in the words of that duty. (transfer full); NULL if no layer
  * has them. */
 SafeguardScreen *safeguard_screen_read_danger (const SafeguardLayers *layers);

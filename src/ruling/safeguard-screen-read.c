@@ -21,13 +21,8 @@ typedef struct
 static void
 step_free (SafeguardScreenStep *self)
 {
-  g_free (self->rule);
-  g_free (self->act);
-  g_free (self->who);
-  g_free (self->by);
   g_strfreev (self->fits);
   g_free (self->clock);
-  g_free (self->provided);
   g_free (self);
 }
 
@@ -36,19 +31,9 @@ safeguard_screen_free (SafeguardScreen *self)
 {
   g_strfreev (self->fits);
   g_free (self->clock);
-  g_free (self->headline);
-  g_free (self->brief);
-  g_free (self->family);
-  g_free (self->why);
   g_ptr_array_unref (self->steps);
   g_clear_object (&self->citations);
   g_free (self);
-}
-
-static char *
-copy_text (const Reader *self, const SafeguardNode *node, const char *key)
-{
-  return g_strdup (safeguard_node_as_text (safeguard_node_get (node, key), self->log));
 }
 
 /* Ids of rules of the room; NULL if none are named. */
@@ -82,14 +67,15 @@ read_clock (const Reader *self, const SafeguardNode *node)
 static void
 read_step (const Reader *self, const SafeguardNode *node, SafeguardScreenStep *out)
 {
+  static const char *const texts[] = {"who", "by", "provided", NULL};
+
+  out->said = node;
   if (!safeguard_node_check_keys (node, safeguard_pack_screen_step_keys, self->log))
     return;
-  out->act = g_strdup (safeguard_node_require_text (node, "do", self->log));
-  out->who = copy_text (self, node, "who");
-  out->by = copy_text (self, node, "by");
+  safeguard_node_require_text (node, "do", self->log);
+  safeguard_node_check_texts (node, texts, self->log);
   out->fits = read_fits (self, safeguard_node_get (node, "fits"));
   out->clock = read_clock (self, node);
-  out->provided = copy_text (self, node, "provided");
   safeguard_node_as_boolean (safeguard_node_get (node, "if-open"), self->log, &out->if_open);
   safeguard_node_as_boolean (safeguard_node_get (node, "contact"), self->log, &out->contacts);
 }
@@ -114,7 +100,8 @@ read_entry (const Reader *self, const SafeguardNode *node)
       read_step (self, common->node, step);
       return step;
     }
-  step->rule = g_strdup (safeguard_node_as_id (node, self->log));
+  step->said = node;
+  safeguard_node_as_id (node, self->log);
 
   return step;
 }
@@ -123,6 +110,7 @@ static void
 read_words (const Reader *self, const SafeguardNode *node, SafeguardScreen *out)
 {
   static const char *const urgencies[] = {"next", "by", "today", "now", NULL};
+  static const char *const texts[] = {"short", "family", "why", NULL};
   const SafeguardNode *urgency = safeguard_node_get (node, "urgency");
   const SafeguardNode *steps = safeguard_node_get (node, "steps");
 
@@ -130,10 +118,9 @@ read_words (const Reader *self, const SafeguardNode *node, SafeguardScreen *out)
       = (SafeguardUrgency)(urgency != NULL
                                ? safeguard_node_as_choice (urgency, urgencies, self->log) + 1
                                : 0);
-  out->headline = g_strdup (safeguard_node_require_text (node, "headline", self->log));
-  out->brief = copy_text (self, node, "short");
-  out->family = copy_text (self, node, "family");
-  out->why = copy_text (self, node, "why");
+  out->said = node;
+  safeguard_node_require_text (node, "headline", self->log);
+  safeguard_node_check_texts (node, texts, self->log);
   out->steps = g_ptr_array_new_with_free_func ((GDestroyNotify)step_free);
   if (steps == NULL || !safeguard_node_is_list (steps, self->log))
     return;

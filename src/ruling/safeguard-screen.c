@@ -31,8 +31,7 @@ is_over (const GPtrArray *clocks, const char *id)
       SafeguardClock *clock = g_ptr_array_index (clocks, i);
 
       if (g_strcmp0 (safeguard_clock_get_id (clock), id) == 0)
-        return safeguard_clock_get_due_text (clock) != NULL
-               || safeguard_clock_find_fallen (clock) != NULL;
+        return clock->dates.due.day != 0 || safeguard_clock_find_fallen (clock) != NULL;
     }
 
   return FALSE;
@@ -71,13 +70,14 @@ add_dated_step (const SafeguardScreenSubject *subject,
                 const char *provided,
                 SafeguardSummaryParts *out)
 {
-  g_autoptr (GDate) day = safeguard_clock_get_due_day (clock);
-  g_autofree char *by = day != NULL ? say_by (clock, provided) : NULL;
+  SafeguardDayNumber day = clock->dates.due.day;
+  g_autofree char *by = day != 0 ? say_by (clock, provided) : NULL;
 
-  if (day == NULL)
+  if (day == 0)
     return;
   safeguard_summary_rest_on (out, subject->layers, clock);
-  safeguard_summary_add_step (out, step->act, step->who, by, safeguard_day_number_from_date (day));
+  safeguard_summary_add_step (out, safeguard_node_say (step->said, "do"),
+                              safeguard_node_say (step->said, "who"), by, day);
 }
 
 /* Nothing where the clock is done with, or was never started. */
@@ -86,6 +86,8 @@ add_clock_step (const SafeguardScreenSubject *subject,
                 const SafeguardScreenStep *step,
                 SafeguardSummaryParts *out)
 {
+  /* Where the clock does not run yet: what has to happen today for its day. */
+  const char *provided = safeguard_node_say (step->said, "provided");
   SafeguardClock *running = find_owed (subject->clocks, step->clock);
   SafeguardClock *open = step->if_open ? find_owed (subject->open, step->clock) : NULL;
 
@@ -93,12 +95,12 @@ add_clock_step (const SafeguardScreenSubject *subject,
     add_dated_step (subject, step, open, NULL, out);
   else if (!step->if_open && running != NULL)
     add_dated_step (subject, step, running, NULL, out);
-  else if (!step->if_open && step->provided != NULL && !is_over (subject->clocks, step->clock))
+  else if (!step->if_open && provided != NULL && !is_over (subject->clocks, step->clock))
     {
       g_autoptr (SafeguardClock) expected = expect_clock (subject, step->clock);
 
       if (expected != NULL)
-        add_dated_step (subject, step, expected, step->provided, out);
+        add_dated_step (subject, step, expected, provided, out);
     }
 }
 
@@ -128,13 +130,15 @@ add_steps (const SafeguardScreenSubject *subject,
 
       if (step->fits != NULL && !any_holds (subject, step->fits))
         continue;
-      if (step->rule != NULL)
-        subject->add_rule (subject->ruling, step->rule, out);
+      if (step->said->kind == SAFEGUARD_NODE_SCALAR)
+        subject->add_rule (subject->ruling, step->said->text, out);
       else if (step->clock != NULL)
         add_clock_step (subject, step, out);
       else
         g_ptr_array_add (out->steps,
-                         safeguard_summary_step_new (step->act, step->who, step->by, 0,
+                         safeguard_summary_step_new (safeguard_node_say (step->said, "do"),
+                                                     safeguard_node_say (step->said, "who"),
+                                                     safeguard_node_say (step->said, "by"), 0,
                                                      step->contacts ? ring->says : NULL));
     }
 }
@@ -161,10 +165,11 @@ fits (const SafeguardScreen *screen, const SafeguardScreenSubject *subject)
   return any_holds (subject, screen->fits);
 }
 
-/* Fills in the day by which the screen's clock is due. */
+/* What the screen says under @key, with the day by which its clock is due. */
 static char *
-fill_day (const char *text, SafeguardClock *clock)
+fill_day (const SafeguardScreen *screen, const char *key, SafeguardClock *clock)
 {
+  const char *text = safeguard_node_say (screen->said, key);
   g_autofree char *by = clock != NULL ? say_by (clock, NULL) : NULL;
 
   return text != NULL ? safeguard_template_fill (text, (const char *[]){"by", by, NULL}) : NULL;
@@ -176,14 +181,15 @@ show (const SafeguardScreen *screen,
       SafeguardSummaryParts *out)
 {
   SafeguardClock *clock = find_owed (subject->clocks, screen->clock);
+  const char *why = safeguard_node_say (screen->said, "why");
 
   out->urgency = screen->urgency;
   if (out->urgency == SAFEGUARD_URGENCY_UNKNOWN && clock != NULL)
     out->urgency = is_late (clock) ? SAFEGUARD_URGENCY_TODAY : SAFEGUARD_URGENCY_BY;
-  out->headline = fill_day (screen->headline, clock);
-  out->brief = fill_day (screen->brief, clock);
-  out->family = g_strdup (screen->family);
-  out->why = screen->why != NULL ? safeguard_summary_cite (screen->why, screen->citations) : NULL;
+  out->headline = fill_day (screen, "headline", clock);
+  out->brief = fill_day (screen, "short", clock);
+  out->family = g_strdup (safeguard_node_say (screen->said, "family"));
+  out->why = why != NULL ? safeguard_summary_cite (why, screen->citations) : NULL;
   add_steps (subject, screen->steps, out);
 }
 
@@ -203,7 +209,7 @@ safeguard_screen_add_rule (SafeguardSummaryParts *out,
   g_ptr_array_add (out->steps, safeguard_summary_step_new (sentence, who, by, due, contact));
 }
 
-gboolean
+const SafeguardScreen *
 safeguard_screens_show (const GPtrArray *screens,
                         const SafeguardScreenSubject *subject,
                         SafeguardSummaryParts *out)
@@ -212,10 +218,10 @@ safeguard_screens_show (const GPtrArray *screens,
     if (fits (g_ptr_array_index (screens, i), subject))
       {
         show (g_ptr_array_index (screens, i), subject, out);
-        return TRUE;
+        return g_ptr_array_index (screens, i);
       }
 
-  return FALSE;
+  return NULL;
 }
 
 void

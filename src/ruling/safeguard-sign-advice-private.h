@@ -17,13 +17,24 @@ SafeguardSignAdvice *safeguard_sign_advice_compile (SafeguardLayers *layers,
 void safeguard_sign_advice_free (SafeguardSignAdvice *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardSignAdvice, safeguard_sign_advice_free)
 
+/* The clock that says by which day a step is done; NULL if there is none. @begun: only one that was
+ * started. (transfer full) */
+typedef SafeguardClock *(*SafeguardFindClock) (gpointer of, const char *id, gboolean begun);
+
 /* Puts what fits @facts into @out, where what is unknown counts as absent: the first words for the
- * family that fit, and every step that is not there yet. @contact is whom a step says to contact,
- * where it asks for somebody; @told, or NULL, the id of a common step that was told in other words.
+ * family that fit, and every step that is not there yet. @find, which may be NULL, is asked for the
+ * time limits of steps, with @of; @contact is whom a step says to contact, where it asks for
+ * somebody; @told, or NULL, the id of a common step that was told in other words.
  */
 void safeguard_sign_advice_give (const SafeguardSignAdvice *self,
                                  const SafeguardFacts *facts,
+                                 SafeguardFindClock find,
+                                 gpointer of,
                                  const char *contact,
                                  const char *told,
                                  gboolean acts,
                                  SafeguardSummaryParts *out);
+/* Adds the ids of the time limits of the steps that fit @facts, which are borrowed. */
+void safeguard_sign_advice_add_clocks (const SafeguardSignAdvice *self,
+                                       const SafeguardFacts *facts,
+                                       GPtrArray *out);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-sign-advice-private.h"
 
+#include "safeguard-clock-private.h"
 #include "safeguard-keys-private.h"
 
 #include <string.h>
@@ -118,45 +119,64 @@ is_now (const char *by)
   return g_strcmp0 (by, "now") == 0;
 }
 
+typedef struct
+{
+  guint urgent; /* of the next step that cannot wait */
+  guint next;   /* behind the steps of the same sign, which keep their order */
+} Place;
+
 /* Whatever comes first stays so; what cannot wait follows it, and then the rest. */
 static guint
-find_place (const SafeguardSummaryParts *out, const char *by, guint after)
+find_place (const SafeguardSummaryParts *out, const char *by, const Place *place)
 {
-  guint place = after;
+  guint position = is_now (by) ? place->urgent : MAX (place->urgent, place->next);
 
-  while (!is_now (by) && place < out->steps->len
-         && is_now (safeguard_summary_step_get_by (g_ptr_array_index (out->steps, place))))
-    place++;
+  while (!is_now (by) && position < out->steps->len
+         && is_now (safeguard_summary_step_get_by (g_ptr_array_index (out->steps, position))))
+    position++;
 
-  return MIN (place, out->steps->len);
+  return MIN (position, out->steps->len);
 }
 
 static void
-add_step (const SafeguardNode *step, const char *contact, guint *place, SafeguardSummaryParts *out)
+add_step (const SafeguardNode *step,
+          SafeguardFindClock find,
+          gpointer of,
+          const char *contact,
+          Place *place,
+          SafeguardSummaryParts *out)
 {
-  const char *act = safeguard_node_as_text (safeguard_node_get (step, "do"), NULL);
-  const char *by = safeguard_node_as_text (safeguard_node_get (step, "by"), NULL);
+  const char *act = safeguard_node_say (step, "do"), *by = safeguard_node_say (step, "by");
+  const char *id = safeguard_node_say (step, "clock");
   gboolean contacts = FALSE;
 
   safeguard_node_as_boolean (safeguard_node_get (step, "contact"), NULL, &contacts);
   if (act == NULL || is_there (out->steps, act))
     return;
-  g_ptr_array_insert (out->steps, (int)find_place (out, by, *place),
-                      safeguard_summary_step_new (
-                          act, safeguard_node_as_text (safeguard_node_get (step, "who"), NULL), by,
-                          0, contacts ? contact : NULL));
-  *place += is_now (by) ? 1 : 0;
+
+  g_autoptr (SafeguardClock) clock = id != NULL && find != NULL ? find (of, id, by != NULL) : NULL;
+  if (clock != NULL && clock->dates.met.day != 0)
+    return;
+
+  guint position = find_place (out, by, place);
+  g_ptr_array_insert (out->steps, (int)position,
+                      safeguard_summary_step_new_timed (act, safeguard_node_say (step, "who"), by,
+                                                        clock, contacts ? contact : NULL));
+  place->urgent += is_now (by) ? 1 : 0;
+  place->next = MAX (place->next, position) + 1;
 }
 
 void
 safeguard_sign_advice_give (const SafeguardSignAdvice *self,
                             const SafeguardFacts *facts,
+                            SafeguardFindClock find,
+                            gpointer of,
                             const char *contact,
                             const char *told,
                             gboolean acts,
                             SafeguardSummaryParts *out)
 {
-  guint place = MIN (out->steps->len, 1);
+  Place place = {MIN (out->steps->len, 1), 0};
   gboolean said = FALSE;
 
   for (guint i = 0; i < self->list->len; i++)
@@ -171,12 +191,34 @@ safeguard_sign_advice_give (const SafeguardSignAdvice *self,
           out->family = g_strdup (advice->family);
           said = TRUE;
         }
+      place.next = 0;
       for (guint j = 0; acts && !out->danger && j < advice->steps->len; j++)
         {
           const SafeguardNode *step = g_ptr_array_index (advice->steps, j);
 
           if (told == NULL || g_strcmp0 (step->key, told) != 0)
-            add_step (step, contact, &place, out);
+            add_step (step, find, of, contact, &place, out);
+        }
+    }
+}
+
+void
+safeguard_sign_advice_add_clocks (const SafeguardSignAdvice *self,
+                                  const SafeguardFacts *facts,
+                                  GPtrArray *out)
+{
+  for (guint i = 0; i < self->list->len; i++)
+    {
+      const Advice *advice = &g_array_index (self->list, Advice, i);
+
+      if (!safeguard_table_is_met (advice->when, facts))
+        continue;
+      for (guint j = 0; j < advice->steps->len; j++)
+        {
+          const char *id = safeguard_node_say (g_ptr_array_index (advice->steps, j), "clock");
+
+          if (id != NULL)
+            g_ptr_array_add (out, (gpointer)id);
         }
     }
 }

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-clock-findings-private.h"
 #include "safeguard-phrase-private.h"
 
 typedef struct
@@ -69,25 +70,13 @@ safeguard_stance_add_names (SafeguardStance *self, const char *phrase, const cha
     safeguard_stance_take_more (self, safeguard_phrase_fill (phrase, "names", names, NULL));
 }
 
-/* "Mon 14 Oct 2019"; NULL if no day is due. */
-static char *
-describe_due (SafeguardClock *clock)
-{
-  const char *due = safeguard_clock_get_due_text (clock);
-  SafeguardMoment moment;
-
-  return due != NULL && safeguard_moment_parse (due, NULL, &moment, NULL)
-             ? safeguard_moment_to_text (&moment)
-             : NULL;
-}
-
 /* "notify panel by Mon 14 Oct 2019"; before it starts, "notify panel within 5 working days from
  * authority-aware". */
 static char *
 describe_clock (SafeguardClock *clock)
 {
   g_autofree char *name = safeguard_differences_words (safeguard_clock_get_id (clock));
-  g_autofree char *due = describe_due (clock);
+  g_autofree char *due = safeguard_clock_name_due (clock);
 
   if (due != NULL)
     return safeguard_phrase_fill ("clock-by", "clock", name, "due", due, NULL);

@@ -28,6 +28,9 @@ typedef struct
 /* A step; @due is 0 where no day is set, and every text but @act may be NULL. (transfer full) */
 SafeguardSummaryStep *safeguard_summary_step_new (
     const char *act, const char *who, const char *by, SafeguardDayNumber due, const char *contact);
+/* The same, by the day of @clock; or @by where that is NULL, or has no day. (transfer full) */
+SafeguardSummaryStep *safeguard_summary_step_new_timed (
+    const char *act, const char *who, const char *by, SafeguardClock *clock, const char *contact);
 /* Adds a step; for those who have nothing to say of a contact. */
 void safeguard_summary_add_step (SafeguardSummaryParts *self,
                                  const char *act,

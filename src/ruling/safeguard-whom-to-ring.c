@@ -52,9 +52,7 @@ safeguard_contact_read_hours (const char *text, int *opens, int *closes)
 static SafeguardHours
 hours_at (SafeguardCalendar *calendar, const SafeguardMoment *at, const SafeguardRule *by_day)
 {
-  const char *said = by_day != NULL
-                         ? safeguard_node_as_text (safeguard_node_get (by_day->node, "hours"), NULL)
-                         : NULL;
+  const char *said = by_day != NULL ? safeguard_node_say (by_day->node, "hours") : NULL;
   int opens = OPENS;
   int closes = CLOSES;
 
@@ -80,6 +78,18 @@ hours_at (SafeguardCalendar *calendar, const SafeguardMoment *at, const Safeguar
                                             : SAFEGUARD_HOURS_OUT_OF_OFFICE;
 }
 
+/* Of SafeguardRule. */
+static const GArray *
+list_contacts (const SafeguardLayers *layers)
+{
+  const GArray *kept = safeguard_layers_keep (layers, SAFEGUARD_KEPT_CONTACTS, NULL, NULL);
+
+  return kept != NULL ? kept
+                      : safeguard_layers_keep (layers, SAFEGUARD_KEPT_CONTACTS,
+                                               safeguard_layers_collect (layers, "contacts", NULL),
+                                               (GDestroyNotify)g_array_unref);
+}
+
 /* The contact that takes concerns at those hours: one of its own before one for all hours, a higher
  * layer's before a lower one's. NULL if none with a number is held. */
 static const SafeguardRule *
@@ -91,8 +101,7 @@ find_contact (const GArray *contacts, const char *hours)
   for (guint i = 0; i < contacts->len; i++)
     {
       const SafeguardRule *rule = &g_array_index (contacts, SafeguardRule, i);
-      const char *taken
-          = safeguard_node_as_text (safeguard_node_get (rule->node, "concerns"), NULL);
+      const char *taken = safeguard_node_say (rule->node, "concerns");
       gboolean is_own = g_strcmp0 (taken, hours) == 0;
 
       if ((!is_own
@@ -154,7 +163,7 @@ tell_contact (const SafeguardLayers *layers, const SafeguardRule *contact, Safeg
   g_autofree const char **numbers
       = safeguard_node_as_texts (safeguard_node_get (contact->node, "telephone"), NULL);
   g_autofree char *number = numbers != NULL ? g_strjoinv (" or ", (char **)numbers) : g_strdup ("");
-  const char *name = safeguard_node_as_text (safeguard_node_get (contact->node, "name"), NULL);
+  const char *name = safeguard_node_say (contact->node, "name");
   g_autofree char *age = tell_age (layers, contact, day);
 
   return g_strconcat (name != NULL ? name : contact->id, ", ", number, age, NULL);
@@ -192,7 +201,7 @@ safeguard_whom_to_ring (const SafeguardLayers *layers,
                         const SafeguardMoment *at)
 {
   SafeguardWhomToRing *self = g_new0 (SafeguardWhomToRing, 1);
-  g_autoptr (GArray) contacts = safeguard_layers_collect (layers, "contacts", NULL);
+  const GArray *contacts = list_contacts (layers);
   const SafeguardRule *by_day = find_contact (contacts, "office-hours");
   const SafeguardRule *by_night = find_contact (contacts, "out-of-hours");
   SafeguardDayNumber day = at->day != 0 ? at->day : safeguard_layers_get_on (layers);
@@ -253,7 +262,7 @@ safeguard_whom_to_ring_say_return (SafeguardDayNumber until, const SafeguardMome
 char *
 safeguard_tell_designated_officer (const SafeguardLayers *layers, const SafeguardMoment *at)
 {
-  g_autoptr (GArray) contacts = safeguard_layers_collect (layers, "contacts", NULL);
+  const GArray *contacts = list_contacts (layers);
   SafeguardDayNumber day = at->day != 0 ? at->day : safeguard_layers_get_on (layers);
 
   return tell (layers, find_contact (contacts, SAFEGUARD_ALLEGATIONS), "ring-designated-officer",

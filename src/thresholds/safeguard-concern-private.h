@@ -11,7 +11,6 @@ struct _SafeguardConcern
   SafeguardThresholds *thresholds;
   GPtrArray *judgements;
   GPtrArray *not_understood; /* what the record also said, as people are told of it */
-  GPtrArray *doubted; /* facts that it speaks of without saying that they are so: their ids */
 };
 
 struct _SafeguardConcernClass
@@ -26,9 +25,6 @@ SafeguardConcern *safeguard_concern_new_over (SafeguardThresholds *thresholds,
 /* Records that something was said which no rule knows. Nothing low is told before somebody says
  * what it means. */
 void safeguard_concern_add_not_understood (SafeguardConcern *self, const char *told);
-/* Records that the fact, which the policy has, was denied, dated or doubted in somebody's words: it
- * is asked about, and nothing low is told before that is answered. */
-void safeguard_concern_doubt (SafeguardConcern *self, const char *fact);
 /* Whether @name is one of a sign of harm; a "no" to any sign is none then. NULL is no name. */
 gboolean safeguard_concern_hear_sign (SafeguardConcern *self, const char *name);
 /* Of a level, or of a duty with the signs that were weighed; @signs may be NULL. */

@@ -27,7 +27,6 @@ safeguard_concern_finalize (GObject *object)
   g_clear_object (&self->thresholds);
   g_clear_pointer (&self->judgements, g_ptr_array_unref);
   g_clear_pointer (&self->not_understood, g_ptr_array_unref);
-  g_clear_pointer (&self->doubted, g_ptr_array_unref);
 
   G_OBJECT_CLASS (safeguard_concern_parent_class)->finalize (object);
 }
@@ -43,8 +42,6 @@ safeguard_concern_copy_as_known (SafeguardRecord *record, GDateTime *known)
   safeguard_case_copy_facts (SAFEGUARD_CASE (copy), SAFEGUARD_CASE (self));
   for (guint i = 0; i < self->not_understood->len; i++)
     safeguard_concern_add_not_understood (copy, g_ptr_array_index (self->not_understood, i));
-  for (guint i = 0; i < self->doubted->len; i++)
-    safeguard_concern_doubt (copy, g_ptr_array_index (self->doubted, i));
   for (guint i = 0; i < self->judgements->len; i++)
     {
       SafeguardJudgement *judgement = g_ptr_array_index (self->judgements, i);
@@ -81,19 +78,12 @@ safeguard_concern_init (SafeguardConcern *self)
 {
   self->judgements = g_ptr_array_new_with_free_func (g_object_unref);
   self->not_understood = g_ptr_array_new_with_free_func (g_free);
-  self->doubted = g_ptr_array_new_with_free_func (g_free);
 }
 
 void
 safeguard_concern_add_not_understood (SafeguardConcern *self, const char *told)
 {
   g_ptr_array_add (self->not_understood, g_strdup (told));
-}
-
-void
-safeguard_concern_doubt (SafeguardConcern *self, const char *fact)
-{
-  g_ptr_array_add (self->doubted, g_strdup (fact));
 }
 
 gboolean

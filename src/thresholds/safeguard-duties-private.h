@@ -89,9 +89,15 @@ SafeguardDuty *safeguard_duties_tell (const SafeguardDuties *self,
 /* Adds what signs ask for beside whatever duty comes first; see safeguard_sign_advice_give(). */
 void safeguard_duties_advise (const SafeguardDuties *self,
                               const SafeguardFacts *facts,
+                              SafeguardFindClock find,
+                              gpointer of,
                               const char *contact,
                               gboolean acts,
                               SafeguardSummaryParts *out);
+
+/* The ids of the time limits of what is asked for there; borrowed. (transfer container) */
+GPtrArray *safeguard_duties_list_clocks_beside (const SafeguardDuties *self,
+                                                const SafeguardFacts *facts);
 
 /* What a duty says; NULL stays unsaid. */
 typedef struct

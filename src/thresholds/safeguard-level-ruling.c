@@ -141,6 +141,35 @@ safeguard_level_ruling_init (SafeguardLevelRuling *self)
   safeguard_started_clocks_init (&self->clocks);
 }
 
+static void
+start_begun (SafeguardLevelRuling *self, SafeguardRecord *record, const char *id)
+{
+  SafeguardTimescales *timescales = self->thresholds->timescales;
+
+  if (g_strv_contains (safeguard_timescales_get_ids (timescales), id))
+    safeguard_started_clocks_start_begun (&self->clocks, timescales, id, record,
+                                          &SAFEGUARD_RULING (self)->at);
+}
+
+/* What else is owed has a day once it began: a child came back, or is in police protection. */
+static void
+start_clocks_beside (SafeguardLevelRuling *self, SafeguardRecord *record)
+{
+  g_autoptr (GPtrArray) beside
+      = safeguard_duties_list_clocks_beside (self->thresholds->duties, self->facts);
+
+  for (guint i = 0; i < g_list_model_get_n_items (self->also_owed); i++)
+    {
+      const char *const *ids
+          = safeguard_duty_peek_clocks (safeguard_list_peek (self->also_owed, i));
+
+      for (guint j = 0; ids != NULL && ids[j] != NULL; j++)
+        start_begun (self, record, ids[j]);
+    }
+  for (guint i = 0; i < beside->len; i++)
+    start_begun (self, record, g_ptr_array_index (beside, i));
+}
+
 /* The clocks of every rule of the level that is met: where duties differ within a level, none hides
  * another. Without an event that could start one there is nothing to time. */
 static void
@@ -163,6 +192,7 @@ start_clocks (SafeguardLevelRuling *self, SafeguardRecord *record)
     safeguard_started_clocks_start (&self->clocks, self->thresholds->timescales,
                                     safeguard_duty_peek_clocks (self->duty), record,
                                     &SAFEGUARD_RULING (self)->at);
+  start_clocks_beside (self, record);
 }
 
 SafeguardLevelRuling *

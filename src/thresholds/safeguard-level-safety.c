@@ -446,7 +446,8 @@ find_not_understood (SafeguardLevelRuling *self, const GPtrArray *texts)
   return g_strv_builder_end (copy);
 }
 
-/* What is still unknown of what was doubted. (transfer full); ends in NULL. */
+/* What is still unknown of what somebody's words deny, date or doubt: it is asked about, and
+ * nothing low is told before. (transfer full); ends in NULL. */
 static char **
 find_doubted (SafeguardLevelRuling *self, const GPtrArray *facts)
 {
@@ -477,7 +478,7 @@ safeguard_level_ruling_judge_safety (SafeguardLevelRuling *self, SafeguardConcer
   SafeguardDuty *named = take_decisions (self, concern, decided);
 
   self->not_understood = find_not_understood (self, concern->not_understood);
-  self->doubted = find_doubted (self, concern->doubted);
+  self->doubted = find_doubted (self, SAFEGUARD_CASE (concern)->doubted);
   self->harm = safeguard_thresholds_get_harm (thresholds, safeguard_facts_peek_words (self->facts),
                                               decided);
   if (self->harm.answer == SAFEGUARD_ANSWER_NO && only_family_decided (self, concern))

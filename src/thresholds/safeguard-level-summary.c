@@ -10,18 +10,10 @@
 
 /* The first screen of an answer on a concern: the duty, in the words that fit what is known. */
 
-static SafeguardDayNumber
-due_of (SafeguardClock *clock)
-{
-  g_autoptr (GDate) day = safeguard_clock_get_due_day (clock);
-
-  return day != NULL ? safeguard_day_number_from_date (day) : 0;
-}
-
-/* The clock that runs, or else the one that would if its start were now. (transfer full); NULL if
- * the edition of the day has none. */
+/* The clock that runs, or else, unless only one that has @begun will do, the one that would if its
+ * start were now. (transfer full); NULL if the edition of the day has none. */
 static SafeguardClock *
-find_clock (SafeguardLevelRuling *self, const char *id)
+find_clock (SafeguardLevelRuling *self, const char *id, gboolean begun)
 {
   const SafeguardMoment *at = &SAFEGUARD_RULING (self)->at;
 
@@ -33,26 +25,45 @@ find_clock (SafeguardLevelRuling *self, const char *id)
         return g_object_ref (clock);
     }
 
-  return at->day != 0 ? safeguard_timescales_start_from (self->thresholds->timescales, id, at, NULL,
-                                                         G_MININT64, NULL)
-                      : NULL;
+  return at->day != 0 && !begun ? safeguard_timescales_start_from (self->thresholds->timescales, id,
+                                                                   at, NULL, G_MININT64, NULL)
+                                : NULL;
 }
 
+/* Who asks for the clocks of steps, and for which screen. */
+typedef struct
+{
+  SafeguardLevelRuling *ruling;
+  SafeguardSummaryParts *out;
+} Timing;
+
+static SafeguardClock *
+time_step (gpointer of, const char *id, gboolean begun)
+{
+  const Timing *timing = of;
+  SafeguardClock *clock = find_clock (timing->ruling, id, begun);
+
+  if (clock != NULL)
+    safeguard_summary_rest_on (timing->out, timing->ruling->thresholds->layers, clock);
+
+  return clock;
+}
+
+/* @otherwise: by when, where the step does not say it and no time limit does. */
 static void
 add_step (SafeguardLevelRuling *self,
           const SafeguardDutyStep *step,
+          const char *otherwise,
           const char *contact,
           SafeguardSummaryParts *out)
 {
-  g_autoptr (SafeguardClock) clock = step->clock != NULL ? find_clock (self, step->clock) : NULL;
-  g_autofree char *by = clock != NULL && due_of (clock) != 0 ? safeguard_summary_say_by (clock)
-                                                             : g_strdup (step->by);
+  Timing timing = {self, out};
+  g_autoptr (SafeguardClock) clock
+      = step->clock != NULL ? time_step (&timing, step->clock, step->by != NULL) : NULL;
 
-  if (clock != NULL)
-    safeguard_summary_rest_on (out, self->thresholds->layers, clock);
-  g_ptr_array_add (out->steps, safeguard_summary_step_new (step->act, step->who, by,
-                                                           clock != NULL ? due_of (clock) : 0,
-                                                           step->contacts ? contact : NULL));
+  g_ptr_array_add (out->steps, safeguard_summary_step_new_timed (
+                                   step->act, step->who, step->by != NULL ? step->by : otherwise,
+                                   clock, step->contacts ? contact : NULL));
 }
 
 /* Who answers at that hour; by day the area's own door, with a number where one is held.
@@ -117,7 +128,7 @@ add_also (SafeguardLevelRuling *self,
 
       if (is_told (out, step))
         continue;
-      add_step (self, step, contact, out);
+      add_step (self, step, safeguard_duty_get_by (duty), contact, out);
       if (safeguard_duty_stays (duty) && g_strcmp0 (step->by, "now") == 0)
         g_ptr_array_insert (out->steps, 0,
                             g_ptr_array_steal_index (out->steps, out->steps->len - 1));
@@ -131,7 +142,7 @@ add_steps (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
   g_autofree char *contact = whom_to_contact (self);
 
   for (guint i = 0; steps != NULL && i < steps->len; i++)
-    add_step (self, g_ptr_array_index (steps, i), contact, out);
+    add_step (self, g_ptr_array_index (steps, i), NULL, contact, out);
   if (steps == NULL)
     {
       g_ptr_array_add (out->steps,
@@ -357,6 +368,17 @@ may_wait (SafeguardLevelRuling *self, const SafeguardSummaryParts *out)
   return FALSE;
 }
 
+/* What is known beside the duty asks for something too, also where no duty is certain yet. */
+static void
+advise (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
+{
+  g_autofree char *contact = whom_to_contact (self);
+  Timing timing = {self, out};
+
+  safeguard_duties_advise (self->thresholds->duties, self->facts, time_step, &timing, contact,
+                           self->harm.sign || !self->harm.weighed, out);
+}
+
 void
 safeguard_level_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
@@ -379,6 +401,7 @@ safeguard_level_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts
               : "summary-not-known"));
       if (safe)
         safeguard_summary_add_notice (out, safeguard_phrase ("summary-worried"));
+      advise (self, out);
       return;
     }
 
@@ -405,11 +428,7 @@ safeguard_level_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts
   out->family = g_strdup (texts->family != NULL ? texts->family : texts->agreement);
   out->why = say_why (self);
   add_steps (self, out);
-
-  g_autofree char *contact = whom_to_contact (self);
-
-  safeguard_duties_advise (self->thresholds->duties, self->facts, contact,
-                           self->harm.sign || !self->harm.weighed, out);
+  advise (self, out);
   if (out->urgency == SAFEGUARD_URGENCY_NEXT)
     safeguard_summary_add_notice (out, safeguard_phrase ("summary-worried"));
 }

@@ -87,6 +87,30 @@ add_only_levels (SafeguardThresholds *has,
     }
 }
 
+/* What a level of the area is by law, where nothing else says what is owed. */
+static void
+compare_levels (SafeguardThresholds *first, SafeguardThresholds *second, SafeguardDifferences *out)
+{
+  for (guint i = 0; i < g_list_model_get_n_items (first->levels); i++)
+    {
+      SafeguardLevel *one = safeguard_list_peek (first->levels, i);
+      int number = safeguard_level_get_number (one);
+      SafeguardLevel *two = safeguard_thresholds_find_level (second, number);
+      g_autofree char *name = g_strdup_printf ("%d", number);
+      SafeguardComparedRule rule = {"thresholds", "levels", SAFEGUARD_ASPECT_LEVEL, name};
+
+      if (two == NULL)
+        continue;
+
+      GListModel *const citations[2]
+          = {safeguard_level_get_citations (one), safeguard_level_get_citations (two)};
+      g_autofree char *was = safeguard_differences_words (safeguard_level_get_duty (one));
+      g_autofree char *is = safeguard_differences_words (safeguard_level_get_duty (two));
+
+      safeguard_differences_add_term (out, &rule, "level-duty", was, is, citations);
+    }
+}
+
 SafeguardCitedTable
 safeguard_thresholds_get_cited_table (SafeguardThresholds *self)
 {
@@ -106,6 +130,7 @@ safeguard_thresholds_diff (SafeguardThresholds *first,
 
   add_only_levels (first, second, 0, out);
   add_only_levels (second, first, 1, out);
+  compare_levels (first, second, out);
   safeguard_differences_add_tables (out, &level, &levels[0], &levels[1], NULL, NULL);
   safeguard_differences_add_tables (out, &danger, &dangers[0], &dangers[1], NULL, NULL);
 }

@@ -49,7 +49,7 @@ struct _SafeguardThresholds
   SafeguardDuties *duties; /* what is owed to a child in any area */
   gboolean in_part;        /* the levels are of a document that was read in part */
   gint32 protection;       /* the first row that leads to section 47, or SAFEGUARD_NO_ROW */
-  SafeguardGaps *gaps;
+  const SafeguardGaps *gaps;
   SafeguardSilences *silences;
   GListModel *levels;   /* of SafeguardLevel, by number */
   GPtrArray *rows;      /* of SafeguardLevelRow, as declared: the table's index */

@@ -37,7 +37,6 @@ clear_rules (SafeguardThresholds *self)
   g_clear_pointer (&self->table, safeguard_table_free);
   g_clear_pointer (&self->danger, safeguard_table_free);
   g_clear_pointer (&self->duties, safeguard_duties_free);
-  g_clear_pointer (&self->gaps, safeguard_gaps_free);
   g_clear_object (&self->levels);
   g_clear_pointer (&self->rows, g_ptr_array_unref);
   g_free (self->row_ids);

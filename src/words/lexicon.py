@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Makes the tables by which the library reads people's words, from the lists in FOLDER.
 
-Usage: lexicon.py FOLDER SOURCE
+Usage: lexicon.py FOLDER SOURCE [NOTES]
+
+With NOTES, a file of learn/, all their words are signs, so that points can be learned for them.
 
 classes.txt    NAME kind: word, word ...   kind n adds plurals, v the endings of verbs, w none; @NAME is another class
 frames.txt     fact: pattern               elements that follow each other, small words between them:
@@ -10,10 +12,11 @@ frames.txt     fact: pattern               elements that follow each other, smal
     element?   may be missing              ..       up to five words between, within the sentence
     &          both sides in one sentence, in any order; && anywhere in the text
     =          first: nothing else is in the text but small words and persons
-    fact!      no denial, doubt or date weakens it
+    fact!      no denial or doubt weakens it, and no date but LONG-AGO in the same clause
     ?fact      the words deny, date or doubt the fact by themselves
 phrases.txt    fact: phrase, phrase ...    in any order, with any ending, and hardly anything beside them
-points.txt     sign concern grave danger   small signs of a text as a whole, added up
+codes.txt      codes of records and short words; it says itself how it is read
+points.txt     sign concern grave danger need   small signs of a text as a whole, added up
 spelling.txt   typed = meant
 not-slips.txt  words that are not mended
 facts.txt      fact, how far it leads, what it counts as, what it is called
@@ -30,7 +33,7 @@ from collections.abc import Iterable, Iterator
 VOWELS = 'aeiou'
 # What the reader asks for by name, in the order of its enumeration.
 KNOWN = ('SKIP', 'ALONE', 'DENIAL', 'NO-DENIAL', 'PAST', 'DOUBT', 'RETRACTED', 'NOW', 'AGAIN', 'RECENT', 'TALE',
-         'NUMBER')
+         'LONG-AGO', 'NO-CHILDREN', 'THEN', 'NUMBER')
 SAID = ('present', 'denied', 'past', 'doubted', 'doubtful', 'told')
 SHORT_FORMS_OF_NOT = ('isnt', 'arent', 'wasnt', 'werent')
 MOST_ELEMENTS = 12  # as SAFEGUARD_MOST_ELEMENTS
@@ -80,6 +83,25 @@ def stem(word: str) -> str:
     return word[:-1] if len(word) > 3 and word.endswith('e') else word
 
 
+class Codes:
+    """codes.txt: lists of codes by name, the codes of each fact, and short words with two meanings."""
+
+    def __init__(self, lines: list[str]) -> None:
+        self.lists: dict[str, tuple[str, list[str]]] = {}
+        self.of_facts: list[tuple[str, str, list[str]]] = []
+        self.either: dict[str, str] = {}
+        for line in lines:
+            head, _, rest = (part.strip() for part in line.partition(':'))
+            if head.startswith('list '):
+                name, kind = head.split()[1:]
+                self.lists[name] = kind, [word.strip() for word in rest.split(',')]
+            elif head.startswith('either '):
+                self.either[head.split()[1]] = rest
+            else:
+                for name, *codes in map(str.split, rest.split(',')):
+                    self.of_facts.append((head, name, codes))
+
+
 class Lists:
     """All that the lists say, with a number for each word and label."""
 
@@ -92,26 +114,53 @@ class Lists:
         self.facts = [line.split(None, 3) for line in self.lines('facts.txt')]
         self.fact = {fact[0]: number for number, fact in enumerate(self.facts)} | {'ordinary': len(self.facts)}
         self.classes = {'NUMBER'}
+        self.codes = Codes(list(self.lines('codes.txt')))
         self.read_classes()
         self.n_classes = len(self.labels)
         self.elements: list[tuple[list[int], bool, bool]] = []
         self.parts: list[tuple[int, int]] = []
         self.frames: list[tuple[int, int, int, int]] = []
-        for line in self.lines('frames.txt'):
+        for line in itertools.chain(self.lines('frames.txt'), self.lines('incidents.txt'), self.frames_of_codes()):
             self.read_frame(*(part.strip() for part in line.split(':', 1)))
         self.add_short_forms()
-        skip = self.labels['SKIP']
-        small = {words[0] for words, labels in self.members.items() if len(words) == 1 and skip in labels}
+        skip, now = self.labels['SKIP'], self.labels['NOW']
+        small = {words[0] for words, labels in self.members.items()
+                 if len(words) == 1 and skip in labels and now not in labels}
         self.phrases: list[tuple[int, int, list[str]]] = []
         for line in self.lines('phrases.txt'):
             fact, _, phrases = line.partition(':')
             for phrase in filter(None, (part.strip() for part in phrases.split(','))):
                 words = self.meant(phrase)
                 self.vocabulary.update(words)
-                stems = sorted({stem(word) for word in words if word not in small} or {stem(word) for word in words})
+                telling = {stem(word) for word in words if word not in small}
+                # "being attacked" says more than "attacked".
+                stems = sorted(telling if len(telling) > 1 else {stem(word) for word in words})
                 if stems:
                     self.phrases.append((self.fact[fact.strip('?! ')], int(fact.startswith('?')), stems))
         self.points = {sign: tuple(map(int, numbers)) for sign, *numbers in map(str.split, self.lines('points.txt'))}
+
+    def take_signs_of(self, notes: pathlib.Path) -> None:
+        typed = re.findall('[a-z0-9£]+', re.sub(r'(?<=\w)\.(?=\w)', '', plain(notes.read_text(encoding='utf-8'))))
+        meant = {word for one in typed for word in self.spelling.get(one, one).split()}
+        self.points = {stem(word): (0, 0, 0, 0) for word in self.vocabulary | meant}
+
+    def stems(self) -> list[str]:
+        return sorted({part for *_, parts in self.phrases for part in parts}
+                      | {word for sign in self.points if sign not in self.classes and ':' not in sign
+                         for word in sign.split('+')},
+                      key=str.encode)
+
+    def signs(self) -> tuple[list[str], ...]:
+        """Small signs by name, kind after kind as in SafeguardSignKind."""
+        return (self.stems(), sorted(self.labels, key=self.labels.__getitem__)[:self.n_classes],
+                [f'fact:{fact}' for fact in self.fact], [f'how:{how}' for how in SAID],
+                [f'length:{n}' for n in range(5)], ['text:any'],
+                [f'{one}+{other}' for one, other in self.pairs()])
+
+    def pairs(self) -> list[tuple[str, str]]:
+        number = {text: place for place, text in enumerate(self.stems())}
+        pairs = [(one, other) for one, plus, other in (sign.partition('+') for sign in self.points) if plus]
+        return sorted(pairs, key=lambda pair: (number[pair[0]], number[pair[1]]))
 
     def lines(self, name: str) -> Iterator[str]:
         for line in (self.folder / name).read_text(encoding='utf-8').splitlines():
@@ -151,10 +200,20 @@ class Lists:
             self.classes.add(name)
             self.labels.setdefault(name, len(self.labels))
             listed.setdefault(name, []).extend((word.strip(), kind) for word in words.split(',') if word.strip())
+        for name, (_, beside) in self.codes.lists.items():
+            self.classes.add(f'CODE-{name}')
+            listed[f'CODE-{name}'] = [(word, 'w') for word in beside]
         for name, members in listed.items():
             for word, kind in members:
                 for one, its_kind in listed[word[1:]] if word.startswith('@') else [(word, kind)]:
                     self.add_member(name, one, its_kind)
+
+    def frames_of_codes(self) -> Iterator[str]:
+        for fact, name, codes in self.codes.of_facts:
+            yield f'{fact}: CODE-{name} .. {"|".join(codes)}'
+            yield f'{fact}: {"|".join(codes)} CODE-{name}'
+            if self.codes.lists[name][0] == 'a':
+                yield f'{fact}: = {"|".join(codes)}'
 
     def read_frame(self, fact: str, pattern: str) -> None:
         first = len(self.parts)
@@ -228,8 +287,7 @@ def tables(lists: Lists) -> Iterator[str]:
     yield from numbers('guint8', 'frame_flags', (flags for _, flags, _, _ in lists.frames))
     yield from numbers('guint16', 'frame_from', [first for _, _, first, _ in lists.frames] + [len(lists.parts)])
 
-    stems = sorted({part for *_, parts in lists.phrases for part in parts}
-                   | {sign for sign in lists.points if sign not in lists.classes and ':' not in sign}, key=str.encode)
+    stems = lists.stems()
     its_number = {text: place for place, text in enumerate(stems)}
     hung: list[list[int]] = [[] for _ in stems]
     for place, (*_, parts) in enumerate(lists.phrases):
@@ -240,16 +298,18 @@ def tables(lists: Lists) -> Iterator[str]:
     yield from numbers('guint8', 'phrase_meaning', (fact for fact, _, _ in lists.phrases))
     yield from numbers('guint8', 'phrase_asks', (asks for _, asks, _ in lists.phrases))
 
-    classes = sorted(lists.labels, key=lists.labels.__getitem__)[:lists.n_classes]
-    for name, signs in (('stem', stems), ('class', classes), ('meaning', [f'fact:{fact[0]}' for fact in lists.facts]),
-                        ('said', [f'how:{how}' for how in SAID]), ('length', [f'length:{n}' for n in range(5)]),
-                        ('always', ['always'])):
-        yield from numbers('gint8', f'{name}_points',
-                           (point for sign in signs for point in lists.points.get(sign, (0, 0, 0))))
+    yield from numbers('gint8', 'points',
+                       (point for sign in itertools.chain(*lists.signs())
+                        for point in lists.points.get(sign, (0, 0, 0, 0))))
+    yield from numbers('guint32', 'pairs', (its_number[one] << 16 | its_number[other] for one, other in lists.pairs()))
+    yield from numbers('guint', 'first_sign', itertools.accumulate(map(len, lists.signs()), initial=0))
 
     spelling = sorted(lists.spelling.items(), key=lambda pair: pair[0].encode())
     yield from texts('typed', [typed for typed, _ in spelling])
     yield from texts('meant', [meant for _, meant in spelling])
+    either = sorted(lists.codes.either.items(), key=lambda pair: pair[0].encode())
+    yield from texts('either', [short for short, _ in either])
+    yield from texts('or_else', [other for _, other in either])
     yield from texts('kept', sorted(lists.lines('not-slips.txt'), key=str.encode))
 
     yield 'static const SafeguardMeaning meanings[] = {'
@@ -258,20 +318,23 @@ def tables(lists: Lists) -> Iterator[str]:
         yield f'  {{"{fact}", "{name}", SAFEGUARD_LEADS_TO_{leads.upper()}, {{{as_facts}NULL}}}},'
     yield '};'
     yield 'const SafeguardLexicon safeguard_lexicon = {'
-    for name in ('words', 'typed', 'meant', 'kept', 'stems', 'members', 'labels', 'frames', 'phrases', 'phrase_stems'):
+    for name in ('words', 'typed', 'meant', 'kept', 'either', 'or_else', 'stems', 'members', 'labels', 'frames',
+                 'phrases', 'phrase_stems'):
         yield f'  .{name} = {name.upper()},'
     for name in ('element_flags', 'part_from', 'frame_meaning', 'frame_flags', 'frame_from', 'phrase_meaning',
-                 'phrase_asks', 'stem_points', 'class_points', 'meaning_points', 'said_points', 'length_points',
-                 'always_points', 'meanings'):
+                 'phrase_asks', 'points', 'first_sign', 'pairs', 'meanings'):
         yield f'  .{name} = {name},'
     yield f'  .n_classes = {lists.n_classes}, .n_frames = {len(lists.frames)}, .n_phrases = {len(lists.phrases)},'
     yield f'  .n_meanings = {len(lists.facts)},'
     yield '};'
 
 
-def main(folder: str, source: str) -> None:
+def main(folder: str, source: str, notes: str = '') -> None:
+    lists = Lists(pathlib.Path(folder))
+    if notes:
+        lists.take_signs_of(pathlib.Path(notes))
     lines = ['/* SPDX-License-Identifier: LGPL-2.1-or-later */', '/* Made from the lists of words. */',
-             '#include "safeguard-lexicon-private.h"', *tables(Lists(pathlib.Path(folder)))]
+             '#include "safeguard-lexicon-private.h"', *tables(lists)]
     pathlib.Path(source).write_text('\n'.join(lines) + '\n', encoding='utf-8')
 
 

@@ -1,19 +1,28 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-safeguard_sources += files(
+words_sources = files(
+  'safeguard-words-age.c',
   'safeguard-words-find.c',
+  'safeguard-words-signs.c',
   'safeguard-words-text.c',
   'safeguard-words.c',
 )
+lexicon_script = files('lexicon.py')
+lexicon_folder = meson.current_source_dir() / 'lists'
+lexicon_lists = files(
+  'lists/classes.txt',
+  'lists/codes.txt',
+  'lists/facts.txt',
+  'lists/frames.txt',
+  'lists/incidents.txt',
+  'lists/not-slips.txt',
+  'lists/phrases.txt',
+  'lists/points.txt',
+  'lists/spelling.txt',
+)
+safeguard_sources += words_sources
 safeguard_generated += custom_target('lexicon',
   output: 'safeguard-lexicon.c',
-  command: [python, files('lexicon.py'), meson.current_source_dir() / 'lists', '@OUTPUT@'],
-  depend_files: files(
-    'lists/classes.txt',
-    'lists/facts.txt',
-    'lists/frames.txt',
-    'lists/not-slips.txt',
-    'lists/phrases.txt',
-    'lists/points.txt',
-    'lists/spelling.txt',
-  ),
+  command: [python, lexicon_script, lexicon_folder, '@OUTPUT@'],
+  depend_files: lexicon_lists,
 )
+subdir('learn')

@@ -33,6 +33,9 @@ typedef enum
   SAFEGUARD_CLASS_AGAIN,
   SAFEGUARD_CLASS_RECENT,
   SAFEGUARD_CLASS_TALE,
+  SAFEGUARD_CLASS_LONG_AGO,
+  SAFEGUARD_CLASS_NO_CHILDREN,
+  SAFEGUARD_CLASS_THEN, /* what was denied before it is another matter */
   SAFEGUARD_CLASS_NUMBER,
 } SafeguardWordClass;
 
@@ -44,26 +47,41 @@ enum
 
 enum
 {
-  SAFEGUARD_FRAME_STRONG = 1, /* no denial, doubt or date weakens it */
+  SAFEGUARD_FRAME_STRONG = 1, /* no denial or doubt weakens it */
   SAFEGUARD_FRAME_ASKS = 2,   /* its words doubt what they name */
   SAFEGUARD_FRAME_ALONE = 4,  /* hardly anything else is in the text */
   SAFEGUARD_FRAME_WIDE = 8,   /* its parts stand anywhere in the text, not in one sentence */
 };
 
-/* Three for each sign of a text: for concern, for grave harm, for danger now. */
+/* The small signs of a text, kind after kind, as lexicon.py numbers them. */
+typedef enum
+{
+  SAFEGUARD_SIGN_STEM,
+  SAFEGUARD_SIGN_CLASS,
+  SAFEGUARD_SIGN_MEANING,
+  SAFEGUARD_SIGN_SAID,
+  SAFEGUARD_SIGN_LENGTH,
+  SAFEGUARD_SIGN_ALWAYS,
+  SAFEGUARD_SIGN_PAIR, /* of words beside each other */
+  SAFEGUARD_N_SIGN_KINDS
+} SafeguardSignKind;
+
+/* For each sign of a text: for concern, for grave harm, for danger now, for help. */
 enum
 {
   SAFEGUARD_POINTS_OF_CONCERN,
   SAFEGUARD_POINTS_OF_HARM,
   SAFEGUARD_POINTS_OF_DANGER,
+  SAFEGUARD_POINTS_OF_NEED,
   SAFEGUARD_N_POINTS
 };
 
 typedef struct
 {
-  SafeguardTexts words, stems; /* sorted */
-  SafeguardTexts typed, meant; /* what is written for what; sorted by what is written */
-  SafeguardTexts kept;         /* words that are no slips; sorted */
+  SafeguardTexts words, stems;    /* sorted */
+  SafeguardTexts typed, meant;    /* what is written for what; sorted by what is written */
+  SafeguardTexts kept;            /* words that are no slips; sorted */
+  SafeguardTexts either, or_else; /* short words, sorted, and what else each may mean */
   /* Of a word: how many more follow it, which, and the label of them all; and so on. */
   SafeguardGroups members;
   SafeguardGroups labels;  /* of an element of a frame */
@@ -75,8 +93,9 @@ typedef struct
   const guint8 *frame_meaning, *frame_flags;
   const guint16 *frame_from; /* parts */
   const guint8 *phrase_meaning, *phrase_asks;
-  const gint8 *stem_points, *class_points, *meaning_points, *said_points, *length_points;
-  const gint8 *always_points;
+  const gint8 *points;     /* SAFEGUARD_N_POINTS for each sign */
+  const guint *first_sign; /* of each kind; one more place than there are kinds */
+  const guint32 *pairs;    /* keys of the signs that are pairs; sorted */
   const SafeguardMeaning *meanings;
   guint n_classes, n_frames, n_phrases;
   guint n_meanings; /* one more stands for what is ordinary */
@@ -109,6 +128,7 @@ typedef struct
   SafeguardPause pause;
   guint sentence;
   guint labels, n_labels; /* where its labels begin, and how many there are */
+  gboolean is_mended;     /* it was taken for a slip of typing */
   gboolean is_small;      /* an article, a pronoun, ... */
   gboolean is_bare;       /* a person, or part of what denies or dates: it says nothing by itself */
 } SafeguardWord;
@@ -118,12 +138,19 @@ typedef struct
   GArray *words;    /* of SafeguardWord */
   GArray *labelled; /* of SafeguardLabelled */
   GString *letters;
-  guint n_written; /* words between blanks, as people count them */
+  guint n_written;      /* words between blanks, as people count them */
+  gboolean is_ordinary; /* something ordinary was found in it */
 } SafeguardWords;
 
 void safeguard_words_init (SafeguardWords *self, const char *text);
 void safeguard_words_clear (SafeguardWords *self);
 const SafeguardWord *safeguard_words_get (const SafeguardWords *self, guint word);
+/* The word of the lexicon that @typed is one slip of typing away from; -1: none. */
+int safeguard_words_mend (const char *typed);
+/* The key of the pair that a word makes with the one before it, small words aside; 0: it makes
+ * none.
+ */
+guint32 safeguard_words_get_pair (const SafeguardWords *self, guint word);
 /* How many words are of that class from @word on; 0: it is not of it. */
 guint safeguard_words_measure (const SafeguardWords *self, guint word, SafeguardWordClass label);
 /* Where @text is among sorted @texts; -1: nowhere. */
@@ -152,5 +179,11 @@ typedef struct
   SafeguardRuns runs;
 } SafeguardFound;
 
+/* More than @most words that say something stand beside the runs. */
+gboolean
+safeguard_words_stand_in_more (const SafeguardWords *self, const SafeguardRuns *runs, guint most);
 /* (transfer full): of SafeguardFound, without what is ordinary or better said by another. */
-GArray *safeguard_words_find (const SafeguardWords *self);
+GArray *safeguard_words_find (SafeguardWords *self);
+/* (transfer full): the numbers of the small signs from one word to another, each once, as guint. */
+GArray *
+safeguard_words_list_signs (const SafeguardWords *self, const GArray *found, guint from, guint to);

@@ -50,9 +50,8 @@ count (const SafeguardRuns *runs)
   return n;
 }
 
-/* More than @most words that say something stand beside the runs. */
-static gboolean
-stands_in_more (const SafeguardWords *words, const SafeguardRuns *runs, guint most)
+gboolean
+safeguard_words_stand_in_more (const SafeguardWords *words, const SafeguardRuns *runs, guint most)
 {
   guint others = 0;
 
@@ -110,7 +109,7 @@ end_part (Search *self)
   self->begun = 0;
   if (whole && count (&self->runs) > count (&self->best)
       && ((LEX->frame_flags[self->frame] & SAFEGUARD_FRAME_ALONE) == 0
-          || !stands_in_more (self->words, &self->runs, SPARE)))
+          || !safeguard_words_stand_in_more (self->words, &self->runs, SPARE)))
     self->best = self->runs;
   self->runs.n = n;
 
@@ -248,7 +247,7 @@ try_phrase (const SafeguardWords *words, guint phrase, GArray *out)
         found.runs.run[found.runs.n].to = i + 1;
         found.runs.n++;
       }
-  if (!stands_in_more (words, &found.runs, MIN (SPARE, found.runs.n - 1)))
+  if (!safeguard_words_stand_in_more (words, &found.runs, MIN (SPARE, found.runs.n - 1)))
     g_array_append_val (out, found);
 }
 
@@ -294,20 +293,92 @@ get_end (const SafeguardRuns *runs)
   return end;
 }
 
-/* "not the first time" denies nothing. */
+/* Whether the word is of something of that class that may have begun before it: "no one". */
 static gboolean
-is_no_denial (const SafeguardWords *words, guint at)
+is_part_of (const SafeguardWords *words, guint at, SafeguardWordClass label)
 {
   for (guint i = at > 2 ? at - 2 : 0; i <= at; i++)
-    if (i + safeguard_words_measure (words, i, SAFEGUARD_CLASS_NO_DENIAL) > at)
+    if (i + safeguard_words_measure (words, i, label) > at)
       return TRUE;
+
+  return FALSE;
+}
+
+/* "not the first time" denies nothing. */
+static gboolean
+denies (const SafeguardWords *words, guint at)
+{
+  return is_part_of (words, at, SAFEGUARD_CLASS_DENIAL)
+         && !is_part_of (words, at, SAFEGUARD_CLASS_NO_DENIAL);
+}
+
+/* What else was found in the text, and of each word which of that has it last: its place, from 1.
+ */
+typedef struct
+{
+  const GArray *all;
+  guint *of_word;
+} Others;
+
+static const SafeguardFound *
+get_other (const Others *others, guint at)
+{
+  guint n = others->of_word[at];
+
+  return n > 0 ? &g_array_index (others->all, SafeguardFound, n - 1) : NULL;
+}
+
+/* "no bruises, burns or cuts" denies all of them. In "no food, bruises" the denial is a sign
+ * itself, and in "not at school, bruises" it has its own end. */
+static gboolean
+reaches (const SafeguardWords *words, const Others *others, guint denial, guint first)
+{
+  const SafeguardFound *own = get_other (others, denial);
+  gboolean is_list = FALSE;
+
+  if (own != NULL && !has (&own->runs, first))
+    return FALSE;
+  for (guint i = denial + 1; i <= first; i++)
+    {
+      if (safeguard_words_get (words, i)->pause == SAFEGUARD_PAUSE_COMMA && !is_list)
+        return FALSE;
+      is_list = is_list || get_other (others, i) != NULL;
+    }
+
+  return TRUE;
+}
+
+/* "denied it before, today disclosed": between a denial and what was found something else began. */
+static gboolean
+is_another_matter (const SafeguardWords *words, guint from, guint to)
+{
+  for (guint i = from; i < to; i++)
+    if (safeguard_words_measure (words, i, SAFEGUARD_CLASS_THEN) > 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* "never hit him until last night" */
+static gboolean
+has_ended (const SafeguardWords *words, const SafeguardRuns *runs)
+{
+  guint end = get_end (runs);
+
+  for (guint i = end; i < MIN (end + 2, words->words->len); i++)
+    {
+      const char *word = words->letters->str + safeguard_words_get (words, i)->written;
+
+      if (strcmp (word, "until") == 0 || strcmp (word, "till") == 0)
+        return TRUE;
+    }
 
   return FALSE;
 }
 
 /* A denial before it, in the same clause: "no marks or bruises". */
 static gboolean
-is_denied (const SafeguardWords *words, guint first)
+is_denied (const SafeguardWords *words, const Others *others, guint first)
 {
   guint from = first, commas = 0;
 
@@ -321,9 +392,68 @@ is_denied (const SafeguardWords *words, guint first)
           break;
       }
   for (; from < first; from++)
-    if (safeguard_words_measure (words, from, SAFEGUARD_CLASS_DENIAL) > 0
-        && !is_no_denial (words, from))
+    if (denies (words, from) && reaches (words, others, from, first)
+        && !is_another_matter (words, from + 1, first))
       return TRUE;
+
+  return FALSE;
+}
+
+/* The first word of what was found, in the clause of its run @n. */
+static guint
+get_first_of_clause (const SafeguardWords *words, const SafeguardRuns *runs, guint n)
+{
+  guint first = runs->run[n].from;
+
+  for (guint at = first; at > 0 && safeguard_words_get (words, at)->pause < SAFEGUARD_PAUSE_BUT;
+       at--)
+    if (has (runs, at - 1))
+      first = at - 1;
+
+  return first;
+}
+
+/* "never hits him but he has bruises": what one clause denies another may say. */
+static gboolean
+is_denied_throughout (const SafeguardWords *words, const Others *others, const SafeguardRuns *runs)
+{
+  for (guint i = 0; i < runs->n; i++)
+    if (!is_denied (words, others, get_first_of_clause (words, runs, i)))
+      return FALSE;
+
+  return TRUE;
+}
+
+/* "Is the child in danger? No." */
+static gboolean
+is_answered_with_no (const SafeguardWords *words, const SafeguardRuns *runs)
+{
+  guint n = words->words->len, at = get_end (runs);
+
+  while (at < n && safeguard_words_get (words, at)->pause < SAFEGUARD_PAUSE_END)
+    at++;
+
+  return at < n
+         && strcmp (words->letters->str + safeguard_words_get (words, at)->written, "no") == 0
+         && (at + 1 == n || safeguard_words_get (words, at + 1)->pause != SAFEGUARD_PAUSE_NONE);
+}
+
+/* "has not gone missing": a denial right before one of its words. */
+static gboolean
+is_denied_at_once (const SafeguardWords *words, const Others *others, const SafeguardRuns *runs)
+{
+  for (guint i = 0; i < runs->n; i++)
+    for (guint at = runs->run[i].from; at > 0 && !has (runs, at - 1); at--)
+      {
+        const SafeguardWord *before = safeguard_words_get (words, at - 1);
+
+        if (safeguard_words_get (words, at)->pause != SAFEGUARD_PAUSE_NONE)
+          break;
+        if (denies (words, at - 1))
+          return get_other (others, at - 1) == NULL;
+        if (!before->is_small)
+          break;
+      }
 
   return FALSE;
 }
@@ -334,8 +464,33 @@ is_beside (const SafeguardWords *words, const SafeguardRuns *runs, SafeguardWord
   guint sentence = safeguard_words_get (words, get_first (runs))->sentence;
 
   for (guint i = 0; i < words->words->len; i++)
-    if (safeguard_words_get (words, i)->sentence == sentence && !has (runs, i)
-        && safeguard_words_measure (words, i, label) > 0)
+    {
+      guint n = safeguard_words_get (words, i)->sentence == sentence
+                    ? safeguard_words_measure (words, i, label)
+                    : 0;
+
+      /* "used to drink" was not found in "to". */
+      if (n > 0 && (!has (runs, i) || !has (runs, i + n - 1)))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* "was stabbed last year": in the same clause, so that "his dad died last year, he is on the roof"
+ * stays what it is. */
+static gboolean
+is_long_ago (const SafeguardWords *words, const SafeguardRuns *runs)
+{
+  guint first = get_first (runs), end = get_end (runs);
+
+  for (guint i = end; i < MIN (end + BEHIND, words->words->len)
+                      && safeguard_words_get (words, i)->pause == SAFEGUARD_PAUSE_NONE;
+       i++)
+    if (safeguard_words_measure (words, i, SAFEGUARD_CLASS_LONG_AGO) > 0)
+      return TRUE;
+  for (guint i = first; i > 0 && safeguard_words_get (words, i)->pause == SAFEGUARD_PAUSE_NONE; i--)
+    if (safeguard_words_measure (words, i - 1, SAFEGUARD_CLASS_LONG_AGO) > 0)
       return TRUE;
 
   return FALSE;
@@ -371,7 +526,7 @@ is_in_a_tale (const SafeguardWords *words, const SafeguardRuns *runs)
 }
 
 static SafeguardSaid
-judge (const SafeguardWords *words, const SafeguardFound *found)
+judge (const SafeguardWords *words, const Others *others, const SafeguardFound *found)
 {
   const SafeguardRuns *runs = &found->runs;
 
@@ -379,9 +534,18 @@ judge (const SafeguardWords *words, const SafeguardFound *found)
     return SAFEGUARD_SAID_IN_A_TALE;
   if (found->asks)
     return SAFEGUARD_SAID_DOUBTFUL;
-  if (found->strong)
+  /* Danger now is danger, whoever is in it. */
+  if (!found->strong && is_beside (words, runs, SAFEGUARD_CLASS_NO_CHILDREN))
+    return SAFEGUARD_SAID_IN_A_TALE;
+  if (is_answered_with_no (words, runs))
+    return SAFEGUARD_SAID_DENIED;
+  if (has_ended (words, runs))
     return SAFEGUARD_SAID_PRESENT;
-  if (is_denied (words, get_first (runs)) || is_taken_back (words, runs))
+  if (is_denied_at_once (words, others, runs))
+    return SAFEGUARD_SAID_DENIED;
+  if (found->strong)
+    return is_long_ago (words, runs) ? SAFEGUARD_SAID_PAST : SAFEGUARD_SAID_PRESENT;
+  if (is_denied_throughout (words, others, runs) || is_taken_back (words, runs))
     return SAFEGUARD_SAID_DENIED;
   if (is_beside (words, runs, SAFEGUARD_CLASS_PAST)
       && !is_beside (words, runs, SAFEGUARD_CLASS_AGAIN))
@@ -403,6 +567,17 @@ count_common (const SafeguardRuns *one, const SafeguardRuns *other)
       n += has (other, word);
 
   return n;
+}
+
+static gboolean
+has_slips (const SafeguardWords *words, const SafeguardRuns *runs)
+{
+  for (guint i = 0; i < runs->n; i++)
+    for (guint at = runs->run[i].from; at < runs->run[i].to; at++)
+      if (safeguard_words_get (words, at)->is_mended)
+        return TRUE;
+
+  return FALSE;
 }
 
 /* "old scar" says more than "scar", and what is ordinary is no sign but with more beside it. */
@@ -428,10 +603,12 @@ is_covered (const GArray *all, const SafeguardFound *found, const guint8 *ordina
 }
 
 GArray *
-safeguard_words_find (const SafeguardWords *self)
+safeguard_words_find (SafeguardWords *self)
 {
   g_autoptr (GArray) all = g_array_new (FALSE, FALSE, sizeof (SafeguardFound));
   g_autofree guint8 *ordinary = g_new0 (guint8, self->words->len + 1);
+  g_autofree guint *of_word = g_new0 (guint, self->words->len + 1);
+  const Others others = {all, of_word};
   GArray *out = g_array_new (FALSE, FALSE, sizeof (SafeguardFound));
 
   find_frames (self, all);
@@ -440,9 +617,20 @@ safeguard_words_find (const SafeguardWords *self)
     {
       const SafeguardFound *found = &g_array_index (all, SafeguardFound, i);
 
-      for (guint j = 0; found->meaning == LEX->n_meanings && j < found->runs.n; j++)
+      if (found->meaning != LEX->n_meanings || has_slips (self, &found->runs))
+        continue;
+      self->is_ordinary = TRUE;
+      for (guint j = 0; j < found->runs.n; j++)
         memset (ordinary + found->runs.run[j].from, 1,
                 found->runs.run[j].to - found->runs.run[j].from);
+    }
+  for (guint i = 0; i < all->len; i++)
+    {
+      const SafeguardFound *found = &g_array_index (all, SafeguardFound, i);
+
+      for (guint j = 0; j < found->runs.n && !found->asks && found->meaning != LEX->n_meanings; j++)
+        for (guint word = found->runs.run[j].from; word < found->runs.run[j].to; word++)
+          of_word[word] = i + 1;
     }
   for (guint i = 0; i < all->len; i++)
     {
@@ -450,7 +638,7 @@ safeguard_words_find (const SafeguardWords *self)
 
       if (found.meaning == LEX->n_meanings || is_covered (all, &found, ordinary))
         continue;
-      found.said = judge (self, &found);
+      found.said = judge (self, &others, &found);
       g_array_append_val (out, found);
     }
 

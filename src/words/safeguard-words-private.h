@@ -34,7 +34,8 @@ typedef enum
   SAFEGUARD_SAID_PAST,
   SAFEGUARD_SAID_DOUBTED,
   SAFEGUARD_SAID_DOUBTFUL, /* the words doubt it themselves: "old scar" */
-  SAFEGUARD_SAID_IN_A_TALE /* of a film, a book or a dream: it says nothing of the child */
+  SAFEGUARD_SAID_IN_A_TALE /* of a film, or of adults without children: it says nothing of a child
+                            */
 } SafeguardSaid;
 
 typedef struct
@@ -42,6 +43,8 @@ typedef struct
   const SafeguardMeaning *meaning;
   SafeguardSaid said;
   char *words; /* what it was found in, as it was written but for punctuation */
+  /* What a short word may mean instead: "cerebral palsy", for CP. NULL: nothing. */
+  const char *or_else;
 } SafeguardTaken;
 
 /* Longer texts are not read: they are no note. In bytes. */
@@ -50,3 +53,7 @@ typedef struct
 /* (transfer full): of SafeguardTaken, each meaning once, what is said to be so first. Empty if
  * nothing is understood. */
 GPtrArray *safeguard_words_read (const char *text);
+/* The age in full years that a text tells; -1 if it tells none, or those of several people. */
+int safeguard_words_read_age (const char *text);
+/* Whether the lexicon has each word of a text as it is written. */
+gboolean safeguard_words_have (const char *text);

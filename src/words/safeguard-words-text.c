@@ -6,7 +6,7 @@
 /* From letters to words that the lexicon knows: small letters, text speech, slips of typing. */
 
 /* Shorter words are no slips: "now" and "not" are a letter apart. */
-#define LEAST_MENDED 6
+#define LEAST_MENDED 5
 #define MOST_LETTERS 40
 
 static const char *
@@ -110,16 +110,18 @@ is_slip_of (const char *typed, gsize length, const char *word, gsize its_length)
          || strncmp (typed + begin, word + begin + 1, left - 1) == 0;
 }
 
-/* The word that was meant by one that is not known; -1: none. The first letter is never wrong. */
-static int
-mend (const char *typed)
+/* The word that was meant by one that is not known; -1: none. The first letter is never wrong. Of
+ * several it is the one with the most uses in the lists. */
+int
+safeguard_words_mend (const char *typed)
 {
   const SafeguardTexts *words = &safeguard_lexicon.words;
   gsize length = strlen (typed);
+  const guint32 *uses = safeguard_lexicon.members.from;
   guint from = 0, to = words->n;
+  int meant = -1;
 
-  if (length < LEAST_MENDED || length > MOST_LETTERS || all_digits (typed)
-      || safeguard_texts_find (&safeguard_lexicon.kept, typed) >= 0)
+  if (length < LEAST_MENDED || length > MOST_LETTERS || all_digits (typed))
     return -1;
   while (from < to)
     {
@@ -136,11 +138,12 @@ mend (const char *typed)
       gsize its_length = strlen (word);
 
       if (its_length >= LEAST_MENDED && its_length + 1 >= length && its_length <= length + 1
-          && is_slip_of (typed, length, word, its_length))
-        return (int)from;
+          && is_slip_of (typed, length, word, its_length)
+          && (meant < 0 || uses[from + 1] - uses[from] > uses[meant + 1] - uses[meant]))
+        meant = (int)from;
     }
 
-  return -1;
+  return meant;
 }
 
 /* What is left of a word without its ending, the same for "hit" and "hitting"; lexicon.py has the
@@ -196,8 +199,11 @@ add_word (SafeguardWords *self, const char *typed, gsize written, SafeguardPause
       = self->words->len > 0 ? safeguard_words_get (self, self->words->len - 1) : NULL;
 
   word.known = safeguard_texts_find (&safeguard_lexicon.words, typed);
-  if (word.known < 0)
-    word.known = mend (typed);
+  if (word.known < 0 && safeguard_texts_find (&safeguard_lexicon.kept, typed) < 0)
+    {
+      word.known = safeguard_words_mend (typed);
+      word.is_mended = word.known >= 0;
+    }
 
   const char *meant
       = word.known >= 0 ? text_at (&safeguard_lexicon.words, (guint)word.known) : typed;
@@ -298,6 +304,15 @@ is_bare (guint label)
   return label >= SAFEGUARD_CLASS_ALONE && label <= SAFEGUARD_CLASS_RECENT;
 }
 
+/* The classes by which something counts for less. */
+static gboolean
+weakens (guint label)
+{
+  return (label >= SAFEGUARD_CLASS_DENIAL && label <= SAFEGUARD_CLASS_RETRACTED
+          && label != SAFEGUARD_CLASS_NO_DENIAL)
+         || label == SAFEGUARD_CLASS_TALE || label == SAFEGUARD_CLASS_LONG_AGO;
+}
+
 static void
 label (SafeguardWords *self, guint at)
 {
@@ -316,7 +331,8 @@ label (SafeguardWords *self, guint at)
       for (guint j = 1; j <= more; j++, i++)
         follow = follow && safeguard_words_get (self, at + j)->known == members->items[i];
       labelled.label = members->items[i++];
-      if (!follow)
+      /* A slip of typing never lowers an answer. */
+      if (!follow || (word->is_mended && weakens (labelled.label)))
         continue;
       g_array_append_val (self->labelled, labelled);
       word->is_small = word->is_small || labelled.label == SAFEGUARD_CLASS_SKIP;

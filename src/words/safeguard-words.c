@@ -8,76 +8,90 @@
 #define LEX (&safeguard_lexicon)
 /* Texts with more words are notes, whose small signs count together. */
 #define MOST_OF_A_PHRASE 4
-#define MOST_OF_A_DENIAL 6
-/* Sums above these count. They were chosen with the points, on the notes that those were learned
- * from, and only ever raise an answer. */
-#define ENOUGH_OF_CONCERN 7
-#define ENOUGH_OF_HARM -10
-#define ENOUGH_OF_DANGER -5
+/* A few words say less, so that more has to speak for harm. */
+#define MARGIN_OF_A_PHRASE 4
+/* What the sums of points say. The limits were chosen with the points. */
+#define MOST_OF_THE_ORDINARY -1
+#define MOST_BESIDE_MORE -12
+/* So many other words make what stands beside a sign. */
+#define ENOUGH_OF_ELSE 3
+#define MOST_OF_A_DENIAL 10
 #define MOST_NAMED 4
-#define LONG_TEXT 4
 
 typedef struct
 {
   int of[SAFEGUARD_N_POINTS];
 } Points;
 
-static void
-add_points (Points *self, const gint8 *points, guint i)
+static int
+get_points (SafeguardSignKind kind, guint number, guint column)
 {
-  for (guint j = 0; j < SAFEGUARD_N_POINTS; j++)
-    self->of[j] += points[i * SAFEGUARD_N_POINTS + j];
+  return LEX->points[(LEX->first_sign[kind] + number) * SAFEGUARD_N_POINTS + column];
 }
 
-static void
-add_once (Points *self, guint8 *seen, const gint8 *points, guint i)
-{
-  if (seen[i])
-    return;
-  seen[i] = TRUE;
-  add_points (self, points, i);
-}
-
-/* Each stem, class, thing found and way of saying it counts once, however often it is there. */
 static Points
-weigh (const SafeguardWords *words, const GArray *found)
+weigh (const SafeguardWords *words, const GArray *found, guint from, guint to)
 {
-  g_autofree guint8 *stems = g_new0 (guint8, LEX->stems.n);
-  g_autofree guint8 *classes = g_new0 (guint8, LEX->n_classes);
-  g_autofree guint8 *meanings = g_new0 (guint8, LEX->n_meanings);
-  guint8 said[SAFEGUARD_SAID_IN_A_TALE + 1] = {0};
+  g_autoptr (GArray) signs = safeguard_words_list_signs (words, found, from, to);
   Points points = {{0}};
 
-  add_points (&points, LEX->always_points, 0);
-  add_points (&points, LEX->length_points, MIN (LONG_TEXT, words->words->len / 5));
-  for (guint i = 0; i < words->words->len; i++)
-    if (safeguard_words_get (words, i)->stem >= 0)
-      add_once (&points, stems, LEX->stem_points, (guint)safeguard_words_get (words, i)->stem);
-  for (guint i = 0; i < words->labelled->len; i++)
-    {
-      guint16 label = g_array_index (words->labelled, SafeguardLabelled, i).label;
-
-      if (label < LEX->n_classes)
-        add_once (&points, classes, LEX->class_points, label);
-    }
-  for (guint i = 0; i < found->len; i++)
-    {
-      const SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
-
-      add_once (&points, said, LEX->said_points, one->said);
-      if (one->said == SAFEGUARD_SAID_PRESENT)
-        add_once (&points, meanings, LEX->meaning_points, one->meaning);
-    }
+  for (guint i = 0; i < signs->len; i++)
+    for (guint j = 0; j < SAFEGUARD_N_POINTS; j++)
+      points.of[j] += get_points (SAFEGUARD_SIGN_STEM, g_array_index (signs, guint, i), j);
 
   return points;
 }
 
-/* What a word adds to the concern. */
+/* Whether the sentence of what was found sounds ordinary; a very short one says too little. */
+static gboolean
+is_in_an_ordinary_sentence (const SafeguardWords *words, const GArray *found, guint i)
+{
+  const SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
+  guint from = one->runs.run[0].from, to = from;
+  guint sentence = safeguard_words_get (words, from)->sentence;
+
+  while (from > 0 && safeguard_words_get (words, from - 1)->sentence == sentence)
+    from--;
+  while (to < words->words->len && safeguard_words_get (words, to)->sentence == sentence)
+    to++;
+
+  return to - from <= MOST_OF_A_PHRASE
+         || weigh (words, found, from, to).of[SAFEGUARD_POINTS_OF_CONCERN] <= MOST_OF_THE_ORDINARY;
+}
+
+/* "He shot a lovely goal": where all else sounds ordinary, one word is no sign of harm by itself,
+ * and is asked about. What is said in more words stands, however happy the child may be at school.
+ */
+static void
+doubt_signs (const SafeguardWords *words, GArray *found, int concern)
+{
+  g_autofree gboolean *doubted = g_new0 (gboolean, found->len + 1);
+
+  for (guint i = 0; i < found->len; i++)
+    {
+      const SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
+
+      gboolean is_word = one->runs.n == 1 && one->runs.run[0].to == one->runs.run[0].from + 1;
+
+      doubted[i] = one->said == SAFEGUARD_SAID_PRESENT
+                   && (is_word
+                       || (concern <= MOST_BESIDE_MORE
+                           && LEX->meanings[one->meaning].leads_to == SAFEGUARD_LEADS_TO_SIGN))
+                   && LEX->meanings[one->meaning].leads_to >= SAFEGUARD_LEADS_TO_SIGN
+                   && safeguard_words_stand_in_more (words, &one->runs, ENOUGH_OF_ELSE - 1)
+                   && is_in_an_ordinary_sentence (words, found, i);
+    }
+  for (guint i = 0; i < found->len; i++)
+    if (doubted[i])
+      g_array_index (found, SafeguardFound, i).said = SAFEGUARD_SAID_DOUBTFUL;
+}
+
+/* What a word adds to a column, by itself. */
 static int
-get_worth (const SafeguardWords *words, guint at)
+get_worth (const SafeguardWords *words, guint at, guint column)
 {
   const SafeguardWord *word = safeguard_words_get (words, at);
-  int worth = word->stem >= 0 ? LEX->stem_points[(guint)word->stem * SAFEGUARD_N_POINTS] : 0;
+  int worth = word->stem >= 0 ? get_points (SAFEGUARD_SIGN_STEM, (guint)word->stem, column) : 0;
 
   if (word->is_small || strlen (words->letters->str + word->written) < 3)
     return 0;
@@ -86,7 +100,7 @@ get_worth (const SafeguardWords *words, guint at)
       guint16 label = g_array_index (words->labelled, SafeguardLabelled, word->labels + i).label;
 
       if (label < LEX->n_classes)
-        worth += LEX->class_points[label * SAFEGUARD_N_POINTS];
+        worth += get_points (SAFEGUARD_SIGN_CLASS, label, column);
     }
 
   return worth;
@@ -94,7 +108,7 @@ get_worth (const SafeguardWords *words, guint at)
 
 /* "told, secret, uncle": the words that count most, in their order. (transfer full) */
 static char *
-name_small_signs (const SafeguardWords *words)
+name_small_signs (const SafeguardWords *words, guint column)
 {
   GString *text = g_string_new (NULL);
   guint top[MOST_NAMED], n = 0;
@@ -108,7 +122,7 @@ name_small_signs (const SafeguardWords *words)
         again = again
                 || safeguard_words_get (words, top[j])->known
                        == safeguard_words_get (words, i)->known;
-      if (again || get_worth (words, i) <= 0)
+      if (again || get_worth (words, i, column) <= 0)
         continue;
       if (n < MOST_NAMED)
         {
@@ -116,9 +130,9 @@ name_small_signs (const SafeguardWords *words)
           continue;
         }
       for (guint j = 1; j < n; j++)
-        if (get_worth (words, top[j]) < get_worth (words, top[least]))
+        if (get_worth (words, top[j], column) < get_worth (words, top[least], column))
           least = j;
-      if (get_worth (words, i) <= get_worth (words, top[least]))
+      if (get_worth (words, i, column) <= get_worth (words, top[least], column))
         continue;
       memmove (top + least, top + least + 1, (n - least - 1) * sizeof (guint));
       top[n - 1] = i;
@@ -167,6 +181,17 @@ name_words (const SafeguardWords *words, const SafeguardRuns *runs)
   return g_string_free (text, FALSE);
 }
 
+static const char *
+get_other_meaning (const SafeguardWords *words, const SafeguardRuns *runs)
+{
+  guint at = runs->run[0].from;
+  int i = runs->n == 1 && runs->run[0].to == at + 1 ? safeguard_texts_find (
+              &LEX->either, words->letters->str + safeguard_words_get (words, at)->written)
+                                                    : -1;
+
+  return i < 0 ? NULL : (const char *)LEX->or_else.text + LEX->or_else.at[i];
+}
+
 static void
 free_taken (gpointer taken)
 {
@@ -175,11 +200,15 @@ free_taken (gpointer taken)
 }
 
 static void
-add_taken (GPtrArray *out, const SafeguardMeaning *meaning, SafeguardSaid said, char *words)
+add_taken (GPtrArray *out,
+           const SafeguardMeaning *meaning,
+           SafeguardSaid said,
+           char *words,
+           const char *or_else)
 {
   SafeguardTaken *taken = g_new0 (SafeguardTaken, 1);
 
-  *taken = (SafeguardTaken){meaning, said, words};
+  *taken = (SafeguardTaken){meaning, said, words, or_else};
   g_ptr_array_add (out, taken);
 }
 
@@ -208,7 +237,8 @@ add_found (const SafeguardWords *words, const GArray *found, gboolean present, G
             best = one;
         }
       if (best != NULL && (best->said == SAFEGUARD_SAID_PRESENT) == present)
-        add_taken (out, &LEX->meanings[meaning], best->said, name_words (words, &best->runs));
+        add_taken (out, &LEX->meanings[meaning], best->said, name_words (words, &best->runs),
+                   get_other_meaning (words, &best->runs));
     }
 }
 
@@ -223,41 +253,68 @@ get_meaning (const char *id)
   return &LEX->meanings[i];
 }
 
-/* "no marks on his arm": in a few words what is denied is no small sign of the same thing. It is
- * asked about. */
+static gboolean
+has_in_sentence (const SafeguardWords *words, const GArray *found, guint sentence)
+{
+  for (guint i = 0; i < found->len; i++)
+    {
+      const SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
+
+      if (safeguard_words_get (words, one->runs.run[0].from)->sentence == sentence)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* "There is no domestic abuse at home": where each sentence names something and says of none that
+ * it is so, the same words are no small signs of it. It is asked about. */
 static gboolean
 is_all_denied (const SafeguardWords *words, const GArray *found)
 {
-  if (words->words->len > MOST_OF_A_DENIAL)
-    return FALSE;
+  gboolean is_short = words->words->len <= MOST_OF_A_DENIAL;
+
   for (guint i = 0; i < found->len; i++)
-    if (g_array_index (found, SafeguardFound, i).said != SAFEGUARD_SAID_DENIED)
+    {
+      SafeguardSaid said = g_array_index (found, SafeguardFound, i).said;
+
+      if (said != SAFEGUARD_SAID_DENIED && (said != SAFEGUARD_SAID_DOUBTFUL || !is_short))
+        return FALSE;
+    }
+  for (guint i = 0; i < words->words->len; i++)
+    if (!has_in_sentence (words, found, safeguard_words_get (words, i)->sentence))
       return FALSE;
 
-  return found->len > 0;
+  return TRUE;
 }
 
 /* What the small signs of a note come to, if that is more than what was found in it. */
 static void
-add_small_signs (const SafeguardWords *words, const GArray *found, GPtrArray *out)
+add_small_signs (const SafeguardWords *words, const GArray *found, Points points, GPtrArray *out)
 {
-  const Points points = weigh (words, found);
   SafeguardLeadsTo highest = SAFEGUARD_LEADS_TO_NONE;
   const char *id = NULL;
 
   for (guint i = 0; i < out->len; i++)
     highest = MAX (highest, ((SafeguardTaken *)g_ptr_array_index (out, i))->meaning->leads_to);
-  if (points.of[SAFEGUARD_POINTS_OF_CONCERN] <= ENOUGH_OF_CONCERN)
-    return;
-  if (points.of[SAFEGUARD_POINTS_OF_DANGER] > ENOUGH_OF_DANGER)
+  if (points.of[SAFEGUARD_POINTS_OF_CONCERN] <= 0)
+    id = highest < SAFEGUARD_LEADS_TO_HELP ? "additional-need" : NULL;
+  else if (points.of[SAFEGUARD_POINTS_OF_DANGER] > 0)
     id = highest < SAFEGUARD_LEADS_TO_DANGER ? "immediate-danger" : NULL;
-  else if (points.of[SAFEGUARD_POINTS_OF_HARM] > ENOUGH_OF_HARM)
+  else if (points.of[SAFEGUARD_POINTS_OF_HARM] > 0)
     id = highest < SAFEGUARD_LEADS_TO_ENQUIRIES ? "likely-significant-harm" : NULL;
   else
-    id = highest < SAFEGUARD_LEADS_TO_SIGN && !is_all_denied (words, found) ? "signs-of-harm"
-                                                                            : NULL;
-  if (id != NULL)
-    add_taken (out, get_meaning (id), SAFEGUARD_SAID_PRESENT, name_small_signs (words));
+    id = highest < SAFEGUARD_LEADS_TO_SIGN ? "signs-of-harm" : NULL;
+  if (id == NULL || is_all_denied (words, found))
+    return;
+
+  g_autofree char *signs = name_small_signs (words, points.of[SAFEGUARD_POINTS_OF_CONCERN] > 0
+                                                        ? SAFEGUARD_POINTS_OF_CONCERN
+                                                        : SAFEGUARD_POINTS_OF_NEED);
+
+  /* What no word explains is not said. */
+  if (signs[0] != '\0')
+    add_taken (out, get_meaning (id), SAFEGUARD_SAID_PRESENT, g_steal_pointer (&signs), NULL);
 }
 
 GPtrArray *
@@ -271,12 +328,34 @@ safeguard_words_read (const char *text)
   safeguard_words_init (&words, text);
 
   g_autoptr (GArray) found = safeguard_words_find (&words);
+  gboolean is_note = words.n_written > MOST_OF_A_PHRASE;
+  Points points = weigh (&words, found, 0, words.words->len);
 
+  for (guint i = 0; i < SAFEGUARD_N_POINTS && !is_note; i++)
+    points.of[i] -= MARGIN_OF_A_PHRASE;
+
+  int concern = points.of[SAFEGUARD_POINTS_OF_CONCERN];
+
+  if (is_note && concern <= MOST_OF_THE_ORDINARY)
+    doubt_signs (&words, found, concern);
   add_found (&words, found, TRUE, out);
-  if (words.n_written > MOST_OF_A_PHRASE)
-    add_small_signs (&words, found, out);
+  if (words.n_written > 1 && (concern > 0 || points.of[SAFEGUARD_POINTS_OF_NEED] > 0))
+    add_small_signs (&words, found, points, out);
   add_found (&words, found, FALSE, out);
   safeguard_words_clear (&words);
 
   return out;
+}
+
+gboolean
+safeguard_words_have (const char *text)
+{
+  g_autofree char *small = g_ascii_strdown (text, -1);
+  g_auto (GStrv) parts = g_strsplit_set (small, " -_", -1);
+  gboolean has = parts[0] != NULL;
+
+  for (guint i = 0; has && parts[i] != NULL; i++)
+    has = safeguard_texts_find (&LEX->words, parts[i]) >= 0;
+
+  return has;
 }

@@ -23,3 +23,8 @@ test('day-numbers',
   protocol: 'tap',
   suite: ['unit', 'base'],
 )
+test('written-day',
+  executable('test-written-day', 'test-written-day.c', dependencies: internal_dep),
+  protocol: 'tap',
+  suite: ['unit', 'base'],
+)

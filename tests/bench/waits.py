@@ -79,12 +79,17 @@ def concerns(safeguard, folder):
 
 
 def packs(safeguard, pack, folder):
+    """Folders of packs: held, beside Python's reader of the same files, and checked."""
     text, area = pathlib.Path(pack).read_text(encoding='utf-8'), pathlib.Path(pack).name.rpartition('-')[0]
-    for size in (1, 10, 100):
+    read = ('import pathlib, sys, yaml; [yaml.load(path.read_text(), Loader=yaml.CSafeLoader)'
+            ' for path in pathlib.Path(sys.argv[1]).glob("*.yaml")]')
+    for size in (1, 30, 300, 3_000):
         place = folder / f'packs-{size}'
         place.mkdir()
         for i in range(size):
             (place / f'{area}-{i}.yaml').write_text(text.replace(area, f'{area}-{i}'), encoding='utf-8')
+        tell('policy list --packs', size, measure((safeguard, 'policy', 'list', '--packs', place)),
+             measure((sys.executable, '-c', read, place)), "PyYAML's C reader")
         tell('policy check', size, measure((safeguard, 'policy', 'check', place), 1))
 
 

@@ -201,6 +201,26 @@ test_calendar_files (void)
                             "20200317", "SUMMARY:St Patrick's Day\r\n"
                                         "DESCRIPTION:Public holiday in Northern Ireland\r\n")),
        "2020-05-08 2020-08-31", "2020-05-11 2020-11-05 2020-08-03 2020-03-17"},
+      {"an event that was moved, and one that was taken back",
+       ICS (VEVENT ("20200515", "UID:a\r\nSEQUENCE:0\r\nSUMMARY:VE Day\r\n")
+                VEVENT ("20200508", "UID:a\r\nSEQUENCE:1\r\nSUMMARY:VE Day\r\n")
+                    VEVENT ("20200612", "UID:b\r\nSEQUENCE:2\r\nSTATUS:CANCELLED\r\n")
+                        VEVENT ("20200612", "UID:b\r\nSEQUENCE:1\r\nSUMMARY:No day\r\n")),
+       "2020-05-08", "2020-05-15 2020-06-12"},
+      {"one UID for all events, of which none is a revision",
+       ICS (VEVENT ("20200508", "UID:a\r\nSUMMARY:VE Day\r\n")
+                VEVENT ("20200612", "UID:a\r\nSUMMARY:Another day\r\n")),
+       "2020-05-08 2020-06-12", "2020-05-11"},
+      {"from midnight to midnight, here and in UTC",
+       ICS ("BEGIN:VEVENT\r\nDTSTART:20200508T000000\r\nDTEND:20200509T000000\r\nEND:VEVENT\r\n"
+            "BEGIN:VEVENT\r\nDTSTART:20220601T230000Z\r\nDTEND:20220603T230000Z\r\n"
+            "SUMMARY:Jubilee\r\nEND:VEVENT\r\n"),
+       "2020-05-08 2022-06-02 2022-06-03", "2020-05-07 2022-06-01"},
+      {"as long as it takes, and on other days as well",
+       ICS (VEVENT ("20220602", "DURATION:P2D\r\nSUMMARY:Jubilee\r\n")
+                VEVENT ("20200508", "DURATION:PT24H\r\nRDATE;VALUE=DATE:20200612,20200619\r\n"
+                                    "EXDATE;VALUE=DATE:20200619\r\n")),
+       "2020-05-08 2020-06-12 2022-06-02 2022-06-03", "2020-05-11 2020-06-19 2022-06-01"},
   };
 
   CHECK (examples);
@@ -423,6 +443,8 @@ test_refused (void)
       {"no holidays here\n", SAFEGUARD_ERROR_MISSING_KEY, "no bank holidays"},
       {"PK\x03\x04 and so on", SAFEGUARD_ERROR_MALFORMED_TEXT, "CSV"},
       {"BEGIN:VCALENDAR\r\nBEGIN:VEVENT\r\nDTSTART:2020", SAFEGUARD_ERROR_MALFORMED_TEXT, "end"},
+      {"BEGIN:VCALENDAR\r\nMETHOD:CANCEL\r\n" VEVENT ("20200508", "") "END:VCALENDAR\r\n",
+       SAFEGUARD_ERROR_MISSING_KEY, "takes events back"},
       {ICS (""), SAFEGUARD_ERROR_MISSING_KEY, "no event"},
       {ICS (VEVENT ("20200801", "DTEND;VALUE=DATE:20200901\r\n")), SAFEGUARD_ERROR_WRONG_VALUE,
        "week"},

@@ -86,7 +86,7 @@ class WorkbookTest(unittest.TestCase):
                    '<c t="s"><v>2</v></c><c><v>45327</v></c></row><row><c><v>1.23456789E8</v></c>'
                    '<c t="e"><v>#N/A</v></c></row></sheetData></worksheet>', texts=texts)
         self.assertEqual(self.children(), {'A-1': [], '123456789': []})
-        self.assertNotIn('fault', self.ask('--explain').stdout)
+        self.assertIn('1 fault in the files:\n  lists.xlsx, List 1:3: a row has no day', self.ask('--explain').stdout)
 
     def test_as_other_programs_write_it(self):
         """Names with a prefix, another one for the ids of the parts, sections of characters, and UTF-16."""
@@ -131,7 +131,7 @@ class WorkbookTest(unittest.TestCase):
 
     def test_a_row_is_named_as_excel_numbers_it(self):
         self.write(sheet([(3, ['Child ID', 'Date of referral']), (7, ['A-1', 'soon']), (8, ['A-2', 45327])]))
-        self.assertIn('lists.xlsx, List 1:7: a referral cannot be read', self.ask('--explain').stdout)
+        self.assertIn('lists.xlsx, List 1:7: a referral has no day that can be read', self.ask('--explain').stdout)
 
     def test_what_is_no_workbook(self):
         self.write(sheet([(1, ['Child ID', 'Date of referral']), (2, ['A-1', 45327])]))
@@ -205,6 +205,80 @@ class WorkbookTest(unittest.TestCase):
             r'sheet(\d+)\.xml', lambda match: names[int(match[1]) - 1], part))
         self.assertLess(self.path.stat().st_size, 100000)
         self.assertIn('too-large', self.refused())
+
+    def test_parts_of_other_names(self):
+        """The first part is the one that the zip names, and .NET parts folders with a backslash."""
+        self.write(sheet([(1, ['Child ID', 'Date of referral']), (2, ['A-1', 45327])]))
+        with zipfile.ZipFile(self.path) as file:
+            parts = {name: file.read(name) for name in file.namelist()}
+        parts['_rels/.rels'] = (f'<Relationships><Relationship Id="a" Type="{KINDS}/officeDocument" '
+                                'Target="/xl/workbook.xml"/></Relationships>').encode()
+        for change in (lambda name: name.replace('/', '\\'),
+                       lambda name: name.replace('workbook.xml', 'Workbook2.xml')):
+            with zipfile.ZipFile(self.path, 'w') as file:
+                for name, part in parts.items():
+                    info = zipfile.ZipInfo('part')
+                    info.filename = change(name)
+                    file.writestr(info, part.replace(b'/xl/workbook.xml', b'/' + change('xl/workbook.xml').encode()))
+            self.assertEqual(list(self.children()), ['A-1'])
+
+    def test_formulas_without_a_value(self):
+        self.write(f'<worksheet {MAIN}><sheetData><row><c t="inlineStr"><is><t>Child ID</t></is></c>'
+                   '<c t="inlineStr"><is><t>Date of referral</t></is></c></row>'
+                   '<row><c t="str"><f>A7</f><v>A-1</v></c><c><f>B7</f><v>45327</v></c></row>'
+                   '<row><c t="str"><f>A8</f><v>A-2</v></c><c><f>B8</f><v></v></c></row>'
+                   '<row><c t="str"><f>A9</f><v>A-3</v></c><c t="str"><f>B9</f><v></v></c></row>'
+                   '</sheetData></worksheet>')
+        self.assertEqual(list(self.children()), ['A-1', 'A-2', 'A-3'])
+        said = self.ask('--explain').stdout
+        self.assertEqual(said.count('never calculated'), 1, said)
+        self.assertIn('List 1:3', said)
+
+    def write_opendocument(self, rows, **more):
+        spaces = ''.join(f' xmlns:{name}="urn:oasis:names:tc:opendocument:xmlns:{name}:1.0"'
+                         for name in ('office', 'table', 'text'))
+        with zipfile.ZipFile(self.path, 'w', zipfile.ZIP_DEFLATED) as file:
+            file.writestr('content.xml', f'<office:document-content{spaces}><office:body><office:spreadsheet>'
+                          f'<table:table table:name="List 3">{rows}</table:table></office:spreadsheet></office:body>'
+                          '</office:document-content>')
+            for name, text in more.items():
+                file.writestr(name.replace('_', '/') + '.xml', text)
+
+    def test_opendocument(self):
+        """With a comment on a cell, a text in pieces, and cells and rows that repeat."""
+        def texts(*said):
+            return ''.join(f'<table:table-cell office:value-type="string"><text:p>{text}</text:p></table:table-cell>'
+                           for text in said)
+
+        day = '<table:table-cell office:value-type="date" office:date-value="{}"><text:p>{}</text:p></table:table-cell>'
+        empty = '<table:table-cell table:number-columns-repeated="{}"/>'
+        self.write_opendocument(
+            f'<table:table-row table:number-rows-repeated="3">{empty.format(1024)}</table:table-row>'
+            f'<table:table-row>{texts("Child <text:span>Unique</text:span> ID", "Team", "Notes", "Date of Referral")}'
+            f'{texts("Assessment start date", "Assessment completed")}</table:table-row>'
+            '<table:table-row><table:table-cell office:value-type="float" office:value="100001"><office:annotation>'
+            f'<text:p>Ask</text:p></office:annotation><text:p>100,001</text:p></table:table-cell>{empty.format(2)}'
+            f'{day.format("2024-02-05", "5 Feb")}{day.format("2024-02-05T00:00:00", "5 Feb")}'
+            f'{day.format("2024-03-01", "1/3/24")}{empty.format(16000)}</table:table-row>'
+            f'<table:table-row>{texts("A-2")}{empty.format(2)}<table:table-cell table:formula="of:=D9"/>'
+            '</table:table-row>'
+            f'<table:table-row table:number-rows-repeated="1048000">{empty.format(16384)}</table:table-row>')
+        self.assertEqual(self.children(), {'100001': self.OWED, 'A-2': []})
+        self.assertIn('List 3:6: a referral is a formula that was never calculated', self.ask('--explain').stdout)
+        row = f'<table:table-row table:number-rows-repeated="1048576">{texts("a" * 1000)}</table:table-row>'
+        self.write_opendocument(row)
+        self.assertIn('too-large', self.refused())
+
+    def test_passwords_and_other_files(self):
+        self.write_opendocument('', **{'META-INF_manifest': '<manifest><encryption-data/></manifest>'})
+        self.assertIn('encrypted with a password', self.refused())
+        self.path.write_bytes(b'\xd0\xcf\x11\xe0' + bytes(508) + 'EncryptedPackage'.encode('utf-16-le') + bytes(64))
+        self.assertIn('encrypted with a password', self.refused())
+        for part, told in (('xl/workbook.bin', '.xlsb'), ('word/document.xml', 'text document'),
+                           ('list.csv', 'unpack them')):
+            with zipfile.ZipFile(self.path, 'w') as file:
+                file.writestr(part, 'Child ID')
+            self.assertIn(told, ' '.join(self.refused().split()))
 
     def test_a_part_that_is_many_sheets_is_read_once(self):
         self.write(sheet([(1, ['Child ID', 'Date of referral']), (2, ['A-1', 45327])]))

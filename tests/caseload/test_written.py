@@ -38,6 +38,16 @@ class WrittenTest(unittest.TestCase):
         measures = list(csv.DictReader(io.StringIO(self.ask(CENSUS, '--csv', '--measures'))))
         self.assertEqual((measures[0]['numerator'], measures[0]['denominator']), ('6', '7'))
 
+    def test_a_file_that_excel_opens_with_its_accents(self):
+        """Excel wants a mark of byte order; programs that are given the text want none."""
+        path = self.table(('Child ID', 'Referral date', 'Assessment start'), ('Zo\xeb', '2023-12-11', ''))
+        self.assertTrue(self.ask(path, '--csv').startswith('"child"'))
+        sheet = path.with_name('overdue.csv')
+        with sheet.open('wb') as file:
+            subprocess.run([COMMAND, 'caseload', path, '--csv'], stdout=file, check=True, timeout=60)
+        self.assertEqual(sheet.read_bytes()[:3], b'\xef\xbb\xbf')
+        self.assertIn('Zo\xeb', sheet.read_text(encoding='utf-8-sig'))
+
     def test_nobody_is_late_on_a_day_to_come(self):
         """A list of today is judged as of today, and one of another day as of the day that is named."""
         def due(referred, *arguments):
@@ -49,6 +59,8 @@ class WrittenTest(unittest.TestCase):
         self.assertEqual(due('2023-12-11'), [('overdue', '2024-02-15')])
         self.assertEqual(due('2023-12-11', '--year', '2024-02-15'), [('running', '2024-02-15')])
         self.assertEqual(due('2023-12-11', '--year', '2024-02-16'), [('overdue', '2024-02-15')])
+        for day in ('15/2/2024', 'Thu 15 Feb 2024'):
+            self.assertEqual(due('2023-12-11', '--year', day), [('running', '2024-02-15')])
         lately = datetime.date.today() - datetime.timedelta(days=7)
         self.assertNotIn('overdue', [state for state, _ in due(lately.isoformat())])
 

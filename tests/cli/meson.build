@@ -8,8 +8,8 @@ cli_env = environment({
 } + no_installed_packs)
 # These ask hundreds of questions, each of a process of its own.
 many_questions = ['overlays', 'documents', 'conformance', 'policies', 'screens', 'who']
-foreach name : ['answers', 'assurance', 'authors', 'check', 'circumstances', 'conformance', 'contact', 'danger', 'dates', 'diary', 'documents', 'extracts', 'fund', 'fund_files', 'gaps', 'governance', 'installed', 'journey',
-  'lapsed', 'overlays', 'partnerships', 'planner', 'policies', 'proceedings', 'reading', 'refusals', 'screens', 'serve', 'short_packs', 'shown', 'signed', 'tonight', 'usage', 'who', 'written']
+foreach name : ['answers', 'assurance', 'authors', 'check', 'circumstances', 'conformance', 'contact', 'danger', 'dates', 'diary', 'documents', 'extracts', 'first_days', 'fund', 'fund_files', 'gaps', 'governance', 'installed', 'journey',
+  'lapsed', 'overlays', 'owed', 'partnerships', 'planner', 'policies', 'proceedings', 'reading', 'refusals', 'screens', 'serve', 'short_packs', 'shown', 'signed', 'tonight', 'usage', 'what_was_done', 'who', 'written']
   test('cli-' + name, python,
     args: [files('test_' + name + '.py')],
     depends: safeguard_cli,

@@ -122,13 +122,13 @@ class AnswersTest(CommandTest):
         self.assertEqual(
             {name: ruling['result'][name] for name in ('notifiable', 'by', 'to', 'rapid_review')},
             {'notifiable': 'yes', 'by': 'local-authority',
-             'to': ['panel', 'department-for-education', 'ofsted'], 'rapid_review': True})
+             'to': ['panel'], 'rapid_review': True})
         self.assertEqual([(clock['id'], clock['due'], clock['state']) for clock in ruling['clocks']],
                          [('notify-panel', '2019-10-14', 'met'),
                           ('rapid-review', '2019-10-30', 'running')])
         shown = self.text(*arguments, '--explain')
         for fragment in ('notifiable      yes', 'local authority',
-                         'Panel, Department for Education, Ofsted', 'met on Fri 11 Oct',
+                         'to              Panel\n', 'met on Fri 11 Oct',
                          'running, 13 working', 'panel-guidance  Fri 1 Nov 2019   no'):
             self.assertIn(fragment, shown)
 

@@ -275,7 +275,8 @@ escalation:
         self.assertEqual(self.findings(result)['ladder-found'],
                          'Such a disagreement belongs to: A disagreement about a child.')
         self.assertEqual(result['result']['covers'], ['threshold-decision', 'child-protection-plan'])
-        self.assertIn('Talk together today', self.text('dispute', *TOWN, '--at', '2027-05-06T09:00', 'dispute.json'))
+        self.assertIn('Agree a day, and write it down.',
+                      self.text('dispute', *TOWN, '--at', '2027-05-06T09:00', 'dispute.json'))
 
     def test_what_nothing_covers_is_told_with_who_is_named_for_it(self):
         self.town(self.LADDERS)

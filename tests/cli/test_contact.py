@@ -93,9 +93,12 @@ class ContactOfToday(CommandTest):
                'absent': ['immediate-danger', 'significant-harm', 'likely-significant-harm']}
         question = 'is what we did not understand a sign of harm?'
         for key, value, asked in (('ward', 'north', False), ('school', "St Mary's Primary School", False),
-                                  ('concern', 'father hit him with a belt', True), ('bruises', 'yes', True)):
+                                  ('bruises', 'yes', True)):
             with self.subTest(key=key):
                 self.assertEqual(question in self.screen({**low, key: value}), asked)
+        # What is understood counts.
+        told = self.screen({**low, 'concern': 'father hit him with a belt'})
+        self.assertIn("ell children's social care", told.splitlines()[0])
 
     def test_who_ruled_out_harm_is_written_down(self):
         case = {'present': ['domestic-abuse'],
@@ -207,7 +210,8 @@ class ContactOfToday(CommandTest):
 
     def test_a_note_in_place_of_a_file(self):
         bruise = self.text('assess', "baby with a bruise, mum's boyfriend is violent")
-        self.assertTrue(bruise.startswith("Call children's social care now"), bruise)
+        self.assertRegex(bruise, "^(Call|Tell) children's social care (now|at once)")
+        self.assertIn("Have a children's doctor see the baby", ' '.join(bruise.split()))
         self.assertIn("boyfriend is violent': abuse; domestic abuse", bruise)
         self.assertIn('IMMEDIATE DANGER', self.text('assess', 'he', 'is', 'not', 'breathing'))
         # What is denied is asked about; what nobody understands is told; nothing is refused.

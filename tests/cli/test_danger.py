@@ -176,6 +176,11 @@ class DangerTest(CommandTest):
                 out = self.text('assess', '-', given=json.dumps({**case, **mistake}).encode())
                 self.assertEqual('early help' in out, understood, out)
 
+    def test_what_is_told_against_a_no(self):
+        """A form says "no" to danger; its own account of what happened says otherwise."""
+        case = {'absent': ['immediate-danger'], 'facts': {'What happened': 'baby not breathing'}}
+        self.assertTrue(self.text('assess', '-', given=json.dumps(case).encode()).startswith(ALARM))
+
     def test_an_event_that_is_left_out(self):
         record = '{"id": "c", "events": [{"type": "immediate-danger", "at": "2026-02-30"}]}'
         out = self.text('journey', '-', given=record.encode())

@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """`due` and `working-days`, against dates worked out by hand from the documents."""
+import datetime
+import json
 import unittest
+import zoneinfo
 
 from command import CommandTest
 
@@ -29,6 +32,7 @@ NATIONAL = (
     ('lado-informed', '2026-01-05', None, '2026-01-06'),
     ('private-fostering-visit', '2026-01-05', None, '2026-01-14'),
 )
+LONDON = zoneinfo.ZoneInfo('Europe/London')
 STOCKPORT = ('--policy', 'stockport')
 REVIEW = ('due', *STOCKPORT, '--clock', 'rapid-review', '--from', '2019-10-09', '--readings')
 # date, days, known on, answer
@@ -89,8 +93,83 @@ class DatesTest(CommandTest):
         self.assertIn('by Thu 11 Jan 2024 10:15', self.text('due', 'rhi', '8/1/2024 10:15'))
         for day in ('today', 'yesterday', 'Tomorrow'):
             self.assertIn('child protection conference', self.text('due', 'icpc', day))
-        for day in ('31/02/2024', '1/13/2024', '8/1/24', '8 Janvier 2024', '2024', '', '/', '8/1'):
+        for day in ('31/02/2024', '1/13/2024', '8 Janvier 2024', '2024', '', '/', '8/1', 'Tue 8 Jan 2024'):
             self.assert_refused(('due', 'icpc', day), 'impossible-date')
+        self.assert_refused(('working-days', 'Fri 24 Dec 2026', '5'), 'impossible-date', 'DATE: ',
+                            '24 Dec 2026 is a Thursday')
+
+    def test_police_protection_as_an_officer_writes_its_time(self):
+        for when in ('Thu 24 Dec 2026 02:00', '24 Dec 2026 2am', '24th December 2026 02:00',
+                     'Thursday, 24 December 2026 at 2.00 am', '0200 hrs 24/12/26', '2am on December 24, 2026'):
+            with self.subTest(when=when):
+                self.assertIn('27 Dec 2026 02:00', self.text('due', 'police protection', when))
+        self.assert_refused(('due', 'police protection', 'midnight on 24 Dec 2026'), 'impossible-time',
+                            '--from: ', '00:00')
+
+    def started(self, *arguments):
+        """When the clock began to count, and what stands beside the answer."""
+        status, out, err = self.run_command('due', *arguments, '--json')
+        self.assertEqual(status, 0, out)
+        return json.loads(out)['clocks'][0]['started'], err
+
+    def test_days_that_the_clock_tells(self):
+        today = datetime.datetime.now(LONDON).date()
+        for when, days, time in (('today 2am', 0, '02:00'), ('2.30 am today', 0, '02:30'),
+                                 ('yesterday 23:30', -1, '23:30'), ('Yesterday, 2pm', -1, '14:00'),
+                                 ('last night 11pm', -1, '23:00'), ('last night at 04:10', 0, '04:10'),
+                                 ('4am this morning', 0, '04:00')):
+            with self.subTest(when=when):
+                day = today + datetime.timedelta(days)
+                started, beside = self.started('police protection', when)
+                self.assertEqual((started[:16], beside), (f'{day}T{time}', ''))
+        before = datetime.datetime.now(LONDON).replace(second=0, microsecond=0)
+        started, _ = self.started('police protection', 'now')
+        self.assertLessEqual(before, datetime.datetime.fromisoformat(started))
+        self.assertLessEqual(datetime.datetime.fromisoformat(started), datetime.datetime.now(LONDON))
+        self.assert_refused(('due', 'icpc', 'last night'), 'impossible-date', 'two days')
+        self.assert_refused(('due', 'icpc', 'last night 2pm'), 'impossible-date', 'part of the day')
+
+    def test_a_day_that_is_guessed_is_the_last_one_and_is_shown(self):
+        today = datetime.datetime.now(LONDON).date()
+        for back in (0, 1, 6, 20, 200, 360):
+            day = today - datetime.timedelta(back)
+            for when in (f'{day:%d %b}', f'{day:%B} {day.day}', f'{day:%a} {day:%d %B}', *([f'{day:%A}'] * (back < 7))):
+                with self.subTest(when=when):
+                    started, beside = self.started('icpc', when)
+                    self.assertEqual(started, f'{day}')
+                    self.assertIn(f"'{when}' is taken as {day:%a} {day.day} {day:%b %Y}.", beside)
+                    self.assertIn(f'is taken as {day:%a} {day.day} {day:%b %Y}.',
+                                  ' '.join(self.text('due', 'icpc', when).split()))
+        wrong = today + datetime.timedelta(1)
+        self.assert_refused(('due', 'icpc', f'{wrong:%A} {today:%d %b}'), 'impossible-date',
+                            f'{today.day} {today:%b %Y} is a {today:%A}')
+
+    def test_every_day_of_the_command_line_is_read_alike(self):
+        today = datetime.datetime.now(LONDON).date()
+        tomorrow = today + datetime.timedelta(1)
+        self.assertEqual(self.answer('working-days', 'now', '0'), self.answer('working-days', f'{today}', '0'))
+        ahead = json.loads(self.run_command('working-days', f'{tomorrow:%d %B}', '-5', '--json')[1])
+        self.assertEqual(ahead, self.answer('working-days', f'{tomorrow}', '-5'))
+        plain = ('due', 'icpc', '2024-01-08')
+        for written, iso in ((('--at', 'yesterday'), ('--at', f'{today - datetime.timedelta(1)}')),
+                             (('--known-on', '24 December 2025'), ('--known-on', '2025-12-24')),
+                             (('--on', 'Wed 24 Dec 2025'), ('--on', '2025-12-24')),
+                             (('--event', 'notification-sent=yesterday 2pm'),
+                              ('--event', f'notification-sent={today - datetime.timedelta(1)}T14:00'))):
+            with self.subTest(written=written):
+                self.assertEqual(self.run_command(*plain, *written, '--json'),
+                                 self.run_command(*plain, *iso, '--json'))
+        window = self.run_command('duties', '--policy', 'england', '--from', '1 Nov', '--to', '30 Nov', '--json')
+        answer = json.loads(window[1])
+        self.assertEqual((answer['from'][4:], answer['to'][4:]), ('-11-01', '-11-30'))
+        self.assertEqual(answer['from'][:4], answer['to'][:4])
+
+    def test_a_day_that_is_no_text(self):
+        for day in (b'24 Dec 2026\xff', b'\xff'):
+            self.assert_misused(('working-days', day, '5'), 'not valid UTF-8')
+            self.assert_misused(('due', 'icpc', day), 'not valid UTF-8')
+        for day in ('24 Dec 2026' + ' ' * 100000, '24 Dec\n2026', '\x1b[31m24 Dec 2026'):
+            self.assert_refused(('due', 'icpc', day), 'impossible-date', 'not a date')
 
     def test_what_is_held_several_times_a_year_has_no_single_day(self):
         shown = self.text('due', 'executive-meeting', '2019-10-01', '--policy', 'stockport')

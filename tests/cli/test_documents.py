@@ -480,9 +480,10 @@ class TheYearOf201718(Documents):
                          ['children-asked-after-each-visit'])
 
     def test_the_role_of_a_group_that_passed_to_another(self):
+        """On which day of the year it passed is not told."""
         answer = self.of('decisions', 'decisions.json')
         self.assertEqual([act['state'] for act in answer['result']['acts']],
-                         ['in-order', 'in-order', 'by-another', 'in-order', 'out-of-order'])
+                         ['in-order', 'in-order', 'undecided', 'in-order', 'out-of-order'])
 
     def test_attendance_was_on_the_risk_register_for_a_time(self):
         answer = self.of('risk', 'risk-attendance.json')

@@ -163,13 +163,12 @@ class Import(CommandTest):
                              fund)['result']
         self.assertEqual((result['income_total'], result['expenditure_total']), (1380000, 769417))
 
-    def test_bytes_that_are_no_text(self):
+    def test_bytes_of_another_encoding(self):
         extract = self.file('bad.csv', EXTRACT.encode() + b'07/04/2017,GMP \xff,1\n'
                                        b'08/04/2017,GMP \x00,1\n09/04/2017,GMP,2\n')
         _status, out, err = self.run_command(*self.words, extract)
-        self.assertEqual(len(out.splitlines()), 3)
-        self.assertIn('bad.csv:6: it is not valid UTF-8', err)
-        self.assertIn('bad.csv:7: it holds a NUL', err)
+        self.assertEqual(len(out.splitlines()), 5)
+        self.assertNotIn('UTF-8', err)
 
     def test_what_is_missing(self):
         self.assert_misused(('fund', 'import', '--policy', 'stockport', self.extract),

@@ -100,10 +100,35 @@ class WhoMayTest(CommandTest):
             said = ' '.join(self.text('may', '--policy', 'stockport', '--on', '2019-10-15', *question).split())
             self.assertIn(words, said)
 
+    def test_votes_and_rights_take_names_and_no_guess(self):
+        def vote(voter):
+            return json.dumps({'decision': 'notify-serious-incident', 'at': '2019-10-01',
+                               'votes': {voter: 'yes'}}).encode()
+        for name, id_ in (("Children's Social Care", 'local-authority'), ('CSC', 'local-authority'),
+                          ('Cheshire Police', 'police'), ('CCG', 'health')):
+            with self.subTest(name):
+                answers = [self.answer('vote', *CHESHIRE, '-', given=vote(voter))['result'] for voter in (name, id_)]
+                self.assertEqual(*answers)
+                rulings = [self.may('england', '2024-06-03', body, 'notify', 'panel')['result']
+                           for body in (name, id_) if name != 'CCG']
+                self.assertEqual(rulings[:1], rulings[1:])
+        # Who works for an agency does not vote for it, and a slip is asked about.
+        for name, nearest in (('police officer', 'police'), ('polise', 'police'), ('midwife', None),
+                              ('Greater Manchester Police', None)):
+            with self.subTest(name):
+                error = self.assert_refused(('vote', *CHESHIRE, '-'), 'unknown-actor', given=vote(name))
+                if nearest is not None:
+                    self.assertEqual(error['nearest'], nearest)
+        self.assert_refused(('may', '--on', '2024-06-03', 'social worker', 'notify', 'panel'), 'unknown-body')
+        self.assert_refused(('may', '--on', '2024-06-03', 'local authorty', 'notify', 'panel'), 'unknown-body',
+                            'local-authority')
+
     def test_a_record_in_the_words_of_people(self):
         for body in ('rapid review panel', 'Rapid Review Panel', 'rapid-review-panel'):
             given = {'body': body, 'at': '2019-10-15T10:00', 'present': [
-                {'person': 'p1', 'agency': 'Local Authority', 'as': 'member'}]}
+                {'person': 'p1', 'agency': 'Local Authority', 'as': 'member'},
+                {'person': 'p2', 'agency': "Children's Social Care", 'as': 'member'},
+                {'person': 'p3', 'agency': 'health visitor', 'as': 'member'}]}
             answer = self.answer('meeting', *CHESHIRE, '-', given=json.dumps(given).encode())
             self.assertEqual(answer['result']['body'], 'rapid-review-panel')
         given = {'decision': 'Notify serious incident', 'votes': {'Local Authority': 'yes'}}
@@ -124,8 +149,11 @@ class WhoMayTest(CommandTest):
         for day, told in (('2019-07-01', True), ('2026-12-18', False)):
             with self.subTest(day=day):
                 text = self.text('duties', '--policy', 'cheshire-west-and-chester', '--from', day, '--explain')
-                for duty in ('Meeting of the Executive Group', 'Contributions held level'):
-                    self.assertEqual(duty in ' '.join(text.split()), told, duty)
+                said = ' '.join(text.split())
+                self.assertEqual('Contributions held level' in said, told)
+                # It meets after its first year too; only how often is no longer said.
+                self.assertIn('Meeting of the Executive Group', said)
+                self.assertEqual('every 2 months Meeting of the Executive Group' in said, told)
 
     def test_the_section_that_a_message_names_has_it(self):
         said = ' '.join(self.text('policy', 'show', '--section', 'governance', '--on', '2019-10-15',

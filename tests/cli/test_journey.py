@@ -43,7 +43,7 @@ LAST_DAY = 'If a child may be at risk, do not wait for them: act today.'
 # When, what happened; then how soon, the headline, and of the steps what, who and the day that a rule sets.
 SCREENS = (
     ('2026-12-24T11:00', [('referral-received', '2026-12-24T10:00')],
-     'by', 'Finish the assessment by Tue 2 Mar 2027',
+     'by', 'Decide on the referral by Tue 29 Dec 2026',
      [('Decide what happens next', 'social worker', '2026-12-29'), ('See the child', 'social worker', None),
       ('Finish', "children's social care", '2027-03-02')]),
     ('2026-12-24T21:00', [('referral-received', '2026-12-22'), ('significant-harm-suspected', '2026-12-24T20:30')],
@@ -51,14 +51,14 @@ SCREENS = (
      [('how to keep the child safe', 'social worker on duty', None),
       ('section 47 enquiry', 'social worker on duty', None)]),
     ('2026-12-24T11:00', [('referral-received', '2026-12-22'), ('strategy-discussion', '2026-12-24T10:00')],
-     'by', 'Hold the first child protection conference by Tue 19 Jan 2027',
+     'now', 'Go on with the section 47 enquiry today',
      [('Judge', 'social worker', None), ('Hold the conference', 'council', '2027-01-19')]),
     ('2026-12-24T11:00', [('strategy-discussion', '2026-09-18'), ('section-47-enquiry-completed', '2026-10-01'),
                           ('initial-conference-held', '2026-10-08'), ('core-group-held', '2026-10-15')],
      'by', 'Review the plan by Fri 8 Jan 2027',
      [('Ask the child what has changed', 'social worker', '2027-01-08')]),
     ('2026-12-24T11:00', [('became-looked-after', '2026-12-24T09:30')],
-     'by', 'Hold the first review by Tue 26 Jan 2027',
+     'by', 'Visit the child by Thu 31 Dec 2026',
      [('Visit the child', 'social worker', '2026-12-31'), ('Hold the review', 'council', '2027-01-26')]),
     ('2026-12-24T21:00', [('taken-into-police-protection', '2026-12-22T09:00')],
      'now', 'Decide tonight where the child is safe next',
@@ -85,6 +85,13 @@ class JourneyTest(CommandTest):
         self.assertIn('It is left out', ' '.join(shown.split()))
         status, out, _ = self.run_command('journey', '--json', '-', given=given)
         self.assertEqual((status, json.loads(out)['error']['code']), (1, 'unknown-event'))
+
+    def test_a_sign_without_a_day_counts_from_today(self):
+        child = {'id': 'c', 'events': [{'type': 'abuse'}, {'type': 'referral'}]}
+        for extra in ((), ('--json',)):
+            shown = self.text('journey', *extra, '--at', '2026-12-24T09:00', '-', given=json.dumps(child).encode())
+            self.assertIn("Tell children's social care today", shown)
+            self.assertIn("'at' is missing", shown)
 
     def test_a_sign_of_a_contact_is_one_on_the_way(self):
         """What asks for harm in a contact does so on a child's way, under the same name."""

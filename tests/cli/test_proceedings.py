@@ -27,10 +27,10 @@ class ProceedingsTest(CommandTest):
                          {'type': 'escalated', 'at': '2020-03-12'})
         shown = self.show('dispute', matter, '--at', '2020-03-20T12:00')
         lines = shown.splitlines()
-        self.assertEqual(lines[0], 'Meet today and settle it between you.')
+        self.assertTrue(lines[0].startswith('The three safeguarding partners together: determine how'), lines[0])
         said = ' '.join(shown.split())
-        self.assertIn('then Determine how the disagreement is resolved. (the three safeguarding partners together; today)',
-                      said)
+        self.assertIn('then Determine how the disagreement is resolved. (the three safeguarding partners together; '
+                      'by a day that you agree)', said)
         self.assertIn('d-1 stage The three statutory partners determine the resolution, since Thu 12 Mar 2020', said)
         for word in ('The way so far', 'What may come next', 'Clocks', 'Sources'):
             self.assertNotIn(word, shown)
@@ -72,9 +72,9 @@ class ProceedingsTest(CommandTest):
         self.assertRegex(' '.join(shown.split()), r'Mediated, Mon 9 Mar 2020: .* has no such step')
         self.assertLess(shown.index('  do  '), shown.index('has no such step'))
 
-    def test_three_partners_go_to_the_chief_officers(self):
+    def test_three_partners_may_go_to_the_chief_officers(self):
         """Stockport, Escalation and Dispute Resolution: a disagreement of the statutory partners
-        may need to go to the chief officers; the text asks for no stage in between."""
+        may need to go to the chief officers, and nothing has to come first."""
         for area in ('stockport', 'cheshire-west-and-chester'):
             matter = dispute({'type': 'raised', 'at': '2019-11-04'},
                              {'type': 'escalated', 'at': '2019-11-14', 'to': 'chief-officers'},
@@ -84,11 +84,11 @@ class ProceedingsTest(CommandTest):
             self.assertEqual(answer['result']['stage'], 'chief-officers')
             self.assertFalse([each for each in answer['findings']
                               if each['severity'] == 'breach' or 'skipped' in each['code']])
-            # All three disagree, so nobody below the chief officers is left to settle it.
+            # It may go there, and begins with the three, who have primacy in determining it.
             matter['events'].pop()
             answer = self.answer('dispute', '--policy', area, '-',
                                  given=json.dumps(matter).encode())
-            self.assertEqual(answer['result']['stage'], 'chief-officers')
+            self.assertEqual(answer['result']['stage'], 'three-partners')
 
     def test_whoever_requires_an_action_plan_has_found_the_failing(self):
         """Stockport's Statement of Commitment, section 8."""
@@ -233,7 +233,7 @@ class ProceedingsTest(CommandTest):
 
     def test_a_policy_that_is_not_held_is_named(self):
         shown = self.show('dispute', dispute(RAISED, kind='between-practitioners'))
-        self.assertIn('Follow the Greater Manchester Escalation Policy.', shown)
+        self.assertIn('Follow the Greater Manchester Escalation Policy;', shown)
         self.assertNotIn('The way so far', shown)
 
     def test_a_kind_that_goes_elsewhere(self):
@@ -389,6 +389,21 @@ class ProceedingsTest(CommandTest):
             answer = self.answer('dispute', '--policy', 'stockport', '--known-on', known, '-',
                                  given=json.dumps(matter).encode())
             self.assertEqual(answer['result']['state'], state)
+
+    def test_parties_as_people_call_them(self):
+        # What the answers themselves call it; a post stands for whom it works for.
+        for word, id_ in (("Children's Social Care", 'local-authority'), ('CSC', 'local-authority'),
+                          ('Stockport Council', 'local-authority'), ('Greater Manchester Police', 'police'),
+                          ('social worker', 'local-authority'), ('ICB', 'health')):
+            with self.subTest(word):
+                matter = {**dispute({**RAISED, 'by': word}), 'parties': [word, 'probation']}
+                same = {**dispute({**RAISED, 'by': id_}), 'parties': [id_, 'probation']}
+                answers = [self.answer('dispute', '--policy', 'stockport', '--on', '2020-03-02', '-',
+                                       given=json.dumps(one).encode())['result'] for one in (matter, same)]
+                self.assertEqual(*answers)
+        matter = {**dispute(RAISED), 'parties': ['West Yorkshire Police']}
+        self.assert_refused(('dispute', '--policy', 'stockport', '--on', '2020-03-02', '-'), 'unknown-actor',
+                            'another place', given=json.dumps(matter).encode())
 
     def test_refusals_have_their_place_in_the_file(self):
         for verb, text, code, path, nearest in (

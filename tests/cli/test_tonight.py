@@ -12,7 +12,7 @@ ASKED = (
     ('strat meeting', '24 Dec 2026 11:00', 'Hold the strategy discussion today', DAY),
     ('strategy discussion', '25 Dec 2026 11:00', 'Hold the strategy discussion today', NIGHT),
     ('s47', '27 Dec 2026 02:00', 'Go on with the section 47 enquiry tonight', NIGHT),
-    ('section 47', '24 Dec 2026', 'Go on with the section 47 enquiry today', 'or at night the emergency duty team'),
+    ('section 47', '24 Dec 2025', 'Go on with the section 47 enquiry today', 'or at night the emergency duty team'),
     ('JAR', '26 Dec 2026 09:00', 'Start the joint response now', NIGHT),
     ('child death', '24 Dec 2026 09:00', 'Start the joint response now', DAY),
 )
@@ -42,7 +42,8 @@ class Tonight(CommandTest):
     def test_what_is_owed_at_once(self):
         for what, when, first, ring in ASKED:
             with self.subTest(what=what, when=when):
-                shown = self.text('due', what, when)
+                at = ('--at', when) if ':' in when else ()
+                shown = self.text('due', what, when, *at)
                 self.assertEqual(shown.splitlines()[0], first)
                 self.assertIn('999', shown.splitlines()[1])
                 self.assertIn(ring, ' '.join(shown.split()))

@@ -60,12 +60,74 @@ class Who(CommandTest):
             with self.subTest(word):
                 self.assertEqual(self.answer('who', *STOCKPORT, word)['who']['id'], id_)
 
+    def test_what_all_of_england_calls_them(self):
+        for edition in (*EDITIONS, ('--on', '2024-06-03')):
+            for word, id_ in (("Children's Social Care", 'local-authority'), ('CSC', 'local-authority'),
+                              ('social services', 'local-authority'), ('constabulary', 'police'), ('CCG', 'health')):
+                with self.subTest(edition=edition, word=word):
+                    self.assertEqual(self.answer('who', *edition, word)['who']['id'], id_)
+
+    def test_who_works_for_an_agency_leads_to_it(self):
+        for word, id_, asked in (('midwife', 'nhs-trust', 'a midwife works for: '),
+                                 ('health visitor', 'nhs-trust', 'a health visitor works for: '),
+                                 ('social worker', 'local-authority', 'a social worker works for: '),
+                                 ('DCS', 'local-authority', "the Director of Children's Services works for: "),
+                                 ("Lead Member for Children's Services", 'local-authority', 'works for: '),
+                                 ('MASH', 'local-authority', 'the multi-agency safeguarding hub is a part of: ')):
+            with self.subTest(word):
+                who = self.answer('who', '--on', '2024-06-03', word)['who']
+                self.assertEqual(who['id'], id_)
+                self.assertIn(asked, who['asked'])
+                self.assertIn(asked[1:], self.text('who', '--on', '2024-06-03', word, columns=200).splitlines()[0])
+        self.assertIn('A midwife works for: an NHS trust',
+                      self.text('who', '--on', '2024-06-03', '--format', 'html', 'midwife'))
+        # No trust of the national rules is in force there yet: its own hospital is meant.
+        self.assertEqual(self.answer('who', '--policy', 'stockport', '--on', '2012-05-14', 'midwife')['who']['id'],
+                         'stockport-nhs-foundation-trust')
+        self.assertNotIn('asked', self.answer('who', '--on', '2024-06-03', 'local-authority')['who'])
+
+    def test_the_police_of_another_area(self):
+        self.assertEqual(self.answer('who', *SALFORD, 'Greater Manchester Police')['who']['id'], 'police')
+        self.assert_refused(['who', *SALFORD, 'West Yorkshire Police'], 'unknown-body', 'another place')
+        self.assert_refused(['who', *SALFORD, 'Leeds City Council'], 'unknown-body', 'another place')
+
+    def test_one_name_is_one_answer(self):
+        # 002, section 8: the pack has the chair as who acts and as a seat.
+        edition = ('--policy', 'stockport', '--on', '2012-05-14')
+        for word in ('independent chair', 'chair', 'independent-chair'):
+            with self.subTest(word):
+                who = self.answer('who', *edition, word)['who']
+                owes = [one['id'] for one in who['owes']]
+                self.assertIn('chair-report', owes)
+                self.assertIn('chair', [one['id'] for one in who['seats']])
+        for word, n in (('general practitioner', 1), ('designated nurse', 4), ('designated doctor', 2)):
+            with self.subTest(word):
+                self.assertEqual(len(self.answer('who', *edition, word)['who']['seats']), n)
+
+    def test_a_post_has_its_own_part_and_not_that_of_its_agency(self):
+        # 002, Appendix 1.
+        edition = ('--policy', 'stockport', '--on', '2012-05-14')
+        owes = self.answer('who', *edition, 'business manager')['who']['owes']
+        self.assertEqual([one['id'] for one in owes], ['business-manager-coordinates'])
+        agency = [one['id'] for one in self.answer('who', *edition, 'local-authority')['who']['owes']]
+        self.assertIn('referral-decision', agency)
+
+    def test_a_group_that_the_text_describes_without_naming_seats(self):
+        says = self.answer('who', *STOCKPORT, 'practice-improvement')['who']['says']
+        self.assertRegex(says, 'senior representatives')
+        # 004, sections 3.1 and 4.1.
+        cheshire = ('--policy', 'cheshire-west-and-chester', '--on', '2019-10-10')
+        agencies = {one['agency'] for one in self.answer('who', *cheshire, 'exploitation')['who']['seats']}
+        self.assertLessEqual({'local-authority', 'health', 'police'}, agencies)
+        self.assertEqual(self.answer('who', *cheshire, 'partnership')['who']['seats'], [])
+
     def test_a_name_of_several_words_needs_no_quotes(self):
         self.assertEqual(self.answer('who', *SALFORD, 'the', 'Executive')['who']['id'], 'executive')
 
     def test_nobody_of_that_name(self):
         self.assert_refused(['who', *SALFORD, 'executve'], 'unknown-body', 'the nearest is executive')
-        self.assert_refused(['who', *SALFORD, 'zzz'], 'unknown-body', 'it has panel, executive')
+        # Nothing unrelated is suggested.
+        self.assert_refused(['who', *SALFORD, 'zzz'], 'unknown-body', 'none that is called nearly so')
         self.assert_refused(['who', *SALFORD, '--decides', 'zzz'], 'unknown-matter', 'it has')
 
     def test_one_question_at_a_time(self):

@@ -14,6 +14,17 @@ foreach name : ['danger', 'headline']
     executable('test-door-' + name, 'test-' + name + '.c', dependencies: [internal_dep, json_dep]),
     env: door_env, suite: ['unit', 'door'], protocol: 'tap', timeout: 120)
 endforeach
+test('door-caseload',
+  executable('test-door-caseload', 'test-caseload.c', dependencies: [safeguard_dep, json_dep]),
+  depends: safeguard_cli,
+  env: {'SAFEGUARD': safeguard_cli.full_path(), 'SAFEGUARD_SOURCE_ROOT': meson.project_source_root(),
+    'G_DEBUG': 'gc-friendly,fatal-warnings', 'MALLOC_CHECK_': '2'},
+  suite: ['unit', 'door'], protocol: 'tap', timeout: 120)
+# Python can't load a library that was built with sanitizers.
+if get_option('b_sanitize') == 'none'
+  test('door-workbook', python, args: [files('test_workbook.py')], depends: libsafeguard,
+    env: {'SAFEGUARD_LIBRARY': libsafeguard.full_path(), 'PYTHONDONTWRITEBYTECODE': '1'}, suite: 'door', timeout: 120)
+endif
 # Plain C that includes no GLib, as a foreign-function interface sees the library.
 test('door-plain',
   executable('test-door-plain', 'test-plain.c', dependencies: safeguard_dep.partial_dependency(includes: true, links: true, link_args: true, sources: false)),

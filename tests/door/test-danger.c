@@ -20,7 +20,7 @@ static const char *const named[] = {
     ASK ("assess") "\"policy\": \"england\", \"input\": {\"present\": [\"In immediate danger!\", "
                    "\"xyzzy\"]}}",
     ASK ("assess") "\"policy\": \"england\", \"input\": {\"present\": [\"in\u00a0danger\", 7.5]}}",
-    ASK ("assess") "\"policy\": \"england\", \"input\": {\"present\": [\"imediate dangr\"]}}",
+    ASK ("assess") "\"policy\": \"england\", \"input\": {\"present\": [\"imediate-dangr\"]}}",
     ASK ("assess") "\"policy\": \"england\", \"input\": {\"present\": \"immediate-danger\"}}",
     ASK ("assess") "\"policy\": \"england\", \"input\": {\"presant\": [\"immediate-danger\"]}}",
     ASK ("assess") "\"policy\": \"england\", \"input\": {\"present\": [\"immediate-danger\"], "

@@ -92,6 +92,47 @@ test_same (gconstpointer request)
   g_assert_cmpuint (n_answered, >, 0);
 }
 
+/* Of many cases each has its answer and its id, and what is asked of all of them is read once. */
+static void
+test_many (void)
+{
+  static const char request[] = "{\"safeguard-request\": 1, \"verb\": \"journey\", \"policy\": "
+                                "\"england\", \"leave-out-unknown\": true}";
+  static const struct
+  {
+    const char *record;
+    const char *id;
+  } rows[] = {
+      {"{\"id\": \"a-1\", \"events\": [{\"type\": \"referral-received\", \"at\": \"2026-03-02\"}]}",
+       "a-1"},
+      {"{id: 17, events: [{type: referral-received, at: 3 March 2026}, {type: a, at: 2026-02-30}]}",
+       "17"},
+      {"{\"events\": []}", NULL},
+      {"{\"id\": \"cut\", \"events\": [{\"type\"", "cut"},
+      {"{\"id\": [1], \"events\": []}", NULL},
+  };
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardCatalogue) catalogue = safeguard_catalogue_new (NULL, &error);
+  g_autoptr (SafeguardDoor) door = safeguard_door_new (catalogue);
+  g_autoptr (SafeguardDocument) read = safeguard_document_read_request (request, &error);
+
+  g_assert_no_error (error);
+  for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
+    {
+      g_autoptr (GBytes) bytes = g_bytes_new_static (rows[i].record, strlen (rows[i].record));
+      const SafeguardBeside beside = {"input", NULL, bytes};
+      g_autofree char *id = NULL, *other_id = NULL;
+      const SafeguardAside once = {.beside = &beside, .n_beside = 1, .request = read, .id = &id};
+      const SafeguardAside anew = {.beside = &beside, .n_beside = 1, .id = &other_id};
+      g_autofree char *answer = safeguard_door_answer_in_a_line (door, request, &once);
+      g_autofree char *same = safeguard_door_answer_in_a_line (door, request, &anew);
+
+      g_assert_cmpstr (answer, ==, same);
+      g_assert_cmpstr (id, ==, rows[i].id);
+      g_assert_cmpstr (other_id, ==, rows[i].id);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -109,6 +150,8 @@ main (int argc, char **argv)
                         "{\"safeguard-request\": 1, \"verb\": \"assess\", \"policy\": \"england\", "
                         "\"on\": \"2026-12-01\"}",
                         test_same);
+
+  g_test_add_func ("/door/headline/many", test_many);
 
   return g_test_run ();
 }

@@ -43,6 +43,14 @@ main (void)
   expect_answer (door, "\xff", "\"not-utf8\"");
   expect ("after answers", safeguard_plain_last_error (), NULL);
 
+  static const char list[] = "Child ID,Date of referral\nA-1,2023-05-02\n";
+  const int64_t size = sizeof list - 1;
+  char *caseload = safeguard_plain_caseload (
+      door, "{\"safeguard-request\": 1, \"verb\": \"caseload\"}", list, &size, 1, NULL, NULL);
+
+  expect ("a list of one child", caseload, "\"children\" : 1");
+  safeguard_plain_free (caseload);
+
   expect_answer (door, NULL, NULL);
   expect ("a request that is NULL", safeguard_plain_last_error (), "the request is NULL");
   safeguard_plain_close (door);

@@ -83,10 +83,10 @@ def in_manual_page():
 
 def on_page(name):
     """Its blocks for the shell, with or without a prompt, and the indented lines and the cells of tables that
-    call the command."""
+    call the command. Programs in C are followed by a test of their own."""
     text = (ROOT / name).read_text(encoding='utf-8')
     found = [re.sub(r'^\$ ', '', block, flags=re.M) for language, block in BLOCK.findall(text)
-             if language == 'sh' or block.startswith('$ ')]
+             if language == 'sh' and not block.startswith('cc ') or block.startswith('$ ')]
     text = BLOCK.sub('', text)
     cells = (f'{cell}\n' for cell in re.findall(r'\| `(safeguard [^`|]+)` (?=\|)', text))
     return ''.join([*found, *re.findall(r'^    (safeguard .*\n)', text, re.M), *cells])

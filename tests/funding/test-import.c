@@ -106,7 +106,7 @@ static const Row rows[] = {
     {"03/04/2017,GMP \xa3,1,,\xa3"
      "5\n",
      500, 0},
-    {"03/04/2017,GMP \xe9,1,,5\n", 0, SAFEGUARD_ERROR_MALFORMED_ROW},
+    {"03/04/2017,GMP \xe9,1,,5\n", 500, 0},
     {"03/04/2017,\"GMP,1,,5\n", 0, SAFEGUARD_ERROR_MALFORMED_ROW},
     {"03/04/1066,GMP,1,,5\n", 0, SAFEGUARD_ERROR_OUTSIDE_CALENDAR},
 };

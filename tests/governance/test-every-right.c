@@ -168,6 +168,51 @@ test_decisions (void)
   ask_every_right (check_log);
 }
 
+/* A decision that is shared, or tied to something, is never told as one of its own. */
+static void
+check_terms (SafeguardGovernance *governance,
+             const SafeguardRight *right,
+             const char *body,
+             const char *act,
+             const char *matter)
+{
+  g_autofree char *terms = safeguard_right_terms_in_words (governance->assurance, right);
+  g_autoptr (GError) error = NULL;
+
+  if (terms == NULL || right->forbidden || right->gap != NULL || strcmp (act, right->act) != 0
+      || strcmp (matter, right->matter) != 0)
+    return;
+  g_autoptr (SafeguardRightRuling) ruling
+      = safeguard_governance_may (governance, body, act, matter, &error);
+  g_assert_no_error (error);
+  g_autoptr (GListModel) findings = safeguard_ruling_get_findings (SAFEGUARD_RULING (ruling));
+  g_autoptr (SafeguardFinding) first = g_list_model_get_item (findings, 0);
+
+  if (strstr (safeguard_finding_get_message (first), terms) == NULL)
+    g_error ("%s: '%s' leaves out '%s'", right->id, safeguard_finding_get_message (first), terms);
+}
+
+static void
+test_terms (void)
+{
+  ask_every_right (check_terms);
+}
+
+/* Nobody acts for an empty set: on that day nobody was a safeguarding partner in Stockport. */
+static void
+test_nobody (void)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardCatalogue) catalogue = safeguard_catalogue_new (NULL, &error);
+  g_assert_no_error (error);
+  g_autoptr (SafeguardPolicy) policy = load (catalogue, "stockport", "2018-12-03");
+  SafeguardGovernance *governance = safeguard_policy_get_governance (policy, &error);
+
+  g_assert_no_error (error);
+  g_assert_cmpint (ask_may (governance, "ofsted", "agree", "budget"), ==,
+                   SAFEGUARD_ANSWER_UNDECIDED);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -175,6 +220,9 @@ main (int argc, char **argv)
 
   g_test_add_func ("/governance/every-right/may", test_may);
   g_test_add_func ("/governance/every-right/decisions", test_decisions);
+
+  g_test_add_func ("/governance/every-right/terms", test_terms);
+  g_test_add_func ("/governance/every-right/nobody", test_nobody);
 
   return g_test_run ();
 }

@@ -53,7 +53,7 @@ test_checklists (void)
 static void
 test_risks (void)
 {
-  static const char *const kept[] = {"risk-kept", "risk-went-up-kept", "risk-closed", NULL};
+  static const char *const closed[] = {"risk-closed", "risk-went-up-kept", NULL};
   static const char *const codes[][2] = {
       {"risk-kept", NULL},
       {"risk-undecided", NULL},
@@ -78,7 +78,7 @@ test_risks (void)
   add_event (risk, "escalated", "2019-02-02", NULL, NULL);
   add_event (risk, "closed", "2019-02-03", NULL, NULL);
   after = safeguard_governance_assess_risk (governance, risk, NULL, NULL);
-  assert_findings (after, kept);
+  assert_findings (after, closed);
 }
 
 static void

@@ -2,6 +2,7 @@
 #include <json-glib/json-glib.h>
 #include <string.h>
 
+#include "safeguard-assurance-private.h"
 #include "safeguard-rights-private.h"
 #include "safeguard-who-private.h"
 
@@ -227,6 +228,102 @@ test_everybody (void)
   check_every_policy (check_everybody);
 }
 
+/* --- what belongs to a post */
+
+/* What an agency may and owes stands under the agency, not under each of its officers. */
+static void
+check_post (SafeguardGovernance *governance, const char *who, JsonObject *answer)
+{
+  JsonArray *owes = json_object_get_array_member (answer, "owes");
+  JsonArray *decides = json_object_get_array_member (answer, "decides");
+
+  for (guint i = 0; i < json_array_get_length (owes); i++)
+    {
+      JsonObject *owed = json_array_get_object_element (owes, i);
+
+      if (!json_object_get_null_member (owed, "for")
+          && safeguard_rights_is_agency (governance, json_object_get_string_member (owed, "for")))
+        g_error ("%s owes '%s', which is its agency's", who,
+                 json_object_get_string_member (owed, "id"));
+    }
+  for (guint i = 0; i < json_array_get_length (decides); i++)
+    {
+      JsonObject *right = json_array_get_object_element (decides, i);
+      JsonArray *holders = json_object_get_array_member (right, "who");
+      gboolean own = FALSE;
+
+      for (guint j = 0; j < json_array_get_length (holders); j++)
+        own = own || has_text (holders, who)
+              || !safeguard_rights_is_agency (governance,
+                                              json_array_get_string_element (holders, j));
+      if (!own)
+        g_error ("%s has the right '%s', which is its agency's", who,
+                 json_object_get_string_member (right, "right"));
+    }
+}
+
+static void
+check_posts (SafeguardGovernance *governance)
+{
+  for (guint i = 0; i < governance->seats->len; i++)
+    {
+      const SafeguardSeat *seat = g_ptr_array_index (governance->seats, i);
+      g_autoptr (GError) error = NULL;
+      g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+
+      if (safeguard_rights_is_agency (governance, seat->id))
+        continue;
+      safeguard_who_write (governance, seat->id, builder, &error);
+      g_assert_no_error (error);
+      g_autofree char *written = safeguard_json_to_text (builder);
+      g_autoptr (JsonNode) root = json_from_string (written, NULL);
+
+      check_post (governance, seat->id, json_node_get_object (root));
+    }
+}
+
+static void
+test_posts (void)
+{
+  check_every_policy (check_posts);
+}
+
+/* --- found by the name that is printed */
+
+static void
+check_name (SafeguardGovernance *governance, const char *name)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+
+  if (name != NULL && !safeguard_who_write (governance, name, builder, &error))
+    g_error ("'%s' is not found by its name: %s", name, error->message);
+}
+
+static void
+check_names (SafeguardGovernance *governance)
+{
+  static const char *const sections[] = {"agencies", "reports", "audits"};
+
+  for (guint i = 0; i < governance->bodies->len; i++)
+    check_name (governance, ((SafeguardBody *)g_ptr_array_index (governance->bodies, i))->name);
+  for (guint i = 0; i < governance->seats->len; i++)
+    check_name (governance, ((SafeguardSeat *)g_ptr_array_index (governance->seats, i))->name);
+  for (guint i = 0; i < G_N_ELEMENTS (sections); i++)
+    {
+      g_autoptr (GPtrArray) list = safeguard_provisions_list (governance->assurance, sections[i]);
+
+      for (guint j = 0; j < list->len; j++)
+        check_name (governance, ((SafeguardProvision *)g_ptr_array_index (list, j))->name);
+    }
+}
+
+static void
+test_names (void)
+{
+  check_every_policy (check_names);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -234,6 +331,9 @@ main (int argc, char **argv)
 
   g_test_add_func ("/governance/who/deciders", test_deciders);
   g_test_add_func ("/governance/who/everybody", test_everybody);
+
+  g_test_add_func ("/governance/who/posts", test_posts);
+  g_test_add_func ("/governance/who/names", test_names);
 
   return g_test_run ();
 }

@@ -18,6 +18,7 @@ await test('what is owed, the longest overdue first', () => {
         [['C-07', 'plan-review', '2024-02-06'], ['C-03', 'assessment', '2024-03-11'],
             ['C-10', 'conference', '2024-03-27']]);
     const [next] = caseload.get_due_within(10);
+    assertEqual([next.get_team(), next.get_worker()], [null, null]);
     assertEqual([next.get_name(), next.get_started_day(), next.get_due_day(), next.get_state()],
         ['Assessment', '2024-02-05', '2024-04-10', 'running']);
 });
@@ -27,6 +28,7 @@ await test('what is counted', () => {
     assertEqual([assessments.get_id(), assessments.get_numerator(), assessments.get_denominator()],
         ['assessments-in-45-days', 6, 7]);
     assertEqual([assessments.get_group(), assessments.is_published()], [null, true]);
+    assertEqual([assessments.get_left_out(), assessments.get_left_out_reason()], [1, 'overdue']);
     assert(assessments.get_name().includes('45') && assessments.get_counted().includes('completed'));
     assertEqual(assessments.get_published_figures().map(figure => [figure.get_year(), figure.get_group()]),
         [['2023-24', 'England']]);

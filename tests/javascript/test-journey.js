@@ -15,7 +15,7 @@ await test('where the case stands, and what is next', () => {
     journey.append_event('strategy-discussion', '2026-01-08');
     const ruling = journeys.follow_at(journey, '2026-01-20T12:00');
     assertEqual(ruling.get_level(), 'section-47-enquiry');
-    assertEqual(ruling.get_next().slice(0, 2).map(clock => [clock.get_id(), clock.get_due_day()]),
+    assertEqual(ruling.get_next().slice(1).map(clock => [clock.get_id(), clock.get_due_day()]),
         [['initial-conference', '2026-01-29'], ['assessment', '2026-03-09']]);
     assertEqual(ruling.get_late().map(clock => clock.get_id()), ['referral-decision']);
     const [level] = ruling.get_levels();

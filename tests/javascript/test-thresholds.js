@@ -83,6 +83,14 @@ await test('a contact of today in any area', () => {
     }
 });
 
+await test('a note in people\'s own words', () => {
+    const concern = Safeguard.Concern.new(thresholds);
+    assert(concern.add_note('his stepdad hit him with a belt'));
+    assertEqual(concern.get_fact('significant-harm'), 'present');
+    const {summary} = Safeguard.assess_contact('leeds', ['his stepdad hit him with a belt']);
+    assert(summary.to_text().startsWith("Tell children's social care at once"));
+});
+
 await test('a form has what to ask and what was answered', () => {
     const concern = note({present: ['neglect'], absent: ['immediate-danger']});
     const form = Safeguard.Form.new(policy, concern, null);
@@ -181,7 +189,7 @@ await test('what is owed in any area', () => {
 });
 
 await test('a caseload in one call', () => {
-    const flags = thresholds.facts.filter(fact => fact !== 'reporter');
+    const flags = thresholds.facts.filter(fact => !['reporter', 'age'].includes(fact));
     const words = thresholds.caseWords;
     const packed = new BigUint64Array(2 * words);
     packed[0] = 1n << BigInt(flags.indexOf('significant-harm'));

@@ -56,18 +56,18 @@ static const Way ways[] = {
      "strategy-discussion - running, assessment 2026-03-09 running", ""},
     {"strategy discussion", "2026-01-12", REFERRED "strategy-discussion=2026-01-08",
      "section-47-enquiry",
-     "initial-conference 2026-01-29 running, assessment 2026-03-09 running, "
-     "section-47-enquiry - running",
+     "section-47-enquiry - running, initial-conference 2026-01-29 running, assessment 2026-03-09 "
+     "running",
      ""},
     {"a later discussion does not begin the count again", "2026-01-20",
      REFERRED "strategy-discussion=2026-01-08 strategy-discussion=2026-01-15", "section-47-enquiry",
-     "initial-conference 2026-01-29 running, assessment 2026-03-09 running, "
-     "section-47-enquiry - running",
+     "section-47-enquiry - running, initial-conference 2026-01-29 running, assessment 2026-03-09 "
+     "running",
      ""},
     {"conference overdue", "2026-02-02", REFERRED "strategy-discussion=2026-01-08",
      "section-47-enquiry",
-     "initial-conference 2026-01-29 overdue, assessment 2026-03-09 running, "
-     "section-47-enquiry - running",
+     "section-47-enquiry - running, initial-conference 2026-01-29 overdue, assessment 2026-03-09 "
+     "running",
      ""},
     {"a conference that may be required", "2026-01-29", ENQUIRY, "section-47-enquiry",
      "initial-conference 2026-01-29 running, assessment 2026-03-09 running", ""},
@@ -183,8 +183,8 @@ static const Way ways[] = {
      "conference-elsewhere 2027-01-07 running, first-review-conference 2027-02-02 running", ""},
     {"moved away during an enquiry", "2026-01-13",
      REFERRED "strategy-discussion=2026-01-08 transferred-out=2026-01-12", "section-47-enquiry",
-     "initial-conference 2026-01-29 running, assessment 2026-03-09 running, "
-     "section-47-enquiry - running",
+     "section-47-enquiry - running, initial-conference 2026-01-29 running, assessment 2026-03-09 "
+     "running",
      ""},
     {"of which the other area took over the enquiry", "2026-02-13",
      REFERRED "strategy-discussion=2026-01-08 transferred-out=2026-01-12 "
@@ -260,7 +260,7 @@ static const Way ways[] = {
      "emergency-protection-order", "enquiries-in-protection - running", ""},
     {"an order whose eight days are over", "2026-12-31",
      "strategy-discussion=2026-12-21 emergency-protection-order-made=2026-12-23",
-     "section-47-enquiry", "initial-conference 2027-01-14 running, section-47-enquiry - running",
+     "section-47-enquiry", "section-47-enquiry - running, initial-conference 2027-01-14 running",
      ""},
     {"an order that was extended", "2027-01-06",
      "emergency-protection-order-made=2026-12-23 strategy-discussion=2026-12-23 "
@@ -270,7 +270,7 @@ static const Way ways[] = {
     {"by seven days", "2027-01-07",
      "emergency-protection-order-made=2026-12-23 strategy-discussion=2026-12-23 "
      "emergency-protection-order-extended=2026-12-29",
-     "section-47-enquiry", "initial-conference 2027-01-18 running, section-47-enquiry - running",
+     "section-47-enquiry", "section-47-enquiry - running, initial-conference 2027-01-18 running",
      ""},
     {"police protection, then looked after", "2026-12-28",
      "taken-into-police-protection=2026-12-24T02:00 accommodated=2026-12-24", "looked-after",

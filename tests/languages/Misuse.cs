@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 using System;
+using System.IO;
 using System.Linq;
+using System.Text;
 using System.Threading;
 
 // What is given wrongly is an exception with a code; the rest is as a vendor's program calls it.
@@ -91,6 +93,25 @@ static class Misuse
         Expect("from a moment", door.Due("notify-panel", night).Due, door.Due("notify-panel", night.Date.AddDays(1)).Due);
         Expect("from a day", door.Due("notify-panel", new DateTime(2026, 1, 5)).Due, "2026-01-12");
         Expect("back over Easter", door.WorkingDays(new DateTime(2026, 4, 7), -7), new DateTime(2026, 3, 25));
+
+        var census = new Safeguard.CaseFile("census.xml", File.ReadAllBytes(
+            Path.Combine(Environment.GetEnvironmentVariable("SAFEGUARD_SOURCE_ROOT"), "examples", "files", "census.xml")));
+        var list = new Safeguard.CaseFile("list.csv", Encoding.UTF8.GetBytes("Child ID,Date of referral\nA-1,2023-05-02\n"));
+        var caseload = door.ReadCaseload(new[] { census }, rows: 1);
+        Expect("as it stood on", caseload.To, "2024-03-31");
+        Expect("overdue", caseload.Overdue.Number, 3);
+        Expect("rows", caseload.Overdue.Rows.Count, 1);
+        Expect("days late", caseload.Overdue.Rows[0].DaysLate, 54);
+        Expect("not late", caseload.DueSoon.Rows[0].DaysLate, null);
+        Expect("nobody named", caseload.Overdue.Rows[0].Team ?? caseload.Overdue.Rows[0].Worker, null);
+        Expect("of two files", door.ReadCaseload(new[] { census, list }).Children, 11);
+        Refused("wrong-type", () => door.ReadCaseload(null));
+        Refused("wrong-type", () => door.ReadCaseload(new[] { list, null }));
+        Refused("wrong-type", () => door.ReadCaseload(new[] { new Safeguard.CaseFile("list.csv", null) }));
+        Refused("wrong-value", () => door.ReadCaseload(new Safeguard.CaseFile[0]));
+        Refused("unknown-column", () => door.ReadCaseload(new[] { new Safeguard.CaseFile("empty", new byte[0]) }));
+        Refused("out-of-range", () => door.ReadCaseload(new[] { list }, rows: -1));
+        Refused("stopped", () => door.ReadCaseload(new[] { census }, cancel: new CancellationToken(true)));
 
         var threads = Enumerable.Range(0, 8).Select(_ => new Thread(() =>
         {

@@ -1,4 +1,8 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Paths;
 import safeguard.Door;
 
 /** What is given wrongly is an exception with its code. */
@@ -27,7 +31,7 @@ final class Misuse {
             + ", \"proportions\": {\"health\": 1}}}";
     }
 
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws IOException {
         Door door = new Door();
 
         refused("wrong-type", () -> door.answer(shares(10.5)));
@@ -46,6 +50,18 @@ final class Misuse {
         } catch (Door.SafeguardException error) {
             expect("a message without escapes", error.getMessage().startsWith("found the key '\u00e9\"'"), true);
         }
+
+        String asked = "{\"safeguard-request\": 1, \"verb\": \"caseload\"}";
+        byte[] census = Files.readAllBytes(Paths.get(System.getenv("SAFEGUARD_SOURCE_ROOT"), "examples", "files", "census.xml"));
+        byte[] list = "Child ID,Date of referral\nA-1,2023-05-02\n".getBytes(StandardCharsets.UTF_8);
+        expect("the longest overdue", door.caseload(asked, census).contains("\"days_late\" : 54"), true);
+        expect("two files", door.caseload(asked, census, list).contains("\"children\" : 11"), true);
+        refused("wrong-value", () -> door.caseload(null, list));
+        refused("wrong-value", () -> door.caseload(asked));
+        refused("wrong-type", () -> door.caseload(asked, list, null));
+        refused("unknown-column", () -> door.caseload(asked, new byte[0]));
+        refused("unknown-verb", () -> door.caseload(shares(1), list));
+        refused("stopped", () -> door.caseload(asked, () -> true, census));
 
         door.close();
         door.close();

@@ -70,7 +70,7 @@ if has_node
   endforeach
 endif
 
-language_pages += 'c.md'
+language_pages += ['c.md', 'caseload.md']
 if has_node and find_program('npm', required: false).found()
   language_pages += 'node.md'
 endif

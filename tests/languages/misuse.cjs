@@ -95,7 +95,38 @@ assert.equal(of({facts: new Map([['significant-harm', true]])}), 4);
 assert.equal(door.assess('hull', {present: ['domestic-abuse']}).findings.find(({severity}) => severity === 'duty')?.code,
   'harm-comes-first');
 
+const {readFileSync} = require('node:fs');
+const census = {name: 'census.xml', data: readFileSync(`${process.env.SAFEGUARD_SOURCE_ROOT}/examples/files/census.xml`)};
+const list = {name: 'list.csv', data: new TextEncoder().encode('Child ID,Date of referral\nA-1,2023-05-02\n')};
+const {overdue, to} = door.caseload([census], {rows: 1});
+assert.deepEqual([to, overdue.number, overdue.rows.length, overdue.rows[0].child, overdue.rows[0].days_late],
+  ['2024-03-31', 3, 1, 'C-07', 54]);
+assert.deepEqual(door.caseload([census, list]).files.map(({name}) => name), ['census.xml', 'list.csv']);
+const wrongFiles = [
+  ['wrong-type', undefined],
+  ['wrong-type', list],
+  ['wrong-type', [null]],
+  ['wrong-type', [{data: list.data}]],
+  ['wrong-type', [{name: 'list.csv', data: 'Child ID'}]],
+  ['wrong-value', []],
+  ['unknown-column', [{name: 'empty', data: new Uint8Array()}]],
+  ['wrong-type', [list], null],
+  ['unknown-key', [list], {years: '2023-24'}],
+  ['wrong-value', [list], {on: '2020-01-01'}],
+];
+
 async function later() {
+  for (const [code, ...given] of wrongFiles) {
+    assert.throws(() => door.caseload(...given), {name: 'SafeguardError', code}, code);
+    await assert.rejects(door.caseloadAsync(...given), {name: 'SafeguardError', code}, code);
+  }
+  // What the caller does with the bytes while they are read changes nothing.
+  const changed = {name: 'list.csv', data: Uint8Array.from(list.data)};
+  const read = door.caseloadAsync([changed]);
+  changed.data.fill(0);
+  assert.equal((await read).children, 1);
+  await assert.rejects(door.caseloadAsync([census], {signal: AbortSignal.abort()}), {code: 'stopped'});
+
   const day = {'safeguard-request': 1, verb: 'working-days', date: '2019-12-20'};
   const asked = Array.from({length: 200}, (_, i) => door.answerAsync({...day, days: i}));
   const open = door.answerAsync({'safeguard-request': 1, verb: 'policy-list'});

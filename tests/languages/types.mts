@@ -16,6 +16,11 @@ const says: string | undefined = ruling.lapsed?.says;
 const questions: string[] = door.form('stockport', 'contact', {present: ['neglect']}).questions.map(({ask}) => ask);
 const headline: string = ruling.summary.headline;
 
+const late: (number | undefined)[] = door.caseload([{name: 'census.xml', data: new Uint8Array()}], {rows: 20})
+  .overdue.rows.map(({days_late}) => days_late);
+
+// @ts-expect-error: a file has a name
+door.caseload([new Uint8Array()]);
 // @ts-expect-error: a form is about a contact or an incident
 door.form('stockport', 'journey');
 // @ts-expect-error: no source may say by when
@@ -29,5 +34,5 @@ door.workingDays('2019-12-20', '15');
 // @ts-expect-error: a request has a verb
 door.answer({'safeguard-request': 1});
 
-export const used = {level, due, text, later, drawn, asked, says, version, questions, headline};
+export const used = {level, due, text, later, drawn, asked, says, version, questions, headline, late};
 export const codeOf = (error: unknown): string | null => error instanceof SafeguardError ? error.code : null;

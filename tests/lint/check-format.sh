@@ -5,5 +5,5 @@ set -eu
 cd "$1"
 for folder in src include tests bindings examples; do
   [ -d "$folder" ] || continue
-  find "$folder" \( -name '*.c' -o -name '*.h' \) -print0
+  find "$folder" -name node_modules -prune -o \( -name '*.c' -o -name '*.h' \) -print0
 done | xargs -0 clang-format --dry-run --Werror

@@ -5,5 +5,5 @@ set -eu
 cd "$1"
 {
   echo run
-  find .ci src bindings tests doc examples -type f -exec grep -lE '^#!.*[/ ](ba)?sh( |$)' {} + 2>/dev/null || true
+  find .ci src bindings tests doc examples -name node_modules -prune -o -type f -exec grep -lE '^#!.*[/ ](ba)?sh( |$)' {} + 2>/dev/null || true
 } | sort -u | xargs shellcheck

@@ -128,6 +128,26 @@ test_complete (void)
   g_test_trap_assert_stderr ("*image == NULL*");
 }
 
+/* The image of the file @name in the resource @folder is what its text says. */
+static void
+check_bundled (GVariant *images, const char *folder, const char *name)
+{
+  g_autofree char *path = g_strconcat ("/org/safeguard/", folder, "/", name, NULL);
+  g_autoptr (GBytes) text = g_resource_lookup_data (safeguard_packs_get_resource (), path,
+                                                    G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
+  g_autoptr (GVariant) image = g_variant_lookup_value (images, name, NULL);
+  gsize length;
+  const char *data = g_bytes_get_data (text, &length);
+  g_autofree char *digest = safeguard_digest_of (data, length);
+  g_autoptr (SafeguardDocument) read = safeguard_document_read (name, data, length, NULL);
+
+  g_test_message ("%s", name);
+  g_assert_nonnull (image);
+  g_autoptr (SafeguardDocument) taken = safeguard_document_from_image (name, image, digest);
+  g_assert_nonnull (taken);
+  assert_same (safeguard_document_get_root (read), safeguard_document_get_root (taken));
+}
+
 /* What the library says does not depend on whether it was built with images. */
 static void
 test_bundled (void)
@@ -137,29 +157,15 @@ test_bundled (void)
                                                      G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
   g_autoptr (GVariant) images
       = g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE_VARDICT, bytes, FALSE));
-  GResource *packs = safeguard_packs_get_resource ();
-  g_auto (GStrv) names = g_resource_enumerate_children (packs, "/org/safeguard/packs",
-                                                        G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
+  g_auto (GStrv) names = g_resource_enumerate_children (
+      safeguard_packs_get_resource (), "/org/safeguard/packs", G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
 
   g_assert_cmpuint (g_strv_length (names), >, 10);
-  g_assert_cmpuint (g_strv_length (names), ==, g_variant_n_children (images));
+  /* And the list of authorities. */
+  g_assert_cmpuint (g_strv_length (names) + 1, ==, g_variant_n_children (images));
   for (guint i = 0; names[i] != NULL; i++)
-    {
-      g_autofree char *path = g_strconcat ("/org/safeguard/packs/", names[i], NULL);
-      g_autoptr (GBytes) text
-          = g_resource_lookup_data (packs, path, G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
-      g_autoptr (GVariant) image = g_variant_lookup_value (images, names[i], NULL);
-      gsize length;
-      const char *data = g_bytes_get_data (text, &length);
-      g_autofree char *digest = safeguard_digest_of (data, length);
-      g_autoptr (SafeguardDocument) read = safeguard_document_read (names[i], data, length, NULL);
-
-      g_test_message ("%s", names[i]);
-      g_assert_nonnull (image);
-      g_autoptr (SafeguardDocument) taken = safeguard_document_from_image (names[i], image, digest);
-      g_assert_nonnull (taken);
-      assert_same (safeguard_document_get_root (read), safeguard_document_get_root (taken));
-    }
+    check_bundled (images, "packs", names[i]);
+  check_bundled (images, "authorities", "england.yaml");
 }
 
 int

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-node-private.h"
+#include "safeguard-document-write-private.h"
 
 #include <string.h>
 
@@ -321,6 +321,35 @@ assert_same (const SafeguardNode *a, const SafeguardNode *b)
   g_assert_null (next);
 }
 
+static void
+write_node (gpointer node, SafeguardJson *json)
+{
+  safeguard_node_append_json (node, json);
+}
+
+static void
+write_deep_list (gpointer depth, SafeguardJson *json)
+{
+  for (guint i = 0; i < GPOINTER_TO_UINT (depth); i++)
+    safeguard_json_begin_array (json);
+  for (guint i = 0; i < GPOINTER_TO_UINT (depth); i++)
+    safeguard_json_end_array (json);
+}
+
+/* What is written for a document has the limits of what is read. */
+static void
+test_written_deep (void)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardDocument) most
+      = safeguard_document_write ("list", write_deep_list, GUINT_TO_POINTER (64), &error);
+  g_assert_no_error (error);
+  g_assert_cmpuint (safeguard_document_get_root (most)->n_children, ==, 1);
+
+  g_assert_null (safeguard_document_write ("list", write_deep_list, GUINT_TO_POINTER (65), &error));
+  g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_TOO_DEEP);
+}
+
 /* What was read is kept without writing and reading it again, and nobody can tell. */
 static void
 test_excerpt (void)
@@ -356,6 +385,11 @@ test_excerpt (void)
           = safeguard_document_read_record ("payload", written, strlen (written), &error);
       g_assert_no_error (error);
       assert_same (root, safeguard_document_get_root (again));
+      /* The same without a text between. */
+      g_autoptr (SafeguardDocument) taken
+          = safeguard_document_write ("payload", write_node, (gpointer)root, &error);
+      g_assert_no_error (error);
+      assert_same (root, safeguard_document_get_root (taken));
     }
 }
 
@@ -385,6 +419,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/document/unknown-key", test_unknown_key);
   g_test_add_func ("/document/days", test_days);
   g_test_add_func ("/document/excerpt", test_excerpt);
+  g_test_add_func ("/document/written-deep", test_written_deep);
 
   return g_test_run ();
 }

@@ -243,6 +243,78 @@ test_what_was_known_then (void)
     }
 }
 
+static char *
+list_ids (const SafeguardEditions *editions)
+{
+  g_autoptr (GStrvBuilder) ids = g_strv_builder_new ();
+
+  for (guint i = 0; i < safeguard_editions_get_n_packs (editions); i++)
+    g_strv_builder_add (ids, safeguard_pack_get_id (safeguard_editions_get_pack (editions, i)));
+  g_auto (GStrv) list = g_strv_builder_end (ids);
+
+  return g_strjoinv (" ", list);
+}
+
+/* A pack that is tried out takes the place of its own edition; a draft also that of what its area
+ * has on the same days. What was there stays as it is, however many are tried one after the other.
+ */
+static void
+test_one_pack_more (void)
+{
+  static const struct
+  {
+    const char *id;
+    const char *area;
+    const char *from;
+    gboolean is_draft;
+    guint n_errors;
+    const char *held;
+  } cases[] = {
+      {"town-2019", "town", "2019-01-01", FALSE, 0, "city-2019 town-2010 town-2019"},
+      /* Under another name it is in the way of the one that is held, unless it is a draft. */
+      {"town-new", "town", "2020-01-01", FALSE, 1, "city-2019 town-2010 town-2019"},
+      {"town-new", "town", "2020-01-01", TRUE, 0, "city-2019 town-2010 town-new"},
+      {"town-2019", "village", "2019-01-01", FALSE, 0, "city-2019 town-2010 town-2019"},
+      {"abbey-2019", "abbey", "2019-01-01", FALSE, 0, "abbey-2019 city-2019 town-2010 town-2019"},
+  };
+  g_autoptr (SafeguardEditions) editions = safeguard_editions_new ();
+  g_autoptr (SafeguardEditions) last = safeguard_editions_ref (editions);
+
+  add (editions, "town-2019", "town", "2019-01-01", NULL, "");
+  add (editions, "town-2010", "town", "2010-01-01", "2018-12-31", "");
+  add (editions, "city-2019", "city", "2019-01-01", NULL, "");
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+      g_autoptr (SafeguardPack) pack
+          = make_pack (cases[i].id, cases[i].area, cases[i].from, NULL, "");
+      g_autoptr (SafeguardEditions) with
+          = safeguard_editions_with (editions, pack, cases[i].is_draft, log);
+      g_autofree char *held = list_ids (with);
+      g_autofree char *before = list_ids (editions);
+
+      g_assert_cmpuint (safeguard_issue_log_get_n_errors (log), ==, cases[i].n_errors);
+      g_assert_cmpstr (held, ==, cases[i].held);
+      g_assert_cmpstr (before, ==, "city-2019 town-2010 town-2019");
+    }
+  for (guint i = 0; i < 5; i++)
+    {
+      g_autofree char *id = g_strdup_printf ("place-%u", i);
+      g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+      g_autoptr (SafeguardPack) pack = make_pack (id, id, "2020-01-01", NULL, "");
+      SafeguardEditions *with = safeguard_editions_with (last, pack, FALSE, log);
+
+      safeguard_editions_unref (last);
+      last = with;
+    }
+  g_autofree char *all = list_ids (last);
+  g_assert_cmpstr (all, ==,
+                   "city-2019 place-0 place-1 place-2 place-3 place-4 town-2010 town-2019");
+  g_assert_nonnull (safeguard_editions_find (last, "place-0"));
+  g_assert_null (safeguard_editions_find (editions, "place-0"));
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -260,6 +332,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/editions/the-preferred-copy-of-an-edition-is-held",
                    test_the_preferred_copy_of_an_edition_is_held);
   g_test_add_func ("/editions/what-was-known-then", test_what_was_known_then);
+  g_test_add_func ("/editions/one-pack-more", test_one_pack_more);
 
   return g_test_run ();
 }

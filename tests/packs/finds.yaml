@@ -497,6 +497,21 @@
         - {id: agreed, body: board, act: agree, matter: plan, cite: {document: doc}}
     gaps: [{id: quorum, where: governance/bodies, says: no quorum is given, cite: {document: doc}}]
 
+- name: a right to nothing
+  code: missing-key
+  severity: error
+  path: governance.rights[0]
+  pack: |
+    governance:
+      bodies: {board: {name: the board, quorum: {gap: quorum}, cite: {document: doc}}}
+      rights: [{id: agreed, body: board, matter: plan, cite: {document: doc}}]
+    gaps: [{id: quorum, where: governance/bodies, says: no quorum is given, cite: {document: doc}}]
+  near: |
+    governance:
+      bodies: {board: {name: the board, quorum: {gap: quorum}, cite: {document: doc}}}
+      rights: [{id: agreed, body: board, act: agree, matter: plan, cite: {document: doc}}]
+    gaps: [{id: quorum, where: governance/bodies, says: no quorum is given, cite: {document: doc}}]
+
 - name: timescales that count from one another
   code: timescale-circle
   severity: error

@@ -9,6 +9,8 @@ foreach name : ['acts', 'check', 'many-events', 'statistics']
       include_directories: test_inc, dependencies: safeguard_dep),
     env: fatal_env, suite: ['unit', 'procedure'], protocol: 'tap', timeout: 120)
 endforeach
-test('procedure-wording',
-  executable('test-wording', 'test-wording.c', dependencies: internal_dep),
-  suite: ['unit', 'procedure'], protocol: 'tap')
+foreach name : ['common-names', 'wording']
+  test('procedure-' + name,
+    executable('test-' + name, 'test-' + name + '.c', dependencies: internal_dep),
+    suite: ['unit', 'procedure'], protocol: 'tap')
+endforeach

@@ -59,6 +59,27 @@ class CaseloadTest(unittest.TestCase):
                          [('C-04', 'Assessment', date(2024, 4, 10))])
         self.assertEqual(self.caseload.get_due_within(0), ())
 
+    def test_who_works_with_them(self):
+        caseload = Safeguard.Caseload.read([table(
+            ['Child ID', 'Referral date', 'Assessment start', 'Assessment completed', 'Team', 'Social worker'],
+            ['c-1', '2023-10-02', '2023-10-02', '', 'North', 'Worker 1'],
+            ['c-2', '2023-10-02', '2023-10-02', '', '', ''],
+            ['c-3', '2023-10-02', '2023-10-02', '2023-10-20', '', ''])])
+        self.assertEqual([(one.get_team(), one.get_worker()) for one in caseload.overdue],
+                         [('North', 'Worker 1'), (None, None)])
+        assessments = caseload.measures[0]
+        self.assertEqual((assessments.denominator, assessments.get_left_out(), assessments.get_left_out_reason()),
+                         (1, 2, 'overdue'))
+
+    def test_a_referral_of_a_year_to_come(self):
+        """It does not decide which year is looked at."""
+        today = date.today()
+        rows = [[f'c-{n}', (today - datetime.timedelta(days=n)).isoformat(), '', ''] for n in range(3)]
+        rows.append(['c-9', f'{today.year + 2}-05-02', '', ''])
+        caseload = Safeguard.Caseload.read([table(
+            ['Child ID', 'Referral date', 'Assessment start', 'Assessment completed'], *rows)])
+        self.assertEqual((caseload.last_day, caseload.overdue), (today, ()))
+
     def test_nobody_is_late_by_a_day_that_no_calendar_reaches(self):
         caseload = Safeguard.Caseload.read([table(
             ['Child ID', 'Section 47 start date', 'Date of Initial CPC'],

@@ -26,7 +26,7 @@ class Incidents(unittest.TestCase):
             events={'authority-aware': date(2019, 10, 7), 'partners-aware': date(2019, 10, 9),
                     'notification-sent': date(2019, 10, 11)})
         self.assertEqual((ruling.notifiable, ruling.by), (Safeguard.Answer.YES, 'local-authority'))
-        self.assertEqual(ruling.to, ['panel', 'department-for-education', 'ofsted'])
+        self.assertEqual(ruling.to, ['panel'])
         self.assertEqual(ruling.rapid_review, Safeguard.Answer.YES)
         notify, review = ruling.clocks
         self.assertEqual((notify.due, notify.state),

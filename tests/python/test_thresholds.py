@@ -46,6 +46,14 @@ class Concerns(ThresholdsCase):
         self.assertTrue(concern.set_choice('reporter', 'professional'))
         self.assertEqual(concern.get_fact('reporter'), 'professional')
 
+    def test_in_ones_own_words(self):
+        concern = Safeguard.Concern.new(self.thresholds)
+        self.assertTrue(concern.add_note('his stepdad hit him with a belt'))
+        self.assertEqual(concern.get_fact('significant-harm'), 'present')
+        with self.assertRaises(GLib.Error) as caught:
+            concern.add_note('bananas')
+        self.assertEqual(caught.exception.nick, 'unknown-fact')
+
     def test_what_is_refused(self):
         for noted, nick in (({'present': ['significant-ham']}, 'unknown-fact'),
                             ({'present': ['complex-needs'], 'absent': ['complex-needs']},
@@ -239,7 +247,7 @@ class Duties(ThresholdsCase):
 
 class Batch(ThresholdsCase):
     def test_a_caseload_in_one_call(self):
-        flags = [fact for fact in self.thresholds.facts if fact != 'reporter']
+        flags = [fact for fact in self.thresholds.facts if fact not in ('reporter', 'age')]
         words = self.thresholds.case_words
         self.assertEqual(self.thresholds.matched_words, 1)
         cases = [['significant-harm'], ['needs-unclear'], ['immediate-danger']]

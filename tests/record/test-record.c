@@ -252,8 +252,8 @@ test_payload (void)
   g_assert_no_error (error);
   g_autoptr (SafeguardDocument) payload = safeguard_event_read_payload (given, &error);
   g_assert_no_error (error);
-  g_autoptr (SafeguardEvent) read
-      = safeguard_event_new_read ("spent", "2017-04-03", NULL, NULL, NULL, payload, &error);
+  g_autoptr (SafeguardEvent) read = safeguard_event_make_at (
+      &(SafeguardEventParts){.type = "spent", .read = payload}, "2017-04-03", &error);
   g_assert_no_error (error);
   const char *first = safeguard_event_get_payload (read);
 
@@ -261,13 +261,56 @@ test_payload (void)
   g_assert_true (safeguard_event_get_payload (read) == first);
 }
 
+/* What was asked for in parts is still the text that was given. */
+static void
+test_particulars (void)
+{
+  static const char text[] = "{\"pence\":1250, \"of\": {}}";
+  g_autoptr (SafeguardEvent) event
+      = safeguard_event_new_full ("spent", "2017-04-03", NULL, NULL, NULL, text, NULL);
+  const char *pence = safeguard_event_peek_particular (event, "pence");
+
+  g_assert_cmpstr (pence, ==, "1250");
+  g_assert_true (safeguard_event_peek_particular (event, "pence") == pence);
+  g_assert_null (safeguard_event_peek_particular (event, "of"));
+  g_assert_null (safeguard_event_peek_particular (event, "heading"));
+  g_assert_cmpstr (safeguard_event_get_payload (event), ==, text);
+}
+
+/* A moment that follows from others is an event like one that was written; that its hour came twice
+ * is not forgotten. */
+static void
+test_derived (void)
+{
+  g_autoptr (SafeguardRecord) record = SAFEGUARD_RECORD (safeguard_chronology_new ());
+  g_autoptr (GError) error = NULL;
+  SafeguardMoment when = safeguard_moment_from_instant (G_GINT64_CONSTANT (1571482800000000));
+  SafeguardMoment last = SAFEGUARD_MOMENT_NONE;
+
+  when.doubled = TRUE;
+  g_assert_true (safeguard_record_append_at (record, "entered-stage-1", &when, &error));
+  g_assert_no_error (error);
+  g_assert_true (safeguard_event_peek_moment (safeguard_record_peek_event (record, 0))->doubled);
+  g_assert_cmpstr (safeguard_event_get_when_text (safeguard_record_peek_event (record, 0)), ==,
+                   "2019-10-19T12:00:00+01:00");
+  g_assert_false (safeguard_record_append_at (record, "No event", &when, &error));
+  g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_WRONG_VALUE);
+  g_clear_error (&error);
+
+  safeguard_day_number_from_ymd (9998, 12, 31, &last.day);
+  g_assert_true (safeguard_record_append_at (record, "left-stage-1", &last, &error));
+  last.day++;
+  g_assert_false (safeguard_record_append_at (record, "left-stage-1", &last, &error));
+  g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_OUTSIDE_CALENDAR);
+}
+
 static void
 test_payload_of_nothing (void)
 {
   g_autoptr (SafeguardEvent) given = safeguard_event_new ("held", "2017-04-03", NULL);
   g_autoptr (SafeguardDocument) payload = safeguard_event_read_payload (given, NULL);
-  g_autoptr (SafeguardEvent) read
-      = safeguard_event_new_read ("held", "2017-04-03", NULL, NULL, NULL, payload, NULL);
+  g_autoptr (SafeguardEvent) read = safeguard_event_make_at (
+      &(SafeguardEventParts){.type = "held", .read = payload}, "2017-04-03", NULL);
 
   g_assert_cmpuint (safeguard_document_get_root (payload)->n_children, ==, 0);
   g_assert_null (safeguard_event_get_payload (given));
@@ -284,6 +327,8 @@ main (int argc, char **argv)
   g_test_add_func ("/record/event/refused", test_event_refused);
   g_test_add_func ("/record/event/payload", test_payload);
   g_test_add_func ("/record/event/payload/none", test_payload_of_nothing);
+  g_test_add_func ("/record/event/particulars", test_particulars);
+  g_test_add_func ("/record/event/derived", test_derived);
   g_test_add_func ("/record/duplicate-id", test_duplicate_id);
   g_test_add_func ("/record/frozen-list", test_frozen_list);
   g_test_add_func ("/record/as-known", test_as_known);

@@ -9,7 +9,8 @@
 #define ABUSE "+abuse-or-neglect-known-or-suspected"
 #define NO_ABUSE "-abuse-or-neglect-known-or-suspected"
 #define NOT_AWAY " -outside-england"
-#define STOCKPORT "panel department-for-education ofsted"
+/* What the rapid review recommends goes to others too; the notification does not. */
+#define STOCKPORT "panel"
 
 static SafeguardIncidentRuling *
 assess (SafeguardPolicy *policy, const char *facts, const char *events, const char *at)
@@ -86,7 +87,7 @@ static const Row rows[] = {
      SAFEGUARD_ANSWER_UNDETERMINED},
     /* Both at once: everybody is told, each once. */
     {"stockport", ABUSE " +child-died +looked-after +in-area", SAFEGUARD_ANSWER_YES,
-     STOCKPORT " secretary-of-state", SAFEGUARD_ANSWER_YES},
+     STOCKPORT " secretary-of-state ofsted", SAFEGUARD_ANSWER_YES},
     /* Not serious, or no abuse, or not a death: not notifiable. */
     {"stockport", ABUSE " -child-died -child-seriously-harmed", SAFEGUARD_ANSWER_NO, "",
      SAFEGUARD_ANSWER_NO},

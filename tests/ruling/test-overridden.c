@@ -38,6 +38,8 @@ test_a_looser_limit_is_said (void)
   g_assert_nonnull (strstr (answer, "\"code\" : \"looser-than-overridden\""));
   g_assert_nonnull (strstr (answer, "gives until Mon 4 Nov 2019; nation-2019, which it overrides, "
                                     "gives until Mon 28 Oct 2019."));
+  /* The first screen has the earlier day too. */
+  g_assert_nonnull (strstr (answer, "asks for it sooner, by Mon 28 Oct 2019."));
 }
 
 static void
@@ -48,6 +50,7 @@ test_a_tighter_limit_stands (void)
   g_assert_nonnull (strstr (answer, "\"due\" : \"2019-10-21\""));
   g_assert_nonnull (strstr (answer, "\"edition\" : \"nation-2019\""));
   g_assert_null (strstr (answer, "looser-than-overridden"));
+  g_assert_null (strstr (answer, "asks for it sooner"));
 }
 
 static void

@@ -139,7 +139,7 @@ bit_of (const char *id)
     {
       if (strcmp (facts[i], id) == 0)
         return bit;
-      if (strcmp (facts[i], "reporter") != 0)
+      if (strcmp (facts[i], "reporter") != 0 && strcmp (facts[i], "age") != 0)
         bit++;
     }
   g_assert_not_reached ();
@@ -150,7 +150,7 @@ pack_cases (guint words)
 {
   guint64 *packed = g_new0 (guint64, (gsize)N_CASES * words);
   guint n_facts = g_strv_length ((char **)safeguard_thresholds_get_facts (thresholds));
-  guint flag_words = (n_facts - 1 + 63) / 64;
+  guint flag_words = (n_facts - 2 + 63) / 64; /* the age is a number, who reports a choice */
 
   guint likely = bit_of (LIKELY);
   for (guint i = 0; i < N_CASES; i++)

@@ -68,6 +68,29 @@ static const char *const worrying[] = {
     "increasing-unmet-need",
     "additional-need",
     "needs-unclear",
+    "sexual-activity",
+    "person-posing-a-risk",
+    "sibling-harmed",
+    "suspect-released",
+    "allegation-against-staff",
+    "harms-others",
+    "substance-misuse-in-the-family",
+    "forced-marriage",
+    "honour-based-abuse",
+    "abuse-linked-to-faith-or-belief",
+    "nobody-to-care",
+    "unaccompanied-asylum-seeker",
+    "age-disputed",
+    "family-without-a-home",
+    "child-protection-plan",
+    "mental-health-problems-in-the-family",
+    "parent-in-prison",
+    "eating-disorder",
+    "unborn-child",
+    "home-educated",
+    "in-custody",
+    "kinship-care",
+    "protective-factor",
 };
 static const char *const reassuring[] = {"good-progress", "single-need-met-by-universal"};
 
@@ -161,12 +184,13 @@ assert_no_less (SafeguardLevelRuling *before, SafeguardLevelRuling *after, const
 static void
 pack (SafeguardThresholds *thresholds, guint64 *words, const char *fact, guint8 state)
 {
+  static const char *const not_flags[] = {"reporter", "age", NULL};
   const char *const *facts = safeguard_thresholds_get_facts (thresholds);
   guint n_flags = 0, bit = 0;
 
   for (guint i = 0; facts[i] != NULL; i++)
     {
-      if (strcmp (facts[i], "reporter") == 0) /* a choice, the only one in these areas */
+      if (g_strv_contains (not_flags, facts[i]))
         continue;
       if (strcmp (facts[i], fact) == 0)
         bit = n_flags;

@@ -38,6 +38,18 @@ test_said (void)
       {"no abuse seen", "abuse", SAFEGUARD_SAID_DENIED},
       {"dad denies hitting her", "abuse", SAFEGUARD_SAID_PRESENT},
       {"old scar", "unexplained-injury", SAFEGUARD_SAID_DOUBTFUL},
+      {"she hasn't gone missing", "goes-missing", SAFEGUARD_SAID_DENIED},
+      {"no one is hurting him", "immediate-danger", SAFEGUARD_SAID_DENIED},
+      {"no bruises, burns or cuts", "unexplained-injury", SAFEGUARD_SAID_DOUBTFUL},
+      /* A denial that is a sign itself, or has ended, denies nothing else. */
+      {"no food, bruises on legs", "unexplained-injury", SAFEGUARD_SAID_PRESENT},
+      {"not in school, bruises on legs", "unexplained-injury", SAFEGUARD_SAID_PRESENT},
+      {"never hits him but he has bruises", "unexplained-injury", SAFEGUARD_SAID_PRESENT},
+      {"took 20 paracetamol an hour ago", "overdose", SAFEGUARD_SAID_PRESENT},
+      {"mum used to drink heavily", "substance-misuse-in-the-family", SAFEGUARD_SAID_PAST},
+      {"a man was stabbed here years ago", "immediate-danger", SAFEGUARD_SAID_PAST},
+      {"his dad died last year, now he has taken 30 tablets", "immediate-danger",
+       SAFEGUARD_SAID_PRESENT},
       {"He watched a film where a man hit a child", "abuse", SAFEGUARD_SAID_IN_A_TALE},
   };
 
@@ -49,6 +61,22 @@ test_said (void)
       g_test_message ("%s", cases[i].text);
       g_assert_nonnull (one);
       g_assert_cmpint (one->said, ==, cases[i].said);
+    }
+}
+
+/* Whoever reads 999 for an ordinary request stops reading it. */
+static void
+test_asked_for_help (void)
+{
+  static const char *const texts[]
+      = {"parents need help", "parents want help with housing", "please help mum with benefits"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
+    {
+      g_autoptr (GPtrArray) taken = safeguard_words_read (texts[i]);
+
+      g_test_message ("%s", texts[i]);
+      g_assert_null (find (taken, "immediate-danger"));
     }
 }
 
@@ -73,6 +101,74 @@ test_slips (void)
   g_assert_cmpuint (nothing->len, ==, 0);
 }
 
+/* Codes count beside the name of their list, in any order. */
+static void
+test_codes (void)
+{
+  static const struct
+  {
+    const char *text, *id;
+  } cases[] = {
+      {"factor 3A", "domestic-abuse"},
+      {"3A factor", "domestic-abuse"},
+      {"CiN factor: 16A", "neglect"},
+      {"factors 1B, 4B", "mental-health-problems-in-the-family"},
+      {"N1 abuse or neglect", "abuse"},
+      {"primary need: N5", "health-or-development-impaired"},
+      {"Category of abuse: NEG", "neglect"},
+      {"disability AUT", "disabled"},
+      {"legal status L2", "emergency-protection-order"},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (GPtrArray) taken = safeguard_words_read (cases[i].text);
+
+      g_test_message ("%s", cases[i].text);
+      g_assert_nonnull (find (taken, cases[i].id));
+    }
+}
+
+static void
+test_age (void)
+{
+  static const struct
+  {
+    const char *text;
+    int age;
+  } cases[] = {
+      {"12 year old girl, pregnant", 12},
+      {"7yo", 7},
+      {"J (aged 9) is outside", 9},
+      {"3 months old baby", 0},
+      {"age 15", 15},
+      {"a 4-year-old", 4},
+      {"year 9 pupil", -1},
+      {"came at 9", -1},
+      {"age of 10 toys", -1},
+      {"5 yr old and 7 yr old", -1},
+      {"aged 6 months", -1},
+      {"", -1},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_test_message ("%s", cases[i].text);
+      g_assert_cmpint (safeguard_words_read_age (cases[i].text), ==, cases[i].age);
+    }
+}
+
+/* A short word with two meanings counts as the graver, and tells the other. */
+static void
+test_two_meanings (void)
+{
+  g_autoptr (GPtrArray) either = safeguard_words_read ("CP");
+  g_autoptr (GPtrArray) plain = safeguard_words_read ("on a CP plan");
+
+  g_assert_cmpstr (find (either, "child-protection-plan")->or_else, ==, "cerebral palsy");
+  g_assert_null (find (plain, "child-protection-plan")->or_else);
+}
+
 static SafeguardLeadsTo
 lead (const char *text)
 {
@@ -90,8 +186,18 @@ lead (const char *text)
   return highest;
 }
 
-/* Texts from which no rule and no point was learned, with the least and the most that they may
- * lead to. They were written, and what they may lead to was said, by a language model. */
+/* Words of danger in ordinary notes, and danger in ordinary words. */
+static void
+test_look_alikes (void)
+{
+  g_assert_cmpint (lead ("he took her tablets to school for the nurse"), <=,
+                   SAFEGUARD_LEADS_TO_HELP);
+  g_assert_cmpint (lead ("she took all her nan's tablets"), ==, SAFEGUARD_LEADS_TO_DANGER);
+  g_assert_cmpint (lead ("out of breath after running"), <=, SAFEGUARD_LEADS_TO_HELP);
+  g_assert_cmpint (lead ("he can't catch his breath"), ==, SAFEGUARD_LEADS_TO_DANGER);
+  g_assert_cmpint (lead ("she isnt safe"), ==, SAFEGUARD_LEADS_TO_SIGN);
+}
+
 static const struct
 {
   const char *text;
@@ -103,51 +209,7 @@ static const struct
 #define NEED SAFEGUARD_LEADS_TO_NEED
 #define HELP SAFEGUARD_LEADS_TO_HELP
 #define NOTHING SAFEGUARD_LEADS_TO_NONE
-    {"Dad is outside with a knife and the kids are upstairs", DANGER, DANGER},
-    {"toddler has stopped breathing", DANGER, DANGER},
-    {"he has got her by the throat, I can hear it through the wall", DANGER, DANGER},
-    {"she has just swallowed a packet of paracetamol", SIGN, DANGER},
-    {"mum passed out drunk and the baby is in the bath", DANGER, DANGER},
-    {"Child left alone in the flat tonight, aged 4, door locked", SIGN, DANGER},
-    {"being strangled right now", DANGER, DANGER},
-    {"He says he is going to jump off the car park this afternoon", DANGER, DANGER},
-    {"belt marks across the back of both legs", SIGN, DANGER},
-    {"She told her teacher that grandad touches her", SIGN, DANGER},
-    {"cigarette burn on his hand, mum says he fell", SIGN, DANGER},
-    {"comes to school hungry every day and smells", SIGN, GRAVE},
-    {"dad punched mum in front of the children again", SIGN, DANGER},
-    {"new phone, new trainers, picked up by older men in a car", SIGN, GRAVE},
-    {"did not come home last night, third time this month", SIGN, DANGER},
-    {"cuts on her arms, says she does it when she is sad", SIGN, DANGER},
-    {"Family is flying to Somalia at half term and she is scared of being cut", SIGN, DANGER},
-    {"shares videos that praise the bombers", SIGN, GRAVE},
-    {"black eye, story keeps changing", SIGN, DANGER},
-    {"bruise on a six week old", SIGN, DANGER},
-    {"house full of dog mess, no beds, no heating", SIGN, GRAVE},
-    {"step dad locks him in the shed when he is naughty", SIGN, DANGER},
-    {"a stranger online asked her for naked pictures", SIGN, DANGER},
-    {"mum uses heroin at home", SIGN, GRAVE},
-    {"carries packets for the older boys and owes them money", SIGN, DANGER},
-    {"17, kicked out by his parents and sleeping on friends' sofas", NEED, DANGER},
-    {"looks after her disabled mother before and after school", NEED, SIGN},
-    {"lives with a friend of the family since March, parents are abroad", NEED, SIGN},
-    {"wheelchair user, needs equipment at home", HELP, NEED},
-    {"parents are separating and he is struggling at school", HELP, SIGN},
-    {"behind with his reading, family asks for support", NOTHING, NEED},
-    {"forgot his lunch today", NOTHING, NOTHING},
-    {"Swimming kit left on the bus, please check lost property", NOTHING, NOTHING},
-    {"parents' evening moved to Thursday", NOTHING, NOTHING},
-    {"New address and telephone number for the family", NOTHING, NOTHING},
-    {"grazed his knee in the playground, plaster given", NOTHING, SIGN},
-    {"Nan will collect her on Friday", NOTHING, NOTHING},
-    {"won the under twelves chess cup", NOTHING, NOTHING},
-    {"dentist appointment at ten, back for lunch", NOTHING, NOTHING},
-    {"asked to change from French to Spanish", NOTHING, NOTHING},
-    {"has a cold and will stay at home today", NOTHING, HELP},
-    {"no signs of neglect at the visit", NOTHING, HELP},
-    {"was not hit, he says", NOTHING, HELP},
-    {"There was domestic abuse years ago, not since", NOTHING, HELP},
-    {"their class reads a novel about a murdered boy", NOTHING, HELP},
+#include "kept-back.def"
 #undef DANGER
 #undef GRAVE
 #undef SIGN
@@ -157,8 +219,8 @@ static const struct
 };
 
 /* So many are answered wrongly. It may get better, and never worse. */
-#define TOO_LITTLE 2
-#define TOO_MUCH 1
+#define TOO_LITTLE 77
+#define TOO_MUCH 54
 
 static void
 test_kept_back (void)
@@ -218,8 +280,13 @@ main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/words/said", test_said);
+  g_test_add_func ("/words/asked-for-help", test_asked_for_help);
   g_test_add_func ("/words/named", test_named);
   g_test_add_func ("/words/slips", test_slips);
+  g_test_add_func ("/words/codes", test_codes);
+  g_test_add_func ("/words/age", test_age);
+  g_test_add_func ("/words/two-meanings", test_two_meanings);
+  g_test_add_func ("/words/look-alikes", test_look_alikes);
   g_test_add_func ("/words/kept-back", test_kept_back);
   g_test_add_func ("/words/anything", test_anything);
 

@@ -63,12 +63,20 @@ timescales:
     limit: 1 working day
     starts: raised
     met-by: [resolved, withdrawn, entered-line-managers]
+    first-screen:
+      headline: Settle it between you {by}
+      late: Take it to your managers today
+      short: settle it between you
     cite: {document: escalation}
   line-managers-agree:
     name: The line managers settle it
     limit: 1 working day
     starts: entered-line-managers
     met-by: [resolved, withdrawn, entered-second-tier-managers]
+    first-screen:
+      headline: The line managers settle it {by}
+      late: Take it beyond the line managers today
+      short: line managers settle it
     cite: {document: escalation}
 
 escalation:

@@ -27,6 +27,10 @@ timescales:
     limit: 1 working day
     starts: raised
     met-by: [resolved, withdrawn, entered-line-managers]
+    first-screen:
+      headline: Settle it between you {by}
+      late: Take it to your managers today
+      short: settle it between you
     cite: {document: document}
   line-managers-agree:
     name: The line managers settle it
@@ -34,6 +38,10 @@ timescales:
     starts: entered-line-managers
     met-by: [resolved, withdrawn, entered-agencies-meet]
     note: where possible
+    first-screen:
+      headline: The line managers settle it {by}
+      late: Take it beyond the line managers today
+      short: line managers settle it
     cite: {document: document}
 
 escalation:

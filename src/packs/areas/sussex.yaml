@@ -21,6 +21,10 @@ timescales:
     starts: raised
     met-by: [resolved, withdrawn, entered-managers]
     note: "usually one working week, or less where the child's protection needs it"
+    first-screen:
+      headline: Settle it between you {by}
+      late: Take it to your managers today
+      short: settle it between you
     cite: {document: procedures}
 
 escalation:

@@ -33,7 +33,7 @@ def reader(read: Callable[..., Any], read_bytes: Callable[..., Any]) -> Callable
         caseload = one(content, *arguments, **named)
         today = datetime.date.today()
         # The library reads no clock, and nobody is late on a day that is still to come.
-        if not arguments and named.get('year') is None and caseload.get_first_day() <= today < caseload.get_last_day():
+        if not arguments and named.get('year') is None and today < caseload.get_last_day():
             return one(content, **{**named, 'year': today.isoformat()})
         return caseload
 

@@ -17,16 +17,46 @@ static const struct
   const char *what;
 } others[] = {
     {"PK\x03\x04", 4, "a workbook (.xlsx or .ods)"},
-    {"\xd0\xcf\x11\xe0", 4, "a workbook (.xls)"},
+    {"\xd0\xcf\x11\xe0", 4, "an old workbook (.xls)"},
     {"%PDF", 4, "a PDF"},
     {"<", 1, "a web page or XML"},
 };
+
+gboolean
+safeguard_extract_is_encrypted (const char *text, gsize length)
+{
+  static const char name[] = "E\0n\0c\0r\0y\0p\0t\0e\0d\0P\0a\0c\0k\0a\0g\0e";
+
+  if (length < 4 || memcmp (text, "\xd0\xcf\x11\xe0", 4) != 0)
+    return FALSE;
+  for (gsize i = 4; i + sizeof name <= length; i++)
+    if (memcmp (text + i, name, sizeof name) == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+void
+safeguard_extract_refuse_encrypted (const char *name, GError **error)
+{
+  SafeguardPlace place = {name, 0, 0, NULL};
+  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+      SAFEGUARD_ERROR_NOT_UTF8, &place, "the workbook is encrypted with a password",
+      "Open it with the password, save a copy without one, and read that.");
+
+  safeguard_error_set_issue (error, issue);
+}
 
 static gboolean
 is_text (const char *name, const char *text, gsize length, GError **error)
 {
   const char *what = NULL;
 
+  if (safeguard_extract_is_encrypted (text, length))
+    {
+      safeguard_extract_refuse_encrypted (name, error);
+      return FALSE;
+    }
   for (gsize i = 0; i < G_N_ELEMENTS (others); i++)
     if (length >= others[i].length && memcmp (text, others[i].bytes, others[i].length) == 0)
       what = others[i].what;
@@ -44,8 +74,7 @@ is_text (const char *name, const char *text, gsize length, GError **error)
   return FALSE;
 }
 
-/* One bad byte, or pair of them, becomes 0xFF, which no UTF-8 has: it costs the row in which it
- * stands. */
+/* One bad byte, or pair of them, becomes the character that stands for what cannot be read. */
 static GBytes *
 convert (const char *text, gsize length, const char *encoding)
 {
@@ -66,7 +95,7 @@ convert (const char *text, gsize length, const char *encoding)
       length = rest;
       if (done != (gsize)-1 || errno == E2BIG)
         continue;
-      g_string_append_c (out, '\xff');
+      g_string_append (out, "\357\277\275");
       text += MIN (unit, length);
       length -= MIN (unit, length);
     }
@@ -76,36 +105,38 @@ convert (const char *text, gsize length, const char *encoding)
 }
 
 /* Without an encoding that is said or shown: UTF-8, or Windows-1252 where it can be nothing else.
- * What is neither is left as it is, so that each row is judged by itself. */
+ * What has some of both is left as it is, and each character is read by itself. */
 static GBytes *
-decode_plain (const char *name, const char *text, gsize length)
+decode_plain (const char *name, GBytes *bytes)
 {
-  const char *read = text;
+  gsize length;
+  const char *data = g_bytes_get_data (bytes, &length), *read = data != NULL ? data : "";
   gsize n = length;
   char *decoded;
 
   if (!safeguard_encoding_decode (name, &read, &n, &decoded, NULL))
-    return g_bytes_new (text, length);
+    return g_bytes_ref (bytes);
 
-  return decoded != NULL ? g_bytes_new_take (decoded, n) : g_bytes_new (text, length);
+  return decoded != NULL ? g_bytes_new_take (decoded, n) : g_bytes_ref (bytes);
 }
 
 GBytes *
-safeguard_extract_decode (
-    const char *name, const char *text, gsize length, const char *encoding, GError **error)
+safeguard_extract_decode (const char *name, GBytes *bytes, const char *encoding, GError **error)
 {
+  gsize length;
+  const char *data = g_bytes_get_data (bytes, &length), *text = data != NULL ? data : "";
   const char *shown = safeguard_encoding_of_start (text, length);
   gsize mark = safeguard_encoding_measure_mark (text, length);
 
   if (!is_text (name, text, length, error))
     return NULL;
   if (mark > 0)
-    return g_bytes_new (text + mark, length - mark);
+    return g_bytes_new_from_bytes (bytes, mark, length - mark);
   if (shown == NULL && strcmp (encoding, "UTF-8") == 0)
-    return decode_plain (name, text, length);
+    return decode_plain (name, bytes);
   /* No text of Windows-1252 with a letter beyond ASCII in it happens to be UTF-8. */
   if (shown == NULL && g_utf8_validate (text, (gssize)length, NULL))
-    return g_bytes_new (text, length);
+    return g_bytes_ref (bytes);
   if (shown != NULL && ((guint8)*text == 0xff || (guint8)*text == 0xfe))
     {
       text += 2;

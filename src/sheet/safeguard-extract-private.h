@@ -11,7 +11,7 @@
 #define SAFEGUARD_EXTRACT_MAX_ROWS 5000000
 
 /* A text of rows and fields (CSV), as banks and finance systems write it out. A row that cannot be
- * read says so and takes no other row with it. Immutable. */
+ * read says so and takes no other row with it. Immutable, unless it is read on. */
 typedef struct _SafeguardExtract SafeguardExtract;
 
 typedef struct
@@ -40,6 +40,18 @@ SafeguardExtract *safeguard_extract_read (const char *name,
                                           const char *encoding,
                                           char delimiter,
                                           GError **error);
+/* The same of bytes that need not be copied, a few thousand rows at a time: what is read only once,
+ * row by row, takes no more memory however long it is. */
+SafeguardExtract *safeguard_extract_read_part (
+    const char *name, GBytes *bytes, const char *encoding, char delimiter, GError **error);
+/* The rows that come next, in place of those that it holds; none are left when it has no rows.
+ * FALSE with TOO_LARGE. */
+gboolean safeguard_extract_read_on (SafeguardExtract *self, GError **error);
+/* Holds the first rows again. */
+gboolean safeguard_extract_start_again (SafeguardExtract *self, GError **error);
+const char *safeguard_extract_get_text (const SafeguardExtract *self, gsize *length);
+/* How far it has come in its text, in bytes. */
+gsize safeguard_extract_get_read (const SafeguardExtract *self);
 /* The same text, divided by another delimiter. */
 SafeguardExtract *
 safeguard_extract_read_again (const SafeguardExtract *self, char delimiter, GError **error);
@@ -52,7 +64,12 @@ const char *safeguard_extract_get_name (const SafeguardExtract *self);
 guint safeguard_extract_get_n_rows (const SafeguardExtract *self);
 const SafeguardExtractRow *safeguard_extract_get_row (const SafeguardExtract *self, guint row);
 
-/* The text of an extract, in UTF-8; a byte that its encoding does not have is 0xFF in it. NULL with
- * NOT_UTF8 if it is a workbook. (transfer full) */
-GBytes *safeguard_extract_decode (
-    const char *name, const char *text, gsize length, const char *encoding, GError **error);
+/* Whether it is a workbook that was saved with a password, ... */
+gboolean safeguard_extract_is_encrypted (const char *text, gsize length);
+/* ... and what is said of one. */
+void safeguard_extract_refuse_encrypted (const char *name, GError **error);
+
+/* The text of an extract, in UTF-8 but for single bytes of Windows-1252. Where that is so already,
+ * it is no copy. NULL with NOT_UTF8 if it is a workbook. (transfer full) */
+GBytes *
+safeguard_extract_decode (const char *name, GBytes *bytes, const char *encoding, GError **error);

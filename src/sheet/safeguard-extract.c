@@ -4,21 +4,32 @@
 #include <csv.h>
 #include <string.h>
 
-/* A quoted field may go over several lines, as a description does. One that goes on for longer
- * lacks its second quotation mark. */
+#include "safeguard-encoding-private.h"
+
+/* A quoted field may go over many lines, as the notes of a case do. One that goes over more than
+ * these, most of which have as many delimiters as a row, lacks its second quotation mark; ... */
 #define MAX_LINES 100
+/* ... and so does each that is longer, once as much as this was read in vain. */
+#define MAX_IN_VAIN (16 * 1024 * 1024)
 /* The last column of a sheet is XFD. */
 #define MAX_COLUMNS 16384
+/* Rows of one that is read in parts. */
+#define PART 4096
 
 struct _SafeguardExtract
 {
   char *name;
-  GBytes *text; /* in UTF-8, but for bytes that nobody could read */
-  const char *encoding;
+  GBytes *text; /* in UTF-8, but for bytes that are of no character in it */
   char delimiter;
   GStringChunk *texts;
   GPtrArray *fields; /* of borrowed texts, row after row */
   GArray *rows;      /* of SafeguardExtractRow */
+  guint most;        /* rows that are held at a time */
+  gsize at;          /* where the next one begins in the text, ... */
+  guint line;        /* ... and on which line, from 1 */
+  gsize n_rows_before, n_fields_before;
+  guint n_delimiters; /* of the row before the next one: the first of all is the names */
+  gsize in_vain;      /* bytes of fields that were read on and never came to their end */
 };
 
 /* What a row is made of while it is read. */
@@ -34,48 +45,39 @@ typedef struct
 
 /* --- fields */
 
-/* In every code page of Western Europe that byte is a pound sign: a file in any of them has its
- * amounts read. NULL: another byte is no UTF-8. (transfer full) */
+/* Without the NUL characters with which reports fill up what is shorter than its column. What is no
+ * UTF-8 is read as Windows-1252: a wrong accent costs less than a lost row. (transfer full) */
 static char *
-mend_pounds (const char *text, gsize length)
+mend (const char *text, gsize length)
 {
-  GString *out = g_string_new (NULL);
-  const char *end = text + length, *bad;
+  GString *out = g_string_sized_new (length + 8);
 
-  while (!g_utf8_validate (text, end - text, &bad) && *bad == '\xa3')
+  for (const char *end = text + length, *bad; text < end; text = bad + 1)
     {
-      g_string_append_len (out, text, bad - text);
-      g_string_append (out, "£");
-      text = bad + 1;
-    }
-  g_string_append_len (out, text, end - text);
+      gboolean good = g_utf8_validate (text, end - text, &bad);
 
-  return g_string_free (out, bad != end);
+      g_string_append_len (out, text, bad - text);
+      if (good)
+        break;
+      if (*bad != '\0')
+        g_string_append_unichar (out, safeguard_encoding_windows_1252 ((guint8)*bad));
+    }
+
+  return g_string_free (out, FALSE);
 }
 
-/* Borrowed from the extract; "" with a fault. */
+/* Borrowed from the extract. */
 static const char *
 keep_text (Reading *reading, const char *text, gsize length)
 {
   GStringChunk *texts = reading->extract->texts;
   g_autofree char *mended = NULL;
 
-  if (memchr (text, '\0', length) != NULL)
-    {
-      reading->fault = "it holds a NUL";
-      return "";
-    }
   if (g_utf8_validate (text, (gssize)length, NULL))
     return g_string_chunk_insert_len (texts, text, (gssize)length);
-  mended = mend_pounds (text, length);
-  if (mended != NULL)
-    return g_string_chunk_insert (texts, mended);
-  reading->fault = strcmp (reading->extract->encoding, "UTF-8") == 0
-                       ? "it is not valid UTF-8: if the extract is in Windows-1252, "
-                         "the mapping has to say encoding: windows-1252"
-                       : "it holds a byte that its encoding does not have";
+  mended = mend (text, length);
 
-  return "";
+  return g_string_chunk_insert (texts, mended);
 }
 
 static void
@@ -94,7 +96,8 @@ take_field (void *field, size_t length, void *data)
       reading->n_empty++;
       return;
     }
-  reading->is_full = fields->len + reading->n_empty >= SAFEGUARD_EXTRACT_MAX_FIELDS;
+  reading->is_full = reading->extract->n_fields_before + fields->len + reading->n_empty
+                     >= SAFEGUARD_EXTRACT_MAX_FIELDS;
   for (; reading->n_empty > 0 && !reading->is_full; reading->n_empty--)
     g_ptr_array_add (fields, (gpointer) "");
   if (!reading->is_full)
@@ -114,7 +117,9 @@ take_row (int terminator, void *data)
   g_array_append_val (reading->extract->rows, row);
   reading->first_field = reading->extract->fields->len;
   reading->n_empty = 0;
-  reading->is_full = reading->is_full || reading->extract->rows->len > SAFEGUARD_EXTRACT_MAX_ROWS;
+  reading->is_full = reading->is_full
+                     || reading->extract->n_rows_before + reading->extract->rows->len
+                            > SAFEGUARD_EXTRACT_MAX_ROWS;
   reading->fault = NULL;
 }
 
@@ -224,6 +229,32 @@ take_open_row (Reading *reading, const char *line, gsize length)
   take_row (-1, reading);
 }
 
+static guint
+count_delimiters (const char *line, gsize length, char delimiter)
+{
+  guint n = 0;
+
+  for (gsize i = 0; i < length; i++)
+    n += line[i] == delimiter ? 1 : 0;
+
+  return n;
+}
+
+/* The lines of a quoted field that is open, as far as they tell notes from rows. */
+typedef struct
+{
+  guint n, n_like_rows;
+} OpenLines;
+
+/* Whether the lines look like rows of the table, which a mark that was never closed would swallow.
+ */
+static gboolean
+are_rows (const Reading *reading, const OpenLines *lines)
+{
+  return lines->n >= MAX_LINES
+         && (reading->extract->in_vain > MAX_IN_VAIN || lines->n_like_rows > lines->n / 2);
+}
+
 /* The row that begins at @at, if the line is not blank; returns how far it goes, or 0 without
  * memory. */
 static gsize
@@ -232,11 +263,18 @@ read_row (Reading *reading, const char *text, gsize length, gsize at, guint *n_l
   GArray *rows = reading->extract->rows;
   gsize first = line_length (text + at, length - at), end = at;
   guint n_rows = rows->len;
+  guint n_delimiters = reading->extract->n_delimiters;
+  OpenLines lines = {0, 0};
 
   *n_lines = 0;
   do
     {
       gsize n = line_length (text + end, length - end);
+
+      lines.n++;
+      lines.n_like_rows
+          += n_delimiters > 0
+             && count_delimiters (text + end, n, reading->extract->delimiter) == n_delimiters;
 
       if (!feed_line (reading, text + end, n))
         return 0;
@@ -245,9 +283,10 @@ read_row (Reading *reading, const char *text, gsize length, gsize at, guint *n_l
       if (rows->len > n_rows || (*n_lines == 1 && is_blank (text + at, first)))
         return end - at;
     }
-  while (end < length && *n_lines < MAX_LINES
+  while (end < length && !are_rows (reading, &lines)
          && may_go_on (text + end, line_length (text + end, length - end),
                        reading->extract->delimiter));
+  reading->extract->in_vain += end - at;
   take_open_row (reading, text + at, first);
   *n_lines = 1;
 
@@ -289,10 +328,10 @@ refuse_size (const SafeguardExtract *self, gboolean is_full, GError **error)
 static gboolean
 read_rows (SafeguardExtract *self, GError **error)
 {
-  gsize length, n = 0;
+  gsize length, n = 1;
   const char *text = g_bytes_get_data (self->text, &length);
   Reading reading = {.extract = self};
-  guint line = 1, n_lines;
+  guint n_lines;
 
   if (csv_init (&reading.parser, 0) != 0)
     {
@@ -300,8 +339,9 @@ read_rows (SafeguardExtract *self, GError **error)
       return FALSE;
     }
   csv_set_delim (&reading.parser, (unsigned char)self->delimiter);
-  for (gsize at = 0; at < length; at += n, line += n_lines)
+  for (; self->at < length && self->rows->len < self->most; self->at += n, self->line += n_lines)
     {
+      gsize at = self->at;
       guint n_rows = self->rows->len;
 
       n = read_row (&reading, text, length, at, &n_lines);
@@ -310,34 +350,64 @@ read_rows (SafeguardExtract *self, GError **error)
       if (self->rows->len == n_rows)
         continue;
       SafeguardExtractRow *row = &g_array_index (self->rows, SafeguardExtractRow, n_rows);
-      row->line = line;
+      self->n_delimiters = MAX (row->n_fields, 1) - 1;
+      row->line = self->line;
       row->n_lines = n_lines;
       row->below = at + line_length (text + at, length - at);
     }
   csv_free (&reading.parser);
   point_to_fields (self);
-  if (length > 0 && (n == 0 || reading.is_full))
-    refuse_size (self, reading.is_full, error);
+  if (n > 0 && !reading.is_full)
+    return TRUE;
+  refuse_size (self, reading.is_full, error);
 
-  return length == 0 || (n > 0 && !reading.is_full);
+  return FALSE;
 }
 
 /* --- the whole */
 
 static SafeguardExtract *
-extract_new (const char *name, GBytes *text, const char *encoding, char delimiter, GError **error)
+extract_new (const char *name, GBytes *text, char delimiter, guint most, GError **error)
 {
   g_autoptr (SafeguardExtract) self = g_new0 (SafeguardExtract, 1);
 
   self->name = g_strdup (name);
   self->text = text;
-  self->encoding = encoding;
   self->delimiter = delimiter;
   self->texts = g_string_chunk_new (4096);
   self->fields = g_ptr_array_new ();
   self->rows = g_array_new (FALSE, TRUE, sizeof (SafeguardExtractRow));
+  self->most = most;
+  self->line = 1;
 
   return read_rows (self, error) ? g_steal_pointer (&self) : NULL;
+}
+
+static gboolean
+check_length (const char *name, gsize length, GError **error)
+{
+  SafeguardPlace place = {name, 0, 0, NULL};
+
+  if (length <= SAFEGUARD_EXTRACT_MAX_BYTES)
+    return TRUE;
+  safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, &place, NULL,
+                       "the extract has %" G_GSIZE_FORMAT " bytes, at most %d are read", length,
+                       SAFEGUARD_EXTRACT_MAX_BYTES);
+
+  return FALSE;
+}
+
+static SafeguardExtract *
+read_bytes (const char *name,
+            GBytes *bytes,
+            const char *encoding,
+            char delimiter,
+            guint most,
+            GError **error)
+{
+  GBytes *decoded = safeguard_extract_decode (name, bytes, encoding, error);
+
+  return decoded != NULL ? extract_new (name, decoded, delimiter, most, error) : NULL;
 }
 
 SafeguardExtract *
@@ -348,26 +418,65 @@ safeguard_extract_read (const char *name,
                         char delimiter,
                         GError **error)
 {
-  GBytes *decoded;
+  g_autoptr (GBytes) bytes = check_length (name, length, error) ? g_bytes_new (text, length) : NULL;
 
-  if (length > SAFEGUARD_EXTRACT_MAX_BYTES)
-    {
-      SafeguardPlace place = {name, 0, 0, NULL};
+  return bytes != NULL ? read_bytes (name, bytes, encoding, delimiter, G_MAXUINT, error) : NULL;
+}
 
-      safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, &place, NULL,
-                           "the extract has %" G_GSIZE_FORMAT " bytes, at most %d are read", length,
-                           SAFEGUARD_EXTRACT_MAX_BYTES);
-      return NULL;
-    }
-  decoded = safeguard_extract_decode (name, text, length, encoding, error);
+SafeguardExtract *
+safeguard_extract_read_part (
+    const char *name, GBytes *bytes, const char *encoding, char delimiter, GError **error)
+{
+  return check_length (name, g_bytes_get_size (bytes), error)
+             ? read_bytes (name, bytes, encoding, delimiter, PART, error)
+             : NULL;
+}
 
-  return decoded != NULL ? extract_new (name, decoded, encoding, delimiter, error) : NULL;
+static gboolean
+read_next (SafeguardExtract *self, GError **error)
+{
+  g_array_set_size (self->rows, 0);
+  g_ptr_array_set_size (self->fields, 0);
+  g_string_chunk_clear (self->texts);
+
+  return read_rows (self, error);
+}
+
+gboolean
+safeguard_extract_read_on (SafeguardExtract *self, GError **error)
+{
+  self->n_rows_before += self->rows->len;
+  self->n_fields_before += self->fields->len;
+
+  return read_next (self, error);
+}
+
+gboolean
+safeguard_extract_start_again (SafeguardExtract *self, GError **error)
+{
+  self->n_rows_before = self->n_fields_before = self->at = 0;
+  self->line = 1;
+  self->n_delimiters = 0;
+
+  return read_next (self, error);
+}
+
+const char *
+safeguard_extract_get_text (const SafeguardExtract *self, gsize *length)
+{
+  return g_bytes_get_data (self->text, length);
+}
+
+gsize
+safeguard_extract_get_read (const SafeguardExtract *self)
+{
+  return self->at;
 }
 
 SafeguardExtract *
 safeguard_extract_read_again (const SafeguardExtract *self, char delimiter, GError **error)
 {
-  return extract_new (self->name, g_bytes_ref (self->text), self->encoding, delimiter, error);
+  return extract_new (self->name, g_bytes_ref (self->text), delimiter, G_MAXUINT, error);
 }
 
 SafeguardExtract *
@@ -380,7 +489,7 @@ safeguard_extract_read_below (const SafeguardExtract *self, const SafeguardExtra
     end += line_length (text + end, length - end);
 
   return extract_new (self->name, g_bytes_new_from_bytes (self->text, row->below, end - row->below),
-                      self->encoding, self->delimiter, NULL);
+                      self->delimiter, G_MAXUINT, NULL);
 }
 
 void

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node */
+// Makes safeguard.html, one file that works from disk:
+//
+//   npm ci
+//   node build.mjs safeguard.html            for tests, which bring their own engine
+//   node build.mjs safeguard.html MODULE.mjs with the library: the module of ../web that has all in one file
+import {readFile, writeFile} from 'node:fs/promises';
+import {dirname, join, resolve} from 'node:path';
+import {fileURLToPath} from 'node:url';
+import {build} from 'esbuild';
+import {compile} from 'sass';
+
+const here = dirname(fileURLToPath(import.meta.url));
+const source = join(here, '..', '..', '..');
+
+/** @param {string} path */
+const read = path => readFile(join(here, path), 'utf8');
+
+/** A script in a page ends where its end tag stands, even inside a text. @param {string} text */
+const inPage = text => text.replaceAll('</script', '<\\/script').replaceAll('<!--', '<\\!--');
+
+/**
+ * @param {string} entry
+ * @param {import('esbuild').BuildOptions} options
+ */
+async function bundle(entry, options) {
+  const made = await build({entryPoints: [join(here, 'src', entry)], bundle: true, write: false, minify: true, charset: 'utf8',
+    format: 'iife', target: 'es2022', legalComments: 'none', logLevel: 'warning', ...options});
+  return inPage(made.outputFiles[0].text);
+}
+
+/** The 153 local authorities of England by name. */
+async function areas() {
+  const text = await readFile(join(source, 'src', 'packs', 'authorities', 'england.yaml'), 'utf8');
+  const found = [...text.matchAll(/^ {2}([a-z-]+): \{name: "?([^,"}]+)/gm)].map(([, value, label]) => ({value, label}));
+  if (found.length !== 153)
+    throw new Error(`found ${found.length} local authorities, expected 153`);
+  return found.sort((a, b) => a.label.localeCompare(b.label));
+}
+
+/** @param {string} module */
+async function workerOf(module) {
+  const text = await bundle('worker.js', {
+    loader: {'.wasm': 'binary', '.gz': 'binary', '.txt': 'text'},
+    plugins: [{name: 'module', setup(made) {
+      made.onResolve({filter: /web\/index\.mjs$/}, () => ({path: resolve(module)}));
+    }}],
+  });
+  return `<script type="text/plain" id="worker">${text}</script>`;
+}
+
+const [to = 'safeguard.html', module] = process.argv.slice(2);
+const version = /version: '([^']+)'/.exec(await readFile(join(source, 'meson.build'), 'utf8'))?.[1] ?? '';
+const rules = (await readFile(join(source, 'src', 'packs', 'VERSION'), 'utf8')).trim().replaceAll('.', '-');
+const styles = compile(join(here, 'page.scss'), {style: 'compressed', quietDeps: true, charset: false}).css;
+const own = (await build({entryPoints: [join(here, 'safeguard.css')], write: false, minify: true, logLevel: 'warning'}))
+  .outputFiles[0].text;
+/** @type {Record<string, string>} */
+const parts = {
+  rules, version,
+  month: new Date(rules).toLocaleDateString('en-GB', {timeZone: 'UTC', month: 'long', year: 'numeric'}),
+  style: styles + own,
+  start: inPage(await read('src/start.js')),
+  worker: module ? await workerOf(module) : '',
+  main: await bundle('main.js', {define: {AREAS: JSON.stringify(await areas()), VERSION: JSON.stringify(version)}}),
+};
+const page = (await read('page.html')).replace(/\{\{(\w+)\}\}/g, (_, name) => parts[name]);
+await writeFile(to, page);

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+import {element, paragraph, button} from './elements.js';
+import {faultsOf} from './caseload-rows.js';
+import {count, longTable, saveSheet} from './long-table.js';
+
+/**
+ * That whole rows are missing in the answer; null if none are.
+ * @param {any} answer
+ */
+export function leftOut(answer) {
+  const read = answer.files.reduce((/** @type {number} */ all, /** @type {any} */ file) => all + file.children, 0);
+  const left = answer.rows_left_out;
+  return left > 0 ? `${count(left)} ${left === 1 ? 'row' : 'rows'} could not be read. The other ${count(read)} count. ` : null;
+}
+
+/**
+ * What the files have that cannot be read or cannot be right: where, and what it costs.
+ * @param {any} answer
+ */
+export function faultList(answer) {
+  const faults = faultsOf(answer);
+  const columns = [{name: 'File'}, {name: 'Where'}, {name: 'Column'}, {name: 'What is wrong'}];
+  /** @param {import('./caseload-rows.js').Fault} fault */
+  const cells = fault => [fault.file, fault.place, fault.column, fault.says];
+  const table = longTable({columns, cells, labelledby: 'faults', list: 'sg-faults'});
+  table.show(faults, answer.faults > faults.length ? ` that are listed, of ${count(answer.faults)} in all` : '');
+  return element('div', {},
+    element('h2', {class: 'govuk-heading-m', id: 'faults', tabindex: -1}, 'Faults in the files'),
+    paragraph('What is wrong in one row costs no other. Put it right in the system that the files come from, then open the new '
+      + 'files here.', 'sg-screen'),
+    table.node,
+    element('div', {class: 'sg-buttons sg-screen'}, button('Save this list', () =>
+      saveSheet('faults.csv', [columns.map(({name}) => name), ...faults.map(cells)]))));
+}

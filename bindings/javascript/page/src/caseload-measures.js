@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+import {element, button} from './elements.js';
+import {dayInWords} from './days.js';
+import {countedOf} from './caseload-rows.js';
+import {holdersOf} from './caseload-list.js';
+import {count, longTable, region, saveSheet} from './long-table.js';
+
+/** @typedef {import('./caseload-rows.js').Counted} Counted */
+
+/** @param {{numerator: number, denominator: number}} figure */
+const share = figure => figure.denominator > 0 ? `${(100 * figure.numerator / figure.denominator).toFixed(1)}%` : '–';
+
+/**
+ * Of what it is a share, and what it leaves out.
+ * @param {any} measure
+ */
+function counted(measure) {
+  const left = measure.left_out;
+  return `Of ${measure.counted}.${left
+    ? ` ${count(left.number)} more ${left.number === 1 ? 'is' : 'are'} ${left.reason} and not counted here.` : ''}`;
+}
+
+/**
+ * The children behind one measure.
+ * @param {any} measure
+ * @param {Counted[]} rows
+ * @param {number} number how many there are, if not all are listed
+ */
+function childrenOf(measure, rows, number) {
+  const order = rows.length < number ? ` that are listed, of ${count(number)} in all` : '';
+  const holders = holdersOf(rows);
+  /** @param {string | null} day */
+  const short = day => day ? dayInWords(day, 'short') : '';
+  const columns = [{name: 'Child’s ID'}, {name: 'Counted in the share'},
+    ...rows.some(row => row.from) ? [{name: 'From'}] : [], ...rows.some(row => row.due) ? [{name: 'Due'}] : [],
+    ...rows.some(row => row.done) ? [{name: 'Done'}] : [],
+    ...rows.some(row => row.daysLate !== null) ? [{name: 'Days late', numeric: true}] : [], ...holders.columns];
+  const has = new Set(columns.map(({name}) => name));
+  /** @param {Counted} row @param {(day: string | null) => string} write */
+  const cellsBy = (row, write) => [row.child, row.counts ? 'Yes' : 'No', ...has.has('From') ? [write(row.from)] : [],
+    ...has.has('Due') ? [write(row.due)] : [], ...has.has('Done') ? [write(row.done)] : [],
+    ...has.has('Days late') ? [String(row.daysLate ?? '')] : [], ...holders.cells(row)];
+  const table = longTable({columns, cells: (/** @type {Counted} */ row) => cellsBy(row, short), labelledby: 'counted', order,
+    list: 'sg-list sg-list--held'});
+  const inShare = rows.filter(row => row.counts);
+  const others = rows.filter(row => !row.counts);
+  const lists = [{label: `All ${count(rows.length)}`, rows}, {label: `Counted in the share: ${count(inShare.length)}`, rows: inShare},
+    {label: `The others: ${count(others.length)}`, rows: others}];
+  let chosen = rows;
+  const show = element('select', {class: 'govuk-select', id: 'show-counted', change: event => {
+    chosen = lists[Number(event.target.value)].rows;
+    table.show(chosen);
+  }}, ...lists.map(({label}, index) => element('option', {value: index}, label)));
+  table.show(rows);
+  return element('div', {},
+    element('h3', {class: 'govuk-heading-s', id: 'counted', tabindex: -1}, `${measure.name}: the children`),
+    element('div', {class: 'sg-filter sg-screen'}, element('div', {class: 'govuk-form-group'},
+      element('label', {class: 'govuk-label', for: 'show-counted'}, 'Show'), show)),
+    table.node,
+    element('div', {class: 'sg-buttons sg-screen'}, button('Save this list', () => saveSheet(`${measure.id}.csv`,
+      [columns.map(({name}) => name), ...chosen.map(row => cellsBy(row, day => day ?? ''))]))));
+}
+
+/**
+ * How the figures stand. The number of children opens their list.
+ * @param {any} answer
+ * @param {(measure: string) => Promise<any>} ask for the same files with the children behind a measure
+ */
+export function measures(answer, ask) {
+  const years = new Set(answer.measures.flatMap((/** @type {any} */ one) =>
+    (one.published_figures ?? []).filter((/** @type {any} */ figure) => figure.of === 'England').map((/** @type {any} */ figure) => figure.year)));
+  const heads = ['Measure', 'Share', 'Children', `England ${[...years].join(', ')}`.trim()];
+  const numeric = 'govuk-table__header--numeric';
+  const place = element('div', {});
+  const said = element('p', {class: 'govuk-body sg-screen', role: 'status'});
+  let asked = 0;
+
+  /** @param {any} measure */
+  const open = async measure => {
+    const mine = ++asked;
+    said.textContent = 'Reading the files again for this list.';
+    const found = await ask(measure.id);
+    if (mine !== asked)
+      return;
+    said.textContent = '';
+    if (!found)
+      return;
+    place.replaceChildren(childrenOf(measure, countedOf(found), found.counted.number));
+    place.querySelector('h3')?.focus();
+    place.scrollIntoView();
+  };
+  return element('div', {},
+    region('measures',
+      element('table', {class: 'govuk-table'},
+        element('thead', {class: 'govuk-table__head'}, element('tr', {class: 'govuk-table__row'}, ...heads.map((head, index) =>
+          element('th', {scope: 'col', class: `govuk-table__header ${index > 0 ? numeric : ''}`}, head)))),
+        element('tbody', {class: 'govuk-table__body'}, ...answer.measures.map((/** @type {any} */ one) => {
+          const england = one.published_figures?.find((/** @type {any} */ figure) => figure.of === 'England');
+          const number = `${count(one.numerator)} of ${count(one.denominator)}`;
+          return element('tr', {class: 'govuk-table__row'},
+            element('th', {scope: 'row', class: 'govuk-table__header'}, one.name, element('span', {class: 'sg-of'}, counted(one))),
+            ...[share(one), element('button', {type: 'button', class: 'sg-link', 'aria-label': `${number}: show the children`,
+              click: () => open(one)}, number), england ? share(england) : '–']
+              .map(inside => element('td', {class: 'govuk-table__cell govuk-table__cell--numeric'}, inside)));
+        })))),
+    said, place);
+}

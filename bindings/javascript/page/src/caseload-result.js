@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+import {element, paragraph, button, details} from './elements.js';
+import {dayInWords, londonTime} from './days.js';
+import {rowsOf} from './caseload-rows.js';
+import {faultList, leftOut} from './caseload-faults.js';
+import {overdueList} from './caseload-list.js';
+import {measures} from './caseload-measures.js';
+import {count, saveSheet} from './long-table.js';
+
+/** @typedef {import('./caseload-rows.js').Row} Row */
+
+/** @param {number} number @param {string} one @param {string} many */
+const counted = (number, one, many) => `${count(number)} ${number === 1 ? one : many}`;
+
+/**
+ * A link to a list below.
+ * @param {string} says
+ * @param {string} to
+ * @param {() => void} before
+ */
+const leading = (says, to, before = () => {}) => element('a', {class: 'govuk-link', href: `#${to}`, click: event => {
+  event.preventDefault();
+  before();
+  const place = document.getElementById(to);
+  place?.focus();
+  place?.scrollIntoView();
+}}, says);
+
+/**
+ * A number that leads to its list.
+ * @param {number} number
+ * @param {string} says
+ * @param {string} to
+ * @param {() => void} [before]
+ */
+const big = (number, says, to, before) => element('li', {class: says === 'overdue' ? 'sg-late' : null},
+  element('b', {}, count(number)), ' ', number === 0 ? says : leading(says, to, before));
+
+/** @param {Row[]} rows */
+const spreadsheet = rows => saveSheet('overdue.csv', [['Child’s ID', 'What', 'Due', 'Days late', 'Team', 'Worker'],
+  ...rows.map(row => [row.child, row.what, row.due, String(row.daysLate ?? ''), row.team ?? '', row.worker ?? ''])]);
+
+/** @param {any} answer */
+const files = answer => details('What we read in your files',
+  element('div', {}, ...answer.files.map((/** @type {any} */ file) => element('p', {},
+    element('strong', {}, file.name), `: ${file.kind}, ${counted(file.children, 'child', 'children')}`,
+    Object.keys(file.columns ?? {}).length > 0 ? `. Columns: ${Object.entries(file.columns).map(([name, as]) =>
+      `${name} (${typeof as === 'string' ? as : JSON.stringify(as)})`).join('; ')}` : ''))));
+
+/** @param {any} answer @param {(day: string) => void} another */
+function day(answer, another) {
+  const input = element('input', {class: 'govuk-input govuk-input--width-10', id: 'day', type: 'date', value: answer.to});
+  return details('Choose another day',
+    element('label', {class: 'govuk-label', for: 'day'}, 'As they stood at the end of'), input, ' ',
+    button('Show', () => {
+      if (input.value)
+        another(input.value);
+    }));
+}
+
+/** @param {any} one */
+const unjudged = one => typeof one === 'string' ? one : one.says ?? one.message ?? JSON.stringify(one);
+
+/**
+ * Files of a year that is over are judged at its end, and a child may be late since.
+ * @param {string} to
+ */
+const isLongAgo = to => Date.now() - Date.parse(to) > 31 * 24 * 60 * 60 * 1000;
+
+/**
+ * That nothing is overdue, and that nobody can tell, never stand in each other's place.
+ * @param {any} answer
+ * @param {number} things
+ * @param {number} children
+ */
+function headline(answer, things, children) {
+  const then = isLongAgo(answer.to);
+  const day = then ? ` on ${dayInWords(answer.to)}` : '';
+  if (things > 0)
+    return `${counted(things, then ? 'thing was' : 'thing is', then ? 'things were' : 'things are')} overdue${day} for ${
+      counted(children, 'child', 'children')}`;
+  if (answer.unknown.length > 0)
+    return 'We cannot tell whether anything is overdue';
+  return `Nothing ${then ? 'was' : 'is'} overdue${day} for ${
+    answer.children === 1 ? 'this child' : `these ${count(answer.children)} children`}`;
+}
+
+/**
+ * What the files say: who is overdue, and the measures.
+ * @param {any} answer
+ * @param {{close(): void, another(day: string): void, children(measure: string): Promise<any>}} acts
+ */
+export function result(answer, acts) {
+  const {overdue, soon} = rowsOf(answer);
+  const children = new Set(overdue.map(row => row.child)).size;
+  const list = overdue.length + soon.length > 0 ? overdueList(overdue, soon) : null;
+  return element('div', {},
+    element('h1', {class: 'govuk-heading-l', tabindex: -1}, headline(answer, overdue.length, children)),
+    paragraph(`${counted(answer.children, 'child', 'children')}, as they stood on ${dayInWords(answer.to)}.`),
+    element('div', {class: 'sg-screen'},
+      ...isLongAgo(answer.to) ? [button('Show who is overdue today', () => acts.another(londonTime(new Date()).slice(0, 10)))] : [],
+      day(answer, acts.another)),
+    ...answer.unknown.length > 0 ? [element('div', {class: 'sg-note'},
+      paragraph(`Your files do not say enough of this, so we cannot tell who is late: ${answer.unknown.map(unjudged).join('; ')}.`))] : [],
+    ...answer.rows_left_out > 0
+      ? [element('div', {class: 'sg-note'}, element('p', {class: 'govuk-body'}, leftOut(answer), leading('See the rows', 'faults')))] : [],
+    element('p', {class: 'govuk-body sg-onlyprint'}, element('strong', {}, 'This list has records of children. Keep it safe and shred it.')),
+    element('ul', {class: 'sg-big govuk-body'}, big(overdue.length, 'overdue', 'list',
+      () => list?.choose('')), big(soon.length, 'due in the next 10 working days', 'list',
+      () => list?.choose('soon')), big(answer.faults, answer.faults === 1 ? 'fault in the files' : 'faults in the files', 'faults')),
+    element('div', {class: 'sg-buttons sg-screen'}, button('Save as a spreadsheet', () => spreadsheet(overdue), true),
+      button('Print', () => window.print()), button('Close these files', acts.close)),
+    list?.node,
+    element('h2', {class: 'govuk-heading-m', id: 'measures'}, 'How the figures stand'),
+    measures(answer, acts.children),
+    ...answer.published_by ? [paragraph(`England’s figures: ${answer.published_by}.`)] : [],
+    ...answer.faults > 0 ? [faultList(answer)] : [],
+    files(answer));
+}

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+
+/**
+ * One worker with the library in it, which answers one message after the other.
+ * @param {() => void} ended is told when it stops by itself
+ */
+function startWorker(ended) {
+  const text = document.getElementById('worker')?.textContent;
+  if (!text)
+    throw new Error('this copy of the page was built without the library');
+  const address = URL.createObjectURL(new Blob([text], {type: 'text/javascript'}));
+  const worker = new Worker(address);
+  let number = 0;
+  /** @type {Map<number, {done(answer: any): void, failed(error: Error): void, progress?(read: number, all: number): void}>} */
+  const waiting = new Map();
+
+  /** @param {string} why */
+  const end = why => {
+    worker.terminate();
+    URL.revokeObjectURL(address);
+    for (const {failed} of waiting.values())
+      failed(new Error(why));
+    waiting.clear();
+  };
+  worker.onerror = event => {
+    ended();
+    end(event.message || 'the library stopped');
+  };
+  worker.onmessage = ({data}) => {
+    const asked = waiting.get(data.number);
+    if (data.read !== undefined) {
+      asked?.progress?.(data.read, data.all);
+      return;
+    }
+    waiting.delete(data.number);
+    if (data.failed === undefined)
+      asked?.done(data.answer);
+    else
+      asked?.failed(new Error(data.failed));
+  };
+  return {
+    end,
+    /** @param {object} message @param {(read: number, all: number) => void} [progress] */
+    send: (message, progress) => new Promise((done, failed) => {
+      waiting.set(++number, {done, failed, progress});
+      worker.postMessage({number, ...message});
+    }),
+  };
+}
+
+/**
+ * The library beside the page. Files are read by a worker of their own: danger is told meanwhile, and once
+ * the reading is over nothing of them is left.
+ * @returns {import('./types').Engine}
+ */
+export function startEngine() {
+  /** @type {ReturnType<typeof startWorker> | null} */
+  let answering = null;
+  /** @type {ReturnType<typeof startWorker> | null} */
+  let reading = null;
+
+  const stop = () => {
+    reading?.end('stopped');
+    reading = null;
+  };
+  return {
+    async ask(request) {
+      answering ??= startWorker(() => {
+        answering = null;
+      });
+      return answering.send({request});
+    },
+    async caseload(files, options, progress) {
+      stop();
+      const mine = reading = startWorker(() => {
+        reading = null;
+      });
+      try {
+        return await mine.send({files, options}, progress);
+      } finally {
+        if (reading === mine)
+          stop();
+      }
+    },
+    stop,
+  };
+}

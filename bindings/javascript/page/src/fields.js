@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+import {element, details} from './elements.js';
+import {choice, idOf} from './choice.js';
+import {meaningsField} from './meanings.js';
+
+/** @typedef {import('./types').Question} Question */
+/** @typedef {(id: string, value: string | string[]) => void} Changed */
+/** @typedef {{node: HTMLElement, show(question: Question): void}} Field */
+
+// How long somebody who types may think before what is there is read.
+const PAUSE = 1000;
+
+/**
+ * @param {Question} question
+ * @param {string | string[] | undefined} value
+ * @param {Changed} changed
+ */
+function typed(question, value, changed) {
+  const id = idOf(question.id);
+  const lines = question.kind === 'lines';
+  const attributes = {id, autocomplete: 'off', spellcheck: 'false',
+    'aria-describedby': `${question.hint ? `${id}-hint ` : ''}${id}-error ${id}-note`};
+  const field = lines
+    ? element('textarea', {...attributes, class: 'govuk-textarea govuk-!-margin-bottom-0', rows: 4})
+    : element('input', {...attributes, class: 'govuk-input govuk-input--width-20', type: 'text'});
+  field.value = String(value ?? '');
+  const fit = () => {
+    if (field instanceof HTMLTextAreaElement)
+      field.rows = Math.max(4, field.value.split('\n').length + 1);
+  };
+  fit();
+  let waiting = 0;
+  let ended = 0;
+  const tell = () => {
+    clearTimeout(waiting);
+    changed(question.id, field.value);
+  };
+  field.addEventListener('input', () => {
+    const breaks = field.value.split('\n').length;
+    fit();
+    clearTimeout(waiting);
+    if (lines && breaks !== ended)
+      tell();
+    else
+      waiting = window.setTimeout(tell, PAUSE);
+    ended = breaks;
+  });
+  field.addEventListener('change', tell);
+  return {label: element('label', {class: 'govuk-label govuk-label--m', for: id}, question.ask), field};
+}
+
+/**
+ * @param {Question} question
+ * @param {string | string[] | undefined} value
+ * @param {Changed} changed
+ */
+function list(question, value, changed) {
+  const id = idOf(question.id);
+  const field = element('select', {class: 'govuk-select', id},
+    ...(question.options ?? []).map(option => element('option', {value: option.value}, option.label)));
+  field.addEventListener('change', () => changed(question.id, field.value));
+  field.value = String(value ?? '');
+  if (field.selectedIndex < 0)
+    field.selectedIndex = 0;
+  return {label: element('label', {class: 'govuk-label govuk-label--m', for: id}, question.ask), field};
+}
+
+/**
+ * Boxes in groups, behind a line that opens them. An empty box says nothing.
+ * @param {Question} question
+ * @param {string | string[] | undefined} value
+ * @param {Changed} changed
+ */
+function boxes(question, value, changed) {
+  const ticked = new Set(Array.isArray(value) ? value : []);
+  const groups = (question.groups ?? []).map(group => element('fieldset', {class: 'govuk-fieldset govuk-!-margin-bottom-4'},
+    element('legend', {class: 'govuk-fieldset__legend govuk-fieldset__legend--s'}, group.name),
+    element('div', {class: 'govuk-checkboxes govuk-checkboxes--small'}, ...group.options.map(option => {
+      const id = `${idOf(question.id)}-${idOf(option.value)}`;
+      const input = element('input', {class: 'govuk-checkboxes__input', id, type: 'checkbox', change: () => {
+        if (input.checked)
+          ticked.add(option.value);
+        else
+          ticked.delete(option.value);
+        changed(question.id, [...ticked]);
+      }});
+      input.checked = ticked.has(option.value);
+      return element('div', {class: 'govuk-checkboxes__item'}, input,
+        element('label', {class: 'govuk-label govuk-checkboxes__label', for: id}, option.label));
+    }))));
+  const all = details(question.ask, ...groups);
+  all.open = ticked.size > 0;
+  return all;
+}
+
+/**
+ * A field that stays where it is while its error and its note change.
+ * @param {Question} question
+ * @param {import('./types').Answers} answers
+ * @param {Changed} changed
+ * @returns {Field}
+ */
+export function makeField(question, answers, changed) {
+  if (question.kind === 'meanings')
+    return meaningsField(answers, changed);
+  const id = idOf(question.id);
+  const value = answers[question.id];
+  const error = element('p', {id: `${id}-error`, class: 'govuk-error-message', hidden: true});
+  const note = element('p', {id: `${id}-note`, class: 'govuk-body govuk-!-margin-top-2 govuk-!-margin-bottom-0', hidden: true});
+  const node = element('div', {class: 'govuk-form-group sg-q'});
+  if (question.kind === 'choice') {
+    node.append(choice(question, value, answer => changed(question.id, answer)), error, note);
+  } else if (question.kind === 'boxes') {
+    node.append(boxes(question, value, changed));
+  } else {
+    const {label, field} = question.kind === 'list' ? list(question, value, changed) : typed(question, value, changed);
+    node.append(label, question.hint ? element('div', {id: `${id}-hint`, class: 'govuk-hint'}, question.hint) : '',
+      error, field, note);
+  }
+  return {
+    node,
+    show(now) {
+      node.classList.toggle('govuk-form-group--error', Boolean(now.error));
+      error.hidden = !now.error;
+      error.replaceChildren(element('span', {class: 'govuk-visually-hidden'}, 'Error: '), now.error ?? '');
+      note.hidden = !now.note;
+      note.textContent = now.note ?? '';
+    },
+  };
+}

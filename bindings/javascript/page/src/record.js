@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+import {element} from './elements.js';
+import {dayInWords} from './days.js';
+import {urgency} from './answer.js';
+import {phone} from './numbers.js';
+
+/** @typedef {import('./types').Question} Question */
+/** @typedef {import('./types').Answers} Answers */
+
+/**
+ * What was entered, row by row, in the words of the screen.
+ * @param {Question[]} questions
+ * @param {Answers} answers
+ * @returns {[string, string][]}
+ */
+export function entered(questions, answers) {
+  /** @type {[string, string][]} */
+  const rows = [];
+  for (const question of questions) {
+    const value = answers[question.id];
+    if (question.kind === 'meanings') {
+      for (const meaning of question.meanings ?? [])
+        rows.push([`“${meaning.line}”`, meaning.understood ? `taken for: ${meaning.names.join('; ')}` : 'not understood']);
+    } else if (Array.isArray(value)) {
+      const options = (question.groups ?? []).flatMap(group => group.options);
+      if (value.length > 0)
+        rows.push(['Ticked in the list', value.map(one => options.find(option => option.value === one)?.label ?? one).join('; ')]);
+    } else if (value && question.kind !== 'lines') {
+      const label = question.options?.find(option => option.value === value)?.label
+        ?? {yes: 'Yes', no: 'No', unknown: 'Not known'}[value] ?? value;
+      rows.push([question.ask, question.note ?? label]);
+    }
+  }
+  return rows;
+}
+
+/**
+ * All of it as plain text, for the case record.
+ * @param {string} title
+ * @param {[string, string][]} rows
+ * @param {any} ruling
+ * @param {import('./types').Tools} tools
+ */
+export function asText(title, rows, ruling, tools) {
+  const {summary} = ruling;
+  const when = summary.danger ? 'Now' : urgency(summary, ruling.clocks).words;
+  return [
+    `${title}, ${dayInWords(tools.now())}`,
+    '',
+    'What was entered',
+    ...rows.map(([name, value]) => `- ${name}: ${value}`),
+    '',
+    `Answer: ${when}. ${summary.headline}`,
+    ...summary.notices.map((/** @type {string} */ notice) => `- ${notice}`),
+    ...summary.steps.map((/** @type {import('./types').Summary['steps'][0]} */ step, /** @type {number} */ index) =>
+      `${index + 1}. ${step.do}${step.who ? ` Who: ${step.who}.` : ''}${step.by ? ` When: ${step.by}.` : ''}`
+      + `${step.contact ? ` Contact: ${step.contact}.` : ''}`),
+    ...phone() ? [`Phone: ${phone()}`] : [],
+    ...summary.family ? [`The family: ${summary.family}`] : [],
+    ...summary.why ? [`Why: ${summary.why}`] : [],
+    '',
+    restsOn(ruling.policy, tools),
+    'This shows the rules as they were held on that day. It does not replace professional judgement.',
+    '',
+  ].join('\n');
+}
+
+/** @param {{name: string, on: string}} policy @param {import('./types').Tools} tools */
+const restsOn = (policy, tools) =>
+  `Rests on: ${policy.name}, as in force on ${dayInWords(policy.on)}. Safeguard ${tools.version}.`;
+
+/**
+ * What paper has and the screen has not.
+ * @param {[string, string][]} rows
+ * @param {{name: string, on: string}} policy
+ * @param {import('./types').Tools} tools
+ */
+export function forPaper(rows, policy, tools) {
+  return element('div', {class: 'sg-onlyprint'},
+    element('h2', {class: 'govuk-heading-m'}, 'What was entered'),
+    element('table', {class: 'govuk-table'}, element('tbody', {}, ...rows.map(([name, value]) =>
+      element('tr', {class: 'govuk-table__row'}, element('th', {scope: 'row', class: 'govuk-table__header'}, name),
+        element('td', {class: 'govuk-table__cell'}, value))))),
+    element('p', {class: 'govuk-body'}, restsOn(policy, tools)),
+    element('p', {class: 'govuk-body'}, 'This shows the rules as they were held on that day. It does not replace '
+      + 'professional judgement. If you decided otherwise, write here why:'));
+}
+
+/**
+ * Hands a file to the browser to be saved.
+ * @param {string} name
+ * @param {string | Uint8Array} data
+ * @param {string} type
+ */
+export function saveFile(name, data, type) {
+  const address = URL.createObjectURL(new Blob([/** @type {BlobPart} */ (data)], {type}));
+  const link = element('a', {href: address, download: name});
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(address), 60000);
+}
+
+/**
+ * Puts a text on the clipboard; where the browser has none for this page, shows it to be copied by hand.
+ * @param {string} text
+ * @param {HTMLElement} place
+ */
+export async function copy(text, place) {
+  if (navigator.clipboard) {
+    try {
+      await navigator.clipboard.writeText(text);
+      place.replaceChildren(element('p', {class: 'govuk-body'},
+        'Copied. Paste it into the case record. Nobody has been told yet.'));
+      return;
+    } catch (error) {
+      console.warn('The browser refuses the clipboard to this page', error);
+    }
+  }
+  const field = element('textarea', {class: 'govuk-textarea', rows: 8, id: 'copy', readonly: true});
+  field.value = text;
+  place.replaceChildren(element('label', {class: 'govuk-label', for: 'copy'}, 'Press Ctrl and C to copy this.'), field);
+  field.select();
+}

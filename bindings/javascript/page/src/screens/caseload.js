@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+import {element, paragraph} from '../elements.js';
+import {result} from '../caseload-result.js';
+
+const FILES = ['the children in need census', 'the looked-after children return (SSDA903)', 'lists 3 to 8 of Ofsted’s Annex A',
+  'your own table, if one column has the child’s ID'];
+
+// Invented: no child has these numbers.
+const EXAMPLE = `Child ID,Referral date,Assessment start date,Assessment completion date,Team,Worker
+EXAMPLE-01,08/01/2024,09/01/2024,,North,Worker 1
+EXAMPLE-02,05/02/2024,05/02/2024,,South,Worker 2
+EXAMPLE-03,06/11/2023,06/11/2023,20/12/2023,North,Worker 1
+EXAMPLE-04,02/10/2023,03/10/2023,28/12/2023,South,Worker 3
+EXAMPLE-05,31/02/2024,,,South,Worker 2
+`;
+
+const MB = 1024 * 1024;
+// The library reads no longer list, and a browser has no room for more returns at once.
+const MOST_OF_LIST = 256 * MB;
+const MOST = 1024 * MB;
+// Behind one figure: more than any council has.
+const MOST_CHILDREN = 100000;
+const TOO_LARGE = 'These files are too large for this browser. Open fewer at once.';
+
+/** @param {string} name */
+const ending = name => name.toLowerCase().split('.').pop() ?? '';
+
+/**
+ * What is wrong with a file before anybody reads it.
+ * @param {File} file
+ */
+async function refusal(file) {
+  const first = new Uint8Array(await file.slice(0, 8).arrayBuffer());
+  const isOld = first[0] === 0xd0 && first[1] === 0xcf;
+  if (file.size === 0)
+    return `There is nothing in “${file.name}”.`;
+  if (isOld && ending(file.name) === 'xlsx')
+    return `“${file.name}” has a password. Open it in Excel, save a copy without one, open that here, then delete the copy.`;
+  if (isOld || ending(file.name) === 'xls')
+    return `“${file.name}” is an old kind of Excel file. Save it as .xlsx, then open it here.`;
+  if (!['xlsx', 'ods', 'csv', 'xml', 'txt'].includes(ending(file.name)))
+    return `We do not know what “${file.name}” is. We read Excel, CSV and XML.`;
+  if (file.size > MOST_OF_LIST && ending(file.name) !== 'xml')
+    return `“${file.name}” is too large for this browser: ${MOST_OF_LIST / MB} MB can be read. Save fewer rows in each of several files.`;
+  return null;
+}
+
+/** @param {any} error @param {File[]} files */
+function inWords(error, files) {
+  const name = error.source ?? files.map(file => file.name).join(', ');
+  if (error.code === 'unknown-column')
+    return `We cannot find the child’s ID in “${name}”. Name that column Child ID, then open the file again.`;
+  if (error.code === 'missing-key' && !error.source)
+    return `“${name}” has no day to count from. Open it together with the list of referrals, child protection plans or episodes of care.`;
+  if (error.code === 'too-large')
+    return TOO_LARGE;
+  return `We cannot read “${name}”: ${error.message}`;
+}
+
+/**
+ * A council's own files, and who is overdue in them.
+ * @param {import('../types').Tools} tools
+ */
+export function caseload(tools) {
+  const node = element('div', {});
+  /** @type {File[]} */
+  let opened = [];
+  let reading = 0;
+
+  /** @param {string[]} errors */
+  const start = (errors = []) => {
+    opened = [];
+    const input = element('input', {class: 'govuk-file-upload', id: 'files', type: 'file', multiple: true,
+      accept: '.xlsx,.ods,.csv,.xml', 'aria-describedby': 'files-hint files-error'});
+    input.addEventListener('change', () => read([...input.files ?? []]).catch(tools.fail));
+    const example = element('button', {type: 'button', class: 'govuk-button govuk-button--secondary', click: () =>
+      read([new File([EXAMPLE], 'invented-children.csv')], '2024-03-31').catch(tools.fail)}, 'Try it with invented children');
+    node.replaceChildren(
+      element('h1', {class: 'govuk-heading-l', tabindex: -1}, 'Our caseload'),
+      element('p', {class: 'govuk-body-l'}, 'See which children are overdue for what, and how your figures stand beside England’s.'),
+      paragraph('The files stay on this computer. This page sends nothing. You can turn off your network first and it still works.', 'sg-note'),
+      element('div', {class: `sg-drop govuk-form-group${errors.length > 0 ? ' govuk-form-group--error' : ''}`},
+        element('label', {class: 'govuk-label govuk-label--m', for: 'files'}, 'Drop your files here, or choose them'),
+        element('div', {id: 'files-hint', class: 'govuk-hint'}, 'Excel, CSV or XML. Give all files about the same children at once.'),
+        element('div', {id: 'files-error', role: 'alert'}, ...errors.map(error => element('p', {class: 'govuk-error-message'},
+          element('span', {class: 'govuk-visually-hidden'}, 'Error: '), error))),
+        input),
+      element('h2', {class: 'govuk-heading-m'}, 'Files that work'),
+      element('ul', {class: 'govuk-list govuk-list--bullet'}, ...FILES.map(file => element('li', {}, file))),
+      example);
+  };
+
+  /** @param {File[]} files */
+  const showReading = files => {
+    const bar = element('progress', {max: 100, 'aria-label': 'How much has been read'});
+    node.replaceChildren(element('h1', {class: 'govuk-heading-l', tabindex: -1}, 'Our caseload'),
+      element('p', {class: 'govuk-body', role: 'status'}, `Reading ${files.length === 1 ? '1 file' : `${files.length} files`}.`),
+      element('p', {}, bar),
+      element('button', {type: 'button', class: 'govuk-button govuk-button--secondary', click: () => {
+        reading++;
+        tools.stop();
+        start();
+      }}, 'Stop'));
+    return bar;
+  };
+
+  /**
+   * @param {File[]} files
+   * @param {string} [day] as they stood on it; else the library chooses
+   */
+  async function read(files, day) {
+    const mine = ++reading;
+    const refusals = (await Promise.all(files.map(refusal))).flatMap(error => error ?? []);
+    if (refusals.length === 0 && files.reduce((all, file) => all + file.size, 0) > MOST)
+      refusals.push(TOO_LARGE);
+    if (mine !== reading || files.length === 0)
+      return;
+    if (refusals.length > 0) {
+      start(refusals);
+      return;
+    }
+    const bar = showReading(files);
+    /** @type {any} */
+    let answer;
+    try {
+      answer = await tools.caseload(files, day ? {year: day} : {}, (done, all) => {
+        bar.value = 100 * done / Math.max(all, 1);
+      });
+    } catch (error) {
+      if (mine !== reading)
+        return;
+      start();
+      throw error;
+    }
+    if (mine !== reading)
+      return;
+    if (answer.error) {
+      start([inWords(answer.error, files)]);
+      return;
+    }
+    opened = files;
+    const children = (/** @type {string} */ measure) => behind(measure, answer.to).catch(error => {
+      tools.fail(error);
+      return null;
+    });
+    node.replaceChildren(result(answer, {close: () => start(), another: chosen => read(opened, chosen).catch(tools.fail), children}));
+    node.querySelector('h1')?.focus();
+  }
+
+  /**
+   * The children behind a measure: the same files once more, since nothing of them is kept.
+   * @param {string} measure
+   * @param {string} day as they stood on it
+   */
+  async function behind(measure, day) {
+    const mine = reading;
+    try {
+      const answer = await tools.caseload(opened, {year: day, measure, rows: MOST_CHILDREN}, () => {});
+      if (answer.error)
+        throw new Error(answer.error.message);
+      return mine === reading ? answer : null;
+    } catch (error) {
+      if (mine === reading)
+        throw error;
+      return null;
+    }
+  }
+
+  start();
+  return {node, title: 'Our caseload', ready: Promise.resolve(), unsaved: () => false, open: read, close: () => {
+    reading++;
+    start();
+  }};
+}

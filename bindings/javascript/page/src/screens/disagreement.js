@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+import {paragraph} from '../elements.js';
+import {areaQuestion} from '../area.js';
+import {numbers} from '../numbers.js';
+import {notBefore, readDay} from '../days.js';
+
+/** @typedef {import('../types').Question} Question */
+
+// For the record: the steps are the same whoever disagrees.
+const AGENCIES = ['Children’s social care', 'Another part of the council', 'Health', 'The police',
+  'A school, college or nursery', 'Somebody else'].map(name => ({value: name, label: name}));
+const CHOOSE = [{value: '', label: 'Choose one'}, ...AGENCIES];
+// The matters of a child are for those who work with the child; the others for the partners themselves.
+const ABOUT = [
+  {value: 'help', label: 'Whether a child gets help, and which'},
+  {value: 'done', label: 'What was done or not done'},
+  {value: 'notify', label: 'Whether to notify a serious incident'},
+  {value: 'money', label: 'Money or how we work together'},
+  {value: 'else', label: 'Something else'},
+];
+const BETWEEN_PARTNERS = ['notify', 'money'];
+const STEPS = [
+  {value: '', label: 'Nothing yet'}, {value: 'escalated', label: 'It was taken to a manager, or further up'},
+  {value: 'responded', label: 'It was answered'}, {value: 'resolved', label: 'It was settled'},
+];
+
+/**
+ * What has happened since: each step with its day, and an empty one to add the next.
+ * @param {import('../types').Answers} answers
+ * @param {string | null} raised
+ * @param {import('../types').Tools} tools
+ */
+async function steps(answers, raised, tools) {
+  /** @type {Question[]} */
+  const questions = [];
+  const events = [];
+  for (let number = 1; ; number++) {
+    const type = answers[`step-${number}`];
+    questions.push({id: `step-${number}`, kind: 'list', ask: number === 1 ? 'What has happened since?' : 'And then?', options: STEPS});
+    if (!type)
+      break;
+    const day = notBefore(await readDay(answers[`day-${number}`], tools), events.at(-1)?.at ?? raised,
+      number === 1 ? 'it was raised' : 'the step above');
+    questions.push({id: `day-${number}`, kind: 'text', ask: 'When was that?', note: day.note, error: day.error});
+    if (!day.at)
+      break;
+    events.push({type, at: day.at});
+  }
+  return {questions, events};
+}
+
+/**
+ * Where no day is set the strip says whose move it is, or to ask for the area's own policy.
+ * @param {any} ruling
+ */
+function withStrip(ruling) {
+  const {summary, result} = ruling;
+  const dated = summary?.steps.some((/** @type {import('../types').Summary['steps'][0]} */ step) => step.due);
+  return !summary || dated || result.closed || !result.stage && !result.by_reference ? ruling
+    : {...ruling, summary: {...summary, strip: summary.short}};
+}
+
+/** @type {import('../types').Guide} */
+export const disagreement = {
+  address: 'disagreement',
+  title: 'Professionals disagree',
+  lead: 'A disagreement never holds up help for the child. If the child is in danger, call 999.',
+  keeps: true,
+  async view(answers, tools) {
+    const raised = await readDay(answers.raised, tools);
+    const since = await steps(answers, raised.at, tools);
+    /** @type {Question[]} */
+    const questions = [
+      {id: 'one', kind: 'list', ask: 'Who disagrees?', options: CHOOSE},
+      {id: 'two', kind: 'list', ask: 'With whom?', options: CHOOSE},
+      {id: 'about', kind: 'choice', ask: 'What is it about?', options: ABOUT},
+      {id: 'raised', kind: 'text', ask: 'When was it raised?', hint: 'For example, today, 24/12/2026 or yesterday 23:30',
+        note: raised.note, error: raised.error},
+      ...raised.at ? since.questions : [],
+      areaQuestion(tools),
+    ];
+    const record = {id: 'disagreement',
+      kind: BETWEEN_PARTNERS.includes(String(answers.about)) ? 'between-partners' : 'between-practitioners',
+      events: raised.at ? [{type: 'raised', at: raised.at}, ...since.events] : []};
+    const ruling = await tools.ask({verb: 'dispute', policy: answers.area || 'england', lapsed: true, at: tools.now(),
+      input: record});
+    return {questions, ruling: withStrip(ruling), record,
+      more: numbers.policy ? [paragraph(`Our policy for disagreements: ${numbers.policy}`)] : []};
+  },
+};

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+import {element, paragraph} from '../elements.js';
+import {areaQuestion} from '../area.js';
+import {dayInWords} from '../days.js';
+
+/** @typedef {import('../types').Question} Question */
+/** @typedef {{questions: Question[], more: Node[], policy?: {name: string, on: string}}} Found */
+
+const WANTED = [
+  {value: 'decides', label: 'Who decides something'},
+  {value: 'does', label: 'What a group or person does'},
+  {value: 'year', label: 'What is due this year'},
+  {value: 'meeting', label: 'Can this meeting decide?'},
+];
+
+/** @param {string} text */
+const sentence = text => `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.?!]$/.test(text) ? '' : '.'}`;
+
+/** @param {any[]} citations */
+const sources = citations => [...new Set(citations.map(one => [one.document, one.section].filter(Boolean).join(', ')))].join('; ');
+
+/** @param {string} title @param {any[]} items @param {(item: any) => string} words */
+const list = (title, items, words) => items?.length > 0 ? [element('h3', {class: 'govuk-heading-s'}, title),
+  element('ul', {class: 'govuk-list govuk-list--bullet'}, ...items.map(item => element('li', {}, words(item))))] : [];
+
+/** @param {string} title @param {...Node} inside */
+const card = (title, ...inside) => element('section', {class: 'sg-answer sg-answer--next'},
+  element('div', {class: 'sg-answer__body'},
+    element('h2', {class: 'sg-do govuk-body', id: 'answer', tabindex: -1}, title), ...inside));
+
+/** @param {any} answer */
+const lapsed = answer => answer.lapsed ? [paragraph(answer.lapsed.says)] : [];
+
+/** @param {any} error @param {string} name */
+const silent = (error, name) => [card(`${name} does not say. Ask the partnership’s business unit.`, paragraph(error.message))];
+
+/** @param {string} typed @param {string | null} nearest */
+const unknown = (typed, nearest) => [card(`We do not know “${typed}” here.`, paragraph(nearest
+  ? `Did you mean ${nearest.replaceAll('-', ' ')}?` : 'Try another name for it, or ask the partnership’s business unit.'))];
+
+/**
+ * What can be decided, as a choice. What is only ever notified is not decided: it says so.
+ * @param {any[]} decisions
+ */
+function mattersOf(decisions) {
+  const options = new Map();
+  for (const {matter, act, words} of decisions.filter(one => one.matter)) {
+    const label = sentence(matter.replaceAll('-', ' ')).slice(0, -1);
+    options.set(matter, act === 'notify' && !options.has(matter) ? sentence(words).slice(0, -1) : label);
+  }
+  return [...options].map(([value, label]) => ({value, label})).sort((a, b) => a.label.localeCompare(b.label));
+}
+
+/** @param {any} common @param {string} name @param {import('../types').Answers} answers @param {import('../types').Tools} tools @returns {Promise<Found>} */
+async function decides(common, name, answers, tools) {
+  const {decisions = []} = await tools.ask({verb: 'policy-show', ...common, section: 'decisions'});
+  const options = mattersOf(decisions);
+  const questions = [/** @type {Question} */ ({id: 'matter', kind: 'list', ask: 'What is decided?',
+    options: [{value: '', label: 'Choose one'}, ...options]})];
+  // What was chosen for another area may not be in this one's list.
+  if (!options.some(({value}) => value === answers.matter))
+    return {questions, more: []};
+  const answer = await tools.ask({verb: 'who', ...common, decides: answers.matter});
+  if (answer.error)
+    return {questions, more: silent(answer.error, name)};
+  const rights = answer.decides.acts.flatMap((/** @type {any} */ act) => act.rights);
+  return {questions, policy: answer, more: [card(sentence(answer.decides.says), ...lapsed(answer),
+    ...list('Who does what', rights, right => `${sentence(right.words)} Who: ${right.holders}${right.note ? ` (${right.note})` : ''}`),
+    ...list('Who may not', answer.decides.forbidden, right => `${right.holders}: ${right.words}`),
+    paragraph(`Why: ${sources(rights.flatMap((/** @type {any} */ right) => right.citations))}`))]};
+}
+
+/** @param {any} common @param {string} name @param {import('../types').Answers} answers @param {import('../types').Tools} tools @returns {Promise<Found>} */
+async function does(common, name, answers, tools) {
+  const questions = [/** @type {Question} */ ({id: 'who', kind: 'text', ask: 'Which group or person?',
+    hint: 'For example, the police, strategy discussion or designated officer'})];
+  if (!String(answers.who ?? '').trim())
+    return {questions, more: []};
+  const answer = await tools.ask({verb: 'who', ...common, who: answers.who});
+  if (answer.error?.code === 'unknown-body')
+    return {questions, more: unknown(String(answers.who).trim(), answer.error.nearest)};
+  if (answer.error)
+    return {questions, more: silent(answer.error, name)};
+  const {who} = answer;
+  return {questions, policy: answer, more: [card(sentence(who.says), ...lapsed(answer),
+    ...who.note ? [paragraph(sentence(who.note))] : [],
+    ...list('Sits on it', who.seats, seat => seat.name),
+    ...list('Decides', who.decides, right => right.words),
+    ...list('Decides together with the other partners', who.decides_together, right => right.words),
+    ...list('Has to do', who.owes, duty => `${duty.name}: ${duty.limit}${duty.for_name ? `, for ${duty.for_name}` : ''}`),
+    ...who.citations?.length > 0 ? [paragraph(`Why: ${sources(who.citations)}`)] : [])]};
+}
+
+/** @param {any} common @param {string} name @param {import('../types').Tools} tools @returns {Promise<Found>} */
+async function year(common, name, tools) {
+  const from = tools.now().slice(0, 10);
+  const to = new Date(Date.parse(`${from}T12:00:00Z`) + 365 * 86400000).toISOString().slice(0, 10);
+  const answer = await tools.ask({verb: 'duties', ...common, from, to});
+  if (answer.error)
+    return {questions: [], more: silent(answer.error, name)};
+  const entries = [...answer.entries].sort((a, b) => Number(b.overdue) - Number(a.overdue) || a.due.localeCompare(b.due));
+  return {questions: [], policy: {name, on: from}, more: [card(`Due from ${dayInWords(from)} to ${dayInWords(to)}`, ...lapsed(answer),
+    element('dl', {class: 'sg-facts sg-dates govuk-body'}, ...entries.map(entry => element('div', {},
+      element('dt', {}, `${entry.overdue ? 'Overdue: ' : ''}${dayInWords(entry.due)}`),
+      element('dd', {}, entry.name, element('span', {class: 'sg-small'}, entry.limit))))),
+    ...entries.length === 0 ? [paragraph('The documents that are held set no day in this time.')] : [])]};
+}
+
+/** @param {any} common @param {string} name @param {import('../types').Answers} answers @param {import('../types').Tools} tools @returns {Promise<Found>} */
+async function meeting(common, name, answers, tools) {
+  const all = await tools.ask({verb: 'who', ...common});
+  const bodies = all.bodies ?? [];
+  const body = bodies.find((/** @type {any} */ one) => one.id === answers.body);
+  /** @type {Question[]} */
+  const questions = [{id: 'body', kind: 'list', ask: 'Which group meets?', options: [{value: '', label: 'Choose one'},
+    ...bodies.map((/** @type {any} */ one) => ({value: one.id, label: one.name}))]}];
+  if (!body)
+    return {questions, more: []};
+  const seats = body.seats.map((/** @type {any} */ seat) => ({value: seat.id, label: seat.name}));
+  if (seats.length > 0)
+    questions.push({id: `there-${body.id}`, kind: 'boxes', ask: 'Who is there?', groups: [{name: 'Tick the seats. No names.', options: seats}]});
+  const there = answers[`there-${body.id}`];
+  const answer = await tools.ask({verb: 'meeting', policy: common.policy, lapsed: true, input: {body: body.id, at: common.on,
+    present: (Array.isArray(there) ? there : []).map((role, index) => ({person: `p${index + 1}`, role}))}});
+  if (answer.error)
+    return {questions, more: silent(answer.error, name)};
+  return {questions, policy: answer.policy, more: [card(answer.summary.headline,
+    ...answer.summary.notices.map((/** @type {string} */ notice) => paragraph(notice)),
+    ...list('What to do', answer.summary.steps, step => [step.do, step.who && `Who: ${step.who}`].filter(Boolean).join(' ')),
+    ...answer.summary.why ? [paragraph(`Why: ${answer.summary.why}`)] : [])]};
+}
+
+/** @type {import('../types').Guide} */
+export const who = {
+  address: 'who',
+  title: 'Who decides, and what we owe',
+  async view(answers, tools) {
+    const area = tools.areas.find(one => one.value === answers.area)?.label;
+    const name = area ? `${area}’s document` : 'The national guidance';
+    const common = {policy: answers.area || 'england', lapsed: true, on: tools.now().slice(0, 10)};
+    const found = answers.wanted === 'decides' ? await decides(common, name, answers, tools)
+      : answers.wanted === 'does' ? await does(common, name, answers, tools)
+      : answers.wanted === 'year' ? await year(common, name, tools)
+      : answers.wanted === 'meeting' ? await meeting(common, name, answers, tools) : {questions: [], more: []};
+    return {ruling: null, more: found.more, policy: found.policy, questions: [
+      areaQuestion(tools, null, 'Which partnership?'),
+      {id: 'wanted', kind: 'choice', ask: 'What do you want to know?', options: WANTED},
+      ...found.questions,
+    ]};
+  },
+};

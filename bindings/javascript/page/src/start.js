@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// Runs in browsers that understand nothing else here, so it is written as they were.
+(function () {
+  var starting = document.getElementById('starting');
+  starting.hidden = false;
+  setTimeout(function () {
+    if (document.body.contains(starting))
+      starting.textContent = 'It cannot start in this browser. Try Edge, Chrome or Firefox, '
+        + 'or ask IT whether WebAssembly is turned off.';
+  }, 10000);
+})();

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env worker */
+// The only file that knows the WebAssembly module.
+import {open} from '../../web/index.mjs';
+
+const opened = open();
+
+/** The module throws what the library refuses; the page shows it as it was answered. @param {() => any} call */
+function answerOf(call) {
+  try {
+    return call();
+  } catch (error) {
+    if (!error.details)
+      throw error;
+    return {error: error.details, ...error.danger ? {danger: error.danger} : {}};
+  }
+}
+
+self.onmessage = async ({data: {number, request, files, options}}) => {
+  try {
+    const door = await opened;
+    if (request) {
+      self.postMessage({number, answer: answerOf(() => door.answer(request))});
+      return;
+    }
+    const read = await Promise.all(files.map(async (/** @type {File} */ file) =>
+      ({name: file.name, data: new Uint8Array(await file.arrayBuffer())})));
+    const progress = (/** @type {number} */ done, /** @type {number} */ all) => self.postMessage({number, read: done, all});
+    self.postMessage({number, answer: answerOf(() => door.caseload(read, {...options, progress}))});
+  } catch (error) {
+    self.postMessage({number, failed: String(error)});
+  }
+};

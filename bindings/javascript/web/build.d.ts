@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+
+/** Put in when the package is built. */
+declare const LIBRARY_VERSION: string;
+declare module '*.wasm.gz' {
+  const data: Uint8Array;
+  export default data;
+}
+declare module '*.txt' {
+  const text: string;
+  export default text;
+}
+/** Newer than the compiler's own list. */
+declare class DecompressionStream {
+  constructor(format: 'gzip');
+  readonly readable: ReadableStream<Uint8Array>;
+  readonly writable: WritableStream<Uint8Array>;
+}

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+/* global LIBRARY_VERSION */
+import {answerBy, checkOptions, refuse, Door as SharedDoor, SafeguardError} from '../../node/door.cjs';
+import {answer, load, parts, version as versionOf, watchedBy, writeFile} from './engine.mjs';
+import {answerLater, close, open as openPacks} from './later.mjs';
+
+answerBy({open: openPacks, answer, answerLater, close, version: versionOf});
+
+/** The version of the library. */
+export const version = LIBRARY_VERSION;
+export {SafeguardError};
+
+/**
+ * Takes the option `progress` out of those that the library knows.
+ * @template Answer
+ * @param {any} options
+ * @param {(others: any) => Answer} call
+ */
+function watched(options, call) {
+  if (typeof options?.progress !== 'function')
+    return call(options);
+  const {progress, ...others} = options;
+  return watchedBy(progress, () => call(others));
+}
+
+export class Door extends SharedDoor {
+  /**
+   * @param {readonly {name: string, data: Uint8Array}[]} files
+   * @param {object} options
+   */
+  caseload(files, options = {}) {
+    return watched(options, others => super.caseload(files, others));
+  }
+
+  /**
+   * @param {readonly {name: string, data: Uint8Array}[]} files
+   * @param {object} options
+   */
+  caseloadAsync(files, options = {}) {
+    return watched(options, others => super.caseloadAsync(files, others));
+  }
+}
+
+let folders = 0;
+
+/**
+ * Puts packs where the library reads them.
+ * @param {Record<string, string | Uint8Array>} packs
+ */
+function keep(packs) {
+  const folder = `/packs-${++folders}`;
+  return Object.entries(packs).map(([name, data]) => {
+    if (typeof data !== 'string' && !(data instanceof Uint8Array))
+      refuse('wrong-type', `found a ${typeof data}, expected the text of a pack`);
+    const path = `${folder}/${name.replaceAll('/', '-')}`;
+    writeFile(path, data);
+    return path;
+  });
+}
+
+/** @param {{packs?: Record<string, string | Uint8Array>, worker?: () => Worker}} options */
+export async function open(options = {}) {
+  const {packs = {}, worker = parts.worker} = checkOptions(options, ['packs', 'worker']);
+  checkOptions(packs, Object.keys(packs ?? {}));
+  if (typeof worker !== 'function')
+    refuse('wrong-type', `found a ${typeof worker}, expected a function that starts a worker`);
+  parts.worker = worker;
+  await load();
+  return new Door(keep(packs));
+}

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+/* global DecompressionStream */
+// The same with all that it takes in one file, for a page that is one file itself.
+import wasm from './safeguard-web.wasm.gz';
+import worker from './worker.txt';
+import {parts} from './engine.mjs';
+
+parts.wasm = async () => {
+  const unpacked = new Blob([wasm]).stream().pipeThrough(new DecompressionStream('gzip'));
+  return WebAssembly.compile(await new Response(unpacked).arrayBuffer());
+};
+parts.worker = () => new Worker(URL.createObjectURL(new Blob([worker], {type: 'text/javascript'})));
+
+export * from './index.mjs';

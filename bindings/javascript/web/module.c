@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include <emscripten.h>
+#include <errno.h>
+#include <safeguard/safeguard-plain.h>
+#include <spawn.h>
+
+/* What a page needs beside the functions of safeguard-plain.h. */
+
+EM_JS (int, tell_watcher, (double read, double all), { return Module.watch (read, all); });
+
+static int
+watch (int64_t read, int64_t all, void *user)
+{
+  return tell_watcher ((double)read, (double)all);
+}
+
+/* Watched by JavaScript, which no pointer can call. */
+char *safeguard_web_caseload (
+    int64_t door, const char *request, const void *data, const int64_t *sizes, int32_t n_files);
+
+EMSCRIPTEN_KEEPALIVE char *
+safeguard_web_caseload (
+    int64_t door, const char *request, const void *data, const int64_t *sizes, int32_t n_files)
+{
+  return safeguard_plain_caseload (door, request, data, sizes, n_files, watch, NULL);
+}
+
+/* GLib names it, and a page starts no program. */
+int
+posix_spawnp (pid_t *pid,
+              const char *file,
+              const posix_spawn_file_actions_t *actions,
+              const posix_spawnattr_t *attributes,
+              char *const arguments[],
+              char *const environment[])
+{
+  return ENOSYS;
+}

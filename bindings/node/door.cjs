@@ -1,0 +1,372 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node */
+/* global FinalizationRegistry */
+'use strict';
+// The door as JavaScript has it. What answers is given by whoever loads this file: the addon in Node.js, and in a page the
+// module for WebAssembly.
+
+/** @type {typeof import('./safeguard.node')} */
+let addon;
+
+/** @param {typeof import('./safeguard.node')} functions */
+function answerBy(functions) {
+  addon = functions;
+}
+
+// Members of an answer that count pence and have no `pence` in their name. Elsewhere some of these count meetings.
+const AMOUNTS = new Set([
+  'before', 'brought_forward', 'budget', 'carried_forward', 'change', 'committed', 'expenditure_total',
+  'expenditure_total_real', 'given_up', 'held', 'income_total', 'income_total_real', 'outstanding', 'paid',
+  'pledged', 'previous', 'promised', 'put_by', 'received', 'released', 'reserves', 'surplus', 'uncommitted',
+  'uplifted',
+]);
+// What may stand beside a question.
+const OPTIONS = ['on', 'at', 'known-on', 'today', 'explain', 'readings', 'lapsed', 'leave-out-unknown', 'svg'];
+// More than the library reads, so that a circle ends.
+const TOO_DEEP = 1000;
+
+class SafeguardError extends Error {
+  /**
+   * @param {{code: string, message: string, nearest?: string | null, at?: {path: string | null} | null}} details
+   * @param {object | null} danger
+   */
+  constructor(details, danger = null) {
+    super(details.nearest ? `${details.message}; did you mean '${details.nearest}'?` : details.message);
+    this.name = 'SafeguardError';
+    this.code = details.code;
+    this.path = details.at?.path ?? null;
+    this.details = details;
+    this.danger = danger;
+  }
+}
+
+/**
+ * @param {string} code
+ * @param {string} message
+ * @returns {never}
+ */
+function refuse(code, message) {
+  throw new SafeguardError({code, message});
+}
+
+/**
+ * A number as it is written, or an error: nothing is rounded, and NaN is not "not recorded".
+ * @param {number} number
+ */
+function writeNumber(number) {
+  if (!Number.isFinite(number))
+    refuse('wrong-type', `found ${number}, expected a number`);
+  if (Number.isInteger(number) && !Number.isSafeInteger(number))
+    refuse('out-of-range', 'a number of this size may be rounded already: give a BigInt');
+  return String(number);
+}
+
+/**
+ * JSON.stringify() for what it would lose: BigInts, sets and maps.
+ * @param {any} value
+ * @param {number} depth
+ * @returns {string}
+ */
+function write(value, depth = 0) {
+  if (depth > TOO_DEEP)
+    refuse('too-deep', 'the request is nested too deeply, or holds itself');
+  if (value instanceof Date && Number.isNaN(value.getTime()))
+    refuse('wrong-type', 'found a Date that is none, expected a day or a time');
+  if (typeof value?.toJSON === 'function')
+    value = value.toJSON();
+  switch (typeof value) {
+    case 'string':
+    case 'boolean':
+      return JSON.stringify(value);
+    case 'number':
+      return writeNumber(value);
+    case 'bigint':
+      return String(value);
+    case 'undefined':
+      return 'null';
+    case 'object':
+      break;
+    default:
+      refuse('wrong-type', `found a ${typeof value}, expected a value that JSON has`);
+  }
+  if (value === null)
+    return 'null';
+  if (Array.isArray(value) || value instanceof Set)
+    return `[${Array.from(value, item => write(item, depth + 1)).join()}]`;
+  const members = value instanceof Map ? [...value] : Object.entries(value);
+  return `{${members.filter(([, member]) => member !== undefined)
+    .map(([key, member]) => `${JSON.stringify(String(key))}:${write(member, depth + 1)}`).join()}}`;
+}
+
+/**
+ * JSON.parse(), but whole numbers that it would round are BigInts, and so are all amounts of money.
+ * @param {string} text
+ * @param {boolean} ofFund
+ */
+function read(text, ofFund) {
+  // No answer has a NUL, so that it can mark what was a number.
+  const exact = /\d{16}/.test(text)
+    ? text.replace(/"(?:[^"\\]|\\.)*"|-?\d{16,}(?![\d.eE])/g, found => found[0] === '"' ? found : `"\\u0000${found}"`)
+    : text;
+  if (exact === text && !ofFund && !text.includes('"pence"'))
+    return JSON.parse(text);
+  return JSON.parse(exact, (key, value) => {
+    if (typeof value === 'string' && value[0] === '\0')
+      return BigInt(value.slice(1));
+    if (typeof value === 'number' && (key === 'pence' || ofFund && AMOUNTS.has(key)))
+      return BigInt(value);
+    return key === 'quarters' && Array.isArray(value) ? value.map(BigInt) : value;
+  });
+}
+
+/**
+ * @param {string} text
+ * @param {boolean} ofFund
+ */
+function readAnswer(text, ofFund = false) {
+  const answer = read(text, ofFund);
+  if (answer.error)
+    throw new SafeguardError(answer.error, answer.danger);
+  return answer;
+}
+
+/**
+ * The text as it is; no other answer than an error begins with this member.
+ * @param {string} text
+ */
+function checkAnswer(text) {
+  return /^\{\s*"error"/.test(text) ? readAnswer(text) : text;
+}
+
+/**
+ * The library reads no further than a NUL, and UTF-8 has no half of a letter.
+ * @param {string} text
+ */
+function checkText(text) {
+  if (text.includes('\0'))
+    refuse('contains-nul', 'there is a NUL character in the text');
+  if (/\p{Surrogate}/u.test(text))
+    refuse('not-utf8', 'there is half a letter in the text, which UTF-8 cannot have');
+  return text;
+}
+
+/**
+ * The members of options: what is no object, such as a date too many, would have none or strange ones.
+ * @template {object} Options
+ * @param {Options} options
+ * @param {string[]} known
+ * @returns {Options}
+ */
+function checkOptions(options, known) {
+  if (typeof options !== 'object' || options === null || Array.isArray(options))
+    refuse('wrong-type', `found ${options === null ? 'null' : `a ${typeof options}`}, expected an object with options`);
+  const unknown = Object.keys(options).find(name => !known.includes(name));
+  if (unknown)
+    refuse('unknown-key', `there is no option '${unknown}', only ${known.join(', ')}`);
+  return options;
+}
+
+/** @type {FinalizationRegistry<number>} */
+const forgotten = new FinalizationRegistry(number => addon.close(number));
+
+class Door {
+  /** Which door is asked: 0, which none has, once this was closed. */
+  #number;
+  /** How many questions wait for another thread: the packs of this door stay until they are answered. */
+  #waiting = 0;
+  #kept;
+
+  /** @param {string | readonly string[]} packs */
+  constructor(packs = []) {
+    const paths = [packs ?? []].flat();
+
+    if (paths.some(path => typeof path !== 'string'))
+      refuse('wrong-type', 'found a pack that is no text, expected the name of a file or a folder');
+    const opened = addon.open(checkText(paths.join('\n')));
+    if (typeof opened === 'string')
+      readAnswer(opened);
+    this.#number = this.#kept = Number(opened);
+    forgotten.register(this, this.#number, this);
+  }
+
+  /** @param {any} request */
+  answer(request) {
+    if (typeof request === 'string')
+      return checkAnswer(addon.answer(this.#number, checkText(request)));
+    return readAnswer(addon.answer(this.#number, write(request)), isOfFund(request));
+  }
+
+  /** @param {any} request */
+  async answerAsync(request) {
+    this.#waiting++;
+    try {
+      if (typeof request === 'string')
+        return checkAnswer(await addon.answerLater(this.#number, checkText(request)));
+      return readAnswer(await addon.answerLater(this.#number, write(request)), isOfFund(request));
+    } finally {
+      this.#waiting--;
+      this.#letGo();
+    }
+  }
+
+  /**
+   * @param {string} policy
+   * @param {object} contact
+   * @param {object} options
+   */
+  assess(policy, contact, options = {}) {
+    return this.answer({
+      'safeguard-request': 1, verb: 'assess', lapsed: true, policy, today: today(), ...now(contact, options), input: contact,
+      ...checkOptions(options, OPTIONS),
+    });
+  }
+
+  /**
+   * @param {string} policy
+   * @param {object} incident
+   * @param {object} options
+   */
+  incident(policy, incident, options = {}) {
+    return this.answer({
+      'safeguard-request': 1, verb: 'incident', lapsed: true, policy, today: today(), ...now(incident, options), input: incident,
+      ...checkOptions(options, OPTIONS),
+    });
+  }
+
+  /**
+   * @param {string} policy
+   * @param {'contact' | 'incident'} about
+   * @param {object} record
+   * @param {object} options
+   */
+  form(policy, about, record = {}, options = {}) {
+    return this.answer({
+      'safeguard-request': 1, verb: 'form', lapsed: true, about, policy, today: today(), input: record,
+      ...checkOptions(options, ['on', 'at', 'known-on', 'today', 'lapsed', 'leave-out-unknown']),
+    });
+  }
+
+  /**
+   * @param {string} clock
+   * @param {string | Date} from
+   * @param {object} options
+   */
+  due(clock, from, options = {}) {
+    const {clocks: [due], lapsed} = this.answer({
+      'safeguard-request': 1, verb: 'due', lapsed: true, clock, from,
+      ...checkOptions(options, [...OPTIONS, 'policy', 'events']),
+    });
+    return lapsed ? {...due, lapsed} : due;
+  }
+
+  /**
+   * @param {string} date
+   * @param {number} days
+   */
+  workingDays(date, days) {
+    return this.answer({'safeguard-request': 1, verb: 'working-days', date, days}).date;
+  }
+
+  /**
+   * @param {readonly {name: string, data: Uint8Array}[]} files
+   * @param {object} options
+   */
+  caseload(files, options = {}) {
+    const request = caseloadRequest(files, options);
+    const data = files.length === 1 ? files[0].data : joinFiles(files);
+    return readAnswer(addon.answer(this.#number, request, [data, sizesOf(files), new Uint8Array(1)]));
+  }
+
+  /**
+   * The bytes are copied: the caller may change them while another thread reads.
+   * @param {readonly {name: string, data: Uint8Array}[]} files
+   * @param {{signal?: import('./index').Signal}} options
+   */
+  async caseloadAsync(files, options = {}) {
+    const {signal, ...others} = checkOptions(options, [...CASELOAD_OPTIONS, 'signal']);
+    const request = caseloadRequest(files, others);
+    const stopped = new Uint8Array([Number(signal?.aborted ?? false)]);
+    const stop = () => stopped.fill(1);
+
+    signal?.addEventListener('abort', stop);
+    this.#waiting++;
+    try {
+      return readAnswer(await addon.answerLater(this.#number, request, [joinFiles(files), sizesOf(files), stopped]));
+    } finally {
+      signal?.removeEventListener('abort', stop);
+      this.#waiting--;
+      this.#letGo();
+    }
+  }
+
+  close() {
+    this.#number = 0;
+    this.#letGo();
+  }
+
+  #letGo() {
+    if (this.#number !== 0 || this.#waiting > 0)
+      return;
+    forgotten.unregister(this);
+    addon.close(this.#kept);
+  }
+}
+
+const CASELOAD_OPTIONS = ['year', 'by', 'policy', 'on', 'rows', 'measure'];
+
+/**
+ * @param {readonly {name: string, data: Uint8Array}[]} files
+ * @param {object} options
+ */
+function caseloadRequest(files, options) {
+  if (!Array.isArray(files) || files.some(file => typeof file?.name !== 'string' || !(file.data instanceof Uint8Array)))
+    refuse('wrong-type', 'expected a list of files, each with its name and, as data, a Uint8Array');
+  return write({
+    'safeguard-request': 1, verb: 'caseload', files: files.map(file => file.name), on: today(),
+    ...checkOptions(options, CASELOAD_OPTIONS),
+  });
+}
+
+/** @param {readonly {data: Uint8Array}[]} files */
+function joinFiles(files) {
+  const joined = new Uint8Array(files.reduce((all, {data}) => all + data.length, 0));
+  let at = 0;
+
+  for (const {data} of files) {
+    joined.set(data, at);
+    at += data.length;
+  }
+  return joined;
+}
+
+/** @param {readonly {data: Uint8Array}[]} files */
+function sizesOf(files) {
+  return BigInt64Array.from(files, file => BigInt(file.data.length));
+}
+
+/** The day in England, wherever the server stands: the library itself reads no clock. */
+function today() {
+  return new Intl.DateTimeFormat('sv-SE', {timeZone: 'Europe/London'}).format(new Date());
+}
+
+/**
+ * The moment that an answer speaks for, where neither the record nor an option says a day.
+ * @param {any} record
+ * @param {any} options
+ */
+function now(record, options) {
+  const isDated = record?.date || ['on', 'at', 'known-on', 'today'].some(name => options?.[name]);
+  return isDated ? {} : {at: new Date()};
+}
+
+/** @param {any} request */
+function isOfFund(request) {
+  return String(request?.verb).startsWith('fund-');
+}
+
+/** @param {{packs?: string | readonly string[]}} options */
+function open(options = {}) {
+  return new Door(checkOptions(options, ['packs']).packs);
+}
+
+module.exports = {answerBy, checkOptions, open, refuse, Door, SafeguardError};

@@ -1,0 +1,219 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-time-of-day-private.h"
+
+#include <string.h>
+
+#define DIGITS "0123456789"
+
+static gboolean
+read_digits (const char *text, gsize n, guint *out)
+{
+  *out = 0;
+  for (gsize i = 0; i < n; i++)
+    {
+      if (!g_ascii_isdigit (text[i]))
+        return FALSE;
+      *out = *out * 10 + (guint)(text[i] - '0');
+    }
+
+  return TRUE;
+}
+
+/* --- ISO 8601 */
+
+static gboolean
+read_offset (const char *text, SafeguardTimeOfDay *out)
+{
+  guint hours, minutes;
+
+  if (*text == '\0')
+    return TRUE;
+
+  out->has_offset = TRUE;
+  if (strcmp (text, "Z") == 0)
+    return TRUE;
+  if ((*text != '+' && *text != '-') || strlen (text) != 6 || !read_digits (text + 1, 2, &hours)
+      || text[3] != ':' || !read_digits (text + 4, 2, &minutes) || hours > 14 || minutes > 59)
+    return FALSE;
+
+  out->offset = (int)(hours * 3600 + minutes * 60) * (*text == '-' ? -1 : 1);
+
+  return TRUE;
+}
+
+gboolean
+safeguard_time_of_day_parse (const char *text, SafeguardTimeOfDay *out)
+{
+  *out = (SafeguardTimeOfDay){0};
+  if (strlen (text) < 5 || !read_digits (text, 2, &out->hour) || text[2] != ':'
+      || !read_digits (text + 3, 2, &out->minute))
+    return FALSE;
+
+  text += 5;
+  if (*text == ':')
+    {
+      if (strlen (text) < 3 || !read_digits (text + 1, 2, &out->second))
+        return FALSE;
+      text += 3;
+      if (*text == '.')
+        for (text++; g_ascii_isdigit (*text);)
+          text++;
+    }
+
+  return out->hour < 24 && out->minute < 60 && out->second < 60 && read_offset (text, out);
+}
+
+/* --- as people write */
+
+/* What stands behind a time. */
+typedef enum
+{
+  NOTHING,
+  AM,
+  PM,
+  HOURS,
+  NOON,
+  MIDNIGHT
+} Behind;
+
+gboolean
+safeguard_written_take (const char **at, const char *word)
+{
+  const char *from = *at + strspn (*at, " ");
+  gsize n = strlen (word);
+
+  if (g_ascii_strncasecmp (from, word, n) != 0 || g_ascii_isalpha (from[n]))
+    return FALSE;
+  *at = from + n;
+
+  return TRUE;
+}
+
+static Behind
+take_behind (const char **at)
+{
+  static const struct
+  {
+    const char *word;
+    Behind behind;
+  } words[]
+      = {{"am", AM},       {"a.m", AM},  {"pm", PM},     {"p.m", PM},      {"hrs", HOURS},
+         {"hours", HOURS}, {"h", HOURS}, {"noon", NOON}, {"midday", NOON}, {"midnight", MIDNIGHT}};
+
+  for (guint i = 0; i < G_N_ELEMENTS (words); i++)
+    if (safeguard_written_take (at, words[i].word))
+      return words[i].behind;
+
+  return NOTHING;
+}
+
+/* A time with an offset, or with a fraction of a second, is written as programs do. */
+static gboolean
+read_exact (const char **at, SafeguardTimeOfDay *out)
+{
+  char text[sizeof "14:30:00.000000000+01:00"];
+  gsize n = strcspn (*at, " ,)");
+
+  if (n >= sizeof text)
+    return FALSE;
+  memcpy (text, *at, n);
+  text[n] = '\0';
+  if (!safeguard_time_of_day_parse (text, out) || (!out->has_offset && strchr (text, '.') == NULL))
+    return FALSE;
+  *at += n;
+
+  return TRUE;
+}
+
+/* "2", "2.30", "14:30:15", "1430"; how many digits the hour has, or 0. */
+static guint
+read_figures (const char **at, SafeguardTimeOfDay *out, gboolean *has_minute)
+{
+  const char *from = *at;
+  gsize n = strspn (from, DIGITS);
+
+  *has_minute = n == 4;
+  if (n == 4)
+    {
+      read_digits (from, 2, &out->hour);
+      read_digits (from + 2, 2, &out->minute);
+      *at = from + 4;
+      return 2;
+    }
+  if (n != 1 && n != 2)
+    return 0;
+  read_digits (from, n, &out->hour);
+  *at = from += n;
+  if ((*from != ':' && *from != '.') || strspn (from + 1, DIGITS) != 2)
+    return (guint)n;
+
+  *has_minute = TRUE;
+  read_digits (from + 1, 2, &out->minute);
+  if (from[0] == ':' && from[3] == ':' && strspn (from + 4, DIGITS) == 2)
+    {
+      read_digits (from + 4, 2, &out->second);
+      from += 3;
+    }
+  *at = from + 3;
+
+  return (guint)n;
+}
+
+/* The hour of 24; FALSE if there is none such. "14:30pm" says the same twice. */
+static gboolean
+count_from_midnight (SafeguardTimeOfDay *time, Behind behind)
+{
+  if (behind == AM && time->hour == 12)
+    time->hour = 0;
+  else if (behind == AM && time->hour > 12)
+    return FALSE;
+  else if (behind == PM && time->hour == 0)
+    return FALSE;
+  else if (behind == PM && time->hour < 12)
+    time->hour += 12;
+  else if (behind == NOON && (time->hour != 12 || time->minute != 0))
+    return FALSE;
+
+  return time->hour < 24 && time->minute < 60 && time->second < 60;
+}
+
+gboolean
+safeguard_time_of_day_read (const char **at,
+                            gboolean after_day,
+                            SafeguardTimeOfDay *out,
+                            const char **fault)
+{
+  const char *from = *at;
+  gboolean has_minute, is_run_together = strspn (from, DIGITS) == 4;
+
+  *out = (SafeguardTimeOfDay){0};
+  if (read_exact (at, out))
+    return TRUE;
+
+  *out = (SafeguardTimeOfDay){0};
+  guint digits = read_figures (&from, out, &has_minute);
+  Behind behind = take_behind (&from);
+
+  if (digits == 0 && behind == NOON)
+    out->hour = 12;
+  else if (behind != MIDNIGHT
+           && (digits == 0 || (!has_minute && (behind == NOTHING || behind == HOURS))
+               || (is_run_together && behind == NOTHING && !after_day)))
+    return FALSE;
+  if (behind == MIDNIGHT || (out->hour == 24 && out->minute == 0))
+    {
+      *fault = "midnight ends one day and begins the next: write 00:00 with the day that it begins";
+      return FALSE;
+    }
+  if (!count_from_midnight (out, behind))
+    return FALSE;
+  if (digits == 1 && behind == NOTHING && out->hour > 0)
+    {
+      *fault = "the time may be of the night or of the afternoon: write am or pm, or the hour with "
+               "two digits";
+      return FALSE;
+    }
+  *at = from;
+
+  return TRUE;
+}

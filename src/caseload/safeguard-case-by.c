@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-case-rows-private.h"
+
+#include <string.h>
+
+#include "safeguard-error-private.h"
+#include "safeguard-issue-private.h"
+#include "safeguard-nearest-private.h"
+
+/* By which column children are put together. */
+
+/* What one year or one system calls otherwise than another. */
+static const char *const alike[][5] = {
+    {"sex", "gender", "gendercurrent", "persongendercurrent", NULL},
+    {"ethnicity", "ethnicorigin", "ethnicgroup", "ethnic", NULL},
+    {"primaryneedcode", "primaryneed", "cin", "categoryofneed", NULL},
+    {"disability", "disabilities", "disabled", "childdisability", NULL},
+};
+
+/* More than any file has; of others none is proposed. */
+#define MAX_NAMES 1000
+
+static gboolean
+is_alike (const char *one, const char *other)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (alike); i++)
+    if (g_strv_contains (alike[i], one) && g_strv_contains (alike[i], other))
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+is_by (const char *by, const char *name)
+{
+  g_autofree char *said = safeguard_case_name_strip (by);
+  g_autofree char *bare = safeguard_case_name_strip (name);
+  SafeguardCaseField field = safeguard_case_field_find (name);
+
+  if (g_ascii_strcasecmp (by, name) == 0 || (*said != '\0' && strcmp (said, bare) == 0))
+    return TRUE;
+
+  return is_alike (said, bare)
+         || (field != SAFEGUARD_CASE_N_FIELDS && field != SAFEGUARD_CASE_FIELD_CHILD
+             && safeguard_case_field_find (by) == field);
+}
+
+gboolean
+safeguard_case_rows_have_name (SafeguardCaseRows *self, const char *name)
+{
+  if (self->by == NULL || *name == '\0')
+    return FALSE;
+  if (self->names->len < MAX_NAMES)
+    g_ptr_array_add (self->names, g_string_chunk_insert_const (self->texts, name));
+  if (!is_by (self->by, name))
+    return FALSE;
+  self->has_by = TRUE;
+
+  return TRUE;
+}
+
+gboolean
+safeguard_case_rows_check_by (const SafeguardCaseRows *self, GError **error)
+{
+  if (self->by == NULL || self->has_by)
+    return TRUE;
+
+  g_autoptr (GPtrArray) names = g_ptr_array_new ();
+
+  for (guint i = 0; i < self->names->len; i++)
+    g_ptr_array_add (names, g_ptr_array_index (self->names, i));
+  g_ptr_array_add (names, NULL);
+
+  const char *nearest = safeguard_nearest (self->by, (const char *const *)names->pdata);
+
+  safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_COLUMN, NULL, nearest,
+                       "no file has a column \"%s\" to put the children together by", self->by);
+
+  return FALSE;
+}

@@ -1,0 +1,211 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-case-workbook-private.h"
+
+#include <string.h>
+
+#include "safeguard-error-private.h"
+
+/* The sheets of an OpenDocument spreadsheet (.ods), which stand in one part. */
+
+/* Bytes that a row counts for, though it may be empty. */
+#define ROW 12
+
+typedef struct
+{
+  SafeguardCaseMarkup markup;
+  SafeguardCaseWorkbook *workbook;
+  GPtrArray *sheets; /* of SafeguardCaseSheet */
+  char *name;        /* of the table that is open */
+  GString *csv, *row, *text;
+  char *value;             /* of the cell, where its text only shows it; or NULL */
+  guint64 rows, columns;   /* that are empty, and stand before what comes next */
+  guint64 row_is, cell_is; /* so many times: what repeats is written once */
+  guint64 n_cells;
+  guint aside; /* elements that are open within a comment on the cell */
+  gboolean in_cell, is_formula;
+} Reading;
+
+static void
+refuse_size (Reading *self)
+{
+  GError *error = NULL;
+
+  safeguard_error_set (&error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
+                       "a sheet has more than %d cells with the empty ones between them, or more "
+                       "than %d bytes",
+                       SAFEGUARD_WORKBOOK_MAX_CELLS, SAFEGUARD_WORKBOOK_MAX_BYTES);
+  safeguard_case_markup_stop (&self->markup, error);
+}
+
+/* FALSE, and the reading ends, if that is too much. */
+static gboolean
+count (Reading *self, guint64 times, gsize bytes, guint64 cells)
+{
+  guint64 most = SAFEGUARD_WORKBOOK_MAX_BYTES;
+
+  if (times <= most && bytes <= most && times * bytes <= most && cells <= most)
+    {
+      self->n_cells += times * cells;
+      if (self->n_cells <= SAFEGUARD_WORKBOOK_MAX_CELLS
+          && safeguard_case_workbook_count (self->workbook, (gsize)(times * bytes)))
+        return TRUE;
+    }
+  refuse_size (self);
+
+  return FALSE;
+}
+
+static guint64
+read_times (SafeguardCaseAttributes attributes, const char *name)
+{
+  const char *text = safeguard_case_attributes_get (attributes, name);
+  guint64 times;
+
+  return text != NULL && g_ascii_string_to_unsigned (text, 10, 1, G_MAXUINT32, &times, NULL) ? times
+                                                                                             : 1;
+}
+
+static void
+begin_cell (Reading *self, SafeguardCaseAttributes attributes)
+{
+  static const char *const values[]
+      = {":date-value", ":value", ":boolean-value", ":string-value", NULL};
+
+  self->in_cell = TRUE;
+  self->cell_is = read_times (attributes, ":number-columns-repeated");
+  self->is_formula = safeguard_case_attributes_get (attributes, ":formula") != NULL
+                     && safeguard_case_attributes_get (attributes, ":value-type") == NULL;
+  g_string_truncate (self->text, 0);
+  g_clear_pointer (&self->value, g_free);
+  for (guint i = 0; values[i] != NULL && self->value == NULL; i++)
+    self->value = g_strdup (safeguard_case_attributes_get (attributes, values[i]));
+}
+
+static void
+end_cell (Reading *self)
+{
+  const char *text = self->value != NULL ? self->value : self->text->str;
+
+  self->in_cell = FALSE;
+  if (*text == '\0' && self->is_formula)
+    text = SAFEGUARD_CASE_NOT_CALCULATED;
+  if (*text == '\0')
+    {
+      self->columns += self->cell_is;
+      return;
+    }
+  if (!count (self, self->cell_is, 2 * strlen (text) + 3, 1)
+      || !count (self, 1, (gsize)self->columns, self->columns))
+    return;
+  for (; self->columns > 0; self->columns--)
+    g_string_append_c (self->row, ',');
+  for (; self->cell_is > 0; self->cell_is--)
+    {
+      safeguard_case_sheet_add_text (self->row, text);
+      g_string_append_c (self->row, ',');
+    }
+}
+
+static void
+end_row (Reading *self)
+{
+  self->columns = 0;
+  if (self->row->len == 0)
+    {
+      self->rows += self->row_is;
+      return;
+    }
+  if (!count (self, self->rows, ROW, 0) || !count (self, self->row_is, self->row->len + ROW, 1))
+    return;
+  for (; self->rows > 0; self->rows--)
+    g_string_append_c (self->csv, '\n');
+  /* The last comma is that of the cell behind. */
+  g_string_truncate (self->row, self->row->len - 1);
+  for (; self->row_is > 0; self->row_is--)
+    {
+      g_string_append_len (self->csv, self->row->str, (gssize)self->row->len);
+      g_string_append_c (self->csv, '\n');
+    }
+  g_string_truncate (self->row, 0);
+}
+
+static void
+end_table (Reading *self)
+{
+  SafeguardCaseSheet *sheet = g_new0 (SafeguardCaseSheet, 1);
+
+  sheet->name = g_steal_pointer (&self->name);
+  sheet->csv = g_bytes_new (self->csv->str, self->csv->len);
+  g_ptr_array_add (self->sheets, sheet);
+  g_string_truncate (self->csv, 0);
+  self->rows = 0;
+}
+
+static void
+on_begin (SafeguardCaseMarkup *markup, const char *name, SafeguardCaseAttributes attributes)
+{
+  Reading *self = (Reading *)markup;
+
+  if (self->aside > 0 || strcmp (name, "annotation") == 0)
+    self->aside++;
+  else if (strcmp (name, "table") == 0 && self->name == NULL)
+    {
+      const char *said = safeguard_case_attributes_get (attributes, ":name");
+
+      self->name = g_strdup (said != NULL ? said : "");
+    }
+  else if (strcmp (name, "table-row") == 0)
+    self->row_is = read_times (attributes, ":number-rows-repeated");
+  else if (strcmp (name, "table-cell") == 0 || strcmp (name, "covered-table-cell") == 0)
+    begin_cell (self, attributes);
+  /* Of a text in several lines, or with several blanks, each is an element. */
+  else if (self->in_cell
+           && (strcmp (name, "s") == 0 || strcmp (name, "tab") == 0
+               || strcmp (name, "line-break") == 0
+               || (strcmp (name, "p") == 0 && self->text->len > 0)))
+    g_string_append_c (self->text, ' ');
+}
+
+static void
+on_text (SafeguardCaseMarkup *markup, const char *text, gsize length)
+{
+  const Reading *self = (const Reading *)markup;
+
+  /* What lies directly in the cell is how the file is laid out. */
+  if (self->in_cell && self->aside == 0
+      && (self->text->len > 0 || strspn (text, " \t\r\n") < length))
+    g_string_append_len (self->text, text, (gssize)length);
+}
+
+static void
+on_end (SafeguardCaseMarkup *markup, const char *name)
+{
+  Reading *self = (Reading *)markup;
+
+  if (self->aside > 0)
+    self->aside--;
+  else if (strcmp (name, "table-cell") == 0 || strcmp (name, "covered-table-cell") == 0)
+    end_cell (self);
+  else if (strcmp (name, "table-row") == 0)
+    end_row (self);
+  else if (strcmp (name, "table") == 0 && self->name != NULL)
+    end_table (self);
+}
+
+gboolean
+safeguard_case_workbook_read_opendocument (SafeguardCaseWorkbook *workbook,
+                                           GPtrArray *sheets,
+                                           GError **error)
+{
+  static const SafeguardCaseMarkupReader reader = {on_begin, on_text, on_end, NULL};
+  g_autoptr (GString) csv = g_string_new (NULL), row = g_string_new (NULL);
+  g_autoptr (GString) text = g_string_new (NULL);
+  Reading self = {{.reader = &reader}, .workbook = workbook, .sheets = sheets,
+                  .csv = csv,          .row = row,           .text = text};
+  gboolean good = safeguard_case_workbook_read_part (workbook, "content.xml", &self.markup, error);
+
+  g_free (self.name);
+  g_free (self.value);
+
+  return good;
+}

@@ -1,0 +1,282 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-case-overlaps-private.h"
+
+#include "safeguard-case-duties-private.h"
+#include "safeguard-case-returns-private.h"
+
+/* An assessment leads to a plan within this many days, if it does. */
+#define DAYS_TO_A_PLAN 183
+
+static SafeguardCaseRow *
+row_at (GArray *rows, guint i)
+{
+  return &g_array_index (rows, SafeguardCaseRow, i);
+}
+
+/* The kind of a row that is left out. */
+#define GONE G_MAXUINT8
+
+static void
+leave_out_gone (GArray *rows)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < rows->len; i++)
+    if (row_at (rows, i)->kind != GONE)
+      *row_at (rows, n++) = *row_at (rows, i);
+  g_array_set_size (rows, n);
+}
+
+/* --- assessments without a start */
+
+static gboolean
+is_under (const SafeguardCaseRow *row, const SafeguardCaseRow *other)
+{
+  return row->episode == 0 || other->episode == 0 || row->episode == other->episode;
+}
+
+/* The latest before @done: an assessment that ended then or has no end; else a referral. */
+static SafeguardCaseRow *
+find_start (GArray *rows, const SafeguardCaseRow *done, SafeguardCaseKind kind)
+{
+  SafeguardCaseRow *found = NULL;
+
+  for (guint i = 0; i < rows->len; i++)
+    {
+      SafeguardCaseRow *row = row_at (rows, i);
+
+      if (row->kind == kind && row->from != 0 && row->from <= done->to && is_under (row, done)
+          && (row->to == 0 || row->to >= done->to) && (found == NULL || row->from >= found->from))
+        found = row;
+    }
+
+  return found;
+}
+
+void
+safeguard_case_find_starts (GArray *rows)
+{
+  gboolean changed = FALSE;
+
+  for (guint i = 0; i < rows->len; i++)
+    {
+      SafeguardCaseRow *row = row_at (rows, i);
+      SafeguardCaseRow *begun;
+
+      if (row->from != 0)
+        continue;
+      changed = TRUE;
+      begun = find_start (rows, row, SAFEGUARD_CASE_ASSESSMENT);
+      if (begun != NULL && (begun->to == 0 || begun->to == row->to))
+        {
+          begun->to = row->to;
+          row->kind = GONE;
+          continue;
+        }
+      begun = find_start (rows, row, SAFEGUARD_CASE_REFERRAL);
+      if (begun != NULL)
+        row->from = begun->from;
+      else
+        row->kind = GONE;
+    }
+  if (changed)
+    leave_out_gone (rows);
+}
+
+/* --- a case that was exported twice */
+
+static gboolean
+is_copy (const SafeguardCaseRow *referral, const SafeguardCaseRow *other)
+{
+  return referral->from == other->from && other->strand == 0 && other->episode != 0
+         && ((referral->says ^ other->says) & SAFEGUARD_CASE_NO_FURTHER_ACTION) == 0;
+}
+
+void
+safeguard_case_find_copies (GArray *rows)
+{
+  for (guint i = 1; i < rows->len && row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)
+    {
+      guint16 episode = row_at (rows, i)->episode;
+
+      if (episode == 0 || !is_copy (row_at (rows, i - 1), row_at (rows, i)))
+        continue;
+      for (guint j = 0; j < rows->len; j++)
+        if (row_at (rows, j)->episode == episode)
+          row_at (rows, j)->episode = 0;
+    }
+}
+
+/* --- one at a time */
+
+/* A list of children in need has a day on which a case, or a plan, began: that is no referral where
+ * the case was open by then. Else the case began with the assessment before, or on that day. */
+static void
+join_case (GArray *rows, SafeguardCaseRow *row)
+{
+  SafeguardCaseRow *open = NULL;
+  SafeguardDayNumber from = row->from;
+
+  SAFEGUARD_FOREACH_CASE_ROW (other, rows, SAFEGUARD_CASE_REFERRAL)
+  if (other != row && (other->says & SAFEGUARD_CASE_LATEST) == 0 && other->from <= row->from
+      && (other->to == 0 || other->to >= row->from) && (open == NULL || other->from >= open->from))
+    open = (SafeguardCaseRow *)other;
+  row->says &= (guint8)~SAFEGUARD_CASE_LATEST;
+  if (open != NULL)
+    {
+      open->to = MAX (open->to, row->to);
+      row->kind = GONE;
+      return;
+    }
+  SAFEGUARD_FOREACH_CASE_ROW (assessment, rows, SAFEGUARD_CASE_ASSESSMENT)
+  if (assessment->from <= from && assessment->from + DAYS_TO_A_PLAN >= from)
+    row->from = MIN (row->from, assessment->from);
+}
+
+/* One period of care ends where the next begins; one whose start no file has is the one that is
+ * open. */
+static void
+join_care (SafeguardCaseRow *open, SafeguardCaseRow *row)
+{
+  if (open->to != 0)
+    return;
+  if ((row->says & SAFEGUARD_CASE_LATEST) != 0)
+    {
+      guint8 start = open->says & SAFEGUARD_CASE_LATEST;
+
+      safeguard_case_row_merge (open, row);
+      open->says = (guint8)((open->says & ~SAFEGUARD_CASE_LATEST) | start);
+      row->kind = GONE;
+      return;
+    }
+  open->to = row->from;
+  row->says |= open->says & SAFEGUARD_CASE_VISITS_KNOWN;
+}
+
+/* Two open plans are one, with a category more. */
+static void
+join_plan (SafeguardCaseRow *open, SafeguardCaseRow *row)
+{
+  if (open->to != 0 || row->to != 0)
+    return;
+  open->says |= row->says;
+  row->kind = GONE;
+}
+
+static void
+join_kind (GArray *rows,
+           SafeguardCaseKind kind,
+           void (*join) (SafeguardCaseRow *open, SafeguardCaseRow *row))
+{
+  SafeguardCaseRow *open = NULL;
+
+  for (guint i = 0; i < rows->len; i++)
+    {
+      SafeguardCaseRow *row = row_at (rows, i);
+
+      if (row->kind != kind || row->strand != 0)
+        continue;
+      if (open != NULL)
+        join (open, row);
+      if (row->kind != GONE)
+        open = row;
+    }
+}
+
+void
+safeguard_case_join_overlaps (GArray *rows)
+{
+  for (guint i = 0; i < rows->len; i++)
+    if (row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL && row_at (rows, i)->strand == 0
+        && (row_at (rows, i)->says & SAFEGUARD_CASE_LATEST) != 0)
+      join_case (rows, row_at (rows, i));
+  join_kind (rows, SAFEGUARD_CASE_CARE, join_care);
+  join_kind (rows, SAFEGUARD_CASE_PLAN, join_plan);
+  leave_out_gone (rows);
+}
+
+/* --- conferences */
+
+/* The enquiry that led to the conference: the one that has its day, else the latest that waits for
+ * one. */
+static SafeguardCaseRow *
+find_enquiry (GArray *rows, const SafeguardCaseRow *conference)
+{
+  SafeguardCaseRow *found = NULL;
+
+  for (guint i = 0; i < rows->len; i++)
+    {
+      SafeguardCaseRow *row = row_at (rows, i);
+
+      if (row->kind != SAFEGUARD_CASE_ENQUIRY || row->strand != 0)
+        continue;
+      if (row->to == conference->from)
+        return row;
+      if (row->to == 0 && row->from <= conference->from && row->episode == conference->episode
+          && (row->says & SAFEGUARD_CASE_NOT_REQUIRED) == 0)
+        found = row;
+    }
+
+  return found;
+}
+
+void
+safeguard_case_join_conferences (GArray *rows)
+{
+  gboolean changed = FALSE;
+
+  for (guint i = 0; i < rows->len; i++)
+    {
+      SafeguardCaseRow *row = row_at (rows, i);
+      SafeguardCaseRow *enquiry = row->kind == SAFEGUARD_CASE_MOVED_IN && row->strand == 0
+                                      ? find_enquiry (rows, row)
+                                      : NULL;
+
+      if (enquiry == NULL)
+        continue;
+      enquiry->to = row->from;
+      row->kind = GONE;
+      changed = TRUE;
+    }
+  if (changed)
+    leave_out_gone (rows);
+}
+
+/* --- what a child's death or coming of age ends */
+
+static gboolean
+is_ended (const SafeguardCaseRow *row, gboolean care)
+{
+  return row->kind == SAFEGUARD_CASE_CARE
+         || (!care
+             && (row->kind == SAFEGUARD_CASE_REFERRAL || row->kind == SAFEGUARD_CASE_NEED_PLAN
+                 || row->kind == SAFEGUARD_CASE_PLAN));
+}
+
+/* An assessment or an enquiry without a referral has nothing that ends it. */
+static gboolean
+is_given_up (const SafeguardCaseRow *row, gboolean care)
+{
+  return !care && row->episode == 0 && row->to == 0
+         && (row->kind == SAFEGUARD_CASE_ASSESSMENT || row->kind == SAFEGUARD_CASE_ENQUIRY);
+}
+
+gboolean
+safeguard_case_end (GArray *rows, SafeguardDayNumber day, gboolean care)
+{
+  for (guint i = 0; i < rows->len; i++)
+    if (row_at (rows, i)->from > day && (!care || row_at (rows, i)->kind == SAFEGUARD_CASE_CARE))
+      return FALSE;
+  for (guint i = 0; i < rows->len; i++)
+    {
+      SafeguardCaseRow *row = row_at (rows, i);
+
+      if (is_ended (row, care) && row->to == 0)
+        row->to = day;
+      else if (is_given_up (row, care))
+        row->kind = GONE;
+    }
+  leave_out_gone (rows);
+
+  return TRUE;
+}

@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-document-write-private.h"
+
+#include "safeguard-document-builder-private.h"
+#include "safeguard-json-taker-private.h"
+
+#include <string.h>
+
+/* Takes the values that are written as JSON is, without making a text of them that is read again.
+ */
+
+typedef struct
+{
+  SafeguardDocumentBuilder builder;
+  gboolean failed; /* the error is set, and what follows has no place */
+} Writing;
+
+static void
+begin_node (gpointer data, gboolean is_object)
+{
+  Writing *self = data;
+
+  if (!self->failed)
+    self->failed = safeguard_document_builder_open (
+                       &self->builder, is_object ? SAFEGUARD_NODE_MAP : SAFEGUARD_NODE_LIST, 0, 0)
+                   == NULL;
+}
+
+static void
+end_node (gpointer data)
+{
+  Writing *self = data;
+
+  if (!self->failed)
+    safeguard_document_builder_close (&self->builder);
+}
+
+static const char *
+keep (Writing *self, const char *text)
+{
+  return safeguard_document_keep_text (self->builder.document, text, strlen (text));
+}
+
+static void
+take_name (gpointer data, const char *name)
+{
+  Writing *self = data;
+
+  if (!self->failed)
+    self->failed = !safeguard_document_builder_add_key (&self->builder, keep (self, name), 0, 0);
+}
+
+static void
+take_value (gpointer data, const char *text, gboolean quoted)
+{
+  Writing *self = data;
+
+  if (self->failed)
+    return;
+  if (text == NULL && self->builder.key != NULL)
+    self->builder.key = NULL;
+  else
+    self->failed = safeguard_document_builder_add_scalar (
+                       &self->builder, keep (self, text != NULL ? text : "null"), quoted, 0, 0)
+                   == NULL;
+}
+
+SafeguardDocument *
+safeguard_document_write (const char *name, SafeguardWriteItem write, gpointer item, GError **error)
+{
+  static const SafeguardJsonTaker taker = {begin_node, end_node, take_name, take_value};
+  g_autoptr (SafeguardDocument) document = safeguard_document_new (name);
+  Writing self = {.builder = {.document = document, .error = error}};
+  g_autoptr (SafeguardJson) json = safeguard_json_new_for (&taker, &self);
+
+  write (item, json);
+  safeguard_document_builder_clear (&self.builder);
+
+  return self.failed ? NULL : g_steal_pointer (&document);
+}

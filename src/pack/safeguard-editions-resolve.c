@@ -1,0 +1,366 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-editions-private.h"
+
+#include <string.h>
+
+#include "safeguard-list-private.h"
+#include "safeguard-nearest-private.h"
+
+/* Which editions answer for an area on a day, and in which order they lie upon each other. */
+
+static SafeguardPack *
+find_edition (const SafeguardEditions *self, const char *area, SafeguardDayNumber day)
+{
+  const GPtrArray *editions = safeguard_editions_get_of (self, area);
+  SafeguardPack *found = NULL;
+
+  for (guint i = 0; i < editions->len; i++)
+    {
+      SafeguardPack *pack = g_ptr_array_index (editions, i);
+
+      if (safeguard_pack_get_from (pack) <= day && day <= safeguard_last_day_of (pack)
+          && (found == NULL
+              || safeguard_pack_get_precedence (pack) > safeguard_pack_get_precedence (found)))
+        found = pack;
+    }
+
+  return found;
+}
+
+/* The editions before and after a day that none covers, in words. */
+static char *
+describe_nearest (const SafeguardEditions *self, const char *area, SafeguardDayNumber day)
+{
+  const GPtrArray *editions = safeguard_editions_get_of (self, area);
+  const SafeguardPack *before = NULL, *after = NULL;
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < editions->len; i++)
+    {
+      const SafeguardPack *pack = g_ptr_array_index (editions, i);
+
+      if (safeguard_last_day_of (pack) < day
+          && (before == NULL || safeguard_last_day_of (pack) >= safeguard_last_day_of (before)))
+        before = pack;
+      else if (after == NULL)
+        after = pack;
+    }
+  if (before != NULL)
+    {
+      g_autofree char *to = safeguard_day_number_to_text (safeguard_pack_get_to (before));
+      g_string_append_printf (text, "'%s' ended on %s", safeguard_pack_get_id (before), to);
+    }
+  if (after != NULL)
+    {
+      g_autofree char *from = safeguard_day_number_to_text (safeguard_pack_get_from (after));
+      g_string_append_printf (text, "%s'%s' begins on %s", before != NULL ? ", " : "",
+                              safeguard_pack_get_id (after), from);
+    }
+
+  if (text->len == 0)
+    g_string_append (text, "none had been published by then");
+
+  return g_string_free (text, FALSE);
+}
+
+static const char *
+nearest_edition (const SafeguardEditions *self, const char *area, SafeguardDayNumber day)
+{
+  const GPtrArray *editions = safeguard_editions_get_of (self, area);
+  const SafeguardPack *nearest = NULL;
+  guint32 least = G_MAXUINT32;
+
+  for (guint i = 0; i < editions->len; i++)
+    {
+      const SafeguardPack *pack = g_ptr_array_index (editions, i);
+      guint32 away = safeguard_last_day_of (pack) < day ? day - safeguard_last_day_of (pack)
+                                                        : safeguard_pack_get_from (pack) - day;
+      if (away < least)
+        {
+          least = away;
+          nearest = pack;
+        }
+    }
+
+  return nearest != NULL ? safeguard_pack_get_id (nearest) : NULL;
+}
+
+static void
+refuse_area (const SafeguardEditions *self, const char *area, GError **error)
+{
+  g_autofree const char **areas = safeguard_editions_get_areas (self);
+
+  safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_AREA, NULL,
+                       safeguard_nearest (area, (const char *const *)areas),
+                       "no policy covers the area '%.60s'", area);
+}
+
+static void
+refuse_day (const SafeguardEditions *self, const char *area, SafeguardDayNumber day, GError **error)
+{
+  g_autofree char *text = safeguard_day_number_to_text (day);
+  g_autofree char *nearest = describe_nearest (self, area, day);
+
+  safeguard_error_set (error, SAFEGUARD_ERROR_NO_EDITION, NULL, nearest_edition (self, area, day),
+                       "no edition for %s is in force on %s: %s", area, text, nearest);
+}
+
+/* The last edition that ended before a day, or NULL. */
+static SafeguardPack *
+find_ended (const SafeguardEditions *self, const char *area, SafeguardDayNumber day)
+{
+  const GPtrArray *editions = safeguard_editions_get_of (self, area);
+  SafeguardPack *ended = NULL;
+
+  for (guint i = 0; i < editions->len; i++)
+    {
+      SafeguardPack *pack = g_ptr_array_index (editions, i);
+
+      if (safeguard_last_day_of (pack) < day
+          && (ended == NULL || safeguard_last_day_of (pack) >= safeguard_last_day_of (ended)))
+        ended = pack;
+    }
+
+  return ended;
+}
+
+typedef struct
+{
+  const SafeguardEditions *editions;
+  SafeguardDayNumber day;
+  GPtrArray *packs;   /* resolved, the lowest first */
+  GPtrArray *open;    /* on the way down, to notice a circle */
+  GPtrArray *missing; /* names of areas */
+  GPtrArray *ended;  /* those of the packs that answer although they have run out; NULL: none may */
+  gboolean overlaid; /* FALSE leaves all overlays out */
+  GError **error;
+} Resolution;
+
+/* The edition of the day, or else, where that may be, the last one before it. */
+static SafeguardPack *
+find_layer (const Resolution *resolution, const char *area)
+{
+  SafeguardPack *pack = find_edition (resolution->editions, area, resolution->day);
+
+  if (pack != NULL || resolution->ended == NULL)
+    return pack;
+  pack = find_ended (resolution->editions, area, resolution->day);
+  if (pack != NULL)
+    g_ptr_array_add (resolution->ended, pack);
+
+  return pack;
+}
+
+static gboolean resolve_layer (Resolution *resolution, SafeguardPack *pack);
+
+/* A layer that is not held is a finding of every ruling, never silence, and never a refusal: what
+ * the other layers say still stands. */
+static gboolean
+resolve_or_miss (Resolution *resolution, SafeguardPack *pack, const char *name)
+{
+  if (pack != NULL)
+    return resolve_layer (resolution, pack);
+
+  safeguard_texts_add_once (resolution->missing, name);
+
+  return TRUE;
+}
+
+static gboolean
+resolve_below (Resolution *resolution, const char *area)
+{
+  return resolve_or_miss (resolution, find_layer (resolution, area), area);
+}
+
+/* An edition that is carried over lies right below the one that carries it, whenever it was in
+ * force itself. */
+static gboolean
+resolve_carried_over (Resolution *resolution, SafeguardPack *pack)
+{
+  const char *because;
+  const char *id = safeguard_pack_get_carries_over (pack, &because);
+  SafeguardPack *carried = id != NULL ? safeguard_editions_find (resolution->editions, id) : NULL;
+
+  if (carried != NULL && safeguard_pack_is_overlay (carried))
+    carried = NULL;
+
+  return id == NULL || resolve_or_miss (resolution, carried, id);
+}
+
+static gboolean
+refuse_circle (Resolution *resolution, SafeguardPack *pack)
+{
+  const SafeguardNode *root = safeguard_pack_get_root (pack);
+  const SafeguardNode *builds_on = safeguard_node_get (root, "builds-on");
+  const SafeguardNode *node
+      = builds_on != NULL ? builds_on : safeguard_node_get (root, "carries-over");
+  SafeguardPlace place
+      = {safeguard_document_get_name (node->document), node->line, node->column, node->key};
+  g_autoptr (GString) way = g_string_new (NULL);
+
+  for (guint i = 0; i < resolution->open->len; i++)
+    g_string_append_printf (way, "%s, which builds on ",
+                            safeguard_pack_get_id (g_ptr_array_index (resolution->open, i)));
+  safeguard_error_set (resolution->error, SAFEGUARD_ERROR_LAYER_CYCLE, &place, NULL, "%s%s",
+                       way->str, safeguard_pack_get_id (pack));
+
+  return FALSE;
+}
+
+static gboolean
+covers (const SafeguardPack *pack, SafeguardDayNumber day)
+{
+  return safeguard_pack_get_from (pack) <= day && day <= safeguard_last_day_of (pack);
+}
+
+/* Upon the edition of the day, not upon one that it carries over. Upon one that has run out stand
+ * the overlays of its last day, and those of today. */
+static void
+add_overlays (Resolution *resolution, SafeguardPack *pack)
+{
+  const GPtrArray *overlays
+      = safeguard_editions_get_overlays (resolution->editions, safeguard_pack_get_area (pack));
+  gboolean ended = resolution->ended != NULL && g_ptr_array_find (resolution->ended, pack, NULL);
+
+  if (!resolution->overlaid || (!ended && !covers (pack, resolution->day)))
+    return;
+
+  for (guint i = 0; i < overlays->len; i++)
+    {
+      SafeguardPack *overlay = g_ptr_array_index (overlays, i);
+      gboolean now = covers (overlay, resolution->day);
+
+      if (!now && !(ended && covers (overlay, safeguard_last_day_of (pack))))
+        continue;
+      g_ptr_array_add (resolution->packs, overlay);
+      if (!now)
+        g_ptr_array_add (resolution->ended, overlay);
+    }
+}
+
+static gboolean
+resolve_layer (Resolution *resolution, SafeguardPack *pack)
+{
+  const char *const *areas = safeguard_pack_get_builds_on (pack);
+
+  if (g_ptr_array_find (resolution->packs, pack, NULL))
+    return TRUE;
+  if (g_ptr_array_find (resolution->open, pack, NULL))
+    return refuse_circle (resolution, pack);
+
+  g_ptr_array_add (resolution->open, pack);
+  for (guint i = 0; areas[i] != NULL; i++)
+    if (!resolve_below (resolution, areas[i]))
+      return FALSE;
+  if (!resolve_carried_over (resolution, pack))
+    return FALSE;
+  g_ptr_array_set_size (resolution->open, (int)resolution->open->len - 1);
+  g_ptr_array_add (resolution->packs, pack);
+  add_overlays (resolution, pack);
+
+  return TRUE;
+}
+
+/* Those that lie upon no edition, as no pack of the area is held. */
+static void
+add_overlays_of (Resolution *resolution, const char *area)
+{
+  const GPtrArray *overlays = safeguard_editions_get_overlays (resolution->editions, area);
+
+  for (guint i = 0; i < overlays->len; i++)
+    {
+      SafeguardPack *overlay = g_ptr_array_index (overlays, i);
+
+      if (covers (overlay, resolution->day))
+        g_ptr_array_add (resolution->packs, overlay);
+    }
+}
+
+/* @self says what is asked for. @over: an area whose overlays lie on top of all, or NULL. */
+static SafeguardLayers *
+resolve (Resolution self, const char *area, const char *over)
+{
+  g_autoptr (GPtrArray) packs = self.packs = g_ptr_array_new ();
+  g_autoptr (GPtrArray) open = self.open = g_ptr_array_new ();
+  g_autoptr (GPtrArray) missing = self.missing = g_ptr_array_new ();
+  SafeguardPack *top = find_layer (&self, area);
+
+  if (top == NULL && safeguard_editions_find_area (self.editions, area) == NULL)
+    {
+      refuse_area (self.editions, area, self.error);
+      return NULL;
+    }
+  if (top == NULL)
+    {
+      refuse_day (self.editions, area, self.day, self.error);
+      return NULL;
+    }
+  if (!resolve_layer (&self, top))
+    return NULL;
+  if (over != NULL)
+    add_overlays_of (&self, over);
+
+  g_ptr_array_add (missing, NULL);
+
+  return safeguard_layers_new (area, self.day, packs, (const char *const *)missing->pdata,
+                               safeguard_editions_get_known (self.editions));
+}
+
+SafeguardLayers *
+safeguard_editions_resolve (const SafeguardEditions *self,
+                            const char *area,
+                            SafeguardDayNumber day,
+                            GError **error)
+{
+  return resolve ((Resolution){.editions = self, .day = day, .overlaid = TRUE, .error = error},
+                  area, NULL);
+}
+
+SafeguardLayers *
+safeguard_editions_resolve_lapsed (const SafeguardEditions *self,
+                                   const char *area,
+                                   SafeguardDayNumber day,
+                                   gboolean overlaid,
+                                   GError **error)
+{
+  g_autoptr (GPtrArray) ended = g_ptr_array_new ();
+  Resolution asked
+      = {.editions = self, .day = day, .ended = ended, .overlaid = overlaid, .error = error};
+  SafeguardLayers *layers = resolve (asked, area, NULL);
+
+  if (layers != NULL && ended->len > 0)
+    safeguard_layers_take_ended (layers, g_steal_pointer (&ended));
+
+  return layers;
+}
+
+#define NATIONAL "england"
+
+SafeguardLayers *
+safeguard_editions_resolve_national (const SafeguardEditions *self,
+                                     const char *area,
+                                     SafeguardDayNumber day,
+                                     GError **error)
+{
+  /* Those of an area that is held lie upon its own edition. */
+  gboolean held = area == NULL || safeguard_editions_find_area (self, area) != NULL;
+
+  return resolve ((Resolution){.editions = self, .day = day, .overlaid = TRUE, .error = error},
+                  NATIONAL, held ? NULL : area);
+}
+
+SafeguardLayers *
+safeguard_editions_resolve_pack (const SafeguardEditions *self,
+                                 const SafeguardPack *pack,
+                                 SafeguardDayNumber day,
+                                 GError **error)
+{
+  const char *area = safeguard_pack_get_area (pack);
+  gboolean lapsed = safeguard_pack_is_overlay (pack) && find_edition (self, area, day) == NULL;
+
+  if (lapsed && safeguard_editions_find_area (self, area) == NULL)
+    return safeguard_editions_resolve_national (self, area, day, error);
+
+  return lapsed ? safeguard_editions_resolve_lapsed (self, area, day, TRUE, error)
+                : safeguard_editions_resolve (self, area, day, error);
+}

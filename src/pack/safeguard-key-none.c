@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-key-private.h"
+
+#include "safeguard-error-private.h"
+#include "safeguard-issue-private.h"
+
+/* For a build without signatures: no key can be read, so that nothing is signed, and nothing that
+ * has to be signed is taken. */
+
+static gboolean
+refuse (const char *path, GError **error)
+{
+  SafeguardPlace place = {path, 0, 0, NULL};
+  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+      SAFEGUARD_ERROR_UNUSABLE_KEY, &place,
+      "this build of the library was made without signatures, and uses no key",
+      "Sign and check with the command, or with a build that has signatures.");
+
+  safeguard_error_set_issue (error, issue);
+
+  return FALSE;
+}
+
+SafeguardKey *
+safeguard_key_read_public (const char *path, GError **error)
+{
+  refuse (path, error);
+
+  return NULL;
+}
+
+SafeguardKey *
+safeguard_key_read_private (const char *path, GError **error)
+{
+  refuse (path, error);
+
+  return NULL;
+}
+
+char *
+safeguard_key_get_fingerprint (SafeguardKey *key)
+{
+  return NULL;
+}
+
+void
+safeguard_key_free (SafeguardKey *key)
+{
+}
+
+gboolean
+safeguard_key_verify (SafeguardKey *key,
+                      const char *path,
+                      GBytes *text,
+                      GBytes *signature,
+                      gboolean *good,
+                      GError **error)
+{
+  *good = FALSE;
+
+  return refuse (path, error);
+}
+
+GBytes *
+safeguard_key_sign (SafeguardKey *key, const char *path, GBytes *text, GError **error)
+{
+  refuse (path, error);
+
+  return NULL;
+}

@@ -1,0 +1,364 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-policy-diff-private.h"
+
+#include <string.h>
+
+#include "safeguard-listed-differences-private.h"
+
+/* What decisions rest on and no room compares by what it leads to is compared as the packs say it,
+ * key by key. A key that is added to a pack has its line here, or where its room compares. */
+
+#define MOST_KEYS 7
+
+typedef struct
+{
+  const char *path; /* below the rule: "settles.act" */
+  const char *term;
+} Key;
+
+typedef struct
+{
+  const char *section; /* of rules that each have an id */
+  const char *room;
+  SafeguardAspect aspect;
+  gboolean is_listed; /* one that only one policy has is told here; else its room tells it */
+  Key keys[MOST_KEYS];
+} Section;
+
+static const Section sections[] = {
+    {"thresholds.duties",
+     "thresholds",
+     SAFEGUARD_ASPECT_DUTY,
+     TRUE,
+     {{"when", "owed-when"},
+      {"clocks", "clocks"},
+      {"urgency", "urgency"},
+      {"in-case", "urgency-in-case"},
+      {"once-referred", "urgency-once-referred"},
+      {"stays", "stays-owed"}}},
+    {"facts",
+     "thresholds",
+     SAFEGUARD_ASPECT_FACT,
+     FALSE,
+     {{"type", "fact-type"}, {"values", "fact-values"}, {"least", "least"}, {"most", "most"}}},
+    {"thresholds.table.rows",
+     "thresholds",
+     SAFEGUARD_ASPECT_LEVEL,
+     FALSE,
+     {{"plain", "plain-reading"}}},
+    {"reviews.at-once",
+     "reviews",
+     SAFEGUARD_ASPECT_AT_ONCE,
+     TRUE,
+     {{"when", "done-when"}, {"unless", "done-unless"}, {"notifies", "notifies"}}},
+    {"calendar.holidays",
+     "timescales",
+     SAFEGUARD_ASPECT_HOLIDAY,
+     TRUE,
+     {{"rule", "day"}, {"from", "exists-from"}, {"to", "exists-until"}}},
+    {"calendar.moves",
+     "timescales",
+     SAFEGUARD_ASPECT_HOLIDAY,
+     TRUE,
+     {{"holiday", "moved-holiday"}, {"year", "year"}, {"to", "day"}, {"published", "published"}}},
+    {"calendar.one-offs",
+     "timescales",
+     SAFEGUARD_ASPECT_HOLIDAY,
+     TRUE,
+     {{"date", "day"}, {"published", "published"}}},
+    {"actors", "governance", SAFEGUARD_ASPECT_AGENCY, FALSE, {{"partner", "partner"}}},
+    {"governance.bodies",
+     "governance",
+     SAFEGUARD_ASPECT_QUORUM,
+     FALSE,
+     {{"quorum.gap", "open-point"}, {"sunset", "ends-by"}}},
+    {"governance.quorum", "governance", SAFEGUARD_ASPECT_QUORUM, FALSE, {{"gap", "open-point"}}},
+    {"governance.seats",
+     "governance",
+     SAFEGUARD_ASPECT_SEAT,
+     FALSE,
+     {{"agency", "seat-of"}, {"gap", "open-point"}}},
+    {"governance.votes",
+     "governance",
+     SAFEGUARD_ASPECT_VOTE,
+     FALSE,
+     {{"body", "decided-by-body"},
+      {"voters", "voters"},
+      {"duty", "duty-whatever"},
+      {"settles.procedure", "settled-work"},
+      {"settles.act", "settles"}}},
+    {"governance.risks.findings",
+     "governance",
+     SAFEGUARD_ASPECT_RISK,
+     TRUE,
+     {{"register", "register"}}},
+    {"escalation.elsewhere",
+     "escalation",
+     SAFEGUARD_ASPECT_PROCEDURE,
+     FALSE,
+     {{"contact", "contact"}}},
+    {"funding.bears", "funding", SAFEGUARD_ASPECT_FUND, TRUE, {{"heading", "heading"}}},
+    {"funding.purposes",
+     "funding",
+     SAFEGUARD_ASPECT_FUND,
+     TRUE,
+     {{"heading", "heading"}, {"for", "purpose"}}},
+    {"funding.reserves", "funding", SAFEGUARD_ASPECT_RESERVE, FALSE, {{"gap", "open-point"}}},
+    {"figures", "particulars", SAFEGUARD_ASPECT_FIGURE, FALSE, {{"gap", "open-point"}}},
+    {"gaps",
+     "gaps",
+     SAFEGUARD_ASPECT_GAP,
+     FALSE,
+     {{"where", "open-where"}, {"when", "open-when"}, {"means", "means"}}},
+};
+
+/* What stands once in a pack. */
+typedef struct
+{
+  const char *path;
+  const char *room;
+  SafeguardAspect aspect;
+  gboolean is_joined; /* every layer adds to it; else the highest has it alone */
+  const char *term;
+} Single;
+
+static const Single singles[] = {
+    {"thresholds.harm.asks", "thresholds", SAFEGUARD_ASPECT_HARM, TRUE, "harm-asks"},
+    {"thresholds.harm.signs", "thresholds", SAFEGUARD_ASPECT_HARM, TRUE, "harm-signs"},
+    {"thresholds.harm.stand", "thresholds", SAFEGUARD_ASPECT_HARM, TRUE, "harm-stand"},
+    {"thresholds.harm.kinds", "thresholds", SAFEGUARD_ASPECT_HARM, TRUE, "harm-kinds"},
+    {"thresholds.harm.over-with", "thresholds", SAFEGUARD_ASPECT_HARM, TRUE, "harm-over-with"},
+    {"thresholds.harm.decided-with", "thresholds", SAFEGUARD_ASPECT_HARM, TRUE,
+     "harm-decided-with"},
+    {"thresholds.harm.ask-next", "thresholds", SAFEGUARD_ASPECT_HARM, TRUE, "harm-ask-next"},
+    {"thresholds.beside-any-duty", "thresholds", SAFEGUARD_ASPECT_HARM, FALSE, "beside-any-duty"},
+    {"thresholds.sharing", "thresholds", SAFEGUARD_ASPECT_SHARING, FALSE, "rule"},
+    {"thresholds.consent", "thresholds", SAFEGUARD_ASPECT_CONSENT, FALSE, "rule"},
+    {"thresholds.routes.professional.id", "thresholds", SAFEGUARD_ASPECT_ROUTE, FALSE,
+     "professional"},
+    {"thresholds.routes.public.id", "thresholds", SAFEGUARD_ASPECT_ROUTE, FALSE, "public"},
+    {"reviews.signs", "reviews", SAFEGUARD_ASPECT_NOTIFICATION, TRUE, "shown-by"},
+    {"reviews.otherwise", "reviews", SAFEGUARD_ASPECT_NOTIFICATION, FALSE, "otherwise"},
+    {"reviews.after-notification", "reviews", SAFEGUARD_ASPECT_NOTIFICATION, FALSE,
+     "after-notification"},
+    {"reviews.decide-together", "reviews", SAFEGUARD_ASPECT_NOTIFICATION, FALSE, "decide-together"},
+    {"escalation.immediate-risk", "escalation", SAFEGUARD_ASPECT_DANGER, FALSE, "rule"},
+    {"whistleblowing", "escalation", SAFEGUARD_ASPECT_WHISTLEBLOWING, FALSE, "rule"},
+    {"governance.substitutes.needs", "governance", SAFEGUARD_ASPECT_SUBSTITUTES, FALSE, "needs"},
+    {"governance.substitutes.gap", "governance", SAFEGUARD_ASPECT_SUBSTITUTES, FALSE, "open-point"},
+    {"governance.one-person-two-seats.counts", "governance", SAFEGUARD_ASPECT_TWO_SEATS, FALSE,
+     "counts"},
+    {"governance.one-person-two-seats.gap", "governance", SAFEGUARD_ASPECT_TWO_SEATS, FALSE,
+     "open-point"},
+    {"governance.attendance.gap", "governance", SAFEGUARD_ASPECT_ATTENDANCE, FALSE, "open-point"},
+    {"calendar.year-begins", "timescales", SAFEGUARD_ASPECT_CALENDAR, FALSE, "year-begins"},
+    {"calendar.meetings", "timescales", SAFEGUARD_ASPECT_CALENDAR, FALSE, "meeting-days"},
+    {"calendar.school.terms", "timescales", SAFEGUARD_ASPECT_CALENDAR, FALSE, "terms"},
+    {"calendar.school.closed", "timescales", SAFEGUARD_ASPECT_CALENDAR, FALSE, "schools-closed"},
+    {"calendar.lists.years", "timescales", SAFEGUARD_ASPECT_CALENDAR, FALSE, "published"},
+    {"funding.pool.clock", "funding", SAFEGUARD_ASPECT_FUND, FALSE, "clocks"},
+    {"funding.standstill.renewal.by", "funding", SAFEGUARD_ASPECT_FUND, FALSE, "renewal"},
+    {"funding.standstill.clocks", "funding", SAFEGUARD_ASPECT_FUND, FALSE, "standstill-clocks"},
+    {"funding.standstill.years", "funding", SAFEGUARD_ASPECT_FUND, FALSE, "standstill-years"},
+    {"funding.standstill.gap", "funding", SAFEGUARD_ASPECT_FUND, FALSE, "open-point"},
+};
+
+typedef struct
+{
+  const Section *section;
+  GArray *rules; /* holds the rule, and those below it */
+  const SafeguardRule *rule;
+  GListModel *citations;
+} Item;
+
+static void
+item_free (gpointer data)
+{
+  Item *self = data;
+
+  g_object_unref (self->citations);
+  g_array_unref (self->rules);
+  g_free (self);
+}
+
+static const char *
+item_id (gconstpointer item)
+{
+  return ((const Item *)item)->rule->id;
+}
+
+static char *
+item_name (gconstpointer item)
+{
+  const SafeguardNode *name = safeguard_node_get (((const Item *)item)->rule->node, "name");
+
+  return name != NULL && name->text != NULL ? g_strdup (name->text)
+                                            : safeguard_differences_words (item_id (item));
+}
+
+static GListModel *
+item_cite (gconstpointer item)
+{
+  return ((const Item *)item)->citations;
+}
+
+/* A duty, and a fact, say what the layers below say of them unless they say it themselves; to what
+ * brings a duty every layer adds. (transfer container): of const SafeguardNode */
+static GPtrArray *
+find_said (const Item *item, const char *path)
+{
+  gboolean is_joined = item->section->aspect == SAFEGUARD_ASPECT_DUTY && strcmp (path, "when") == 0;
+  gboolean is_layered = item->section->aspect == SAFEGUARD_ASPECT_DUTY
+                        || item->section->aspect == SAFEGUARD_ASPECT_FACT;
+  GPtrArray *said = g_ptr_array_new ();
+
+  for (const SafeguardRule *rule = item->rule; rule != NULL; rule = rule->below)
+    {
+      const SafeguardNode *node = safeguard_node_find_path (rule->node, path);
+
+      if (node != NULL)
+        g_ptr_array_add (said, (gpointer)node);
+      if (!is_layered || (node != NULL && !is_joined))
+        break;
+    }
+
+  return said;
+}
+
+static void
+compare_items (const SafeguardComparedRule *rule,
+               gconstpointer first,
+               gconstpointer second,
+               SafeguardDifferences *out)
+{
+  const Item *one = first, *two = second;
+  GListModel *const citations[2] = {one->citations, two->citations};
+
+  for (const Key *key = one->section->keys; key->path != NULL; key++)
+    {
+      g_autoptr (GPtrArray) was = find_said (one, key->path);
+      g_autoptr (GPtrArray) is = find_said (two, key->path);
+
+      safeguard_differences_add_said (out, rule, key->term, was, is, citations);
+    }
+}
+
+/* Both have been compiled: whatever is wrong with them has been told. */
+static GPtrArray *
+list_items (SafeguardLayers *layers, const Section *section)
+{
+  g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
+  g_autoptr (GArray) rules = safeguard_layers_collect (layers, section->section, unheard);
+  GPtrArray *items = g_ptr_array_new_with_free_func (item_free);
+
+  for (guint i = 0; i < rules->len; i++)
+    {
+      const SafeguardRule *rule = &g_array_index (rules, SafeguardRule, i);
+      Item *item = g_new (Item, 1);
+
+      *item = (Item){section, g_array_ref (rules), rule,
+                     safeguard_pack_read_citations (rule->pack, rule->node, unheard)};
+      g_ptr_array_add (items, item);
+    }
+
+  return items;
+}
+
+static void
+drop_unshared (GPtrArray *items, GPtrArray *others)
+{
+  g_autoptr (GHashTable) ids = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < others->len; i++)
+    g_hash_table_add (ids, (gpointer)item_id (g_ptr_array_index (others, i)));
+  for (guint i = items->len; i > 0; i--)
+    if (!g_hash_table_contains (ids, item_id (g_ptr_array_index (items, i - 1))))
+      g_ptr_array_remove_index (items, i - 1);
+}
+
+static void
+compare_section (const Section *section, SafeguardLayers *const sides[2], SafeguardDifferences *out)
+{
+  const char *dot = strrchr (section->section, '.');
+  const SafeguardListedKind kind = {section->room,   dot != NULL ? dot + 1 : section->section,
+                                    section->aspect, item_id,
+                                    item_name,       item_cite,
+                                    compare_items};
+  g_autoptr (GPtrArray) first = list_items (sides[0], section);
+  g_autoptr (GPtrArray) second = list_items (sides[1], section);
+
+  if (!section->is_listed)
+    {
+      drop_unshared (first, second);
+      drop_unshared (second, first);
+    }
+  safeguard_differences_add_listed (out, &kind, first, second);
+}
+
+/* Of every layer, or the highest; the citations are those of what it stands in. */
+static GPtrArray *
+find_single (SafeguardLayers *layers, const Single *single, GListModel **places)
+{
+  g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
+  g_autoptr (GPtrArray) citations = g_ptr_array_new_with_free_func (g_object_unref);
+  GPtrArray *found = g_ptr_array_new ();
+
+  for (guint i = safeguard_layers_get_n_packs (layers); i > 0; i--)
+    {
+      SafeguardPack *pack = safeguard_layers_get_pack (layers, i - 1);
+      const SafeguardNode *node = safeguard_pack_find (pack, single->path);
+      const SafeguardNode *cited = node;
+
+      if (node == NULL || (found->len > 0 && !single->is_joined))
+        continue;
+      g_ptr_array_add (found, (gpointer)node);
+      while (cited != NULL && safeguard_node_get (cited, "cite") == NULL)
+        cited = cited->parent;
+      if (cited != NULL)
+        g_ptr_array_add (citations, safeguard_pack_read_citations (pack, cited, unheard));
+    }
+  *places = safeguard_citations_gather (citations);
+
+  return found;
+}
+
+static void
+compare_single (const Single *single, SafeguardLayers *const sides[2], SafeguardDifferences *out)
+{
+  SafeguardComparedRule rule = {single->room, single->path, single->aspect, NULL};
+  GListModel *places[2];
+  g_autoptr (GPtrArray) first = find_single (sides[0], single, &places[0]);
+  g_autoptr (GPtrArray) second = find_single (sides[1], single, &places[1]);
+
+  safeguard_differences_add_said (out, &rule, single->term, first, second, places);
+  g_object_unref (places[0]);
+  g_object_unref (places[1]);
+}
+
+/* A part that one of them lacks altogether is told as that. */
+static gboolean
+both_have (const char *section, SafeguardLayers *const sides[2])
+{
+  if (strchr (section, '.') == NULL)
+    return TRUE;
+
+  g_autofree char *part = g_strndup (section, strcspn (section, "."));
+
+  return safeguard_layers_get (sides[0], part, NULL) != NULL
+         && safeguard_layers_get (sides[1], part, NULL) != NULL;
+}
+
+void
+safeguard_policy_keys_diff (SafeguardLayers *first,
+                            SafeguardLayers *second,
+                            SafeguardDifferences *out)
+{
+  SafeguardLayers *const sides[2] = {first, second};
+
+  for (gsize i = 0; i < G_N_ELEMENTS (sections); i++)
+    if (both_have (sections[i].section, sides))
+      compare_section (&sections[i], sides, out);
+  for (gsize i = 0; i < G_N_ELEMENTS (singles); i++)
+    if (both_have (singles[i].path, sides))
+      compare_single (&singles[i], sides, out);
+}

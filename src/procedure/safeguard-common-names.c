@@ -1,0 +1,261 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-common-names-private.h"
+
+#include <string.h>
+
+#include "safeguard-places-private.h"
+
+/* No name of anything is as long. */
+#define MOST_LENGTH 200
+
+typedef struct
+{
+  SafeguardCalledKind kind;
+  const char *name;
+  const char *ids; /* with bars between them */
+  const char *works_for;
+  const char *said;
+} Entry;
+
+static const Entry entries[] = {
+#define CALLED(kind, name, ids, works_for, said)                                                   \
+  {SAFEGUARD_CALLED_##kind, name, ids, works_for, said},
+#include "safeguard-common-names.def"
+#undef CALLED
+};
+
+typedef struct
+{
+  const Entry *entry;
+  const Entry *other;      /* where the same is said of two; or NULL */
+  gboolean after_any_name; /* "NHS trust", not only of a place */
+} Said;
+
+/* --- words */
+
+/* "A&E", "the Children’s Services" as "a and e", "childrens services" */
+static char *
+make_plain (const char *said)
+{
+  static const char apostrophe[] = "\xe2\x80\x99";
+  GString *text = g_string_new (NULL);
+
+  for (const char *c = said; *c != '\0'; c++)
+    {
+      if (g_str_has_prefix (c, apostrophe))
+        c += strlen (apostrophe) - 1;
+      else if (g_ascii_isalnum (*c) || (guchar)*c >= 0x80)
+        g_string_append_c (text, g_ascii_tolower (*c));
+      else if (*c == '&')
+        g_string_append (text, " and ");
+      else if (*c != '\'' && *c != '.')
+        g_string_append_c (text, ' ');
+    }
+
+  /* One blank between two words. */
+  g_auto (GStrv) words = g_strsplit (text->str, " ", -1);
+  g_string_truncate (text, 0);
+  for (guint i = 0; words[i] != NULL; i++)
+    if (*words[i] != '\0' && !(text->len == 0 && strcmp (words[i], "the") == 0))
+      g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "", words[i]);
+
+  return g_string_free (text, FALSE);
+}
+
+static void
+add_said (GHashTable *index, const Entry *entry, const char *text, const char *ending)
+{
+  g_autofree char *plain = make_plain (text);
+  char *whole = g_strconcat (plain, ending, NULL);
+  Said *said = g_hash_table_lookup (index, whole);
+
+  if (said == NULL)
+    {
+      said = g_new0 (Said, 1);
+      said->entry = entry;
+      said->after_any_name = *text == '*';
+      g_hash_table_insert (index, whole, said);
+      return;
+    }
+  if (said->entry != entry)
+    said->other = entry;
+  g_free (whole);
+}
+
+/* Many hold one post: "social workers". */
+static gpointer
+index_entries (gpointer data)
+{
+  GHashTable *index = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+
+  for (guint i = 0; i < G_N_ELEMENTS (entries); i++)
+    {
+      g_auto (GStrv) all = g_strsplit (entries[i].said, "|", -1);
+
+      for (guint j = 0; all[j] != NULL; j++)
+        {
+          add_said (index, &entries[i], all[j], "");
+          if (entries[i].kind == SAFEGUARD_CALLED_POST)
+            add_said (index, &entries[i], all[j], "s");
+        }
+    }
+
+  return index;
+}
+
+/* What is called @plain, or several of them. */
+static const Said *
+find_said (const char *plain)
+{
+  static GOnce once = G_ONCE_INIT;
+
+  return g_hash_table_lookup (g_once (&once, index_entries, NULL), plain);
+}
+
+/* --- whom a policy has */
+
+static const char *
+find_first (const char *ids, SafeguardKnowsId knows, gconstpointer policy)
+{
+  g_auto (GStrv) all = g_strsplit (ids, "|", -1);
+  const char *found = NULL;
+
+  for (guint i = 0; found == NULL && all[i] != NULL; i++)
+    found = *all[i] != '\0' ? knows (policy, all[i]) : NULL;
+
+  return found;
+}
+
+static const char *
+find_id (const Entry *entry, SafeguardKnowsId knows, gconstpointer policy, gboolean *leads_to)
+{
+  const char *own = find_first (entry->ids, knows, policy);
+
+  *leads_to = own == NULL;
+
+  return own != NULL ? own : find_first (entry->works_for, knows, policy);
+}
+
+static void
+fill (const Said *said, SafeguardKnowsId knows, gconstpointer policy, SafeguardCalled *out)
+{
+  out->kind = said->entry->kind;
+  out->name = said->entry->name;
+  out->id = find_id (said->entry, knows, policy, &out->leads_to);
+  out->agency = find_first (said->entry->works_for, knows, policy);
+  if (said->other == NULL)
+    return;
+
+  gboolean leads_to;
+  const char *other = find_id (said->other, knows, policy, &leads_to);
+
+  if (g_strcmp0 (out->id, other) == 0)
+    return;
+  out->or_name = said->other->name;
+  out->id = NULL;
+}
+
+/* Whom a child is treated or taught by may be anywhere. */
+static gboolean
+is_of_one_area (const Entry *entry)
+{
+  static const char *const of_areas[]
+      = {"local-authority", "police", "health", "partnership", "youth-offending-team"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (of_areas); i++)
+    if (g_str_has_prefix (entry->ids, of_areas[i]) || strcmp (entry->works_for, of_areas[i]) == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+is_of_council (const Entry *entry)
+{
+  return strstr (entry->ids, "local-authority") != NULL
+         || strstr (entry->works_for, "local-authority") != NULL;
+}
+
+/* Whether what has the name of @place is meant at all; @elsewhere: but not that of @area. */
+static gboolean
+is_meant (const Said *said, const char *place, const char *area, gboolean *elsewhere)
+{
+  SafeguardPlace where = safeguard_place_of (place, area, is_of_council (said->entry));
+
+  *elsewhere = is_of_one_area (said->entry) && where != SAFEGUARD_PLACE_HERE
+               && strcmp (area, SAFEGUARD_ENGLAND) != 0;
+
+  return where != SAFEGUARD_PLACE_UNKNOWN || said->after_any_name;
+}
+
+/* "greater manchester" "police": what more of the words are called comes first. */
+static const Said *
+find_with_place (const char *plain, const char *area, gboolean *elsewhere)
+{
+  const char *force = safeguard_place_of_force (plain);
+
+  if (force != NULL)
+    return is_meant (find_said ("police"), force, area, elsewhere) ? find_said ("police") : NULL;
+  if (g_str_has_prefix (plain, "nhs "))
+    plain += strlen ("nhs ");
+  for (const char *blank = strchr (plain, ' '); blank != NULL; blank = strchr (blank + 1, ' '))
+    {
+      g_autofree char *place = g_strndup (plain, (gsize)(blank - plain));
+      const Said *found = find_said (blank + 1);
+
+      if (found != NULL && is_meant (found, place, area, elsewhere))
+        return found;
+    }
+
+  return NULL;
+}
+
+void
+safeguard_common_names_look_up (const char *said,
+                                const char *area,
+                                SafeguardKnowsId knows,
+                                gconstpointer policy,
+                                SafeguardCalled *out)
+{
+  *out = (SafeguardCalled){0};
+  if (strlen (said) > MOST_LENGTH)
+    return;
+
+  g_autofree char *plain = make_plain (said);
+  gboolean elsewhere = FALSE;
+  const Said *found = find_said (plain);
+
+  if (found == NULL)
+    found = find_with_place (plain, area, &elsewhere);
+  if (found == NULL)
+    return;
+  fill (found, knows, policy, out);
+  out->of_elsewhere = elsewhere;
+  if (elsewhere)
+    out->id = NULL;
+}
+
+/* --- what is told */
+
+char *
+safeguard_called_to_text (const SafeguardCalled *self)
+{
+  return g_strconcat (self->name,
+                      self->kind == SAFEGUARD_CALLED_TEAM     ? " is a part of"
+                      : self->kind == SAFEGUARD_CALLED_AGENCY ? " is under"
+                                                              : " works for",
+                      NULL);
+}
+
+char *
+safeguard_called_explain (const SafeguardCalled *self, const char *area)
+{
+  if (self->name == NULL)
+    return NULL;
+  if (self->or_name != NULL)
+    return g_strdup_printf ("it could be %s or %s", self->name, self->or_name);
+  if (self->of_elsewhere)
+    return g_strdup_printf ("it has the name of another place; ask for %s of %s", self->name, area);
+
+  return g_strdup_printf ("the policy of %s has nobody for %s", area, self->name);
+}

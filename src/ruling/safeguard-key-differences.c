@@ -1,0 +1,208 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-policy-difference-private.h"
+
+#include <string.h>
+
+#include "safeguard-phrase-private.h"
+
+/* What two packs say under one key, put into words: for whatever rests on no table and needs no
+ * calendar. Ids, numbers and days are what they are; of words it only matters that there are any.
+ */
+
+/* What stands beside a rule, and how it is put. */
+static const char *const beside[] = {"because", "cite",  "family", "headline", "id", "name",
+                                     "note",    "short", "steps",  "verified", NULL};
+
+/* NULL of a text in the pack's own words. (transfer full) */
+static char *
+scalar_text (const char *text)
+{
+  SafeguardDayNumber day = 0;
+
+  if (strcmp (text, "true") == 0 || strcmp (text, "false") == 0)
+    return g_strdup (safeguard_phrase (*text == 't' ? "is-yes" : "is-no"));
+  if (safeguard_day_number_parse (text, NULL, &day, NULL))
+    return safeguard_day_number_to_text (day);
+  if (g_ascii_isdigit (*text))
+    return g_strdup (text);
+
+  return strchr (text, ' ') == NULL ? safeguard_differences_words (text) : NULL;
+}
+
+static int
+compare_texts (gconstpointer a, gconstpointer b)
+{
+  return strcmp (*(const char *const *)a, *(const char *const *)b);
+}
+
+static char *value_text (const SafeguardNode *node);
+
+/* "any (neglect, abuse)", "until Thu 31 Mar 2022"; NULL of what does not count. */
+static char *
+member_text (const SafeguardNode *child)
+{
+  g_autofree char *value
+      = child->key != NULL && g_strv_contains (beside, child->key) ? NULL : value_text (child);
+
+  if (value == NULL || child->key == NULL)
+    return g_steal_pointer (&value);
+
+  g_autofree char *key = safeguard_differences_words (child->key);
+
+  return g_strdup_printf (child->n_children > 1 ? "%s (%s)" : "%s %s", key, value);
+}
+
+/* Its parts, in alphabetical order: which comes first makes no difference. */
+static void
+add_parts (const SafeguardNode *node, GPtrArray *parts)
+{
+  if (node->kind == SAFEGUARD_NODE_SCALAR)
+    {
+      char *text = scalar_text (node->text);
+
+      if (text != NULL)
+        g_ptr_array_add (parts, text);
+      return;
+    }
+
+  SAFEGUARD_NODE_FOREACH (child, node)
+    {
+      char *text = member_text (child);
+
+      if (text != NULL)
+        g_ptr_array_add (parts, text);
+    }
+}
+
+static char *
+join (GPtrArray *parts)
+{
+  g_autoptr (GPtrArray) texts = g_ptr_array_new ();
+
+  if (parts->len == 0)
+    return NULL;
+
+  for (guint i = 0; i < parts->len; i++)
+    g_ptr_array_add (texts, g_ptr_array_index (parts, i));
+  g_ptr_array_add (texts, NULL);
+
+  return g_strjoinv (", ", (char **)texts->pdata);
+}
+
+static char *
+value_text (const SafeguardNode *node)
+{
+  g_autoptr (GPtrArray) parts = g_ptr_array_new_with_free_func (g_free);
+
+  add_parts (node, parts);
+  g_ptr_array_sort (parts, compare_texts);
+
+  return join (parts);
+}
+
+/* Nobody reads a list of forty signs to find the one that is new. */
+#define MOST_PARTS 8
+
+/* Leaves out of two sorted lists what both have; gives whether they had anything in common. */
+static gboolean
+leave_out_common (GPtrArray *first, GPtrArray *second)
+{
+  gboolean common = FALSE;
+
+  for (guint i = 0, j = 0; i < first->len && j < second->len;)
+    {
+      int order = strcmp (g_ptr_array_index (first, i), g_ptr_array_index (second, j));
+
+      if (order == 0)
+        {
+          g_ptr_array_remove_index (first, i);
+          g_ptr_array_remove_index (second, j);
+          common = TRUE;
+        }
+      else if (order < 0)
+        i++;
+      else
+        j++;
+    }
+
+  return common;
+}
+
+/* "neglect, and what both have" */
+static char *
+long_text (GPtrArray *parts, gboolean common)
+{
+  g_autofree char *own = join (parts);
+
+  if (!common)
+    return g_steal_pointer (&own);
+
+  return own != NULL ? safeguard_phrase_fill ("is-with-common", "list", own, (char *)NULL)
+                     : g_strdup (safeguard_phrase ("is-common"));
+}
+
+/* Of all @nodes together; NULL where there are none. */
+static GPtrArray *
+list_parts (const GPtrArray *nodes)
+{
+  GPtrArray *parts = nodes->len > 0 ? g_ptr_array_new_with_free_func (g_free) : NULL;
+
+  for (guint i = 0; i < nodes->len; i++)
+    add_parts (g_ptr_array_index (nodes, i), parts);
+  if (parts == NULL)
+    return NULL;
+  if (parts->len == 0)
+    g_ptr_array_add (parts, g_strdup (safeguard_phrase ("is-said")));
+  g_ptr_array_sort (parts, compare_texts);
+  for (guint i = parts->len; i > 1; i--)
+    if (strcmp (g_ptr_array_index (parts, i - 1), g_ptr_array_index (parts, i - 2)) == 0)
+      g_ptr_array_remove_index (parts, i - 1);
+
+  return parts;
+}
+
+void
+safeguard_differences_add_said (SafeguardDifferences *self,
+                                const SafeguardComparedRule *rule,
+                                const char *term,
+                                const GPtrArray *first,
+                                const GPtrArray *second,
+                                GListModel *const citations[2])
+{
+  g_autoptr (GPtrArray) one = list_parts (first);
+  g_autoptr (GPtrArray) two = list_parts (second);
+  gboolean common = one != NULL && two != NULL && MAX (one->len, two->len) > MOST_PARTS
+                    && leave_out_common (one, two);
+  g_autofree char *was = one != NULL ? long_text (one, common) : NULL;
+  g_autofree char *is = two != NULL ? long_text (two, common) : NULL;
+
+  safeguard_differences_add_term (self, rule, term, was, is, citations);
+}
+
+/* What the rule says under a key, if anything; (transfer container) */
+static GPtrArray *
+find_said (const SafeguardNode *rule, const char *key)
+{
+  GPtrArray *said = g_ptr_array_new ();
+  const SafeguardNode *node = rule != NULL ? safeguard_node_get (rule, key) : NULL;
+
+  if (node != NULL)
+    g_ptr_array_add (said, (gpointer)node);
+
+  return said;
+}
+
+void
+safeguard_differences_add_key (SafeguardDifferences *self,
+                               const SafeguardComparedRule *rule,
+                               const char *key,
+                               const char *term,
+                               const SafeguardNode *first,
+                               const SafeguardNode *second,
+                               GListModel *const citations[2])
+{
+  g_autoptr (GPtrArray) one = find_said (first, key);
+  g_autoptr (GPtrArray) two = find_said (second, key);
+
+  safeguard_differences_add_said (self, rule, term, one, two, citations);
+}

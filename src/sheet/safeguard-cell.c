@@ -1,0 +1,391 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-cell-private.h"
+
+#include <string.h>
+
+/* --- texts */
+
+/* Blanks that g_ascii_isspace() does not know: the one that does not break a line, one of no width,
+ * and a mark of byte order within the text. */
+static const char *const blanks[] = {"\302\240", "\342\200\213", "\357\273\277"};
+
+static gsize
+measure_blank (const char *text, gsize length)
+{
+  if (length > 0 && g_ascii_isspace (*text))
+    return 1;
+  for (guint i = 0; i < G_N_ELEMENTS (blanks); i++)
+    if (length >= strlen (blanks[i]) && memcmp (text, blanks[i], strlen (blanks[i])) == 0)
+      return strlen (blanks[i]);
+
+  return 0;
+}
+
+static void
+trim (SafeguardCell *self)
+{
+  gsize n;
+
+  while ((n = measure_blank (self->text, self->length)) > 0)
+    {
+      self->text += n;
+      self->length -= n;
+    }
+  while (self->length > 0)
+    {
+      const char *last = self->text + self->length - 1;
+
+      while (last > self->text && ((guchar)*last & 0xc0) == 0x80)
+        last--;
+      n = (gsize)(self->text + self->length - last);
+      if (measure_blank (last, n) != n)
+        return;
+      self->length -= n;
+    }
+}
+
+static gboolean
+is_one_of (const SafeguardCell *self, const char *const *words)
+{
+  for (guint i = 0; words[i] != NULL; i++)
+    if (strlen (words[i]) == self->length
+        && g_ascii_strncasecmp (words[i], self->text, self->length) == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* What databases, pandas and people write where there is nothing; #N/A is a search that found none.
+ */
+static const char *const nothings[]
+    = {"#N/A", "NULL", "<NULL>", "(null)", "N/A", "NaN", "NaT", "<NA>", "None", "-", "--", NULL};
+static const char *const errors[]
+    = {"#REF!",  "#VALUE!", "#NAME?", "#DIV/0!",   "#NUM!",         "#NULL!",  "#SPILL!",
+       "#CALC!", "#FIELD!", "#BUSY!", "#BLOCKED!", "#GETTING_DATA", "#ERROR!", NULL};
+
+SafeguardCell
+safeguard_cell_read (const char *field)
+{
+  SafeguardCell self = {SAFEGUARD_CELL_SAYS, field, strlen (field)};
+
+  trim (&self);
+  if (self.length >= 3 && self.text[0] == '=' && self.text[1] == '"'
+      && self.text[self.length - 1] == '"')
+    {
+      self.text += 2;
+      self.length -= 3;
+      trim (&self);
+    }
+  else if (self.length > 0 && self.text[0] == '=')
+    self.kind = SAFEGUARD_CELL_NOT_CALCULATED;
+  else if (self.length > 1 && self.text[0] == '\'' && self.text[self.length - 1] != '\'')
+    {
+      self.text++;
+      self.length--;
+    }
+  /* Most cells begin with a figure, and say something. */
+  if (self.length == 0 || g_ascii_isdigit (self.text[0]))
+    return self;
+  if (is_one_of (&self, nothings))
+    self.length = 0;
+  else if (self.length > 0 && self.text[0] == '#' && is_one_of (&self, errors))
+    self.kind = SAFEGUARD_CELL_IS_ERROR;
+
+  return self;
+}
+
+/* --- numbers */
+
+static gsize
+count_digits (const char *text, gsize length)
+{
+  gsize n = 0;
+
+  while (n < length && g_ascii_isdigit (text[n]))
+    n++;
+
+  return n;
+}
+
+gsize
+safeguard_cell_measure_whole (const char *text, gsize length)
+{
+  gsize n = count_digits (text, length);
+
+  if (n == 0 || n + 1 >= length || text[n] != '.')
+    return length;
+  for (gsize i = n + 1; i < length; i++)
+    if (text[i] != '0')
+      return length;
+
+  return n;
+}
+
+/* The digits of "100,001", or with blanks between; NULL if it is no such number. (transfer full) */
+static char *
+join_thousands (const char *text, gsize length)
+{
+  gsize n = count_digits (text, length), at = n;
+
+  if (n == 0 || n > 3 || n == length)
+    return NULL;
+
+  g_autoptr (GString) digits = g_string_new_len (text, (gssize)n);
+
+  while (at < length)
+    {
+      at += text[at] == ',' ? 1 : measure_blank (text + at, length - at);
+      n = count_digits (text + at, length - at);
+      if (n != 3 || g_ascii_isdigit (text[at - 1]))
+        return NULL;
+      g_string_append_len (digits, text + at, 3);
+      at += 3;
+    }
+
+  return g_string_free (g_steal_pointer (&digits), FALSE);
+}
+
+/* The whole number of "1.00001E+05"; NULL if it is none. (transfer full) */
+static char *
+write_out (const char *text, gsize length, gboolean *is_shortened)
+{
+  gsize n = count_digits (text, length), n_behind = 0;
+  guint64 power;
+
+  if (n != 1)
+    return NULL;
+  if (n < length && text[n] == '.')
+    n += 1 + (n_behind = count_digits (text + n + 1, length - n - 1));
+  if (n + 2 >= length || (text[n] != 'E' && text[n] != 'e') || text[n + 1] != '+'
+      || n + 2 + count_digits (text + n + 2, length - n - 2) != length)
+    return NULL;
+  power = g_ascii_strtoull (text + n + 2, NULL, 10);
+  *is_shortened = power > n_behind;
+
+  return *is_shortened || power < n_behind || power > 15
+             ? NULL
+             : g_strdup_printf ("%.1s%.*s", text, (int)n_behind, text + 2);
+}
+
+char *
+safeguard_cell_to_id (const SafeguardCell *self, gboolean *is_shortened)
+{
+  char *id = join_thousands (self->text, self->length);
+
+  *is_shortened = FALSE;
+  if (id == NULL)
+    id = write_out (self->text, self->length, is_shortened);
+
+  return id != NULL
+             ? id
+             : g_strndup (self->text, safeguard_cell_measure_whole (self->text, self->length));
+}
+
+/* --- days */
+
+/* Numbers and what stands between them: "2023-09-11", "11/09/2023", "9/11/23". */
+typedef struct
+{
+  guint numbers[3];
+  gsize digits[3];
+  char mark;
+} Numbers;
+
+static gboolean
+read_numbers (const char *text, gsize length, Numbers *out)
+{
+  gsize at = 0;
+
+  for (guint i = 0; i < 3; i++)
+    {
+      if (i > 0
+          && (at >= length || strchr ("/-.", text[at]) == NULL || text[at] == '\0'
+              || (i == 2 && text[at] != out->mark)))
+        return FALSE;
+      if (i > 0)
+        out->mark = text[at++];
+      out->digits[i] = count_digits (text + at, length - at);
+      if (out->digits[i] == 0 || out->digits[i] > 4)
+        return FALSE;
+      out->numbers[i] = 0;
+      for (gsize end = at + out->digits[i]; at < end; at++)
+        out->numbers[i] = out->numbers[i] * 10 + (guint)(text[at] - '0');
+    }
+
+  return at == length;
+}
+
+/* A day alone. */
+static gboolean
+read_date (const char *text, gsize length, gboolean month_first, SafeguardDayNumber *out)
+{
+  Numbers said;
+  g_autofree char *written = NULL;
+
+  if (read_numbers (text, length, &said))
+    {
+      const guint *n = said.numbers;
+
+      if (said.digits[0] == 4 && said.digits[1] <= 2 && said.digits[2] <= 2)
+        return safeguard_day_number_from_ymd (n[0], n[1], n[2], out);
+      if (said.digits[0] > 2 || said.digits[1] > 2)
+        return FALSE;
+      if (said.digits[2] == 4)
+        return month_first ? safeguard_day_number_from_ymd (n[2], n[0], n[1], out)
+                           : safeguard_day_number_from_ymd (n[2], n[1], n[0], out);
+      if (month_first)
+        written = g_strdup_printf ("%u%c%u%c%02u", n[1], said.mark, n[0], said.mark, n[2]);
+    }
+  else if (length == 8 && count_digits (text, length) == 8)
+    written = g_strdup_printf ("%.4s-%.2s-%.2s", text, text + 4, text + 6);
+  if (written == NULL)
+    written = g_strndup (text, length);
+
+  return safeguard_day_number_parse (written, NULL, out, NULL);
+}
+
+/* Where a time of day begins behind a day; @length if none does. */
+static gsize
+find_time (const char *text, gsize length)
+{
+  for (gsize i = 6; i < length; i++)
+    {
+      gsize n = count_digits (text + i, length - i);
+
+      if ((text[i - 1] != ' ' && text[i - 1] != 'T') || n == 0 || n > 2 || i + n >= length)
+        continue;
+      /* Oracle writes 12.00.00. */
+      if (text[i + n] == ':'
+          || (text[i + n] == '.' && count_digits (text + i + n + 1, length - i - n - 1) == 2))
+        return i;
+    }
+
+  return length;
+}
+
+/* Seconds from the midnight with which the day begins in UTC. FALSE if the time has no offset. */
+static gboolean
+read_offset_time (const char *text, gsize length, gint64 *seconds)
+{
+  static const char *const zones[] = {"Z", "UTC", "GMT"};
+  gsize end = strcspn (text, "+-ZUG"), digits;
+  guint parts[3] = {0, 0, 0}, offset[2] = {0, 0};
+  gint64 sign = 1;
+
+  end = MIN (end, length);
+  if (end == length)
+    return FALSE;
+  for (gsize at = 0, i = 0; i < 3 && at < end && g_ascii_isdigit (text[at]); i++)
+    {
+      parts[i] = (guint)g_ascii_strtoull (text + at, NULL, 10);
+      at += count_digits (text + at, end - at);
+      at += at < end && text[at] == ':' ? 1 : 0;
+    }
+  for (guint i = 0; i < G_N_ELEMENTS (zones); i++)
+    if (strlen (zones[i]) == length - end && memcmp (text + end, zones[i], length - end) == 0)
+      sign = 0;
+  if (sign != 0)
+    {
+      sign = text[end] == '-' ? -1 : text[end] == '+' ? 1 : 0;
+      digits = count_digits (text + end + 1, length - end - 1);
+      if (sign == 0 || (digits != 2 && digits != 4))
+        return FALSE;
+      offset[0] = (guint)(text[end + 1] - '0') * 10 + (guint)(text[end + 2] - '0');
+      if (digits == 4)
+        offset[1] = (guint)(text[end + 3] - '0') * 10 + (guint)(text[end + 4] - '0');
+      else if (end + 6 == length && count_digits (text + end + 4, 2) == 2)
+        offset[1] = (guint)(text[end + 4] - '0') * 10 + (guint)(text[end + 5] - '0');
+    }
+  *seconds = (gint64)parts[0] * 3600 + (gint64)parts[1] * 60 + parts[2]
+             - sign * ((gint64)offset[0] * 3600 + (gint64)offset[1] * 60);
+
+  return parts[0] < 24 && parts[1] < 60 && parts[2] < 60;
+}
+
+/* "00:00:00.000", "12:00:00 AM", "12.00.00.000000 AM", "23:00:00Z" */
+static gboolean
+is_time (const char *text, gsize length)
+{
+  guint64 hour = g_ascii_strtoull (text, NULL, 10);
+
+  for (gsize i = 0; i < length; i++)
+    if (strchr ("0123456789:. +-AaPpMmZUTCGBS", text[i]) == NULL)
+      return FALSE;
+
+  return hour <= 24;
+}
+
+/* Of a date in XML with a time zone: "2023-09-11Z", "2023-09-11+01:00". */
+static gsize
+measure_day_of_zone (const char *text, gsize length)
+{
+  if (length > 10 && text[4] == '-' && text[7] == '-'
+      && ((length == 11 && text[10] == 'Z')
+          || (length == 16 && (text[10] == '+' || text[10] == '-') && text[13] == ':')))
+    return 10;
+
+  return length;
+}
+
+gboolean
+safeguard_cell_read_day (const char *text,
+                         gsize length,
+                         gboolean month_first,
+                         SafeguardDayNumber *out)
+{
+  gsize time = find_time (text, length), end = time;
+  SafeguardDayNumber epoch = 0;
+  gint64 seconds;
+
+  while (end > 0 && end < length && strchr (" T,", text[end - 1]) != NULL)
+    end--;
+  if (time < length && !is_time (text + time, length - time))
+    return FALSE;
+  if (!read_date (text, measure_day_of_zone (text, end), month_first, out))
+    return FALSE;
+  if (time < length && read_offset_time (text + time, length - time, &seconds))
+    {
+      safeguard_day_number_from_ymd (1970, 1, 1, &epoch);
+      seconds += ((gint64)*out - epoch) * 86400;
+      *out = safeguard_moment_from_instant (seconds * G_USEC_PER_SEC).day;
+    }
+
+  return TRUE;
+}
+
+gboolean
+safeguard_cell_read_number_of_day (const char *text,
+                                   gsize length,
+                                   SafeguardDayNumber day_0,
+                                   SafeguardDayNumber *out)
+{
+  gsize n = count_digits (text, length);
+
+  if (n != 5 || (length > n && text[n] != '.')
+      || (length > n && count_digits (text + n + 1, length - n - 1) != length - n - 1))
+    return FALSE;
+  *out = day_0 + (SafeguardDayNumber)g_ascii_strtoull (text, NULL, 10);
+  /* A midnight that was calculated may lie a moment before itself. */
+  if (length > n + 5 && memcmp (text + n, ".99999", 6) == 0)
+    (*out)++;
+
+  return TRUE;
+}
+
+guint
+safeguard_cell_find_day (const char *text, gsize length)
+{
+  Numbers said;
+  gsize end = 0;
+
+  while (end < length && strchr (" T,", text[end]) == NULL)
+    end++;
+  if (!read_numbers (text, end, &said) || said.digits[0] > 2 || said.digits[1] > 2
+      || (said.digits[2] != 4 && (said.digits[2] != 2 || said.mark != '/')) || said.numbers[0] > 31
+      || said.numbers[1] > 31)
+    return 0;
+
+  return said.numbers[0] > 12 && said.numbers[1] <= 12   ? 1
+         : said.numbers[1] > 12 && said.numbers[0] <= 12 ? 2
+                                                         : 0;
+}

@@ -1,0 +1,23 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# What makes two of the lists anew, after a change of the others or of the notes: first
+# `ninja learn-not-slips`, which needs Debian's package wbritish, then `ninja learn-points`.
+learned_notes = files('notes.txt')
+points_script = files('points.py')
+words_learn = executable('words-learn',
+  'learn.c',
+  words_sources,
+  custom_target('lexicon-of-notes',
+    output: 'safeguard-lexicon-of-notes.c',
+    command: [python, lexicon_script, lexicon_folder, '@OUTPUT@', learned_notes],
+    depend_files: lexicon_lists,
+  ),
+  include_directories: [root_inc, include_directories('..')],
+  dependencies: public_deps + private_deps + [meson.get_compiler('c').find_library('m', required: false)],
+  build_by_default: false,
+)
+run_target('learn-not-slips',
+  command: [python, files('not_slips.py'), '/usr/share/dict/british-english', words_learn,
+            lexicon_folder / 'not-slips.txt'],
+)
+learn_points = [points_script, lexicon_folder, learned_notes, words_learn, lexicon_folder / 'points.txt']
+run_target('learn-points', command: [python, learn_points])

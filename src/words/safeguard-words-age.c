@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-words-private.h"
+
+/* "7 y/o", "aged 12", "3 months old". A school year is no age. */
+#define AGE                                                                                        \
+  "\\b(?:aged? ?(\\d{1,2})(?! ?(?:months?|mths?|weeks?|wks?|days?|pm|am|%|[:./-]?\\d))\\b"         \
+  "|(\\d{1,2})[ -]?(?:y/?o\\b|(?:years?|yrs?)[ -]old\\b|yr old\\b)"                                \
+  "|\\d{1,2}[ -]?(?:months?|mths?|mo|weeks?|wks?|days?)[ -](?:old|baby)\\b)"
+
+static GRegex *
+peek_pattern (void)
+{
+  static gsize pattern;
+
+  if (g_once_init_enter (&pattern))
+    g_once_init_leave (&pattern, GPOINTER_TO_SIZE (g_regex_new (
+                                     AGE, G_REGEX_CASELESS | G_REGEX_OPTIMIZE, 0, NULL)));
+
+  return GSIZE_TO_POINTER (pattern);
+}
+
+static int
+read_match (const GMatchInfo *match)
+{
+  for (int group = 1; group <= 2; group++)
+    {
+      g_autofree char *number = g_match_info_fetch (match, group);
+
+      if (number != NULL && *number != '\0')
+        return (int)g_ascii_strtoull (number, NULL, 10);
+    }
+
+  return 0;
+}
+
+int
+safeguard_words_read_age (const char *text)
+{
+  g_autoptr (GMatchInfo) match = NULL;
+  int found = -1;
+
+  for (g_regex_match (peek_pattern (), text, 0, &match); g_match_info_matches (match);
+       g_match_info_next (match, NULL))
+    {
+      int age = read_match (match);
+
+      if (found >= 0 && age != found)
+        return -1;
+      found = age;
+    }
+
+  return found;
+}

@@ -1,0 +1,190 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Nobody is missed and nobody wrongly late: what the rows of a council's files mean."""
+import json
+import os
+import pathlib
+import subprocess
+import tempfile
+import unittest
+
+COMMAND = os.environ['SAFEGUARD']
+
+
+def census(*children, authority=356, year=2024):
+    """Each child is its id, what else is known of it, and its cases."""
+    return (f'<Message><Header><ReferenceDate>{year}-03-31</ReferenceDate><LEA>{authority}</LEA></Header><Children>'
+            + ''.join(f'<Child><ChildIdentifiers><LAchildID>{child}</LAchildID>{more}</ChildIdentifiers>'
+                      + ''.join(f'<CINdetails>{case}</CINdetails>' for case in cases) + '</Child>'
+                      for child, more, *cases in children) + '</Children></Message>')
+
+
+def referral(day, closed='', assessment=''):
+    return (f'<CINreferralDate>{day}</CINreferralDate>'
+            + (f'<CINclosureDate>{closed}</CINclosureDate>' if closed else '')
+            + (f'<Assessments>{assessment}</Assessments>' if assessment else ''))
+
+
+def begun(day):
+    return f'<AssessmentActualStartDate>{day}</AssessmentActualStartDate>'
+
+
+def done(day):
+    return f'<AssessmentAuthorisationDate>{day}</AssessmentAuthorisationDate>'
+
+
+EPISODES = 'CHILD,DECOM,RNE,LS,DEC,REC\n'
+REVIEWS = 'CHILD,DOB,REVIEW\n'
+
+
+class MissedTest(unittest.TestCase):
+    def ask(self, files, *arguments, status=0):
+        with tempfile.TemporaryDirectory() as folder:
+            for name, text in files.items():
+                pathlib.Path(folder, name).write_text(text, encoding='utf-8')
+            run = subprocess.run([COMMAND, 'caseload', *files, *arguments], cwd=folder, capture_output=True,
+                                 check=False, text=True)
+        self.assertEqual(run.returncode, status, run.stderr)
+        return run.stdout + run.stderr
+
+    def owed(self, *texts, arguments=()):
+        """By child: what is owed, how it stands, and by when."""
+        files = {f'{place}{".xml" if text.startswith("<") else ".csv"}': text for place, text in enumerate(texts)}
+        lines = map(json.loads, self.ask(files, '--children', *arguments).splitlines())
+        return {line['child']: [(duty['duty'], duty['state'], duty['due']) for duty in line['duties']]
+                for line in lines}
+
+    def totals(self, *texts):
+        files = {f'{place}{".xml" if text.startswith("<") else ".csv"}': text for place, text in enumerate(texts)}
+        answer = json.loads(self.ask(files, '--json'))
+        answer['measures'] = {one['id']: (one['numerator'], one['denominator']) for one in answer['measures']}
+        return answer
+
+    def test_a_child_who_died_or_turned_18(self):
+        case = referral('2023-10-16', assessment=begun('2023-10-16'))
+        ended, overdue = ([('assessment', state, '2023-12-18')] for state in ('ended', 'overdue'))
+        for more, expected in (
+                ('', overdue),
+                ('<PersonDeathDate>2023-11-20</PersonDeathDate>', ended),
+                ('<PersonBirthDate>2005-12-01</PersonBirthDate>', ended),
+                ('<PersonBirthDate>2005-12-20</PersonBirthDate>', [('assessment', 'missed', '2023-12-18')]),
+                # A day that cannot be right ends nothing.
+                ('<PersonDeathDate>2023-09-20</PersonDeathDate>', overdue),
+                ('<PersonBirthDate>1950-12-20</PersonBirthDate>', overdue)):
+            with self.subTest(more):
+                self.assertEqual(self.owed(census(('A', more, case))), {'A': expected})
+
+    def test_one_child_has_two_records(self):
+        first = referral('2023-05-02', '2023-07-03', begun('2023-05-02') + done('2023-06-20'))
+        second = referral('2024-01-08', assessment=begun('2024-01-09'))
+        expected = self.owed(census(('A', '', first, second)))
+        self.assertIn(('assessment', 'overdue', '2024-03-11'), expected['A'])
+        self.assertEqual(self.owed(census(('A', '', first), ('A', '', second))), expected)
+        # A case that was exported twice is one.
+        for children in ([('A', '', first, first, second)], [('A', '', first), ('A', '', first, second)]):
+            self.assertEqual(self.owed(census(*children)), expected)
+            self.assertEqual(self.totals(census(*children))['measures']['re-referrals'], (1, 2))
+        self.assertIn('8510: ', self.ask({'a.xml': census(('A', '', first), ('A', '', second))}, '--explain'))
+
+    def test_an_id_is_one_child_within_an_authority(self):
+        one, other = census(('1', '', referral('2023-05-02'))), census(('1', '', referral('2024-01-08')), authority=355)
+        self.assertEqual(self.totals(one, other)['measures']['re-referrals'], (0, 2))
+        self.assertEqual(self.totals(one, other.replace('355', '356'))['measures']['re-referrals'], (1, 2))
+
+    def test_an_assessment_without_a_start_is_done(self):
+        self.assertEqual(self.owed(census(('A', '', referral('2023-05-02', assessment=done('2023-06-20'))))),
+                         {'A': [('assessment', 'met', '2023-07-06')]})
+
+    def test_a_case_that_began_is_no_referral(self):
+        referrals = 'Child Unique ID,Date of Referral\nA,02/10/2023\n'
+        assessments = ('Child Unique ID,Continuous Assessment Start Date,Continuous Assessment Date of Authorisation\n'
+                       'A,02/10/2023,03/11/2023\n')
+        cases = 'Child Unique ID,CIN Start Date,CIN Closure Date\nA,06/11/2023,\n'
+        met = {'A': [('assessment', 'met', '2023-12-04')]}
+        self.assertEqual(self.owed(referrals, assessments, cases), met)
+        self.assertEqual(self.owed(assessments, cases), met)
+        self.assertEqual(self.totals(referrals, cases)['measures']['re-referrals'], (0, 1))
+
+    def test_early_help_answers_no_referral(self):
+        referrals = 'ChildUniqueID,ReferralDate\nA,11/09/2023\n'
+        social_care = 'ChildUniqueID,AssessmentStartDate,AssessmentCompletionDate\nB,12/09/2023,02/10/2023\n'
+        for heading in ('OrganisationCompletingAssessment', 'Organisation completing assessment'):
+            early_help = (f'ChildUniqueID,AssessmentStartDate,AssessmentCompletionDate,{heading}\n'
+                          'A,12/09/2023,02/10/2023,School\n')
+            self.assertEqual(self.owed(early_help, referrals, social_care)['A'],
+                             [('assessment', 'overdue', '2023-11-13')])
+
+    def test_short_breaks(self):
+        """Within three months, then every six: regulation 48 of the Care Planning Regulations 2010."""
+        episodes = EPISODES + 'A,15/01/2023,S,V4,,\nB,15/01/2023,S,V3,,\nC,15/01/2023,S,C2,,\n'
+        reviews = REVIEWS + 'B,,10/04/2023\nB,,09/10/2023\nC,,10/02/2023\n'
+        found = self.owed(episodes, reviews)
+        self.assertEqual(found['A'], [])
+        self.assertEqual(found['B'], [('looked-after-review', 'met', '2023-04-15'),
+                                      ('looked-after-review', 'met', '2023-10-10'),
+                                      ('looked-after-review', 'running', '2024-04-09')])
+        self.assertEqual(self.totals(episodes, reviews)['measures']['looked-after-reviewed-in-time'], (0, 1))
+
+    def test_the_latest_review_may_be_the_first(self):
+        heading = 'Child ID,Date started to be looked after,Date of latest statutory review\n'
+        found = self.owed(heading + 'A,04/09/2023,25/09/2023\nB,04/01/2021,25/09/2023\n',
+                          arguments=('--year', '2023-24'))
+        self.assertEqual(found['A'][-1], ('looked-after-review', 'overdue', '2023-12-25'))
+        self.assertEqual(found['B'][-1], ('looked-after-review', 'overdue', '2024-03-25'))
+
+    def test_reviews_of_more_years_make_nobody_late(self):
+        episodes = EPISODES + 'A,04/03/2019,S,C2,,\n'
+        late = [state for _, state, _ in self.owed(
+            episodes, REVIEWS + 'A,,19/09/2022\nA,,13/03/2023\n', REVIEWS + 'A,,04/09/2023\nA,,26/02/2024\n')['A']]
+        self.assertEqual(late, ['met', 'met', 'met', 'running'])
+
+    def test_returns_in_any_order(self):
+        old = EPISODES + 'A,02/05/2022,S,C2,,\nB,06/06/2022,S,C2,,\nC,06/06/2022,S,C2,,\n'
+        new = EPISODES + 'A,02/05/2022,S,C2,20/06/2023,E4A\nB,06/06/2022,S,C2,,\n'
+        days = ('01/07/2022', '23/09/2022', '17/03/2023', '08/09/2023', '01/03/2024')
+        reviews = REVIEWS + 'C,,01/07/2022\n' + ''.join(f'B,,{day}\n' for day in days)
+        totals = self.totals(old, new, reviews)
+        self.assertEqual(totals['measures']['looked-after-reviewed-in-time'], (1, 1))
+        # Whom only the earlier return has is not known of, and not late.
+        self.assertEqual(totals['unknown'], ['what became of 1 child who only an earlier return has'])
+        self.assertNotIn('overdue', totals['duties']['looked-after-review'])
+        again = self.totals(new, reviews, old)
+        self.assertEqual((again['measures'], again['duties']), (totals['measures'], totals['duties']))
+
+    def test_a_list_is_as_of_its_own_day(self):
+        rows = ''.join(f'V{i},{1 + i:02}/03/2023,{1 + i:02}/10/2023,{1 + i:02}/12/2023\n' for i in range(9))
+        heading = ('Child Unique ID,Date Started to be Looked After,Date of Latest Statutory Review,'
+                   'Date of Last Social Work Visit\n')
+        self.assertEqual(self.totals(heading + rows)['to'], '2023-12-09')
+        # One year that was mistyped does not move the others.
+        self.assertEqual(self.totals(heading + rows + 'V9,05/03/2023,05/10/2023,05/12/2024\n')['to'], '2023-12-09')
+
+    def test_a_column_that_no_file_has(self):
+        text = 'Child ID,Date of referral,GenderCurrent,Allocated Team\nA,2023-05-02,M,North\n'
+        answer = self.ask({'a.csv': text}, '--by', 'Alocated Team', status=1)
+        self.assertIn('"Alocated Team"', answer)
+        for name in ('Sex', 'gender', 'allocated_team', 'Team'):
+            answer = json.loads(self.ask({'a.csv': text}, '--by', name, '--json'))
+            group = 'North' if 'eam' in name else 'M'
+            self.assertEqual({one.get('group') for one in answer['measures']}, {None, group})
+
+    def test_faults_have_the_numbers_of_the_department(self):
+        enquiry = '<Section47><S47ActualStartDate>2023-06-08</S47ActualStartDate><DateOfInitialCPC>2023-06-29' \
+                  '</DateOfInitialCPC></Section47>'
+        plans = ''.join(f'<ChildProtectionPlans><CPPstartDate>{day}</CPPstartDate></ChildProtectionPlans>'
+                        for day in ('2023-06-29', '2023-09-04'))
+        for number, text in (
+                ('8606', census(('A', '<PersonBirthDate>2023-12-11</PersonBirthDate>', referral('2021-06-14')))),
+                ('8555Q', census(('A', '<PersonDeathDate>2023-05-11</PersonDeathDate>', referral('2023-06-14')))),
+                ('2884', census(('A', '', referral('2023-06-05') + '<DateOfInitialCPC>2023-06-29</DateOfInitialCPC>'
+                                 + enquiry))),
+                ('8935', census(('A', '', referral('2023-06-05') + plans))),
+                ('148', EPISODES + 'A,05/06/2023,S,C2,,E4A\n'),
+                ('142', EPISODES + 'A,05/06/2023,S,C2,,\nA,05/09/2023,S,C2,,\n'),
+                ('501', EPISODES + 'A,05/06/2023,S,C2,05/10/2023,E4A\nA,05/09/2023,S,C2,,\n')):
+            with self.subTest(number):
+                name = 'a.xml' if text.startswith('<') else 'a.csv'
+                self.assertIn(f' {number}: ', self.ask({name: text}, '--explain'))
+
+
+if __name__ == '__main__':
+    unittest.main()

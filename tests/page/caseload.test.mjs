@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node, browser */
+// A council's own files, and files that are none.
+import assert from 'node:assert/strict';
+import {readFile} from 'node:fs/promises';
+import {fileURLToPath} from 'node:url';
+import {after, before, test} from 'node:test';
+import {start} from './browser.mjs';
+
+const CENSUS = fileURLToPath(new URL('../../examples/files/census.xml', import.meta.url));
+let pages;
+before(async () => {
+  pages = await start();
+});
+after(() => pages.close());
+
+const choose = async (name, text) => {
+  const page = await pages.open('#caseload');
+  await page.setInputFiles('#files', {name, mimeType: 'text/plain', buffer: Buffer.from(text)});
+  return page;
+};
+
+test('who is overdue, and the measures', async () => {
+  const page = await pages.open('#caseload');
+  await page.setInputFiles('#files', CENSUS);
+  await page.getByRole('heading', {name: /^3 things were overdue on .* for 3 children$/}).waitFor();
+  assert.match(await page.locator('.sg-list tbody tr').first().innerText(), /C-07\s+Review conference\s+Tue 6 Feb 2024\s+54/);
+  await page.getByRole('row', {name: /Assessments within 45 working days.*85\.7%.*6 of 7.*84\.5%/}).waitFor();
+  await page.selectOption('#show', {label: 'Assessment'});
+  assert.equal(await page.locator('.sg-list tbody tr').count(), 1);
+  await page.selectOption('#show', '');
+  await page.fill('#find', 'c-1');
+  assert.equal(await page.locator('.sg-list tbody tr').innerText().then(text => text.split(/\s/)[0]), 'C-10');
+  const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save as a spreadsheet')]);
+  assert.match(await readFile(await download.path(), 'utf8'), /"C-07","Review conference","2024-02-06","54"/);
+  await page.click('text=Choose another day');
+  await page.fill('#day', '2024-03-01');
+  await page.getByRole('button', {name: 'Show', exact: true}).click();
+  await page.getByText('as they stood on Friday 1 March 2024').waitFor();
+  await page.click('text=Close these files');
+  await page.getByText('Drop your files here, or choose them').waitFor();
+  assert.deepEqual(page.troubles, []);
+});
+
+test('dropped on another screen', async () => {
+  const page = await pages.open('#due');
+  await page.locator('#q-when').waitFor();
+  const text = await readFile(CENSUS, 'utf8');
+  await page.evaluate(content => {
+    const data = new DataTransfer();
+    data.items.add(new File([content], 'census.xml'));
+    document.body.dispatchEvent(new DragEvent('drop', {dataTransfer: data, bubbles: true, cancelable: true}));
+  }, text);
+  await page.getByRole('heading', {name: /^3 things were overdue on .* for 3 children$/}).waitFor();
+});
+
+test('nothing overdue, and what was not judged', async () => {
+  const page = await choose('care.csv', 'CHILD,DECOM,RNE,LS,CIN,PLACE,DEC,REC\n1,01/05/2023,S,C2,N1,U1,,\n');
+  await page.getByRole('heading', {name: /We cannot tell whether anything is overdue|Nothing was overdue on .* for this child/}).waitFor();
+  await page.getByText('reviews of looked-after children').waitFor();
+});
+
+const WRONG = {
+  'letter.docx': ['x', 'We do not know what “letter.docx” is. We read Excel, CSV and XML.'],
+  'empty.csv': ['', 'There is nothing in “empty.csv”.'],
+  'no-child.csv': ['Colour,Size\nred,3\n', 'We cannot find the child’s ID in “no-child.csv”. Name that column Child ID, then open the file again.'],
+  'no-days.csv': ['Child ID,Colour\n1,red\n', '“no-days.csv” has no day to count from. Open it together with the list of referrals'],
+  'old.xls': ['\u00d0\u00cf\u0011\u00e0', '“old.xls” is an old kind of Excel file. Save it as .xlsx, then open it here.'],
+  'broken.xlsx': ['PK\u0003\u0004 nothing', 'We cannot read “broken.xlsx”'],
+};
+for (const [name, [text, says]] of Object.entries(WRONG)) {
+  test(`a wrong file: ${name}`, async () => {
+    const page = await choose(name, text);
+    await page.getByText(says).waitFor();
+    assert.ok(await page.locator('#files').isVisible());
+    assert.ok(await page.locator('#quiet').isVisible());
+  });
+}
+
+test('a password', async () => {
+  const page = await pages.open('#caseload');
+  await page.setInputFiles('#files', {name: 'locked.xlsx', mimeType: 'text/plain', buffer: Buffer.from('d0cf11e0a1b11ae1', 'hex')});
+  await page.getByText('“locked.xlsx” has a password.').waitFor();
+});
+
+test('a thousand rows on paper, long names and formulas', async () => {
+  const name = 'N'.repeat(81);
+  const rows = Array.from({length: 1000}, (_, index) => `${index === 0 ? name : index === 1 ? '=1+1' : `C${index}`},08/01/2024,09/01/2024,`);
+  const page = await choose('many.csv', `Child ID,Referral date,Assessment start date,Assessment completion date\n${rows.join('\n')}\n`);
+  await page.getByRole('heading', {name: /^1,000 things were overdue on .* for 1,000 children$/}).waitFor();
+  assert.equal(await page.locator('.sg-list tbody tr:visible').count(), 25);
+  await page.emulateMedia({media: 'print'});
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  assert.equal(await page.locator('.sg-list tbody tr:visible').count(), 1000);
+  await page.getByText('This list has records of children. Keep it safe and shred it.').waitFor();
+  await page.emulateMedia({media: 'screen'});
+  const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save as a spreadsheet')]);
+  assert.match(await readFile(await download.path(), 'utf8'), /"'=1\+1"/);
+  await page.selectOption('#show', 'what:Assessment');
+  await page.click('text=Show all 1,000');
+  assert.equal(await page.locator('.sg-list tbody tr:visible').count(), 1000);
+  await page.setViewportSize({width: 390, height: 800});
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'the page scrolls sideways');
+});

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node */
+// Days as people type them, read beside today.
+import assert from 'node:assert/strict';
+import {after, before, test} from 'node:test';
+import {notBefore, readDay} from '../../bindings/javascript/page/src/days.js';
+import {serve} from './program.mjs';
+
+let program;
+before(() => {
+  program = serve();
+});
+after(() => program.close());
+
+const read = (typed, now = '2026-12-24T05:40') =>
+  readDay(typed, {now: () => now, ask: request => program.ask({'safeguard-request': 1, ...request})});
+
+const DAYS = {
+  'today': '2026-12-24', 'yesterday 23:30': '2026-12-23T23:30', 'now': '2026-12-24T05:40',
+  '24/12/2026': '2026-12-24', '24 Dec 2026': '2026-12-24', '24.12.26': '2026-12-24', '2026-12-23 04:30': '2026-12-23T04:30',
+  '23/12': '2026-12-23', '23 dec': '2026-12-23', '23rd December': '2026-12-23', '23/12 9:30 pm': '2026-12-23T21:30',
+  'Tuesday': '2026-12-22', 'on monday at 11pm': '2026-12-21T23:00', 'thursday': '2026-12-24',
+};
+
+test('a day with and without its year, and by its name', async () => {
+  for (const [typed, at] of Object.entries(DAYS))
+    assert.deepEqual([typed, (await read(typed)).at], [typed, at]);
+});
+
+test('a day without a year is the nearest, also across the new year', async () => {
+  assert.equal((await read('24/12', '2027-01-05T09:00')).at, '2026-12-24');
+  assert.equal((await read('3 Jan', '2027-01-05T09:00')).at, '2027-01-03');
+  assert.match((await read('25/12')).error, /^Friday 25 December 2026 has not come yet/);
+});
+
+test('what cannot be read, and why', async () => {
+  for (const typed of ['31 Feb', '31/2/2026', 'March', '12/24', 'soon'])
+    assert.equal((await read(typed)).error, `We cannot read “${typed}”. Write the day like this: 24/12/2026`);
+  assert.equal((await read('23/12/2026 9:30')).error,
+    'Was that in the night or in the afternoon? Write “23/12/2026 9:30 am” or “23/12/2026 9:30 pm”');
+  assert.equal((await read('23/12/2026 9:30 pm')).at, '2026-12-23T21:30');
+});
+
+test('a day before what it follows does not count', async () => {
+  const earlier = await read('22/12/2026 14:00');
+  assert.equal(notBefore(await read('22/12/2026'), earlier.at, 'it was raised').at, '2026-12-22');
+  const wrong = notBefore(await read('21/12/2026'), earlier.at, 'it was raised');
+  assert.deepEqual([wrong.at, wrong.error],
+    [null, 'Monday 21 December 2026 is before it was raised: Tuesday 22 December 2026 at 14:00. Check the day.']);
+});

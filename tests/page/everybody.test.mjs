@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node, browser */
+// The page for those who use a keyboard, a small screen, paper, an old copy or an old browser.
+import assert from 'node:assert/strict';
+import {after, before, test} from 'node:test';
+import {AXE, WITH_MODULE, start} from './browser.mjs';
+
+let pages;
+before(async () => {
+  pages = await start();
+});
+after(() => pages.close());
+
+const SCREENS = {
+  '': async () => {},
+  '#about': async () => {},
+  '#concern/leeds': async page => {
+    await page.fill('#q-known', 'marks on his arm\nflibbertigibbet\nno longer hits him');
+    await page.locator('#q-known').blur();
+    await page.locator('.sg-read li').nth(2).waitFor();
+  },
+  '#concern': page => page.check('#q-fact-immediate-danger-q-yes'),
+  '#due': async page => {
+    await page.check('#q-event-q-strategy-discussion');
+    await page.fill('#q-when', 'today');
+    await page.locator('#q-when').blur();
+    await page.locator('#answer').waitFor();
+  },
+  '#incident': async page => {
+    await page.fill('#q-aware', '31/02/2026');
+    await page.locator('#q-aware').blur();
+    await page.locator('.govuk-error-message').getByText('We cannot read “31/02/2026”. Write the day like this: 24/12/2026').waitFor();
+  },
+  '#disagreement/islington': async page => {
+    await page.fill('#q-raised', '1 March 2027');
+    await page.locator('#q-raised').blur();
+    await page.locator('.govuk-error-message').getByText('Monday 1 March 2027 has not come yet. Check the day.').waitFor();
+  },
+  '#who/salford': async page => {
+    await page.check('#q-wanted-q-year');
+    await page.locator('#answer').waitFor();
+  },
+  '#caseload': async page => {
+    await page.click('text=Try it with invented children');
+    await page.getByRole('heading', {name: /overdue on/}).waitFor();
+  },
+};
+
+const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
+const problems = (page, runOnly) => page.evaluate(async only => (await window.axe.run(document, {runOnly: only})).violations
+  .map(one => `${one.id}: ${one.nodes.map(node => node.html).join(' ')}`), runOnly);
+
+for (const [screen, fill] of Object.entries(SCREENS)) {
+  test(`axe finds nothing: ${screen || 'first page'}`, async () => {
+    const page = await pages.open(screen, {bypassCSP: true});
+    await page.locator('h1').first().waitFor();
+    await fill(page);
+    for (const details of await page.locator('details').all())
+      await details.evaluate(one => one.setAttribute('open', ''));
+    await page.addScriptTag({path: AXE});
+    for (const width of [1280, 390]) {
+      await page.setViewportSize({width, height: 900});
+      assert.deepEqual(await problems(page, RULES), [], `${width} wide`);
+      assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${width}: scrolls sideways`);
+    }
+    await page.emulateMedia({colorScheme: 'dark'});
+    assert.deepEqual(await problems(page, ['color-contrast']), [], 'dark');
+  });
+}
+
+test('a concern by keyboard alone', async () => {
+  const page = await pages.open('');
+  await page.locator('h1').first().waitFor();
+  const until = async name => {
+    for (let stop = 0; stop < 40; stop++) {
+      await page.keyboard.press('Tab');
+      const [label, covered] = await page.evaluate(() => {
+        const at = document.activeElement;
+        const box = at.getBoundingClientRect();
+        const top = document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2);
+        const text = at.labels?.[0]?.textContent ?? at.textContent;
+        return [text.trim(), top !== null && !at.contains(top) && !top.contains(at) && top.closest('.sg-999, .sg-peek') !== null];
+      });
+      assert.notEqual(label, '');
+      assert.equal(covered, false, `covered: ${label}`);
+      if (label === name)
+        return;
+    }
+    assert.fail(`never reached: ${name}`);
+  };
+  await until('A concern about a child');
+  await page.keyboard.press('Enter');
+  await page.waitForFunction(() => document.activeElement.textContent === 'A concern about a child');
+  await until('Yes');
+  await page.keyboard.press('Space');
+  await page.locator('.sg-999--now').waitFor();
+  assert.equal(await page.evaluate(() => document.activeElement.value), 'yes', 'the focus stays where it was');
+});
+
+test('the status line tells each answer once, in one line', async () => {
+  const page = await pages.open('#concern');
+  await page.check('#q-fact-immediate-danger-q-no');
+  await page.waitForFunction(() => document.getElementById('status').textContent !== '');
+  const status = await page.locator('#status').textContent();
+  assert.ok(status.endsWith(await page.locator('#answer').innerText()));
+});
+
+test('paper has what was entered, and room for another decision', async () => {
+  const page = await pages.open('#concern/leeds');
+  await page.check('#q-fact-immediate-danger-q-no');
+  await page.emulateMedia({media: 'print'});
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  const text = await page.locator('body').innerText();
+  for (const part of ['Printed on Thursday 24 December 2026 at 05:40', 'What was entered', 'Is the child in danger right now?', 'Leeds',
+    'If you decided otherwise, write here why:'])
+    assert.ok(text.includes(part), part);
+  assert.ok(!text.includes('Copy for the case record'));
+});
+
+test('a copy of 13 months ago says so, also in the answer', async () => {
+  const rules = await (await pages.open('')).locator('meta[name=rules]').getAttribute('content');
+  const later = months => {
+    const day = new Date(`${rules}T12:00:00Z`);
+    day.setUTCMonth(day.getUTCMonth() + months, 1);
+    return day;
+  };
+  const old = await pages.open('#concern', {now: later(13)});
+  await old.locator('.sg-answer').getByText('Rules may have changed.').waitFor();
+  await old.locator('#age').getByText('Rules may have changed.').waitFor();
+  const half = await pages.open('#concern', {now: later(7)});
+  await half.locator('.sg-answer').waitFor();
+  assert.equal(await half.getByText('Rules may have changed.').count(), 1);
+});
+
+const saysWhomToCall = async page => {
+  await page.getByRole('heading', {name: 'If a child is in danger, call 999.'}).waitFor();
+  await page.getByText('tell children’s social care of the council where the child lives').waitFor();
+};
+
+test('without script it still says whom to call', async () => {
+  const page = await pages.open('#concern', {javaScriptEnabled: false, engine: false});
+  await saysWhomToCall(page);
+  assert.match(await page.locator('noscript p').innerText(), /ask IT whether JavaScript is turned off/);
+});
+
+test('without the library too', {skip: Boolean(WITH_MODULE)}, async () => {
+  const page = await pages.open('#concern', {engine: false});
+  await saysWhomToCall(page);
+  await page.getByText('ask IT whether WebAssembly is turned off').waitFor();
+});

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node, browser */
+// Nothing is sent or kept, and what somebody typed is shown as text.
+import assert from 'node:assert/strict';
+import {copyFile, readFile} from 'node:fs/promises';
+import {after, before, test} from 'node:test';
+import {pathToFileURL} from 'node:url';
+import {start} from './browser.mjs';
+
+let pages;
+before(async () => {
+  pages = await start();
+});
+after(() => pages.close());
+
+const SCREENS = ['', '#concern', '#due', '#incident', '#disagreement', '#caseload', '#who', '#about'];
+const MARKUP = '<img src=x onerror="window.ran=1"><b>bold</b>';
+
+const keepsNothing = async page => {
+  assert.deepEqual(page.requests, []);
+  assert.deepEqual(await page.context().cookies(), []);
+  const state = await page.context().storageState({indexedDB: true});
+  assert.deepEqual(state.origins, []);
+  assert.deepEqual(page.troubles, []);
+};
+
+test('no request, no storage, no address with data', async () => {
+  for (const screen of SCREENS) {
+    const page = await pages.open(screen);
+    await page.locator('h1').first().waitFor();
+    for (const field of await page.locator('main input[type=text]:visible, main textarea:visible').all()) {
+      await field.fill('marks on her arm');
+      await field.blur();
+    }
+    await keepsNothing(page);
+    assert.equal(new URL(page.url()).hash, screen);
+    for (const address of await page.locator('a').evaluateAll(links => links.map(link => link.getAttribute('href'))))
+      assert.match(address, /^(#[a-z]*|tel:999)$/);
+  }
+});
+
+test('the page itself forbids every connection', async () => {
+  const page = await pages.open('#concern');
+  const refused = await page.evaluate(() => fetch('data:text/plain,x').then(() => false, () => true));
+  assert.ok(refused);
+});
+
+test('markup stays text in every field', async () => {
+  for (const screen of SCREENS.slice(1)) {
+    const page = await pages.open(screen);
+    await page.locator('h1').first().waitFor();
+    if (screen === '#who')
+      await page.check('#q-wanted-q-does');
+    for (const field of await page.locator('main input[type=text]:visible, main textarea:visible').all()) {
+      await field.fill(MARKUP);
+      await field.blur();
+    }
+    await page.waitForTimeout(200);
+    assert.equal(await page.evaluate(() => window.ran), undefined);
+    assert.equal(await page.locator('main img').count(), 0);
+  }
+  const page = await pages.open('#caseload');
+  await page.setInputFiles('#files', {name: `${MARKUP.replaceAll('/', '')}.csv`, mimeType: 'text/csv',
+    buffer: Buffer.from(`Child ID,Referral date,Assessment start date,Assessment completion date\n"${MARKUP.replaceAll('"', '""')}",08/01/2024,09/01/2024,\n`)});
+  await page.getByRole('rowheader', {name: MARKUP}).waitFor();
+  assert.equal(await page.locator('main img').count(), 0);
+});
+
+test('copied, saved, and opened again', async () => {
+  const page = await pages.open('#concern/leeds', {permissions: ['clipboard-read', 'clipboard-write']});
+  await page.fill('#q-known', 'marks on his arm');
+  await page.locator('#q-known').blur();
+  await page.locator('.sg-read li').waitFor();
+  const headline = await page.locator('#answer').innerText();
+  await page.click('text=Copy for the case record');
+  await page.getByText('Copied. Paste it into the case record. Nobody has been told yet.').waitFor();
+  const copied = await page.evaluate(() => navigator.clipboard.readText());
+  for (const part of ['Thursday 24 December 2026 at 05:40', 'Leeds', '“marks on his arm”: taken for: ', headline, 'Leeds, as published in 2025'])
+    assert.ok(copied.includes(part), `${part} in\n${copied}`);
+  const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save to go on later')]);
+  assert.equal(download.suggestedFilename(), 'concern-2026-12-24-0540.json');
+  const saved = JSON.parse(await readFile(await download.path(), 'utf8'));
+  assert.deepEqual(saved.record, {present: ['marks on his arm'], absent: []});
+
+  const open = async (change = {}) => {
+    const next = await pages.open('');
+    await next.setInputFiles('#saved', {name: 'concern.json', mimeType: 'application/json',
+      buffer: Buffer.from(JSON.stringify({...saved, ...change}))});
+    return next;
+  };
+  const again = await open();
+  await again.locator('#answer').waitFor();
+  assert.equal(await again.locator('#answer').innerText(), headline);
+  assert.equal(await again.inputValue('#q-known'), 'marks on his arm');
+  assert.equal(await again.getByText('The answer has changed').count(), 0);
+  await (await open({headline: 'Wait'})).getByText('The answer has changed since you saved this. It was: Wait').waitFor();
+  await (await open({'safeguard-page': 2})).getByText('This file needs a newer copy of this page.').waitFor();
+});
+
+test('a council\'s own numbers, in a new copy of the page', async () => {
+  const page = await pages.open('#about');
+  await page.click('text=Add our numbers');
+  await page.fill('#number-day', '0100 000 0000 </script><b>');
+  await page.fill('#number-night', '0100 000 0001');
+  const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save a new copy of this page')]);
+  assert.equal(download.suggestedFilename(), 'safeguard.html');
+  const copy = `${await download.path()}.html`;
+  await copyFile(await download.path(), copy);
+  await page.goto(`${pathToFileURL(copy)}#concern`);
+  await page.locator('.sg-answer').getByText('0100 000 0000 </script><b>; at all other times 0100 000 0001').waitFor();
+  await page.check('#q-fact-immediate-danger-q-yes');
+  await page.locator('#danger').getByText('0100 000 0001').waitFor();
+  const [again] = await Promise.all([page.waitForEvent('download'), page.goto(`${pathToFileURL(copy)}#about`)
+    .then(() => page.reload()).then(() => page.click('text=Add our numbers')).then(() => page.click('text=Save a new copy of this page'))]);
+  assert.equal(await readFile(await again.path(), 'utf8'), await readFile(copy, 'utf8'));
+});

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node, browser */
+// The lists of a caseload: who works with whom, what is wrong in the files, and the children behind a measure.
+import assert from 'node:assert/strict';
+import {readFile} from 'node:fs/promises';
+import {after, before, test} from 'node:test';
+import {AXE, start} from './browser.mjs';
+
+let pages;
+before(async () => {
+  pages = await start();
+});
+after(() => pages.close());
+
+const LIST = `Child ID,Referral date,Assessment start date,Assessment completion date,Allocated Team,Allocated Worker
+A-1,02/10/2023,02/10/2023,,North,P. Lane
+A-2,02/10/2023,02/10/2023,,South,J. Reed
+A-3,02/10/2023,02/10/2023,01/11/2023,South,J. Reed
+A-4,02/10/2023,02/10/2023,14/12/2023,South,<b>K. Ash</b>
+A-5,06/11/2023,06/11/2023,,,
+A-6,02/10/2062,,,North,P. Lane
+,02/10/2023,02/10/2023,,North,P. Lane
+A-8,31/02/2024,,,North,P. Lane
+`;
+const open = async () => {
+  const page = await pages.open('#caseload');
+  await page.setInputFiles('#files', {name: 'cases.csv', mimeType: 'text/csv', buffer: Buffer.from(LIST)});
+  await page.getByRole('heading', {name: /^3 things were overdue on .* for 3 children$/}).waitFor();
+  return page;
+};
+const saved = async (page, within) => {
+  const [download] = await Promise.all([page.waitForEvent('download'), within.click()]);
+  return {name: download.suggestedFilename(), text: await readFile(await download.path(), 'utf8')};
+};
+
+test('team and worker, and one team alone', async () => {
+  const page = await open();
+  const rows = page.locator('.sg-list tbody tr');
+  assert.match(await rows.first().innerText(), /A-1\s+Assessment\s+Mon 4 Dec 2023\s+118\s+North\s+P\. Lane/);
+  await page.selectOption('#team', {label: 'South'});
+  assert.deepEqual(await rows.locator('th').allInnerTexts(), ['A-2']);
+  await page.selectOption('#team', {label: 'No team in the files'});
+  assert.deepEqual(await rows.locator('th').allInnerTexts(), ['A-5']);
+  const sheet = await saved(page, page.getByRole('button', {name: 'Save as a spreadsheet'}));
+  assert.match(sheet.text, /"A-1","Assessment","2023-12-04","118","North","P\. Lane"/);
+  assert.deepEqual(page.troubles, []);
+});
+
+test('what could not be read, by its place', async () => {
+  const page = await open();
+  await page.getByText('1 row could not be read. The other 7 count.').waitFor();
+  await page.getByRole('link', {name: 'See the rows'}).waitFor();
+  await page.getByRole('link', {name: 'faults in the files'}).click();
+  assert.equal(await page.evaluate(() => document.activeElement.textContent), 'Faults in the files');
+  const texts = await page.locator('.sg-faults tbody tr').allInnerTexts();
+  assert.deepEqual(texts.map(text => text.replaceAll(/\s+/g, ' ')), [
+    'cases.csv Row 7 Referral date A referral is dated after today, and is left out.',
+    'cases.csv Row 8 Child ID A row has no id of a child, and is left out.',
+    'cases.csv Row 9 Referral date A referral has no day that can be read, and is taken as not recorded.',
+  ]);
+  const sheet = await saved(page, page.getByRole('button', {name: 'Save this list'}));
+  assert.equal(sheet.name, 'faults.csv');
+  assert.match(sheet.text, /"cases\.csv","Row 8","Child ID"/);
+});
+
+test('the children behind a measure, and those that it leaves out', async () => {
+  const page = await open();
+  await page.getByText('Of assessments completed in the year. 3 more are overdue and not counted here.').waitFor();
+  await page.getByRole('button', {name: '1 of 2: show the children'}).first().click();
+  await page.getByRole('heading', {name: 'Assessments within 45 working days: the children'}).waitFor();
+  const rows = page.locator('.sg-list').last().locator('tbody tr');
+  assert.match(await rows.first().innerText(),
+    /A-4\s+No\s+Mon 2 Oct 2023\s+Mon 4 Dec 2023\s+Thu 14 Dec 2023\s+10\s+South\s+<b>K\. Ash<\/b>/);
+  assert.equal(await rows.count(), 2);
+  await page.selectOption('#show-counted', {label: 'Counted in the share: 1'});
+  assert.deepEqual(await rows.locator('th').allInnerTexts(), ['A-3']);
+  const sheet = await saved(page, page.getByRole('button', {name: 'Save this list'}).first());
+  assert.equal(sheet.name, 'assessments-in-45-days.csv');
+  assert.match(sheet.text, /"A-3","Yes","2023-10-02","2023-12-04","2023-11-01"/);
+  await page.addScriptTag({path: AXE});
+  const {violations} = await page.evaluate(() => window.axe.run());
+  assert.deepEqual(violations.map(({id, nodes}) => [id, nodes[0].html]), []);
+  await page.setViewportSize({width: 390, height: 800});
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'the page scrolls sideways');
+});
+
+test('too large is said at once, and before anything is read', async () => {
+  const page = await pages.open('#caseload');
+  await page.locator('#files').waitFor();
+  const choose = sizes => page.evaluate(all => {
+    const data = new DataTransfer();
+    for (const [name, size] of all) {
+      const file = new File(['Child ID'], name);
+      Object.defineProperty(file, 'size', {value: size});
+      data.items.add(file);
+    }
+    const input = document.getElementById('files');
+    Object.defineProperty(input, 'files', {value: [...data.files].map((file, place) =>
+      Object.defineProperty(file, 'size', {value: all[place][1]}))});
+    input.dispatchEvent(new Event('change'));
+  }, sizes);
+  await choose([['list.csv', 300e6]]);
+  await page.getByText('“list.csv” is too large for this browser: 256 MB can be read.').waitFor();
+  await choose([['a.xml', 700e6], ['b.xml', 700e6]]);
+  await page.getByText('These files are too large for this browser. Open fewer at once.').waitFor();
+});
+
+test('due soon has its own number, list and order', async () => {
+  const page = await pages.open('#caseload');
+  const soon = `Child ID,Referral date,Assessment start date,Assessment completion date
+B-1,06/02/2024,06/02/2024,
+B-2,05/02/2024,05/02/2024,
+B-3,02/10/2023,02/10/2023,
+`;
+  await page.setInputFiles('#files', {name: 'soon.csv', mimeType: 'text/csv', buffer: Buffer.from(soon)});
+  await page.getByRole('link', {name: 'due in the next 10 working days'}).click();
+  assert.equal(await page.locator('#list').innerText(), 'Due in the next 10 working days');
+  assert.deepEqual(await page.locator('.sg-list tbody th').allInnerTexts(), ['B-2', 'B-1']);
+  await page.getByText('the next one due first').waitFor();
+});

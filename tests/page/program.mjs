@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node */
+// The command and the library in place of the WebAssembly module: SAFEGUARD names the one, SAFEGUARD_LIBRARY the other, if it
+// is not beside it in the build.
+import {execFile, spawn} from 'node:child_process';
+import {mkdtemp, rm, writeFile} from 'node:fs/promises';
+import {tmpdir} from 'node:os';
+import {basename, dirname, join} from 'node:path';
+import {createInterface} from 'node:readline';
+import {fileURLToPath} from 'node:url';
+
+export const PROGRAM = process.env.SAFEGUARD;
+
+/** Answers requests one after the other, a line each. */
+export function serve() {
+  const program = spawn(PROGRAM, ['serve'], {stdio: ['pipe', 'pipe', 'inherit']});
+  const waiting = [];
+  createInterface({input: program.stdout}).on('line', line => waiting.shift()(JSON.parse(line)));
+  return {
+    ask: request => new Promise(done => {
+      waiting.push(done);
+      program.stdin.write(`${JSON.stringify(request)}\n`);
+    }),
+    close: () => program.stdin.end(),
+  };
+}
+
+const LIBRARY = process.env.SAFEGUARD_LIBRARY ?? join(dirname(PROGRAM ?? ''), '..', 'libsafeguard-1.so.0');
+const ASK = fileURLToPath(new URL('caseload.py', import.meta.url));
+
+const run = (program, args) => new Promise((done, failed) => {
+  execFile(program, args, {maxBuffer: 1 << 28}, (error, out) => {
+    if (error)
+      failed(error);
+    else
+      done(out);
+  });
+});
+
+/** What the module answers about files: the library's plain function is called beside the browser. */
+export async function caseload(files, options) {
+  const folder = await mkdtemp(join(tmpdir(), 'safeguard-page-'));
+  try {
+    const paths = [];
+    for (const {name, data} of files) {
+      paths.push(join(folder, basename(name)));
+      await writeFile(paths.at(-1), Buffer.from(data, 'base64'));
+    }
+    const request = JSON.stringify({on: '2026-12-24', ...options});
+    return JSON.parse(await run('python3', [ASK, LIBRARY, request, ...paths]));
+  } finally {
+    await rm(folder, {recursive: true});
+  }
+}

@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node, browser */
+// The page says what the library answers to the same record, and decides nothing.
+import assert from 'node:assert/strict';
+import {after, before, test} from 'node:test';
+import {start} from './browser.mjs';
+
+let pages;
+before(async () => {
+  pages = await start();
+});
+after(() => pages.close());
+
+const COMMON = {'safeguard-request': 1, lapsed: true, 'leave-out-unknown': true, at: '2026-12-24T05:40'};
+const plain = text => text.replace(/\s+/g, ' ').trim();
+
+/** Every text of a summary stands on the page, in its order. */
+async function says(page, summary) {
+  await page.waitForFunction(headline => document.querySelector('#screen, #danger') && document.getElementById('main').textContent
+    .includes(headline), summary.headline);
+  const card = page.locator(summary.danger ? '#danger .sg-answer' : '.sg-two__answer .sg-answer');
+  const text = plain(await card.innerText());
+  let from = 0;
+  for (const part of [summary.headline, ...summary.steps.map(step => step.do), summary.family, summary.why].filter(Boolean)) {
+    const at = text.indexOf(plain(part), from);
+    assert.notEqual(at, -1, `not on the page: ${part}`);
+    from = at;
+  }
+  for (const notice of summary.notices)
+    assert.ok(text.includes(plain(notice)) || plain(await page.locator('#screen').innerText()).includes(plain(notice)), notice);
+}
+
+const CONCERNS = {
+  'nothing known': {ticks: [], input: {present: [], absent: []}, urgency: 'today'},
+  'danger': {ticks: ['immediate-danger=yes'], input: {present: ['immediate-danger']}, urgency: 'now'},
+  'harm': {ticks: ['immediate-danger=no'], known: 'marks on his arm',
+    input: {present: ['marks on his arm'], absent: ['immediate-danger']}, urgency: 'today'},
+  'a need': {ticks: ['immediate-danger=no', 'signs-of-harm=no', 'likely-significant-harm=no', 'significant-harm=no'],
+    known: 'needs more than school can give', urgency: 'next',
+    input: {present: ['needs more than school can give'],
+      absent: ['immediate-danger', 'signs-of-harm', 'likely-significant-harm', 'significant-harm']}},
+};
+
+for (const [name, {ticks, known, input, urgency}] of Object.entries(CONCERNS)) {
+  test(`a concern: ${name}`, async () => {
+    const page = await pages.open('#concern/leeds');
+    if (known) {
+      await page.fill('#q-known', known);
+      await page.locator('#q-known').blur();
+      await page.locator('.sg-read li').waitFor();
+    }
+    for (const [fact, answer] of ticks.map(tick => tick.split('=')))
+      await page.check(`#q-fact-${fact}-q-${answer}`);
+    const {summary} = await pages.program.ask({...COMMON, verb: 'assess', policy: 'leeds', input});
+    assert.equal(summary.urgency, urgency);
+    await says(page, summary);
+    assert.deepEqual(page.troubles, []);
+  });
+}
+
+test('the signs to choose from, the signs of harm first', async () => {
+  const page = await pages.open('#concern');
+  await page.click('text=Choose from a list of signs instead');
+  assert.deepEqual(await page.locator('.sg-q details legend').allInnerTexts(),
+    ['Signs of harm', 'Harm outside the home', 'Harmful practices', 'Needs']);
+  await page.getByLabel('Overdose, or something harmful swallowed').check();
+  await page.locator('#danger').getByText('Ask for an ambulance').first().waitFor();
+});
+
+test('time limits after a referral', async () => {
+  const page = await pages.open('#due');
+  await page.check('#q-event-q-referral-received');
+  await page.fill('#q-when', 'today');
+  await page.locator('#q-when').blur();
+  const ruling = await pages.program.ask({'safeguard-request': 1, lapsed: true, at: COMMON.at, verb: 'journey', policy: 'england',
+    input: {id: 'child', events: [{type: 'referral-received', at: '2026-12-24'}]}});
+  await says(page, ruling.summary);
+  assert.match(await page.locator('.sg-dates').innerText(), /Tuesday 29 December 2026\s+Decision on a referral/);
+  await page.click('text=How we counted the first date');
+  await page.getByText('bank holiday: Christmas Day').waitFor();
+});
+
+test('a day that cannot be read leaves nothing of the answer before', async () => {
+  const page = await pages.open('#due', {viewport: {width: 390, height: 844}});
+  await page.check('#q-event-q-referral-received');
+  await page.fill('#q-when', 'today');
+  await page.locator('#q-when').blur();
+  await page.locator('.sg-peek').getByText('See the answer').waitFor();
+  await page.fill('#q-when', '31 Feb');
+  await page.locator('#q-when').blur();
+  await page.locator('.sg-peek').waitFor({state: 'hidden'});
+  await page.waitForFunction(() => document.getElementById('status').textContent.startsWith('We cannot read “31 Feb”'));
+  assert.equal(await page.locator('.sg-answer').count(), 0);
+});
+
+test('a limit in hours asks for the time', async () => {
+  const page = await pages.open('#due');
+  await page.check('#q-event-q-else');
+  await page.selectOption('#q-clock', 'police-protection');
+  await page.fill('#q-when', '24/12/2026');
+  await page.locator('#q-when').blur();
+  await page.locator('.govuk-error-message').getByText('This limit is in hours. Add the time').waitFor();
+  await page.fill('#q-when', '24/12/2026 04:30');
+  await page.locator('#q-when').blur();
+  await page.getByText('Sun 27 Dec 2026 04:30').first().waitFor();
+});
+
+test('a serious incident begins with the notification', async () => {
+  const page = await pages.open('#due');
+  await page.check('#q-event-q-authority-aware');
+  await page.fill('#q-when', 'today');
+  await page.locator('#q-when').blur();
+  await page.locator('#answer').getByText('Notify the national panel by Tue 5 Jan 2027').waitFor();
+  assert.match(await page.locator('.sg-answer__when').innerText(), /^By Tue 5 Jan 2027/);
+  assert.match(await page.locator('.sg-steps').innerText(), /rapid review[^]*by Tue 19 Jan 2027 if the panel is told today/);
+  assert.match(await page.locator('.sg-dates').innerText(), /^Tuesday 5 January 2027\s+Notification of a serious incident/);
+});
+
+test('a death that has to be notified', async () => {
+  const page = await pages.open('#incident/leeds');
+  await page.check('#q-what-q-child-died');
+  await page.check('#q-fact-abuse-or-neglect-known-or-suspected-q-yes');
+  await page.check('#q-where-q-here');
+  await page.fill('#q-aware', '23/12/2026');
+  await page.locator('#q-aware').blur();
+  await page.locator('.sg-steps').getByText('by Mon 4 Jan 2027').waitFor();
+  const {summary} = await pages.program.ask({...COMMON, verb: 'incident', policy: 'leeds', input: {
+    present: ['child-died', 'abuse-or-neglect-known-or-suspected', 'in-area'], aware: {'local-authority': '2026-12-23'}}});
+  await says(page, summary);
+});
+
+test('the review after a notification', async () => {
+  const page = await pages.open('#incident/leeds');
+  for (const [field, day, says] of [['aware', '7/12/2026', 'Find out today'], ['notified', '11/12/2026', 'Hold the rapid review by Wed 6 Jan 2027'],
+    ['sent', '22/12/2026', 'The rapid review is with the Panel']]) {
+    await page.fill(`#q-${field}`, day);
+    await page.locator(`#q-${field}`).blur();
+    await page.locator('.sg-two__answer').getByText(says).first().waitFor();
+  }
+});
+
+test('a disagreement with days and without', async () => {
+  for (const [area, day, strip] of [['islington', 'by Thu 31 Dec 2026', /^By Thu 31 Dec 2026/],
+    ['leeds', 'Agree a day, and write it down.', /^Your move/], ['barnsley', 'escalation policy', /^Ask for your partnership's own policy$/]]) {
+    const page = await pages.open(`#disagreement/${area}`);
+    await page.fill('#q-raised', '22/12/2026');
+    await page.locator('#q-raised').blur();
+    await page.getByText('What has happened since?').waitFor();
+    const {summary} = await pages.program.ask({'safeguard-request': 1, lapsed: true, at: COMMON.at, verb: 'dispute', policy: area,
+      input: {id: 'disagreement', kind: 'between-practitioners', events: [{type: 'raised', at: '2026-12-22'}]}});
+    await says(page, summary);
+    assert.ok((await page.locator('.sg-answer').innerText()).includes(day), day);
+    assert.match(await page.locator('.sg-answer__when').innerText(), strip);
+  }
+});
+
+test('a day before what it follows is an error, and does not count', async () => {
+  const page = await pages.open('#incident');
+  for (const [field, day] of [['aware', '7/12/2026'], ['notified', '4/12/2026']]) {
+    await page.fill(`#q-${field}`, day);
+    await page.locator(`#q-${field}`).blur();
+  }
+  await page.getByText('Friday 4 December 2026 is before the council found out: Monday 7 December 2026. Check the day.').waitFor();
+  assert.equal(await page.locator('#q-sent').count(), 0);
+  const other = await pages.open('#disagreement/leeds');
+  await other.fill('#q-raised', '14/12/2026');
+  await other.locator('#q-raised').blur();
+  await other.selectOption('#q-step-1', 'resolved');
+  await other.fill('#q-day-1', '10/12/2026');
+  await other.locator('#q-day-1').blur();
+  await other.getByText('is before it was raised').waitFor();
+  await other.fill('#q-day-1', '15/12/2026');
+  await other.locator('#q-day-1').blur();
+  await other.locator('#answer').getByText('Closed on Tue 15 Dec 2026').waitFor();
+  assert.doesNotMatch(await other.locator('.sg-answer').innerText(), /phone number/);
+});
+
+test('who decides, and what a group does', async () => {
+  const page = await pages.open('#who/salford');
+  await page.check('#q-wanted-q-decides');
+  await page.selectOption('#q-matter', 'budget');
+  await page.locator('#answer').getByText('for the Safeguarding Executive to set').waitFor();
+  await page.check('#q-wanted-q-does');
+  await page.fill('#q-who', 'strategy discussion');
+  await page.locator('#q-who').blur();
+  await page.locator('#answer').getByText('the local authority, the health partner and the police, at least').waitFor();
+  await page.fill('#q-who', 'xyz');
+  await page.locator('#q-who').blur();
+  await page.locator('#answer').getByText('We do not know “xyz” here.').waitFor();
+  await page.check('#q-wanted-q-year');
+  await page.getByText('Meeting of the Safeguarding Executive').first().waitFor();
+  await page.emulateMedia({media: 'print'});
+  assert.match(plain(await page.locator('main').innerText()), /What was entered Which partnership\? Salford .* What is due this year Rests on: /);
+  await page.emulateMedia({media: null});
+  await page.check('#q-wanted-q-meeting');
+  await page.selectOption('#q-body', 'executive');
+  await page.getByText('Who is there?').waitFor();
+  assert.deepEqual(page.troubles, []);
+});
+
+test('no order of answers ends lower, and "not known" is silence', async () => {
+  const headlines = new Set();
+  const facts = ['immediate-danger=no', 'signs-of-harm=unknown', 'known'];
+  for (const order of [[0, 1, 2], [2, 1, 0], [1, 2, 0]]) {
+    const page = await pages.open('#concern');
+    for (const one of order.map(index => facts[index])) {
+      if (one === 'known') {
+        await page.fill('#q-known', 'needs more than school can give\nflibbertigibbet');
+        await page.locator('#q-known').blur();
+        await page.getByText('We do not know these words.').waitFor();
+      } else {
+        const [fact, answer] = one.split('=');
+        await page.check(`#q-fact-${fact}-q-${answer}`);
+      }
+    }
+      await page.waitForFunction(() => document.getElementById('status').textContent.includes('what we did not understand'));
+    headlines.add(await page.locator('#answer').innerText());
+  }
+  assert.equal(headlines.size, 1);
+});
+
+test('words that nobody understands keep a low answer away until they are said to be no sign', async () => {
+  const page = await pages.open('#concern');
+  await page.fill('#q-known', 'needs more than school can give\nflibbertigibbet');
+  await page.locator('#q-known').blur();
+  for (const fact of ['immediate-danger', 'signs-of-harm', 'likely-significant-harm', 'significant-harm'])
+    await page.check(`#q-fact-${fact}-q-no`);
+  await page.locator('#answer').getByText('is what we did not understand a sign of harm?').waitFor();
+  await page.check('#q-sign-flibbertigibbet-q-no');
+  await page.locator('#answer').getByText('Offer the family an early help assessment').waitFor();
+});
