@@ -2,11 +2,9 @@
 #include "safeguard-door-caseload-private.h"
 
 #include "safeguard-json-private.h"
+#include "safeguard-request-keys-private.h"
 
 /* A caseload through the door: the files stand beside the request, as the bytes that they are. */
-
-static const char *const request_keys[]
-    = {"safeguard-request", "verb", "files", "year", "by", "policy", "on", "rows", "measure", NULL};
 
 typedef struct
 {
@@ -50,7 +48,7 @@ read_asked (Asked *self, const SafeguardNode *root, guint n_files, SafeguardIssu
                                "files are only read for a caseload");
       return;
     }
-  if (!safeguard_node_check_keys (root, request_keys, log))
+  if (!safeguard_node_check_keys (root, safeguard_request_caseload_keys, log))
     return;
   safeguard_request_check_format (root, log);
   safeguard_node_require (root, "verb", log);

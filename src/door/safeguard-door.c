@@ -78,59 +78,38 @@ safeguard_door_peek_catalogue (SafeguardDoor *self)
   return self->catalogue;
 }
 
-/* What a verb reads; "on" says the day, or another key does, or the answer rests on none. */
-#define KEYS(...) KEYS_OF ("on", __VA_ARGS__)
-#define KEYS_OF(said, ...)                                                                         \
-  {                                                                                                \
-    .keys = (const char *const[]){__VA_ARGS__, NULL}, .day = said                                  \
-  }
-#define JUDGED "policy", "on", "at"
-#define INPUT "input", "input-text", "input-name"
-#define SIDES "on", "at", "first", "second"
-#define CASES INPUT, "inputs", "as"
-
+/* The schema of requests says which keys each verb reads. */
 static const struct
 {
   const char *name;
   SafeguardVerb answer;
-  SafeguardVerbKeys reads;
+  const char *day; /* the key that says it; NULL: the answer rests on no day */
 } verbs[] = {
     /* Those that judge one record stand in safeguard-record-kinds.c. */
-    {"diary", safeguard_door_diary, KEYS (JUDGED, "inputs", "from", "to", "icalendar", "stamp")},
-    {"due", safeguard_door_due, KEYS_OF ("from", "from", JUDGED, "clock", "events")},
-    {"duties", safeguard_door_duties, KEYS (JUDGED, INPUT, "from", "to", "icalendar", "stamp")},
-    {"form", safeguard_door_form, KEYS (JUDGED, INPUT, "about")},
-    {"fund-approve", safeguard_door_fund_approve,
-     KEYS (JUDGED, "event", "entries", "meeting", "vote")},
-    {"explain", safeguard_door_explain, KEYS_OF (NULL, "code")},
-    {"fund-check", safeguard_door_fund_check, KEYS (JUDGED, INPUT, "year")},
-    {"fund-commit", safeguard_door_fund_commit,
-     KEYS (JUDGED, "event", "entries", "meeting", "vote")},
-    {"fund-export", safeguard_door_fund_export, KEYS (JUDGED, INPUT, "format")},
-    {"fund-import", safeguard_door_fund_import,
-     KEYS (JUDGED, "mapping", "entries", "input-text", "input-name")},
-    {"fund-shares", safeguard_door_fund_shares, KEYS (JUDGED, INPUT, "year", "against")},
-    {"fund-statement", safeguard_door_fund_statement, KEYS (JUDGED, INPUT, "year")},
-    {"may", safeguard_door_may, KEYS (JUDGED, "body", "act", "matter")},
-    {"policy-check", safeguard_door_policy_check,
-     KEYS_OF (NULL,
-              "input-text",
-              "input-name",
-              "scenarios-text",
-              "scenarios-name",
-              "profile",
-              "profile-text")},
-    {"policy-compare", safeguard_door_policy_compare, KEYS (SIDES, CASES)},
-    {"policy-diff", safeguard_door_policy_diff, KEYS (SIDES, "release-note")},
-    {"policy-impact", safeguard_door_policy_impact, KEYS (SIDES, CASES, "group", "threshold")},
-    {"policy-list", safeguard_door_policy_list, KEYS_OF (NULL, NULL)},
-    {"policy-new", safeguard_door_policy_new,
-     KEYS_OF ("from", "from", "policy", "name", "recipes", "answers")},
-    {"policy-show", safeguard_door_policy_show, KEYS (JUDGED, "section", "of")},
-    {"redate", safeguard_door_redate, KEYS (JUDGED, "inputs", "holidays")},
-    {"statistics", safeguard_door_statistics, KEYS (JUDGED, "inputs")},
-    {"who", safeguard_door_who, KEYS (JUDGED, "who", "decides", "format")},
-    {"working-days", safeguard_door_working_days, KEYS_OF ("date", "date", JUDGED, "days")},
+    {"diary", safeguard_door_diary, "on"},
+    {"due", safeguard_door_due, "from"},
+    {"duties", safeguard_door_duties, "on"},
+    {"form", safeguard_door_form, "on"},
+    {"fund-approve", safeguard_door_fund_approve, "on"},
+    {"explain", safeguard_door_explain, NULL},
+    {"fund-check", safeguard_door_fund_check, "on"},
+    {"fund-commit", safeguard_door_fund_commit, "on"},
+    {"fund-export", safeguard_door_fund_export, "on"},
+    {"fund-import", safeguard_door_fund_import, "on"},
+    {"fund-shares", safeguard_door_fund_shares, "on"},
+    {"fund-statement", safeguard_door_fund_statement, "on"},
+    {"may", safeguard_door_may, "on"},
+    {"policy-check", safeguard_door_policy_check, NULL},
+    {"policy-compare", safeguard_door_policy_compare, "on"},
+    {"policy-diff", safeguard_door_policy_diff, "on"},
+    {"policy-impact", safeguard_door_policy_impact, "on"},
+    {"policy-list", safeguard_door_policy_list, NULL},
+    {"policy-new", safeguard_door_policy_new, "from"},
+    {"policy-show", safeguard_door_policy_show, "on"},
+    {"redate", safeguard_door_redate, "on"},
+    {"statistics", safeguard_door_statistics, "on"},
+    {"who", safeguard_door_who, "on"},
+    {"working-days", safeguard_door_working_days, "date"},
 };
 
 static gboolean
@@ -147,7 +126,8 @@ answer_verb (SafeguardRequest *request, SafeguardJson *builder, GError **error)
       g_ptr_array_add (names, (gpointer)verbs[i].name);
       if (strcmp (verbs[i].name, request->verb) == 0)
         return verbs[i].answer (request, builder, error)
-               && safeguard_request_check_unread (request, &verbs[i].reads, error);
+               && safeguard_request_check_unread (request,
+                                                  &(SafeguardVerbKeys){.day = verbs[i].day}, error);
     }
   safeguard_record_kind_add_names (names, SAFEGUARD_TAKEN_BY_VERB);
   g_ptr_array_add (names, NULL);

@@ -40,8 +40,7 @@ typedef struct
   gboolean is_of_child;
   gboolean spares;      /* what cannot be read of it can be left out */
   const char *signs[2]; /* keys that no other kind has */
-  const char *beside;   /* what a request may say beside the record; NULL: nothing */
-  gboolean alone;       /* that may be asked without a record */
+  const char *alone;    /* the key of a request that may be asked without a record; NULL: none */
   /* Under which name a list of such records is answered; NULL: one is judged at a time. */
   const char *register_name;
   /* Writes of the answer what its headline is made of; NULL: all of it is written. */

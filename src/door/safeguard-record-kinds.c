@@ -105,8 +105,7 @@ static const SafeguardRecordKind kinds[] = {
         .judge = safeguard_judge_risk,
         .no_rule = SAFEGUARD_ERROR_UNKNOWN_KIND,
         .signs = {"score"},
-        .beside = "score",
-        .alone = TRUE,
+        .alone = "score",
         .register_name = "risks",
     },
     {
@@ -129,7 +128,6 @@ static const SafeguardRecordKind kinds[] = {
         .no_rule = SAFEGUARD_ERROR_UNKNOWN_CHECKLIST,
         .has_facts = TRUE,
         .signs = {"checklist"},
-        .beside = "checklist",
     },
     {
         .name = "dispute",
@@ -383,10 +381,9 @@ safeguard_door_judge (SafeguardRequest *request,
                       SafeguardJson *builder,
                       GError **error)
 {
-  const char *const keys[]
-      = {"policy", "on", "at", "input", "input-text", "input-name", kind->beside, NULL};
-  gboolean needs_record = !kind->alone || safeguard_node_get (request->root, kind->beside) == NULL;
-  const SafeguardVerbKeys own = {keys, "on", kind->keys, needs_record ? NULL : kind->beside};
+  gboolean needs_record
+      = kind->alone == NULL || safeguard_node_get (request->root, kind->alone) == NULL;
+  const SafeguardVerbKeys own = {"on", kind->keys, needs_record ? NULL : kind->alone};
 
   request->spares = request->leaves_out && kind->spares;
   if (needs_record && !safeguard_request_read_input (request, kind->keys, error))

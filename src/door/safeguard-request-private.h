@@ -77,12 +77,11 @@ typedef gboolean (*SafeguardVerb) (SafeguardRequest *request,
                                    SafeguardJson *builder,
                                    GError **error);
 
-/* What a verb reads of a request beside what all of them do. The lists end in NULL. */
+/* What the keys mean that the schema gives a verb. */
 typedef struct
 {
-  const char *const *keys;
   const char *day;           /* which of them says the day; NULL: the answer rests on none */
-  const char *const *record; /* what the "input" holds; NULL: something else */
+  const char *const *record; /* what the "input" holds, ending in NULL; NULL: something else */
   const char *alone;         /* what is asked without an "input"; NULL: nothing is */
 } SafeguardVerbKeys;
 

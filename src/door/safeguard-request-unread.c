@@ -74,14 +74,14 @@ decides (const SafeguardRequest *request, const SafeguardVerbKeys *own, const Sa
 }
 
 static const char *
-find_meant (const SafeguardVerbKeys *own, const char *key)
+find_meant (const SafeguardVerbKeys *own, const char *const *keys, const char *key)
 {
   if (own->day != NULL && g_strv_contains (day_keys, key))
     return own->day;
   if (own->record != NULL && g_strv_contains (own->record, key))
     return "input";
 
-  return safeguard_nearest (key, own->keys);
+  return safeguard_nearest (key, keys);
 }
 
 gboolean
@@ -89,11 +89,13 @@ safeguard_request_check_unread (SafeguardRequest *request,
                                 const SafeguardVerbKeys *own,
                                 GError **error)
 {
+  const char *const *keys = safeguard_request_keys_of (request->verb);
+
   SAFEGUARD_NODE_FOREACH (node, request->root)
     {
       const char *instead = find_instead (request, own, node->key);
       gboolean is_read = g_strv_contains (safeguard_request_any_verb_keys, node->key)
-                         || g_strv_contains (own->keys, node->key);
+                         || g_strv_contains (keys, node->key);
 
       if (is_read && instead == NULL)
         continue;
@@ -108,7 +110,7 @@ safeguard_request_check_unread (SafeguardRequest *request,
       safeguard_issue_log_add_at (
           refused ? request->log : request->unread, SAFEGUARD_ERROR_UNKNOWN_KEY,
           refused ? SAFEGUARD_ISSUE_SEVERITY_ERROR : SAFEGUARD_ISSUE_SEVERITY_WARNING, &place,
-          instead != NULL ? instead : find_meant (own, node->key),
+          instead != NULL ? instead : find_meant (own, keys, node->key),
           "'%s' does not read the key '%s'%s", request->verb, node->key, why);
     }
 

@@ -5,6 +5,7 @@
 
 #include "safeguard-case-words-private.h"
 #include "safeguard-document-json-private.h"
+#include "safeguard-document-write-private.h"
 #include "safeguard-encoding-private.h"
 #include "safeguard-json-private.h"
 
@@ -158,6 +159,16 @@ safeguard_request_is_told (const SafeguardNode *node)
   return FALSE;
 }
 
+static void
+write_note (gpointer note, SafeguardJson *record)
+{
+  safeguard_json_begin_object (record);
+  safeguard_json_begin_list (record, "present");
+  safeguard_json_put_text (record, note);
+  safeguard_json_end_array (record);
+  safeguard_json_end_object (record);
+}
+
 SafeguardDocument *
 safeguard_request_read_note (const SafeguardBeside *beside)
 {
@@ -172,17 +183,8 @@ safeguard_request_read_note (const SafeguardBeside *beside)
     return NULL;
 
   g_autofree char *note = g_strndup (text, length);
-  g_autoptr (SafeguardJson) record = safeguard_json_new ();
 
-  safeguard_json_begin_object (record);
-  safeguard_json_begin_list (record, "present");
-  safeguard_json_put_text (record, note);
-  safeguard_json_end_array (record);
-  safeguard_json_end_object (record);
-
-  g_autofree char *written = safeguard_json_to_text (record);
-
-  return safeguard_document_read_record (beside->name, written, strlen (written), NULL);
+  return safeguard_document_write_record (beside->name, write_note, note, NULL);
 }
 
 /* "boy": who is spoken of, and nothing of what happened. */

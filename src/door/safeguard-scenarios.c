@@ -7,7 +7,8 @@
 #include "safeguard-keys-private.h"
 #include "safeguard-list-private.h"
 
-/* The scenarios that stand beside a pack: requests to the door, and what is to be in the answer. */
+/* The scenarios that stand beside a pack: requests to the door, and what is to be in the answer.
+ * They go through it as text, so that they try what a program would get. */
 
 #define SCENARIOS_FORMAT 1
 

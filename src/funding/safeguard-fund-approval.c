@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-book-private.h"
 
+#include "safeguard-document-write-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-ruling-private.h"
@@ -83,28 +84,44 @@ write_ruling (SafeguardRuling *ruling,
   safeguard_json_end_object (builder);
 }
 
-/* The event with the ruling in its payload, which was read before and ends in a bracket. (transfer
- * full) */
+typedef struct
+{
+  const SafeguardNode *before;
+  SafeguardRuling *ruling;
+  const SafeguardConclusion *conclusion;
+} Payload;
+
+static void
+write_payload (gpointer item, SafeguardJson *builder)
+{
+  const Payload *self = item;
+
+  safeguard_json_begin_object (builder);
+  SAFEGUARD_NODE_FOREACH (child, self->before)
+    {
+      safeguard_json_set_name (builder, child->key);
+      safeguard_node_append_json (child, builder);
+    }
+  safeguard_json_set_name (builder, "ruling");
+  write_ruling (self->ruling, self->conclusion, builder);
+  safeguard_json_end_object (builder);
+}
+
+/* The event with the ruling in its payload. (transfer full) */
 static SafeguardEvent *
 add_ruling (SafeguardEvent *event,
             SafeguardRuling *ruling,
             const SafeguardConclusion *conclusion,
             GError **error)
 {
-  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
-  g_autofree char *old = g_strchomp (g_strdup (safeguard_event_get_payload (event)));
-  g_autofree char *ruling_text = NULL;
-  g_autofree char *payload = NULL;
+  Payload parts = {safeguard_event_peek_payload (event, error), ruling, conclusion};
+  g_autoptr (SafeguardDocument) payload
+      = parts.before != NULL
+            ? safeguard_document_write_record ("payload", write_payload, &parts, error)
+            : NULL;
 
-  write_ruling (ruling, conclusion, builder);
-  ruling_text = safeguard_json_to_text (builder);
-  if (old == NULL || !g_str_has_suffix (old, "}"))
-    {
-      refuse (SAFEGUARD_ERROR_MALFORMED_TEXT, "the payload of the event is no JSON", error);
-      return NULL;
-    }
-  old[strlen (old) - 1] = '\0';
-  payload = g_strdup_printf ("%s, \"ruling\": %s}", old, ruling_text);
+  if (payload == NULL)
+    return NULL;
 
   return safeguard_event_make (
       &(SafeguardEventParts){.type = safeguard_event_get_event_type (event),
@@ -112,7 +129,7 @@ add_ruling (SafeguardEvent *event,
                              .id = safeguard_event_get_id (event),
                              .recorded = safeguard_event_get_recorded (event),
                              .by = safeguard_event_get_by (event),
-                             .payload = payload},
+                             .read = payload},
       error);
 }
 

@@ -2,6 +2,7 @@
 #include "safeguard-mapped-private.h"
 
 #include "safeguard-book-private.h"
+#include "safeguard-document-write-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 
@@ -92,11 +93,19 @@ add_refund (const Importing *self, const SafeguardMappedRow *row, SafeguardJson 
   safeguard_json_end_array (builder);
 }
 
-static char *
-payload_of (const Importing *self, const SafeguardMappedRow *row, const char *source)
+typedef struct
+{
+  const Importing *importing;
+  const SafeguardMappedRow *row;
+  const char *source;
+} Payload;
+
+static void
+write_payload (gpointer item, SafeguardJson *builder)
 {
   static const char *const of_spending[] = {"type", "heading", "clause", NULL};
-  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+  const Payload *self = item;
+  const SafeguardMappedRow *row = self->row;
   g_autofree char *whole = g_strconcat ("sha256:", row->digest, NULL);
 
   safeguard_json_begin_object (builder);
@@ -105,14 +114,35 @@ payload_of (const Importing *self, const SafeguardMappedRow *row, const char *so
         || (!row->refund && strcmp (child->key, "type") != 0))
       safeguard_json_add_text (builder, child->key, child->text);
   if (row->refund)
-    add_refund (self, row, builder);
+    add_refund (self->importing, row, builder);
   else
     safeguard_json_add_integer (builder, "pence", row->pence);
-  safeguard_json_add_text (builder, "source", source);
+  safeguard_json_add_text (builder, "source", self->source);
   safeguard_json_add_text (builder, "digest", whole);
   safeguard_json_end_object (builder);
+}
 
-  return safeguard_json_to_text (builder);
+/* (transfer full) */
+static SafeguardEvent *
+make_event (const Importing *self,
+            const SafeguardMappedRow *row,
+            const char *id,
+            const char *source,
+            GError **error)
+{
+  g_autoptr (SafeguardDocument) payload = safeguard_document_write_record (
+      "payload", write_payload, &(Payload){self, row, source}, error);
+
+  if (payload == NULL)
+    return NULL;
+
+  return safeguard_event_make (
+      &(SafeguardEventParts){.type = row->refund ? "entry" : row->rule->type,
+                             .when = safeguard_moment_from_day (row->day),
+                             .id = id,
+                             .recorded = self->recorded,
+                             .read = payload},
+      error);
 }
 
 /* The error of the record, at the line of the row. */
@@ -131,15 +161,9 @@ static void
 append (Importing *self, const SafeguardMappedRow *row)
 {
   g_autofree char *id = safeguard_imported_make_id (self->imported, row);
-  g_autofree char *payload = payload_of (self, row, self->extract->columns.mapping->source);
   GError *error = NULL;
-  g_autoptr (SafeguardEvent) event = safeguard_event_make (
-      &(SafeguardEventParts){.type = row->refund ? "entry" : row->rule->type,
-                             .when = safeguard_moment_from_day (row->day),
-                             .id = id,
-                             .recorded = self->recorded,
-                             .payload = payload},
-      &error);
+  g_autoptr (SafeguardEvent) event
+      = make_event (self, row, id, self->extract->columns.mapping->source, &error);
 
   if (event == NULL || !safeguard_record_append (SAFEGUARD_RECORD (self->fund), event, &error))
     {
@@ -189,12 +213,11 @@ check_rule (const SafeguardFunding *funding, const SafeguardMappingRule *rule, G
 {
   Importing none = {0};
   SafeguardMappedRow row = {.pence = 1, .rule = rule, .digest = (char *)""};
-  g_autofree char *payload = NULL;
   g_autoptr (SafeguardEvent) event = NULL;
   g_autoptr (SafeguardFundAct) act = NULL;
 
-  payload = payload_of (&none, &row, "mapping");
-  event = safeguard_event_new_full (rule->type, "2018-04-01", NULL, NULL, NULL, payload, error);
+  safeguard_day_number_from_ymd (2018, 4, 1, &row.day);
+  event = make_event (&none, &row, NULL, "mapping", error);
   act = event != NULL ? safeguard_fund_act_read (funding, event, error) : NULL;
 
   return act != NULL;

@@ -4,9 +4,15 @@
 #include "safeguard-node-private.h"
 
 /* What @write writes of @item, as a document that never was a text: as safeguard_document_read() of
- * that text, but for the places, and without what is null in an object. @name is a constant. NULL
+ * that text, but for the places, and without what is null in an object. @name is copied. NULL
  * with an error past a limit of the reader. */
 SafeguardDocument *safeguard_document_write (const char *name,
                                              SafeguardWriteItem write,
                                              gpointer item,
                                              GError **error);
+/* The same of an object that tells what happened, in as little memory as
+ * safeguard_document_excerpt() takes; @name has to outlive it. */
+SafeguardDocument *safeguard_document_write_record (const char *name,
+                                                    SafeguardWriteItem write,
+                                                    gpointer item,
+                                                    GError **error);

@@ -78,3 +78,17 @@ safeguard_document_write (const char *name, SafeguardWriteItem write, gpointer i
 
   return self.failed ? NULL : g_steal_pointer (&document);
 }
+
+SafeguardDocument *
+safeguard_document_write_record (const char *name,
+                                 SafeguardWriteItem write,
+                                 gpointer item,
+                                 GError **error)
+{
+  static const char *const none[] = {NULL};
+  g_autoptr (SafeguardDocument) document = safeguard_document_write (name, write, item, error);
+
+  return document != NULL
+             ? safeguard_document_excerpt (name, safeguard_document_get_root (document), none)
+             : NULL;
+}

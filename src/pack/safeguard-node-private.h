@@ -55,7 +55,7 @@ safeguard_document_read_settings (const char *name, const char *text, gsize leng
 SafeguardDocument *safeguard_document_read_request (const char *text, GError **error);
 /* What a map holds beyond the keys of @without, which ends in NULL, as a document of its own: what
  * comes of writing it as JSON and reading that again, but for the places. Empty if @map is NULL.
- * @name is a constant. (transfer full) */
+ * @name has to outlive it. (transfer full) */
 SafeguardDocument *
 safeguard_document_excerpt (const char *name, const SafeguardNode *map, const char *const *without);
 SafeguardDocument *safeguard_document_ref (SafeguardDocument *self);
