@@ -15,6 +15,7 @@ if get_option('introspection')
 endif
 subdir('base')
 subdir('pack')
+subdir('sheet')
 subdir('record')
 subdir('calendar')
 subdir('condition')

@@ -1,16 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-holiday-day-private.h"
 
+#include "safeguard-cell-private.h"
 #include "safeguard-holidays-private.h"
 
 #include <string.h>
 
 #define MOST_LENGTH 60
-/* Spreadsheets number the days from here: 1 January 1900 is 1, and they believe in a 29 February
- * 1900. */
-#define SERIAL_YEAR 1899
-#define SERIAL_MONTH 12
-#define SERIAL_DAY 30
 
 gboolean
 safeguard_holiday_day_is_weekday (const char *text)
@@ -64,22 +60,18 @@ split (const char *written)
 static gboolean
 read_one_number (const char *text, SafeguardDayNumber *out)
 {
-  guint64 number;
-  SafeguardDayNumber before = 0;
+  gsize length = strlen (text);
   guint year, month, day;
 
-  if (!g_ascii_string_to_unsigned (text, 10, 1, 99991231, &number, NULL))
+  if (!is_number (text))
     return FALSE;
-  if (strlen (text) == 8)
-    return safeguard_day_number_from_ymd ((guint)number / 10000, (guint)number / 100 % 100,
-                                          (guint)number % 100, out);
-
-  safeguard_day_number_from_ymd (SERIAL_YEAR, SERIAL_MONTH, SERIAL_DAY, &before);
-  *out = before + (SafeguardDayNumber)number;
+  if (length == 8)
+    return safeguard_cell_read_day (text, length, FALSE, out);
+  if (!safeguard_cell_read_number_of_day (text, length, safeguard_cell_find_day_0 (FALSE), out))
+    return FALSE;
   safeguard_day_number_to_ymd (*out, &year, &month, &day);
 
-  return strlen (text) == 5 && year >= SAFEGUARD_CALENDAR_FIRST_YEAR
-         && year <= SAFEGUARD_CALENDAR_LAST_YEAR;
+  return year >= SAFEGUARD_CALENDAR_FIRST_YEAR && year <= SAFEGUARD_CALENDAR_LAST_YEAR;
 }
 
 /* "20" is 2020, "95" 1995: the calendar begins in 1978. */
@@ -119,23 +111,10 @@ read_parts (const char *day,
 static gboolean
 read_instant (const char *written, SafeguardDayNumber *out)
 {
-  SafeguardMoment moment;
-  const char *fraction = strchr (written, '.');
-  g_autofree char *text = g_strdup (written);
+  gsize length = strlen (written);
 
-  if (strlen (written) < 16 || written[10] != 'T')
-    return FALSE;
-  if (fraction != NULL)
-    {
-      gsize n = strspn (fraction + 1, "0123456789");
-
-      memmove (text + (fraction - written), fraction + 1 + n, strlen (fraction + 1 + n) + 1);
-    }
-  if (!safeguard_moment_parse (text, NULL, &moment, NULL))
-    return FALSE;
-  *out = moment.day;
-
-  return TRUE;
+  return length >= 16 && written[4] == '-' && (written[10] == 'T' || written[10] == ' ')
+         && safeguard_cell_read_day (written, length, FALSE, out);
 }
 
 gboolean

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-holiday-list-private.h"
 
-#include "safeguard-extract-private.h"
+#include "safeguard-heading-private.h"
 #include "safeguard-holiday-columns-private.h"
 #include "safeguard-holiday-day-private.h"
 
@@ -437,7 +437,7 @@ take_row (Reading *self, const SafeguardExtractRow *row, GError **error)
 
 /* How many rows have a day among several cells, if the text is separated like this. */
 static guint
-count_days (const SafeguardExtract *extract)
+count_days (const SafeguardExtract *extract, gpointer data)
 {
   guint n = 0;
 
@@ -456,44 +456,22 @@ count_days (const SafeguardExtract *extract)
   return n;
 }
 
-static SafeguardExtract *
-read_separated (const char *source, const char *text, gsize length, GError **error)
+static guint
+fit_names (const SafeguardExtractRow *row, gpointer columns)
 {
-  static const char separators[] = ",;\t|";
-  SafeguardExtract *best = NULL;
-  guint most = 0;
-
-  for (const char *c = separators; *c != '\0'; c++)
-    {
-      g_autoptr (SafeguardExtract) extract
-          = safeguard_extract_read (source, text, length, "UTF-8", *c, best == NULL ? error : NULL);
-      guint n = extract != NULL ? count_days (extract) : 0;
-
-      if (extract == NULL && best == NULL)
-        return NULL;
-      if (best != NULL && n <= most)
-        continue;
-      g_clear_pointer (&best, safeguard_extract_free);
-      best = g_steal_pointer (&extract);
-      most = n;
-    }
-
-  return best;
+  return safeguard_holiday_columns_read (columns, row) ? SAFEGUARD_HEADING_FITS_WHOLLY : 0;
 }
 
 /* Where columns have names, what stands above them are titles. How many rows they take. */
 static guint
 read_titles (Reading *self, const SafeguardExtract *extract)
 {
-  for (guint i = 0; i < safeguard_extract_get_n_rows (extract); i++)
-    if (safeguard_holiday_columns_read (self->columns, safeguard_extract_get_row (extract, i)))
-      {
-        for (guint j = 0; j < i; j++)
-          take_title (self, safeguard_extract_get_row (extract, j));
-        return i;
-      }
+  int place = safeguard_heading_find (extract, 0, fit_names, self->columns);
 
-  return 0;
+  for (int i = 0; i < place; i++)
+    take_title (self, safeguard_extract_get_row (extract, (guint)i));
+
+  return (guint)MAX (place, 0);
 }
 
 static gboolean
@@ -522,7 +500,9 @@ safeguard_holiday_list_read_table (SafeguardHolidayList *self,
                                    gsize length,
                                    GError **error)
 {
-  g_autoptr (SafeguardExtract) extract = read_separated (self->source, text, length, error);
+  char delimiter = safeguard_delimiter_find (text, length, count_days, NULL);
+  g_autoptr (SafeguardExtract) extract = safeguard_extract_read (
+      self->source, text, length, "UTF-8", delimiter != '\0' ? delimiter : ',', error);
   g_autoptr (GArray) columns = safeguard_holiday_columns_new ();
   Reading reading = {.list = self, .columns = columns};
   SafeguardPlace place = {self->source, 0, 0, NULL};

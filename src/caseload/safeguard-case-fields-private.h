@@ -71,7 +71,3 @@ const char *safeguard_case_field_get_name (SafeguardCaseField field);
 gboolean safeguard_case_field_is_holder (SafeguardCaseField field);
 /* Whether it tells what happened to a child, and not who it is or who works with it. */
 gboolean safeguard_case_field_is_event (SafeguardCaseField field);
-/* A day as it is written in any of these files. FALSE if it is none. */
-gboolean safeguard_case_day_read (const char *text, gsize length, SafeguardDayNumber *out);
-/* "yes", "a) Yes", "1", "true"; TRUE for those. @known is FALSE if it says neither. */
-gboolean safeguard_case_yes_read (const char *text, gboolean *known);

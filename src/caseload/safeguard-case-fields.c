@@ -316,25 +316,3 @@ safeguard_case_field_is_event (SafeguardCaseField field)
          && field != SAFEGUARD_CASE_FIELD_BIRTH && field != SAFEGUARD_CASE_FIELD_DEATH
          && field != SAFEGUARD_CASE_FIELD_LEGAL_STATUS && !safeguard_case_field_is_holder (field);
 }
-
-/* --- values */
-
-gboolean
-safeguard_case_day_read (const char *text, gsize length, SafeguardDayNumber *out)
-{
-  return safeguard_cell_read_day (text, length, FALSE, out);
-}
-
-gboolean
-safeguard_case_yes_read (const char *text, gboolean *known)
-{
-  static const char *const yes[] = {"yes", "y", "1", "true", NULL};
-  static const char *const no[] = {"no", "n", "0", "false", NULL};
-  const char *word = text[0] != '\0' && text[1] == ')' ? text + 2 : text; /* "a) Yes" */
-  g_autofree char *bare = g_strstrip (g_ascii_strdown (word, -1));
-  gboolean said = g_strv_contains (yes, bare);
-
-  *known = said || g_strv_contains (no, bare);
-
-  return said;
-}

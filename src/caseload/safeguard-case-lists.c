@@ -1,8 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-case-rows-private.h"
-#include "safeguard-case-workbook-private.h"
+#include "safeguard-workbook-private.h"
 
 /* The lists of a workbook, a sheet each. */
+
+static gboolean
+watch (gsize read, gpointer rows, GError **error)
+{
+  return safeguard_case_rows_go_on (rows, read, error);
+}
 
 gboolean
 safeguard_case_rows_read_workbook (SafeguardCaseRows *self,
@@ -10,19 +16,18 @@ safeguard_case_rows_read_workbook (SafeguardCaseRows *self,
                                    GBytes *bytes,
                                    GError **error)
 {
-  g_autoptr (SafeguardCaseWorkbook) workbook
-      = safeguard_case_workbook_open (name, bytes, self, error);
+  g_autoptr (SafeguardWorkbook) workbook
+      = safeguard_workbook_open (name, bytes, watch, self, error);
   SafeguardDayNumber day_0 = self->day_0;
   gboolean done = workbook != NULL;
 
-  if (workbook != NULL && safeguard_case_workbook_counts_from_1904 (workbook))
-    safeguard_day_number_from_ymd (1904, 1, 1, &self->day_0);
-  for (guint i = 0; done && i < safeguard_case_workbook_get_sheets (workbook)->len; i++)
+  if (workbook != NULL)
+    self->day_0 = safeguard_workbook_get_day_0 (workbook);
+  for (guint i = 0; done && i < safeguard_workbook_get_sheets (workbook)->len; i++)
     {
-      const SafeguardCaseSheet *sheet
-          = g_ptr_array_index (safeguard_case_workbook_get_sheets (workbook), i);
+      const SafeguardSheet *sheet = g_ptr_array_index (safeguard_workbook_get_sheets (workbook), i);
       g_autofree char *tab = g_strdup_printf ("%s, %s", name, sheet->name);
-      g_autoptr (GBytes) csv = safeguard_case_workbook_read_sheet (workbook, sheet, error);
+      g_autoptr (GBytes) csv = safeguard_workbook_read_sheet (workbook, sheet, error);
 
       done = csv != NULL && safeguard_case_rows_read_sheet (self, tab, csv, error);
     }

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-cell-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-issue-private.h"
 
@@ -44,7 +45,7 @@ safeguard_case_rows_new (const char *by)
   self->names = g_ptr_array_new ();
   self->marks = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseMark));
   self->groups = g_array_new (FALSE, TRUE, sizeof (char *));
-  safeguard_day_number_from_ymd (1899, 12, 30, &self->day_0);
+  self->day_0 = safeguard_cell_find_day_0 (FALSE);
   safeguard_day_number_from_ymd (1980, 1, 1, &self->first_day);
 
   return self;
@@ -189,18 +190,6 @@ safeguard_case_frame_clear (SafeguardCaseFrame *self)
   self->has = 0;
 }
 
-static gboolean
-read_count (const char *text, SafeguardDayNumber *out)
-{
-  guint64 number;
-
-  if (!g_ascii_string_to_unsigned (text, 10, 0, 1000, &number, NULL))
-    return FALSE;
-  *out = (SafeguardDayNumber)number;
-
-  return TRUE;
-}
-
 /* The codes of an agreed series of short breaks, which may stand in a longer text. */
 static gboolean
 is_of_short_breaks (const char *text)
@@ -220,7 +209,7 @@ safeguard_case_frame_set (SafeguardCaseFrame *self,
                           gsize length)
 {
   SafeguardDayNumber *value = &self->days[field];
-  gboolean known = TRUE;
+  gboolean known, yes;
 
   self->has |= SAFEGUARD_CASE_BIT (field);
   *value = 0;
@@ -233,12 +222,13 @@ safeguard_case_frame_set (SafeguardCaseFrame *self,
   switch (safeguard_case_field_says (field))
     {
     case SAFEGUARD_CASE_SAYS_DAY:
-      return safeguard_case_day_read (text, length, value);
+      return safeguard_cell_read_day (text, length, FALSE, value);
     case SAFEGUARD_CASE_SAYS_YES_OR_NO:
-      *value = safeguard_case_yes_read (text, &known) ? 1 : 0;
+      known = safeguard_cell_read_yes (text, &yes);
+      *value = yes ? 1 : 0;
       return known;
     case SAFEGUARD_CASE_SAYS_COUNT:
-      return read_count (text, value);
+      return safeguard_cell_read_count (text, length, 1000, value);
     case SAFEGUARD_CASE_SAYS_TEXT:
     default:
       if (field == SAFEGUARD_CASE_FIELD_LEGAL_STATUS)

@@ -5,14 +5,13 @@
 
 #include "safeguard-cell-private.h"
 #include "safeguard-error-private.h"
+#include "safeguard-heading-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-month-first-private.h"
 
 /* A table: the files of the looked-after return, the lists of Annex A, or a council's own. Its
  * columns are known by their names. */
 
-/* Above the names may stand a title, and what a spreadsheet puts there. */
-#define MAX_ABOVE 100
 /* Enough of a file to see how it is divided. */
 #define SAMPLE (64 * 1024)
 
@@ -39,8 +38,9 @@ columns_clear (Columns *self)
  * for one field the one that is named more exactly has it: Case ID stands beside Child ID, and the
  * number of a referral beside its day. */
 static guint
-read_names (Columns *self, const SafeguardExtractRow *row)
+read_names (const SafeguardExtractRow *row, gpointer data)
 {
+  Columns *self = data;
   guint places[SAFEGUARD_CASE_N_FIELDS], ranks[SAFEGUARD_CASE_N_FIELDS];
   const SafeguardCaseField none = SAFEGUARD_CASE_N_FIELDS;
   guint64 seen = 0;
@@ -96,69 +96,31 @@ forget_names (Columns *self)
       g_array_index (self->fields, SafeguardCaseField, i) = SAFEGUARD_CASE_N_FIELDS;
 }
 
-static guint
-read_names_at (Columns *self, const SafeguardExtract *extract, guint place)
-{
-  const SafeguardExtractRow *row = place < safeguard_extract_get_n_rows (extract)
-                                       ? safeguard_extract_get_row (extract, place)
-                                       : NULL;
-
-  return row != NULL && row->fault == NULL ? read_names (self, row) : 0;
-}
-
 /* FALSE if no row names the id of a child. */
 static gboolean
 find_names (Columns *self, const SafeguardExtract *extract)
 {
-  for (guint i = 0; i < MAX_ABOVE; i++)
-    {
-      guint n = read_names_at (self, extract, i), below = 0;
+  int place = safeguard_heading_find (extract, 0, read_names, self);
 
-      if (n == 0)
-        continue;
-      /* Above the names may stand what several of them have in common. */
-      for (; (below = read_names_at (self, extract, i + 1)) > n; i++)
-        n = below;
-      read_names_at (self, extract, i);
-      self->names = safeguard_extract_get_row (extract, i);
-      self->place = i;
-      if (is_of_others (self->names))
-        forget_names (self);
-      return TRUE;
-    }
+  if (place < 0)
+    return FALSE;
+  self->place = (guint)place;
+  self->names = safeguard_extract_get_row (extract, self->place);
+  if (is_of_others (self->names))
+    forget_names (self);
 
-  return FALSE;
+  return TRUE;
 }
 
 static guint
-count_columns (const Columns *self)
+count_columns (const SafeguardExtract *extract, gpointer data)
 {
-  return self->names != NULL ? self->names->n_fields : 0;
-}
+  Columns columns = {.fields = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseField))};
+  guint n = find_names (&columns, extract) ? columns.names->n_fields : 0;
 
-/* The delimiter by which the most columns are found. */
-static char
-find_delimiter (const char *name, const char *text, gsize length)
-{
-  static const char delimiters[] = ",;\t|";
-  char best = ',';
-  guint most = 0;
+  columns_clear (&columns);
 
-  for (const char *c = delimiters; *c != '\0'; c++)
-    {
-      g_autoptr (SafeguardExtract) extract
-          = safeguard_extract_read (name, text, MIN (length, SAMPLE), "UTF-8", *c, NULL);
-      Columns columns = {.fields = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseField))};
-
-      if (extract != NULL && find_names (&columns, extract) && count_columns (&columns) > most)
-        {
-          most = count_columns (&columns);
-          best = *c;
-        }
-      columns_clear (&columns);
-    }
-
-  return best;
+  return n;
 }
 
 static gboolean
@@ -588,8 +550,9 @@ safeguard_case_rows_read_table (SafeguardCaseRows *self,
 {
   gsize length;
   const char *text = g_bytes_get_data (bytes, &length);
+  char delimiter = safeguard_delimiter_find (text, MIN (length, SAMPLE), count_columns, NULL);
   g_autoptr (SafeguardExtract) extract = safeguard_extract_read_part (
-      name, bytes, "UTF-8", find_delimiter (name, text, length), error);
+      name, bytes, "UTF-8", delimiter != '\0' ? delimiter : ',', error);
 
   return extract != NULL && read_extract (self, name, extract, TRUE, error);
 }

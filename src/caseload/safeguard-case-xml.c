@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "safeguard-case-markup-private.h"
+#include "safeguard-markup-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-ledger-private.h"
 
@@ -36,7 +36,7 @@ struct _Element
 
 typedef struct
 {
-  SafeguardCaseMarkup markup;
+  SafeguardMarkup markup;
   SafeguardCaseRows *rows;
   GHashTable *elements; /* name -> Element */
   Element *last;        /* that began */
@@ -57,7 +57,7 @@ typedef struct
 static SafeguardCaseSpot
 spot_of (const Reading *self)
 {
-  return (SafeguardCaseSpot){self->markup.name, safeguard_case_markup_get_line (&self->markup), 0};
+  return (SafeguardCaseSpot){self->markup.name, safeguard_markup_get_line (&self->markup), 0};
 }
 
 static void
@@ -139,7 +139,7 @@ begin_case (Reading *self)
 }
 
 static void
-on_begin (SafeguardCaseMarkup *markup, const char *name, SafeguardCaseAttributes attributes)
+on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attributes)
 {
   Reading *self = (Reading *)markup;
   const Element *element = find_element (self, name);
@@ -161,7 +161,7 @@ on_begin (SafeguardCaseMarkup *markup, const char *name, SafeguardCaseAttributes
 }
 
 static void
-on_text (SafeguardCaseMarkup *markup, const char *text, gsize length)
+on_text (SafeguardMarkup *markup, const char *text, gsize length)
 {
   const Reading *self = (const Reading *)markup;
 
@@ -302,7 +302,7 @@ take_authority (Reading *self)
 }
 
 static void
-on_end (SafeguardCaseMarkup *markup, const char *name)
+on_end (SafeguardMarkup *markup, const char *name)
 {
   Reading *self = (Reading *)markup;
   guint depth = markup->depth;
@@ -334,12 +334,12 @@ on_end (SafeguardCaseMarkup *markup, const char *name)
 }
 
 static void
-on_read (SafeguardCaseMarkup *markup, gsize read)
+on_read (SafeguardMarkup *markup, gsize read)
 {
   GError *error = NULL;
 
   if (!safeguard_case_rows_go_on (((const Reading *)markup)->rows, read, &error))
-    safeguard_case_markup_stop (markup, error);
+    safeguard_markup_stop (markup, error);
 }
 
 static const char *
@@ -357,7 +357,7 @@ safeguard_case_rows_read_xml (SafeguardCaseRows *self,
                               GInputStream *stream,
                               GError **error)
 {
-  static const SafeguardCaseMarkupReader reader = {on_begin, on_text, on_end, on_read};
+  static const SafeguardMarkupReader reader = {on_begin, on_text, on_end, on_read};
   Reading *reading;
   gboolean whole;
   guint first_row = self->rows->len;
@@ -377,7 +377,7 @@ safeguard_case_rows_read_xml (SafeguardCaseRows *self,
   reading->elements = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, element_free);
   memset (self->called, 0, sizeof self->called);
   self->reading = 0;
-  whole = safeguard_case_markup_read (&reading->markup, stream, error);
+  whole = safeguard_markup_read (&reading->markup, stream, error);
   if (whole && reading->n_children == 0)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_MISSING_KEY, NULL, NULL,

@@ -10,6 +10,7 @@
 #include "safeguard-ledger-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-policy-private.h"
+#include "safeguard-workbook-private.h"
 
 /**
  * SafeguardCaseload:
@@ -84,12 +85,9 @@ is_xml (GBytes *start)
 static gboolean
 read_lists (SafeguardCaseRows *rows, const char *name, GBytes *bytes, GError **error)
 {
-  gsize length;
-  const char *text = g_bytes_get_data (bytes, &length);
-  gboolean is_zip = length >= 4 && memcmp (text, "PK\3\4", 4) == 0;
-
-  return (is_zip ? safeguard_case_rows_read_workbook
-                 : safeguard_case_rows_read_table) (rows, name, bytes, error);
+  return (safeguard_workbook_may_be (bytes)
+              ? safeguard_case_rows_read_workbook
+              : safeguard_case_rows_read_table) (rows, name, bytes, error);
 }
 
 static gboolean

@@ -1,15 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-cell-private.h"
+#include "safeguard-date-format-private.h"
 #include "safeguard-fund-private.h"
-
-/* Which way money goes, seen from the fund. */
-typedef enum
-{
-  SAFEGUARD_MONEY_EITHER,
-  SAFEGUARD_MONEY_IN,
-  SAFEGUARD_MONEY_OUT,
-} SafeguardMoney;
+#include "safeguard-sum-private.h"
 
 /* What a minus says before an amount under debit or credit. */
 typedef enum
@@ -77,31 +72,3 @@ SafeguardFundMapping *safeguard_fund_mapping_compile (SafeguardDocument *documen
 gboolean safeguard_fund_mapping_is_filled (gpointer mapping);
 /* Which way the money goes in an event of that type; FALSE if an extract has no such events. */
 gboolean safeguard_fund_mapping_find_money (const char *type, SafeguardMoney *money);
-
-/* Whether @format is one: D, DD, M, MM, MMM, YY and YYYY, once each, and what divides them. */
-gboolean safeguard_date_format_check (const char *format);
-/* FALSE if @text is not written in that order, or is no day. */
-gboolean safeguard_date_format_read (const char *format, const char *text, SafeguardDayNumber *day);
-/* How many of @texts are written so. */
-guint safeguard_date_format_count (const char *format, const GPtrArray *texts);
-/* The format that fits most of @texts, and how many they are; @other gets one that fits as many.
- * NULL if none fits any. */
-const char *safeguard_date_format_find (const GPtrArray *texts, const char **other, guint *n_fit);
-
-/* An amount: in pence, below nothing where it has a minus or brackets, and what CR or DR beside it
- * say. */
-typedef struct
-{
-  gint64 pence;
-  SafeguardMoney money;
-} SafeguardPounds;
-
-/* "£1,234.50", "£-50.00", "(12.00)", "12.00-", "12.00 DR". FALSE with NOT_PENCE or OUT_OF_RANGE. */
-gboolean safeguard_pounds_parse (const char *text, SafeguardPounds *out, GError **error);
-/* "Debit", "CR", "paid in": which way the money goes; EITHER: it does not say so. */
-SafeguardMoney safeguard_money_read (const char *text);
-/* Without spaces at its ends or in a row, and small and capital letters alike; as is a letter with
- * its accent, however it is put together. (transfer full) */
-char *safeguard_text_fold (const char *text);
-/* The same but for accents. */
-char *safeguard_text_fold_spaces (const char *text);

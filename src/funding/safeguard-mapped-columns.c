@@ -1,14 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-mapped-private.h"
 
+#include "safeguard-heading-private.h"
 #include "safeguard-nearest-private.h"
 
 #include <string.h>
 
 /* The table in an extract: below which line it begins, and where each column stands. */
-
-/* A title, an account and its period may stand above the names. */
-#define MAX_ABOVE 100
 
 static const SafeguardMappingColumn *
 column_at (const SafeguardMappedColumns *self, guint index)
@@ -114,33 +112,45 @@ refuse_column (const SafeguardMappedColumns *self, const SafeguardExtractRow *ro
   return FALSE;
 }
 
+typedef struct
+{
+  SafeguardMappedColumns *columns;
+  const SafeguardExtractRow *best; /* of those that lack a name, ... */
+  guint most;                      /* ... and how many it has */
+} Search;
+
+static guint
+fit_names (const SafeguardExtractRow *row, gpointer data)
+{
+  Search *search = data;
+  guint n = place_names (search->columns, row);
+
+  if (n == search->columns->mapping->columns->len)
+    return SAFEGUARD_HEADING_FITS_WHOLLY;
+  if (search->best == NULL || n > search->most)
+    {
+      search->best = row;
+      search->most = n;
+    }
+
+  return 0;
+}
+
 static gboolean
 find_names (SafeguardMappedColumns *self, guint from, GError **error)
 {
-  guint n_rows = safeguard_extract_get_n_rows (self->extract), most = 0;
-  const SafeguardExtractRow *best = NULL;
+  Search search = {self, NULL, 0};
+  int place = safeguard_heading_find (self->extract, from, fit_names, &search);
 
-  for (guint i = from; i < n_rows && i < from + MAX_ABOVE; i++)
-    {
-      const SafeguardExtractRow *row = safeguard_extract_get_row (self->extract, i);
-      guint n = row->fault == NULL ? place_names (self, row) : 0;
+  if (place < 0)
+    return search.most > 0 && !is_data (self, search.best)
+               ? refuse_column (self, search.best, error)
+               : refuse_names (self, search.best, error);
+  self->names = safeguard_extract_get_row (self->extract, (guint)place);
+  self->n_columns = self->names->n_fields;
+  self->first = (guint)place + 1;
 
-      if (n == self->mapping->columns->len)
-        {
-          self->names = row;
-          self->n_columns = row->n_fields;
-          self->first = i + 1;
-          return TRUE;
-        }
-      if (row->fault == NULL && (best == NULL || n > most))
-        {
-          best = row;
-          most = n;
-        }
-    }
-
-  return most > 0 && !is_data (self, best) ? refuse_column (self, best, error)
-                                           : refuse_names (self, best, error);
+  return TRUE;
 }
 
 /* --- by their numbers */
@@ -156,7 +166,7 @@ find_numbers (SafeguardMappedColumns *self, guint from)
       self->places[i] = (guint)g_ascii_strtoull (column_at (self, i)->name, NULL, 10) - 1;
       last = MAX (last, self->places[i]);
     }
-  for (guint i = from; i < n_rows && i < from + MAX_ABOVE; i++)
+  for (guint i = from; i < n_rows && i < from + SAFEGUARD_HEADING_MAX_ABOVE; i++)
     {
       const SafeguardExtractRow *row = safeguard_extract_get_row (self->extract, i);
 

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-mapped-private.h"
 
+#include "safeguard-heading-private.h"
+
 #include <string.h>
 
 /* An extract from its bytes to its rows. */
@@ -168,36 +170,41 @@ read_rows (SafeguardMappedExtract *self, GError **error)
   return TRUE;
 }
 
+static guint
+has_columns (const SafeguardExtract *extract, gpointer mapping)
+{
+  SafeguardMappedColumns columns;
+  gboolean found = safeguard_mapped_columns_find (&columns, mapping, extract, NULL);
+
+  safeguard_mapped_columns_clear (&columns);
+
+  return found ? 1 : 0;
+}
+
 /* Whether the columns are there; else it is tried whether they are under another delimiter, which a
  * spreadsheet may have put in. */
 static gboolean
 find_columns (SafeguardMappedExtract *self, const SafeguardFundMapping *mapping, GError **error)
 {
-  static const char delimiters[] = ",;\t|";
+  gsize length;
+  const char *text = safeguard_extract_get_text (self->extract, &length);
+  SafeguardExtract *other;
+  char delimiter;
 
   if (safeguard_mapped_columns_find (&self->columns, mapping, self->extract, error))
     return TRUE;
-  for (const char *c = delimiters; *c != '\0'; c++)
-    {
-      g_autoptr (SafeguardExtract) other = NULL;
-      SafeguardMappedColumns columns = {0};
+  delimiter = safeguard_delimiter_find (text, length, has_columns, (gpointer)mapping);
+  if (delimiter == '\0')
+    return FALSE;
+  g_clear_error (error);
+  other = safeguard_extract_read_again (self->extract, delimiter, error);
+  if (other == NULL)
+    return FALSE;
+  safeguard_mapped_columns_clear (&self->columns);
+  safeguard_extract_free (self->extract);
+  self->extract = other;
 
-      if (*c == mapping->delimiter)
-        continue;
-      other = safeguard_extract_read_again (self->extract, *c, NULL);
-      if (other != NULL && safeguard_mapped_columns_find (&columns, mapping, other, NULL))
-        {
-          g_clear_error (error);
-          safeguard_mapped_columns_clear (&self->columns);
-          self->columns = columns;
-          safeguard_extract_free (self->extract);
-          self->extract = g_steal_pointer (&other);
-          return TRUE;
-        }
-      safeguard_mapped_columns_clear (&columns);
-    }
-
-  return FALSE;
+  return safeguard_mapped_columns_find (&self->columns, mapping, other, error);
 }
 
 SafeguardMappedExtract *

@@ -94,6 +94,51 @@ safeguard_cell_read (const char *field)
   return self;
 }
 
+char *
+safeguard_text_fold (const char *text)
+{
+  g_autofree char *composed
+      = g_str_is_ascii (text) ? NULL : g_utf8_normalize (text, -1, G_NORMALIZE_ALL_COMPOSE);
+
+  return safeguard_text_fold_spaces (composed != NULL ? composed : text);
+}
+
+char *
+safeguard_text_fold_spaces (const char *text)
+{
+  g_autofree char *folded
+      = g_str_is_ascii (text) ? g_ascii_strdown (text, -1) : g_utf8_casefold (text, -1);
+  GString *out = g_string_new (NULL);
+
+  for (const char *c = folded; *c != '\0'; c = g_utf8_next_char (c))
+    {
+      gunichar character = g_utf8_get_char (c);
+
+      if (!g_unichar_isspace (character))
+        g_string_append_unichar (out, character);
+      else if (out->len > 0 && out->str[out->len - 1] != ' ')
+        g_string_append_c (out, ' ');
+    }
+  if (out->len > 0 && out->str[out->len - 1] == ' ')
+    g_string_truncate (out, out->len - 1);
+
+  return g_string_free (out, FALSE);
+}
+
+gboolean
+safeguard_cell_read_yes (const char *text, gboolean *yes)
+{
+  static const char *const yeses[] = {"yes", "y", "1", "true", NULL};
+  static const char *const noes[] = {"no", "n", "0", "false", NULL};
+  const char *word = text[0] != '\0' && text[1] == ')' ? text + 2 : text; /* "a) Yes" */
+  SafeguardCell cell = safeguard_cell_read (word);
+
+  cell.length = safeguard_cell_measure_whole (cell.text, cell.length);
+  *yes = is_one_of (&cell, yeses);
+
+  return *yes || is_one_of (&cell, noes);
+}
+
 /* --- numbers */
 
 static gsize
@@ -119,6 +164,19 @@ safeguard_cell_measure_whole (const char *text, gsize length)
       return length;
 
   return n;
+}
+
+gboolean
+safeguard_cell_read_count (const char *text, gsize length, guint most, guint *out)
+{
+  gsize n = count_digits (text, length);
+  guint64 number = n > 0 && n < 10 ? g_ascii_strtoull (text, NULL, 10) : G_MAXUINT64;
+
+  if (number > most || n != safeguard_cell_measure_whole (text, length))
+    return FALSE;
+  *out = (guint)number;
+
+  return TRUE;
 }
 
 /* The digits of "100,001", or with blanks between; NULL if it is no such number. (transfer full) */
@@ -183,6 +241,20 @@ safeguard_cell_to_id (const SafeguardCell *self, gboolean *is_shortened)
 
 /* --- days */
 
+SafeguardDayNumber
+safeguard_cell_find_day_0 (gboolean from_1904)
+{
+  SafeguardDayNumber day = 0;
+
+  /* 1 January 1900 is 1, and they believe in a 29 February 1900. */
+  if (from_1904)
+    safeguard_day_number_from_ymd (1904, 1, 1, &day);
+  else
+    safeguard_day_number_from_ymd (1899, 12, 30, &day);
+
+  return day;
+}
+
 /* Numbers and what stands between them: "2023-09-11", "11/09/2023", "9/11/23". */
 typedef struct
 {
@@ -236,8 +308,10 @@ read_date (const char *text, gsize length, gboolean month_first, SafeguardDayNum
       if (month_first)
         written = g_strdup_printf ("%u%c%u%c%02u", n[1], said.mark, n[0], said.mark, n[2]);
     }
-  else if (length == 8 && count_digits (text, length) == 8)
+  else if (count_digits (text, length) == 8 && safeguard_cell_measure_whole (text, length) == 8)
     written = g_strdup_printf ("%.4s-%.2s-%.2s", text, text + 4, text + 6);
+  else if (length >= 10 && count_digits (text, length) == 4 && g_ascii_isalpha (text[5]))
+    written = g_strdup_printf ("%.*s %.4s", (int)length - 5, text + 5, text); /* 2023-Sep-11 */
   if (written == NULL)
     written = g_strndup (text, length);
 
@@ -252,8 +326,12 @@ find_time (const char *text, gsize length)
     {
       gsize n = count_digits (text + i, length - i);
 
-      if ((text[i - 1] != ' ' && text[i - 1] != 'T') || n == 0 || n > 2 || i + n >= length)
+      /* SAS writes 11SEP2023:00:00:00. */
+      if (strchr (" T:", text[i - 1]) == NULL || n == 0 || n > 2 || i + n >= length)
         continue;
+      if (i + n + 2 == length && strchr ("AaPp", text[i + n]) != NULL
+          && g_ascii_tolower (text[i + n + 1]) == 'm')
+        return i;
       /* Oracle writes 12.00.00. */
       if (text[i + n] == ':'
           || (text[i + n] == '.' && count_digits (text + i + n + 1, length - i - n - 1) == 2))
@@ -281,6 +359,9 @@ read_offset_time (const char *text, gsize length, gint64 *seconds)
       at += count_digits (text + at, end - at);
       at += at < end && text[at] == ':' ? 1 : 0;
     }
+  for (gsize at = 1; at < end; at++)
+    if (g_ascii_toupper (text[at]) == 'M' && parts[0] <= 12)
+      parts[0] = parts[0] % 12 + (g_ascii_toupper (text[at - 1]) == 'P' ? 12 : 0);
   for (guint i = 0; i < G_N_ELEMENTS (zones); i++)
     if (strlen (zones[i]) == length - end && memcmp (text + end, zones[i], length - end) == 0)
       sign = 0;
@@ -327,17 +408,14 @@ measure_day_of_zone (const char *text, gsize length)
   return length;
 }
 
-gboolean
-safeguard_cell_read_day (const char *text,
-                         gsize length,
-                         gboolean month_first,
-                         SafeguardDayNumber *out)
+static gboolean
+read_day_and_time (const char *text, gsize length, gboolean month_first, SafeguardDayNumber *out)
 {
   gsize time = find_time (text, length), end = time;
   SafeguardDayNumber epoch = 0;
   gint64 seconds;
 
-  while (end > 0 && end < length && strchr (" T,", text[end - 1]) != NULL)
+  while (end > 0 && end < length && strchr (" T,:", text[end - 1]) != NULL)
     end--;
   if (time < length && !is_time (text + time, length - time))
     return FALSE;
@@ -353,6 +431,47 @@ safeguard_cell_read_day (const char *text,
   return TRUE;
 }
 
+/* Without the name of the zone in which days are counted anyway. */
+static gsize
+measure_without_london (const char *text, gsize length)
+{
+  static const char *const names[] = {"[Europe/London]", " Europe/London"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (names); i++)
+    if (length > strlen (names[i])
+        && memcmp (text + length - strlen (names[i]), names[i], strlen (names[i])) == 0)
+      return length - strlen (names[i]);
+
+  return length;
+}
+
+/* Java has the year behind the time: "Mon Sep 11 00:00:00 BST 2023". */
+static gboolean
+read_year_last (const char *text, gsize length, gsize time, SafeguardDayNumber *out)
+{
+  if (length < time + 10 || !g_ascii_isalpha (*text) || text[length - 5] != ' '
+      || count_digits (text + length - 4, 4) != 4)
+    return FALSE;
+
+  g_autofree char *turned = g_strdup_printf ("%.*s%.4s %.*s", (int)time, text, text + length - 4,
+                                             (int)(length - 5 - time), text + time);
+
+  return is_time (text + time, length - 5 - time)
+         && read_day_and_time (turned, strlen (turned), FALSE, out);
+}
+
+gboolean
+safeguard_cell_read_day (const char *text,
+                         gsize length,
+                         gboolean month_first,
+                         SafeguardDayNumber *out)
+{
+  length = measure_without_london (text, length);
+
+  return read_day_and_time (text, length, month_first, out)
+         || read_year_last (text, length, find_time (text, length), out);
+}
+
 gboolean
 safeguard_cell_read_number_of_day (const char *text,
                                    gsize length,
@@ -361,7 +480,7 @@ safeguard_cell_read_number_of_day (const char *text,
 {
   gsize n = count_digits (text, length);
 
-  if (n != 5 || (length > n && text[n] != '.')
+  if (n != 5 || (length > n && text[n] != '.' && text[n] != ',')
       || (length > n && count_digits (text + n + 1, length - n - 1) != length - n - 1))
     return FALSE;
   *out = day_0 + (SafeguardDayNumber)g_ascii_strtoull (text, NULL, 10);

@@ -104,11 +104,14 @@ static const Written written[] = {
     {"an encoding that nobody knows",
      "<?xml version=\"1.0\" encoding=\"x-none\"?>" RETURN_OF ("A-1"), "not-utf8"},
     {"a letter of another encoding",
-     "<?xml version=\"1.0\" encoding=\"UTF-8\"?>" RETURN_OF ("Zo\xeb"), "not-utf8"},
+     "<?xml version=\"1.0\" encoding=\"UTF-8\"?>" RETURN_OF ("Zo\xeb\x96"
+                                                             "1"),
+     "Zo\xc3\xab\xe2\x80\x93"
+     "1 :5"},
     {"a letter of another encoding in a name",
      "<Message><\x9f\xc1"
      "AchildID>A-1</AchildID></Message>",
-     "not-utf8"},
+     "malformed-text"},
     {"a letter that is cut", "<Message>\xe2\x82", "not-utf8"},
     {"no element", "<?xml version=\"1.0\"?>\n", "malformed-text"},
 };

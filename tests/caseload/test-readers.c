@@ -88,7 +88,7 @@ static const File files[] = {
      "Child ID,Date of referral\n1.23457E+11,2024-02-05\n", -1, "1.23457E+11 wrong-value:2"},
     {"a formula without its value",
      "Child ID,Date of referral\n=A7,2024-02-05\nA-1,=B7\nA-2,2024-02-05\n", -1,
-     "A-1 A-2 wrong-value:2 wrong-value:3"},
+     "=A7 A-1 A-2 wrong-value:2 wrong-value:3"},
     /* --- columns */
     {"the id of the row beside that of the child",
      "Case ID,Child ID,Date of referral\n9001,A-1,2024-02-05\n9002,A-1,2024-02-06\n", -1, "A-1"},

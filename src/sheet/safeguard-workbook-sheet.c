@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-case-workbook-private.h"
+#include "safeguard-workbook-inside-private.h"
 
 #include <csv.h>
 #include <math.h>
@@ -16,14 +16,14 @@
 
 typedef struct
 {
-  SafeguardCaseCellText cell;
-  SafeguardCaseWorkbook *workbook;
+  SafeguardCellText cell;
+  SafeguardWorkbook *workbook;
   GString *csv;
   guint row, column; /* where the text of the sheet has come to, from 1; column 0 begins a row */
   guint at;          /* the column of the cell that is read */
   guint64 n_cells;
   char type; /* of that cell: 's' is the number of a shared text */
-  gboolean is_formula;
+  gboolean is_formula, shows_day;
 } Sheet;
 
 /* The column of "AB12"; 0 if it names none. */
@@ -46,7 +46,7 @@ refuse_cells (Sheet *self)
   safeguard_error_set (&error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
                        "a sheet has more than %d cells, with the empty ones between them",
                        SAFEGUARD_WORKBOOK_MAX_CELLS);
-  safeguard_case_markup_stop (&self->cell.markup, error);
+  safeguard_markup_stop (&self->cell.markup, error);
 }
 
 /* Before it is written out. FALSE, and the reading ends, if that is too much. */
@@ -55,13 +55,13 @@ count (Sheet *self, gsize bytes)
 {
   GError *error = NULL;
 
-  if (safeguard_case_workbook_count (self->workbook, bytes))
+  if (safeguard_workbook_count (self->workbook, bytes))
     return TRUE;
   safeguard_error_set (&error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
                        "the cells of the workbook have more than %d bytes, with each text counted "
                        "wherever it stands",
                        SAFEGUARD_WORKBOOK_MAX_BYTES);
-  safeguard_case_markup_stop (&self->cell.markup, error);
+  safeguard_markup_stop (&self->cell.markup, error);
 
   return FALSE;
 }
@@ -83,29 +83,87 @@ begin_row (Sheet *self, const char *number)
 }
 
 static void
-begin_cell (Sheet *self, const char *place, const char *type)
+begin_cell (Sheet *self, SafeguardAttributes attributes)
 {
+  const char *place = safeguard_attributes_get (attributes, "r");
+  const char *type = safeguard_attributes_get (attributes, "t");
+  const char *style = safeguard_attributes_get (attributes, "s");
   guint column = place != NULL ? read_column (place) : 0;
 
   self->at = column > self->at ? column : self->at + 1;
   self->type = type == NULL || strcmp (type, "n") == 0 ? 'n' : strcmp (type, "s") == 0 ? 's' : 't';
   self->is_formula = FALSE;
+  self->shows_day
+      = style != NULL
+        && safeguard_workbook_shows_day (self->workbook, g_ascii_strtoull (style, NULL, 10));
   g_string_truncate (self->cell.text, 0);
+}
+
+/* From 1927 to 2099. Any other number in a column that is shown as days is a number: a count of 4
+ * is not 4 January 1900. */
+#define FIRST_DAY 10000
+#define LAST_DAY 73050
+#define SECONDS 86400
+
+/* NULL if it is none. (transfer full) */
+static char *
+say_day (const Sheet *self)
+{
+  char *end;
+  double value = g_ascii_strtod (self->cell.text->str, &end);
+
+  if (*end != '\0' || !(value >= FIRST_DAY && value <= LAST_DAY))
+    return NULL;
+
+  /* A midnight that was calculated may lie a moment before itself. */
+  guint64 seconds = (guint64)(value * SECONDS + 0.9);
+  guint time = (guint)(seconds % SECONDS);
+  g_autofree char *day = safeguard_day_number_to_iso (safeguard_workbook_get_day_0 (self->workbook)
+                                                      + (SafeguardDayNumber)(seconds / SECONDS));
+
+  return time == 0
+             ? g_steal_pointer (&day)
+             : g_strdup_printf ("%sT%02u:%02u:%02u", day, time / 3600, time / 60 % 60, time % 60);
+}
+
+/* XML cannot hold every character of a text: the end of a line in a heading is "_x000D_". */
+static void
+unescape (char *text)
+{
+  char *to = strstr (text, "_x00");
+
+  for (const char *c = to; c != NULL && *c != '\0';)
+    if (g_str_has_prefix (c, "_x00") && g_ascii_isdigit (c[4]) && c[4] < '8'
+        && g_ascii_isxdigit (c[5]) && c[6] == '_')
+      {
+        int character = g_ascii_xdigit_value (c[4]) * 16 + g_ascii_xdigit_value (c[5]);
+
+        if (character != 0)
+          *to++ = (char)character;
+        c += strlen ("_x000D_");
+      }
+    else
+      *to++ = *c++;
+  if (to != NULL)
+    *to = '\0';
 }
 
 /* What the cell says: an id of many digits may be written as 1.2E+9. */
 static char *
 say (const Sheet *self)
 {
+  char *day = self->type == 'n' && self->shows_day ? say_day (self) : NULL;
   guint64 number;
   double value;
 
+  if (day != NULL)
+    return day;
   /* A formula of texts may come to an empty one. */
   if (self->is_formula && self->type == 'n' && self->cell.text->len == 0)
-    return g_strdup (SAFEGUARD_CASE_NOT_CALCULATED);
+    return g_strdup (SAFEGUARD_WORKBOOK_NOT_CALCULATED);
   if (self->type == 's')
     return g_ascii_string_to_unsigned (self->cell.text->str, 10, 0, G_MAXUINT32, &number, NULL)
-               ? g_strdup (safeguard_case_workbook_get_text (self->workbook, number))
+               ? g_strdup (safeguard_workbook_get_text (self->workbook, number))
                : NULL;
   if (self->type == 'n' && strchr (self->cell.text->str, 'E') != NULL)
     {
@@ -125,11 +183,11 @@ refuse_text (Sheet *self)
 
   safeguard_error_set (&error, SAFEGUARD_ERROR_MALFORMED_TEXT, NULL, NULL,
                        "a cell has a text that is not in the workbook");
-  safeguard_case_markup_stop (&self->cell.markup, error);
+  safeguard_markup_stop (&self->cell.markup, error);
 }
 
 void
-safeguard_case_sheet_add_text (GString *csv, const char *text)
+safeguard_sheet_add_text (GString *csv, const char *text)
 {
   gsize before = csv->len, length = strlen (text), most = 2 * length + 2;
 
@@ -144,8 +202,11 @@ static void
 end_cell (Sheet *self)
 {
   g_autofree char *text = say (self);
-  gsize length = text != NULL ? strlen (text) : 0, n_marks = 2;
+  gsize length, n_marks = 2;
 
+  if (text != NULL)
+    unescape (text);
+  length = text != NULL ? strlen (text) : 0;
   if (text == NULL && self->cell.text->len > 0)
     refuse_text (self);
   for (gsize i = 0; i < length; i++)
@@ -160,43 +221,41 @@ end_cell (Sheet *self)
     }
   for (self->column = MAX (self->column, 1); self->column < self->at; self->column++)
     g_string_append_c (self->csv, ',');
-  safeguard_case_sheet_add_text (self->csv, text);
+  safeguard_sheet_add_text (self->csv, text);
 }
 
 static void
-on_begin (SafeguardCaseMarkup *markup, const char *name, SafeguardCaseAttributes attributes)
+on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attributes)
 {
   Sheet *self = (Sheet *)markup;
 
   if (strcmp (name, "row") == 0)
-    begin_row (self, safeguard_case_attributes_get (attributes, "r"));
+    begin_row (self, safeguard_attributes_get (attributes, "r"));
   else if (strcmp (name, "c") == 0)
-    begin_cell (self, safeguard_case_attributes_get (attributes, "r"),
-                safeguard_case_attributes_get (attributes, "t"));
+    begin_cell (self, attributes);
   else
     {
       self->is_formula = self->is_formula || strcmp (name, "f") == 0;
-      safeguard_case_cell_text_begin (&self->cell, name);
+      safeguard_cell_text_begin (&self->cell, name);
     }
 }
 
 static void
-on_end (SafeguardCaseMarkup *markup, const char *name)
+on_end (SafeguardMarkup *markup, const char *name)
 {
   Sheet *self = (Sheet *)markup;
 
-  safeguard_case_cell_text_end (&self->cell, name);
+  safeguard_cell_text_end (&self->cell, name);
   if (strcmp (name, "c") == 0)
     end_cell (self);
 }
 
 GBytes *
-safeguard_case_workbook_read_sheet (SafeguardCaseWorkbook *workbook,
-                                    const SafeguardCaseSheet *sheet,
-                                    GError **error)
+safeguard_workbook_read_sheet (SafeguardWorkbook *workbook,
+                               const SafeguardSheet *sheet,
+                               GError **error)
 {
-  static const SafeguardCaseMarkupReader reader
-      = {on_begin, safeguard_case_cell_text_add, on_end, NULL};
+  static const SafeguardMarkupReader reader = {on_begin, safeguard_cell_text_add, on_end, NULL};
   g_autoptr (GString) value = g_string_new (NULL);
   g_autoptr (GString) csv = g_string_new (NULL);
   Sheet self = {{{.reader = &reader}, .text = value}, workbook, csv};
@@ -204,7 +263,7 @@ safeguard_case_workbook_read_sheet (SafeguardCaseWorkbook *workbook,
   if (sheet->csv != NULL)
     return g_bytes_ref (sheet->csv);
 
-  return safeguard_case_workbook_read_part (workbook, sheet->part, &self.cell.markup, error)
+  return safeguard_workbook_read_part (workbook, sheet->part, &self.cell.markup, error)
              ? g_string_free_to_bytes (g_steal_pointer (&csv))
              : NULL;
 }

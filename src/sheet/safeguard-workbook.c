@@ -1,20 +1,22 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-case-workbook-private.h"
+#include "safeguard-workbook-inside-private.h"
 
 #include <string.h>
 
-#include "safeguard-case-part-private.h"
+#include "safeguard-workbook-part-private.h"
+#include "safeguard-cell-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-extract-private.h"
 
-struct _SafeguardCaseWorkbook
+struct _SafeguardWorkbook
 {
   const char *name;
   zip_t *zip;
   GHashTable *places; /* of the parts in the zip, from 1, by their names as make_name() has them */
-  SafeguardCaseUnpacking unpacking;
+  SafeguardUnpacking unpacking;
   gsize n_said; /* bytes that the cells came to so far */
   gboolean from_1904;
+  GByteArray *day_styles;
   GPtrArray *sheets;
   GStringChunk *chunk;
   GPtrArray *texts; /* which the cells of all sheets share; borrowed from the chunk */
@@ -23,7 +25,7 @@ struct _SafeguardCaseWorkbook
 static void
 sheet_free (gpointer data)
 {
-  SafeguardCaseSheet *self = data;
+  SafeguardSheet *self = data;
 
   g_free (self->name);
   g_free (self->part);
@@ -32,7 +34,7 @@ sheet_free (gpointer data)
 }
 
 void
-safeguard_case_workbook_free (SafeguardCaseWorkbook *self)
+safeguard_workbook_free (SafeguardWorkbook *self)
 {
   if (self == NULL)
     return;
@@ -41,30 +43,37 @@ safeguard_case_workbook_free (SafeguardCaseWorkbook *self)
   g_hash_table_unref (self->places);
   g_ptr_array_unref (self->sheets);
   g_ptr_array_unref (self->texts);
+  g_byte_array_unref (self->day_styles);
   g_string_chunk_free (self->chunk);
   g_free (self);
 }
 
 GPtrArray *
-safeguard_case_workbook_get_sheets (SafeguardCaseWorkbook *self)
+safeguard_workbook_get_sheets (SafeguardWorkbook *self)
 {
   return self->sheets;
 }
 
-gboolean
-safeguard_case_workbook_counts_from_1904 (const SafeguardCaseWorkbook *self)
+SafeguardDayNumber
+safeguard_workbook_get_day_0 (const SafeguardWorkbook *self)
 {
-  return self->from_1904;
+  return safeguard_cell_find_day_0 (self->from_1904);
+}
+
+gboolean
+safeguard_workbook_shows_day (const SafeguardWorkbook *self, guint64 style)
+{
+  return style < self->day_styles->len && self->day_styles->data[style] != 0;
 }
 
 const char *
-safeguard_case_workbook_get_text (const SafeguardCaseWorkbook *self, guint64 number)
+safeguard_workbook_get_text (const SafeguardWorkbook *self, guint64 number)
 {
   return number < self->texts->len ? g_ptr_array_index (self->texts, number) : NULL;
 }
 
 gboolean
-safeguard_case_workbook_count (SafeguardCaseWorkbook *self, gsize said)
+safeguard_workbook_count (SafeguardWorkbook *self, gsize said)
 {
   self->n_said += MIN (said, SAFEGUARD_WORKBOOK_MAX_BYTES);
 
@@ -83,7 +92,7 @@ make_name (const char *part)
 
 /* Where the part is in the zip; -1: it has none. */
 static zip_int64_t
-find_part (const SafeguardCaseWorkbook *self, const char *part)
+find_part (const SafeguardWorkbook *self, const char *part)
 {
   g_autofree char *name = make_name (part);
 
@@ -91,7 +100,7 @@ find_part (const SafeguardCaseWorkbook *self, const char *part)
 }
 
 static void
-find_parts (SafeguardCaseWorkbook *self)
+find_parts (SafeguardWorkbook *self)
 {
   for (zip_int64_t i = zip_get_num_entries (self->zip, 0); i > 0; i--)
     {
@@ -112,10 +121,10 @@ refuse_damaged (const char *name, GError **error)
 }
 
 gboolean
-safeguard_case_workbook_read_part (SafeguardCaseWorkbook *self,
-                                   const char *part,
-                                   SafeguardCaseMarkup *markup,
-                                   GError **error)
+safeguard_workbook_read_part (SafeguardWorkbook *self,
+                              const char *part,
+                              SafeguardMarkup *markup,
+                              GError **error)
 {
   zip_int64_t place = find_part (self, part);
   zip_file_t *file = place >= 0 ? zip_fopen_index (self->zip, (zip_uint64_t)place, 0) : NULL;
@@ -127,9 +136,9 @@ safeguard_case_workbook_read_part (SafeguardCaseWorkbook *self,
       refuse_damaged (self->name, error);
       return FALSE;
     }
-  stream = safeguard_case_part_new (self->name, file, &self->unpacking);
+  stream = safeguard_workbook_part_new (self->name, file, &self->unpacking);
   markup->name = self->name;
-  if (safeguard_case_markup_read (markup, stream, &found))
+  if (safeguard_markup_read (markup, stream, &found))
     return TRUE;
   /* Whatever else is wrong with a part, its user can only copy the workbook again. */
   if (g_error_matches (found, SAFEGUARD_ERROR, SAFEGUARD_ERROR_TOO_LARGE)
@@ -143,10 +152,13 @@ safeguard_case_workbook_read_part (SafeguardCaseWorkbook *self,
 
 /* --- what stands in all workbooks */
 
+/* Among the parts; no id has a blank. */
+#define STYLES " styles"
+
 typedef struct
 {
-  SafeguardCaseMarkup markup;
-  SafeguardCaseWorkbook *workbook;
+  SafeguardMarkup markup;
+  SafeguardWorkbook *workbook;
   GHashTable *parts;  /* where they are, by their ids; the shared texts stand under "", ... */
   char **first;       /* ... and the part with which a document begins here */
   const char *folder; /* from which the relations point, with its slash */
@@ -168,13 +180,13 @@ resolve (const char *folder, const char *target)
 }
 
 static void
-on_relation (SafeguardCaseMarkup *markup, const char *name, SafeguardCaseAttributes attributes)
+on_relation (SafeguardMarkup *markup, const char *name, SafeguardAttributes attributes)
 {
   const Contents *self = (const Contents *)markup;
   GHashTable *parts = self->parts;
-  const char *id = safeguard_case_attributes_get (attributes, "Id");
-  const char *type = safeguard_case_attributes_get (attributes, "Type");
-  const char *target = safeguard_case_attributes_get (attributes, "Target");
+  const char *id = safeguard_attributes_get (attributes, "Id");
+  const char *type = safeguard_attributes_get (attributes, "Type");
+  const char *target = safeguard_attributes_get (attributes, "Target");
 
   if (strcmp (name, "Relationship") != 0 || id == NULL || type == NULL || target == NULL)
     return;
@@ -182,27 +194,29 @@ on_relation (SafeguardCaseMarkup *markup, const char *name, SafeguardCaseAttribu
     *self->first = resolve (self->folder, target);
   if (g_str_has_suffix (type, "/sharedStrings"))
     g_hash_table_replace (parts, g_strdup (""), resolve (self->folder, target));
+  if (g_str_has_suffix (type, "/styles"))
+    g_hash_table_replace (parts, g_strdup (STYLES), resolve (self->folder, target));
   g_hash_table_replace (parts, g_strdup (id), resolve (self->folder, target));
 }
 
 static void
-add_sheet (const Contents *self, SafeguardCaseAttributes attributes)
+add_sheet (const Contents *self, SafeguardAttributes attributes)
 {
-  const char *name = safeguard_case_attributes_get (attributes, "name");
-  const char *id = safeguard_case_attributes_get (attributes, ":id");
+  const char *name = safeguard_attributes_get (attributes, "name");
+  const char *id = safeguard_attributes_get (attributes, ":id");
   const char *part = id != NULL ? g_hash_table_lookup (self->parts, id) : NULL;
-  SafeguardCaseSheet *sheet;
+  SafeguardSheet *sheet;
 
   if (name == NULL || part == NULL || !g_hash_table_add (self->taken, (gpointer)part))
     return;
-  sheet = g_new0 (SafeguardCaseSheet, 1);
+  sheet = g_new0 (SafeguardSheet, 1);
   sheet->name = g_strdup (name);
   sheet->part = g_strdup (part);
   g_ptr_array_add (self->workbook->sheets, sheet);
 }
 
 static void
-on_content (SafeguardCaseMarkup *markup, const char *name, SafeguardCaseAttributes attributes)
+on_content (SafeguardMarkup *markup, const char *name, SafeguardAttributes attributes)
 {
   const Contents *self = (const Contents *)markup;
 
@@ -210,7 +224,7 @@ on_content (SafeguardCaseMarkup *markup, const char *name, SafeguardCaseAttribut
     add_sheet (self, attributes);
   else if (strcmp (name, "workbookPr") == 0)
     {
-      const char *from_1904 = safeguard_case_attributes_get (attributes, "date1904");
+      const char *from_1904 = safeguard_attributes_get (attributes, "date1904");
 
       /* An extension of Excel has an element of this name too, which says nothing of it. */
       if (from_1904 != NULL)
@@ -221,23 +235,23 @@ on_content (SafeguardCaseMarkup *markup, const char *name, SafeguardCaseAttribut
 /* --- texts */
 
 void
-safeguard_case_cell_text_begin (SafeguardCaseCellText *self, const char *name)
+safeguard_cell_text_begin (SafeguardCellText *self, const char *name)
 {
   self->is_spoken = self->is_spoken || strcmp (name, "rPh") == 0;
   self->reads = !self->is_spoken && (strcmp (name, "v") == 0 || strcmp (name, "t") == 0);
 }
 
 void
-safeguard_case_cell_text_add (SafeguardCaseMarkup *markup, const char *text, gsize length)
+safeguard_cell_text_add (SafeguardMarkup *markup, const char *text, gsize length)
 {
-  const SafeguardCaseCellText *self = (const SafeguardCaseCellText *)markup;
+  const SafeguardCellText *self = (const SafeguardCellText *)markup;
 
   if (self->reads)
     g_string_append_len (self->text, text, (gssize)length);
 }
 
 void
-safeguard_case_cell_text_end (SafeguardCaseCellText *self, const char *name)
+safeguard_cell_text_end (SafeguardCellText *self, const char *name)
 {
   self->reads = FALSE;
   if (strcmp (name, "rPh") == 0)
@@ -247,23 +261,23 @@ safeguard_case_cell_text_end (SafeguardCaseCellText *self, const char *name)
 /* Those that cells share. */
 typedef struct
 {
-  SafeguardCaseCellText cell;
-  SafeguardCaseWorkbook *workbook;
+  SafeguardCellText cell;
+  SafeguardWorkbook *workbook;
 } Texts;
 
 static void
-on_text_begin (SafeguardCaseMarkup *markup, const char *name, SafeguardCaseAttributes attributes)
+on_text_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attributes)
 {
-  safeguard_case_cell_text_begin ((SafeguardCaseCellText *)markup, name);
+  safeguard_cell_text_begin ((SafeguardCellText *)markup, name);
 }
 
 static void
-on_text_end (SafeguardCaseMarkup *markup, const char *name)
+on_text_end (SafeguardMarkup *markup, const char *name)
 {
   Texts *self = (Texts *)markup;
   GString *text = self->cell.text;
 
-  safeguard_case_cell_text_end (&self->cell, name);
+  safeguard_cell_text_end (&self->cell, name);
   if (strcmp (name, "si") != 0)
     return;
   g_ptr_array_add (self->workbook->texts,
@@ -273,16 +287,16 @@ on_text_end (SafeguardCaseMarkup *markup, const char *name)
 
 /* The part that has the sheets, whatever its name is. (transfer full) */
 static char *
-find_first (SafeguardCaseWorkbook *self, GError **error)
+find_first (SafeguardWorkbook *self, GError **error)
 {
-  static const SafeguardCaseMarkupReader relations = {on_relation, NULL, NULL, NULL};
+  static const SafeguardMarkupReader relations = {on_relation, NULL, NULL, NULL};
   g_autoptr (GHashTable) parts = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   char *first = NULL;
   Contents contents = {{.reader = &relations}, self, parts, &first, "", NULL};
 
   if (find_part (self, "_rels/.rels") < 0)
     return g_strdup ("xl/workbook.xml");
-  if (!safeguard_case_workbook_read_part (self, "_rels/.rels", &contents.markup, error))
+  if (!safeguard_workbook_read_part (self, "_rels/.rels", &contents.markup, error))
     {
       g_free (first);
       return NULL;
@@ -292,12 +306,12 @@ find_first (SafeguardCaseWorkbook *self, GError **error)
 }
 
 static gboolean
-read_excel (SafeguardCaseWorkbook *self, const char *first, GError **error)
+read_excel (SafeguardWorkbook *self, const char *first, GError **error)
 {
-  static const SafeguardCaseMarkupReader relations = {on_relation, NULL, NULL, NULL};
-  static const SafeguardCaseMarkupReader contents = {on_content, NULL, NULL, NULL};
-  static const SafeguardCaseMarkupReader shared
-      = {on_text_begin, safeguard_case_cell_text_add, on_text_end, NULL};
+  static const SafeguardMarkupReader relations = {on_relation, NULL, NULL, NULL};
+  static const SafeguardMarkupReader contents = {on_content, NULL, NULL, NULL};
+  static const SafeguardMarkupReader shared
+      = {on_text_begin, safeguard_cell_text_add, on_text_end, NULL};
   g_autoptr (GHashTable) parts = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   g_autoptr (GHashTable) taken = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GString) text = g_string_new (NULL);
@@ -309,48 +323,52 @@ read_excel (SafeguardCaseWorkbook *self, const char *first, GError **error)
   Contents in_contents = {{.reader = &contents}, self, parts, &other, folder, taken};
   Texts in_texts = {{{.reader = &shared}, .text = text}, self};
 
-  if (!safeguard_case_workbook_read_part (self, beside, &in_relations.markup, error)
-      || !safeguard_case_workbook_read_part (self, first, &in_contents.markup, error))
+  if (!safeguard_workbook_read_part (self, beside, &in_relations.markup, error)
+      || !safeguard_workbook_read_part (self, first, &in_contents.markup, error))
     return FALSE;
 
-  const char *part = g_hash_table_lookup (parts, "");
+  const char *part = g_hash_table_lookup (parts, ""), *styles = g_hash_table_lookup (parts, STYLES);
+
+  if (styles != NULL && find_part (self, styles) >= 0
+      && !safeguard_workbook_read_styles (self, styles, self->day_styles, error))
+    return FALSE;
 
   /* Some programs name it and write none, where no cell has a text. */
   return part == NULL || find_part (self, part) < 0
-         || safeguard_case_workbook_read_part (self, part, &in_texts.cell.markup, error);
+         || safeguard_workbook_read_part (self, part, &in_texts.cell.markup, error);
 }
 
 typedef struct
 {
-  SafeguardCaseMarkup markup;
+  SafeguardMarkup markup;
   gboolean is_encrypted;
 } Manifest;
 
 static void
-on_manifest (SafeguardCaseMarkup *markup, const char *name, SafeguardCaseAttributes attributes)
+on_manifest (SafeguardMarkup *markup, const char *name, SafeguardAttributes attributes)
 {
   if (strcmp (name, "encryption-data") == 0)
     ((Manifest *)markup)->is_encrypted = TRUE;
 }
 
 static gboolean
-read_opendocument (SafeguardCaseWorkbook *self, GError **error)
+read_opendocument (SafeguardWorkbook *self, GError **error)
 {
-  static const SafeguardCaseMarkupReader reader = {on_manifest, NULL, NULL, NULL};
+  static const SafeguardMarkupReader reader = {on_manifest, NULL, NULL, NULL};
   Manifest manifest = {{.reader = &reader}, FALSE};
 
   /* It is only asked for a password: without it the sheets tell what is wrong. */
   if (find_part (self, "META-INF/manifest.xml") >= 0)
-    safeguard_case_workbook_read_part (self, "META-INF/manifest.xml", &manifest.markup, NULL);
+    safeguard_workbook_read_part (self, "META-INF/manifest.xml", &manifest.markup, NULL);
   if (!manifest.is_encrypted)
-    return safeguard_case_workbook_read_opendocument (self, self->sheets, error);
+    return safeguard_workbook_read_opendocument (self, self->sheets, error);
   safeguard_extract_refuse_encrypted (self->name, error);
 
   return FALSE;
 }
 
 static gboolean
-read_contents (SafeguardCaseWorkbook *self, GError **error)
+read_contents (SafeguardWorkbook *self, GError **error)
 {
   g_autofree char *first = NULL;
 
@@ -373,7 +391,7 @@ read_contents (SafeguardCaseWorkbook *self, GError **error)
 
 /* What a zip is that has no sheets, and how its tables can be read. */
 static void
-refuse_other (const SafeguardCaseWorkbook *self, GError **error)
+refuse_other (const SafeguardWorkbook *self, GError **error)
 {
   static const struct
   {
@@ -403,7 +421,7 @@ refuse_other (const SafeguardCaseWorkbook *self, GError **error)
 
 /* What a zip says of itself is no proof, but it is enough to refuse it at once. */
 static gboolean
-check_size (SafeguardCaseWorkbook *self, GError **error)
+check_size (SafeguardWorkbook *self, GError **error)
 {
   guint64 n = 0;
 
@@ -443,21 +461,31 @@ open_zip (GBytes *bytes)
   return zip;
 }
 
-SafeguardCaseWorkbook *
-safeguard_case_workbook_open (const char *name,
-                              GBytes *bytes,
-                              SafeguardCaseRows *rows,
-                              GError **error)
+gboolean
+safeguard_workbook_may_be (GBytes *bytes)
 {
-  g_autoptr (SafeguardCaseWorkbook) self = g_new0 (SafeguardCaseWorkbook, 1);
+  gsize length;
+  const char *text = g_bytes_get_data (bytes, &length);
+
+  return length >= 4 && memcmp (text, "PK\3\4", 4) == 0;
+}
+
+SafeguardWorkbook *
+safeguard_workbook_open (
+    const char *name, GBytes *bytes, SafeguardWorkbookWatch watch, gpointer data, GError **error)
+{
+  g_autoptr (SafeguardWorkbook) self = g_new0 (SafeguardWorkbook, 1);
 
   self->name = name;
   self->places = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  self->unpacking = (SafeguardCaseUnpacking){
-      .left = SAFEGUARD_WORKBOOK_MAX_BYTES, .packed = g_bytes_get_size (bytes), .rows = rows};
+  self->unpacking = (SafeguardUnpacking){.left = SAFEGUARD_WORKBOOK_MAX_BYTES,
+                                         .packed = g_bytes_get_size (bytes),
+                                         .watch = watch,
+                                         .data = data};
   self->sheets = g_ptr_array_new_with_free_func (sheet_free);
   self->chunk = g_string_chunk_new (64 * 1024);
   self->texts = g_ptr_array_new ();
+  self->day_styles = g_byte_array_new ();
   self->zip = open_zip (bytes);
   if (self->zip == NULL)
     {

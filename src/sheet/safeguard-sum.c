@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-fund-mapping-private.h"
+#include "safeguard-sum-private.h"
 
 #include <string.h>
 
-/* Amounts and texts as banks, finance systems and spreadsheets write them. Nothing is guessed: what
+#include "safeguard-cell-private.h"
+
+/* Amounts as banks, finance systems and spreadsheets write them. Nothing is guessed: what
  * could be read in two ways is refused. */
 
 /* --- which way */
@@ -223,37 +225,4 @@ safeguard_pounds_parse (const char *text, SafeguardPounds *out, GError **error)
   out->money = marks.money;
 
   return TRUE;
-}
-
-/* --- texts */
-
-char *
-safeguard_text_fold (const char *text)
-{
-  g_autofree char *composed
-      = g_str_is_ascii (text) ? NULL : g_utf8_normalize (text, -1, G_NORMALIZE_ALL_COMPOSE);
-
-  return safeguard_text_fold_spaces (composed != NULL ? composed : text);
-}
-
-char *
-safeguard_text_fold_spaces (const char *text)
-{
-  g_autofree char *folded
-      = g_str_is_ascii (text) ? g_ascii_strdown (text, -1) : g_utf8_casefold (text, -1);
-  GString *out = g_string_new (NULL);
-
-  for (const char *c = folded; *c != '\0'; c = g_utf8_next_char (c))
-    {
-      gunichar character = g_utf8_get_char (c);
-
-      if (!g_unichar_isspace (character))
-        g_string_append_unichar (out, character);
-      else if (out->len > 0 && out->str[out->len - 1] != ' ')
-        g_string_append_c (out, ' ');
-    }
-  if (out->len > 0 && out->str[out->len - 1] == ' ')
-    g_string_truncate (out, out->len - 1);
-
-  return g_string_free (out, FALSE);
 }

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-case-part-private.h"
+#include "safeguard-workbook-part-private.h"
 
-#include "safeguard-case-workbook-private.h"
 #include "safeguard-error-private.h"
 
 typedef struct
@@ -9,22 +8,22 @@ typedef struct
   GInputStream parent_instance;
   const char *name;
   zip_file_t *file;
-  SafeguardCaseUnpacking *unpacking;
+  SafeguardUnpacking *unpacking;
   gboolean is_over; /* whoever reads in pieces asks once more, and would get what comes behind */
-} SafeguardCasePart;
+} SafeguardWorkbookPart;
 
-typedef GInputStreamClass SafeguardCasePartClass;
+typedef GInputStreamClass SafeguardWorkbookPartClass;
 
-GType safeguard_case_part_get_type (void);
-G_DEFINE_TYPE (SafeguardCasePart, safeguard_case_part, G_TYPE_INPUT_STREAM)
+GType safeguard_workbook_part_get_type (void);
+G_DEFINE_TYPE (SafeguardWorkbookPart, safeguard_workbook_part, G_TYPE_INPUT_STREAM)
 
 static gssize
-safeguard_case_part_read (
+safeguard_workbook_part_read (
     GInputStream *stream, void *buffer, gsize count, GCancellable *cancellable, GError **error)
 {
-  SafeguardCasePart *self = (SafeguardCasePart *)stream;
+  SafeguardWorkbookPart *self = (SafeguardWorkbookPart *)stream;
   zip_int64_t n = zip_fread (self->file, buffer, count);
-  SafeguardCaseUnpacking *all = self->unpacking;
+  SafeguardUnpacking *all = self->unpacking;
   SafeguardPlace place = {self->name, 0, 0, NULL};
 
   self->is_over = self->is_over || (n >= 0 && (guint64)n > all->left);
@@ -33,7 +32,7 @@ safeguard_case_part_read (
       gsize read = (gsize)((guint64)n * all->packed / MAX (all->unpacked, 1));
 
       all->left -= (guint64)n;
-      return safeguard_case_rows_go_on (all->rows, read, error) ? (gssize)n : -1;
+      return all->watch == NULL || all->watch (read, all->data, error) ? (gssize)n : -1;
     }
   if (!self->is_over)
     safeguard_error_set (error, SAFEGUARD_ERROR_MALFORMED_TEXT, &place, NULL,
@@ -47,31 +46,31 @@ safeguard_case_part_read (
 }
 
 static void
-safeguard_case_part_finalize (GObject *object)
+safeguard_workbook_part_finalize (GObject *object)
 {
-  SafeguardCasePart *self = (SafeguardCasePart *)object;
+  SafeguardWorkbookPart *self = (SafeguardWorkbookPart *)object;
 
   zip_fclose (self->file);
 
-  G_OBJECT_CLASS (safeguard_case_part_parent_class)->finalize (object);
+  G_OBJECT_CLASS (safeguard_workbook_part_parent_class)->finalize (object);
 }
 
 static void
-safeguard_case_part_class_init (SafeguardCasePartClass *klass)
+safeguard_workbook_part_class_init (SafeguardWorkbookPartClass *klass)
 {
-  G_OBJECT_CLASS (klass)->finalize = safeguard_case_part_finalize;
-  klass->read_fn = safeguard_case_part_read;
+  G_OBJECT_CLASS (klass)->finalize = safeguard_workbook_part_finalize;
+  klass->read_fn = safeguard_workbook_part_read;
 }
 
 static void
-safeguard_case_part_init (SafeguardCasePart *self)
+safeguard_workbook_part_init (SafeguardWorkbookPart *self)
 {
 }
 
 GInputStream *
-safeguard_case_part_new (const char *name, zip_file_t *file, SafeguardCaseUnpacking *unpacking)
+safeguard_workbook_part_new (const char *name, zip_file_t *file, SafeguardUnpacking *unpacking)
 {
-  SafeguardCasePart *self = g_object_new (safeguard_case_part_get_type (), NULL);
+  SafeguardWorkbookPart *self = g_object_new (safeguard_workbook_part_get_type (), NULL);
 
   self->name = name;
   self->file = file;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-fund-mapping-private.h"
+#include "safeguard-date-format-private.h"
 
-#include "safeguard-timescale-rule-private.h"
+#include "safeguard-written-day-private.h"
 
 #include <string.h>
 
@@ -84,21 +84,21 @@ read_number (const char **text, guint least, guint most, guint *out)
 static gboolean
 read_month_name (const char **text, guint *month)
 {
+  SafeguardWrittenDay written;
+  char day[sizeof "1 September 2000"];
   gsize n = 0;
 
   while (g_ascii_isalpha ((*text)[n]))
     n++;
-  for (guint i = 0; n >= 3 && safeguard_months[i] != NULL; i++)
-    if ((n <= strlen (safeguard_months[i])
-         && g_ascii_strncasecmp (safeguard_months[i], *text, n) == 0)
-        || (i == 8 && n == 4 && g_ascii_strncasecmp ("sept", *text, n) == 0))
-      {
-        *month = i + 1;
-        *text += n;
-        return TRUE;
-      }
+  if (n < 3 || n > strlen ("September"))
+    return FALSE;
+  g_snprintf (day, sizeof day, "1 %.*s 2000", (int)n, *text);
+  if (!safeguard_written_day_read (day, &written) || written.by != SAFEGUARD_WRITTEN_DATE)
+    return FALSE;
+  *month = written.month;
+  *text += n;
 
-  return FALSE;
+  return TRUE;
 }
 
 /* Two digits or four; but four alone where the year comes first, since "05-04-17" could be a day at

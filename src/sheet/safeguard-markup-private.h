@@ -11,28 +11,28 @@
 /* Without a tag between: one text, one tag with its attributes, or one comment. */
 #define SAFEGUARD_MARKUP_MAX_PIECE (10 * 1024 * 1024)
 
-typedef struct _SafeguardCaseMarkup SafeguardCaseMarkup;
+typedef struct _SafeguardMarkup SafeguardMarkup;
 
 /* The attributes of an element. */
 typedef struct
 {
   const char **names, **values;
-} SafeguardCaseAttributes;
+} SafeguardAttributes;
 
 /* Who reads it. Names come without the prefix of their namespace, and the text of an element may
  * come in pieces. All but the first may be NULL. */
 typedef struct
 {
-  void (*begin) (SafeguardCaseMarkup *self, const char *name, SafeguardCaseAttributes attributes);
-  void (*text) (SafeguardCaseMarkup *self, const char *text, gsize length);
-  void (*end) (SafeguardCaseMarkup *self, const char *name);
-  void (*watch) (SafeguardCaseMarkup *self, gsize read); /* so many bytes more */
-} SafeguardCaseMarkupReader;
+  void (*begin) (SafeguardMarkup *self, const char *name, SafeguardAttributes attributes);
+  void (*text) (SafeguardMarkup *self, const char *text, gsize length);
+  void (*end) (SafeguardMarkup *self, const char *name);
+  void (*watch) (SafeguardMarkup *self, gsize read); /* so many bytes more */
+} SafeguardMarkupReader;
 
 /* Stands at the head of what the reader keeps, and is cleared but for these two. */
-struct _SafeguardCaseMarkup
+struct _SafeguardMarkup
 {
-  const SafeguardCaseMarkupReader *reader;
+  const SafeguardMarkupReader *reader;
   const char *name; /* of the file, for messages */
   GMarkupParseContext *context;
   guint uncounted; /* lines that GLib does not count */
@@ -44,19 +44,18 @@ struct _SafeguardCaseMarkup
 
 /* FALSE with MALFORMED_TEXT, NOT_UTF8, TOO_DEEP, TOO_LARGE, WRONG_VALUE for a document type
  * declaration, or the error of the stream. */
-gboolean
-safeguard_case_markup_read (SafeguardCaseMarkup *self, GInputStream *stream, GError **error);
+gboolean safeguard_markup_read (SafeguardMarkup *self, GInputStream *stream, GError **error);
 
 /* --- for the reader */
 
 /* Where the tag ends that begins or ends an element. */
-guint safeguard_case_markup_get_line (const SafeguardCaseMarkup *self);
+guint safeguard_markup_get_line (const SafeguardMarkup *self);
 /* Ends it with an error. (transfer full) */
-void safeguard_case_markup_stop (SafeguardCaseMarkup *self, GError *error);
+void safeguard_markup_stop (SafeguardMarkup *self, GError *error);
 /* NULL if there is none. ":id" is an id with whatever prefix. */
-const char *safeguard_case_attributes_get (SafeguardCaseAttributes self, const char *name);
+const char *safeguard_attributes_get (SafeguardAttributes self, const char *name);
 
 /* --- within */
 
 /* The text in UTF-8, without a mark of byte order. (transfer full) */
-GInputStream *safeguard_case_markup_decode (const char *name, GInputStream *stream, GError **error);
+GInputStream *safeguard_markup_decode (const char *name, GInputStream *stream, GError **error);

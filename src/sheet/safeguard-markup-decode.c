@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-case-markup-private.h"
+#include "safeguard-markup-private.h"
 
 #include <string.h>
 
@@ -81,7 +81,7 @@ convert (const char *name, GInputStream *stream, const char *encoding, GError **
 }
 
 GInputStream *
-safeguard_case_markup_decode (const char *name, GInputStream *stream, GError **error)
+safeguard_markup_decode (const char *name, GInputStream *stream, GError **error)
 {
   g_autoptr (GInputStream) buffered = g_buffered_input_stream_new_sized (stream, START);
   GBufferedInputStream *buffer = G_BUFFERED_INPUT_STREAM (buffered);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-case-workbook-private.h"
+#include "safeguard-workbook-inside-private.h"
 
 #include <string.h>
 
@@ -12,9 +12,9 @@
 
 typedef struct
 {
-  SafeguardCaseMarkup markup;
-  SafeguardCaseWorkbook *workbook;
-  GPtrArray *sheets; /* of SafeguardCaseSheet */
+  SafeguardMarkup markup;
+  SafeguardWorkbook *workbook;
+  GPtrArray *sheets; /* of SafeguardSheet */
   char *name;        /* of the table that is open */
   GString *csv, *row, *text;
   char *value;             /* of the cell, where its text only shows it; or NULL */
@@ -34,7 +34,7 @@ refuse_size (Reading *self)
                        "a sheet has more than %d cells with the empty ones between them, or more "
                        "than %d bytes",
                        SAFEGUARD_WORKBOOK_MAX_CELLS, SAFEGUARD_WORKBOOK_MAX_BYTES);
-  safeguard_case_markup_stop (&self->markup, error);
+  safeguard_markup_stop (&self->markup, error);
 }
 
 /* FALSE, and the reading ends, if that is too much. */
@@ -47,7 +47,7 @@ count (Reading *self, guint64 times, gsize bytes, guint64 cells)
     {
       self->n_cells += times * cells;
       if (self->n_cells <= SAFEGUARD_WORKBOOK_MAX_CELLS
-          && safeguard_case_workbook_count (self->workbook, (gsize)(times * bytes)))
+          && safeguard_workbook_count (self->workbook, (gsize)(times * bytes)))
         return TRUE;
     }
   refuse_size (self);
@@ -56,9 +56,9 @@ count (Reading *self, guint64 times, gsize bytes, guint64 cells)
 }
 
 static guint64
-read_times (SafeguardCaseAttributes attributes, const char *name)
+read_times (SafeguardAttributes attributes, const char *name)
 {
-  const char *text = safeguard_case_attributes_get (attributes, name);
+  const char *text = safeguard_attributes_get (attributes, name);
   guint64 times;
 
   return text != NULL && g_ascii_string_to_unsigned (text, 10, 1, G_MAXUINT32, &times, NULL) ? times
@@ -66,19 +66,19 @@ read_times (SafeguardCaseAttributes attributes, const char *name)
 }
 
 static void
-begin_cell (Reading *self, SafeguardCaseAttributes attributes)
+begin_cell (Reading *self, SafeguardAttributes attributes)
 {
   static const char *const values[]
       = {":date-value", ":value", ":boolean-value", ":string-value", NULL};
 
   self->in_cell = TRUE;
   self->cell_is = read_times (attributes, ":number-columns-repeated");
-  self->is_formula = safeguard_case_attributes_get (attributes, ":formula") != NULL
-                     && safeguard_case_attributes_get (attributes, ":value-type") == NULL;
+  self->is_formula = safeguard_attributes_get (attributes, ":formula") != NULL
+                     && safeguard_attributes_get (attributes, ":value-type") == NULL;
   g_string_truncate (self->text, 0);
   g_clear_pointer (&self->value, g_free);
   for (guint i = 0; values[i] != NULL && self->value == NULL; i++)
-    self->value = g_strdup (safeguard_case_attributes_get (attributes, values[i]));
+    self->value = g_strdup (safeguard_attributes_get (attributes, values[i]));
 }
 
 static void
@@ -88,7 +88,7 @@ end_cell (Reading *self)
 
   self->in_cell = FALSE;
   if (*text == '\0' && self->is_formula)
-    text = SAFEGUARD_CASE_NOT_CALCULATED;
+    text = SAFEGUARD_WORKBOOK_NOT_CALCULATED;
   if (*text == '\0')
     {
       self->columns += self->cell_is;
@@ -101,7 +101,7 @@ end_cell (Reading *self)
     g_string_append_c (self->row, ',');
   for (; self->cell_is > 0; self->cell_is--)
     {
-      safeguard_case_sheet_add_text (self->row, text);
+      safeguard_sheet_add_text (self->row, text);
       g_string_append_c (self->row, ',');
     }
 }
@@ -132,7 +132,7 @@ end_row (Reading *self)
 static void
 end_table (Reading *self)
 {
-  SafeguardCaseSheet *sheet = g_new0 (SafeguardCaseSheet, 1);
+  SafeguardSheet *sheet = g_new0 (SafeguardSheet, 1);
 
   sheet->name = g_steal_pointer (&self->name);
   sheet->csv = g_bytes_new (self->csv->str, self->csv->len);
@@ -142,7 +142,7 @@ end_table (Reading *self)
 }
 
 static void
-on_begin (SafeguardCaseMarkup *markup, const char *name, SafeguardCaseAttributes attributes)
+on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attributes)
 {
   Reading *self = (Reading *)markup;
 
@@ -150,7 +150,7 @@ on_begin (SafeguardCaseMarkup *markup, const char *name, SafeguardCaseAttributes
     self->aside++;
   else if (strcmp (name, "table") == 0 && self->name == NULL)
     {
-      const char *said = safeguard_case_attributes_get (attributes, ":name");
+      const char *said = safeguard_attributes_get (attributes, ":name");
 
       self->name = g_strdup (said != NULL ? said : "");
     }
@@ -167,7 +167,7 @@ on_begin (SafeguardCaseMarkup *markup, const char *name, SafeguardCaseAttributes
 }
 
 static void
-on_text (SafeguardCaseMarkup *markup, const char *text, gsize length)
+on_text (SafeguardMarkup *markup, const char *text, gsize length)
 {
   const Reading *self = (const Reading *)markup;
 
@@ -178,7 +178,7 @@ on_text (SafeguardCaseMarkup *markup, const char *text, gsize length)
 }
 
 static void
-on_end (SafeguardCaseMarkup *markup, const char *name)
+on_end (SafeguardMarkup *markup, const char *name)
 {
   Reading *self = (Reading *)markup;
 
@@ -193,16 +193,16 @@ on_end (SafeguardCaseMarkup *markup, const char *name)
 }
 
 gboolean
-safeguard_case_workbook_read_opendocument (SafeguardCaseWorkbook *workbook,
-                                           GPtrArray *sheets,
-                                           GError **error)
+safeguard_workbook_read_opendocument (SafeguardWorkbook *workbook,
+                                      GPtrArray *sheets,
+                                      GError **error)
 {
-  static const SafeguardCaseMarkupReader reader = {on_begin, on_text, on_end, NULL};
+  static const SafeguardMarkupReader reader = {on_begin, on_text, on_end, NULL};
   g_autoptr (GString) csv = g_string_new (NULL), row = g_string_new (NULL);
   g_autoptr (GString) text = g_string_new (NULL);
   Reading self = {{.reader = &reader}, .workbook = workbook, .sheets = sheets,
                   .csv = csv,          .row = row,           .text = text};
-  gboolean good = safeguard_case_workbook_read_part (workbook, "content.xml", &self.markup, error);
+  gboolean good = safeguard_workbook_read_part (workbook, "content.xml", &self.markup, error);
 
   g_free (self.name);
   g_free (self.value);

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-case-markup-private.h"
+#include "safeguard-markup-private.h"
 
 #include <string.h>
 
+#include "safeguard-encoding-private.h"
 #include "safeguard-error-private.h"
 
 #define CHUNK (256 * 1024)
@@ -11,30 +12,30 @@
  * have been converted, and of the third only the names count. */
 
 static void
-refuse_at (SafeguardCaseMarkup *self, guint line, SafeguardError code, const char *message)
+refuse_at (SafeguardMarkup *self, guint line, SafeguardError code, const char *message)
 {
   SafeguardPlace place = {self->name, line, 0, NULL};
   GError *error = NULL;
 
   safeguard_error_set (&error, code, &place, NULL, "%s", message);
-  safeguard_case_markup_stop (self, error);
+  safeguard_markup_stop (self, error);
 }
 
 static void
-refuse (SafeguardCaseMarkup *self, SafeguardError code, const char *message)
+refuse (SafeguardMarkup *self, SafeguardError code, const char *message)
 {
-  refuse_at (self, safeguard_case_markup_get_line (self), code, message);
+  refuse_at (self, safeguard_markup_get_line (self), code, message);
 }
 
 static void
-refuse_malformed (SafeguardCaseMarkup *self)
+refuse_malformed (SafeguardMarkup *self)
 {
   refuse (self, SAFEGUARD_ERROR_MALFORMED_TEXT,
           "the XML is not whole, or an element is not closed");
 }
 
 static void
-refuse_character (SafeguardCaseMarkup *self)
+refuse_character (SafeguardMarkup *self)
 {
   refuse (
       self, SAFEGUARD_ERROR_NOT_UTF8,
@@ -51,7 +52,7 @@ without_prefix (const char *name)
 
 /* What GLib has to be told for it to stop. */
 static void
-pass_error (const SafeguardCaseMarkup *self, GError **error)
+pass_error (const SafeguardMarkup *self, GError **error)
 {
   if (self->error != NULL)
     *error = g_error_copy (self->error);
@@ -65,7 +66,7 @@ on_begin (GMarkupParseContext *context,
           gpointer data,
           GError **error)
 {
-  SafeguardCaseMarkup *self = data;
+  SafeguardMarkup *self = data;
 
   self->n_open = 0;
   if (self->ended)
@@ -74,7 +75,7 @@ on_begin (GMarkupParseContext *context,
     refuse (self, SAFEGUARD_ERROR_TOO_DEEP,
             "elements are nested more than " G_STRINGIFY (SAFEGUARD_MARKUP_MAX_DEPTH) " deep");
   else
-    self->reader->begin (self, without_prefix (name), (SafeguardCaseAttributes){names, values});
+    self->reader->begin (self, without_prefix (name), (SafeguardAttributes){names, values});
   pass_error (self, error);
 }
 
@@ -82,7 +83,7 @@ static void
 on_text (
     GMarkupParseContext *context, const char *text, gsize length, gpointer data, GError **error)
 {
-  SafeguardCaseMarkup *self = data;
+  SafeguardMarkup *self = data;
 
   self->n_open = 0;
   if (self->reader->text != NULL)
@@ -92,7 +93,7 @@ on_text (
 static void
 on_end (GMarkupParseContext *context, const char *name, gpointer data, GError **error)
 {
-  SafeguardCaseMarkup *self = data;
+  SafeguardMarkup *self = data;
 
   self->n_open = 0;
   if (self->reader->end != NULL)
@@ -107,8 +108,8 @@ static void
 on_other (
     GMarkupParseContext *context, const char *text, gsize length, gpointer data, GError **error)
 {
-  SafeguardCaseMarkup *self = data;
-  guint line = safeguard_case_markup_get_line (self);
+  SafeguardMarkup *self = data;
+  guint line = safeguard_markup_get_line (self);
 
   self->n_open = 0;
   if (!g_str_has_prefix (text, "<!DOCTYPE"))
@@ -124,7 +125,7 @@ on_other (
 
 /* GLib counts a line as soon as it comes to its end, and none that ends where it is given more. */
 guint
-safeguard_case_markup_get_line (const SafeguardCaseMarkup *self)
+safeguard_markup_get_line (const SafeguardMarkup *self)
 {
   int line, column;
 
@@ -134,7 +135,7 @@ safeguard_case_markup_get_line (const SafeguardCaseMarkup *self)
 }
 
 void
-safeguard_case_markup_stop (SafeguardCaseMarkup *self, GError *error)
+safeguard_markup_stop (SafeguardMarkup *self, GError *error)
 {
   if (self->error == NULL)
     self->error = error;
@@ -143,7 +144,7 @@ safeguard_case_markup_stop (SafeguardCaseMarkup *self, GError *error)
 }
 
 const char *
-safeguard_case_attributes_get (SafeguardCaseAttributes self, const char *name)
+safeguard_attributes_get (SafeguardAttributes self, const char *name)
 {
   for (guint i = 0; self.names[i] != NULL; i++)
     if (strcmp (self.names[i], name) == 0
@@ -154,7 +155,7 @@ safeguard_case_attributes_get (SafeguardCaseAttributes self, const char *name)
 }
 
 static gboolean
-parse (SafeguardCaseMarkup *self, const char *text, gsize length)
+parse (SafeguardMarkup *self, const char *text, gsize length)
 {
   g_autoptr (GError) found = NULL;
 
@@ -181,8 +182,35 @@ measure_whole (const char *text, gsize length, gboolean *good)
   return (gsize)(end - text);
 }
 
+/* A byte that is of no character in UTF-8 is one of Windows-1252: a wrong accent costs less than a
+ * return that is refused. Returns how much was read; what is left begins a character. */
+static gsize
+parse_mending (SafeguardMarkup *self, const char *text, gsize length)
+{
+  for (gsize at = 0;; at++)
+    {
+      gboolean good;
+      gsize whole = measure_whole (text + at, length - at, &good);
+      char character[6];
+
+      if (whole > 0 && !parse (self, text + at, whole))
+        return length;
+      at += whole;
+      if (good)
+        return at;
+      if (text[at] == '\0')
+        refuse_malformed (self);
+      else
+        parse (self, character,
+               (gsize)g_unichar_to_utf8 (safeguard_encoding_windows_1252 ((guint8)text[at]),
+                                         character));
+      if (self->error != NULL)
+        return length;
+    }
+}
+
 static void
-read_all (SafeguardCaseMarkup *self, GInputStream *stream)
+read_all (SafeguardMarkup *self, GInputStream *stream)
 {
   g_autofree char *chunk = g_malloc (CHUNK);
   gsize kept = 0; /* of a character whose other bytes come next */
@@ -191,19 +219,10 @@ read_all (SafeguardCaseMarkup *self, GInputStream *stream)
   while ((n = g_input_stream_read (stream, chunk + kept, CHUNK - kept, NULL, &self->error)) > 0)
     {
       gsize length = kept + (gsize)n;
-      gboolean good;
-      gsize whole = measure_whole (chunk, length, &good);
+      gsize whole = parse_mending (self, chunk, length);
 
-      if (whole > 0 && !parse (self, chunk, whole))
+      if (self->error != NULL)
         return;
-      if (!good)
-        {
-          if (chunk[whole] == '\0')
-            refuse_malformed (self);
-          else
-            refuse_character (self);
-          return;
-        }
       kept = length - whole;
       memmove (chunk, chunk + whole, kept);
       if (self->reader->watch != NULL)
@@ -218,10 +237,10 @@ read_all (SafeguardCaseMarkup *self, GInputStream *stream)
 }
 
 gboolean
-safeguard_case_markup_read (SafeguardCaseMarkup *self, GInputStream *stream, GError **error)
+safeguard_markup_read (SafeguardMarkup *self, GInputStream *stream, GError **error)
 {
   static const GMarkupParser parser = {on_begin, on_end, on_text, on_other, NULL};
-  g_autoptr (GInputStream) text = safeguard_case_markup_decode (self->name, stream, error);
+  g_autoptr (GInputStream) text = safeguard_markup_decode (self->name, stream, error);
 
   if (text == NULL)
     return FALSE;

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-markup-private.h"
+#include "safeguard-workbook-private.h"
+
+/* For the readers of the parts of a workbook. */
+
+/* What stands in a cell with a formula and no value. */
+#define SAFEGUARD_WORKBOOK_NOT_CALCULATED "="
+
+/* Adds a field of CSV, in quotation marks. */
+void safeguard_sheet_add_text (GString *csv, const char *text);
+/* Adds the sheets of an OpenDocument spreadsheet. */
+gboolean
+safeguard_workbook_read_opendocument (SafeguardWorkbook *self, GPtrArray *sheets, GError **error);
+
+/* Reads a part. @markup has its reader. MALFORMED_TEXT if it is missing or damaged. */
+gboolean safeguard_workbook_read_part (SafeguardWorkbook *self,
+                                       const char *part,
+                                       SafeguardMarkup *markup,
+                                       GError **error);
+/* The text of a cell, which may come in pieces of several looks; how it is pronounced (rPh) is no
+ * part of it. Stands at the head of what the reader of cells keeps. */
+typedef struct
+{
+  SafeguardMarkup markup;
+  GString *text;
+  gboolean reads, is_spoken;
+} SafeguardCellText;
+
+void safeguard_cell_text_begin (SafeguardCellText *self, const char *name);
+/* The `text` of a SafeguardMarkupReader. */
+void safeguard_cell_text_add (SafeguardMarkup *markup, const char *text, gsize length);
+void safeguard_cell_text_end (SafeguardCellText *self, const char *name);
+
+/* Counts what the cells of all sheets come to, in bytes: a text that many share is one in the zip,
+ * and a part that is many sheets too. FALSE if it is more than SAFEGUARD_WORKBOOK_MAX_BYTES. */
+gboolean safeguard_workbook_count (SafeguardWorkbook *self, gsize said);
+/* NULL if there is none of that number. */
+const char *safeguard_workbook_get_text (const SafeguardWorkbook *self, guint64 number);
+/* Whether the style of that number shows a day. */
+gboolean safeguard_workbook_shows_day (const SafeguardWorkbook *self, guint64 style);
+/* Adds a byte for each style of cells in that part: 1 if it shows a day. */
+gboolean safeguard_workbook_read_styles (SafeguardWorkbook *self,
+                                         const char *part,
+                                         GByteArray *days,
+                                         GError **error);

@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-moment-private.h"
+
+/* A workbook, of Excel (.xlsx) or OpenDocument (.ods), is a zip of parts in XML. */
+
+/* Above what the lists of any council come to. */
+#define SAFEGUARD_WORKBOOK_MAX_BYTES (256 * 1024 * 1024)
+/* A cell far to the right takes a place for each that is left empty before it. */
+#define SAFEGUARD_WORKBOOK_MAX_CELLS 20000000
+
+typedef struct _SafeguardWorkbook SafeguardWorkbook;
+
+typedef struct
+{
+  char *name; /* as on its tab */
+  char *part;
+  GBytes *csv; /* NULL: it has not been read */
+} SafeguardSheet;
+
+/* Is told how many bytes more of the file have been read. FALSE, with STOPPED, ends the reading. */
+typedef gboolean (*SafeguardWorkbookWatch) (gsize read, gpointer data, GError **error);
+
+/* Whether a file begins as a zip does. */
+gboolean safeguard_workbook_may_be (GBytes *bytes);
+/* NULL with TOO_LARGE, MALFORMED_TEXT, STOPPED, NOT_UTF8 for a password, or WRONG_VALUE if it is a
+ * zip of something else. @name and @bytes have to outlive it; @watch may be NULL. */
+SafeguardWorkbook *safeguard_workbook_open (
+    const char *name, GBytes *bytes, SafeguardWorkbookWatch watch, gpointer data, GError **error);
+void safeguard_workbook_free (SafeguardWorkbook *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardWorkbook, safeguard_workbook_free)
+/* SafeguardSheet, in the order of the tabs. */
+GPtrArray *safeguard_workbook_get_sheets (SafeguardWorkbook *self);
+/* From which it counts the days that it has as numbers. */
+SafeguardDayNumber safeguard_workbook_get_day_0 (const SafeguardWorkbook *self);
+/* The sheet as CSV with commas, a line for each of its rows, for safeguard_extract_read_part(). A
+ * cell that is shown as a day is written as one, "2025-04-24" or "2025-04-24T14:30:00", and every
+ * other number as a number: 45771. (transfer full) */
+GBytes *safeguard_workbook_read_sheet (SafeguardWorkbook *self,
+                                       const SafeguardSheet *sheet,
+                                       GError **error);

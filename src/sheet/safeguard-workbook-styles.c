@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-workbook-inside-private.h"
+
+#include <string.h>
+
+/* Excel has a day as a number, and only the style of its cell tells the two apart: ECMA-376 part 1,
+ * 18.8.30 and 18.8.31. */
+
+typedef struct
+{
+  SafeguardMarkup markup;
+  GHashTable *formats; /* the workbook's own, by number: 2 shows a day, 1 does not */
+  GByteArray *days;
+  gboolean in_formats, in_cells; /* other lists have elements of the same names */
+} Styles;
+
+/* Whether "dd/mm/yyyy" or "mmm-yy" stands in it, outside of what is quoted, escaped or in brackets.
+ * An m alone may be minutes. */
+static gboolean
+has_day (const char *format)
+{
+  for (const char *c = format; *c != '\0'; c++)
+    {
+      if (*c == '"' || *c == '[')
+        c = strchr (c + 1, *c == '"' ? '"' : ']');
+      else if (strchr ("\\_*", *c) != NULL && c[1] != '\0')
+        c++;
+      else if (strchr ("dDyY", *c) != NULL || g_ascii_strncasecmp (c, "mmm", 3) == 0)
+        return TRUE;
+      if (c == NULL)
+        break;
+    }
+
+  return FALSE;
+}
+
+static gboolean
+shows_day (const Styles *self, guint format)
+{
+  guint own = GPOINTER_TO_UINT (g_hash_table_lookup (self->formats, GUINT_TO_POINTER (format)));
+
+  return own != 0 ? own == 2 : (format >= 14 && format <= 17) || format == 22;
+}
+
+static void
+on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attributes)
+{
+  Styles *self = (Styles *)markup;
+  const char *number = safeguard_attributes_get (attributes, "numFmtId");
+  const char *code = safeguard_attributes_get (attributes, "formatCode");
+  guint format = number != NULL ? (guint)g_ascii_strtoull (number, NULL, 10) : 0;
+
+  if (markup->depth == 2)
+    {
+      self->in_formats = strcmp (name, "numFmts") == 0;
+      self->in_cells = strcmp (name, "cellXfs") == 0;
+    }
+  else if (self->in_formats && code != NULL)
+    g_hash_table_insert (self->formats, GUINT_TO_POINTER (format),
+                         GUINT_TO_POINTER (has_day (code) ? 2 : 1));
+  else if (self->in_cells && strcmp (name, "xf") == 0)
+    g_byte_array_append (self->days, &(guint8){shows_day (self, format) ? 1 : 0}, 1);
+}
+
+gboolean
+safeguard_workbook_read_styles (SafeguardWorkbook *self,
+                                const char *part,
+                                GByteArray *days,
+                                GError **error)
+{
+  static const SafeguardMarkupReader reader = {on_begin, NULL, NULL, NULL};
+  g_autoptr (GHashTable) formats = g_hash_table_new (NULL, NULL);
+  Styles styles = {{.reader = &reader}, formats, days, FALSE, FALSE};
+
+  return safeguard_workbook_read_part (self, part, &styles.markup, error);
+}

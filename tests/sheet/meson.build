@@ -1,0 +1,6 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+foreach name : ['cell', 'workbook']
+  test('sheet-' + name,
+    executable('test-' + name, 'test-' + name + '.c', dependencies: internal_dep),
+    env: fatal_env, suite: ['unit', 'sheet'], protocol: 'tap')
+endforeach
