@@ -313,6 +313,8 @@ export interface Caseload {
   from: string;
   /** Everything stands as at the end of this day. */
   to: string;
+  /** Where neither the request nor a census names the year. */
+  last_day_in_files?: string;
   edition: string;
   children: number;
   files: {name: string; kind: string; children: number; columns: Record<string, string>}[];
@@ -320,6 +322,8 @@ export interface Caseload {
   faults: number;
   rows_left_out: number;
   fault_list: Fault[];
+  /** How many children break each validation rule of the Department for Education, the most first. */
+  fault_rules: {rule: string; children: number; message: string}[];
   /** What the files say nothing of: it is not judged, and never overdue. */
   unknown: string[];
   /** How many are overdue, running, late or met, by duty. */

@@ -7,28 +7,24 @@
 typedef struct
 {
   SafeguardCaseField first, then;
+  const char *rule; /* of the Department for Education; NULL: it has none */
 } Order;
 
 static const Order orders[] = {
-    {SAFEGUARD_CASE_FIELD_REFERRAL, SAFEGUARD_CASE_FIELD_CLOSURE},
-    {SAFEGUARD_CASE_FIELD_REFERRAL, SAFEGUARD_CASE_FIELD_ASSESSMENT},
-    {SAFEGUARD_CASE_FIELD_REFERRAL, SAFEGUARD_CASE_FIELD_ENQUIRY},
-    {SAFEGUARD_CASE_FIELD_REFERRAL, SAFEGUARD_CASE_FIELD_CONFERENCE},
-    {SAFEGUARD_CASE_FIELD_REFERRAL, SAFEGUARD_CASE_FIELD_PLAN},
-    {SAFEGUARD_CASE_FIELD_ASSESSMENT, SAFEGUARD_CASE_FIELD_ASSESSMENT_COMPLETED},
-    {SAFEGUARD_CASE_FIELD_NEED_PLAN, SAFEGUARD_CASE_FIELD_NEED_PLAN_ENDED},
-    {SAFEGUARD_CASE_FIELD_ENQUIRY, SAFEGUARD_CASE_FIELD_CONFERENCE},
-    {SAFEGUARD_CASE_FIELD_PLAN, SAFEGUARD_CASE_FIELD_PLAN_REVIEW},
-    {SAFEGUARD_CASE_FIELD_PLAN, SAFEGUARD_CASE_FIELD_PLAN_ENDED},
-    {SAFEGUARD_CASE_FIELD_CARE, SAFEGUARD_CASE_FIELD_CARE_ENDED},
-    {SAFEGUARD_CASE_FIELD_CARE_EPISODE, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED},
+    {SAFEGUARD_CASE_FIELD_REFERRAL, SAFEGUARD_CASE_FIELD_CLOSURE, "8630"},
+    {SAFEGUARD_CASE_FIELD_REFERRAL, SAFEGUARD_CASE_FIELD_ASSESSMENT, "1103"},
+    {SAFEGUARD_CASE_FIELD_REFERRAL, SAFEGUARD_CASE_FIELD_ENQUIRY, "2889"},
+    {SAFEGUARD_CASE_FIELD_REFERRAL, SAFEGUARD_CASE_FIELD_CONFERENCE, "1104"},
+    {SAFEGUARD_CASE_FIELD_REFERRAL, SAFEGUARD_CASE_FIELD_PLAN, "1105"},
+    {SAFEGUARD_CASE_FIELD_ASSESSMENT, SAFEGUARD_CASE_FIELD_ASSESSMENT_COMPLETED, "8608"},
+    {SAFEGUARD_CASE_FIELD_NEED_PLAN, SAFEGUARD_CASE_FIELD_NEED_PLAN_ENDED, "4011"},
+    {SAFEGUARD_CASE_FIELD_ENQUIRY, SAFEGUARD_CASE_FIELD_CONFERENCE, "8615"},
+    {SAFEGUARD_CASE_FIELD_PLAN, SAFEGUARD_CASE_FIELD_PLAN_REVIEW, "8841"},
+    {SAFEGUARD_CASE_FIELD_PLAN, SAFEGUARD_CASE_FIELD_PLAN_ENDED, "8925"},
+    {SAFEGUARD_CASE_FIELD_CARE, SAFEGUARD_CASE_FIELD_CARE_ENDED, NULL},
+    {SAFEGUARD_CASE_FIELD_CARE_EPISODE, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED, "356"},
+    {SAFEGUARD_CASE_FIELD_REFERRAL, SAFEGUARD_CASE_FIELD_NEED_PLAN, "4015"},
 };
-
-static SafeguardDayNumber
-get (const SafeguardCaseFrame *frame, SafeguardCaseField field)
-{
-  return frame != NULL && (frame->has & SAFEGUARD_CASE_BIT (field)) != 0 ? frame->days[field] : 0;
-}
 
 static void
 tell (SafeguardCaseRows *self,
@@ -92,7 +88,7 @@ static void
 check_days (SafeguardCaseRows *self, SafeguardCaseFrame *frame, const SafeguardCaseSpot *spot)
 {
   for (guint i = 0; i < SAFEGUARD_CASE_FIELD_REFERENCE_DAY; i++)
-    if (get (frame, (SafeguardCaseField)i) != 0
+    if (safeguard_case_frame_get (frame, (SafeguardCaseField)i) != 0
         && safeguard_case_field_says ((SafeguardCaseField)i) == SAFEGUARD_CASE_SAYS_DAY)
       check_day (self, frame, spot, (SafeguardCaseField)i);
 }
@@ -107,13 +103,16 @@ tell_order (SafeguardCaseRows *self,
             const SafeguardCaseSpot *spot,
             const Order *order)
 {
-  g_autofree char *where
-      = g_strconcat ("before ", safeguard_case_field_get_name (order->first), NULL);
+  g_autofree char *message = g_strdup_printf (
+      "%s%s%s is dated before %s, and counts as it stands", order->rule != NULL ? order->rule : "",
+      order->rule != NULL ? ": " : "", safeguard_case_field_get_name (order->then),
+      safeguard_case_field_get_name (order->first));
 
   if (frame->days[order->then] >= self->first_day
       || (beginnings & SAFEGUARD_CASE_BIT (order->then)) != 0)
     {
-      tell (self, spot, order->then, SAFEGUARD_CASE_COSTS_NOTHING, where);
+      safeguard_case_rows_tell (self, spot, order->then, SAFEGUARD_CASE_COSTS_NOTHING,
+                                SAFEGUARD_ERROR_IMPOSSIBLE_DATE, message);
       return;
     }
   tell (self, spot, order->then, SAFEGUARD_CASE_COSTS_VALUE,
@@ -132,7 +131,8 @@ check_end_of_episode (SafeguardCaseRows *self,
   gboolean has_reason = (frame->has & both) == both && frame->codes[1][0] != '\0';
 
   if ((frame->has & both) != both
-      || has_reason == (get (frame, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED) != 0))
+      || has_reason
+             == (safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED) != 0))
     return;
   safeguard_case_rows_tell (self, spot, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED,
                             SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_MISSING_KEY,
@@ -140,6 +140,39 @@ check_end_of_episode (SafeguardCaseRows *self,
                                          "day, and is taken to go on"
                                        : "148: an episode of care has the day on which it ended "
                                          "and no reason, and care is taken to go on");
+}
+
+#define BIT(field) SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_##field)
+
+/* A row of a table that has what follows upon a day, and an empty cell for that. */
+static void
+check_starts (SafeguardCaseRows *self,
+              const SafeguardCaseFrame *frame,
+              const SafeguardCaseSpot *spot)
+{
+  static const struct
+  {
+    SafeguardCaseField start;
+    guint64 follows;
+  } starts[] = {
+      {SAFEGUARD_CASE_FIELD_PLAN, BIT (PLAN_REVIEW) | BIT (LATEST_PLAN_REVIEW) | BIT (PLAN_ENDED)},
+      {SAFEGUARD_CASE_FIELD_CARE, BIT (CARE_REVIEW) | BIT (LATEST_CARE_REVIEW) | BIT (LATEST_VISIT)
+                                      | BIT (PLACEMENT) | BIT (CARE_ENDED)},
+      {SAFEGUARD_CASE_FIELD_CARE_EPISODE, BIT (CARE_EPISODE_ENDED)},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (starts); i++)
+    {
+      gboolean follows = FALSE;
+
+      if (!safeguard_case_frame_has (frame, starts[i].start) || frame->days[starts[i].start] != 0)
+        continue;
+      for (guint j = 0; j < SAFEGUARD_CASE_N_FIELDS; j++)
+        follows |= (starts[i].follows & SAFEGUARD_CASE_BIT (j)) != 0
+                   && safeguard_case_frame_get (frame, j) != 0;
+      if (follows)
+        safeguard_case_rows_tell_missing (self, spot, starts[i].start);
+    }
 }
 
 void
@@ -150,14 +183,17 @@ safeguard_case_rows_check_frame (SafeguardCaseRows *self,
 {
   self->spot = *spot;
   check_days (self, frame, spot);
+  /* A day that cannot be was told of. */
+  if (spot->row != 0 && self->told_line != spot->line)
+    check_starts (self, frame, spot);
   check_end_of_episode (self, frame, spot);
   for (guint i = 0; i < G_N_ELEMENTS (orders); i++)
     {
-      SafeguardDayNumber then = get (frame, orders[i].then);
-      SafeguardDayNumber first = get (frame, orders[i].first);
+      SafeguardDayNumber then = safeguard_case_frame_get (frame, orders[i].then);
+      SafeguardDayNumber first = safeguard_case_frame_get (frame, orders[i].first);
 
       if (first == 0)
-        first = get (around, orders[i].first);
+        first = safeguard_case_frame_get (around, orders[i].first);
       if (then != 0 && then < first)
         tell_order (self, frame, spot, &orders[i]);
     }

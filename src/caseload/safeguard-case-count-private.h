@@ -32,9 +32,18 @@ void safeguard_case_rows_judge (SafeguardCaseRows *self,
                                 SafeguardCaseCounting *counting);
 /* From which on the files have every review of a looked-after child. */
 SafeguardDayNumber safeguard_case_rows_find_reviews (const SafeguardCaseRows *self);
+
+/* What was open, and is in an earlier return alone. */
+typedef enum
+{
+  SAFEGUARD_CASE_LOST_NOTHING,
+  SAFEGUARD_CASE_LOST_PARTLY,
+  SAFEGUARD_CASE_LOST_WHOLLY, /* the child is */
+} SafeguardCaseLost;
+
 /* Makes of the rows of one child what happened to it, as safeguard_case_gather() does, up to the
- * day on which it died, turned 18, or was last told of; TRUE if something was open on that. */
-gboolean safeguard_case_rows_gather (const SafeguardCaseRows *self,
-                                     guint32 child,
-                                     GArray *rows,
-                                     SafeguardDayNumber until);
+ * day on which it died, turned 18, or was last told of. */
+SafeguardCaseLost safeguard_case_rows_gather (const SafeguardCaseRows *self,
+                                              guint32 child,
+                                              GArray *rows,
+                                              SafeguardDayNumber until);

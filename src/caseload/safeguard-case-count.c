@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#include "safeguard-case-gather-private.h"
-#include "safeguard-case-overlaps-private.h"
 #include "safeguard-ledger-private.h"
 
 /* What is counted over many children, once each has been judged. */
@@ -14,6 +12,10 @@ typedef struct
   SafeguardCaseJudge judge;
   SafeguardTally *tally;
   SafeguardCaseCounting *counting; /* NULL: nobody asked who they are */
+  /* By kind of duty: from this day on it is not known of the child; 0: it is. */
+  SafeguardDayNumber reach[SAFEGUARD_CASE_DUTY_N];
+  guint *n_untold;
+  gboolean reviews_are_untold; /* of the row that is counted */
 } Counter;
 
 static const SafeguardCaseDuty *
@@ -196,7 +198,7 @@ count_plan (Counter *self, const SafeguardCaseRow *plan, guint first)
   count_one (self, SAFEGUARD_MEASURE_OPEN_LONG_PLANS,
              safeguard_case_add_months (plan->from, 24) <= end, SAFEGUARD_CASE_LIMIT_N, plan->from,
              0);
-  if (safeguard_case_add_months (plan->from, 3) > end
+  if (safeguard_case_add_months (plan->from, 3) > end || self->reviews_are_untold
       || (self->judge.knows & (1u << SAFEGUARD_CASE_KNOWS_PLAN_REVIEWS)) == 0)
     return;
   count_reviews (self, SAFEGUARD_MEASURE_PLANS_REVIEWED, first, self->judge.duties->len);
@@ -217,7 +219,7 @@ count_care (Counter *self, const SafeguardCaseRow *care, guint first)
 
   guint end = n - (visits ? 1 : 0);
 
-  if (end == first)
+  if (end == first || self->reviews_are_untold)
     leave_out (self, SAFEGUARD_MEASURE_CARE_REVIEWED);
   else if (safeguard_case_rules_find_due (self->judge.rules, SAFEGUARD_CASE_LIMIT_FIRST_CARE_REVIEW,
                                           care->from)
@@ -230,11 +232,32 @@ count_care (Counter *self, const SafeguardCaseRow *care, guint first)
     leave_out (self, SAFEGUARD_MEASURE_CARE_VISITED);
 }
 
+/* Takes out what is open, and fell due when the files no longer tell of it. TRUE if any is left. */
+static gboolean
+leave_out_untold (Counter *self, guint first)
+{
+  self->reviews_are_untold = FALSE;
+  for (guint i = self->judge.duties->len; i > first; i--)
+    {
+      const SafeguardCaseDuty *duty = duty_at (self, i - 1);
+
+      if (self->reach[duty->kind] == 0 || duty->due < self->reach[duty->kind]
+          || (duty->state != SAFEGUARD_CASE_STATE_RUNNING
+              && duty->state != SAFEGUARD_CASE_STATE_OVERDUE))
+        continue;
+      self->n_untold[duty->kind]++;
+      self->reviews_are_untold |= duty->kind != SAFEGUARD_CASE_DUTY_CARE_VISIT;
+      g_array_remove_index (self->judge.duties, i - 1);
+    }
+
+  return first < self->judge.duties->len;
+}
+
 static void
 count (const SafeguardCaseRow *row, guint first, gpointer data)
 {
   Counter *self = data;
-  gboolean judged = first < self->judge.duties->len;
+  gboolean judged = leave_out_untold (self, first);
 
   switch ((SafeguardCaseKind)row->kind)
     {
@@ -320,49 +343,31 @@ safeguard_case_rows_find_reviews (const SafeguardCaseRows *self)
   return year < last && care + DAYS_BEFORE >= begin ? MIN (care, begin) : begin;
 }
 
-/* Whether the last return of a kind leaves out a child whom an earlier one has. */
-static gboolean
-is_lost (guint told, guint of_returns, SafeguardDayNumber until)
+/* The latest visit or review, if it came after the last day, hides those before it. */
+static void
+find_hidden (const SafeguardCaseRows *self, Counter *counter)
 {
-  return told != 0 && told < of_returns && safeguard_financial_year_end ((gint)told) < until;
-}
+  static const struct
+  {
+    SafeguardCaseKind kind;
+    SafeguardCaseDutyKind duty;
+    guint64 all; /* the field that has each of them */
+  } latest[] = {
+      {SAFEGUARD_CASE_VISIT, SAFEGUARD_CASE_DUTY_CARE_VISIT, 0},
+      {SAFEGUARD_CASE_PLAN_REVIEW, SAFEGUARD_CASE_DUTY_PLAN_REVIEW,
+       SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_PLAN_REVIEW)},
+      {SAFEGUARD_CASE_CARE_REVIEW, SAFEGUARD_CASE_DUTY_CARE_REVIEW,
+       SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_CARE_REVIEW)},
+  };
 
-static gboolean
-has_open (const GArray *rows, gboolean care)
-{
-  for (guint i = 0; i < rows->len; i++)
+  for (guint i = 0; i < G_N_ELEMENTS (latest); i++)
     {
-      const SafeguardCaseRow *row = &g_array_index (rows, SafeguardCaseRow, i);
-
-      if (row->to == 0
-          && (row->kind == SAFEGUARD_CASE_CARE
-              || (!care
-                  && (row->kind == SAFEGUARD_CASE_REFERRAL || row->kind == SAFEGUARD_CASE_PLAN))))
-        return TRUE;
+      if ((self->fields & latest[i].all) != 0)
+        continue;
+      SAFEGUARD_FOREACH_CASE_ROW (row, counter->judge.rows, latest[i].kind)
+      if (row->from > counter->judge.year->to)
+        counter->reach[latest[i].duty] = 1;
     }
-
-  return FALSE;
-}
-
-gboolean
-safeguard_case_rows_gather (const SafeguardCaseRows *self,
-                            guint32 child,
-                            GArray *rows,
-                            SafeguardDayNumber until)
-{
-  const SafeguardCaseChild *known = &g_array_index (self->children, SafeguardCaseChild, child);
-  SafeguardDayNumber adult = known->birth != 0 ? safeguard_case_add_months (known->birth, 216) : 0;
-
-  safeguard_case_gather (rows, until);
-  if (known->death != 0 && known->death <= until)
-    safeguard_case_end (rows, known->death, FALSE);
-  if (adult != 0 && adult <= until)
-    safeguard_case_end (rows, adult, FALSE);
-
-  gboolean in_need = is_lost (known->told, self->need_year, until);
-
-  return (in_need || is_lost (known->told, self->care_year, until)) && has_open (rows, !in_need)
-         && safeguard_case_end (rows, safeguard_financial_year_end (known->told), !in_need);
 }
 
 static guint32
@@ -396,8 +401,13 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
       NULL,
       counting,
   };
+  SafeguardDayNumber reach[SAFEGUARD_CASE_DUTY_N];
+  guint n_untold[SAFEGUARD_CASE_DUTY_N] = {0}, n_lost[SAFEGUARD_CASE_LOST_WHOLLY + 1] = {0};
 
-  self->n_lost = 0;
+  counter.n_untold = n_untold;
+  counter.judge.has_reviews_of_years
+      = (self->fields & SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_CARE_REVIEW)) != 0;
+  safeguard_case_rows_find_reach (self, year->to, reach);
   if (self->since != 0)
     counter.judge.since = MIN (self->since, year->from);
   for (guint32 child = 0; child < self->ids->len; child++)
@@ -405,11 +415,18 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
       g_array_set_size (rows, 0);
       for (guint32 i = starts[child]; i < starts[child + 1]; i++)
         g_array_append_vals (rows, &g_array_index (self->rows, SafeguardCaseRow, order[i]), 1);
-      if (safeguard_case_rows_gather (self, child, rows, year->to))
-        self->n_lost++;
+      memcpy (counter.reach, reach, sizeof reach);
+      find_hidden (self, &counter);
+      n_lost[safeguard_case_rows_gather (self, child, rows, year->to)]++;
       counter.judge.child = child;
       counter.tally
           = &g_array_index (tallies, SafeguardTally, group_of != NULL ? group_of[child] : 0);
       safeguard_case_judge (&counter.judge);
     }
+  /* Who is behind a measure is asked of a caseload that threads may share. */
+  if (counting != NULL)
+    return;
+  self->n_lost = n_lost[SAFEGUARD_CASE_LOST_WHOLLY];
+  self->n_partly_lost = n_lost[SAFEGUARD_CASE_LOST_PARTLY];
+  memcpy (self->n_untold, n_untold, sizeof n_untold);
 }

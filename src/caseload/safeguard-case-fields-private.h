@@ -42,6 +42,8 @@ typedef enum
   SAFEGUARD_CASE_FIELD_LEGAL_STATUS,
   SAFEGUARD_CASE_FIELD_BIRTH,
   SAFEGUARD_CASE_FIELD_DEATH,
+  SAFEGUARD_CASE_FIELD_ENDED_WITH, /* a case, or care: all that counts is whether the child died */
+  SAFEGUARD_CASE_FIELD_AUTHORITY,
   SAFEGUARD_CASE_N_FIELDS,
 } SafeguardCaseField;
 
@@ -62,8 +64,6 @@ char *safeguard_case_name_strip (const char *name);
 SafeguardCaseField safeguard_case_field_find (const char *name);
 /* Of two columns that have a field, the one of the lower @rank is named more exactly. */
 SafeguardCaseField safeguard_case_field_find_ranked (const char *name, guint *rank);
-/* Whether two names of columns are the same but for capitals, blanks and marks. */
-gboolean safeguard_case_name_is (const char *name, const char *other);
 SafeguardCaseSays safeguard_case_field_says (SafeguardCaseField field);
 /* In words: "the start of a child protection plan". */
 const char *safeguard_case_field_get_name (SafeguardCaseField field);

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "safeguard-cell-private.h"
 #include "safeguard-journey-steps-private.h"
 
 typedef struct
@@ -198,6 +197,12 @@ static const Field fields[] = {
     [SAFEGUARD_CASE_FIELD_DEATH]
     = {"the death of a child", SAFEGUARD_CASE_SAYS_DAY,
        CALLED ("persondeathdate", "dateofdeath", "deathdate", "dod", "childdateofdeath")},
+    [SAFEGUARD_CASE_FIELD_ENDED_WITH]
+    = {"why a case, or care, ended", SAFEGUARD_CASE_SAYS_TEXT,
+       CALLED ("reasonforclosure", "closurereason", "reasonceasedtobelookedafter")},
+    [SAFEGUARD_CASE_FIELD_AUTHORITY]
+    = {"the local authority of a child", SAFEGUARD_CASE_SAYS_TEXT,
+       CALLED ("lea", "leacode", "lacode", "localauthoritycode", "la", "laname", "localauthority")},
 };
 
 G_STATIC_ASSERT (G_N_ELEMENTS (fields) == SAFEGUARD_CASE_N_FIELDS);
@@ -226,7 +231,7 @@ find_step (const char *name)
       {SAFEGUARD_STEP_CLOSED, SAFEGUARD_CASE_FIELD_CLOSURE},
   };
   g_autofree char *small = g_ascii_strdown (name, -1);
-  g_auto (GStrv) words = g_strsplit_set (small, " _-/", -1);
+  g_auto (GStrv) words = g_strsplit_set (small, " _-/\r\n\t", -1);
   g_autoptr (GString) said = g_string_new (NULL);
   gboolean is_day = FALSE;
 
@@ -260,17 +265,8 @@ safeguard_case_name_strip (const char *name)
   return bare;
 }
 
-gboolean
-safeguard_case_name_is (const char *name, const char *other)
-{
-  g_autofree char *bare = safeguard_case_name_strip (name),
-                  *bare_other = safeguard_case_name_strip (other);
-
-  return *bare != '\0' ? strcmp (bare, bare_other) == 0 : strcmp (name, other) == 0;
-}
-
-SafeguardCaseField
-safeguard_case_field_find_ranked (const char *name, guint *rank)
+static SafeguardCaseField
+find_called (const char *name, guint *rank)
 {
   g_autofree char *bare = safeguard_case_name_strip (name);
 
@@ -281,6 +277,23 @@ safeguard_case_field_find_ranked (const char *name, guint *rank)
   *rank = G_MAXUINT;
 
   return find_step (name);
+}
+
+/* What tells how a column is to be filled in is no part of its name: "(dd/mm/yyyy)", "(Y/N)". */
+SafeguardCaseField
+safeguard_case_field_find_ranked (const char *name, guint *rank)
+{
+  static const char *const hints[]
+      = {"ddmmyyyy", "ddmmyy", "ddmmmyyyy",    "ddmmmyy", "yyyymmdd", "mmddyyyy", "date",
+         "yn",       "yesno",  "ifapplicable", "ifany",   "ifknown",  NULL};
+  const char *bracket = strrchr (name, '(');
+  g_autofree char *hint = bracket != NULL ? safeguard_case_name_strip (bracket) : NULL;
+  g_autofree char *before = hint != NULL && g_strv_contains (hints, hint)
+                                ? g_strndup (name, (gsize)(bracket - name))
+                                : NULL;
+  SafeguardCaseField field = find_called (name, rank);
+
+  return field == SAFEGUARD_CASE_N_FIELDS && before != NULL ? find_called (before, rank) : field;
 }
 
 SafeguardCaseField
@@ -314,5 +327,6 @@ safeguard_case_field_is_event (SafeguardCaseField field)
 {
   return field != SAFEGUARD_CASE_N_FIELDS && field != SAFEGUARD_CASE_FIELD_CHILD
          && field != SAFEGUARD_CASE_FIELD_BIRTH && field != SAFEGUARD_CASE_FIELD_DEATH
-         && field != SAFEGUARD_CASE_FIELD_LEGAL_STATUS && !safeguard_case_field_is_holder (field);
+         && field != SAFEGUARD_CASE_FIELD_LEGAL_STATUS && field != SAFEGUARD_CASE_FIELD_ENDED_WITH
+         && field != SAFEGUARD_CASE_FIELD_AUTHORITY && !safeguard_case_field_is_holder (field);
 }

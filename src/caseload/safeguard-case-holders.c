@@ -18,15 +18,9 @@ static const SafeguardCaseField ends[] = {
     SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED,
 };
 
-static SafeguardDayNumber
-get (const SafeguardCaseFrame *frame, SafeguardCaseField field)
-{
-  return (frame->has & SAFEGUARD_CASE_BIT (field)) != 0 ? frame->days[field] : 0;
-}
-
 /* A list without days says how things are now. */
-static guint32
-rank (const SafeguardCaseRows *self, const SafeguardCaseFrame *frame)
+guint32
+safeguard_case_rows_rank (const SafeguardCaseRows *self, const SafeguardCaseFrame *frame)
 {
   SafeguardDayNumber latest = 0;
   gboolean has_days = FALSE;
@@ -42,7 +36,7 @@ rank (const SafeguardCaseRows *self, const SafeguardCaseFrame *frame)
   if (!has_days)
     return G_MAXUINT32;
   for (guint i = 0; i < G_N_ELEMENTS (ends); i++)
-    if (get (frame, ends[i]) != 0)
+    if (safeguard_case_frame_get (frame, ends[i]) != 0)
       return latest;
 
   return latest | OPEN;
@@ -100,7 +94,7 @@ safeguard_case_rows_take_holder (SafeguardCaseRows *self,
     return;
 
   SafeguardCaseHolder *holder = get_or_add (self, id);
-  guint32 ranked = rank (self, frame);
+  guint32 ranked = safeguard_case_rows_rank (self, frame);
 
   take (self, &holder->team, &holder->rank_of_team, ranked, team);
   take (self, &holder->worker, &holder->rank_of_worker, ranked, worker);

@@ -36,14 +36,17 @@ G_STATIC_ASSERT (G_N_ELEMENTS (things) == SAFEGUARD_CASE_KNOWS_N);
 void
 safeguard_case_rows_have_field (SafeguardCaseRows *self, SafeguardCaseField field)
 {
-  if (field != SAFEGUARD_CASE_N_FIELDS)
-    self->fields |= SAFEGUARD_CASE_BIT (field);
+  if (field == SAFEGUARD_CASE_N_FIELDS)
+    return;
+  self->fields |= SAFEGUARD_CASE_BIT (field);
+  self->fields_of_file |= SAFEGUARD_CASE_BIT (field);
 }
 
 void
 safeguard_case_rows_have_census (SafeguardCaseRows *self)
 {
   self->fields |= OF_THE_CENSUS;
+  self->fields_of_file |= OF_THE_CENSUS;
 }
 
 gboolean

@@ -15,20 +15,45 @@ tell (SafeguardCaseRows *self, const SafeguardCaseMark *mark, const char *messag
 {
   const SafeguardCaseSpot spot = {self->spot.file, mark->line, mark->row};
 
+  self->current = row_at (self, mark->place)->child;
   safeguard_case_rows_tell (self, &spot, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_NOTHING,
                             SAFEGUARD_ERROR_IMPOSSIBLE_DATE, message);
 }
 
+static gboolean
+waits (const SafeguardCaseRow *row)
+{
+  return row->to == 0 && (row->says & SAFEGUARD_CASE_NOT_REQUIRED) == 0;
+}
+
+/* Of two assessments or enquiries; the closure of a case ends those under it. */
+static const char *
+describe_work (const SafeguardCaseRow *first, const SafeguardCaseRow *then)
+{
+  if (first->episode != then->episode)
+    return NULL;
+  if (first->kind == SAFEGUARD_CASE_ASSESSMENT)
+    return first->to == 0 && then->to == 0
+               ? "8896: a case has two assessments open at once, and each is judged by itself"
+               : NULL;
+  if (waits (first) && waits (then))
+    return "8839: a case has two section 47 enquiries open at once, and each is judged by itself";
+
+  return first->to != 0 || waits (first)
+             ? "a section 47 enquiry began within another, and each is judged by itself"
+             : NULL;
+}
+
 /* NULL if one ends before the other begins. Those of the same day are the same one. */
 static const char *
-describe (const SafeguardCaseRow *one, const SafeguardCaseRow *two)
+describe (const SafeguardCaseRow *first, const SafeguardCaseRow *then)
 {
-  const SafeguardCaseRow *first = one->from <= two->from ? one : two;
-  const SafeguardCaseRow *then = first == one ? two : one;
   gboolean plans = first->kind == SAFEGUARD_CASE_PLAN;
 
   if (first->from == then->from || (first->to != 0 && first->to <= then->from))
     return NULL;
+  if (first->kind == SAFEGUARD_CASE_ASSESSMENT || first->kind == SAFEGUARD_CASE_ENQUIRY)
+    return describe_work (first, then);
   if (first->to == 0 && then->to == 0 && plans)
     return "8935: a child has two child protection plans open at once, and they count as one";
   if (plans)
@@ -39,23 +64,41 @@ describe (const SafeguardCaseRow *one, const SafeguardCaseRow *two)
              : "501: two episodes of care of a child overlap, and count as they stand";
 }
 
-/* By child: the place of the latest that was looked at, from 1. */
-static void
-check_kind (SafeguardCaseRows *self, SafeguardCaseKind kind, guint *last)
+static int
+compare_marks (gconstpointer a, gconstpointer b, gpointer self)
 {
-  for (guint i = 0; i < self->marks->len; i++)
+  const SafeguardCaseRow *one = row_at (self, ((const SafeguardCaseMark *)a)->place);
+  const SafeguardCaseRow *two = row_at (self, ((const SafeguardCaseMark *)b)->place);
+
+  if (one->child != two->child)
+    return one->child < two->child ? -1 : 1;
+
+  return one->from < two->from ? -1 : one->from > two->from;
+}
+
+/* Those of a child in the order of their days, in whichever the file has them. */
+static void
+check_kind (SafeguardCaseRows *self, const SafeguardCaseFile *file, SafeguardCaseKind kind)
+{
+  g_autoptr (GArray) marks = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseMark));
+
+  for (guint i = file->first_mark; i < file->end_mark; i++)
     {
       const SafeguardCaseMark *mark = &g_array_index (self->marks, SafeguardCaseMark, i);
-      const SafeguardCaseRow *row = row_at (self, mark->place);
-      const char *said = NULL;
 
-      if (row->kind != kind || row->from == 0)
-        continue;
-      if (last[row->child] != 0 && row_at (self, last[row->child] - 1)->kind == kind)
-        said = describe (row_at (self, last[row->child] - 1), row);
+      if (row_at (self, mark->place)->kind == kind && row_at (self, mark->place)->from != 0)
+        g_array_append_vals (marks, mark, 1);
+    }
+  g_array_sort_with_data (marks, compare_marks, self);
+  for (guint i = 1; i < marks->len; i++)
+    {
+      const SafeguardCaseMark *mark = &g_array_index (marks, SafeguardCaseMark, i);
+      const SafeguardCaseRow *first = row_at (self, mark[-1].place),
+                             *then = row_at (self, mark->place);
+      const char *said = first->child == then->child ? describe (first, then) : NULL;
+
       if (said != NULL)
         tell (self, mark, said);
-      last[row->child] = mark->place + 1;
     }
 }
 
@@ -77,18 +120,17 @@ check_conference (SafeguardCaseRows *self, guint first, const SafeguardCaseMark 
 }
 
 void
-safeguard_case_rows_check_overlaps (SafeguardCaseRows *self, guint first)
+safeguard_case_rows_check_overlaps (SafeguardCaseRows *self, const SafeguardCaseFile *file)
 {
-  g_autofree guint *last = g_new0 (guint, (gsize)self->ids->len + 1);
-
-  check_kind (self, SAFEGUARD_CASE_PLAN, last);
-  check_kind (self, SAFEGUARD_CASE_CARE_EPISODE, last);
-  for (guint i = 0; i < self->marks->len; i++)
+  check_kind (self, file, SAFEGUARD_CASE_ASSESSMENT);
+  check_kind (self, file, SAFEGUARD_CASE_ENQUIRY);
+  check_kind (self, file, SAFEGUARD_CASE_PLAN);
+  check_kind (self, file, SAFEGUARD_CASE_CARE_EPISODE);
+  for (guint i = file->first_mark; i < file->end_mark; i++)
     {
       const SafeguardCaseMark *mark = &g_array_index (self->marks, SafeguardCaseMark, i);
 
       if (row_at (self, mark->place)->kind == SAFEGUARD_CASE_MOVED_IN)
-        check_conference (self, first, mark);
+        check_conference (self, file->first_row, mark);
     }
-  g_array_set_size (self->marks, 0);
 }

@@ -2,7 +2,8 @@
 #pragma once
 
 #include "safeguard-case-fields-private.h"
-#include "safeguard-case-row-private.h"
+#include "safeguard-case-duties-private.h"
+#include "safeguard-case-returns-private.h"
 
 #include <gio/gio.h>
 
@@ -19,7 +20,7 @@ typedef struct
   guint line, row;
 } SafeguardCaseSpot;
 
-/* Where a row comes from that a child cannot have twice at once. */
+/* Where a row comes from: each of a table, and of a return those that can overlap. */
 typedef struct
 {
   guint place, line, row;
@@ -28,12 +29,22 @@ typedef struct
 /* What is known of a child itself; of two days that differ the later, by which less is over. */
 typedef struct
 {
-  SafeguardDayNumber birth, death; /* 0: no file has it */
-  guint16 authority;               /* of the return that has it first; 0: no file says */
-  guint16 told;                    /* the last financial year of which a file tells of it */
-  guint16 in_return;               /* the latest return that has it, from 1, ... */
-  guint16 referrals;               /* ... and how many of its referrals were read there */
+  SafeguardDayNumber birth, death;   /* 0: no file has it */
+  SafeguardDayNumber ended_by_death; /* a case or care did, which is then or later */
+  guint16 authority;                 /* of the return that has it first; 0: no file says */
+  guint16 told;                      /* the last financial year of which a file tells of it */
+  guint16 in_return;                 /* the latest return that has it, from 1, ... */
+  guint16 referrals;                 /* ... and how many of its referrals were read there */
+  guint8 shares_id;                  /* with a child of another authority */
+  guint8 has_two_births;
 } SafeguardCaseChild;
+
+/* Under the column by which children are put together. */
+typedef struct
+{
+  const char *text; /* NULL: no file says it */
+  guint32 rank;
+} SafeguardCaseGroup;
 
 typedef struct
 {
@@ -53,13 +64,21 @@ typedef struct
   /* What the file that is read calls each field; NULL: it has none. */
   const char *called[SAFEGUARD_CASE_N_FIELDS];
   guint64 fields;              /* a bit for each that a file has a place for */
+  guint64 fields_of_file;      /* the same of the one that is read */
   SafeguardDayNumber day_0;    /* of days that a spreadsheet saved as numbers */
   SafeguardDayNumber since;    /* the first day of the earliest return; 0: none has a year */
   SafeguardDayNumber year_end; /* as a file has it; 0: none does */
   guint n_returns;             /* that number the referrals of a child */
   guint need_year, care_year;  /* the latest of which there is a return; 0: there is none */
-  gboolean is_snapshot;     /* a list has the latest review or visit, as of the day it was drawn */
-  guint n_lost;             /* children who are in an earlier return alone, with a case open */
+  guint n_lost;                /* children who are in an earlier return alone, with a case open */
+  guint n_partly_lost;         /* others, of whom something open is in an earlier return alone */
+  guint n_untold[SAFEGUARD_CASE_DUTY_N]; /* duties of which no file tells up to the last day */
+  guint return_years[SAFEGUARD_CASE_MAX_RETURNS]; /* by their numbers */
+  guint
+      kind_years[SAFEGUARD_CASE_VISIT + 1]; /* the latest of a file that has a place for the kind */
+  GHashTable *lives; /* id -> SafeguardCaseChild, of lists that tell nothing else of a child */
+  GPtrArray *broken; /* of SafeguardCaseBroken */
+  guint32 current;   /* the child of whom is told */
   SafeguardCaseWatch watch; /* or NULL */
   gpointer watch_data;
   gsize untold;           /* bytes of the file that is read, of which the watch was not told */
@@ -69,10 +88,10 @@ typedef struct
   char *by;               /* the column by which children are put together; NULL: none */
   gboolean has_by;        /* some file has it */
   GPtrArray *names;       /* of the columns that files have, for one that none has */
-  GArray *marks;          /* of SafeguardCaseMark, in the file that is read */
+  GArray *marks;          /* of SafeguardCaseMark */
   SafeguardCaseSpot spot; /* of the frame that was checked last */
   guint told_line;        /* of the file that is read: the last of which something was told */
-  GArray *groups;         /* by child: the text under that column, or NULL */
+  GArray *groups;         /* of SafeguardCaseGroup, by child */
 } SafeguardCaseRows;
 
 /* Tells whoever watches that so many bytes more of the file were read; of no more than it has.
@@ -86,6 +105,11 @@ typedef struct
   char *kind; /* "children in need census" */
   guint n_children;
   GPtrArray *understood; /* pairs: a column, and what it was taken for */
+  guint64 fields;        /* a bit for each that it has a place for */
+  guint first_row, end_row, first_mark, end_mark;
+  guint year;         /* the financial one of which it tells; 0: it has no day */
+  gboolean says_year; /* else that is the year of its days */
+  gboolean is_return; /* of a year, to the Department; else a list, as of the day it was drawn */
 } SafeguardCaseFile;
 
 SafeguardCaseRows *safeguard_case_rows_new (const char *by);
@@ -93,7 +117,16 @@ void safeguard_case_rows_free (SafeguardCaseRows *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardCaseRows, safeguard_case_rows_free)
 /* The place of a child, which is new if its id is. */
 guint32 safeguard_case_rows_get_child (SafeguardCaseRows *self, const char *id);
-void safeguard_case_rows_set_group (SafeguardCaseRows *self, guint32 child, const char *text);
+/* Of several texts that of the highest @rank counts, in whichever order the files come. */
+void safeguard_case_rows_set_group (SafeguardCaseRows *self,
+                                    guint32 child,
+                                    const char *text,
+                                    guint32 rank);
+/* The children that follow are of the authority that has this number. */
+void safeguard_case_rows_take_authority (SafeguardCaseRows *self, const char *text);
+/* Once all files are read: gives the children what other lists say of their birth and death, and
+ * the number of its authority to each who shares an id. */
+void safeguard_case_rows_end_children (SafeguardCaseRows *self);
 
 /* --- faults of the files */
 
@@ -111,8 +144,19 @@ typedef struct
   SafeguardCaseCost cost;
 } SafeguardCaseFault;
 
-/* Adds to what is told. @field is N_FIELDS where it is of all that stands there. The message never
- * repeats what does. */
+/* A validation rule of the Department for Education, and who breaks it in one way. */
+typedef struct
+{
+  char *rule;    /* "8606" */
+  char *message; /* what was found, and what it costs */
+  GHashTable *children;
+} SafeguardCaseBroken;
+
+void safeguard_case_broken_free (gpointer self);
+
+/* Adds to what is told. A message that begins with the number of a rule, "8606: ", is counted for
+ * the child who was looked up last. @field is N_FIELDS where it is of all that stands there. The
+ * message never repeats what does. */
 void safeguard_case_rows_tell (SafeguardCaseRows *self,
                                const SafeguardCaseSpot *spot,
                                SafeguardCaseField field,
@@ -126,12 +170,20 @@ void safeguard_case_rows_tell_unread (SafeguardCaseRows *self,
 SafeguardCaseFile *
 safeguard_case_rows_add_file (SafeguardCaseRows *self, const char *name, const char *kind);
 
-/* Notes of which financial year a file tells, whose rows begin at the place @first, and tells of
- * what its children cannot have twice at once. @year is 0 where the file does not say. */
-void safeguard_case_rows_end_file (SafeguardCaseRows *self, guint first, guint year);
-/* The last on which something happened, but for what was mistyped; 0: there is none. */
-SafeguardDayNumber safeguard_case_rows_find_last_day (const SafeguardCaseRows *self);
-void safeguard_case_rows_check_overlaps (SafeguardCaseRows *self, guint first);
+/* Notes of which financial year the last file tells, and tells of what its children cannot have
+ * twice at once. @year is 0 where the file does not say. */
+void safeguard_case_rows_end_file (SafeguardCaseRows *self, guint year, gboolean is_return);
+/* The last on which something happened, but for what was mistyped; 0: there is none. @slack: the
+ * files were drawn within so many days of it; 0: they have too few days to show when. */
+SafeguardDayNumber safeguard_case_rows_find_last_day (const SafeguardCaseRows *self, guint *slack);
+/* For each kind of duty the last day of which the files that have it tell, if others tell of days
+ * well after that, up to @until; else 0. */
+void safeguard_case_rows_find_reach (const SafeguardCaseRows *self,
+                                     SafeguardDayNumber until,
+                                     SafeguardDayNumber reach[SAFEGUARD_CASE_DUTY_N]);
+void safeguard_case_rows_check_overlaps (SafeguardCaseRows *self, const SafeguardCaseFile *file);
+/* Tells of what shows only when all files are read, and of days after @until, unless that is 0. */
+void safeguard_case_rows_check_whole (SafeguardCaseRows *self, SafeguardDayNumber until);
 /* Notes a column or an element; TRUE if children are put together by it. */
 gboolean safeguard_case_rows_have_name (SafeguardCaseRows *self, const char *name);
 /* FALSE if children are to be put together by something that no file has. */
@@ -157,6 +209,19 @@ typedef struct
   char codes[2][4];                                 /* why an episode of care began and ended */
 } SafeguardCaseFrame;
 
+static inline gboolean
+safeguard_case_frame_has (const SafeguardCaseFrame *self, SafeguardCaseField field)
+{
+  return self != NULL && (self->has & SAFEGUARD_CASE_BIT (field)) != 0;
+}
+
+/* What stands under a field; 0 if nothing does. */
+static inline SafeguardDayNumber
+safeguard_case_frame_get (const SafeguardCaseFrame *self, SafeguardCaseField field)
+{
+  return safeguard_case_frame_has (self, field) ? self->days[field] : 0;
+}
+
 void safeguard_case_frame_clear (SafeguardCaseFrame *self);
 /* FALSE if the text is nothing that the field can say. */
 gboolean safeguard_case_frame_set (SafeguardCaseFrame *self,
@@ -169,6 +234,17 @@ void safeguard_case_rows_check_frame (SafeguardCaseRows *self,
                                       SafeguardCaseFrame *frame,
                                       const SafeguardCaseFrame *around,
                                       const SafeguardCaseSpot *spot);
+/* Tells that @field is missing, from which something is counted. */
+void safeguard_case_rows_tell_missing (SafeguardCaseRows *self,
+                                       const SafeguardCaseSpot *spot,
+                                       SafeguardCaseField field);
+/* Takes the days of birth and death; of a child of whom a list says no more, by its id. */
+void safeguard_case_rows_take_life (SafeguardCaseRows *self,
+                                    SafeguardCaseChild *child,
+                                    const SafeguardCaseFrame *frame);
+void safeguard_case_rows_keep_life (SafeguardCaseRows *self,
+                                    const char *id,
+                                    const SafeguardCaseFrame *frame);
 /* Makes rows of it. */
 void safeguard_case_rows_add_frame (SafeguardCaseRows *self,
                                     const SafeguardCaseFrame *frame,
@@ -183,6 +259,8 @@ typedef struct
   guint32 rank_of_team, rank_of_worker;
 } SafeguardCaseHolder;
 
+/* Of two rows that of the higher rank says how things are now. */
+guint32 safeguard_case_rows_rank (const SafeguardCaseRows *self, const SafeguardCaseFrame *frame);
 /* Takes what a row says of it; NULL where it has no place for that. Of several rows the one of an
  * open case counts, and of these the latest. */
 void safeguard_case_rows_take_holder (SafeguardCaseRows *self,

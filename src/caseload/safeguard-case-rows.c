@@ -3,12 +3,10 @@
 
 #include <string.h>
 
+#include "safeguard-case-overlaps-private.h"
 #include "safeguard-cell-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-issue-private.h"
-
-/* Of the issues that are kept; the others are counted. */
-#define MAX_TOLD 1000
 
 static void
 fault_clear (gpointer data)
@@ -44,7 +42,9 @@ safeguard_case_rows_new (const char *by)
   self->by = g_strdup (by);
   self->names = g_ptr_array_new ();
   self->marks = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseMark));
-  self->groups = g_array_new (FALSE, TRUE, sizeof (char *));
+  self->groups = g_array_new (FALSE, TRUE, sizeof (SafeguardCaseGroup));
+  self->lives = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  self->broken = g_ptr_array_new_with_free_func (safeguard_case_broken_free);
   self->day_0 = safeguard_cell_find_day_0 (FALSE);
   safeguard_day_number_from_ymd (1980, 1, 1, &self->first_day);
 
@@ -65,96 +65,14 @@ safeguard_case_rows_free (SafeguardCaseRows *self)
   g_ptr_array_unref (self->files);
   g_hash_table_unref (self->holders);
   g_array_unref (self->groups);
+  g_hash_table_unref (self->lives);
+  g_ptr_array_unref (self->broken);
   g_ptr_array_unref (self->names);
   g_array_unref (self->marks);
   g_string_chunk_free (self->texts);
   g_free (self->authority);
   g_free (self->by);
   g_free (self);
-}
-
-static guint32
-find_or_add (SafeguardCaseRows *self, const char *id)
-{
-  gpointer place = g_hash_table_lookup (self->places, id);
-  char *kept;
-
-  if (place != NULL)
-    return GPOINTER_TO_UINT (place) - 1;
-  kept = g_string_chunk_insert (self->texts, id);
-  g_ptr_array_add (self->ids, kept);
-  g_array_set_size (self->children, self->ids->len);
-  g_hash_table_insert (self->places, kept, GUINT_TO_POINTER (self->ids->len));
-
-  return self->ids->len - 1;
-}
-
-/* An id is one child's within an authority. The same id in the return of another has that one's
- * number behind it. */
-guint32
-safeguard_case_rows_get_child (SafeguardCaseRows *self, const char *id)
-{
-  guint32 place = find_or_add (self, id);
-  SafeguardCaseChild *child = &g_array_index (self->children, SafeguardCaseChild, place);
-
-  if (self->reading == 0 || child->authority == self->reading)
-    return place;
-  if (child->authority != 0)
-    {
-      g_autofree char *other = g_strdup_printf ("%s (authority %u)", id, self->reading);
-
-      place = find_or_add (self, other);
-      child = &g_array_index (self->children, SafeguardCaseChild, place);
-    }
-  child->authority = (guint16)self->reading;
-
-  return place;
-}
-
-void
-safeguard_case_rows_set_group (SafeguardCaseRows *self, guint32 child, const char *text)
-{
-  if (child >= self->groups->len)
-    g_array_set_size (self->groups, child + 1);
-  if (*text != '\0')
-    g_array_index (self->groups, const char *, child)
-        = g_string_chunk_insert_const (self->texts, text);
-}
-
-void
-safeguard_case_rows_tell (SafeguardCaseRows *self,
-                          const SafeguardCaseSpot *spot,
-                          SafeguardCaseField field,
-                          SafeguardCaseCost cost,
-                          SafeguardError code,
-                          const char *message)
-{
-  SafeguardPlace place
-      = {spot->file, spot->line, 0, field != SAFEGUARD_CASE_N_FIELDS ? self->called[field] : NULL};
-  SafeguardCaseFault fault = {NULL, spot->row, cost};
-
-  self->told_line = spot->line;
-  self->n_left_out += cost == SAFEGUARD_CASE_COSTS_ROW ? 1 : 0;
-  if (self->n_told++ >= MAX_TOLD)
-    return;
-  fault.issue = safeguard_issue_new (code, SAFEGUARD_ISSUE_SEVERITY_WARNING, &place, NULL, message);
-  g_array_append_val (self->faults, fault);
-}
-
-void
-safeguard_case_rows_tell_unread (SafeguardCaseRows *self,
-                                 const SafeguardCaseSpot *spot,
-                                 SafeguardCaseField field)
-{
-  gboolean is_day = safeguard_case_field_says (field) == SAFEGUARD_CASE_SAYS_DAY;
-  g_autofree char *message
-      = g_strconcat (safeguard_case_field_get_name (field),
-                     is_day ? " has no day that can be read" : " cannot be read",
-                     ", and is taken as not recorded", NULL);
-
-  safeguard_case_rows_tell (self, spot, field, SAFEGUARD_CASE_COSTS_VALUE,
-                            is_day ? SAFEGUARD_ERROR_IMPOSSIBLE_DATE : SAFEGUARD_ERROR_WRONG_VALUE,
-                            message);
 }
 
 SafeguardCaseFile *
@@ -165,6 +83,13 @@ safeguard_case_rows_add_file (SafeguardCaseRows *self, const char *name, const c
   file->name = g_strdup (name);
   file->kind = g_strdup (kind);
   file->understood = g_ptr_array_new_with_free_func (g_free);
+  if (self->files->len > 0)
+    {
+      const SafeguardCaseFile *before = g_ptr_array_index (self->files, self->files->len - 1);
+
+      file->first_row = file->end_row = before->end_row;
+      file->first_mark = file->end_mark = before->end_mark;
+    }
   g_ptr_array_add (self->files, file);
 
   return file;
@@ -202,6 +127,21 @@ is_of_short_breaks (const char *text)
   return FALSE;
 }
 
+/* RC2 of the census and E2 of the looked-after return, or the word: "b) Died". */
+static gboolean
+is_of_death (const char *text)
+{
+  g_autofree char *small = g_ascii_strdown (text, -1);
+  g_auto (GStrv) words = g_strsplit_set (small, " )-:,.", -1);
+  const char *const *said = (const char *const *)words;
+  const char *last = words[0] != NULL ? words[g_strv_length (words) - 1] : "";
+
+  /* "Carer died" is another reason. */
+  return g_strv_contains (said, "rc2") || g_strv_contains (said, "e2")
+         || (strcmp (last, "died") == 0
+             && (strlen (small) <= strlen ("b) died") || strcmp (small, "child died") == 0));
+}
+
 gboolean
 safeguard_case_frame_set (SafeguardCaseFrame *self,
                           SafeguardCaseField field,
@@ -233,6 +173,9 @@ safeguard_case_frame_set (SafeguardCaseFrame *self,
     default:
       if (field == SAFEGUARD_CASE_FIELD_LEGAL_STATUS)
         *value = is_of_short_breaks (text) ? 1 : 0;
+      if (field == SAFEGUARD_CASE_FIELD_ENDED_WITH
+          || field == SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED_WITH)
+        *value = is_of_death (text) ? 1 : 0;
       if (field == SAFEGUARD_CASE_FIELD_CARE_EPISODE_BEGAN_WITH
           || field == SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED_WITH)
         g_strlcpy (self->codes[field == SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED_WITH], text,
@@ -241,36 +184,25 @@ safeguard_case_frame_set (SafeguardCaseFrame *self,
     }
 }
 
-static gboolean
-has (const SafeguardCaseFrame *frame, SafeguardCaseField field)
-{
-  return (frame->has & SAFEGUARD_CASE_BIT (field)) != 0;
-}
-
-/* What stands under a field; 0 if nothing does. */
-static SafeguardDayNumber
-get (const SafeguardCaseFrame *frame, SafeguardCaseField field)
-{
-  return has (frame, field) ? frame->days[field] : 0;
-}
-
 /* The letters with which an episode of care begins: S is a new period of care, L a new legal status
  * alone, and all others another placement. It ends with X1 where care goes on. */
 static guint8
 read_codes (const SafeguardCaseFrame *frame)
 {
-  const char *began
-      = has (frame, SAFEGUARD_CASE_FIELD_CARE_EPISODE_BEGAN_WITH) ? frame->codes[0] : "";
-  const char *ended
-      = has (frame, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED_WITH) ? frame->codes[1] : "";
+  const char *began = safeguard_case_frame_has (frame, SAFEGUARD_CASE_FIELD_CARE_EPISODE_BEGAN_WITH)
+                          ? frame->codes[0]
+                          : "";
+  const char *ended = safeguard_case_frame_has (frame, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED_WITH)
+                          ? frame->codes[1]
+                          : "";
   guint8 says = 0;
 
   if (g_ascii_toupper (began[0]) == 'S')
     says |= SAFEGUARD_CASE_BEGINS_CARE;
   if (began[0] != '\0' && g_ascii_toupper (began[0]) != 'L')
     says |= SAFEGUARD_CASE_MOVES;
-  if (get (frame, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED) != 0 && ended[0] != '\0'
-      && g_ascii_strcasecmp (ended, "X1") != 0)
+  if (safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED) != 0
+      && ended[0] != '\0' && g_ascii_strcasecmp (ended, "X1") != 0)
     says |= SAFEGUARD_CASE_ENDS_CARE;
 
   return says;
@@ -314,35 +246,39 @@ complete (SafeguardCaseRow *row, const SafeguardCaseFrame *frame)
   switch ((SafeguardCaseKind)row->kind)
     {
     case SAFEGUARD_CASE_REFERRAL:
-      if (get (frame, SAFEGUARD_CASE_FIELD_NO_FURTHER_ACTION) != 0)
+      if (safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_NO_FURTHER_ACTION) != 0)
         row->says |= SAFEGUARD_CASE_NO_FURTHER_ACTION;
-      if (has (frame, SAFEGUARD_CASE_FIELD_ASSESSMENT)
-          && get (frame, SAFEGUARD_CASE_FIELD_ASSESSMENT) == 0
-          && get (frame, SAFEGUARD_CASE_FIELD_ASSESSMENT_COMPLETED) == 0)
+      if (safeguard_case_frame_has (frame, SAFEGUARD_CASE_FIELD_ASSESSMENT)
+          && safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_ASSESSMENT) == 0
+          && safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_ASSESSMENT_COMPLETED) == 0)
         row->says |= SAFEGUARD_CASE_NOT_ASSESSED;
-      if (has (frame, SAFEGUARD_CASE_FIELD_EARLIER_REFERRALS))
+      if (safeguard_case_frame_has (frame, SAFEGUARD_CASE_FIELD_EARLIER_REFERRALS))
         row->says |= SAFEGUARD_CASE_COUNTED;
-      row->earlier
-          = (guint16)MIN (get (frame, SAFEGUARD_CASE_FIELD_EARLIER_REFERRALS), G_MAXUINT16);
+      row->earlier = (guint16)MIN (
+          safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_EARLIER_REFERRALS), G_MAXUINT16);
       break;
     case SAFEGUARD_CASE_ENQUIRY:
-      if (get (frame, SAFEGUARD_CASE_FIELD_CONFERENCE_NOT_REQUIRED) != 0)
+      if (safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_CONFERENCE_NOT_REQUIRED) != 0)
         row->says |= SAFEGUARD_CASE_NOT_REQUIRED;
       break;
     case SAFEGUARD_CASE_PLAN:
-      if (has (frame, SAFEGUARD_CASE_FIELD_EARLIER_PLANS))
+      if (safeguard_case_frame_has (frame, SAFEGUARD_CASE_FIELD_EARLIER_PLANS))
         row->says |= SAFEGUARD_CASE_COUNTED;
-      row->earlier = (guint16)MIN (get (frame, SAFEGUARD_CASE_FIELD_EARLIER_PLANS), G_MAXUINT16);
+      row->earlier = (guint16)MIN (
+          safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_EARLIER_PLANS), G_MAXUINT16);
       break;
     case SAFEGUARD_CASE_CARE:
-      if (has (frame, SAFEGUARD_CASE_FIELD_LATEST_VISIT))
+      if (safeguard_case_frame_has (frame, SAFEGUARD_CASE_FIELD_LATEST_VISIT))
         row->says |= SAFEGUARD_CASE_VISITS_KNOWN;
-      if (get (frame, SAFEGUARD_CASE_FIELD_LEGAL_STATUS) != 0)
+      if (safeguard_case_frame_has (frame, SAFEGUARD_CASE_FIELD_LATEST_CARE_REVIEW)
+          && safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_LATEST_CARE_REVIEW) == 0)
+        row->says |= SAFEGUARD_CASE_NOT_REVIEWED;
+      if (safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_LEGAL_STATUS) != 0)
         row->says |= SAFEGUARD_CASE_SHORT_BREAKS;
       break;
     case SAFEGUARD_CASE_CARE_EPISODE:
       row->says |= read_codes (frame);
-      if (get (frame, SAFEGUARD_CASE_FIELD_LEGAL_STATUS) != 0)
+      if (safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_LEGAL_STATUS) != 0)
         row->says |= SAFEGUARD_CASE_SHORT_BREAKS;
       break;
     case SAFEGUARD_CASE_ASSESSMENT:
@@ -377,7 +313,13 @@ check_life (SafeguardCaseRows *self, const SafeguardCaseChild *child, const Safe
   else if (child->death != 0 && row->from > child->death)
     said = row->kind == SAFEGUARD_CASE_REFERRAL
                ? "8555Q: a referral is dated after the death of the child, who is judged as living"
-               : "something began after the death of the child, who is judged as living";
+           : row->kind == SAFEGUARD_CASE_PLAN ? "8915: a child protection plan began after the "
+                                                "death of the child, who is judged as living"
+           : row->kind == SAFEGUARD_CASE_NEED_PLAN ? "4008: a child in need plan began after the "
+                                                     "death of the child, who is judged as living"
+           : safeguard_case_row_outlasts (row, child->death)
+               ? "something began after the death of the child, who is judged as living"
+               : NULL;
   if (said != NULL)
     safeguard_case_rows_tell (self, &self->spot, SAFEGUARD_CASE_N_FIELDS,
                               SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, said);
@@ -391,12 +333,20 @@ says_nothing (const SafeguardCaseFrame *frame)
 
   for (guint i = 0; i < G_N_ELEMENTS (pairs); i++)
     {
-      found |= has (frame, pairs[i].from);
-      if (get (frame, pairs[i].from) != 0)
+      found |= safeguard_case_frame_has (frame, pairs[i].from);
+      if (safeguard_case_frame_get (frame, pairs[i].from) != 0)
         return FALSE;
     }
 
   return found;
+}
+
+static gboolean
+may_overlap (const SafeguardCaseRow *row)
+{
+  return row->kind == SAFEGUARD_CASE_PLAN || row->kind == SAFEGUARD_CASE_CARE_EPISODE
+         || row->kind == SAFEGUARD_CASE_MOVED_IN || row->kind == SAFEGUARD_CASE_ENQUIRY
+         || (row->kind == SAFEGUARD_CASE_ASSESSMENT && (row->from == 0 || row->to == 0));
 }
 
 void
@@ -408,13 +358,13 @@ safeguard_case_rows_add_frame (SafeguardCaseRows *self,
   SafeguardCaseChild *known = &g_array_index (self->children, SafeguardCaseChild, child);
   guint before = self->rows->len;
 
-  known->birth = MAX (known->birth, get (frame, SAFEGUARD_CASE_FIELD_BIRTH));
-  known->death = MAX (known->death, get (frame, SAFEGUARD_CASE_FIELD_DEATH));
+  safeguard_case_rows_take_life (self, known, frame);
   for (guint i = 0; i < G_N_ELEMENTS (pairs); i++)
     {
       const Pair *pair = &pairs[i];
-      SafeguardDayNumber from = get (frame, pair->from);
-      SafeguardDayNumber to = pair->to != SAFEGUARD_CASE_N_FIELDS ? get (frame, pair->to) : 0;
+      SafeguardDayNumber from = safeguard_case_frame_get (frame, pair->from);
+      SafeguardDayNumber to
+          = pair->to != SAFEGUARD_CASE_N_FIELDS ? safeguard_case_frame_get (frame, pair->to) : 0;
       SafeguardCaseRow row = {child, episode, (guint8)pair->kind, pair->says, from, to, 0};
 
       /* What ended without a beginning is known of these two alone. */
@@ -431,8 +381,7 @@ safeguard_case_rows_add_frame (SafeguardCaseRows *self,
         }
       complete (&row, frame);
       g_array_append_val (self->rows, row);
-      if (row.kind == SAFEGUARD_CASE_PLAN || row.kind == SAFEGUARD_CASE_CARE_EPISODE
-          || row.kind == SAFEGUARD_CASE_MOVED_IN)
+      if (self->spot.row != 0 || may_overlap (&row))
         {
           SafeguardCaseMark mark = {self->rows->len - 1, self->spot.line, self->spot.row};
 

@@ -8,6 +8,7 @@
 #include "safeguard-heading-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-month-first-private.h"
+#include "safeguard-published-private.h"
 
 /* A table: the files of the looked-after return, the lists of Annex A, or a council's own. Its
  * columns are known by their names. */
@@ -22,8 +23,10 @@ typedef struct
   GArray *fields;                   /* of SafeguardCaseField, by column */
   int group;                        /* the column of --by; -1: there is none */
   int child;
-  gboolean counts;  /* it tells what happened to the children */
-  int team, worker; /* -1: there is no such column */
+  gboolean counts;             /* it tells what happened to the children */
+  gboolean has_life;           /* or when they were born, or died */
+  int team, worker, authority; /* -1: there is no such column */
+  GHashTable *authorities;     /* their numbers, by what the column says */
   SafeguardMonthFirst month_first;
 } Columns;
 
@@ -31,6 +34,7 @@ static void
 columns_clear (Columns *self)
 {
   g_clear_pointer (&self->fields, g_array_unref);
+  g_clear_pointer (&self->authorities, g_hash_table_unref);
   safeguard_month_first_clear (&self->month_first);
 }
 
@@ -72,18 +76,22 @@ read_names (const SafeguardExtractRow *row, gpointer data)
   return n;
 }
 
-/* Columns by which a list is about something else, though its others have names that are known: the
- * assessments of early help, and those who adopt. */
+/* How columns begin by which a list is about something else, though its others have names that are
+ * known: the assessments of early help, and those who adopt. */
 static const char *const of_others[]
-    = {"organisationcompletingassessment", "individualadopteridentifier", NULL};
+    = {"organisationcompleting", "individualadopteridentifier", NULL};
 
 static gboolean
 is_of_others (const SafeguardExtractRow *names)
 {
   for (guint i = 0; i < names->n_held; i++)
-    for (guint j = 0; of_others[j] != NULL; j++)
-      if (safeguard_case_name_is (safeguard_extract_field (names, i), of_others[j]))
-        return TRUE;
+    {
+      g_autofree char *name = safeguard_case_name_strip (safeguard_extract_field (names, i));
+
+      for (guint j = 0; of_others[j] != NULL; j++)
+        if (g_str_has_prefix (name, of_others[j]))
+          return TRUE;
+    }
 
   return FALSE;
 }
@@ -251,6 +259,23 @@ is_total (const char *text)
   return FALSE;
 }
 
+/* What stands where an id would, below the rows or a part of them: "North Total", "Count", "Page 1
+ * of 3". */
+static gboolean
+is_footer (const SafeguardCell *id)
+{
+  if (id->length == 0 || !g_ascii_isalpha (id->text[0])
+      || (memchr (id->text, ' ', id->length) == NULL
+          && !g_ascii_isalpha (id->text[id->length - 1])))
+    return FALSE;
+
+  g_autofree char *said = g_ascii_strdown (id->text, (gssize)id->length);
+
+  return g_str_has_suffix (said, " total") || strcmp (said, "count") == 0
+         || strcmp (said, "sum") == 0
+         || (g_str_has_prefix (said, "page ") && strstr (said, " of ") != NULL);
+}
+
 /* What reports have among and below their rows: sums, the names once more on each page, and a line
  * that stands alone, such as the day of the report. */
 static gboolean
@@ -261,7 +286,7 @@ is_no_child (const SafeguardCaseRows *self,
 {
   const char *first = find_first (row);
 
-  if (first == NULL || is_total (first)
+  if (first == NULL || is_total (first) || is_footer (id)
       || strcmp (safeguard_extract_field (row, (guint)columns->child),
                  self->called[SAFEGUARD_CASE_FIELD_CHILD])
              == 0)
@@ -314,6 +339,30 @@ has_holders (const Columns *columns)
   return columns->team >= 0 || columns->worker >= 0;
 }
 
+/* Lists of several authorities are put under one another, with the number or the name of each. */
+static void
+take_authority (SafeguardCaseRows *self, const Columns *columns, const SafeguardExtractRow *row)
+{
+  const char *said = safeguard_extract_field (row, (guint)columns->authority);
+  char *number;
+
+  if (!g_hash_table_lookup_extended (columns->authorities, said, NULL, (gpointer *)&number))
+    {
+      /* Beyond all that there are, the column has something else. */
+      if (g_hash_table_size (columns->authorities) >= 1000)
+        return;
+
+      SafeguardCell cell = safeguard_cell_read (said);
+      g_autofree char *bare
+          = g_strndup (cell.text, safeguard_cell_measure_whole (cell.text, cell.length));
+
+      number = safeguard_published_find_authority (bare);
+      g_hash_table_insert (columns->authorities, g_strdup (said), number);
+    }
+  if (number != NULL)
+    safeguard_case_rows_take_authority (self, number);
+}
+
 /* FALSE if the row has no child. */
 static gboolean
 read_row (SafeguardCaseRows *self,
@@ -324,7 +373,7 @@ read_row (SafeguardCaseRows *self,
   SafeguardCaseFrame frame;
   SafeguardCell id = safeguard_cell_read (safeguard_extract_field (row, (guint)columns->child));
   g_autofree char *bare = NULL;
-  guint32 child;
+  guint32 child = 0;
 
   if (row->fault != NULL)
     {
@@ -335,6 +384,13 @@ read_row (SafeguardCaseRows *self,
   bare = is_no_child (self, columns, row, &id) ? NULL : read_id (self, spot, &id);
   if (bare == NULL)
     return FALSE;
+  self->reading = 0;
+  if (columns->authority >= 0)
+    take_authority (self, columns, row);
+  if (columns->counts)
+    child = safeguard_case_rows_get_child (self, bare);
+  self->reading = 0;
+  self->spot = *spot;
   safeguard_case_frame_clear (&frame);
   for (guint i = 0; i < MIN (row->n_fields, columns->fields->len); i++)
     {
@@ -346,15 +402,17 @@ read_row (SafeguardCaseRows *self,
     }
   if (has_holders (columns))
     safeguard_case_rows_take_holder (
-        self, bare, &frame,
+        self, columns->counts ? g_ptr_array_index (self->ids, child) : bare, &frame,
         columns->team >= 0 ? safeguard_extract_field (row, (guint)columns->team) : NULL,
         columns->worker >= 0 ? safeguard_extract_field (row, (guint)columns->worker) : NULL);
+  if (!columns->counts && columns->has_life)
+    safeguard_case_rows_keep_life (self, bare, &frame);
   if (!columns->counts)
     return TRUE;
-  child = safeguard_case_rows_get_child (self, bare);
   if (columns->group >= 0 && (guint)columns->group < row->n_fields)
     safeguard_case_rows_set_group (self, child,
-                                   safeguard_extract_field (row, (guint)columns->group));
+                                   safeguard_extract_field (row, (guint)columns->group),
+                                   safeguard_case_rows_rank (self, &frame));
   safeguard_case_rows_check_frame (self, &frame, NULL, spot);
   safeguard_case_rows_add_frame (self, &frame, child, 0);
 
@@ -408,7 +466,8 @@ tell_columns (SafeguardCaseRows *self, SafeguardCaseFile *file, Columns *columns
         && columns->group < 0)
       columns->group = (int)i;
   columns->counts = has_use (columns);
-  columns->team = columns->worker = -1;
+  columns->team = columns->worker = columns->authority = -1;
+  columns->authorities = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   memset (self->called, 0, sizeof self->called);
   for (guint i = 0; i < columns->fields->len; i++)
     {
@@ -424,6 +483,10 @@ tell_columns (SafeguardCaseRows *self, SafeguardCaseFile *file, Columns *columns
         columns->team = (int)i;
       if (field == SAFEGUARD_CASE_FIELD_WORKER)
         columns->worker = (int)i;
+      if (field == SAFEGUARD_CASE_FIELD_AUTHORITY)
+        columns->authority = (int)i;
+      columns->has_life
+          |= field == SAFEGUARD_CASE_FIELD_BIRTH || field == SAFEGUARD_CASE_FIELD_DEATH;
     }
 }
 
@@ -498,6 +561,17 @@ read_rows (SafeguardCaseRows *self,
   return n_children;
 }
 
+/* The files of the looked-after return, by the names that the Department gives to their columns. */
+static gboolean
+is_return (const SafeguardCaseRows *self)
+{
+  const char *review = self->called[SAFEGUARD_CASE_FIELD_CARE_REVIEW];
+
+  return self->called[SAFEGUARD_CASE_FIELD_CARE_EPISODE] != NULL
+         || (review != NULL && g_ascii_strcasecmp (review, "REVIEW") == 0
+             && g_ascii_strcasecmp (self->called[SAFEGUARD_CASE_FIELD_CHILD], "CHILD") == 0);
+}
+
 /* UNKNOWN_COLUMN if it is no list of children. @untold: its bytes are those of the file. */
 static gboolean
 read_extract (SafeguardCaseRows *self,
@@ -507,7 +581,7 @@ read_extract (SafeguardCaseRows *self,
               GError **error)
 {
   gsize before = 0;
-  guint more = 0, first_row = self->rows->len;
+  guint more = 0;
   gboolean good = TRUE;
   Columns columns = {.fields = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseField))};
   SafeguardCaseFile *file;
@@ -525,8 +599,9 @@ read_extract (SafeguardCaseRows *self,
     }
   file = safeguard_case_rows_add_file (self, name, name_kind (&columns));
   tell_columns (self, file, &columns);
-  for (guint first = columns.place + 1; good && (columns.counts || has_holders (&columns))
-                                        && safeguard_extract_get_n_rows (extract) > 0;
+  for (guint first = columns.place + 1;
+       good && (columns.counts || columns.has_life || has_holders (&columns))
+       && safeguard_extract_get_n_rows (extract) > 0;
        first = 0)
     {
       gsize read = safeguard_extract_get_read (extract);
@@ -537,7 +612,7 @@ read_extract (SafeguardCaseRows *self,
       before = read;
     }
   columns_clear (&columns);
-  safeguard_case_rows_end_file (self, first_row, 0);
+  safeguard_case_rows_end_file (self, 0, is_return (self));
 
   return good;
 }

@@ -1,5 +1,4 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-case-returns-private.h"
 #include "safeguard-case-rows-private.h"
 
 #include <string.h>
@@ -31,6 +30,8 @@ struct _Element
   char *name;
   Meaning meaning;
   SafeguardCaseField field;
+  SafeguardCaseField
+      start;     /* from which what it holds is counted; N_FIELDS: it holds no such thing */
   Element *next; /* which began after it the last time, and mostly does again */
 };
 
@@ -42,7 +43,10 @@ typedef struct
   Element *last;        /* that began */
   const Element *open[SAFEGUARD_MARKUP_MAX_DEPTH + 1];
   SafeguardCaseFrame frames[MAX_DEPTH];
-  GString *text; /* of the element that is open */
+  guint64 filled[MAX_DEPTH]; /* a bit for each field with a text in that element, or within it */
+  GString *text;             /* of the element that is open */
+  char *authority;           /* NULL: the return does not say */
+  gboolean by_authority;     /* children are put together by it */
   gboolean reads_text;
   gboolean has_child;
   gboolean is_again; /* the return had a record of the child before */
@@ -69,6 +73,28 @@ element_free (gpointer data)
   g_free (self);
 }
 
+static SafeguardCaseField
+find_start (const char *name)
+{
+  static const struct
+  {
+    const char *name;
+    SafeguardCaseField start;
+  } starts[] = {
+      {"CINdetails", SAFEGUARD_CASE_FIELD_REFERRAL},
+      {"CINPlanDates", SAFEGUARD_CASE_FIELD_NEED_PLAN},
+      {"Section47", SAFEGUARD_CASE_FIELD_ENQUIRY},
+      {"ChildProtectionPlans", SAFEGUARD_CASE_FIELD_PLAN},
+      {"EPISODE", SAFEGUARD_CASE_FIELD_CARE_EPISODE},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (starts); i++)
+    if (g_ascii_strcasecmp (name, starts[i].name) == 0)
+      return starts[i].start;
+
+  return SAFEGUARD_CASE_N_FIELDS;
+}
+
 /* One whose name the file did not have before. */
 static Element *
 add_element (Reading *self, const char *name)
@@ -77,20 +103,25 @@ add_element (Reading *self, const char *name)
 
   element->name = g_strdup (name);
   element->field = safeguard_case_field_find (name);
-  /* No return tells who works with a child. */
-  if (safeguard_case_field_is_holder (element->field))
+  element->start = find_start (name);
+  /* No return tells who works with a child, and its authority is that of all. */
+  if (safeguard_case_field_is_holder (element->field)
+      || element->field == SAFEGUARD_CASE_FIELD_AUTHORITY)
     element->field = SAFEGUARD_CASE_N_FIELDS;
   if (g_ascii_strcasecmp (name, "Child") == 0)
     element->meaning = A_CHILD;
   else if (g_ascii_strcasecmp (name, "CINdetails") == 0)
     element->meaning = A_CASE;
+  else if (g_ascii_strcasecmp (name, "LEA") == 0)
+    {
+      element->meaning = AUTHORITY;
+      self->by_authority = safeguard_case_rows_have_name (self->rows, name);
+    }
   else if (element->field != SAFEGUARD_CASE_FIELD_CHILD
            && safeguard_case_rows_have_name (self->rows, name))
     element->meaning = GROUP;
   else if (element->field != SAFEGUARD_CASE_N_FIELDS)
     element->meaning = FIELD;
-  else if (g_ascii_strcasecmp (name, "LEA") == 0)
-    element->meaning = AUTHORITY;
   g_hash_table_insert (self->elements, element->name, element);
   safeguard_case_rows_have_field (self->rows, element->field);
   if (element->field != SAFEGUARD_CASE_N_FIELDS)
@@ -147,7 +178,10 @@ on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attribu
 
   self->open[depth] = element;
   if (depth < MAX_DEPTH)
-    safeguard_case_frame_clear (&self->frames[depth]);
+    {
+      safeguard_case_frame_clear (&self->frames[depth]);
+      self->filled[depth] = 0;
+    }
   if (element->meaning == A_CHILD)
     {
       self->has_child = FALSE;
@@ -187,6 +221,15 @@ trim (Reading *self)
       text->str[i] = ' ';
 }
 
+/* What the latest return says counts. */
+static void
+take_group (Reading *self, const char *text)
+{
+  safeguard_case_rows_set_group (self->rows, self->child, text,
+                                 self->year != 0 ? safeguard_financial_year_end ((gint)self->year)
+                                                 : 0);
+}
+
 static void
 take_id (Reading *self)
 {
@@ -206,6 +249,8 @@ take_id (Reading *self)
       self->n_children++;
     }
   self->referrals = known->referrals;
+  if (self->by_authority && self->authority != NULL)
+    take_group (self, self->authority);
 }
 
 /* The referral that is being read; 0 outside of any. */
@@ -268,6 +313,8 @@ take_field (Reading *self, SafeguardCaseField field)
   if (self->markup.depth < 2 || self->markup.depth > MAX_DEPTH)
     return;
   frame = &self->frames[self->markup.depth - 1];
+  for (guint i = 0; self->text->len > 0 && i < self->markup.depth; i++)
+    self->filled[i] |= SAFEGUARD_CASE_BIT (field);
   /* One of several in a row, such as the reviews of a plan. */
   if ((frame->has & SAFEGUARD_CASE_BIT (field)) != 0 && self->has_child)
     {
@@ -287,18 +334,25 @@ take_field (Reading *self, SafeguardCaseField field)
 static void
 take_authority (Reading *self)
 {
-  SafeguardCaseRows *rows = self->rows;
-  guint64 number;
-
   trim (self);
-  if (rows->reading != 0 || self->text->len == 0)
+  if (self->authority != NULL || self->text->len == 0)
     return;
-  if (rows->authority == NULL)
-    rows->authority = g_strdup (self->text->str);
-  else if (strcmp (rows->authority, self->text->str) != 0)
-    rows->mixed = TRUE;
-  if (g_ascii_string_to_unsigned (self->text->str, 10, 1, G_MAXUINT16, &number, NULL))
-    rows->reading = (guint)number;
+  self->authority = g_strdup (self->text->str);
+  safeguard_case_rows_take_authority (self->rows, self->authority);
+}
+
+/* Of an element that ends. One that is wholly empty is a place that was left over. */
+static void
+check_start (Reading *self, const Element *element, guint depth)
+{
+  if (element->start == SAFEGUARD_CASE_N_FIELDS || depth >= MAX_DEPTH || !self->has_child
+      || self->filled[depth] == 0
+      || (self->filled[depth] & SAFEGUARD_CASE_BIT (element->start)) != 0)
+    return;
+
+  const SafeguardCaseSpot spot = spot_of (self);
+
+  safeguard_case_rows_tell_missing (self->rows, &spot, element->start);
 }
 
 static void
@@ -318,7 +372,7 @@ on_end (SafeguardMarkup *markup, const char *name)
   else if (element->meaning == GROUP && self->has_child && self->reads_text)
     {
       trim (self);
-      safeguard_case_rows_set_group (self->rows, self->child, self->text->str);
+      take_group (self, self->text->str);
       if (element->field != SAFEGUARD_CASE_N_FIELDS)
         take_field (self, element->field);
     }
@@ -326,6 +380,7 @@ on_end (SafeguardMarkup *markup, const char *name)
     take_authority (self);
   else if (frame != NULL && frame->has != 0 && self->has_child)
     add_frame (self, depth);
+  check_start (self, element, depth);
   if (element->meaning == A_CHILD && !self->has_child)
     safeguard_case_rows_tell (self->rows, &self->child_began, SAFEGUARD_CASE_N_FIELDS,
                               SAFEGUARD_CASE_COSTS_ROW, SAFEGUARD_ERROR_MISSING_KEY,
@@ -360,7 +415,6 @@ safeguard_case_rows_read_xml (SafeguardCaseRows *self,
   static const SafeguardMarkupReader reader = {on_begin, on_text, on_end, on_read};
   Reading *reading;
   gboolean whole;
-  guint first_row = self->rows->len;
 
   if (self->n_returns == SAFEGUARD_CASE_MAX_RETURNS)
     {
@@ -389,12 +443,13 @@ safeguard_case_rows_read_xml (SafeguardCaseRows *self,
       SafeguardCaseFile *file = safeguard_case_rows_add_file (self, name, kind_of (reading));
 
       file->n_children = reading->n_children;
-      safeguard_case_rows_end_file (self, first_row, reading->year);
-      self->n_returns++;
+      safeguard_case_rows_end_file (self, reading->year, TRUE);
+      self->return_years[self->n_returns++] = file->year;
     }
   self->reading = 0;
   g_hash_table_unref (reading->elements);
   g_string_free (reading->text, TRUE);
+  g_free (reading->authority);
   g_free (reading);
 
   return whole;

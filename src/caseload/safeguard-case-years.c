@@ -3,8 +3,7 @@
 
 #include "safeguard-ledger-private.h"
 
-/* Of which year each file tells. A child who was looked after or in need at the end of one return
- * has to be in the next: if it is not, nobody knows what became of it, and nobody is late. */
+/* Of which year each file tells, and up to which day. */
 
 /* 0 where there is no day, or none that the calendar has. */
 static guint
@@ -47,13 +46,38 @@ is_review (const SafeguardCaseRow *row)
   return row->kind == SAFEGUARD_CASE_CARE_REVIEW && (row->says & SAFEGUARD_CASE_LATEST) == 0;
 }
 
-void
-safeguard_case_rows_end_file (SafeguardCaseRows *self, guint first, guint year)
-{
-  if (year == 0)
-    year = find_year (self, first);
+#define BIT(field) SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_##field)
 
-  safeguard_case_rows_check_overlaps (self, first);
+static void
+note_kinds (SafeguardCaseRows *self, const SafeguardCaseFile *file)
+{
+  static const guint64 places[G_N_ELEMENTS (self->kind_years)] = {
+      [SAFEGUARD_CASE_ASSESSMENT] = BIT (ASSESSMENT),
+      [SAFEGUARD_CASE_ENQUIRY] = BIT (ENQUIRY),
+      [SAFEGUARD_CASE_PLAN] = BIT (PLAN),
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (places); i++)
+    if ((file->fields & places[i]) != 0)
+      self->kind_years[i] = MAX (self->kind_years[i], file->year);
+  /* A list of referrals does not have the cases that go on. */
+  self->kind_years[SAFEGUARD_CASE_REFERRAL] = self->need_year;
+}
+
+void
+safeguard_case_rows_end_file (SafeguardCaseRows *self, guint year, gboolean is_return)
+{
+  SafeguardCaseFile *file = g_ptr_array_index (self->files, self->files->len - 1);
+  guint first = file->first_row;
+
+  file->says_year = year != 0;
+  file->year = year = year != 0 ? year : find_year (self, first);
+  file->is_return = is_return;
+  file->end_row = self->rows->len;
+  file->end_mark = self->marks->len;
+  file->fields = self->fields_of_file;
+  self->fields_of_file = 0;
+  safeguard_case_rows_check_overlaps (self, file);
   self->told_line = 0;
   for (guint i = first; i < self->rows->len; i++)
     {
@@ -62,15 +86,12 @@ safeguard_case_rows_end_file (SafeguardCaseRows *self, guint first, guint year)
 
       /* A list of reviews may be of many years. */
       child->told = (guint16)MAX (child->told, is_review (row) ? year_of (row->from) : year);
-      self->is_snapshot |= (row->says & SAFEGUARD_CASE_LATEST) != 0
-                           && (row->kind == SAFEGUARD_CASE_CARE_REVIEW
-                               || row->kind == SAFEGUARD_CASE_PLAN_REVIEW);
-      self->is_snapshot |= row->kind == SAFEGUARD_CASE_VISIT;
       if (row->kind == SAFEGUARD_CASE_CARE_EPISODE)
         self->care_year = MAX (self->care_year, year);
       else if (row->kind == SAFEGUARD_CASE_REFERRAL && row->episode != 0)
         self->need_year = MAX (self->need_year, year);
     }
+  note_kinds (self, file);
 }
 
 /* --- the day on which a list was drawn */
@@ -83,45 +104,144 @@ compare_days (gconstpointer a, gconstpointer b)
   return one < two ? -1 : one > two;
 }
 
-/* What lies so long after all others, and is one of so many, was mistyped. */
-#define DAYS_APART 150
-#define ONE_IN 10
+/* A list has something on most working days of the six weeks before it is drawn. */
+#define WEEKS 42
+#define BUSY_DAYS 15
+/* Between its last day and that on which it is drawn lie no more of its usual gaps. */
+#define GAPS 6
 
-/* Whether few of the days, from the place @i on, lie long after many that stand close together. */
+/* Of the days before the place @end, those of the last @span days. */
+typedef struct
+{
+  guint n, n_different;
+} Stretch;
+
+static Stretch
+measure_stretch (const GArray *days, guint end, guint span)
+{
+  const SafeguardDayNumber *day = &g_array_index (days, SafeguardDayNumber, 0);
+  Stretch found = {0, 0};
+
+  for (guint i = end; i > 0 && day[i - 1] + span > day[end - 1]; i--)
+    {
+      found.n++;
+      found.n_different += i == end || day[i - 1] != day[i] ? 1 : 0;
+    }
+
+  return found;
+}
+
+/* Whether the days from the place @i on were mistyped: they are few, and lie long after many that
+ * stand close together. The more these are, the shorter is the gap that shows it. */
 static gboolean
 stands_apart (const GArray *days, guint i)
 {
-  SafeguardDayNumber before = g_array_index (days, SafeguardDayNumber, i - 1);
-  guint n = 0;
+  const SafeguardDayNumber *day = &g_array_index (days, SafeguardDayNumber, 0);
+  guint gap = day[i] - day[i - 1], n = days->len - i;
 
-  if (g_array_index (days, SafeguardDayNumber, i) - before < DAYS_APART)
+  if (gap < 21)
     return FALSE;
-  while (n < i && g_array_index (days, SafeguardDayNumber, i - 1 - n) + DAYS_APART > before)
-    n++;
 
-  return n >= (days->len - i) * ONE_IN;
+  Stretch weeks = measure_stretch (days, i, WEEKS), months = measure_stretch (days, i, 150);
+
+  return (weeks.n_different >= BUSY_DAYS && weeks.n >= 20 * n) || (gap >= 150 && months.n >= 10 * n)
+         || (gap >= 330 && day[i] == day[days->len - 1] && months.n >= 5 * n);
 }
 
-SafeguardDayNumber
-safeguard_case_rows_find_last_day (const SafeguardCaseRows *self)
+static void
+add_days (const SafeguardCaseRows *self,
+          const SafeguardCaseFile *file,
+          GArray *days,
+          gboolean *has_visits)
 {
-  g_autoptr (GArray) days = g_array_new (FALSE, FALSE, sizeof (SafeguardDayNumber));
-  guint end;
-
-  for (guint i = 0; i < self->rows->len; i++)
+  for (guint i = file->first_row; i < file->end_row; i++)
     {
       const SafeguardCaseRow *row = &g_array_index (self->rows, SafeguardCaseRow, i);
       const SafeguardDayNumber found[] = {row->from, row->to};
 
+      *has_visits |= row->kind == SAFEGUARD_CASE_VISIT;
       for (guint j = 0; j < G_N_ELEMENTS (found); j++)
         if (found[j] != 0 && (self->today == 0 || found[j] <= self->today))
           g_array_append_val (days, found[j]);
     }
+}
+
+static SafeguardDayNumber
+find_last_day (const SafeguardCaseRows *self, gboolean of_lists, guint *slack)
+{
+  g_autoptr (GArray) days = g_array_new (FALSE, FALSE, sizeof (SafeguardDayNumber));
+  gboolean has_visits = FALSE;
+  guint end;
+
+  for (guint i = 0; i < self->files->len; i++)
+    if (!of_lists || !((SafeguardCaseFile *)self->files->pdata[i])->is_return)
+      add_days (self, self->files->pdata[i], days, &has_visits);
   g_array_sort (days, compare_days);
   end = days->len;
-  for (guint i = days->len; i > 1 && (days->len - i) * ONE_IN <= days->len; i--)
+  for (guint i = days->len; i > 1 && (days->len - i) * 5 <= days->len; i--)
     if (stands_apart (days, i - 1))
       end = i - 1;
 
+  guint n = end > 0 ? measure_stretch (days, end, WEEKS).n_different : 0;
+
+  /* The latest visits are of the last weeks, however few the children are. */
+  *slack = n > 0 && (has_visits || n >= BUSY_DAYS) ? GAPS * WEEKS / n : 0;
+
   return end > 0 ? g_array_index (days, SafeguardDayNumber, end - 1) : 0;
+}
+
+SafeguardDayNumber
+safeguard_case_rows_find_last_day (const SafeguardCaseRows *self, guint *slack)
+{
+  return find_last_day (self, FALSE, slack);
+}
+
+/* --- files of different days */
+
+/* Fewer rows of a return may be of any year. */
+#define ROWS_OF_A_YEAR 10
+
+void
+safeguard_case_rows_find_reach (const SafeguardCaseRows *self,
+                                SafeguardDayNumber until,
+                                SafeguardDayNumber reach[SAFEGUARD_CASE_DUTY_N])
+{
+  static const guint64 places[SAFEGUARD_CASE_DUTY_N] = {
+      [SAFEGUARD_CASE_DUTY_ASSESSMENT] = BIT (ASSESSMENT) | BIT (ASSESSMENT_COMPLETED),
+      [SAFEGUARD_CASE_DUTY_REASSESSMENT] = BIT (ASSESSMENT_COMPLETED),
+      [SAFEGUARD_CASE_DUTY_CONFERENCE] = BIT (CONFERENCE),
+      [SAFEGUARD_CASE_DUTY_PLAN_REVIEW] = BIT (PLAN_REVIEW) | BIT (LATEST_PLAN_REVIEW),
+      [SAFEGUARD_CASE_DUTY_CARE_REVIEW] = BIT (CARE_REVIEW) | BIT (LATEST_CARE_REVIEW),
+      [SAFEGUARD_CASE_DUTY_CARE_VISIT] = BIT (LATEST_VISIT),
+  };
+  gboolean has_return = FALSE;
+  guint slack = 0;
+  SafeguardDayNumber lists, newest, at_most[SAFEGUARD_CASE_DUTY_N] = {0};
+
+  for (guint i = 0; i < self->files->len; i++)
+    has_return |= ((SafeguardCaseFile *)self->files->pdata[i])->is_return;
+  newest = lists = has_return ? find_last_day (self, TRUE, &slack) : 0;
+  for (guint j = 0; j < SAFEGUARD_CASE_DUTY_N; j++)
+    reach[j] = 0;
+  for (guint i = 0; i < self->files->len; i++)
+    {
+      const SafeguardCaseFile *file = g_ptr_array_index (self->files, i);
+      SafeguardDayNumber end = !file->is_return  ? lists
+                               : file->year != 0 ? safeguard_financial_year_end ((gint)file->year)
+                                                 : 0;
+      gboolean is_sure = !file->is_return
+                             ? slack != 0
+                             : file->says_year || file->end_row - file->first_row >= ROWS_OF_A_YEAR;
+
+      newest = MAX (newest, end);
+      for (guint j = 0; j < SAFEGUARD_CASE_DUTY_N; j++)
+        if ((file->fields & places[j]) != 0)
+          {
+            reach[j] = MAX (reach[j], end);
+            at_most[j] = MAX (at_most[j], !is_sure ? until : file->is_return ? end : end + slack);
+          }
+    }
+  for (guint j = 0; j < SAFEGUARD_CASE_DUTY_N; j++)
+    if (at_most[j] >= MIN (newest, until))
+      reach[j] = 0;
 }

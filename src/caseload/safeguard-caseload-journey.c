@@ -173,7 +173,7 @@ limit_to_files (const SafeguardCaseload *self,
       g_ptr_array_add (held, (gpointer)names[i]);
   SAFEGUARD_FOREACH_CASE_ROW (care, rows, SAFEGUARD_CASE_CARE)
   {
-    if (care->from >= reviews)
+    if (care->from >= reviews || (care->says & SAFEGUARD_CASE_NOT_REVIEWED) != 0)
       g_ptr_array_add (held, (gpointer) "earlier-looked-after-reviews");
     if ((care->says & SAFEGUARD_CASE_VISITS_KNOWN) != 0)
       g_ptr_array_add (held, (gpointer) "latest-looked-after-visit");

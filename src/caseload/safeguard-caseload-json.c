@@ -83,6 +83,18 @@ write_file (gpointer item, SafeguardJson *builder)
   safeguard_json_end_object (builder);
 }
 
+static void
+write_broken (gpointer item, SafeguardJson *builder)
+{
+  const SafeguardCaseBroken *broken = item;
+
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_text (builder, "rule", broken->rule);
+  safeguard_json_add_integer (builder, "children", g_hash_table_size (broken->children));
+  safeguard_json_add_text (builder, "message", broken->message);
+  safeguard_json_end_object (builder);
+}
+
 /* The first of them. */
 static void
 write_faults (const SafeguardCaseRows *rows, SafeguardJson *builder)
@@ -95,6 +107,7 @@ write_faults (const SafeguardCaseRows *rows, SafeguardJson *builder)
 
   safeguard_json_add_integer (builder, "faults", (gint64)rows->n_told);
   safeguard_json_add_integer (builder, "rows_left_out", (gint64)rows->n_left_out);
+  safeguard_json_add_items (builder, "fault_rules", rows->broken, write_broken);
   safeguard_json_begin_list (builder, "fault_list");
   for (guint i = 0; i < rows->faults->len; i++)
     {
@@ -161,6 +174,8 @@ safeguard_caseload_write (SafeguardCaseload *self, SafeguardJson *builder)
   safeguard_json_add_integer (builder, "safeguard-caseload", 1);
   safeguard_json_add_day (builder, "from", self->year.from);
   safeguard_json_add_day (builder, "to", self->year.to);
+  if (self->year_is_guessed)
+    safeguard_json_add_day (builder, "last_day_in_files", self->last_told);
   safeguard_json_add_text (builder, "edition", self->edition);
   safeguard_json_add_integer (builder, "children", self->rows->ids->len);
   safeguard_json_add_items (builder, "files", self->rows->files, write_file);

@@ -234,13 +234,17 @@ find_year (SafeguardCaseload *self, const char *said, SafeguardDayNumber today, 
   self->year_is_guessed = year == 0;
   if (year == 0)
     {
-      SafeguardDayNumber day = safeguard_case_rows_find_last_day (self->rows);
+      guint slack;
+      SafeguardDayNumber day = safeguard_case_rows_find_last_day (self->rows, &slack);
 
       year = day != 0 ? MIN (guess_year (self->rows), safeguard_day_number_get_financial_year (day))
                       : 0;
       self->last_told = day;
-      /* A list says how things stood when it was drawn; a return, at the end of its year. */
-      if (self->rows->is_snapshot && self->rows->care_year == 0)
+      /* A list says how things stood when it was drawn; a return, at the end of its year, unless it
+       * ends before March. */
+      if (slack != 0
+          && (self->rows->care_year == 0
+              || day + MAX (slack, 31) <= safeguard_financial_year_end (year)))
         last = MIN (day, safeguard_financial_year_end (year));
     }
   if (year == 0)
@@ -313,7 +317,7 @@ find_groups (SafeguardCaseload *self)
   g_array_set_size (self->rows->groups, self->rows->ids->len);
   for (guint i = 0; i < self->rows->ids->len; i++)
     {
-      const char *said = g_array_index (self->rows->groups, const char *, i);
+      const char *said = g_array_index (self->rows->groups, SafeguardCaseGroup, i).text;
       const char *text = said != NULL ? said : "not recorded";
       guint place = GPOINTER_TO_UINT (g_hash_table_lookup (places, text));
 
@@ -405,6 +409,22 @@ safeguard_caseload_list_unknown (const SafeguardCaseload *self)
                      g_strdup_printf ("what became of %u %s who only an earlier return has",
                                       self->rows->n_lost,
                                       self->rows->n_lost == 1 ? "child" : "children"));
+  if (self->rows->n_partly_lost > 0)
+    g_ptr_array_add (
+        unknown,
+        g_strdup_printf ("what became of open work with %u %s that only an earlier return has",
+                         self->rows->n_partly_lost,
+                         self->rows->n_partly_lost == 1 ? "child" : "children"));
+  for (guint i = 0; i < SAFEGUARD_CASE_DUTY_N; i++)
+    if (self->rows->n_untold[i] > 0)
+      {
+        g_autofree char *name = g_ascii_strdown (safeguard_case_duty_get_name (i), -1);
+        g_autofree char *day = safeguard_day_number_to_text (self->year.to);
+
+        g_ptr_array_add (unknown,
+                         g_strdup_printf ("how %u %s%s stood on %s", self->rows->n_untold[i], name,
+                                          self->rows->n_untold[i] == 1 ? "" : "s", day));
+      }
 
   return unknown;
 }
@@ -413,10 +433,12 @@ safeguard_caseload_list_unknown (const SafeguardCaseload *self)
 static gboolean
 finish (SafeguardCaseload *self, const SafeguardCaseSaid *said, GError **error)
 {
+  safeguard_case_rows_end_children (self->rows);
   if (!safeguard_case_rows_check_by (self->rows, error)
       || !find_year (self, said->year, said->today, error)
       || !find_rules (self, said->catalogue, said->area, error))
     return FALSE;
+  safeguard_case_rows_check_whole (self->rows, said->year == NULL ? self->year.to : 0);
   judge (self);
 
   return TRUE;

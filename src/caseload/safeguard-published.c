@@ -4,6 +4,7 @@
 #include <gio/gio.h>
 #include <string.h>
 
+#include "safeguard-case-fields-private.h"
 #include "safeguard-packs.h"
 
 #define FIGURES "/org/safeguard/published/children-in-need.csv"
@@ -104,6 +105,34 @@ safeguard_published_find (const char *authority, gint year)
   g_auto (GStrv) cells = split (latest, memchr (latest, '\n', (gsize)(end - latest)));
 
   return published_new (header, cells);
+}
+
+char *
+safeguard_published_find_authority (const char *said)
+{
+  g_autoptr (GBytes) bytes = g_resource_lookup_data (safeguard_packs_get_resource (), FIGURES,
+                                                     G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
+  g_autofree char *wanted = safeguard_case_name_strip (said);
+  gsize length;
+  const char *line = g_bytes_get_data (bytes, &length), *end = line + length, *feed;
+  char *number = NULL;
+
+  if (strlen (said) == 3 && strspn (said, "0123456789") == 3)
+    return g_strdup (said);
+  /* A name may have had another number before: the latest counts. */
+  for (; *wanted != '\0' && (feed = memchr (line, '\n', (gsize)(end - line))) != NULL;
+       line = feed + 1)
+    {
+      g_auto (GStrv) cells = split (line, feed);
+      g_autofree char *name = safeguard_case_name_strip (cells[NAME]);
+
+      if (!g_ascii_isdigit (*cells[1]) || strcmp (name, wanted) != 0)
+        continue;
+      g_free (number);
+      number = g_strdup (cells[1]);
+    }
+
+  return number;
 }
 
 void

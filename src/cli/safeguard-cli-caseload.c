@@ -277,6 +277,23 @@ print_files (SafeguardPage *page, SafeguardCaseload *caseload)
     }
 }
 
+/* Of the rules that are broken, on the first screen. */
+#define A_FEW_RULES 3
+
+static void
+print_rules (SafeguardPage *page, const GPtrArray *rules, guint most)
+{
+  for (guint i = 0; i < MIN (rules->len, most); i++)
+    {
+      const SafeguardCaseBroken *broken = g_ptr_array_index (rules, i);
+      guint n = g_hash_table_size (broken->children);
+      g_autofree char *text = g_strdup_printf ("%s: %u %s; %s", broken->rule, n,
+                                               n == 1 ? "child" : "children", broken->message);
+
+      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ", text);
+    }
+}
+
 static void
 print_issues (SafeguardPage *page, SafeguardCaseload *caseload, gboolean all)
 {
@@ -299,6 +316,10 @@ print_issues (SafeguardPage *page, SafeguardCaseload *caseload, gboolean all)
 
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ", said);
     }
+  if (all && caseload->rows->broken->len > 0)
+    safeguard_page_line (page, SAFEGUARD_TONE_PLAIN,
+                         "By the rules of the Department for Education:");
+  print_rules (page, caseload->rows->broken, all ? G_MAXUINT : A_FEW_RULES);
 }
 
 static void

@@ -120,6 +120,7 @@ typedef struct
   SafeguardCaseJudged judged;
   gpointer data;
   SafeguardDayNumber since; /* from which on assessments are recorded; 0: from that of the year */
+  gboolean has_reviews_of_years; /* a child with none since @reviews_since had none */
 } SafeguardCaseJudge;
 
 void safeguard_case_judge (SafeguardCaseJudge *self);

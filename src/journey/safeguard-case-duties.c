@@ -237,7 +237,9 @@ judge_assessment (SafeguardCaseJudge *judge,
                   const SafeguardCaseRow *assessment,
                   gboolean first)
 {
-  if (assessment->to == 0 && !knows (judge, SAFEGUARD_CASE_KNOWS_COMPLETIONS))
+  if (assessment->to == 0
+      && (!knows (judge, SAFEGUARD_CASE_KNOWS_COMPLETIONS)
+          || (assessment->says & SAFEGUARD_CASE_LOST) != 0))
     return;
 
   gboolean follows
@@ -261,7 +263,9 @@ judge_enquiry (SafeguardCaseJudge *judge,
 {
   SafeguardCaseDuty *duty;
 
-  if (enquiry->to == 0 && !knows (judge, SAFEGUARD_CASE_KNOWS_CONFERENCES))
+  if (enquiry->to == 0
+      && (!knows (judge, SAFEGUARD_CASE_KNOWS_CONFERENCES)
+          || (enquiry->says & SAFEGUARD_CASE_LOST) != 0))
     return;
   duty = add_counted (judge, SAFEGUARD_CASE_DUTY_CONFERENCE, SAFEGUARD_CASE_LIMIT_CONFERENCE,
                       enquiry->episode, enquiry->from, enquiry->to,
@@ -302,6 +306,25 @@ has_assessment (const SafeguardCaseJudge *judge, guint16 episode)
   return FALSE;
 }
 
+/* A referral is written down some days after the work on it began. */
+#define DAYS_BEFORE_REFERRAL 7
+
+/* Whether an assessment that is not under it was made for it all the same: one that began in its
+ * time, after another referral came, or just before it without any referral. */
+static gboolean
+is_answered (const SafeguardCaseJudge *judge, const SafeguardCaseRow *referral)
+{
+  SafeguardDayNumber due = safeguard_case_rules_find_due (
+      judge->rules, SAFEGUARD_CASE_LIMIT_ASSESSMENT, referral->from);
+
+  FOREACH_ROW (assessment, judge, SAFEGUARD_CASE_ASSESSMENT)
+  if (referral->strand == 0 && assessment->to > referral->from && assessment->from <= due
+      && assessment->from + (assessment->episode == 0 ? DAYS_BEFORE_REFERRAL : 0) >= referral->from)
+    return TRUE;
+
+  return FALSE;
+}
+
 /* The assessment that should follow, where none has begun. */
 static void
 judge_referral (SafeguardCaseJudge *judge, const SafeguardCaseRow *referral)
@@ -312,7 +335,7 @@ judge_referral (SafeguardCaseJudge *judge, const SafeguardCaseRow *referral)
   if (is_told && referral->from <= judge->year->to && referral->to == 0
       && (referral->says & SAFEGUARD_CASE_NO_FURTHER_ACTION) == 0
       && knows (judge, SAFEGUARD_CASE_KNOWS_ASSESSMENTS)
-      && !has_assessment (judge, referral->episode))
+      && !has_assessment (judge, referral->episode) && !is_answered (judge, referral))
     add_counted (judge, SAFEGUARD_CASE_DUTY_ASSESSMENT, SAFEGUARD_CASE_LIMIT_ASSESSMENT,
                  referral->episode, referral->from, 0, 0);
 }
@@ -385,6 +408,30 @@ judge_reviews (SafeguardCaseJudge *judge, const Reviewed *self, gboolean whole)
               self->to);
 }
 
+/* 0: there is none. */
+static SafeguardDayNumber
+find_first_review (const SafeguardCaseJudge *judge, const Reviewed *self)
+{
+  FOREACH_ROW (review, judge, self->review)
+  if (has_review (self, review))
+    return review->from;
+
+  return 0;
+}
+
+/* A census may have the reviews of its year alone. So it is where the first was due before the
+ * year, and the second long before the first that it has. */
+static gboolean
+lacks_earlier_reviews (const SafeguardCaseJudge *judge, const Reviewed *self)
+{
+  SafeguardDayNumber held = find_first_review (judge, self);
+  SafeguardDayNumber due
+      = safeguard_case_rules_find_due (judge->rules, self->limits[0], self->from);
+
+  return due != 0 && due < judge->since && held >= judge->since
+         && held > safeguard_case_rules_find_due (judge->rules, self->limits[1], due);
+}
+
 static void
 judge_plan (SafeguardCaseJudge *judge, const SafeguardCaseRow *plan)
 {
@@ -404,7 +451,7 @@ judge_plan (SafeguardCaseJudge *judge, const SafeguardCaseRow *plan)
   };
 
   if (knows (judge, SAFEGUARD_CASE_KNOWS_PLAN_REVIEWS))
-    judge_reviews (judge, &reviewed, TRUE);
+    judge_reviews (judge, &reviewed, !lacks_earlier_reviews (judge, &reviewed));
 }
 
 /* --- looked-after children */
@@ -489,8 +536,25 @@ knows_reviews (const SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
     return FALSE;
 
   return (care->says & SAFEGUARD_CASE_SHORT_BREAKS) == 0
-         || (care->says & SAFEGUARD_CASE_VISITS_KNOWN) != 0
+         || (care->says & (SAFEGUARD_CASE_VISITS_KNOWN | SAFEGUARD_CASE_NOT_REVIEWED)) != 0
          || find_latest (judge, SAFEGUARD_CASE_CARE_REVIEW, care, care->from) != 0;
+}
+
+/* Of a child who was looked after before the reviews of the files begin, and has none in them. */
+static void
+judge_unreviewed (SafeguardCaseJudge *judge, const SafeguardCaseRow *care, const Reviewed *reviewed)
+{
+  SafeguardDayNumber latest = MAX (judge->reviews_since - 1, care->from);
+
+  if (!reviewed->start_unknown && (care->says & SAFEGUARD_CASE_NOT_REVIEWED) != 0)
+    judge_reviews (judge, reviewed, TRUE);
+  /* However late the one before was held, the next was due by then. */
+  else if (judge->has_reviews_of_years
+           && safeguard_case_rules_find_due (judge->rules, SAFEGUARD_CASE_LIMIT_LATER_CARE_REVIEW,
+                                             latest)
+                  < judge->year->to)
+    add_duty (judge, SAFEGUARD_CASE_DUTY_CARE_REVIEW, SAFEGUARD_CASE_LIMIT_LATER_CARE_REVIEW, 0,
+              latest, 0, 0);
 }
 
 static void
@@ -514,9 +578,15 @@ judge_care (SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
       FALSE,
       (care->says & SAFEGUARD_CASE_LATEST) != 0,
   };
+  gboolean whole = !reviewed.start_unknown && care->from >= judge->reviews_since;
 
   if (knows_reviews (judge, care))
-    judge_reviews (judge, &reviewed, !reviewed.start_unknown && care->from >= judge->reviews_since);
+    {
+      if (!whole && care->to == 0 && find_first_review (judge, &reviewed) == 0)
+        judge_unreviewed (judge, care, &reviewed);
+      else
+        judge_reviews (judge, &reviewed, whole);
+    }
   if (knows (judge, SAFEGUARD_CASE_KNOWS_EVERY_VISIT))
     judge_every_visit (judge, care);
   else if (care->to == 0 && (care->says & SAFEGUARD_CASE_VISITS_KNOWN) != 0)

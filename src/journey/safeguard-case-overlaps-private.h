@@ -18,6 +18,8 @@ void safeguard_case_find_copies (GArray *rows);
 void safeguard_case_join_overlaps (GArray *rows);
 /* A conference that is recorded beside its enquiry and not under it. Rows know their referral. */
 void safeguard_case_join_conferences (GArray *rows);
-/* Ends on @day what is still open then, of all kinds or of care alone. FALSE if something begins
- * after it: then the day is wrong, and everything goes on. */
+/* Whether it shows that not everything ended on @day. */
+gboolean safeguard_case_row_outlasts (const SafeguardCaseRow *row, SafeguardDayNumber day);
+/* Ends on @day what is still open then, of all kinds or of care alone. FALSE if something
+ * outlasts it: then the day is wrong, and everything goes on. */
 gboolean safeguard_case_end (GArray *rows, SafeguardDayNumber day, gboolean care);

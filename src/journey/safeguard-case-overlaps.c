@@ -261,11 +261,25 @@ is_given_up (const SafeguardCaseRow *row, gboolean care)
          && (row->kind == SAFEGUARD_CASE_ASSESSMENT || row->kind == SAFEGUARD_CASE_ENQUIRY);
 }
 
+/* The meeting that ends a plan, or a last visit, may come so long after the day. */
+#define DAYS_TO_WIND_UP 92
+
+gboolean
+safeguard_case_row_outlasts (const SafeguardCaseRow *row, SafeguardDayNumber day)
+{
+  gboolean winds_up = row->kind == SAFEGUARD_CASE_PLAN_REVIEW
+                      || row->kind == SAFEGUARD_CASE_CARE_REVIEW
+                      || row->kind == SAFEGUARD_CASE_VISIT;
+
+  return row->from > day + (winds_up ? DAYS_TO_WIND_UP : 0);
+}
+
 gboolean
 safeguard_case_end (GArray *rows, SafeguardDayNumber day, gboolean care)
 {
   for (guint i = 0; i < rows->len; i++)
-    if (row_at (rows, i)->from > day && (!care || row_at (rows, i)->kind == SAFEGUARD_CASE_CARE))
+    if (safeguard_case_row_outlasts (row_at (rows, i), day)
+        && (!care || row_at (rows, i)->kind == SAFEGUARD_CASE_CARE))
       return FALSE;
   for (guint i = 0; i < rows->len; i++)
     {

@@ -26,13 +26,15 @@ enum
   SAFEGUARD_CASE_NO_FURTHER_ACTION = 1 << 0,
   SAFEGUARD_CASE_SHORT_BREAKS = 1 << 0, /* of care and its episodes: an agreed series of them */
   SAFEGUARD_CASE_NOT_REQUIRED = 1 << 1, /* of an enquiry: no conference */
+  SAFEGUARD_CASE_NOT_REVIEWED = 1 << 1, /* of care: the place for its latest review is empty */
   /* There may have been others before, and of a referral or care it began by then. */
   SAFEGUARD_CASE_LATEST = 1 << 2,
   SAFEGUARD_CASE_BEGINS_CARE = 1 << 3, /* of an episode of care */
   /* Of a referral: its assessment has a place in the same row, and that is empty. */
   SAFEGUARD_CASE_NOT_ASSESSED = 1 << 3,
   SAFEGUARD_CASE_ENDS_CARE = 1 << 4,
-  SAFEGUARD_CASE_MOVES = 1 << 5,        /* to another placement */
+  SAFEGUARD_CASE_MOVES = 1 << 5, /* to another placement */
+  SAFEGUARD_CASE_LOST = 1 << 5,  /* of an assessment or an enquiry: no file tells how it went on */
   SAFEGUARD_CASE_COUNTED = 1 << 6,      /* how many came before is known */
   SAFEGUARD_CASE_VISITS_KNOWN = 1 << 7, /* of care: the file has a column for the latest visit */
 };

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Nobody is missed and nobody wrongly late: what the rows of a council's files mean."""
+import datetime
 import json
 import os
 import pathlib
@@ -32,6 +33,18 @@ def done(day):
     return f'<AssessmentAuthorisationDate>{day}</AssessmentAuthorisationDate>'
 
 
+def holds(name, **days):
+    return f'<{name}>' + ''.join(f'<{key}>{day}</{key}>' for key, day in days.items()) + f'</{name}>'
+
+
+def every_day(last, number, write):
+    """Rows of so many children, one for each day up to the last."""
+    end = datetime.date.fromisoformat(last)
+    return ''.join(write(f'N{i}', end - datetime.timedelta(days=i)) + '\n' for i in range(number))
+
+
+CASES = 'Child ID,Date of referral,Assessment start date,Assessment completed\n'
+CARE = 'Child ID,Date started to be looked after,Date of latest statutory review,Date of last social work visit\n'
 EPISODES = 'CHILD,DECOM,RNE,LS,DEC,REC\n'
 REVIEWS = 'CHILD,DOB,REVIEW\n'
 
@@ -158,6 +171,136 @@ class MissedTest(unittest.TestCase):
         # One year that was mistyped does not move the others.
         self.assertEqual(self.totals(heading + rows + 'V9,05/03/2023,05/10/2023,05/12/2024\n')['to'], '2023-12-09')
 
+    def overdue(self, *texts, arguments=()):
+        return {child: [due for _, state, due in duties if state == 'overdue']
+                for child, duties in self.owed(*texts, arguments=arguments).items()
+                if any(state == 'overdue' for _, state, _ in duties)}
+
+    def faults(self, *texts):
+        return [fault['message'] for fault in self.totals(*texts)['fault_list']]
+
+    def test_a_list_of_referrals_is_as_of_its_own_day(self):
+        """45 working days from 11 September end on 13 November; none of the others has had them."""
+        text = CASES + 'A,2023-09-11,,\n' + every_day('2023-12-08', 30, lambda child, day: f'{child},{day},{day},')
+        self.assertEqual(self.overdue(text), {'A': ['2023-11-13']})
+        # Neither a year nor a month that was mistyped moves the day, and the row is named.
+        for slip in ('2024-11-20', '2024-01-20'):
+            totals = self.totals(text + f'B,{slip},,\n')
+            self.assertEqual((totals['to'], [fault['row'] for fault in totals['fault_list']]), ('2023-12-08', [33]))
+
+    def test_a_few_days_do_not_show_when_a_list_was_drawn(self):
+        text = ('Child ID,Date started to be looked after,Date of latest statutory review\n'
+                'A,2023-10-02,2023-10-20\nB,2021-05-04,2023-07-03\n')
+        totals = self.totals(text)
+        self.assertEqual((totals['to'], totals['last_day_in_files']), ('2024-03-31', '2023-10-20'))
+        self.assertEqual(self.overdue(text), {'A': ['2024-01-20'], 'B': ['2024-01-03']})
+
+    def test_a_list_beside_a_census_of_another_day(self):
+        held = census(('C', '', referral('2024-03-04')))
+        december = CARE + 'A,2023-01-09,2023-11-06,2023-09-04\n' + every_day(
+            '2023-12-08', 30, lambda child, day: f'{child},2023-01-09,2023-11-06,{day}')
+        self.assertEqual(self.overdue(december, held), {'A': ['2023-10-16']})
+        self.assertIn('how 30 looked-after visits stood on Sun 31 Mar 2024', self.totals(december, held)['unknown'])
+        # The latest visit of September does not say that there was none before April.
+        september = CARE + 'A,2023-06-05,2024-07-01,2024-09-02\n'
+        self.assertEqual(self.overdue(september, held), {})
+        self.assertIn('after Sun 31 Mar 2024', self.faults(september, held)[0])
+
+    def test_the_reviews_of_last_year_alone(self):
+        episodes = EPISODES + every_day('2022-01-31', 12, lambda child, day: f'{child},{day},S,C2,,')
+        episodes += every_day('2024-03-25', 6, lambda child, day: f'M{child},{day},S,C2,,')
+        reviews = REVIEWS + every_day('2023-03-24', 12, lambda child, day: f'{child},,{day}')
+        self.assertEqual(self.overdue(episodes, reviews), {})
+        self.assertIn('how 18 looked-after reviews stood on Sun 31 Mar 2024', self.totals(episodes, reviews)['unknown'])
+
+    def test_what_only_an_earlier_return_has_of_a_child(self):
+        plan = holds('ChildProtectionPlans', CPPstartDate='2023-03-20')
+        enquiry = holds('Section47', S47ActualStartDate='2023-03-27')
+        old = census(('A', '', referral('2023-03-02', assessment=begun('2023-03-02')) + enquiry + plan), year=2023)
+        for case in (referral('2024-03-04'), referral('2023-03-02')):
+            new = census(('A', '', case))
+            for files in ((old, new), (new, old)):
+                self.assertEqual(self.overdue(*files), {})
+                self.assertIn('what became of open work with 1 child that only an earlier return has',
+                              self.totals(*files)['unknown'])
+        self.assertEqual(self.overdue(old, census(('A', '', referral('2023-03-02') + plan))), {'A': ['2023-06-20']})
+
+    def test_a_census_with_the_reviews_of_its_year_alone(self):
+        plan = holds('ChildProtectionPlans', CPPstartDate='2021-07-01', CPPreviewDate='2023-06-01')
+        self.assertEqual(self.owed(census(('A', '', referral('2021-06-01') + plan))),
+                         {'A': [('plan-review', 'overdue', '2023-12-01')]})
+
+    def test_a_child_without_any_review_is_not_missed(self):
+        self.assertEqual(self.overdue(CARE + 'A,2022-09-05,,2023-12-04\n'), {'A': ['2022-10-04']})
+        # Had one been held on the last day of the year before, the next was due on 30 September.
+        self.assertEqual(self.overdue(EPISODES + 'A,04/03/2019,S,C2,,\nB,04/03/2019,S,C2,,\n',
+                                      REVIEWS + 'B,,04/12/2023\n'), {'A': ['2023-09-30']})
+
+    def test_an_assessment_answers_the_referrals_it_was_made_for(self):
+        referrals = 'Child ID,Date of referral\nA,2023-09-01\nA,2023-09-05\nB,2023-09-05\nC,2023-09-11\n'
+        assessments = ('Child ID,Assessment start date,Assessment completed\n'
+                       'A,2023-09-06,2023-10-02\nB,2023-09-04,2023-10-02\nC,2023-07-03,2023-09-20\n')
+        self.assertEqual(self.overdue(referrals, assessments), {'C': ['2023-11-13']})
+
+    def test_birth_and_death_in_any_file(self):
+        episodes, reviews = EPISODES + 'A,01/02/2020,S,C2,,\n', 'CHILD,REVIEW\nA,01/05/2023\n'
+        header = 'CHILD,SEX,DOB\nA,1,01/06/2005\nZ,1,01/06/2010\n'
+        self.assertEqual(self.overdue(episodes, reviews), {'A': ['2023-11-01']})
+        for files in ((header, episodes, reviews), (episodes, reviews, header)):
+            self.assertEqual(self.owed(*files), {'A': [('looked-after-review', 'ended', '2023-11-01')]})
+        case = census(('A', '', referral('2023-05-02', assessment=begun('2023-05-02'))))
+        self.assertEqual(self.overdue(case, EPISODES + 'A,01/02/2020,S,C2,01/06/2023,E2\n'), {})
+        self.assertEqual(list(self.overdue(case, EPISODES + 'A,01/02/2020,S,C2,01/06/2023,E4A\n')), ['A'])
+        # The conference that ends a plan may be held after the birthday.
+        plan = holds('ChildProtectionPlans', CPPstartDate='2023-03-20', CPPreviewDate='2023-06-12')
+        self.assertEqual(self.overdue(census(('A', '<PersonBirthDate>2005-06-01</PersonBirthDate>',
+                                              referral('2023-03-01') + plan))), {})
+
+    def test_a_list_of_several_authorities(self):
+        for one, other in (('356', '355'), ('Stockport', 'salford'), ('356.0', 'Salford')):
+            rows = [f'{one},1,2023-09-11,,\n', f'{other},1,2023-05-11,2023-05-11,2023-05-22\n']
+            for text in (''.join(rows), ''.join(reversed(rows))):
+                self.assertEqual(self.owed('LA,' + CASES + text),
+                                 {'1 (authority 356)': [('assessment', 'overdue', '2023-11-13')],
+                                  '1 (authority 355)': [('assessment', 'met', '2023-07-14')]})
+        files = {f'{n}.xml': census(('1', '', referral('2023-05-02')), authority=n) for n in (355, 356)}
+        answer = json.loads(self.ask(files, '--by', 'LEA', '--json'))
+        self.assertEqual({one.get('group') for one in answer['measures']}, {None, '355', '356'})
+
+    def test_the_latest_return_names_the_group(self):
+        texts = {f'{year}.xml': census(('A', '', referral('2023-03-01') + f'<PrimaryNeedCode>{need}</PrimaryNeedCode>',
+                                        referral('2023-05-02') if year == 2024 else ''), year=year)
+                 for year, need in ((2023, 'N1'), (2024, 'N4'))}
+        for files in (texts, dict(reversed(texts.items()))):
+            answer = json.loads(self.ask(files, '--by', 'PrimaryNeedCode', '--json'))
+            self.assertEqual({one.get('group') for one in answer['measures']}, {None, 'N4'})
+
+    def test_hints_in_headings_and_lines_below(self):
+        text = ('Child ID,Date of referral (dd/mm/yyyy),Assessment start date (if applicable)\nA,11/09/2023,\n'
+                'North Total,1,\nCount,1,\nPage 1 of 1,,Printed 12/12/2023\n')
+        self.assertEqual((self.owed(text), self.faults(text)), ({'A': [('assessment', 'overdue', '2023-11-13')]}, []))
+
+    def test_nothing_is_left_out_in_silence(self):
+        first = holds('Section47', S47ActualStartDate='2023-06-06', DateOfInitialCPC='2023-06-26')
+        within = holds('Section47', S47ActualStartDate='2023-06-12')
+        for said, *texts in (
+                ('began within another', census(('A', '', referral('2023-06-05') + within + first))),
+                ('the day on which a child became looked after is missing', CARE + 'A,,2023-06-01,2023-07-03\n'),
+                ('neither a start nor a referral', CASES + 'A,,,2023-10-12\n'),
+                ('differ only by noughts', CASES + '0012345,2023-09-11,,\n', CASES + '12345,2023-09-11,,\n'),
+                ('different days of birth', 'DOB,' + CASES + '2010-01-04,A,2023-09-11,,\n2015-03-02,A,2023-10-11,,\n')):
+            with self.subTest(said):
+                fault, = self.faults(*texts)
+                self.assertIn(said, fault)
+
+    def test_how_many_children_break_a_rule(self):
+        born = '<PersonBirthDate>2023-12-11</PersonBirthDate>'
+        text = census(('A', born, referral('2021-06-14', '2021-07-01'), referral('2021-09-14')),
+                      ('B', born, referral('2021-06-14')), ('C', '', referral('2023-06-14', '2023-06-01')))
+        self.assertEqual([(one['rule'], one['children']) for one in self.totals(text)['fault_rules']],
+                         [('8606', 2), ('8630', 1)])
+        self.assertIn('8606: 2 children; a referral is dated', self.ask({'a.xml': text}))
+
     def test_a_column_that_no_file_has(self):
         text = 'Child ID,Date of referral,GenderCurrent,Allocated Team\nA,2023-05-02,M,North\n'
         answer = self.ask({'a.csv': text}, '--by', 'Alocated Team', status=1)
@@ -178,12 +321,23 @@ class MissedTest(unittest.TestCase):
                 ('2884', census(('A', '', referral('2023-06-05') + '<DateOfInitialCPC>2023-06-29</DateOfInitialCPC>'
                                  + enquiry))),
                 ('8935', census(('A', '', referral('2023-06-05') + plans))),
+                ('8585Q', census(('A', '', referral('2023-06-05', '2023-07-03')
+                                  + '<ReasonForClosure>RC2</ReasonForClosure>'))),
+                ('8600', census(('A', '', f'<Assessments>{begun("2023-06-05")}</Assessments>'))),
+                ('8720', census(('A', '', referral('2023-06-05')
+                                 + holds('ChildProtectionPlans', CPPreviewDate='2023-09-04')))),
+                ('1104', census(('A', '', referral('2023-07-03') + '<DateOfInitialCPC>2023-06-29</DateOfInitialCPC>'))),
+                ('1105', census(('A', '', referral('2023-07-03') + plans))),
+                ('8839', census(('A', '', referral('2023-06-05') + holds('Section47', S47ActualStartDate='2023-06-06')
+                                 + holds('Section47', S47ActualStartDate='2023-06-12')))),
+                ('141', EPISODES + 'A,31/06/2023,S,C2,,\nB,05/06/2023,S,C2,,\n'),
                 ('148', EPISODES + 'A,05/06/2023,S,C2,,E4A\n'),
                 ('142', EPISODES + 'A,05/06/2023,S,C2,,\nA,05/09/2023,S,C2,,\n'),
                 ('501', EPISODES + 'A,05/06/2023,S,C2,05/10/2023,E4A\nA,05/09/2023,S,C2,,\n')):
             with self.subTest(number):
                 name = 'a.xml' if text.startswith('<') else 'a.csv'
                 self.assertIn(f' {number}: ', self.ask({name: text}, '--explain'))
+        self.assertRegex(self.faults(EPISODES + 'A,15/01/2024,S,V4,,\n', REVIEWS + 'A,,20/02/2024\n')[0], '^399: ')
 
 
 if __name__ == '__main__':

@@ -2,9 +2,10 @@
 """The measures of a council's files, counted again from the raw files by other code.
 
 The children are invented by a seed. Planted among them are what councils' files have: a child with two records in
-one return, a case that was exported twice, the return of the year before, and a list of the same referrals with other
-headings and days written otherwise.
+one return, a case that was exported twice, the returns of the year before, rows that stand twice, and lists of the same
+children with other headings and days written otherwise.
 """
+import calendar
 import csv
 import datetime
 import itertools
@@ -21,6 +22,7 @@ COMMAND = os.environ['SAFEGUARD']
 DAY = datetime.timedelta(days=1)
 # Bank holidays in England.
 HOLIDAYS = {datetime.date.fromisoformat(day) for day in (
+    '2021-04-02', '2021-04-05', '2021-05-03', '2021-05-31', '2021-08-30', '2021-12-27', '2021-12-28', '2022-01-03',
     '2022-04-15', '2022-04-18', '2022-05-02', '2022-06-02', '2022-06-03', '2022-08-29', '2022-09-19', '2022-12-26',
     '2022-12-27', '2023-01-02', '2023-04-07', '2023-04-10', '2023-05-01', '2023-05-08', '2023-05-29', '2023-08-28',
     '2023-12-25', '2023-12-26', '2024-01-01', '2024-03-29')}
@@ -40,13 +42,34 @@ def next_working_day(day):
     return day
 
 
+def months_on(day, months):
+    year, month = divmod(day.year * 12 + day.month - 1 + months, 12)
+    return datetime.date(year, month + 1, min(day.day, calendar.monthrange(year, month + 1)[1]))
+
+
+def working_days_on(day, number):
+    for _ in range(number):
+        day = next_working_day(day + DAY)
+    return day
+
+
 # --- the files
+
+
+def invent_reviews(dice, start, end, gaps):
+    """Each some days after the one before, within the gap of its turn; the last gap holds for all that follow."""
+    days = []
+    for gap in itertools.chain(gaps, itertools.repeat(gaps[-1])):
+        start += DAY * dice.randrange(*gap)
+        if start >= end:
+            return days
+        days.append(start)
 
 
 def invent(dice, number):
     """The cases of one child, one after another."""
     cases = []
-    start = datetime.date(2022, 4, 1) + DAY * dice.randrange(600)
+    start = datetime.date(2021, 4, 1) + DAY * dice.randrange(960)
     for _ in range(dice.choice((1, 1, 2, 3))):
         case = {'CINreferralDate': start, 'ReferralNFA': int(dice.random() < 0.2)}
         end = start + DAY * dice.randrange(5, 200)
@@ -57,6 +80,11 @@ def invent(dice, number):
                 asked = start + DAY * dice.randrange(10)
                 case['conference'] = (asked, next_working_day(asked + DAY * dice.randrange(8, 35)))
             end = max(end, start + DAY * 120)
+            if 'conference' in case and dice.random() < 0.7:
+                began = case['conference'][1]
+                end = began + DAY * dice.randrange(130, 1100)
+                case['plan'] = (began, end, sum('plan' in one for one in cases) + int(dice.random() < 0.1),
+                                invent_reviews(dice, began, end, ((70, 96), (150, 188))))
         case['CINclosureDate'] = end
         cases.append(case)
         start = end + DAY * dice.randrange(1, 400)
@@ -78,6 +106,11 @@ def write_case(case, last):
     if 'conference' in case and case['conference'][0] <= last:
         inside.append(element('Section47', dated('S47ActualStartDate', case['conference'][0]),
                               dated('DateOfInitialCPC', case['conference'][1])))
+    if 'plan' in case and case['plan'][0] <= last:
+        began, ended, before, reviews = case['plan']
+        inside.append(element('ChildProtectionPlans', dated('CPPstartDate', began), dated('CPPendDate', ended),
+                              element('NumberOfPreviousCPP', before),
+                              element('Reviews', *(dated('CPPreviewDate', day) for day in reviews))))
     inside.append(element('ReferralNFA', case['ReferralNFA']))
     return element('CINdetails', *inside)
 
@@ -112,6 +145,37 @@ def write_list(path, children):
                                    'a) Yes' if case['ReferralNFA'] else 'b) No'))
 
 
+def write_table(path, dice, *rows):
+    """Some rows twice, and all in any order."""
+    heading, *rows = rows
+    rows += dice.sample(rows, len(rows) // 10)
+    dice.shuffle(rows)
+    with path.open('w', encoding='utf-8', newline='') as file:
+        csv.writer(file).writerows([heading, *rows])
+
+
+def write_care(folder, dice):
+    """The looked-after returns of two years, and list 8 as it stood at the end of the second."""
+    end = YEARS[2024][1]
+    children = []
+    for number in range(120):
+        began = YEARS[2023][0] + DAY * dice.randrange(725)
+        ended = began + DAY * dice.randrange(30, 1500)
+        children.append((100000 + number, began, ended,
+                         invent_reviews(dice, began, min(ended, end), ((15, 32), (70, 96), (150, 188)))))
+    for year, (first, last) in YEARS.items():
+        spelt = '%d/%m/%Y' if year == 2024 else '%d-%b-%y'
+        write_table(folder / f'episodes-{year}.csv', dice, ('CHILD', 'DECOM', 'RNE', 'LS', 'DEC', 'REC'), *(
+            (child, f'{began:{spelt}}', 'S', 'C2', *((f'{ended:{spelt}}', 'E4A') if ended <= last else ('', '')))
+            for child, began, ended, _ in children if began <= last and ended >= first))
+        write_table(folder / f'reviews-{year}.csv', dice, ('CHILD', 'REVIEW'), *(
+            (f'{child}.0', f'{day} 00:00:00') for child, _, _, reviews in children for day in reviews
+            if first <= day <= last))
+    write_table(folder / 'list-8.csv', dice, ('Child Unique ID', 'Date Started to be\nLooked After', 'Last visit'), *(
+        (f'="{child}"', began, max(began, end - DAY * dice.randrange(55)) if dice.random() < 0.9 else '')
+        for child, began, ended, _ in children if ended > end))
+
+
 # --- counted again
 
 
@@ -134,11 +198,68 @@ def read_again(folder):
                     for node in case.findall(name):
                         key = who, day_in(node, first)
                         found[key] = day_in(node, last) or found.get(key)
-    for path in folder.glob('*.csv'):
+    for path in folder.glob('list-3.csv'):
         with path.open(encoding='utf-8-sig', newline='') as file:
             for who, day, nothing in itertools.islice(csv.reader(file, delimiter=';'), 1, None):
                 referrals[who, datetime.datetime.strptime(day, '%d/%m/%Y').date()] = nothing.endswith('Yes')
     return referrals, assessments, enquiries
+
+
+def is_reviewed_in_time(start, reviews, limits):
+    """Whether each that fell due in the year was held by its day."""
+    first, last = YEARS[2024]
+    for limit, held in zip(itertools.chain(limits, itertools.repeat(limits[-1])), [*sorted(reviews), None]):
+        due, start = limit(start), held
+        if first <= due <= last and (held is None or held > due):
+            return False
+    return True
+
+
+def share(answers):
+    answers = list(answers)
+    return sum(answers), len(answers)
+
+
+def count_plans_again(folder):
+    first, last = YEARS[2024]
+    plans = {}
+    # The later return knows more.
+    for path in sorted(folder.glob('*.xml')):
+        for child in ElementTree.parse(path).iter('Child'):
+            for plan in child.iter('ChildProtectionPlans'):
+                plans[child.findtext('*/LAchildID'), day_in(plan, 'CPPstartDate')] = plan
+    ends = {key: day_in(plan, 'CPPendDate') for key, plan in plans.items()}
+    going_on = [key for key, end in ends.items() if end is None]
+    limits = (lambda day: months_on(day, 3), lambda day: months_on(day, 6))
+    return {
+        'plans-second-or-later': share(plan.findtext('NumberOfPreviousCPP') != '0'
+                                       for (_, began), plan in plans.items() if began >= first),
+        'plans-ended-after-two-years': share(months_on(began, 24) <= end
+                                             for (_, began), end in ends.items() if end and end >= first),
+        'plans-at-31-march-of-two-years': share(months_on(began, 24) <= last for _, began in going_on),
+        'plans-reviewed-in-time': share(
+            is_reviewed_in_time(key[1], [day_in(day, '.') for day in plans[key].iter('CPPreviewDate')], limits)
+            for key in going_on if months_on(key[1], 3) <= last)}
+
+
+def count_care_again(folder):
+    def rows(name):
+        with (folder / name).open(encoding='utf-8', newline='') as file:
+            return {tuple(row) for row in itertools.islice(csv.reader(file), 1, None)}
+
+    last = YEARS[2024][1]
+    held = rows('reviews-2023.csv') | rows('reviews-2024.csv')
+    cared = {child: datetime.datetime.strptime(began, '%d/%m/%Y').date()
+             for child, began, _, _, ended, _ in rows('episodes-2024.csv') if not ended}
+    limits = (lambda day: working_days_on(day, 20), lambda day: months_on(day, 3), lambda day: months_on(day, 6))
+    return {
+        'looked-after-reviewed-in-time': share(
+            is_reviewed_in_time(began, [datetime.date.fromisoformat(day[:10]) for who, day in held
+                                        if who == child + '.0'], limits)
+            for child, began in cared.items() if limits[0](began) <= last),
+        'looked-after-visits-not-overdue': share(
+            datetime.date.fromisoformat(visit or began) + DAY * (42 if visit else 7) >= last
+            for _, began, visit in rows('list-8.csv'))}
 
 
 def count_again(folder):
@@ -147,7 +268,7 @@ def count_again(folder):
     of_year = [(who, day) for who, day in referrals if first <= day <= last]
 
     def came_back(who, day):
-        return any(other == who and before < day <= before.replace(year=before.year + 1)
+        return any(other == who and before < day <= months_on(before, 12)
                    for other, before in referrals)
 
     def in_time(pairs, limit):
@@ -157,10 +278,13 @@ def count_again(folder):
     return {'re-referrals': (sum(came_back(*one) for one in of_year), len(of_year)),
             'referrals-no-further-action': (sum(referrals[one] for one in of_year), len(of_year)),
             'assessments-in-45-days': in_time(assessments, 45),
-            'conferences-in-15-days': in_time(enquiries, 15)}
+            'conferences-in-15-days': in_time(enquiries, 15),
+            **count_plans_again(folder), **count_care_again(folder)}
 
 
 class RecountedTest(unittest.TestCase):
+    maxDiff = None
+
     def test_measures(self):
         for seed in range(6):
             dice = random.Random(seed)
@@ -170,6 +294,7 @@ class RecountedTest(unittest.TestCase):
                 write_census(folder / 'census-2023.xml', 2023, children, dice)
                 write_census(folder / 'census-2024.xml', 2024, children, dice)
                 write_list(folder / 'list-3.csv', children)
+                write_care(folder, dice)
                 files = sorted(map(str, folder.iterdir()))
                 dice.shuffle(files)
                 done = subprocess.run([COMMAND, 'caseload', *files, '--json'], capture_output=True, check=True)

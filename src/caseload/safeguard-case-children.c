@@ -1,0 +1,183 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-case-rows-private.h"
+
+#include <string.h>
+
+#include "safeguard-cell-private.h"
+
+/* Who is one child, and what is known of it beside what happened to it. */
+
+static guint32
+find_or_add (SafeguardCaseRows *self, const char *id)
+{
+  gpointer place = g_hash_table_lookup (self->places, id);
+  char *kept;
+
+  if (place != NULL)
+    return GPOINTER_TO_UINT (place) - 1;
+  kept = g_string_chunk_insert (self->texts, id);
+  g_ptr_array_add (self->ids, kept);
+  g_array_set_size (self->children, self->ids->len);
+  g_hash_table_insert (self->places, kept, GUINT_TO_POINTER (self->ids->len));
+
+  return self->ids->len - 1;
+}
+
+static char *
+add_authority (const char *id, guint authority)
+{
+  return g_strdup_printf ("%s (authority %u)", id, authority);
+}
+
+/* An id is one child's within an authority. The same id in the return of another has that one's
+ * number behind it. */
+guint32
+safeguard_case_rows_get_child (SafeguardCaseRows *self, const char *id)
+{
+  guint32 place = find_or_add (self, id);
+  SafeguardCaseChild *child = &g_array_index (self->children, SafeguardCaseChild, place);
+
+  if (self->reading != 0 && child->authority != 0 && child->authority != self->reading)
+    {
+      g_autofree char *other = add_authority (id, self->reading);
+
+      child->shares_id = TRUE;
+      place = find_or_add (self, other);
+      child = &g_array_index (self->children, SafeguardCaseChild, place);
+    }
+  if (self->reading != 0)
+    child->authority = (guint16)self->reading;
+  self->current = place;
+
+  return place;
+}
+
+void
+safeguard_case_rows_take_authority (SafeguardCaseRows *self, const char *text)
+{
+  guint64 number;
+
+  if (self->authority == NULL)
+    self->authority = g_strdup (text);
+  else if (strcmp (self->authority, text) != 0)
+    self->mixed = TRUE;
+  if (g_ascii_string_to_unsigned (text, 10, 1, G_MAXUINT16, &number, NULL))
+    self->reading = (guint)number;
+}
+
+void
+safeguard_case_rows_set_group (SafeguardCaseRows *self,
+                               guint32 child,
+                               const char *text,
+                               guint32 rank)
+{
+  SafeguardCell cell = safeguard_cell_read (text);
+  SafeguardCaseGroup *group;
+
+  if (child >= self->groups->len)
+    g_array_set_size (self->groups, child + 1);
+  group = &g_array_index (self->groups, SafeguardCaseGroup, child);
+  /* "None" is an answer where the column is that of a disability. */
+  if (rank < group->rank || (cell.length == 0 && g_ascii_strcasecmp (text, "none") != 0))
+    return;
+
+  g_autofree char *bare
+      = cell.length > 0
+            ? g_strndup (cell.text, safeguard_cell_measure_whole (cell.text, cell.length))
+            : g_strdup (text);
+
+  *group = (SafeguardCaseGroup){g_string_chunk_insert_const (self->texts, bare), rank};
+}
+
+/* --- birth and death */
+
+/* The day on which a case or care ended because the child died; 0: none did. */
+static SafeguardDayNumber
+find_end_by_death (const SafeguardCaseFrame *frame)
+{
+  if (safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED_WITH) != 0)
+    return safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED);
+  if (safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_ENDED_WITH) == 0)
+    return 0;
+
+  return MAX (safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_CLOSURE),
+              safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_CARE_ENDED));
+}
+
+void
+safeguard_case_rows_take_life (SafeguardCaseRows *self,
+                               SafeguardCaseChild *child,
+                               const SafeguardCaseFrame *frame)
+{
+  SafeguardDayNumber birth = safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_BIRTH);
+  SafeguardDayNumber ended = find_end_by_death (frame);
+
+  if (birth != 0 && child->birth != 0 && birth != child->birth && !child->has_two_births)
+    {
+      child->has_two_births = TRUE;
+      safeguard_case_rows_tell (
+          self, &self->spot, SAFEGUARD_CASE_FIELD_BIRTH, SAFEGUARD_CASE_COSTS_NOTHING,
+          SAFEGUARD_ERROR_DUPLICATE_ID,
+          "records with the same id have different days of birth, and count as one child");
+    }
+  child->birth = MAX (child->birth, birth);
+  child->death = MAX (child->death, safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_DEATH));
+  child->ended_by_death = MAX (child->ended_by_death, ended);
+  /* Of all files the census alone has a place for the day. */
+  if (ended != 0 && child->death == 0 && self->spot.row == 0
+      && safeguard_case_frame_has (frame, SAFEGUARD_CASE_FIELD_CLOSURE))
+    safeguard_case_rows_tell (self, &self->spot, SAFEGUARD_CASE_FIELD_ENDED_WITH,
+                              SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_MISSING_KEY,
+                              "8585Q: a case was closed because the child died and there is no day "
+                              "of death, so that nothing is owed after the closure");
+}
+
+void
+safeguard_case_rows_keep_life (SafeguardCaseRows *self,
+                               const char *id,
+                               const SafeguardCaseFrame *frame)
+{
+  SafeguardCaseChild *life = g_hash_table_lookup (self->lives, id);
+
+  if (life == NULL)
+    g_hash_table_insert (self->lives, g_strdup (id), life = g_new0 (SafeguardCaseChild, 1));
+  safeguard_case_rows_take_life (self, life, frame);
+}
+
+/* --- when all are read */
+
+/* The id alone still finds the child who had it first. */
+static void
+rename_child (SafeguardCaseRows *self, guint32 place, guint authority)
+{
+  const char *id = g_ptr_array_index (self->ids, place);
+  g_autofree char *whole = add_authority (id, authority);
+  char *kept = g_string_chunk_insert (self->texts, whole);
+  gpointer holder;
+
+  self->ids->pdata[place] = kept;
+  g_hash_table_insert (self->places, kept, GUINT_TO_POINTER (place + 1));
+  if (g_hash_table_steal_extended (self->holders, id, NULL, &holder))
+    g_hash_table_insert (self->holders, kept, holder);
+}
+
+void
+safeguard_case_rows_end_children (SafeguardCaseRows *self)
+{
+  for (guint32 i = 0; i < self->ids->len; i++)
+    {
+      SafeguardCaseChild *child = &g_array_index (self->children, SafeguardCaseChild, i);
+      const SafeguardCaseChild *life = g_hash_table_lookup (self->lives, self->ids->pdata[i]);
+
+      if (child->shares_id)
+        rename_child (self, i, child->authority);
+      else if (life != NULL)
+        {
+          child->birth = MAX (child->birth, life->birth);
+          child->death = MAX (child->death, life->death);
+        }
+      if (child->death == 0)
+        child->death = child->ended_by_death;
+    }
+  g_hash_table_remove_all (self->lives);
+}

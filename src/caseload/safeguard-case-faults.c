@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-case-rows-private.h"
+
+#include <string.h>
+
+#include "safeguard-issue-private.h"
+
+/* The faults of the files: each with its place, and how many children break each rule of the
+ * Department for Education. */
+
+/* Of the issues that are kept; the others are counted. */
+#define MAX_TOLD 1000
+
+void
+safeguard_case_broken_free (gpointer data)
+{
+  SafeguardCaseBroken *self = data;
+
+  g_free (self->rule);
+  g_free (self->message);
+  g_hash_table_unref (self->children);
+  g_free (self);
+}
+
+static void
+count_rule (SafeguardCaseRows *self, const char *message)
+{
+  const char *colon = g_ascii_isdigit (*message) ? strstr (message, ": ") : NULL;
+  SafeguardCaseBroken *broken = NULL;
+
+  if (colon == NULL)
+    return;
+  for (guint i = 0; broken == NULL && i < self->broken->len; i++)
+    if (strcmp (((SafeguardCaseBroken *)self->broken->pdata[i])->message, colon + 2) == 0)
+      broken = self->broken->pdata[i];
+  if (broken == NULL)
+    {
+      broken = g_new (SafeguardCaseBroken, 1);
+      *broken = (SafeguardCaseBroken){g_strndup (message, (gsize)(colon - message)),
+                                      g_strdup (colon + 2), g_hash_table_new (NULL, NULL)};
+      g_ptr_array_add (self->broken, broken);
+    }
+  g_hash_table_add (broken->children, GUINT_TO_POINTER (self->current + 1));
+}
+
+/* The rule that wants a day there, as a message begins with it; "": there is none. */
+static const char *
+find_rule (SafeguardCaseField field)
+{
+  static const char *const rules[SAFEGUARD_CASE_N_FIELDS] = {
+      [SAFEGUARD_CASE_FIELD_REFERRAL] = "8600: ",
+      [SAFEGUARD_CASE_FIELD_NEED_PLAN] = "4010: ",
+      [SAFEGUARD_CASE_FIELD_ENQUIRY] = "8615: ",
+      [SAFEGUARD_CASE_FIELD_PLAN] = "8720: ",
+      [SAFEGUARD_CASE_FIELD_CARE_EPISODE] = "141: ",
+      [SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED] = "147: ",
+      [SAFEGUARD_CASE_FIELD_CARE_REVIEW] = "166: ",
+  };
+
+  return rules[field] != NULL ? rules[field] : "";
+}
+
+void
+safeguard_case_rows_tell (SafeguardCaseRows *self,
+                          const SafeguardCaseSpot *spot,
+                          SafeguardCaseField field,
+                          SafeguardCaseCost cost,
+                          SafeguardError code,
+                          const char *message)
+{
+  SafeguardPlace place
+      = {spot->file, spot->line, 0, field != SAFEGUARD_CASE_N_FIELDS ? self->called[field] : NULL};
+  SafeguardCaseFault fault = {NULL, spot->row, cost};
+
+  count_rule (self, message);
+  self->told_line = spot->line;
+  self->n_left_out += cost == SAFEGUARD_CASE_COSTS_ROW ? 1 : 0;
+  if (self->n_told++ >= MAX_TOLD)
+    return;
+  fault.issue = safeguard_issue_new (code, SAFEGUARD_ISSUE_SEVERITY_WARNING, &place, NULL, message);
+  g_array_append_val (self->faults, fault);
+}
+
+void
+safeguard_case_rows_tell_unread (SafeguardCaseRows *self,
+                                 const SafeguardCaseSpot *spot,
+                                 SafeguardCaseField field)
+{
+  /* A table is no census, though it may be a file of the looked-after return. */
+  gboolean has_rule = spot->row == 0 || field >= SAFEGUARD_CASE_FIELD_CARE_REVIEW;
+  gboolean is_day = safeguard_case_field_says (field) == SAFEGUARD_CASE_SAYS_DAY;
+  g_autofree char *message
+      = g_strconcat (has_rule ? find_rule (field) : "", safeguard_case_field_get_name (field),
+                     is_day ? " has no day that can be read" : " cannot be read",
+                     ", and is taken as not recorded", NULL);
+
+  safeguard_case_rows_tell (self, spot, field, SAFEGUARD_CASE_COSTS_VALUE,
+                            is_day ? SAFEGUARD_ERROR_IMPOSSIBLE_DATE : SAFEGUARD_ERROR_WRONG_VALUE,
+                            message);
+}
+
+void
+safeguard_case_rows_tell_missing (SafeguardCaseRows *self,
+                                  const SafeguardCaseSpot *spot,
+                                  SafeguardCaseField field)
+{
+  const char *name = safeguard_case_field_get_name (field);
+  g_autofree char *message
+      = g_strconcat (find_rule (field), g_str_has_prefix (name, "the ") ? "" : "the day of ", name,
+                     " is missing, and what is counted from that day cannot be judged", NULL);
+
+  safeguard_case_rows_tell (self, spot, field, SAFEGUARD_CASE_COSTS_NOTHING,
+                            SAFEGUARD_ERROR_MISSING_KEY, message);
+}

@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-case-count-private.h"
+
+#include "safeguard-case-gather-private.h"
+#include "safeguard-case-overlaps-private.h"
+#include "safeguard-ledger-private.h"
+
+/* Where what the files tell of a child ends: with its death, its 18th birthday, or the last return
+ * that has it. What was open at the end of one year has to be in the files of the next: if it is
+ * not, nobody knows what became of it, and nobody is late. */
+
+/* Whether the last return of a kind leaves out a child whom an earlier one has. */
+static gboolean
+is_lost (guint told, guint of_returns, SafeguardDayNumber until)
+{
+  return told != 0 && told < of_returns && safeguard_financial_year_end ((gint)told) < until;
+}
+
+static gboolean
+has_open (const GArray *rows, gboolean care)
+{
+  for (guint i = 0; i < rows->len; i++)
+    {
+      const SafeguardCaseRow *row = &g_array_index (rows, SafeguardCaseRow, i);
+
+      if (row->to == 0
+          && (row->kind == SAFEGUARD_CASE_CARE
+              || (!care
+                  && (row->kind == SAFEGUARD_CASE_REFERRAL || row->kind == SAFEGUARD_CASE_PLAN))))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* 0: it is of no census. */
+static guint
+year_of (const SafeguardCaseRows *self, const SafeguardCaseRow *row)
+{
+  return row->episode != 0 ? self->return_years[row->episode >> SAFEGUARD_CASE_RETURN_SHIFT] : 0;
+}
+
+/* Whether a list or a later return has the same thing, or any has its end. */
+static gboolean
+goes_on (const SafeguardCaseRows *self, const GArray *rows, const SafeguardCaseRow *row)
+{
+  SAFEGUARD_FOREACH_CASE_ROW (other, rows, row->kind)
+  if (other->from == row->from
+      && (other->episode == 0 || other->to != 0 || year_of (self, other) > year_of (self, row)))
+    return TRUE;
+
+  return FALSE;
+}
+
+/* Of rows as the files have them. TRUE if something open is in an earlier return alone. */
+static gboolean
+end_lost (const SafeguardCaseRows *self, GArray *rows, SafeguardDayNumber until)
+{
+  gboolean found = FALSE;
+
+  for (guint i = 0; i < rows->len; i++)
+    {
+      SafeguardCaseRow *row = &g_array_index (rows, SafeguardCaseRow, i);
+      guint year = year_of (self, row);
+
+      if (row->to != 0
+          || (row->says & (SAFEGUARD_CASE_NO_FURTHER_ACTION | SAFEGUARD_CASE_NOT_REQUIRED)) != 0
+          || !is_lost (year, self->kind_years[row->kind], until) || goes_on (self, rows, row))
+        continue;
+      if (row->kind == SAFEGUARD_CASE_REFERRAL || row->kind == SAFEGUARD_CASE_PLAN)
+        row->to = MAX (safeguard_financial_year_end ((gint)year), row->from);
+      else
+        row->says |= SAFEGUARD_CASE_LOST;
+      found = TRUE;
+    }
+
+  return found;
+}
+
+SafeguardCaseLost
+safeguard_case_rows_gather (const SafeguardCaseRows *self,
+                            guint32 child,
+                            GArray *rows,
+                            SafeguardDayNumber until)
+{
+  const SafeguardCaseChild *known = &g_array_index (self->children, SafeguardCaseChild, child);
+  SafeguardDayNumber adult = known->birth != 0 ? safeguard_case_add_months (known->birth, 216) : 0;
+  gboolean in_need = is_lost (known->told, self->need_year, until);
+  gboolean lost = !in_need && end_lost (self, rows, until);
+
+  safeguard_case_gather (rows, until);
+  if (known->death != 0 && known->death <= until)
+    safeguard_case_end (rows, known->death, FALSE);
+  if (adult != 0 && adult <= until)
+    safeguard_case_end (rows, adult, FALSE);
+  if ((in_need || is_lost (known->told, self->care_year, until)) && has_open (rows, !in_need)
+      && safeguard_case_end (rows, safeguard_financial_year_end (known->told), !in_need))
+    return SAFEGUARD_CASE_LOST_WHOLLY;
+
+  return lost ? SAFEGUARD_CASE_LOST_PARTLY : SAFEGUARD_CASE_LOST_NOTHING;
+}
