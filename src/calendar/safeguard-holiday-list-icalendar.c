@@ -21,6 +21,7 @@ typedef struct
   guint64 sequence;          /* of its revisions */
   guint line;
   gboolean left_out;
+  gboolean repeats; /* from day to day */
 } Event;
 
 typedef struct
@@ -162,10 +163,15 @@ count_days (const Event *event, SafeguardDayNumber first)
   SafeguardDayNumber end;
 
   if (event->end != NULL)
-    return read_day (event->end, &end) && end > first && is_midnight (event->end, end)
-                   && is_midnight (event->start, first)
-               ? end - first
-               : 1;
+    {
+      if (!read_day (event->end, &end) || end <= first || !is_midnight (event->start, first))
+        return 1;
+      /* Some programs end a whole day with its last minute. */
+      if (g_str_has_prefix (event->end + 8, "T2359"))
+        return end - first + 1;
+
+      return is_midnight (event->end, end) ? end - first : 1;
+    }
 
   return event->duration != NULL ? read_duration (event->duration) : 1;
 }
@@ -215,6 +221,11 @@ take_event (Reading *self, const Event *event, GError **error)
 
   if (event->left_out)
     return TRUE;
+  if (event->repeats)
+    return refuse (
+        self, event->line, SAFEGUARD_ERROR_WRONG_VALUE,
+        "found an event that repeats from day to day (RRULE), expected single bank holidays",
+        error);
   if (event->start == NULL || !read_day (event->start, &first))
     return refuse (self, event->line, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
                    "found an event without a day, expected DTSTART with one such as 20200508",
@@ -275,6 +286,18 @@ take_events (Reading *self, GError **error)
       if (other == NULL || compare_revisions (other, event) < 0)
         g_hash_table_replace (latest, g_strdup (key), event);
     }
+  /* One that stands for a single day of another takes its place there. */
+  for (guint i = 0; i < self->events->len; i++)
+    {
+      const Event *event = g_ptr_array_index (self->events, i);
+      g_autofree char *key = event->uid != NULL && event->recurrence != NULL
+                                 ? g_strconcat (event->uid, "\n", NULL)
+                                 : NULL;
+      Event *whole = key != NULL ? g_hash_table_lookup (latest, key) : NULL;
+
+      if (whole != NULL)
+        g_string_append_printf (whole->without, "%s,", event->recurrence);
+    }
   for (guint i = 0; i < self->events->len; i++)
     {
       const Event *event = g_ptr_array_index (self->events, i);
@@ -322,6 +345,8 @@ take_property (Event *self, const char *name, const char *value)
     add_value (self->others, text);
   else if (strcmp (name, "EXDATE") == 0)
     add_value (self->without, text);
+  else if (strcmp (name, "RRULE") == 0 && strstr (text, "FREQ=DAILY") != NULL)
+    self->repeats = TRUE;
   /* What comes back each year comes by the rules that a calendar has anyway. */
   else if (strcmp (name, "RRULE") == 0
            || (strcmp (name, "STATUS") == 0 && g_ascii_strcasecmp (text, "CANCELLED") == 0))

@@ -3,6 +3,9 @@
 
 #include "safeguard-encoding-private.h"
 
+#include "safeguard-extract-private.h"
+#include "safeguard-workbook-private.h"
+
 #include <string.h>
 
 static void
@@ -285,21 +288,113 @@ read_yaml_or_table (const char *source, const char *text, gsize length, GError *
 }
 
 static gboolean
-check_bytes (const char *source, const char *bytes, gsize length, GError **error)
+check_length (const char *source, gsize length, GError **error)
 {
   SafeguardPlace place = {source, 0, 0, NULL};
 
-  if (length > SAFEGUARD_DOCUMENT_MAX_BYTES)
-    safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, &place, NULL,
-                         "the list has %" G_GSIZE_FORMAT " bytes, at most %d are read", length,
-                         SAFEGUARD_DOCUMENT_MAX_BYTES);
-  else if (length >= 4 && memcmp (bytes, "PK\x03\x04", 4) == 0)
-    safeguard_error_set (error, SAFEGUARD_ERROR_MALFORMED_TEXT, &place, NULL,
-                         "found a workbook, expected a text: save the sheet as CSV");
-  else
+  if (length <= SAFEGUARD_DOCUMENT_MAX_BYTES)
     return TRUE;
+  safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, &place, NULL,
+                       "the list has %" G_GSIZE_FORMAT " bytes, at most %d are read", length,
+                       SAFEGUARD_DOCUMENT_MAX_BYTES);
 
   return FALSE;
+}
+
+/* The one sheet that says anything. Of several, which may be of other years or nations, none is
+ * guessed. (transfer full) */
+static GBytes *
+read_sheet (const char *source, GBytes *bytes, GError **error)
+{
+  SafeguardPlace place = {source, 0, 0, NULL};
+  g_autoptr (GError) failure = NULL;
+  g_autoptr (SafeguardWorkbook) workbook
+      = safeguard_workbook_open (source, bytes, NULL, NULL, &failure);
+  const GPtrArray *sheets = workbook != NULL ? safeguard_workbook_get_sheets (workbook) : NULL;
+  g_autoptr (GBytes) found = NULL;
+  guint n = 0;
+
+  for (guint i = 0; failure == NULL && i < sheets->len; i++)
+    {
+      g_autoptr (GBytes) csv = safeguard_workbook_read_sheet (workbook, sheets->pdata[i], &failure);
+      gsize length = csv != NULL ? g_bytes_get_size (csv) : 0;
+
+      if (length > 0 && memchr (g_bytes_get_data (csv, NULL), '"', length) != NULL && n++ == 0)
+        found = g_steal_pointer (&csv);
+    }
+  if (failure == NULL && n == 1)
+    return g_steal_pointer (&found);
+  if (failure == NULL)
+    safeguard_error_set (
+        error, SAFEGUARD_ERROR_WRONG_VALUE, &place, NULL,
+        "found %u sheets that are not empty, expected one: save that of the holidays as CSV", n);
+  else if (g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_MALFORMED_TEXT))
+    safeguard_error_set (error, SAFEGUARD_ERROR_MALFORMED_TEXT, &place, NULL,
+                         "the workbook is damaged: copy it again, or save the sheet as CSV");
+  else
+    g_propagate_error (error, g_steal_pointer (&failure));
+
+  return NULL;
+}
+
+static SafeguardHolidayList *
+read_workbook (const char *source, GBytes *bytes, GError **error)
+{
+  g_autoptr (GBytes) csv = read_sheet (source, bytes, error);
+  gsize length = csv != NULL ? g_bytes_get_size (csv) : 0;
+
+  if (csv == NULL || !check_length (source, length, error))
+    return NULL;
+
+  g_autofree char *text = g_strndup (g_bytes_get_data (csv, NULL), length);
+
+  return read_other (source, text, length, error);
+}
+
+/* Of a text that is not plainly in one encoding. A calendar file is folded by bytes, and may be so
+ * within a character: the fold then comes behind it. (transfer full) */
+static char *
+mend (const char *bytes, gsize length)
+{
+  g_autofree char *text = g_strndup (bytes, length);
+
+  for (gsize i = 1; i < length; i++)
+    {
+      gsize end = i + (text[i] == '\r' ? 1 : 0);
+      char next = text[end] == '\n' && (text[end + 1] == ' ' || text[end + 1] == '\t')
+                      ? text[end + 2]
+                      : '\0';
+
+      if ((guchar)text[i - 1] < 0x80 || ((guchar)next & 0xc0) != 0x80)
+        continue;
+      memmove (text + i + 1, text + i, end + 2 - i);
+      text[i] = next;
+    }
+
+  return safeguard_extract_mend (text, length);
+}
+
+/* With a NUL behind it, which the bytes of a file lack. (transfer full) */
+static char *
+decode (const char *source, const char *bytes, gsize length, GError **error)
+{
+  g_autofree char *decoded = NULL;
+  g_autoptr (GError) failure = NULL;
+  const char *text = bytes;
+  gsize n = length;
+
+  if (safeguard_extract_is_encrypted (bytes, length))
+    {
+      safeguard_extract_refuse_encrypted (source, error);
+      return NULL;
+    }
+  if (safeguard_encoding_decode (source, &text, &n, &decoded, &failure))
+    return g_strndup (text, n);
+  if (memchr (bytes, '\0', length) == NULL && safeguard_encoding_of_start (bytes, length) == NULL)
+    return mend (bytes, length);
+  g_propagate_error (error, g_steal_pointer (&failure));
+
+  return NULL;
 }
 
 SafeguardHolidayList *
@@ -307,18 +402,20 @@ safeguard_holiday_list_read (const char *source, GBytes *bytes, GError **error)
 {
   gsize length;
   const char *text = g_bytes_get_data (bytes, &length);
-  g_autofree char *decoded = NULL;
 
-  if (text == NULL)
-    text = "";
-  if (!check_bytes (source, text, length, error)
-      || !safeguard_encoding_decode (source, &text, &length, &decoded, error))
+  if (!check_length (source, length, error))
+    return NULL;
+  if (safeguard_workbook_may_be (bytes))
+    return read_workbook (source, bytes, error);
+
+  g_autofree char *whole = decode (source, text != NULL ? text : "", length, error);
+
+  if (whole == NULL)
     return NULL;
 
-  /* The bytes of a file end without a NUL. */
-  g_autofree char *whole = g_strndup (text, length);
   const char *start = skip_blank (whole);
 
+  length = strlen (whole);
   /* JSON that something stands above is JSON still, and what is wrong is told of that. */
   if (*start == '{' || *start == '[' || *start == '\0' || strstr (start, "\":") != NULL)
     return read_document (source, whole, length, error);

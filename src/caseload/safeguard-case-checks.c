@@ -106,7 +106,8 @@ tell_order (SafeguardCaseRows *self,
   g_autofree char *message = g_strdup_printf (
       "%s%s%s is dated before %s, and counts as it stands", order->rule != NULL ? order->rule : "",
       order->rule != NULL ? ": " : "", safeguard_case_field_get_name (order->then),
-      safeguard_case_field_get_name (order->first));
+      order->first == SAFEGUARD_CASE_FIELD_REFERRAL ? "the referral"
+                                                    : safeguard_case_field_get_name (order->first));
 
   if (frame->days[order->then] >= self->first_day
       || (beginnings & SAFEGUARD_CASE_BIT (order->then)) != 0)

@@ -526,12 +526,14 @@ find_month_first (SafeguardCaseRows *self,
 }
 
 static void
-refuse_names (const char *name, GError **error)
+refuse_names (const char *name, const SafeguardExtract *extract, GError **error)
 {
   SafeguardPlace place = {name, 0, 0, NULL};
+  gboolean has_rows = safeguard_extract_get_n_rows (extract) > 0;
   g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
-      SAFEGUARD_ERROR_UNKNOWN_COLUMN, &place, "found no column for the id of a child",
-      "Name it in the row above the children, as in Child ID.");
+      SAFEGUARD_ERROR_UNKNOWN_COLUMN, &place,
+      has_rows ? "found no column for the id of a child" : "the file is empty",
+      has_rows ? "Name it in the row above the children, as in Child ID." : "Export it again.");
 
   safeguard_error_set_issue (error, issue);
 }
@@ -589,7 +591,7 @@ read_extract (SafeguardCaseRows *self,
   if (!find_names (&columns, extract))
     {
       columns_clear (&columns);
-      refuse_names (name, error);
+      refuse_names (name, extract, error);
       return FALSE;
     }
   if (!find_month_first (self, name, &columns, extract, error))

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-catalogue-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-extract-private.h"
 #include "safeguard-file-private.h"
@@ -268,7 +269,9 @@ static void
 find_published (SafeguardCaseload *self, const char *area)
 {
   gint year = safeguard_day_number_get_financial_year (self->year.to);
-  const char *authority = area != NULL ? area : !self->rows->mixed ? self->rows->authority : NULL;
+  const char *authority = area != NULL && strcmp (area, "england") != 0 ? area
+                          : !self->rows->mixed                          ? self->rows->authority
+                                                                        : NULL;
   SafeguardPublished *found[]
       = {authority != NULL ? safeguard_published_find (authority, year) : NULL,
          safeguard_published_find (NULL, year)};
@@ -292,12 +295,14 @@ find_rules (SafeguardCaseload *self,
 
   if (catalogue == NULL && bundled == NULL)
     return FALSE;
-  policy = safeguard_catalogue_get_policy_or_lapsed (catalogue != NULL ? catalogue : bundled,
-                                                     area != NULL ? area : "england", day, error);
+  catalogue = catalogue != NULL ? catalogue : bundled;
+  policy = safeguard_catalogue_get_policy_or_lapsed (catalogue, area != NULL ? area : "england",
+                                                     day, error);
   if (policy == NULL)
     return FALSE;
   self->edition = g_strdup (safeguard_policy_get_edition (policy));
-  find_published (self, area != NULL ? safeguard_policy_get_area (policy) : NULL);
+  /* The policy of an area without a pack is that of England. */
+  find_published (self, area != NULL ? safeguard_catalogue_find_area (catalogue, area) : NULL);
   self->rules = safeguard_case_rules_new (safeguard_policy_peek_timescales (policy), error);
 
   return self->rules != NULL;

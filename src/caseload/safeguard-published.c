@@ -4,12 +4,14 @@
 #include <gio/gio.h>
 #include <string.h>
 
-#include "safeguard-case-fields-private.h"
+#include "safeguard-authorities-private.h"
 #include "safeguard-packs.h"
 
 #define FIGURES "/org/safeguard/published/children-in-need.csv"
 
 /* The columns: first the year and the number and area of the authority. */
+#define NUMBER 1
+#define AREA 2
 #define NAME 3
 #define N_NAMES 4
 
@@ -112,24 +114,26 @@ safeguard_published_find_authority (const char *said)
 {
   g_autoptr (GBytes) bytes = g_resource_lookup_data (safeguard_packs_get_resource (), FIGURES,
                                                      G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
-  g_autofree char *wanted = safeguard_case_name_strip (said);
+  g_auto (GStrv) spellings = safeguard_area_spellings (said);
+  const SafeguardAuthority *wanted = NULL;
   gsize length;
   const char *line = g_bytes_get_data (bytes, &length), *end = line + length, *feed;
   char *number = NULL;
 
   if (strlen (said) == 3 && strspn (said, "0123456789") == 3)
     return g_strdup (said);
+  for (guint i = 0; wanted == NULL && spellings[i] != NULL; i++)
+    wanted = safeguard_authorities_find (spellings[i]);
   /* A name may have had another number before: the latest counts. */
-  for (; *wanted != '\0' && (feed = memchr (line, '\n', (gsize)(end - line))) != NULL;
+  for (; wanted != NULL && (feed = memchr (line, '\n', (gsize)(end - line))) != NULL;
        line = feed + 1)
     {
       g_auto (GStrv) cells = split (line, feed);
-      g_autofree char *name = safeguard_case_name_strip (cells[NAME]);
 
-      if (!g_ascii_isdigit (*cells[1]) || strcmp (name, wanted) != 0)
+      if (strcmp (cells[AREA], wanted->id) != 0)
         continue;
       g_free (number);
-      number = g_strdup (cells[1]);
+      number = g_strdup (cells[NUMBER]);
     }
 
   return number;

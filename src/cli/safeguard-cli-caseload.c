@@ -609,8 +609,8 @@ const SafeguardCliVerb safeguard_cli_caseload = {
     .details
     = "FILEs are the children in need census, the looked-after return (SSDA903), lists of Annex "
       "A,\n"
-      "or tables with a column for the id of a child, in a workbook (.xlsx) or as CSV. Those of\n"
-      "the same children go together.\n"
+      "or tables with a column for the id of a child, in a workbook (.xlsx, .ods) or as CSV.\n"
+      "Those of the same children go together.\n"
       "--json gives totals and measures, and names no child.\n\n"
       "Examples:\n"
       "  safeguard caseload census.xml\n"

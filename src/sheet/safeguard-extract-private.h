@@ -73,3 +73,6 @@ void safeguard_extract_refuse_encrypted (const char *name, GError **error);
  * it is no copy. NULL with NOT_UTF8 if it is a workbook. (transfer full) */
 GBytes *
 safeguard_extract_decode (const char *name, GBytes *bytes, const char *encoding, GError **error);
+/* Without the NUL characters with which reports fill up what is shorter than its column. What is no
+ * UTF-8 is read as Windows-1252: a wrong accent costs less than a lost row. (transfer full) */
+char *safeguard_extract_mend (const char *text, gsize length);

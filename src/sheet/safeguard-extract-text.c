@@ -145,3 +145,22 @@ safeguard_extract_decode (const char *name, GBytes *bytes, const char *encoding,
 
   return convert (text, length, shown != NULL ? shown : encoding);
 }
+
+char *
+safeguard_extract_mend (const char *text, gsize length)
+{
+  GString *out = g_string_sized_new (length + 8);
+
+  for (const char *end = text + length, *bad; text < end; text = bad + 1)
+    {
+      gboolean good = g_utf8_validate (text, end - text, &bad);
+
+      g_string_append_len (out, text, bad - text);
+      if (good)
+        break;
+      if (*bad != '\0')
+        g_string_append_unichar (out, safeguard_encoding_windows_1252 ((guint8)*bad));
+    }
+
+  return g_string_free (out, FALSE);
+}

@@ -4,8 +4,6 @@
 #include <csv.h>
 #include <string.h>
 
-#include "safeguard-encoding-private.h"
-
 /* A quoted field may go over many lines, as the notes of a case do. One that goes over more than
  * these, most of which have as many delimiters as a row, lacks its second quotation mark; ... */
 #define MAX_LINES 100
@@ -45,27 +43,6 @@ typedef struct
 
 /* --- fields */
 
-/* Without the NUL characters with which reports fill up what is shorter than its column. What is no
- * UTF-8 is read as Windows-1252: a wrong accent costs less than a lost row. (transfer full) */
-static char *
-mend (const char *text, gsize length)
-{
-  GString *out = g_string_sized_new (length + 8);
-
-  for (const char *end = text + length, *bad; text < end; text = bad + 1)
-    {
-      gboolean good = g_utf8_validate (text, end - text, &bad);
-
-      g_string_append_len (out, text, bad - text);
-      if (good)
-        break;
-      if (*bad != '\0')
-        g_string_append_unichar (out, safeguard_encoding_windows_1252 ((guint8)*bad));
-    }
-
-  return g_string_free (out, FALSE);
-}
-
 /* Borrowed from the extract. */
 static const char *
 keep_text (Reading *reading, const char *text, gsize length)
@@ -75,7 +52,7 @@ keep_text (Reading *reading, const char *text, gsize length)
 
   if (g_utf8_validate (text, (gssize)length, NULL))
     return g_string_chunk_insert_len (texts, text, (gssize)length);
-  mended = mend (text, length);
+  mended = safeguard_extract_mend (text, length);
 
   return g_string_chunk_insert (texts, mended);
 }

@@ -216,6 +216,18 @@ test_calendar_files (void)
             "BEGIN:VEVENT\r\nDTSTART:20220601T230000Z\r\nDTEND:20220603T230000Z\r\n"
             "SUMMARY:Jubilee\r\nEND:VEVENT\r\n"),
        "2020-05-08 2022-06-02 2022-06-03", "2020-05-07 2022-06-01"},
+      {"up to the last minute of the second day",
+       ICS ("BEGIN:VEVENT\r\nDTSTART:20220602T000000\r\nDTEND:20220603T235959\r\nSUMMARY:"
+            "Jubilee\r\nEND:VEVENT\r\n"),
+       "2022-06-02 2022-06-03", "2022-06-01"},
+      {"folded within a character, and with a dash of Windows-1252",
+       ICS (VEVENT ("20200508", "SUMMARY:VE Day\xe2\r\n \x80\x99s 1945\x96"
+                                "2020\r\n")),
+       "2020-05-08", "2020-05-11"},
+      {"one of its days was moved",
+       ICS (VEVENT ("20200508", "UID:a\r\nRDATE;VALUE=DATE:20200612\r\n")
+                VEVENT ("20200619", "UID:a\r\nRECURRENCE-ID;VALUE=DATE:20200612\r\n")),
+       "2020-05-08 2020-06-19", "2020-06-12"},
       {"as long as it takes, and on other days as well",
        ICS (VEVENT ("20220602", "DURATION:P2D\r\nSUMMARY:Jubilee\r\n")
                 VEVENT ("20200508", "DURATION:PT24H\r\nRDATE;VALUE=DATE:20200612,20200619\r\n"
@@ -248,6 +260,10 @@ test_tables (void)
       {"the month before the day, in words", "\"May 8, 2020\"|VE Day\n", "2020-05-08", ""},
       {"with a time", "date,name\n2020-05-08 00:00:00,VE Day\n", "2020-05-08", ""},
       {"the number of a day in a spreadsheet", "Date,Name\n43959,VE Day\n", "2020-05-08", ""},
+      {"a blank of Windows-1252",
+       "Date,Name\n08/05/2020,VE\xa0"
+       "Day\n",
+       "2020-05-08", ""},
       {"days alone", "2020-05-08\n2020-05-11\n", "2020-05-08 2020-05-11", ""},
       {"of several nations",
        "Date,Name,Division\n2020-05-08,VE Day,England and Wales\n2020-08-03,Summer,Scotland\n",
@@ -445,6 +461,8 @@ test_refused (void)
       {"BEGIN:VCALENDAR\r\nBEGIN:VEVENT\r\nDTSTART:2020", SAFEGUARD_ERROR_MALFORMED_TEXT, "end"},
       {"BEGIN:VCALENDAR\r\nMETHOD:CANCEL\r\n" VEVENT ("20200508", "") "END:VCALENDAR\r\n",
        SAFEGUARD_ERROR_MISSING_KEY, "takes events back"},
+      {ICS (VEVENT ("20220602", "RRULE:FREQ=DAILY;COUNT=2\r\n")), SAFEGUARD_ERROR_WRONG_VALUE,
+       "RRULE"},
       {ICS (""), SAFEGUARD_ERROR_MISSING_KEY, "no event"},
       {ICS (VEVENT ("20200801", "DTEND;VALUE=DATE:20200901\r\n")), SAFEGUARD_ERROR_WRONG_VALUE,
        "week"},

@@ -257,7 +257,7 @@ class MissedTest(unittest.TestCase):
                                               referral('2023-03-01') + plan))), {})
 
     def test_a_list_of_several_authorities(self):
-        for one, other in (('356', '355'), ('Stockport', 'salford'), ('356.0', 'Salford')):
+        for one, other in (('356', '355'), ('Stockport', 'Salford City Council'), ('356.0', 'Salford')):
             rows = [f'{one},1,2023-09-11,,\n', f'{other},1,2023-05-11,2023-05-11,2023-05-22\n']
             for text in (''.join(rows), ''.join(reversed(rows))):
                 self.assertEqual(self.owed('LA,' + CASES + text),
@@ -300,6 +300,9 @@ class MissedTest(unittest.TestCase):
         self.assertEqual([(one['rule'], one['children']) for one in self.totals(text)['fault_rules']],
                          [('8606', 2), ('8630', 1)])
         self.assertIn('8606: 2 children; a referral is dated', self.ask({'a.xml': text}))
+
+    def test_an_empty_file(self):
+        self.assertIn('a.csv: the file is empty', self.ask({'a.csv': '\n'}, status=1))
 
     def test_a_column_that_no_file_has(self):
         text = 'Child ID,Date of referral,GenderCurrent,Allocated Team\nA,2023-05-02,M,North\n'

@@ -79,6 +79,20 @@ class WorkbookTest(unittest.TestCase):
                    sheet([(1, ['Notes']), (2, ['Ask the team'])]))
         self.assertEqual(self.children(), {'100001': self.OWED, 'A, "2"': self.OWED})
 
+    def test_bank_holidays(self):
+        """The same readers serve other tables: 43759 is 21 October 2019."""
+        def redate():
+            review = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'], 'examples', 'stockport', 'diary')
+            return subprocess.run([COMMAND, 'redate', '--policy', 'stockport', '--holidays', self.path,
+                                   '--at', '2019-10-16', *sorted(review.glob('*.json'))],
+                                  capture_output=True, text=True, check=False, timeout=60)
+
+        holidays = sheet([(1, ['Bank holidays']), (3, ['Date', 'Name']), (4, [43759, 'A day of mourning'])])
+        self.write(holidays, sheet([(1, [None])]))
+        self.assertIn('Mon 21 Oct 2019, A day of mourning', redate().stdout)
+        self.write(holidays, holidays)
+        self.assertIn('found 2 sheets', redate().stderr)
+
     def test_texts_that_cells_share(self):
         texts = ['<si><t>Child Unique ID</t></si>', '<si><r><t>Date of </t></r><r><t>Referral</t></r></si>',
                  '<si><t>A-1</t><rPh sb="0" eb="1"><t>said</t></rPh></si>']

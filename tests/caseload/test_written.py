@@ -76,6 +76,10 @@ class WrittenTest(unittest.TestCase):
         stockport = self.figures(CENSUS, '--policy', 'Stockport')['assessments-in-45-days']
         self.assertEqual((stockport[0][:2], stockport[1]), (('Stockport', '2023-24'), england))
         self.assertEqual(self.figures(CENSUS)['assessments-in-45-days'], [england])
+        for said, name in (('Birmingham', 'Birmingham'), ('Leeds City Council', 'Leeds')):
+            self.assertEqual([figure[0] for figure in self.figures(CENSUS, '--policy', said)['assessments-in-45-days']],
+                             [name, 'England'])
+        self.assertEqual(self.figures(CENSUS, '--policy', 'England')['assessments-in-45-days'], [england])
         # An authority is known by the number that the census has, and later years have the last figures.
         text = CENSUS.read_text(encoding='utf-8')
         folder = tempfile.TemporaryDirectory()
