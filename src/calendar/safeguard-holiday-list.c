@@ -314,7 +314,7 @@ read_sheet (const char *source, GBytes *bytes, GError **error)
   g_autoptr (GBytes) found = NULL;
   guint n = 0;
 
-  for (guint i = 0; failure == NULL && i < sheets->len; i++)
+  for (guint i = 0; sheets != NULL && failure == NULL && i < sheets->len; i++)
     {
       g_autoptr (GBytes) csv = safeguard_workbook_read_sheet (workbook, sheets->pdata[i], &failure);
       gsize length = csv != NULL ? g_bytes_get_size (csv) : 0;

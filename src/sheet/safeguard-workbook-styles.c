@@ -59,7 +59,11 @@ on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attribu
     g_hash_table_insert (self->formats, GUINT_TO_POINTER (format),
                          GUINT_TO_POINTER (has_day (code) ? 2 : 1));
   else if (self->in_cells && strcmp (name, "xf") == 0)
-    g_byte_array_append (self->days, &(guint8){shows_day (self, format) ? 1 : 0}, 1);
+    {
+      guint8 is_day = shows_day (self, format) ? 1 : 0;
+
+      g_byte_array_append (self->days, &is_day, 1);
+    }
 }
 
 gboolean
