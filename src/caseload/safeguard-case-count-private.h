@@ -32,6 +32,12 @@ void safeguard_case_rows_judge (SafeguardCaseRows *self,
                                 SafeguardCaseCounting *counting);
 /* From which on the files have every review of a looked-after child. */
 SafeguardDayNumber safeguard_case_rows_find_reviews (const SafeguardCaseRows *self);
+/* The latest visit or review of a child, if it came after @until, hides those before it: @reach, as
+ * of safeguard_case_rows_find_reach(), then says that none is known. */
+void safeguard_case_rows_find_hidden (const SafeguardCaseRows *self,
+                                      const GArray *rows,
+                                      SafeguardDayNumber until,
+                                      SafeguardDayNumber reach[SAFEGUARD_CASE_DUTY_N]);
 
 /* What was open, and is in an earlier return alone. */
 typedef enum

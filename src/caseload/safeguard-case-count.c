@@ -343,9 +343,11 @@ safeguard_case_rows_find_reviews (const SafeguardCaseRows *self)
   return year < last && care + DAYS_BEFORE >= begin ? MIN (care, begin) : begin;
 }
 
-/* The latest visit or review, if it came after the last day, hides those before it. */
-static void
-find_hidden (const SafeguardCaseRows *self, Counter *counter)
+void
+safeguard_case_rows_find_hidden (const SafeguardCaseRows *self,
+                                 const GArray *rows,
+                                 SafeguardDayNumber until,
+                                 SafeguardDayNumber reach[SAFEGUARD_CASE_DUTY_N])
 {
   static const struct
   {
@@ -364,9 +366,9 @@ find_hidden (const SafeguardCaseRows *self, Counter *counter)
     {
       if ((self->fields & latest[i].all) != 0)
         continue;
-      SAFEGUARD_FOREACH_CASE_ROW (row, counter->judge.rows, latest[i].kind)
-      if (row->from > counter->judge.year->to)
-        counter->reach[latest[i].duty] = 1;
+      SAFEGUARD_FOREACH_CASE_ROW (row, rows, latest[i].kind)
+      if (row->from > until)
+        reach[latest[i].duty] = 1;
     }
 }
 
@@ -416,7 +418,7 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
       for (guint32 i = starts[child]; i < starts[child + 1]; i++)
         g_array_append_vals (rows, &g_array_index (self->rows, SafeguardCaseRow, order[i]), 1);
       memcpy (counter.reach, reach, sizeof reach);
-      find_hidden (self, &counter);
+      safeguard_case_rows_find_hidden (self, rows, year->to, counter.reach);
       n_lost[safeguard_case_rows_gather (self, child, rows, year->to)]++;
       counter.judge.child = child;
       counter.tally

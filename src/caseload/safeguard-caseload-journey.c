@@ -150,32 +150,88 @@ find_first_day (const SafeguardCaseload *self, const GArray *rows)
   return first;
 }
 
+/* Of rows as the files have them: by kind of duty, whether the files stop telling of it. */
+static void
+find_cut (const SafeguardCaseload *self, const GArray *rows, gboolean cut[SAFEGUARD_CASE_DUTY_N])
+{
+  SafeguardDayNumber reach[SAFEGUARD_CASE_DUTY_N];
+
+  safeguard_case_rows_find_reach (self->rows, self->year.to, reach);
+  safeguard_case_rows_find_hidden (self->rows, rows, self->year.to, reach);
+  for (guint i = 0; i < SAFEGUARD_CASE_DUTY_N; i++)
+    cut[i] = reach[i] != 0;
+}
+
+static gboolean
+has_lost (const GArray *rows, SafeguardCaseKind kind)
+{
+  SAFEGUARD_FOREACH_CASE_ROW (row, rows, kind)
+  if ((row->says & SAFEGUARD_CASE_LOST) != 0)
+    return TRUE;
+
+  return FALSE;
+}
+
+/* Leaves in @cut the kinds of duty on which the caseload is silent for this child. */
+static void
+find_untold (const SafeguardCaseload *self,
+             guint32 child,
+             const GArray *rows,
+             gboolean cut[SAFEGUARD_CASE_DUTY_N])
+{
+  gboolean is_reviewed = FALSE;
+
+  cut[SAFEGUARD_CASE_DUTY_ASSESSMENT] |= has_lost (rows, SAFEGUARD_CASE_ASSESSMENT);
+  cut[SAFEGUARD_CASE_DUTY_CONFERENCE] |= has_lost (rows, SAFEGUARD_CASE_ENQUIRY);
+  for (guint i = 0; i < self->duties->len; i++)
+    {
+      const SafeguardCaseDuty *duty = &g_array_index (self->duties, SafeguardCaseDuty, i);
+
+      if (duty->child != child)
+        continue;
+      is_reviewed |= duty->kind == SAFEGUARD_CASE_DUTY_CARE_REVIEW;
+      if (duty->state == SAFEGUARD_CASE_STATE_RUNNING
+          || duty->state == SAFEGUARD_CASE_STATE_OVERDUE)
+        cut[duty->kind == SAFEGUARD_CASE_DUTY_REASSESSMENT ? SAFEGUARD_CASE_DUTY_ASSESSMENT
+                                                           : duty->kind]
+            = FALSE;
+    }
+  SAFEGUARD_FOREACH_CASE_ROW (care, rows, SAFEGUARD_CASE_CARE)
+  cut[SAFEGUARD_CASE_DUTY_CARE_REVIEW] |= !is_reviewed;
+}
+
 static gboolean
 limit_to_files (const SafeguardCaseload *self,
                 const GArray *rows,
+                const gboolean untold[SAFEGUARD_CASE_DUTY_N],
                 SafeguardJourney *journey,
                 GError **error)
 {
-  static const char *const names[SAFEGUARD_CASE_KNOWS_N] = {
-      [SAFEGUARD_CASE_KNOWS_ASSESSMENTS] = "begun-assessments",
-      [SAFEGUARD_CASE_KNOWS_COMPLETIONS] = "assessments",
-      [SAFEGUARD_CASE_KNOWS_CONFERENCES] = "conferences",
-      [SAFEGUARD_CASE_KNOWS_PLAN_REVIEWS] = "plan-reviews",
-      [SAFEGUARD_CASE_KNOWS_CARE_REVIEWS] = "looked-after-reviews",
-      [SAFEGUARD_CASE_KNOWS_EVERY_VISIT] = "looked-after-visits",
+  static const struct
+  {
+    const char *name;
+    SafeguardCaseDutyKind duty;
+  } things[SAFEGUARD_CASE_KNOWS_N] = {
+      [SAFEGUARD_CASE_KNOWS_ASSESSMENTS] = {"begun-assessments", SAFEGUARD_CASE_DUTY_ASSESSMENT},
+      [SAFEGUARD_CASE_KNOWS_COMPLETIONS] = {"assessments", SAFEGUARD_CASE_DUTY_ASSESSMENT},
+      [SAFEGUARD_CASE_KNOWS_CONFERENCES] = {"conferences", SAFEGUARD_CASE_DUTY_CONFERENCE},
+      [SAFEGUARD_CASE_KNOWS_PLAN_REVIEWS] = {"plan-reviews", SAFEGUARD_CASE_DUTY_PLAN_REVIEW},
+      [SAFEGUARD_CASE_KNOWS_CARE_REVIEWS]
+      = {"looked-after-reviews", SAFEGUARD_CASE_DUTY_CARE_REVIEW},
+      [SAFEGUARD_CASE_KNOWS_EVERY_VISIT] = {"looked-after-visits", SAFEGUARD_CASE_DUTY_CARE_VISIT},
   };
   g_autoptr (GPtrArray) held = g_ptr_array_new ();
   g_autoptr (GDate) since = safeguard_day_number_to_date (find_first_day (self, rows));
   SafeguardDayNumber reviews = safeguard_case_rows_find_reviews (self->rows);
 
   for (guint i = 0; i < SAFEGUARD_CASE_KNOWS_N; i++)
-    if (safeguard_case_rows_know (self->rows, (SafeguardCaseKnows)i))
-      g_ptr_array_add (held, (gpointer)names[i]);
+    if (safeguard_case_rows_know (self->rows, (SafeguardCaseKnows)i) && !untold[things[i].duty])
+      g_ptr_array_add (held, (gpointer)things[i].name);
   SAFEGUARD_FOREACH_CASE_ROW (care, rows, SAFEGUARD_CASE_CARE)
   {
     if (care->from >= reviews || (care->says & SAFEGUARD_CASE_NOT_REVIEWED) != 0)
       g_ptr_array_add (held, (gpointer) "earlier-looked-after-reviews");
-    if ((care->says & SAFEGUARD_CASE_VISITS_KNOWN) != 0)
+    if ((care->says & SAFEGUARD_CASE_VISITS_KNOWN) != 0 && !untold[SAFEGUARD_CASE_DUTY_CARE_VISIT])
       g_ptr_array_add (held, (gpointer) "latest-looked-after-visit");
   }
   g_ptr_array_add (held, NULL);
@@ -211,6 +267,7 @@ safeguard_caseload_make_journey (SafeguardCaseload *self,
   guint place = GPOINTER_TO_UINT (g_hash_table_lookup (self->rows->places, child));
   g_autoptr (GArray) rows = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseRow));
   g_autoptr (SafeguardJourney) journey = NULL;
+  gboolean untold[SAFEGUARD_CASE_DUTY_N];
 
   if (place == 0)
     {
@@ -224,9 +281,11 @@ safeguard_caseload_make_journey (SafeguardCaseload *self,
   for (guint i = 0; i < self->rows->rows->len; i++)
     if (g_array_index (self->rows->rows, SafeguardCaseRow, i).child == place - 1)
       g_array_append_vals (rows, &g_array_index (self->rows->rows, SafeguardCaseRow, i), 1);
+  find_cut (self, rows, untold);
   if (rows->len > 0)
     safeguard_case_rows_gather (self->rows, place - 1, rows, self->year.to);
-  if (!limit_to_files (self, rows, journey, error))
+  find_untold (self, place - 1, rows, untold);
+  if (!limit_to_files (self, rows, untold, journey, error))
     return NULL;
   for (guint i = 0; i < rows->len; i++)
     {

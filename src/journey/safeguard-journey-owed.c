@@ -290,6 +290,7 @@ add_duties (Finder *self)
       .duties = self->duties,
       .judged = take_duties,
       .data = self,
+      .has_reviews_of_years = (held & 1u << SAFEGUARD_CASE_KNOWS_CARE_REVIEWS) != 0,
   };
 
   if ((held & SAFEGUARD_HELD_LATEST_VISIT) != 0)

@@ -50,11 +50,11 @@ REVIEWS = 'CHILD,DOB,REVIEW\n'
 
 
 class MissedTest(unittest.TestCase):
-    def ask(self, files, *arguments, status=0):
+    def ask(self, files, *arguments, status=0, verb='caseload'):
         with tempfile.TemporaryDirectory() as folder:
             for name, text in files.items():
                 pathlib.Path(folder, name).write_text(text, encoding='utf-8')
-            run = subprocess.run([COMMAND, 'caseload', *files, *arguments], cwd=folder, capture_output=True,
+            run = subprocess.run([COMMAND, verb, *files, *arguments], cwd=folder, capture_output=True,
                                  check=False, text=True)
         self.assertEqual(run.returncode, status, run.stderr)
         return run.stdout + run.stderr
@@ -176,6 +176,15 @@ class MissedTest(unittest.TestCase):
                 for child, duties in self.owed(*texts, arguments=arguments).items()
                 if any(state == 'overdue' for _, state, _ in duties)}
 
+    def assert_journeys_agree(self, texts, *children):
+        """A child's own journey has the same overdue as the caseload."""
+        overdue, day = self.overdue(*texts), self.totals(*texts)['to']
+        files = {f'{place}{".xml" if text.startswith("<") else ".csv"}': text for place, text in enumerate(texts)}
+        for child in children:
+            answer = json.loads(self.ask(files, '--child', child, '--at', day, '--json', verb='journey'))
+            self.assertEqual(sorted(clock['due'] for clock in answer['clocks'] if clock['state'] == 'overdue'),
+                             sorted(overdue.get(child, [])), child)
+
     def faults(self, *texts):
         return [fault['message'] for fault in self.totals(*texts)['fault_list']]
 
@@ -205,6 +214,8 @@ class MissedTest(unittest.TestCase):
         september = CARE + 'A,2023-06-05,2024-07-01,2024-09-02\n'
         self.assertEqual(self.overdue(september, held), {})
         self.assertIn('after Sun 31 Mar 2024', self.faults(september, held)[0])
+        self.assert_journeys_agree((december, held), 'A', 'N0', 'C')
+        self.assert_journeys_agree((september, held), 'A')
 
     def test_the_reviews_of_last_year_alone(self):
         episodes = EPISODES + every_day('2022-01-31', 12, lambda child, day: f'{child},{day},S,C2,,')
@@ -212,6 +223,7 @@ class MissedTest(unittest.TestCase):
         reviews = REVIEWS + every_day('2023-03-24', 12, lambda child, day: f'{child},,{day}')
         self.assertEqual(self.overdue(episodes, reviews), {})
         self.assertIn('how 18 looked-after reviews stood on Sun 31 Mar 2024', self.totals(episodes, reviews)['unknown'])
+        self.assert_journeys_agree((episodes, reviews), 'N0', 'MN5')
 
     def test_what_only_an_earlier_return_has_of_a_child(self):
         plan = holds('ChildProtectionPlans', CPPstartDate='2023-03-20')
@@ -223,6 +235,7 @@ class MissedTest(unittest.TestCase):
                 self.assertEqual(self.overdue(*files), {})
                 self.assertIn('what became of open work with 1 child that only an earlier return has',
                               self.totals(*files)['unknown'])
+                self.assert_journeys_agree(files, 'A')
         self.assertEqual(self.overdue(old, census(('A', '', referral('2023-03-02') + plan))), {'A': ['2023-06-20']})
 
     def test_a_census_with_the_reviews_of_its_year_alone(self):
@@ -235,6 +248,9 @@ class MissedTest(unittest.TestCase):
         # Had one been held on the last day of the year before, the next was due on 30 September.
         self.assertEqual(self.overdue(EPISODES + 'A,04/03/2019,S,C2,,\nB,04/03/2019,S,C2,,\n',
                                       REVIEWS + 'B,,04/12/2023\n'), {'A': ['2023-09-30']})
+        self.assert_journeys_agree((CARE + 'A,2022-09-05,,2023-12-04\n',), 'A')
+        self.assert_journeys_agree((EPISODES + 'A,04/03/2019,S,C2,,\nB,04/03/2019,S,C2,,\n',
+                                    REVIEWS + 'B,,04/12/2023\n'), 'A', 'B')
 
     def test_an_assessment_answers_the_referrals_it_was_made_for(self):
         referrals = 'Child ID,Date of referral\nA,2023-09-01\nA,2023-09-05\nB,2023-09-05\nC,2023-09-11\n'
