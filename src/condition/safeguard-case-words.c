@@ -49,8 +49,17 @@ is_phrase (const char *text)
   return n <= MOST_OF_A_PHRASE;
 }
 
-/* Whether the policy has a fact for all that the text says. Of a text that says an age and nothing
- * else hardly anything is understood. */
+/* "Toddler" is understood; "toddler" beside unknown words is not, nor "3A", which may be a code. */
+static gboolean
+is_an_age (const char *text, const SafeguardTaken *taken)
+{
+  gboolean is_code = g_ascii_isdigit (*text) && strchr (text, ' ') == NULL
+                     && safeguard_words_read_age (text) < 0;
+
+  return taken->is_all && !is_code;
+}
+
+/* Whether the policy has a fact for all that the text says. */
 static gboolean
 can_take (SafeguardCase *self, const char *text, const GPtrArray *taken)
 {
@@ -59,14 +68,15 @@ can_take (SafeguardCase *self, const char *text, const GPtrArray *taken)
 
   for (guint i = 0; i < taken->len; i++)
     {
-      const SafeguardMeaning *meaning = ((SafeguardTaken *)g_ptr_array_index (taken, i))->meaning;
+      const SafeguardTaken *one = g_ptr_array_index (taken, i);
+      const SafeguardMeaning *meaning = one->meaning;
 
       if (meaning->leads_to != SAFEGUARD_LEADS_TO_NONE
           && !is_held (vocabulary, meaning->counts_as[0])
           && !is_held (vocabulary, get_stand_in (meaning->leads_to)))
         return FALSE;
       understood = understood || meaning->leads_to != SAFEGUARD_LEADS_TO_NONE
-                   || (strcmp (meaning->id, "age") != 0 && is_phrase (text));
+                   || (strcmp (meaning->id, "age") == 0 ? is_an_age (text, one) : is_phrase (text));
     }
 
   return understood;
@@ -178,6 +188,27 @@ refuse_words (const char *said, GError *unread, GError *failure, GError **error)
     g_propagate_error (error, g_error_copy (failure));
 }
 
+/* "baby with a bruise" is what a policy calls one of its facts too. (transfer full); NULL: @said is
+ * an id, however it is spelt, or one word. */
+static GPtrArray *
+tell_other_name (const SafeguardVocabulary *vocabulary, const char *said)
+{
+  int fact = strchr (said, ' ') != NULL ? safeguard_vocabulary_understand (vocabulary, said) : -1;
+
+  if (fact < 0)
+    return NULL;
+
+  const char *id = safeguard_vocabulary_get_ids (vocabulary)[fact];
+  g_autofree char *as_id = g_strdelimit (g_strstrip (g_strdup (said)), " _", '-');
+
+  if (g_ascii_strcasecmp (as_id, id) == 0)
+    return NULL;
+
+  g_autofree char *name = safeguard_vocabulary_name_fact (vocabulary, (guint)fact);
+
+  return safeguard_words_take_as_name (said, id, name);
+}
+
 gboolean
 safeguard_case_add_said (SafeguardCase *self, const char *said, GPtrArray **taken, GError **error)
 {
@@ -186,10 +217,16 @@ safeguard_case_add_said (SafeguardCase *self, const char *said, GPtrArray **take
 
   *taken = NULL;
   /* To look for the nearest name takes longer than to read a note. */
-  if (strchr (said, ' ') != NULL && safeguard_vocabulary_understand (vocabulary, said) < 0)
+  if ((strchr (said, ' ') != NULL || (strchr (said, '-') == NULL && safeguard_words_have (said)))
+      && safeguard_vocabulary_understand (vocabulary, said) < 0)
     *taken = safeguard_case_take_words (self, said, &unread);
-  if (*taken != NULL || safeguard_case_add_present (self, said, &failure))
+  if (*taken != NULL)
     return TRUE;
+  if (safeguard_case_add_present (self, said, &failure))
+    {
+      *taken = tell_other_name (vocabulary, said);
+      return TRUE;
+    }
   if (unread == NULL && !is_name (said, failure)
       && g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_FACT))
     *taken = safeguard_case_take_words (self, said, &unread);

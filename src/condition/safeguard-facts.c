@@ -10,6 +10,8 @@
 
 /* --- the facts that a policy declares */
 
+/* Letters of a short word, in which no slip is looked for. */
+#define MOST_OF_A_CODE 4
 /* No id of a fact is as long. */
 #define MOST_LENGTH 200
 
@@ -314,6 +316,9 @@ find_nearest (const SafeguardVocabulary *self, const char *word)
       g_ptr_array_add (names, (gpointer)self->facts[i].also[j]);
   g_ptr_array_add (names, NULL);
   nearest = safeguard_nearest (word, (const char *const *)names->pdata);
+  /* FSM is no slip for FGM. */
+  if (nearest != NULL && strlen (word) <= MOST_OF_A_CODE && strlen (nearest) <= MOST_OF_A_CODE)
+    return NULL;
 
   return nearest != NULL ? self->ids[safeguard_vocabulary_find (self, nearest)] : NULL;
 }

@@ -28,9 +28,16 @@ safeguard_request_add_said (SafeguardRequest *request,
                             GError **error)
 {
   g_autoptr (GPtrArray) taken = NULL;
+  g_autoptr (GError) failure = NULL;
 
-  if (!safeguard_case_add_said (record, said, &taken, error))
-    return FALSE;
+  /* A program is told of "negelct"; from a person it counts rather than being left out. */
+  if (!safeguard_case_add_said (record, said, &taken, &failure)
+      && (!request->spares || strpbrk (said, "- ") != NULL
+          || (taken = safeguard_case_take_words (record, said, NULL)) == NULL))
+    {
+      g_propagate_error (error, g_steal_pointer (&failure));
+      return FALSE;
+    }
   if (taken != NULL)
     safeguard_request_tell_taken (request, taken);
 
@@ -187,11 +194,17 @@ safeguard_request_read_note (const SafeguardBeside *beside)
   return safeguard_document_write_record (beside->name, write_note, note, NULL);
 }
 
-/* "boy": who is spoken of, and nothing of what happened. */
+/* "boy", "mum's boyfriend": who is spoken of, beside something that says what happened. */
 static gboolean
-says_no_more_than_age (const SafeguardTaken *taken)
+says_nothing (const SafeguardTaken *taken, const GPtrArray *all)
 {
-  return strcmp (taken->meaning->id, "age") == 0 && strpbrk (taken->words, "0123456789") == NULL;
+  if (strcmp (taken->meaning->id, "age") == 0)
+    return all->len > 1 && safeguard_words_read_age (taken->words) < 0;
+  for (guint i = 0; i < all->len && strcmp (taken->meaning->id, "known") == 0; i++)
+    if (((SafeguardTaken *)g_ptr_array_index (all, i))->meaning->counts_as[0] != NULL)
+      return TRUE;
+
+  return FALSE;
 }
 
 static void
@@ -221,7 +234,7 @@ safeguard_request_write_taken (const SafeguardRequest *request, SafeguardJson *b
       const GPtrArray *texts = g_ptr_array_index (request->taken, i);
 
       for (guint j = 0; j < texts->len; j++)
-        if (!says_no_more_than_age (g_ptr_array_index (texts, j)))
+        if (!says_nothing (g_ptr_array_index (texts, j), texts))
           write_taken (g_ptr_array_index (texts, j), builder);
     }
   safeguard_json_end_array (builder);

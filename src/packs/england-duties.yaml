@@ -782,6 +782,11 @@ thresholds:
     - when: harms-others
       steps:
         - {do: Ask what each of the children needs to be safe., who: social worker, by: today}
+    - when: modern-slavery
+      steps:
+        - do: Refer the child to the National Referral Mechanism. The child's consent is not needed.
+          who: the council or the police
+          by: once the child is safe
     - when: forced-marriage
       steps:
         - {do: Call 999 if the child may be taken away soon., who: whoever knows, by: now}

@@ -11,7 +11,8 @@ frames.txt     fact: pattern               elements that follow each other, smal
     CLASS      one of a class              a|B      one of these
     element?   may be missing              ..       up to five words between, within the sentence
     &          both sides in one sentence, in any order; && anywhere in the text
-    =          first: nothing else is in the text but small words and persons
+    =          first: nothing else is in the text but small words and persons; for a sign of harm,
+               nothing else in that item of a list
     fact!      no denial or doubt weakens it, and no date but LONG-AGO in the same clause
     ?fact      the words deny, date or doubt the fact by themselves
 phrases.txt    fact: phrase, phrase ...    in any order, with any ending, and hardly anything beside them
@@ -38,6 +39,10 @@ SAID = ('present', 'denied', 'past', 'doubted', 'doubtful', 'told')
 SHORT_FORMS_OF_NOT = ('isnt', 'arent', 'wasnt', 'werent')
 MOST_ELEMENTS = 12  # as SAFEGUARD_MOST_ELEMENTS
 SHORT = ((r"'ll", ' will'), (r"'re", ' are'), (r"'ve", ' have'), (r"'m ", ' am '), (r"'d ", ' had '))
+# A number behind one of these is a name: section 20 is not section 46.
+NUMBERED = ('section', 'sec', 'level', 'tier', 'type', 'schedule', 'sched', 'ring', 'silent')
+# Between these ages the law differs.
+AGES = ((6, 12), (13, 15), (16, 17), (18, 18))
 ENDINGS = (('ies', 'y'), ('ied', 'y'), ('ing', ''), ('ed', ''), ('es', ''), ('s', ''), ('ly', ''))
 
 
@@ -83,6 +88,17 @@ def stem(word: str) -> str:
     return word[:-1] if len(word) > 3 and word.endswith('e') else word
 
 
+def numbers_for(words: list[str]) -> tuple[int, int]:
+    """The least and the most that may stand for the number in a phrase; (0, 0): any with the same stem."""
+    for before, word in zip(['', *words], words):
+        if word.isdigit():
+            number = int(word)
+            if before in NUMBERED:
+                return number, number
+            return next(((least, most) for least, most in AGES if least <= number <= most), (0, 0))
+    return 0, 0
+
+
 class Codes:
     """codes.txt: lists of codes by name, the codes of each fact, and short words with two meanings."""
 
@@ -126,7 +142,7 @@ class Lists:
         skip, now = self.labels['SKIP'], self.labels['NOW']
         small = {words[0] for words, labels in self.members.items()
                  if len(words) == 1 and skip in labels and now not in labels}
-        self.phrases: list[tuple[int, int, list[str]]] = []
+        self.phrases: list[tuple[int, int, tuple[int, int], list[str]]] = []
         for line in self.lines('phrases.txt'):
             fact, _, phrases = line.partition(':')
             for phrase in filter(None, (part.strip() for part in phrases.split(','))):
@@ -136,7 +152,8 @@ class Lists:
                 # "being attacked" says more than "attacked".
                 stems = sorted(telling if len(telling) > 1 else {stem(word) for word in words})
                 if stems:
-                    self.phrases.append((self.fact[fact.strip('?! ')], int(fact.startswith('?')), stems))
+                    self.phrases.append((self.fact[fact.strip('?! ')], int(fact.startswith('?')), numbers_for(words),
+                                         stems))
         self.points = {sign: tuple(map(int, numbers)) for sign, *numbers in map(str.split, self.lines('points.txt'))}
 
     def take_signs_of(self, notes: pathlib.Path) -> None:
@@ -295,8 +312,9 @@ def tables(lists: Lists) -> Iterator[str]:
     yield from texts('stems', stems)
     yield from groups('phrases', hung)
     yield from groups('phrase_stems', [[its_number[part] for part in parts] for *_, parts in lists.phrases])
-    yield from numbers('guint8', 'phrase_meaning', (fact for fact, _, _ in lists.phrases))
-    yield from numbers('guint8', 'phrase_asks', (asks for _, asks, _ in lists.phrases))
+    yield from numbers('guint8', 'phrase_meaning', (fact for fact, *_ in lists.phrases))
+    yield from numbers('guint8', 'phrase_asks', (asks for _, asks, *_ in lists.phrases))
+    yield from numbers('guint16', 'phrase_numbers', (end for _, _, ends, _ in lists.phrases for end in ends))
 
     yield from numbers('gint8', 'points',
                        (point for sign in itertools.chain(*lists.signs())
@@ -322,7 +340,7 @@ def tables(lists: Lists) -> Iterator[str]:
                  'phrases', 'phrase_stems'):
         yield f'  .{name} = {name.upper()},'
     for name in ('element_flags', 'part_from', 'frame_meaning', 'frame_flags', 'frame_from', 'phrase_meaning',
-                 'phrase_asks', 'points', 'first_sign', 'pairs', 'meanings'):
+                 'phrase_asks', 'phrase_numbers', 'points', 'first_sign', 'pairs', 'meanings'):
         yield f'  .{name} = {name},'
     yield f'  .n_classes = {lists.n_classes}, .n_frames = {len(lists.frames)}, .n_phrases = {len(lists.phrases)},'
     yield f'  .n_meanings = {len(lists.facts)},'

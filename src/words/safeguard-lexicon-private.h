@@ -93,6 +93,8 @@ typedef struct
   const guint8 *frame_meaning, *frame_flags;
   const guint16 *frame_from; /* parts */
   const guint8 *phrase_meaning, *phrase_asks;
+  /* Two for each phrase: the least and the most that its number may be. Zero: any. */
+  const guint16 *phrase_numbers;
   const gint8 *points;     /* SAFEGUARD_N_POINTS for each sign */
   const guint *first_sign; /* of each kind; one more place than there are kinds */
   const guint32 *pairs;    /* keys of the signs that are pairs; sorted */
@@ -138,11 +140,15 @@ typedef struct
   GArray *words;    /* of SafeguardWord */
   GArray *labelled; /* of SafeguardLabelled */
   GString *letters;
+  gboolean is_part;     /* the letters are those of a longer text */
   guint n_written;      /* words between blanks, as people count them */
   gboolean is_ordinary; /* something ordinary was found in it */
 } SafeguardWords;
 
 void safeguard_words_init (SafeguardWords *self, const char *text);
+/* The words of @whole from one to another, as a text by themselves. It borrows the letters. */
+void
+safeguard_words_init_part (SafeguardWords *self, const SafeguardWords *whole, guint from, guint to);
 void safeguard_words_clear (SafeguardWords *self);
 const SafeguardWord *safeguard_words_get (const SafeguardWords *self, guint word);
 /* The word of the lexicon that @typed is one slip of typing away from; -1: none. */
@@ -175,6 +181,8 @@ typedef struct
 {
   guint meaning; /* n_meanings: something ordinary */
   gboolean strong, asks;
+  gboolean is_alone;  /* it counts only with hardly anything beside it */
+  gboolean is_phrase; /* a listed phrase that is all of the text */
   SafeguardSaid said;
   SafeguardRuns runs;
 } SafeguardFound;
@@ -182,6 +190,10 @@ typedef struct
 /* More than @most words that say something stand beside the runs. */
 gboolean
 safeguard_words_stand_in_more (const SafeguardWords *self, const SafeguardRuns *runs, guint most);
+/* Nothing that says something stands beside the runs in their item of a list. */
+gboolean safeguard_words_fill_item (const SafeguardWords *self, const SafeguardRuns *runs);
+/* Whether a sentence that is "No" begins at @word: "Is the child in danger? No." */
+gboolean safeguard_words_answer_no (const SafeguardWords *self, guint word);
 /* (transfer full): of SafeguardFound, without what is ordinary or better said by another. */
 GArray *safeguard_words_find (SafeguardWords *self);
 /* (transfer full): the numbers of the small signs from one word to another, each once, as guint. */

@@ -2,10 +2,14 @@
 #include "safeguard-words-private.h"
 
 /* "7 y/o", "aged 12", "3 months old". A school year is no age. */
+#define YEARS "(\\d{1,2}|" IN_WORDS ")"
+#define IN_WORDS                                                                                   \
+  "one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|thirteen|fourteen|fifteen|"      \
+  "sixteen|seventeen|eighteen|nineteen"
 #define AGE                                                                                        \
-  "\\b(?:aged? ?(\\d{1,2})(?! ?(?:months?|mths?|weeks?|wks?|days?|pm|am|%|[:./-]?\\d))\\b"         \
-  "|(\\d{1,2})[ -]?(?:y/?o\\b|(?:years?|yrs?)[ -]old\\b|yr old\\b)"                                \
-  "|\\d{1,2}[ -]?(?:months?|mths?|mo|weeks?|wks?|days?)[ -](?:old|baby)\\b)"
+  "\\b(?:aged? ?" YEARS "(?! ?(?:months?|mths?|weeks?|wks?|days?|pm|am|%|[:./-]?\\d))\\b"          \
+  "|(?<!ty[ -])" YEARS "[ -]?(?:y/?o\\b|(?:years?|yrs?)[ -]old\\b|yr old\\b)"                      \
+  "|(?:\\d{1,2}|" IN_WORDS ")[ -]?(?:months?|mths?|mo|weeks?|wks?|days?)[ -](?:old|baby)\\b)"
 
 static GRegex *
 peek_pattern (void)
@@ -20,6 +24,18 @@ peek_pattern (void)
 }
 
 static int
+read_number (const char *number)
+{
+  g_auto (GStrv) in_words = g_strsplit (IN_WORDS, "|", -1);
+
+  for (int i = 0; in_words[i] != NULL; i++)
+    if (g_ascii_strcasecmp (number, in_words[i]) == 0)
+      return i + 1;
+
+  return (int)g_ascii_strtoull (number, NULL, 10);
+}
+
+static int
 read_match (const GMatchInfo *match)
 {
   for (int group = 1; group <= 2; group++)
@@ -27,7 +43,7 @@ read_match (const GMatchInfo *match)
       g_autofree char *number = g_match_info_fetch (match, group);
 
       if (number != NULL && *number != '\0')
-        return (int)g_ascii_strtoull (number, NULL, 10);
+        return read_number (number);
     }
 
   return 0;

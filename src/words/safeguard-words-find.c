@@ -14,6 +14,8 @@
 #define SPARE 1
 /* Longer texts are no listed phrase. */
 #define MOST_OF_PHRASE 8
+/* Of longer texts each sentence is a list by itself. */
+#define MOST_OF_A_LIST 60
 /* So many words behind what was found may take it back. */
 #define BEHIND 5
 /* So many words before it may deny it. */
@@ -50,12 +52,17 @@ count (const SafeguardRuns *runs)
   return n;
 }
 
-gboolean
-safeguard_words_stand_in_more (const SafeguardWords *words, const SafeguardRuns *runs, guint most)
+typedef struct
+{
+  guint from, to;
+} Span;
+
+static gboolean
+stand_in_more (const SafeguardWords *words, Span span, const SafeguardRuns *runs, guint most)
 {
   guint others = 0;
 
-  for (guint i = 0; i < words->words->len && others <= most; i++)
+  for (guint i = span.from; i < span.to && others <= most; i++)
     {
       const SafeguardWord *word = safeguard_words_get (words, i);
 
@@ -63,6 +70,57 @@ safeguard_words_stand_in_more (const SafeguardWords *words, const SafeguardRuns 
     }
 
   return others > most;
+}
+
+gboolean
+safeguard_words_stand_in_more (const SafeguardWords *words, const SafeguardRuns *runs, guint most)
+{
+  return stand_in_more (words, (Span){0, words->words->len}, runs, most);
+}
+
+static gboolean
+begins_item (const SafeguardWords *words, guint at)
+{
+  const SafeguardWord *word = safeguard_words_get (words, at);
+
+  return word->pause != SAFEGUARD_PAUSE_NONE
+         || strcmp (words->letters->str + word->written, "and") == 0;
+}
+
+/* "home educated, hungry and bruised" has three items. */
+static Span
+get_item (const SafeguardWords *words, guint at)
+{
+  Span item = {at, at + 1};
+
+  while (item.from > 0 && !begins_item (words, item.from))
+    item.from--;
+  while (item.to < words->words->len && !begins_item (words, item.to))
+    item.to++;
+
+  return item;
+}
+
+/* A sign of harm counts as an item of a list as it would alone; but "shooting, tackling" is no
+ * emergency. */
+static gboolean
+may_be_an_item (const SafeguardWords *words, guint meaning)
+{
+  return words->words->len <= MOST_OF_A_LIST && meaning < LEX->n_meanings
+         && LEX->meanings[meaning].leads_to == SAFEGUARD_LEADS_TO_SIGN;
+}
+
+gboolean
+safeguard_words_fill_item (const SafeguardWords *words, const SafeguardRuns *runs)
+{
+  return !stand_in_more (words, get_item (words, runs->run[0].from), runs, 0);
+}
+
+static gboolean
+stands_alone (const SafeguardWords *words, guint meaning, const SafeguardRuns *runs)
+{
+  return !safeguard_words_stand_in_more (words, runs, SPARE)
+         || (may_be_an_item (words, meaning) && safeguard_words_fill_item (words, runs));
 }
 
 static gboolean
@@ -109,7 +167,7 @@ end_part (Search *self)
   self->begun = 0;
   if (whole && count (&self->runs) > count (&self->best)
       && ((LEX->frame_flags[self->frame] & SAFEGUARD_FRAME_ALONE) == 0
-          || !safeguard_words_stand_in_more (self->words, &self->runs, SPARE)))
+          || stands_alone (self->words, LEX->frame_meaning[self->frame], &self->runs)))
     self->best = self->runs;
   self->runs.n = n;
 
@@ -202,7 +260,8 @@ find_frames (const SafeguardWords *words, GArray *out)
                 guint8 flags = LEX->frame_flags[frame];
                 SafeguardFound found = {.meaning = LEX->frame_meaning[frame],
                                         .strong = (flags & SAFEGUARD_FRAME_STRONG) != 0,
-                                        .asks = (flags & SAFEGUARD_FRAME_ASKS) != 0};
+                                        .asks = (flags & SAFEGUARD_FRAME_ASKS) != 0,
+                                        .is_alone = (flags & SAFEGUARD_FRAME_ALONE) != 0};
 
                 g_array_append_val (out, found);
                 place[frame] = (guint16)out->len;
@@ -225,47 +284,97 @@ is_of_phrase (guint phrase, int stem)
   return FALSE;
 }
 
-/* All words of a listed phrase, in any order. */
-static void
-try_phrase (const SafeguardWords *words, guint phrase, GArray *out)
+/* Nothing stands beside the runs but small words, and none that says when. */
+static gboolean
+is_all_of (const SafeguardWords *words, const SafeguardRuns *runs)
 {
-  SafeguardFound found = {.meaning = LEX->phrase_meaning[phrase], .asks = LEX->phrase_asks[phrase]};
+  for (guint i = 0; i < words->words->len; i++)
+    if (!has (runs, i)
+        && (!safeguard_words_get (words, i)->is_small || safeguard_words_get (words, i)->is_bare))
+      return FALSE;
 
+  return TRUE;
+}
+
+static gboolean
+has_its_number (const SafeguardWords *words, guint phrase, const SafeguardRuns *runs)
+{
+  guint least = LEX->phrase_numbers[2 * phrase], most = LEX->phrase_numbers[2 * phrase + 1];
+
+  for (guint i = 0; i < runs->n && most > 0; i++)
+    {
+      guint64 number = g_ascii_strtoull (
+          words->letters->str + safeguard_words_get (words, runs->run[i].from)->written, NULL, 10);
+
+      if (number >= least && number <= most)
+        return TRUE;
+    }
+
+  return most == 0;
+}
+
+/* All words of a listed phrase, in any order, in the whole text or in one of its items. */
+static void
+try_phrase (const SafeguardWords *words, Span span, guint phrase, GArray *out)
+{
+  SafeguardFound found = {
+      .meaning = LEX->phrase_meaning[phrase], .asks = LEX->phrase_asks[phrase], .is_alone = TRUE};
+  gboolean is_item = span.to - span.from < words->words->len;
+
+  if (is_item && (found.asks || !may_be_an_item (words, found.meaning)))
+    return;
   for (guint32 i = LEX->phrase_stems.from[phrase]; i < LEX->phrase_stems.from[phrase + 1]; i++)
     {
       gboolean there = FALSE;
 
-      for (guint j = 0; j < words->words->len && !there; j++)
+      for (guint j = span.from; j < span.to && !there; j++)
         there = safeguard_words_get (words, j)->stem == LEX->phrase_stems.items[i];
       if (!there)
         return;
     }
-  for (guint i = 0; i < words->words->len; i++)
+  for (guint i = span.from; i < span.to; i++)
     if (is_of_phrase (phrase, safeguard_words_get (words, i)->stem))
       {
         found.runs.run[found.runs.n].from = i;
         found.runs.run[found.runs.n].to = i + 1;
         found.runs.n++;
       }
-  if (!safeguard_words_stand_in_more (words, &found.runs, MIN (SPARE, found.runs.n - 1)))
-    g_array_append_val (out, found);
+  if (!has_its_number (words, phrase, &found.runs)
+      || stand_in_more (words, span, &found.runs, is_item ? 0 : MIN (SPARE, found.runs.n - 1)))
+    return;
+  found.is_phrase = !is_item && is_all_of (words, &found.runs);
+  g_array_append_val (out, found);
+}
+
+static void
+find_phrases_in (const SafeguardWords *words, Span span, GArray *out)
+{
+  if (span.to - span.from > MOST_OF_PHRASE)
+    return;
+  for (guint i = span.from; i < span.to; i++)
+    {
+      int stem = safeguard_words_get (words, i)->stem;
+      gboolean again = stem < 0;
+
+      for (guint j = span.from; j < i; j++)
+        again = again || safeguard_words_get (words, j)->stem == stem;
+      for (guint32 j = again ? 0 : LEX->phrases.from[stem];
+           !again && j < LEX->phrases.from[stem + 1]; j++)
+        try_phrase (words, span, LEX->phrases.items[j], out);
+    }
 }
 
 static void
 find_phrases (const SafeguardWords *words, GArray *out)
 {
-  if (words->words->len > MOST_OF_PHRASE)
-    return;
-  for (guint i = 0; i < words->words->len; i++)
-    {
-      int stem = safeguard_words_get (words, i)->stem;
-      gboolean again = stem < 0;
+  guint n = words->words->len;
 
-      for (guint j = 0; j < i; j++)
-        again = again || safeguard_words_get (words, j)->stem == stem;
-      for (guint32 j = again ? 0 : LEX->phrases.from[stem];
-           !again && j < LEX->phrases.from[stem + 1]; j++)
-        try_phrase (words, LEX->phrases.items[j], out);
+  find_phrases_in (words, (Span){0, n}, out);
+  for (Span item = {0, 0}; item.to < n && n <= MOST_OF_A_LIST;)
+    {
+      item = get_item (words, item.to);
+      if (item.to - item.from < n)
+        find_phrases_in (words, item, out);
     }
 }
 
@@ -424,7 +533,16 @@ is_denied_throughout (const SafeguardWords *words, const Others *others, const S
   return TRUE;
 }
 
-/* "Is the child in danger? No." */
+gboolean
+safeguard_words_answer_no (const SafeguardWords *words, guint at)
+{
+  guint n = words->words->len;
+
+  return at < n
+         && strcmp (words->letters->str + safeguard_words_get (words, at)->written, "no") == 0
+         && (at + 1 == n || safeguard_words_get (words, at + 1)->pause != SAFEGUARD_PAUSE_NONE);
+}
+
 static gboolean
 is_answered_with_no (const SafeguardWords *words, const SafeguardRuns *runs)
 {
@@ -433,9 +551,7 @@ is_answered_with_no (const SafeguardWords *words, const SafeguardRuns *runs)
   while (at < n && safeguard_words_get (words, at)->pause < SAFEGUARD_PAUSE_END)
     at++;
 
-  return at < n
-         && strcmp (words->letters->str + safeguard_words_get (words, at)->written, "no") == 0
-         && (at + 1 == n || safeguard_words_get (words, at + 1)->pause != SAFEGUARD_PAUSE_NONE);
+  return safeguard_words_answer_no (words, at);
 }
 
 /* "has not gone missing": a denial right before one of its words. */
@@ -594,8 +710,10 @@ is_covered (const GArray *all, const SafeguardFound *found, const guint8 *ordina
   for (guint i = 0; i < all->len && !found->asks; i++)
     {
       const SafeguardFound *other = &g_array_index (all, SafeguardFound, i);
+      /* "panic attacks" are no attacks. */
+      gboolean says_more = other->is_phrase && found->is_alone && count (&other->runs) > n;
 
-      if (other->asks && count_common (&found->runs, &other->runs) == n)
+      if ((other->asks || says_more) && count_common (&found->runs, &other->runs) == n)
         return TRUE;
     }
 

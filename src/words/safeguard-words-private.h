@@ -45,6 +45,7 @@ typedef struct
   char *words; /* what it was found in, as it was written but for punctuation */
   /* What a short word may mean instead: "cerebral palsy", for CP. NULL: nothing. */
   const char *or_else;
+  gboolean is_all; /* nothing else is in the text but small words and persons */
 } SafeguardTaken;
 
 /* Longer texts are not read: they are no note. In bytes. */
@@ -53,6 +54,9 @@ typedef struct
 /* (transfer full): of SafeguardTaken, each meaning once, what is said to be so first. Empty if
  * nothing is understood. */
 GPtrArray *safeguard_words_read (const char *text);
+/* (transfer full): of SafeguardTaken: that @words are another name of the fact @id, called @name.
+ */
+GPtrArray *safeguard_words_take_as_name (const char *words, const char *id, const char *name);
 /* The age in full years that a text tells; -1 if it tells none, or those of several people. */
 int safeguard_words_read_age (const char *text);
 /* Whether the lexicon has each word of a text as it is written. */

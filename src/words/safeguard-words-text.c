@@ -368,11 +368,32 @@ safeguard_words_init (SafeguardWords *self, const char *text)
 }
 
 void
+safeguard_words_init_part (SafeguardWords *self, const SafeguardWords *whole, guint from, guint to)
+{
+  *self = (SafeguardWords){.words
+                           = g_array_sized_new (FALSE, TRUE, sizeof (SafeguardWord), to - from),
+                           .labelled = g_array_new (FALSE, TRUE, sizeof (SafeguardLabelled)),
+                           .letters = whole->letters,
+                           .is_part = TRUE};
+  for (guint i = from; i < to; i++)
+    {
+      SafeguardWord word = *safeguard_words_get (whole, i);
+
+      self->n_written += i == from || word.written != safeguard_words_get (whole, i - 1)->written;
+      word.is_small = word.is_bare = FALSE;
+      g_array_append_val (self->words, word);
+    }
+  for (guint i = 0; i < self->words->len; i++)
+    label (self, i);
+}
+
+void
 safeguard_words_clear (SafeguardWords *self)
 {
   g_array_unref (self->words);
   g_array_unref (self->labelled);
-  g_string_free (self->letters, TRUE);
+  if (!self->is_part)
+    g_string_free (self->letters, TRUE);
 }
 
 const SafeguardWord *

@@ -9,13 +9,25 @@
 /* Texts with more words are notes, whose small signs count together. */
 #define MOST_OF_A_PHRASE 4
 /* A few words say less, so that more has to speak for harm. */
-#define MARGIN_OF_A_PHRASE 4
+#define MARGIN_OF_A_PHRASE 2
 /* What the sums of points say. The limits were chosen with the points. */
 #define MOST_OF_THE_ORDINARY -1
 #define MOST_BESIDE_MORE -12
 /* So many other words make what stands beside a sign. */
 #define ENOUGH_OF_ELSE 3
 #define MOST_OF_A_DENIAL 10
+/* So many more points a sentence needs to make a note graver that is a worry throughout. */
+#define MARGIN_OF_A_SENTENCE 15
+/* Fewer words mean what the sentences around them make of them: "Strike! Six pins." */
+#define LEAST_OF_A_SENTENCE 4
+#define MOST_BESIDE_A_DENIAL 2
+/* Up to so many clauses are weighed apart from the rest of a text, if that has so many words, if
+ * they come to so much concern, and to so much more than the whole. */
+#define MOST_CLAUSES 3
+#define LEAST_OF_THE_REST 5
+#define MARGIN_OF_CLAUSES 18
+#define MARGIN_OVER_THE_WHOLE 10
+#define MARGIN_OF_A_NEED 12
 #define MOST_NAMED 4
 
 typedef struct
@@ -42,6 +54,17 @@ weigh (const SafeguardWords *words, const GArray *found, guint from, guint to)
   return points;
 }
 
+static guint
+end_clause (const SafeguardWords *words, guint from)
+{
+  guint to = from + 1;
+
+  while (to < words->words->len && safeguard_words_get (words, to)->pause == SAFEGUARD_PAUSE_NONE)
+    to++;
+
+  return to;
+}
+
 /* Whether the sentence of what was found sounds ordinary; a very short one says too little. */
 static gboolean
 is_in_an_ordinary_sentence (const SafeguardWords *words, const GArray *found, guint i)
@@ -57,6 +80,23 @@ is_in_an_ordinary_sentence (const SafeguardWords *words, const GArray *found, gu
 
   return to - from <= MOST_OF_A_PHRASE
          || weigh (words, found, from, to).of[SAFEGUARD_POINTS_OF_CONCERN] <= MOST_OF_THE_ORDINARY;
+}
+
+/* "poor attendance, county lines": an item of a list in which another is a need. */
+static gboolean
+is_among_needs (const SafeguardWords *words, const GArray *found, const SafeguardFound *one)
+{
+  for (guint i = 0; i < found->len && one->is_alone; i++)
+    {
+      const SafeguardFound *other = &g_array_index (found, SafeguardFound, i);
+      SafeguardLeadsTo leads_to = LEX->meanings[other->meaning].leads_to;
+
+      if (other->said == SAFEGUARD_SAID_PRESENT && other->runs.run[0].from != one->runs.run[0].from
+          && (leads_to == SAFEGUARD_LEADS_TO_HELP || leads_to == SAFEGUARD_LEADS_TO_NEED))
+        return safeguard_words_fill_item (words, &one->runs);
+    }
+
+  return FALSE;
 }
 
 /* "He shot a lovely goal": where all else sounds ordinary, one word is no sign of harm by itself,
@@ -75,7 +115,7 @@ doubt_signs (const SafeguardWords *words, GArray *found, int concern)
 
       doubted[i] = one->said == SAFEGUARD_SAID_PRESENT
                    && (is_word
-                       || (concern <= MOST_BESIDE_MORE
+                       || (concern <= MOST_BESIDE_MORE && !is_among_needs (words, found, one)
                            && LEX->meanings[one->meaning].leads_to == SAFEGUARD_LEADS_TO_SIGN))
                    && LEX->meanings[one->meaning].leads_to >= SAFEGUARD_LEADS_TO_SIGN
                    && safeguard_words_stand_in_more (words, &one->runs, ENOUGH_OF_ELSE - 1)
@@ -199,7 +239,13 @@ free_taken (gpointer taken)
   g_free (taken);
 }
 
-static void
+static const SafeguardTaken *
+get_taken (const GPtrArray *taken, guint i)
+{
+  return g_ptr_array_index (taken, i);
+}
+
+static SafeguardTaken *
 add_taken (GPtrArray *out,
            const SafeguardMeaning *meaning,
            SafeguardSaid said,
@@ -208,8 +254,10 @@ add_taken (GPtrArray *out,
 {
   SafeguardTaken *taken = g_new0 (SafeguardTaken, 1);
 
-  *taken = (SafeguardTaken){meaning, said, words, or_else};
+  *taken = (SafeguardTaken){meaning, said, words, or_else, FALSE};
   g_ptr_array_add (out, taken);
+
+  return taken;
 }
 
 /* What is said to be so wins, then what was found in more words. */
@@ -236,9 +284,21 @@ add_found (const SafeguardWords *words, const GArray *found, gboolean present, G
           if (one->meaning == meaning && (best == NULL || is_better (one, best)))
             best = one;
         }
-      if (best != NULL && (best->said == SAFEGUARD_SAID_PRESENT) == present)
-        add_taken (out, &LEX->meanings[meaning], best->said, name_words (words, &best->runs),
-                   get_other_meaning (words, &best->runs));
+      if (best == NULL || (best->said == SAFEGUARD_SAID_PRESENT) != present)
+        continue;
+
+      SafeguardTaken *taken
+          = add_taken (out, &LEX->meanings[meaning], best->said, name_words (words, &best->runs),
+                       get_other_meaning (words, &best->runs));
+
+      for (guint i = 0; i < found->len && !words->is_part; i++)
+        {
+          const SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
+
+          taken->is_all = taken->is_all
+                          || (one->meaning == meaning
+                              && !safeguard_words_stand_in_more (words, &one->runs, 0));
+        }
     }
 }
 
@@ -267,6 +327,33 @@ has_in_sentence (const SafeguardWords *words, const GArray *found, guint sentenc
   return FALSE;
 }
 
+/* Words that say something, in clauses in which nothing was found. */
+static guint
+count_others (const SafeguardWords *words, const GArray *found)
+{
+  guint others = 0;
+
+  for (guint from = 0, to; from < words->words->len; from = to)
+    {
+      guint n = 0;
+
+      to = end_clause (words, from);
+      for (guint i = from; i < to; i++)
+        n += !safeguard_words_get (words, i)->is_small;
+      for (guint i = 0; i < found->len && n > 0; i++)
+        {
+          const SafeguardRuns *runs = &g_array_index (found, SafeguardFound, i).runs;
+
+          for (guint j = 0; j < runs->n; j++)
+            if (runs->run[j].from < to && runs->run[j].to > from)
+              n = 0;
+        }
+      others += n;
+    }
+
+  return others;
+}
+
 /* "There is no domestic abuse at home": where each sentence names something and says of none that
  * it is so, the same words are no small signs of it. It is asked about. */
 static gboolean
@@ -285,7 +372,7 @@ is_all_denied (const SafeguardWords *words, const GArray *found)
     if (!has_in_sentence (words, found, safeguard_words_get (words, i)->sentence))
       return FALSE;
 
-  return TRUE;
+  return count_others (words, found) <= MOST_BESIDE_A_DENIAL;
 }
 
 /* What the small signs of a note come to, if that is more than what was found in it. */
@@ -296,7 +383,7 @@ add_small_signs (const SafeguardWords *words, const GArray *found, Points points
   const char *id = NULL;
 
   for (guint i = 0; i < out->len; i++)
-    highest = MAX (highest, ((SafeguardTaken *)g_ptr_array_index (out, i))->meaning->leads_to);
+    highest = MAX (highest, get_taken (out, i)->meaning->leads_to);
   if (points.of[SAFEGUARD_POINTS_OF_CONCERN] <= 0)
     id = highest < SAFEGUARD_LEADS_TO_HELP ? "additional-need" : NULL;
   else if (points.of[SAFEGUARD_POINTS_OF_DANGER] > 0)
@@ -317,32 +404,191 @@ add_small_signs (const SafeguardWords *words, const GArray *found, Points points
     add_taken (out, get_meaning (id), SAFEGUARD_SAID_PRESENT, g_steal_pointer (&signs), NULL);
 }
 
+/* "17 year old told to leave home": words that name a need, with hardly any beside them, have to
+ * say more to be taken for harm as well. */
+static gboolean
+is_all_of_a_need (const SafeguardWords *words, const GArray *found)
+{
+  for (guint i = 0; i < found->len; i++)
+    {
+      const SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
+
+      if (one->said == SAFEGUARD_SAID_PRESENT
+          && LEX->meanings[one->meaning].leads_to == SAFEGUARD_LEADS_TO_NEED
+          && !safeguard_words_stand_in_more (words, &one->runs, 1))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* What a sentence has to say for itself, in a note that comes to @of_note. The need for help is
+ * that of the note as a whole, and so is how grave it is if the other sentences are a worry too. */
+static void
+ask_more_of_sentence (Points *points, const Points *of_note)
+{
+  points->of[SAFEGUARD_POINTS_OF_NEED] = 0;
+  if (of_note->of[SAFEGUARD_POINTS_OF_CONCERN] >= points->of[SAFEGUARD_POINTS_OF_CONCERN])
+    {
+      points->of[SAFEGUARD_POINTS_OF_HARM] -= MARGIN_OF_A_SENTENCE;
+      points->of[SAFEGUARD_POINTS_OF_DANGER] -= MARGIN_OF_A_SENTENCE;
+    }
+}
+
+/* "Lovely report, good at maths, and he drank the stuff under the sink": what is ordinary in other
+ * clauses takes nothing from those that say much. Raises @points to what they come to. */
+static void
+weigh_clauses (const SafeguardWords *words, const GArray *found, Points *points)
+{
+  guint n = words->words->len;
+  int of_all = points->of[SAFEGUARD_POINTS_OF_CONCERN];
+
+  for (guint from = 0; from < n; from = end_clause (words, from))
+    for (guint to = from, i = 0; i < MOST_CLAUSES && to < n; i++)
+      {
+        to = end_clause (words, to);
+        if (to - from <= MOST_OF_A_PHRASE || n - (to - from) < LEAST_OF_THE_REST)
+          continue;
+
+        Points own = weigh (words, found, from, to);
+
+        if (own.of[SAFEGUARD_POINTS_OF_CONCERN]
+            <= MAX (MARGIN_OF_CLAUSES, of_all + MARGIN_OVER_THE_WHOLE))
+          continue;
+        for (guint j = SAFEGUARD_POINTS_OF_CONCERN; j <= SAFEGUARD_POINTS_OF_DANGER; j++)
+          points->of[j] = MAX (points->of[j], own.of[j] - MARGIN_OF_A_PHRASE);
+      }
+}
+
+/* (transfer full): of SafeguardTaken. @of_note gets the points of a whole text, and has them when
+ * one of its sentences is read. */
+static GPtrArray *
+read_together (SafeguardWords *words, Points *of_note)
+{
+  GPtrArray *out = g_ptr_array_new_with_free_func (free_taken);
+  g_autoptr (GArray) found = safeguard_words_find (words);
+  gboolean is_note = words->n_written > MOST_OF_A_PHRASE;
+  Points points = weigh (words, found, 0, words->words->len);
+
+  if (!words->is_part)
+    *of_note = points;
+  weigh_clauses (words, found, &points);
+  if (is_note && points.of[SAFEGUARD_POINTS_OF_CONCERN] <= MOST_OF_THE_ORDINARY)
+    doubt_signs (words, found, points.of[SAFEGUARD_POINTS_OF_CONCERN]);
+  if (words->is_part)
+    ask_more_of_sentence (&points, of_note);
+  for (guint i = 0; i < SAFEGUARD_N_POINTS && !is_note; i++)
+    points.of[i] -= MARGIN_OF_A_PHRASE;
+  if (is_all_of_a_need (words, found))
+    points.of[SAFEGUARD_POINTS_OF_CONCERN] -= MARGIN_OF_A_NEED;
+  add_found (words, found, TRUE, out);
+  if (words->n_written > 1
+      && (points.of[SAFEGUARD_POINTS_OF_CONCERN] > 0 || points.of[SAFEGUARD_POINTS_OF_NEED] > 0))
+    add_small_signs (words, found, points, out);
+  add_found (words, found, FALSE, out);
+
+  return out;
+}
+
+/* Takes over what is said to be so in @part, if it leads further than all that is so in @out. */
+static void
+add_what_raises (GPtrArray *part, GPtrArray *out)
+{
+  SafeguardLeadsTo highest = SAFEGUARD_LEADS_TO_NONE;
+  guint n_present = 0;
+
+  for (; n_present < out->len && get_taken (out, n_present)->said == SAFEGUARD_SAID_PRESENT;
+       n_present++)
+    highest = MAX (highest, get_taken (out, n_present)->meaning->leads_to);
+  for (guint i = 0; i < part->len;)
+    {
+      const SafeguardTaken *taken = get_taken (part, i);
+
+      if (taken->said != SAFEGUARD_SAID_PRESENT || taken->meaning->leads_to <= highest)
+        {
+          i++;
+          continue;
+        }
+      for (guint j = out->len; j > n_present; j--)
+        if (get_taken (out, j - 1)->meaning == taken->meaning)
+          g_ptr_array_remove_index (out, j - 1);
+      g_ptr_array_insert (out, (int)n_present++, g_ptr_array_steal_index (part, i));
+    }
+}
+
+/* However much that is ordinary stands around a sentence, it says what it would say alone. */
+static void
+read_sentences (const SafeguardWords *words, Points *of_note, GPtrArray *out)
+{
+  guint n = words->words->len;
+
+  for (guint from = 0, to = 1; to <= n; to++)
+    {
+      if (to < n && safeguard_words_get (words, to)->pause != SAFEGUARD_PAUSE_END)
+        continue;
+      if (to - from < n && to - from >= LEAST_OF_A_SENTENCE
+          && !safeguard_words_answer_no (words, to))
+        {
+          SafeguardWords sentence;
+
+          safeguard_words_init_part (&sentence, words, from, to);
+
+          g_autoptr (GPtrArray) taken = read_together (&sentence, of_note);
+
+          add_what_raises (taken, out);
+          safeguard_words_clear (&sentence);
+        }
+      from = to;
+    }
+}
+
 GPtrArray *
 safeguard_words_read (const char *text)
 {
-  GPtrArray *out = g_ptr_array_new_with_free_func (free_taken);
   SafeguardWords words;
 
   if (strlen (text) > SAFEGUARD_WORDS_MAX_LENGTH)
-    return out;
+    return g_ptr_array_new_with_free_func (free_taken);
   safeguard_words_init (&words, text);
 
-  g_autoptr (GArray) found = safeguard_words_find (&words);
-  gboolean is_note = words.n_written > MOST_OF_A_PHRASE;
-  Points points = weigh (&words, found, 0, words.words->len);
+  Points points;
+  GPtrArray *out = read_together (&words, &points);
 
-  for (guint i = 0; i < SAFEGUARD_N_POINTS && !is_note; i++)
-    points.of[i] -= MARGIN_OF_A_PHRASE;
-
-  int concern = points.of[SAFEGUARD_POINTS_OF_CONCERN];
-
-  if (is_note && concern <= MOST_OF_THE_ORDINARY)
-    doubt_signs (&words, found, concern);
-  add_found (&words, found, TRUE, out);
-  if (words.n_written > 1 && (concern > 0 || points.of[SAFEGUARD_POINTS_OF_NEED] > 0))
-    add_small_signs (&words, found, points, out);
-  add_found (&words, found, FALSE, out);
+  read_sentences (&words, &points, out);
   safeguard_words_clear (&words);
+
+  return out;
+}
+
+typedef struct
+{
+  SafeguardTaken taken;
+  SafeguardMeaning meaning;
+  char *id, *name;
+} Name;
+
+static void
+free_name (gpointer data)
+{
+  Name *name = data;
+
+  g_free (name->id);
+  g_free (name->name);
+  free_taken (name);
+}
+
+GPtrArray *
+safeguard_words_take_as_name (const char *words, const char *id, const char *name)
+{
+  GPtrArray *out = g_ptr_array_new_with_free_func (free_name);
+  Name *one = g_new0 (Name, 1);
+
+  one->id = g_strdup (id);
+  one->name = g_strdup (name);
+  one->meaning = (SafeguardMeaning){.id = one->id, .name = one->name, .counts_as = {one->id}};
+  one->taken
+      = (SafeguardTaken){.meaning = &one->meaning, .words = g_strdup (words), .is_all = TRUE};
+  g_ptr_array_add (out, one);
 
   return out;
 }

@@ -143,6 +143,11 @@ test_age (void)
       {"3 months old baby", 0},
       {"age 15", 15},
       {"a 4-year-old", 4},
+      {"a twelve year old", 12},
+      {"aged sixteen", 16},
+      {"six weeks old", 0},
+      {"twenty two year old", -1},
+      {"someone year old", -1},
       {"year 9 pupil", -1},
       {"came at 9", -1},
       {"age of 10 toys", -1},
@@ -198,6 +203,67 @@ test_look_alikes (void)
   g_assert_cmpint (lead ("she isnt safe"), ==, SAFEGUARD_LEADS_TO_SIGN);
 }
 
+static void
+assert_says (const char *text, const char *id, gboolean is_so)
+{
+  g_autoptr (GPtrArray) taken = safeguard_words_read (text);
+  const SafeguardTaken *one = find (taken, id);
+
+  g_test_message ("%s", text);
+  g_assert_cmpint (one != NULL && one->said == SAFEGUARD_SAID_PRESENT, ==, is_so);
+}
+
+/* A sign counts in a list as it would alone, unless the list is denied. */
+static void
+test_lists (void)
+{
+  assert_says ("home educated and bruises", "unexplained-injury", TRUE);
+  assert_says ("lives with nan, poor attendance, county lines", "criminal-exploitation", TRUE);
+  assert_says ("speech delay, overcrowded flat and faltering growth", "neglect", TRUE);
+  assert_says ("no bruises, burns or cuts", "unexplained-injury", FALSE);
+  assert_says ("panic attacks", "abuse", FALSE);
+  assert_says ("emergency accommodation", "immediate-danger", FALSE);
+}
+
+/* What is denied in one sentence or clause takes nothing from the next. */
+static void
+test_beside_a_denial (void)
+{
+  assert_says ("Last week no marks on his left arm. Now there are marks on his leg.",
+               "unexplained-injury", TRUE);
+  assert_says ("Is the child in immediate danger? No.", "immediate-danger", FALSE);
+  g_assert_cmpint (lead ("no bruises, but he begged me not to send him home to his stepdad"), >=,
+                   SAFEGUARD_LEADS_TO_SIGN);
+}
+
+static void
+test_numbers (void)
+{
+  assert_says ("section 46", "in-police-protection", TRUE);
+  assert_says ("section 20", "in-police-protection", FALSE);
+  assert_says ("section 20", "looked-after", TRUE);
+  assert_says ("section 21 notice", "emergency-protection-order", FALSE);
+  assert_says ("homeless 17", "homeless-at-16-or-17", TRUE);
+  assert_says ("homeless 9 year old", "homeless-at-16-or-17", FALSE);
+  assert_says ("homeless 9 year old", "family-without-a-home", TRUE);
+}
+
+static void
+test_circumstances (void)
+{
+  assert_says ("looks after his disabled mum", "young-carer", TRUE);
+  assert_says ("living with her godmother", "privately-fostered", TRUE);
+  assert_says ("we think she was trafficked here", "modern-slavery", TRUE);
+  assert_says ("his age is contested", "age-disputed", TRUE);
+  assert_says ("mum is pregnant", "sexual-activity", FALSE);
+  /* Found or told of, it has to be reported to the police; feared, it has not. */
+  assert_says ("girl told me she had FGM", "fgm-found", TRUE);
+  assert_says ("at risk of FGM", "fgm-found", FALSE);
+  assert_says ("her mum had FGM", "fgm-found", FALSE);
+  assert_says ("mum has undergone FGM", "fgm-found", FALSE);
+  assert_says ("she has not had FGM", "fgm-found", FALSE);
+}
+
 static const struct
 {
   const char *text;
@@ -219,8 +285,10 @@ static const struct
 };
 
 /* So many are answered wrongly. It may get better, and never worse. */
-#define TOO_LITTLE 77
-#define TOO_MUCH 54
+#define TOO_LITTLE 60
+#define TOO_MUCH 52
+#define LOST_AMONG_SENTENCES 2
+#define LOST_AMONG_CLAUSES 71
 
 static void
 test_kept_back (void)
@@ -240,6 +308,34 @@ test_kept_back (void)
   g_test_message ("%u too little, %u too much", too_little, too_much);
   g_assert_cmpuint (too_little, <=, TOO_LITTLE);
   g_assert_cmpuint (too_much, <=, TOO_MUCH);
+}
+
+/* Notes are written of a whole day: a worry is no smaller for what went well. */
+static void
+test_among_the_ordinary (void)
+{
+  guint n = 0, lost_among_sentences = 0, lost_among_clauses = 0;
+
+  for (guint i = 0; i < G_N_ELEMENTS (kept_back); i++)
+    {
+      const char *text = kept_back[i].text;
+      SafeguardLeadsTo least = kept_back[i].least;
+
+      if (least < SAFEGUARD_LEADS_TO_SIGN || lead (text) < least)
+        continue;
+
+      g_autofree char *sentences = g_strconcat ("Lovely reading today and full marks in spelling. ",
+                                                text, ". Swimming kit is needed on Friday.", NULL);
+      g_autofree char *clauses
+          = g_strconcat ("Lovely reading today, enjoyed the music lesson, ", text, NULL);
+
+      n++;
+      lost_among_sentences += lead (sentences) < least;
+      lost_among_clauses += lead (clauses) < least;
+    }
+  g_test_message ("of %u lost: %u, %u", n, lost_among_sentences, lost_among_clauses);
+  g_assert_cmpuint (lost_among_sentences, <=, LOST_AMONG_SENTENCES);
+  g_assert_cmpuint (lost_among_clauses, <=, LOST_AMONG_CLAUSES);
 }
 
 /* Whatever is typed is read, alike each time. */
@@ -287,6 +383,11 @@ main (int argc, char **argv)
   g_test_add_func ("/words/age", test_age);
   g_test_add_func ("/words/two-meanings", test_two_meanings);
   g_test_add_func ("/words/look-alikes", test_look_alikes);
+  g_test_add_func ("/words/lists", test_lists);
+  g_test_add_func ("/words/beside-a-denial", test_beside_a_denial);
+  g_test_add_func ("/words/numbers", test_numbers);
+  g_test_add_func ("/words/circumstances", test_circumstances);
+  g_test_add_func ("/words/among-the-ordinary", test_among_the_ordinary);
   g_test_add_func ("/words/kept-back", test_kept_back);
   g_test_add_func ("/words/anything", test_anything);
 
