@@ -38,6 +38,9 @@ benchmark('beside-ledgers', find_program('beside-ledgers.py'),
 benchmark('beside-pandas', python, args: [files('beside-pandas.py'), safeguard_cli,
     meson.project_source_root() / 'examples' / 'files' / 'census.xml'],
   timeout: 900)
+benchmark('beside-ids', python, args: [files('beside-ids.py'), safeguard_cli,
+    meson.project_source_root() / 'src' / 'words' / 'lists' / 'phrases.txt'],
+  timeout: 300)
 benchmark('packs',
   executable('bench-packs', 'bench-packs.c', dependencies: internal_dep),
   args: [meson.project_source_root() / 'src' / 'packs'])
