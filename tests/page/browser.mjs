@@ -2,6 +2,7 @@
 /* eslint-env node, browser */
 import {execFileSync} from 'node:child_process';
 import {mkdtempSync, rmSync} from 'node:fs';
+import {readFile} from 'node:fs/promises';
 import {createRequire} from 'node:module';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
@@ -17,20 +18,44 @@ export const NOW = new Date('2026-12-24T05:40:00Z');
 /** The page with the module inside, if it is to be tested; else one is built that the command answers. */
 export const WITH_MODULE = process.env.SAFEGUARD_PAGE;
 
+// On a busy machine all is slow; what never comes still fails.
+const PATIENCE = 120000;
+// It looks for nothing outside of the machine.
+const QUIET = ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update',
+  '--disable-sync'];
+
+export const launch = () => chromium.launch({executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args: QUIET});
+
+/** Waits until the answer is that to all that was entered. */
+export const answered = page => page.locator('[aria-busy]').waitFor({state: 'detached'});
+
+/** Fills a field in, and leaves it. */
+export async function type(page, field, text) {
+  await page.fill(field, text);
+  await page.locator(field).blur();
+  await answered(page);
+}
+
+/** The file that a button saves. */
+export async function saved(page, button) {
+  const [download] = await Promise.all([page.waitForEvent('download'), button.click()]);
+  return {name: download.suggestedFilename(), text: await readFile(await download.path(), 'utf8')};
+}
+
 /** The page in a browser that notes every request. */
 export async function start() {
   const folder = mkdtempSync(join(tmpdir(), 'safeguard-page-'));
   const file = WITH_MODULE ?? join(folder, 'safeguard.html');
   if (!WITH_MODULE)
     execFileSync(process.execPath, [join(source, 'build.mjs'), file]);
-  const browser = await chromium.launch({executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium'});
+  const browser = await launch();
   const program = serve();
   const address = pathToFileURL(file).href;
 
   async function makePage({now = NOW, engine = true, ...options}) {
-    const context = await browser.newContext({viewport: {width: 1280, height: 900}, ...options});
+    const context = await browser.newContext({viewport: {width: 1280, height: 900}, offline: true, ...options});
     const page = await context.newPage();
-    page.setDefaultTimeout(20000);
+    page.setDefaultTimeout(PATIENCE);
     page.on('request', request => {
       // A worker starts from what the page itself has made.
       if (!request.url().startsWith(address) && !request.url().startsWith('blob:'))
@@ -51,6 +76,7 @@ export async function start() {
     return page;
   }
   const usual = await makePage({});
+  let other = null;
 
   return {
     program,
@@ -59,11 +85,21 @@ export async function start() {
      * What the page asks for beside itself, and what it complains of, is in `requests` and `troubles`.
      */
     async open(hash = '', options = null) {
-      const page = options ? await makePage(options) : usual;
+      if (options) {
+        await other?.context().close();
+        other = await makePage(options);
+      }
+      const page = options ? other : usual;
       await page.goto('about:blank');
+      if (!options) {
+        await page.setViewportSize({width: 1280, height: 900});
+        await page.emulateMedia({media: null});
+      }
       page.requests = [];
       page.troubles = [];
       await page.goto(address + hash);
+      if (options?.engine !== false)
+        await page.locator('#starting').waitFor({state: 'detached'});
       return page;
     },
     async close() {
@@ -74,17 +110,19 @@ export async function start() {
   };
 }
 
-/** The clock goes on from a moment that the test chose. */
+/** The clock stands at a moment that the test chose, however slow the machine is. */
 function setClock(now) {
   const Real = Date;
-  const shift = now - Real.now();
+  window.passTime = time => {
+    now += time;
+  };
   window.Date = class extends Real {
     constructor(...parts) {
-      super(...parts.length > 0 ? parts : [Real.now() + shift]);
+      super(...parts.length > 0 ? parts : [now]);
     }
 
     static now() {
-      return Real.now() + shift;
+      return now;
     }
   };
 }

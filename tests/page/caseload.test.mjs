@@ -56,8 +56,11 @@ test('dropped on another screen', async () => {
 
 test('nothing overdue, and what was not judged', async () => {
   const page = await choose('care.csv', 'CHILD,DECOM,RNE,LS,CIN,PLACE,DEC,REC\n1,01/05/2023,S,C2,N1,U1,,\n');
-  await page.getByRole('heading', {name: /We cannot tell whether anything is overdue|Nothing was overdue on .* for this child/}).waitFor();
+  await page.getByRole('heading', {name: 'We cannot tell whether anything is overdue'}).waitFor();
   await page.getByText('reviews of looked-after children').waitFor();
+  const partly = await choose('done.csv', 'Child ID,Referral date,Assessment start date,Assessment completion date\n'
+    + '1,02/10/2023,02/10/2023,01/11/2023\n');
+  await partly.getByRole('heading', {name: /^Nothing was overdue on .* for this child, as far as your files say$/}).waitFor();
 });
 
 const WRONG = {
@@ -72,7 +75,7 @@ for (const [name, [text, says]] of Object.entries(WRONG)) {
   test(`a wrong file: ${name}`, async () => {
     const page = await choose(name, text);
     await page.getByText(says).waitFor();
-    assert.ok(await page.locator('#files').isVisible());
+    assert.equal(await page.evaluate(() => document.activeElement.id), 'files');
     assert.ok(await page.locator('#quiet').isVisible());
   });
 }
@@ -98,6 +101,7 @@ test('a thousand rows on paper, long names and formulas', async () => {
   assert.match(await readFile(await download.path(), 'utf8'), /"'=1\+1"/);
   await page.selectOption('#show', 'what:Assessment');
   await page.click('text=Show all 1,000');
+  assert.equal(await page.evaluate(() => document.activeElement.closest('tr').sectionRowIndex), 25);
   assert.equal(await page.locator('.sg-list tbody tr:visible').count(), 1000);
   await page.setViewportSize({width: 390, height: 800});
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'the page scrolls sideways');

@@ -27,6 +27,16 @@ test('ticked', async () => {
   }
 });
 
+test('the line on top asks for whom the answer asks for, on other screens too', async () => {
+  const page = await pages.open('#concern');
+  await page.fill('#q-known', 'took an overdose');
+  await page.getByRole('heading', {name: 'When the child is safe'}).waitFor();
+  assert.equal(await page.innerText('#loud'), 'Call 999 now. Ask for an ambulance.');
+  await page.click('text=All questions');
+  await page.locator('#saved').waitFor();
+  assert.equal(await page.innerText('#loud'), 'Call 999 now. Ask for an ambulance.');
+});
+
 const FIELDS = {
   concern: async () => '#q-known',
   due: async () => '#q-when',

@@ -3,7 +3,7 @@
 // The page for those who use a keyboard, a small screen, paper, an old copy or an old browser.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
-import {AXE, WITH_MODULE, start} from './browser.mjs';
+import {AXE, WITH_MODULE, answered, start} from './browser.mjs';
 
 let pages;
 before(async () => {
@@ -55,11 +55,13 @@ for (const [screen, fill] of Object.entries(SCREENS)) {
     const page = await pages.open(screen, {bypassCSP: true});
     await page.locator('h1').first().waitFor();
     await fill(page);
+    await answered(page);
     for (const details of await page.locator('details').all())
       await details.evaluate(one => one.setAttribute('open', ''));
     await page.addScriptTag({path: AXE});
-    for (const width of [1280, 390]) {
-      await page.setViewportSize({width, height: 900});
+    // A desk, a phone, and the desk at 400 %.
+    for (const [width, height] of [[1280, 900], [390, 844], [320, 256]]) {
+      await page.setViewportSize({width, height});
       assert.deepEqual(await problems(page, RULES), [], `${width} wide`);
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${width}: scrolls sideways`);
     }
@@ -100,14 +102,15 @@ test('a concern by keyboard alone', async () => {
 test('the status line tells each answer once, in one line', async () => {
   const page = await pages.open('#concern');
   await page.check('#q-fact-immediate-danger-q-no');
-  await page.waitForFunction(() => document.getElementById('status').textContent !== '');
-  const status = await page.locator('#status').textContent();
-  assert.ok(status.endsWith(await page.locator('#answer').innerText()));
+  await answered(page);
+  const line = `${await page.innerText('.sg-answer__when')}: ${await page.innerText('#answer')}`;
+  await page.waitForFunction(wanted => document.getElementById('status').textContent === wanted, line);
 });
 
 test('paper has what was entered, and room for another decision', async () => {
   const page = await pages.open('#concern/leeds');
   await page.check('#q-fact-immediate-danger-q-no');
+  await answered(page);
   await page.emulateMedia({media: 'print'});
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   const text = await page.locator('body').innerText();
@@ -127,6 +130,9 @@ test('a copy of 13 months ago says so, also in the answer', async () => {
   const old = await pages.open('#concern', {now: later(13)});
   await old.locator('.sg-answer').getByText('Rules may have changed.').waitFor();
   await old.locator('#age').getByText('Rules may have changed.').waitFor();
+  await old.goto(old.url().replace('#concern', '#who'));
+  await old.check('#q-wanted-q-year');
+  await old.locator('.sg-answer').getByText('Rules may have changed.').waitFor();
   const half = await pages.open('#concern', {now: later(7)});
   await half.locator('.sg-answer').waitFor();
   assert.equal(await half.getByText('Rules may have changed.').count(), 1);

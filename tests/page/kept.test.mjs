@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import {copyFile, readFile} from 'node:fs/promises';
 import {after, before, test} from 'node:test';
 import {pathToFileURL} from 'node:url';
-import {start} from './browser.mjs';
+import {answered, start} from './browser.mjs';
 
 let pages;
 before(async () => {
@@ -32,11 +32,21 @@ test('no request, no storage, no address with data', async () => {
       await field.fill('marks on her arm');
       await field.blur();
     }
+    await answered(page);
     await keepsNothing(page);
     assert.equal(new URL(page.url()).hash, screen);
     for (const address of await page.locator('a').evaluateAll(links => links.map(link => link.getAttribute('href'))))
       assert.match(address, /^(#[a-z]*|tel:999)$/);
   }
+});
+
+test('nor while a caseload is read, listed and saved', async () => {
+  const page = await pages.open('#caseload');
+  await page.click('text=Try it with invented children');
+  await page.getByRole('button', {name: 'show the children'}).first().click();
+  await page.locator('#counted').waitFor();
+  await Promise.all([page.waitForEvent('download'), page.click('text=Save as a spreadsheet')]);
+  await keepsNothing(page);
 });
 
 test('the page itself forbids every connection', async () => {
@@ -55,7 +65,7 @@ test('markup stays text in every field', async () => {
       await field.fill(MARKUP);
       await field.blur();
     }
-    await page.waitForTimeout(200);
+    await answered(page);
     assert.equal(await page.evaluate(() => window.ran), undefined);
     assert.equal(await page.locator('main img').count(), 0);
   }

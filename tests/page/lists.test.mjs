@@ -2,9 +2,8 @@
 /* eslint-env node, browser */
 // The lists of a caseload: who works with whom, what is wrong in the files, and the children behind a measure.
 import assert from 'node:assert/strict';
-import {readFile} from 'node:fs/promises';
 import {after, before, test} from 'node:test';
-import {AXE, start} from './browser.mjs';
+import {AXE, saved, start} from './browser.mjs';
 
 let pages;
 before(async () => {
@@ -27,10 +26,6 @@ const open = async () => {
   await page.setInputFiles('#files', {name: 'cases.csv', mimeType: 'text/csv', buffer: Buffer.from(LIST)});
   await page.getByRole('heading', {name: /^3 things were overdue on .* for 3 children$/}).waitFor();
   return page;
-};
-const saved = async (page, within) => {
-  const [download] = await Promise.all([page.waitForEvent('download'), within.click()]);
-  return {name: download.suggestedFilename(), text: await readFile(await download.path(), 'utf8')};
 };
 
 test('team and worker, and one team alone', async () => {
@@ -117,4 +112,38 @@ B-3,02/10/2023,02/10/2023,
   assert.equal(await page.locator('#list').innerText(), 'Due in the next 10 working days');
   assert.deepEqual(await page.locator('.sg-list tbody th').allInnerTexts(), ['B-2', 'B-1']);
   await page.getByText('the next one due first').waitFor();
+});
+
+test('the rows that were chosen are saved, and paper says which are left out', async () => {
+  const page = await open();
+  await page.selectOption('#team', {label: 'South'});
+  const {text} = await saved(page, page.getByRole('button', {name: 'Save the rows chosen here'}));
+  assert.deepEqual(text.match(/A-\d/g), ['A-2']);
+  await page.emulateMedia({media: 'print'});
+  assert.match(await page.innerText('main'), /Only 1 of 3: South\.[^]*Read from: cases\.csv\./);
+  await page.emulateMedia({media: null});
+  await page.getByRole('link', {name: 'overdue', exact: true}).click();
+  assert.equal(await page.locator('.sg-list tbody tr').count(), 3);
+});
+
+test('paper has every row of every list', async () => {
+  const page = await pages.open('#caseload');
+  const rows = Array.from({length: 40}, (_, index) => `F-${index},31/02/2024,,\nG-${index},02/10/2023,02/10/2023,01/11/2023\n`);
+  await page.setInputFiles('#files', {name: 'faulty.csv', mimeType: 'text/csv',
+    buffer: Buffer.from(`Child ID,Referral date,Assessment start date,Assessment completion date\n${rows.join('')}`)});
+  await page.getByRole('button', {name: '40 of 40: show the children'}).first().click();
+  await page.locator('#counted').waitFor();
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  assert.equal(await page.locator('.sg-list tbody tr').count(), 40);
+  assert.equal(await page.locator('.sg-faults tbody tr', {hasText: 'no day that can be read'}).count(), 40);
+});
+
+test('files stay open while another screen is looked at, until they are closed', async () => {
+  const page = await open();
+  await page.click('text=How to check');
+  await page.getByRole('heading', {name: 'About this page'}).waitFor();
+  await page.goBack();
+  await page.click('text=Close these files');
+  assert.equal(await page.evaluate(() => document.activeElement.textContent), 'Our caseload');
+  assert.doesNotMatch(await page.textContent('main'), /A-1/);
 });

@@ -3,7 +3,7 @@
 // The page says what the library answers to the same record, and decides nothing.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
-import {start} from './browser.mjs';
+import {answered, start} from './browser.mjs';
 
 let pages;
 before(async () => {
@@ -16,8 +16,7 @@ const plain = text => text.replace(/\s+/g, ' ').trim();
 
 /** Every text of a summary stands on the page, in its order. */
 async function says(page, summary) {
-  await page.waitForFunction(headline => document.querySelector('#screen, #danger') && document.getElementById('main').textContent
-    .includes(headline), summary.headline);
+  await answered(page);
   const card = page.locator(summary.danger ? '#danger .sg-answer' : '.sg-two__answer .sg-answer');
   const text = plain(await card.innerText());
   let from = 0;
@@ -160,7 +159,8 @@ test('a day before what it follows is an error, and does not count', async () =>
     await page.fill(`#q-${field}`, day);
     await page.locator(`#q-${field}`).blur();
   }
-  await page.getByText('Friday 4 December 2026 is before the council found out: Monday 7 December 2026. Check the day.').waitFor();
+  await page.locator('#q-notified-error')
+    .getByText('Friday 4 December 2026 is before the council found out: Monday 7 December 2026. Check the day.').waitFor();
   assert.equal(await page.locator('#q-sent').count(), 0);
   const other = await pages.open('#disagreement/leeds');
   await other.fill('#q-raised', '14/12/2026');
@@ -168,7 +168,7 @@ test('a day before what it follows is an error, and does not count', async () =>
   await other.selectOption('#q-step-1', 'resolved');
   await other.fill('#q-day-1', '10/12/2026');
   await other.locator('#q-day-1').blur();
-  await other.getByText('is before it was raised').waitFor();
+  await other.locator('#q-day-1-error').getByText('is before it was raised').waitFor();
   await other.fill('#q-day-1', '15/12/2026');
   await other.locator('#q-day-1').blur();
   await other.locator('#answer').getByText('Closed on Tue 15 Dec 2026').waitFor();
@@ -189,6 +189,7 @@ test('who decides, and what a group does', async () => {
   await page.locator('#answer').getByText('We do not know “xyz” here.').waitFor();
   await page.check('#q-wanted-q-year');
   await page.getByText('Meeting of the Safeguarding Executive').first().waitFor();
+  await page.getByText('Progress at mid-year, looked at by the Executive. In the middle of each year. Who: ').waitFor();
   await page.emulateMedia({media: 'print'});
   assert.match(plain(await page.locator('main').innerText()), /What was entered Which partnership\? Salford .* What is due this year Rests on: /);
   await page.emulateMedia({media: null});
@@ -213,7 +214,8 @@ test('no order of answers ends lower, and "not known" is silence', async () => {
         await page.check(`#q-fact-${fact}-q-${answer}`);
       }
     }
-      await page.waitForFunction(() => document.getElementById('status').textContent.includes('what we did not understand'));
+    await answered(page);
+    assert.match(await page.innerText('#answer'), /what we did not understand/);
     headlines.add(await page.locator('#answer').innerText());
   }
   assert.equal(headlines.size, 1);

@@ -94,17 +94,26 @@ export function dangerCard(summary) {
 }
 
 /**
+ * The places that findings cite, as a sentence; empty if there are none.
+ * @param {any[]} findings
+ */
+export function sourcesOf(findings = []) {
+  const places = new Set(findings.flatMap(finding => finding.citations ?? [])
+    .map(place => [place.document, place.section].filter(Boolean).join(', ')));
+  return places.size > 0 ? `Sources: ${[...places].join('; ')}.` : '';
+}
+
+/**
  * The rest of the ruling, for whoever asks for more.
  * @param {any} ruling
  */
 export function restsOn(ruling) {
-  const places = new Set((ruling.findings ?? []).flatMap((/** @type {any} */ finding) => finding.citations ?? [])
-    .map((/** @type {any} */ place) => [place.document, place.section].filter(Boolean).join(', ')));
+  const sources = sourcesOf(ruling.findings);
   const all = details('What this rests on',
     paragraph(`${ruling.policy.name}, as in force on ${dayInWords(ruling.policy.on)}.`),
     element('ul', {class: 'govuk-list govuk-list--bullet'},
       ...(ruling.findings ?? []).map((/** @type {any} */ finding) => element('li', {}, finding.message))),
-    places.size > 0 ? paragraph(`Sources: ${[...places].join('; ')}.`) : '');
+    sources && paragraph(sources));
   all.classList.add('sg-screen');
   return all;
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
-import {element} from './elements.js';
+import {button, element} from './elements.js';
 import {dayInWords} from './days.js';
-import {longTable} from './long-table.js';
+import {count, longTable, saveSheet} from './long-table.js';
 
 /** @typedef {import('./caseload-rows.js').Row} Row */
 
@@ -23,8 +23,12 @@ export function holdersOf(rows) {
 /** @param {(string | null)[]} texts */
 const different = texts => [...new Set(texts.flatMap(text => text ?? []))].sort((a, b) => a.localeCompare(b, 'en-GB'));
 
+/** @param {string} name @param {Row[]} rows */
+export const saveRows = (name, rows) => saveSheet(name, [['Child’s ID', 'What', 'Due', 'Days late', 'Team', 'Worker'],
+  ...rows.map(row => [row.child, row.what, row.due, String(row.daysLate ?? ''), row.team ?? '', row.worker ?? ''])]);
+
 /**
- * The children by what is overdue or due soon, to be narrowed down. Paper has all of them.
+ * The children by what is overdue or due soon, to be narrowed down.
  * @param {Row[]} overdue
  * @param {Row[]} soon
  */
@@ -33,7 +37,7 @@ export function overdueList(overdue, soon) {
   const holders = holdersOf(rows);
   const teams = different(rows.map(row => row.team));
   const table = longTable({
-    columns: [{name: 'Child’s ID'}, {name: 'What'}, {name: 'Due'}, {name: 'Days late', numeric: true}, ...holders.columns],
+    columns: [{name: 'Child’s ID'}, {name: 'What'}, {name: 'Due', day: true}, {name: 'Days late', numeric: true}, ...holders.columns],
     cells: (/** @type {Row} */ row) => [row.child, row.what, dayInWords(row.due, 'short'), String(row.daysLate ?? ''),
       ...holders.cells(row)],
     labelledby: 'list', list: holders.columns.length > 0 ? 'sg-list sg-list--held' : 'sg-list'});
@@ -48,25 +52,25 @@ export function overdueList(overdue, soon) {
   const find = element('input', {class: 'govuk-input govuk-input--width-10', id: 'find', type: 'text', autocomplete: 'off',
     spellcheck: 'false', input: () => fill()});
 
+  const narrowed = element('p', {class: 'govuk-body sg-onlyprint'});
+  let chosen = overdue;
+
   const fill = () => {
     const isSoon = show.value === 'soon';
+    const all = isSoon ? soon : overdue;
+    const id = find.value.trim();
+    const what = show.value.startsWith('what:') ? show.value.slice(5) : null;
     heading.textContent = isSoon ? 'Due in the next 10 working days' : 'Overdue';
-    table.show((isSoon ? soon : overdue).filter(row =>
-      row.child.toLowerCase().includes(find.value.trim().toLowerCase())
-        && (!show.value.startsWith('what:') || row.what === show.value.slice(5))
-        && (team.value === '' || (team.value === 'none' ? row.team === null : row.team === team.value.slice(5)))),
-    isSoon ? ', the next one due first' : ', the longest overdue first');
+    chosen = all.filter(row => row.child.toLowerCase().includes(id.toLowerCase()) && (what === null || row.what === what)
+      && (team.value === '' || (team.value === 'none' ? row.team === null : row.team === team.value.slice(5))));
+    table.show(chosen, isSoon ? ', the next one due first' : ', the longest overdue first');
+    // Paper has no controls from which to see that children are left out.
+    narrowed.textContent = chosen.length === all.length ? '' : `Only ${count(chosen.length)} of ${count(all.length)}: ${
+      [what, team.value && team.selectedOptions[0].text, id && `IDs with “${id}”`].filter(Boolean).join('; ')}.`;
   };
   if (overdue.length === 0)
     show.value = 'soon';
   fill();
-  const print = () => {
-    if (heading.isConnected)
-      table.showAll();
-    else
-      removeEventListener('beforeprint', print);
-  };
-  addEventListener('beforeprint', print);
 
   return {
     node: element('div', {}, heading,
@@ -75,10 +79,13 @@ export function overdueList(overdue, soon) {
         teams.length > 0
           ? element('div', {class: 'govuk-form-group'}, element('label', {class: 'govuk-label', for: 'team'}, 'Team'), team) : null,
         element('div', {class: 'govuk-form-group'}, element('label', {class: 'govuk-label', for: 'find'}, 'Find a child’s ID'), find)),
-      table.node),
+      narrowed, table.node,
+      element('div', {class: 'sg-buttons sg-screen'},
+        button('Save the rows chosen here', () => saveRows(show.value === 'soon' ? 'due-soon.csv' : 'overdue-chosen.csv', chosen)))),
     /** @param {'' | 'soon'} which */
     choose(which) {
       show.value = which;
+      team.value = find.value = '';
       fill();
     },
   };

@@ -33,8 +33,8 @@ function childrenOf(measure, rows, number) {
   /** @param {string | null} day */
   const short = day => day ? dayInWords(day, 'short') : '';
   const columns = [{name: 'Child’s ID'}, {name: 'Counted in the share'},
-    ...rows.some(row => row.from) ? [{name: 'From'}] : [], ...rows.some(row => row.due) ? [{name: 'Due'}] : [],
-    ...rows.some(row => row.done) ? [{name: 'Done'}] : [],
+    ...rows.some(row => row.from) ? [{name: 'From', day: true}] : [], ...rows.some(row => row.due) ? [{name: 'Due', day: true}] : [],
+    ...rows.some(row => row.done) ? [{name: 'Done', day: true}] : [],
     ...rows.some(row => row.daysLate !== null) ? [{name: 'Days late', numeric: true}] : [], ...holders.columns];
   const has = new Set(columns.map(({name}) => name));
   /** @param {Counted} row @param {(day: string | null) => string} write */

@@ -4,11 +4,9 @@ import {element, paragraph, button, details} from './elements.js';
 import {dayInWords, londonTime} from './days.js';
 import {rowsOf} from './caseload-rows.js';
 import {faultList, leftOut} from './caseload-faults.js';
-import {overdueList} from './caseload-list.js';
+import {overdueList, saveRows} from './caseload-list.js';
 import {measures} from './caseload-measures.js';
-import {count, saveSheet} from './long-table.js';
-
-/** @typedef {import('./caseload-rows.js').Row} Row */
+import {count} from './long-table.js';
 
 /** @param {number} number @param {string} one @param {string} many */
 const counted = (number, one, many) => `${count(number)} ${number === 1 ? one : many}`;
@@ -36,10 +34,6 @@ const leading = (says, to, before = () => {}) => element('a', {class: 'govuk-lin
  */
 const big = (number, says, to, before) => element('li', {class: says === 'overdue' ? 'sg-late' : null},
   element('b', {}, count(number)), ' ', number === 0 ? says : leading(says, to, before));
-
-/** @param {Row[]} rows */
-const spreadsheet = rows => saveSheet('overdue.csv', [['Child’s ID', 'What', 'Due', 'Days late', 'Team', 'Worker'],
-  ...rows.map(row => [row.child, row.what, row.due, String(row.daysLate ?? ''), row.team ?? '', row.worker ?? ''])]);
 
 /** @param {any} answer */
 const files = answer => details('What we read in your files',
@@ -80,10 +74,12 @@ function headline(answer, things, children) {
   if (things > 0)
     return `${counted(things, then ? 'thing was' : 'thing is', then ? 'things were' : 'things are')} overdue${day} for ${
       counted(children, 'child', 'children')}`;
-  if (answer.unknown.length > 0)
+  const isPartial = answer.unknown.length > 0;
+  if (isPartial && Object.values(answer.duties).every(states => Object.keys(states).length === 0))
     return 'We cannot tell whether anything is overdue';
   return `Nothing ${then ? 'was' : 'is'} overdue${day} for ${
-    answer.children === 1 ? 'this child' : `these ${count(answer.children)} children`}`;
+    answer.children === 1 ? 'this child' : `these ${count(answer.children)} children`}${
+    isPartial ? ', as far as your files say' : ''}`;
 }
 
 /**
@@ -102,19 +98,21 @@ export function result(answer, acts) {
       ...isLongAgo(answer.to) ? [button('Show who is overdue today', () => acts.another(londonTime(new Date()).slice(0, 10)))] : [],
       day(answer, acts.another)),
     ...answer.unknown.length > 0 ? [element('div', {class: 'sg-note'},
-      paragraph(`Your files do not say enough of this, so we cannot tell who is late: ${answer.unknown.map(unjudged).join('; ')}.`))] : [],
+      paragraph(`Your files do not say enough of this, so we could not judge it: ${answer.unknown.map(unjudged).join('; ')}.`))] : [],
     ...answer.rows_left_out > 0
       ? [element('div', {class: 'sg-note'}, element('p', {class: 'govuk-body'}, leftOut(answer), leading('See the rows', 'faults')))] : [],
     element('p', {class: 'govuk-body sg-onlyprint'}, element('strong', {}, 'This list has records of children. Keep it safe and shred it.')),
     element('ul', {class: 'sg-big govuk-body'}, big(overdue.length, 'overdue', 'list',
       () => list?.choose('')), big(soon.length, 'due in the next 10 working days', 'list',
       () => list?.choose('soon')), big(answer.faults, answer.faults === 1 ? 'fault in the files' : 'faults in the files', 'faults')),
-    element('div', {class: 'sg-buttons sg-screen'}, button('Save as a spreadsheet', () => spreadsheet(overdue), true),
+    element('div', {class: 'sg-buttons sg-screen'}, button('Save as a spreadsheet', () => saveRows('overdue.csv', overdue), true),
       button('Print', () => window.print()), button('Close these files', acts.close)),
     list?.node,
     element('h2', {class: 'govuk-heading-m', id: 'measures'}, 'How the figures stand'),
     measures(answer, acts.children),
     ...answer.published_by ? [paragraph(`England’s figures: ${answer.published_by}.`)] : [],
     ...answer.faults > 0 ? [faultList(answer)] : [],
-    files(answer));
+    files(answer),
+    paragraph(`Read from: ${answer.files.map((/** @type {any} */ file) => file.name).join('; ')}. `
+      + 'Judged by the national time limits.', 'sg-onlyprint'));
 }

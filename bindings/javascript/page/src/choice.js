@@ -6,8 +6,11 @@ export const YES_NO = [
   {value: 'yes', label: 'Yes'}, {value: 'no', label: 'No'}, {value: 'unknown', label: 'Not known'},
 ];
 
-/** @param {string} text */
-export const idOf = text => `q-${text.replace(/[^a-z0-9]+/gi, '-')}`;
+/**
+ * No two texts have the same: lines in another script, or that differ in a mark, are asked about each by itself.
+ * @param {string} text
+ */
+export const idOf = text => `q-${text.replace(':', '-').replace(/[^a-z0-9-]/gi, mark => `_${mark.charCodeAt(0)}_`)}`;
 
 /**
  * One button of a question that has one answer.

@@ -66,6 +66,31 @@ function besideToday(text, now) {
 }
 
 /**
+ * A day in words that mean the same tomorrow.
+ * @param {string} text
+ * @param {string} now
+ */
+export function fixedDay(text, now) {
+  const fixed = besideToday(text.trim(), now);
+  return fixed === text.trim() ? text : fixed.replace(/^(\d{4})-(\d\d)-(\d\d)[T ]?/, '$3/$2/$1 ').trim();
+}
+
+/**
+ * The day that somebody answered. Once it is read it stays that day: past midnight, and in a file that is opened weeks later.
+ * @param {import('./types').Answers} answers
+ * @param {string} id
+ * @param {import('./types').Tools} tools
+ */
+export async function answeredDay(answers, id, tools) {
+  const typed = answers[id];
+  const now = tools.now();
+  const day = await readDay(typed, {...tools, now: () => now});
+  if (day.at && answers[id] === typed)
+    answers[id] = fixedDay(String(typed), now);
+  return day;
+}
+
+/**
  * A day as people type it. The library reads it; what is said beside today is only known here.
  * @param {string | string[] | undefined} typed
  * @param {import('./types').Tools} tools

@@ -32,9 +32,12 @@ function typed(question, value, changed) {
   fit();
   let waiting = 0;
   let ended = 0;
+  let told = field.value;
   const tell = () => {
     clearTimeout(waiting);
-    changed(question.id, field.value);
+    if (field.value !== told)
+      changed(question.id, field.value);
+    told = field.value;
   };
   field.addEventListener('input', () => {
     const breaks = field.value.split('\n').length;
@@ -122,6 +125,7 @@ export function makeField(question, answers, changed) {
     node,
     show(now) {
       node.classList.toggle('govuk-form-group--error', Boolean(now.error));
+      node.querySelector('input[type=text]')?.setAttribute('aria-invalid', String(Boolean(now.error)));
       error.hidden = !now.error;
       error.replaceChildren(element('span', {class: 'govuk-visually-hidden'}, 'Error: '), now.error ?? '');
       note.hidden = !now.note;

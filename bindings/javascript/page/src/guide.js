@@ -3,12 +3,28 @@
 import {element, paragraph, button, keepInPlace} from './elements.js';
 import {makeField} from './fields.js';
 import {answerCard, restsOn, urgency} from './answer.js';
-import {entered, asText, forPaper, saveFile, copy} from './record.js';
+import {entered, asText, forPaper, copy} from './record.js';
+import {save} from './saved.js';
 
 /** @typedef {import('./types').Answers} Answers */
 
+const COPY = 'Copy for the case record';
 // A reader who still answers is not interrupted.
 const BEFORE_SAYING = 500;
+// No click takes longer, and a list that opens may never tell that the button came up again.
+const LONGEST_CLICK = 600;
+
+/**
+ * The answers that somebody will need for weeks, and has changed since they were saved.
+ * @type {WeakSet<Answers>}
+ */
+const unsaved = new WeakSet();
+
+/**
+ * Whether closing the tab would lose such answers.
+ * @param {Answers} answers
+ */
+export const isUnsaved = answers => unsaved.has(answers);
 
 /**
  * A list whose choices are others is another one.
@@ -37,39 +53,55 @@ export function guided(guide, tools, answers, earlier = null) {
   const node = element('div', {}, heading, guide.lead ? paragraph(guide.lead) : null,
     element('div', {class: 'sg-two'}, element('div', {class: 'sg-screen'}, questions, peek), answer), paper);
   const fields = new Map();
-  let saved = true;
+  const pressable = new Map();
   let latest = 0;
   let saying = 0;
+  /** @type {import('./types').View} */
+  let shown = {questions: [], ruling: null};
+  // A click that leaves a field has its words read. What moves before the button is up again loses that click.
+  let clicked = Promise.resolve();
+  node.addEventListener('pointerdown', () => {
+    clicked = new Promise(done => {
+      addEventListener('pointerup', () => setTimeout(done), {once: true});
+      setTimeout(done, LONGEST_CLICK);
+    });
+  });
 
   /** @param {string} id @param {string | string[]} value */
   const changed = (id, value) => {
     if (JSON.stringify(answers[id]) === JSON.stringify(value))
       return;
     answers[id] = value;
-    saved = false;
+    if (guide.keeps)
+      unsaved.add(answers);
+    told.replaceChildren();
     update().catch(tools.fail);
   };
 
   /** @param {import('./types').View} view */
-  const showButtons = view => {
-    const {ruling} = view;
-    const rows = entered(view.questions, answers);
-    const save = () => {
-      const now = tools.now();
-      saveFile(`${guide.address}-${now.slice(0, 10)}-${now.slice(11).replace(':', '')}.json`, JSON.stringify({
-        'safeguard-page': 1, version: tools.version, screen: guide.address, saved: now, answers,
-        record: view.record ?? null, headline: ruling.summary.headline,
-      }, null, 2), 'application/json');
-      saved = true;
-    };
-    buttons.replaceChildren(
-      ...(view.buttons ?? []).map(({label, press}) => button(label, () => Promise.resolve(press()).catch(tools.fail))),
-      button('Copy for the case record', () => {
-        copy(asText(guide.title, rows, ruling, tools), told).catch(tools.fail);
-      }, true),
-      button('Print', () => window.print()),
-      button('Save to go on later', save));
-    paper.replaceChildren(forPaper(rows, ruling.policy, tools));
+  const actsOn = view => {
+    const {ruling, policy, record} = view;
+    const print = {label: 'Print', press: () => window.print()};
+    if (!ruling?.summary)
+      return policy ? [print] : [];
+    return [
+      ...view.buttons ?? [],
+      {label: COPY, press: () => copy(asText(guide.title, entered(view.questions, answers), ruling, tools), told)},
+      print,
+      {label: 'Save to go on later', press() {
+        save({screen: guide.address, answers, headline: ruling.summary.headline}, record, tools);
+        unsaved.delete(answers);
+      }},
+    ];
+  };
+
+  /**
+   * What is taken away is answered anew: it has the last words that were typed, and holds now.
+   * @param {string} label
+   */
+  const press = async label => {
+    await update();
+    await actsOn(shown).find(act => act.label === label)?.press();
   };
 
   /**
@@ -106,27 +138,36 @@ export function guided(guide, tools, answers, earlier = null) {
   /** Asks again after each answer; an older answer never takes the place of a newer one. */
   async function update() {
     const mine = ++latest;
+    card.setAttribute('aria-busy', 'true');
     const view = await guide.view(answers, tools);
+    await clicked;
     if (mine !== latest)
       return;
+    card.removeAttribute('aria-busy');
+    shown = view;
     keepInPlace(questions, fields, view.questions, keyOf, question => makeField(question, answers, changed));
+    keepInPlace(buttons, pressable, actsOn(view), ({label}) => label, ({label}) =>
+      ({node: button(label, () => press(label).catch(tools.fail), label === COPY), show() {}}));
+    const grounds = view.ruling?.summary ? view.ruling : view.policy && {policy: view.policy};
+    paper.replaceChildren(grounds ? forPaper(entered(view.questions, answers), grounds, tools) : '');
     if (view.ruling?.summary) {
       showRuling(view.ruling);
-      showButtons(view);
+      const opened = new Set([...more.querySelectorAll('details[open] > summary')].map(line => line.textContent));
       more.replaceChildren(...view.more ?? [], restsOn(view.ruling));
+      for (const one of more.querySelectorAll('details'))
+        one.open = opened.has(one.firstChild?.textContent ?? '');
     } else {
       const {error} = view.ruling ?? {};
       card.replaceChildren(...error ? [paragraph(`We cannot answer this: ${error.message}`, 'govuk-error-message'),
         paragraph('If you are worried about a child, tell children’s social care.')] : view.more ?? []);
       const headline = card.querySelector('#answer')?.textContent ?? '';
       point(headline, 'next', headline || (error?.message ?? view.questions.find(question => question.error)?.error ?? ''));
-      // Nothing of the answer before stays, that somebody could copy.
-      for (const old of [more, buttons, paper])
-        old.replaceChildren();
-      if (view.policy) {
-        buttons.replaceChildren(button('Print', () => window.print()));
-        paper.replaceChildren(forPaper(entered(view.questions, answers), view.policy, tools));
-      }
+      const old = tools.old();
+      if (old)
+        card.querySelector('#answer')?.after(paragraph(old));
+      more.replaceChildren();
+      heading.textContent = guide.title;
+      node.classList.remove('sg-danger');
       tools.showDanger(view.ruling?.danger ? dangerOf(view.ruling.danger) : null);
     }
   }
@@ -135,8 +176,6 @@ export function guided(guide, tools, answers, earlier = null) {
     node,
     title: guide.title,
     ready: update(),
-    /** Whether leaving would lose what somebody will need for weeks. */
-    unsaved: () => Boolean(guide.keeps) && !saved,
     close: () => {
       latest++;
       clearTimeout(saying);

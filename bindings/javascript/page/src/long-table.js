@@ -40,9 +40,19 @@ export function region(labelledby, table) {
   return node;
 }
 
+/** @typedef {{name: string, numeric?: boolean, day?: boolean}} Column */
+
 /**
- * @typedef {{name: string, numeric?: boolean}} Column
+ * What shows the rest of each table.
+ * @type {WeakMap<Element, () => void>}
  */
+const rests = new WeakMap();
+
+/** Paper has every row of every table. */
+export function showAllRows() {
+  for (const body of document.querySelectorAll('tbody'))
+    rests.get(body)?.();
+}
 
 /**
  * A table of which the first rows are shown, until somebody wants more.
@@ -60,7 +70,8 @@ export function longTable({columns, cells, labelledby, order = '', list = 'sg-li
   /** @param {Item} item */
   const line = item => element('tr', {class: 'govuk-table__row'}, ...cells(item).map((text, index) => index === 0
     ? element('th', {scope: 'row', class: 'govuk-table__header'}, text)
-    : element('td', {class: `govuk-table__cell${columns[index].numeric ? ' govuk-table__cell--numeric' : ''}`}, text)));
+    : element('td', {class: `govuk-table__cell${columns[index].numeric ? ' govuk-table__cell--numeric' : ''}${
+      columns[index].day ? ' sg-day' : ''}`}, text)));
 
   /** @param {number} upTo */
   const grow = upTo => {
@@ -69,9 +80,20 @@ export function longTable({columns, cells, labelledby, order = '', list = 'sg-li
     shown = Math.min(upTo, items.length);
     const next = Math.min(items.length, shown + STEP);
     below.replaceChildren(`Showing ${count(shown)} of ${count(items.length)}${order}. `,
-      shown < items.length ? element('button', {type: 'button', class: 'sg-link', click: () => grow(next)},
+      shown < items.length ? element('button', {type: 'button', class: 'sg-link', click: () => more(next)},
         next === items.length ? `Show all ${count(items.length)}` : `Show ${count(next - shown)} more`) : '');
   };
+  /**
+   * The button goes, and the focus is on the first row that it brought.
+   * @param {number} upTo
+   */
+  const more = upTo => {
+    const first = shown;
+    grow(upTo);
+    body.rows[first].cells[0].tabIndex = -1;
+    body.rows[first].cells[0].focus();
+  };
+  rests.set(body, () => grow(items.length));
   return {
     node: element('div', {},
       region(labelledby, element('table', {class: `govuk-table ${list}`},
@@ -88,6 +110,5 @@ export function longTable({columns, cells, labelledby, order = '', list = 'sg-li
       body.replaceChildren();
       grow(FIRST);
     },
-    showAll: () => grow(items.length),
   };
 }

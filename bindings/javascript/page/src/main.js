@@ -3,17 +3,19 @@
 /* global AREAS, VERSION */
 import {ageOf} from './age.js';
 import {dangerCard} from './answer.js';
-import {dangerOf, guided} from './guide.js';
+import {dangerOf, guided, isUnsaved} from './guide.js';
 import {dayInWords, londonTime} from './days.js';
 import {element} from './elements.js';
 import {startEngine} from './engine.js';
+import {showAllRows} from './long-table.js';
+import {readSaved} from './saved.js';
 import {groups, guides} from './screens.js';
 import {about} from './screens/about.js';
 import {caseload} from './screens/caseload.js';
 import {first} from './screens/first.js';
 
 /** @typedef {import('./types').Summary} Summary */
-/** @typedef {{node: HTMLElement, title: string, ready: Promise<void>, unsaved(): boolean, close(): void}} Open */
+/** @typedef {{node: HTMLElement, title: string, ready: Promise<void>, close(): void}} Open */
 
 const STOPPED = 'Something went wrong here. What you entered is still on the screen: copy it, then load the page again. '
   + 'If a child may be at risk, do not wait for this page.';
@@ -24,34 +26,56 @@ const place = id => /** @type {HTMLElement} */ (document.getElementById(id));
 /** @type {import('./types').Engine} */
 const engine = /** @type {any} */ (window).safeguardEngine ?? startEngine();
 
-/** What was answered on each screen, until the tab is closed. @type {Map<string, import('./types').Answers>} */
+/**
+ * What was answered on each screen, until the tab is closed.
+ * @type {Map<string, import('./types').Answers>}
+ */
 const answers = new Map();
 /** @type {{typed: Summary | null, answered: Summary | null}} */
 const danger = {typed: null, answered: null};
 /** @type {Open | null} */
 let open = null;
 let shown = '';
-/** The screens on which danger was told: it stands until it is answered there. @type {Set<string>} */
-const inDanger = new Set();
+/**
+ * The screens on which danger was told: it stands until it is answered there.
+ * @type {Map<string, Summary>}
+ */
+const inDanger = new Map();
+/**
+ * Files stay open while somebody looks at another screen.
+ * @type {ReturnType<typeof caseload> | null}
+ */
+let files = null;
 
 function showDanger() {
   const summary = danger.answered ?? danger.typed;
   const card = place('danger');
   const words = JSON.stringify(summary);
-  const isLoud = summary !== null || inDanger.size > 0;
+  const loudest = summary ?? [...inDanger.values()].pop();
+  const isLoud = loudest !== undefined;
+  // Whom to ask for is the library's to say: after an overdose it is an ambulance.
+  place('ask-for').textContent = /Ask for [^.,]+/.exec(loudest?.headline ?? '')?.[0].concat('.') ?? 'Ask for the police.';
   place('emergency').classList.toggle('sg-999--now', isLoud);
   place('quiet').hidden = isLoud;
   place('loud').hidden = !isLoud;
-  place('alert').textContent = summary?.headline ?? '';
+  // Written anew it would be read out anew, at every key.
+  if (place('alert').textContent !== (summary?.headline ?? ''))
+    place('alert').textContent = summary?.headline ?? '';
   if (card.dataset.words !== words)
     card.replaceChildren(summary ? dangerCard(summary) : '');
   card.dataset.words = words;
 }
 
+/** @param {string} text */
+function showTrouble(text) {
+  place('trouble').replaceChildren(element('p', {class: 'govuk-error-message', role: 'alert'},
+    element('span', {class: 'govuk-visually-hidden'}, 'Error: '), text));
+}
+
 /** @param {unknown} error */
 function fail(error) {
   console.error(error);
-  place('trouble').replaceChildren(element('p', {class: 'govuk-error-message', role: 'alert'}, STOPPED));
+  showTrouble(STOPPED);
 }
 
 const now = () => londonTime(new Date());
@@ -72,7 +96,7 @@ const tools = {
   showDanger: summary => {
     danger.answered = summary;
     if (summary)
-      inDanger.add(shown);
+      inDanger.set(shown, summary);
     else
       inDanger.delete(shown);
     showDanger();
@@ -110,14 +134,14 @@ async function watch() {
  * @returns {Open}
  */
 function make(address, earlier) {
-  const guide = guides[/** @type {keyof typeof guides} */ (address)];
-  if (guide) {
+  if (Object.hasOwn(guides, address)) {
+    const guide = guides[/** @type {keyof typeof guides} */ (address)];
     const given = answers.get(address) ?? {};
     answers.set(address, given);
     return guided(guide, tools, given, earlier);
   }
   if (address === 'caseload')
-    return caseload(tools);
+    return files ??= caseload(tools);
   return address === 'about' ? about() : first(groups, file => {
     openFiles([file]).catch(fail);
   });
@@ -130,7 +154,7 @@ function make(address, earlier) {
 function show(earlier = null) {
   const [address, area] = location.hash.slice(1).split('/');
   if (area && tools.areas.some(one => one.value === area))
-    answers.set(address, {...answers.get(address), area});
+    answers.set(address, Object.assign(answers.get(address) ?? {}, {area}));
   open?.close();
   danger.answered = danger.typed = null;
   tools.say('');
@@ -158,50 +182,42 @@ function go(address) {
 
 /**
  * A file opens the screen that it belongs to.
- * @param {File[]} files
+ * @param {File[]} given
  */
-async function openFiles(files) {
-  if (files.length === 1 && files[0].name.toLowerCase().endsWith('.json')) {
-    await openSaved(files[0]);
+async function openFiles(given) {
+  if (given.length === 1 && given[0].name.toLowerCase().endsWith('.json')) {
+    await openSaved(given[0]);
     return;
   }
   if (location.hash !== '#caseload') {
     history.pushState(null, '', '#caseload');
     show();
   }
-  await /** @type {any} */ (open).open(files);
+  await files?.open(given);
 }
 
 /** @param {File} file */
 async function openSaved(file) {
-  let saved;
-  try {
-    saved = JSON.parse(await file.text());
-  } catch (error) {
-    console.warn(error);
-  }
-  const known = saved?.answers && Object.hasOwn(guides, saved.screen) && typeof saved.answers === 'object';
-  if (saved?.['safeguard-page'] > 1 || !known) {
-    const newer = saved?.['safeguard-page'] > 1;
-    place('trouble').replaceChildren(element('p', {class: 'govuk-error-message', role: 'alert'}, newer
-      ? 'This file needs a newer copy of this page. Ask for it where you got this one.'
-      : `“${file.name}” was not saved by this page.`));
+  const saved = await readSaved(file, Object.keys(guides));
+  if (typeof saved === 'string') {
+    showTrouble(saved);
     return;
   }
   answers.set(saved.screen, saved.answers);
   history.pushState(null, '', `#${saved.screen}`);
-  show(typeof saved.headline === 'string' ? saved.headline : null);
+  show(saved.headline);
 }
 
 function listen() {
   addEventListener('hashchange', () => show());
   addEventListener('unhandledrejection', event => fail(event.reason));
   addEventListener('beforeunload', event => {
-    if (open?.unsaved())
+    if ([...answers.values()].some(isUnsaved))
       event.preventDefault();
   });
   addEventListener('beforeprint', () => {
     place('printed').textContent = `Printed on ${dayInWords(now())}`;
+    showAllRows();
   });
   for (const event of ['input', 'change'])
     document.addEventListener(event, () => {
@@ -210,9 +226,9 @@ function listen() {
   document.addEventListener('dragover', event => event.preventDefault());
   document.addEventListener('drop', event => {
     event.preventDefault();
-    const files = [...event.dataTransfer?.files ?? []];
-    if (files.length > 0)
-      openFiles(files).catch(fail);
+    const dropped = [...event.dataTransfer?.files ?? []];
+    if (dropped.length > 0)
+      openFiles(dropped).catch(fail);
   });
   place('skip').addEventListener('click', event => {
     event.preventDefault();

@@ -2,11 +2,28 @@
 /* eslint-env browser */
 import {element} from './elements.js';
 import {dayInWords} from './days.js';
-import {urgency} from './answer.js';
+import {sourcesOf, urgency} from './answer.js';
+import {YES_NO} from './choice.js';
 import {phone} from './numbers.js';
 
 /** @typedef {import('./types').Question} Question */
 /** @typedef {import('./types').Answers} Answers */
+
+/** @param {string} value */
+const yesOrNo = value => YES_NO.find(option => option.value === value)?.label;
+
+/**
+ * What a line was taken for, and what somebody answered about it.
+ * @param {import('./types').Meaning} meaning
+ * @param {Answers} answers
+ */
+function takenFor({line, names, doubtful, understood}, answers) {
+  /** @param {string} about @param {string} ask */
+  const asked = (about, ask) => `. ${ask} ${yesOrNo(String(answers[`${about}:${line}`])) ?? 'Not answered'}`;
+  if (!understood)
+    return `not understood${asked('sign', 'Is this a sign of harm?')}`;
+  return `taken for: ${names.join('; ')}${doubtful.length > 0 ? asked('now', 'Is this so now?') : ''}`;
+}
 
 /**
  * What was entered, row by row, in the words of the screen.
@@ -21,15 +38,15 @@ export function entered(questions, answers) {
     const value = answers[question.id];
     if (question.kind === 'meanings') {
       for (const meaning of question.meanings ?? [])
-        rows.push([`“${meaning.line}”`, meaning.understood ? `taken for: ${meaning.names.join('; ')}` : 'not understood']);
+        rows.push([`“${meaning.line}”`, takenFor(meaning, answers)]);
     } else if (Array.isArray(value)) {
       const options = (question.groups ?? []).flatMap(group => group.options);
       if (value.length > 0)
         rows.push(['Ticked in the list', value.map(one => options.find(option => option.value === one)?.label ?? one).join('; ')]);
+    } else if (value && question.kind === 'text') {
+      rows.push([question.ask, question.error ? `${value} (not counted: ${question.error})` : question.note ?? value]);
     } else if (value && question.kind !== 'lines') {
-      const label = question.options?.find(option => option.value === value)?.label
-        ?? {yes: 'Yes', no: 'No', unknown: 'Not known'}[value] ?? value;
-      rows.push([question.ask, question.note ?? label]);
+      rows.push([question.ask, question.options?.find(option => option.value === value)?.label ?? yesOrNo(value) ?? value]);
     }
   }
   return rows;
@@ -52,7 +69,7 @@ export function asText(title, rows, ruling, tools) {
     ...rows.map(([name, value]) => `- ${name}: ${value}`),
     '',
     `Answer: ${when}. ${summary.headline}`,
-    ...summary.notices.map((/** @type {string} */ notice) => `- ${notice}`),
+    ...[tools.old() ?? [], summary.notices].flat().map(notice => `- ${notice}`),
     ...summary.steps.map((/** @type {import('./types').Summary['steps'][0]} */ step, /** @type {number} */ index) =>
       `${index + 1}. ${step.do}${step.who ? ` Who: ${step.who}.` : ''}${step.by ? ` When: ${step.by}.` : ''}`
       + `${step.contact ? ` Contact: ${step.contact}.` : ''}`),
@@ -60,29 +77,31 @@ export function asText(title, rows, ruling, tools) {
     ...summary.family ? [`The family: ${summary.family}`] : [],
     ...summary.why ? [`Why: ${summary.why}`] : [],
     '',
-    restsOn(ruling.policy, tools),
+    restsOn(ruling, tools),
     'This shows the rules as they were held on that day. It does not replace professional judgement.',
     '',
   ].join('\n');
 }
 
-/** @param {{name: string, on: string}} policy @param {import('./types').Tools} tools */
-const restsOn = (policy, tools) =>
-  `Rests on: ${policy.name}, as in force on ${dayInWords(policy.on)}. Safeguard ${tools.version}.`;
+/** @typedef {{policy: {name: string, on: string}, findings?: any[]}} Grounds */
+
+/** @param {Grounds} grounds @param {import('./types').Tools} tools */
+const restsOn = ({policy, findings}, tools) => [`Rests on: ${policy.name}, as in force on ${dayInWords(policy.on)}.`,
+  sourcesOf(findings), `Safeguard ${tools.version}.`].filter(Boolean).join(' ');
 
 /**
  * What paper has and the screen has not.
  * @param {[string, string][]} rows
- * @param {{name: string, on: string}} policy
+ * @param {Grounds} grounds
  * @param {import('./types').Tools} tools
  */
-export function forPaper(rows, policy, tools) {
+export function forPaper(rows, grounds, tools) {
   return element('div', {class: 'sg-onlyprint'},
     element('h2', {class: 'govuk-heading-m'}, 'What was entered'),
     element('table', {class: 'govuk-table'}, element('tbody', {}, ...rows.map(([name, value]) =>
       element('tr', {class: 'govuk-table__row'}, element('th', {scope: 'row', class: 'govuk-table__header'}, name),
         element('td', {class: 'govuk-table__cell'}, value))))),
-    element('p', {class: 'govuk-body'}, restsOn(policy, tools)),
+    element('p', {class: 'govuk-body'}, restsOn(grounds, tools)),
     element('p', {class: 'govuk-body'}, 'This shows the rules as they were held on that day. It does not replace '
       + 'professional judgement. If you decided otherwise, write here why:'));
 }

@@ -5,7 +5,10 @@ import {open} from '../../web/index.mjs';
 
 const opened = open();
 
-/** The module throws what the library refuses; the page shows it as it was answered. @param {() => any} call */
+/**
+ * The module throws what the library refuses; the page shows it as it was answered.
+ * @param {() => any} call
+ */
 function answerOf(call) {
   try {
     return call();

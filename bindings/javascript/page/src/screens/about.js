@@ -56,5 +56,5 @@ export function about() {
         + 'answer shows them.'),
       addNumbers(),
       ...numbers.keeper ? [paragraph(`This copy is looked after by: ${numbers.keeper}`)] : []));
-  return {node, title: 'About this page', ready: Promise.resolve(), unsaved: () => false, close() {}};
+  return {node, title: 'About this page', ready: Promise.resolve(), close() {}};
 }

@@ -39,7 +39,7 @@ async function refusal(file) {
     return `“${file.name}” has a password. Open it in Excel, save a copy without one, open that here, then delete the copy.`;
   if (isOld || ending(file.name) === 'xls')
     return `“${file.name}” is an old kind of Excel file. Save it as .xlsx, then open it here.`;
-  if (!['xlsx', 'ods', 'csv', 'xml', 'txt'].includes(ending(file.name)))
+  if (!['xlsx', 'ods', 'csv', 'xml', 'tsv', 'txt'].includes(ending(file.name)))
     return `We do not know what “${file.name}” is. We read Excel, CSV and XML.`;
   if (file.size > MOST_OF_LIST && ending(file.name) !== 'xml')
     return `“${file.name}” is too large for this browser: ${MOST_OF_LIST / MB} MB can be read. Save fewer rows in each of several files.`;
@@ -67,16 +67,30 @@ export function caseload(tools) {
   /** @type {File[]} */
   let opened = [];
   let reading = 0;
+  let listed = 0;
+  let isReading = false;
+
+  /**
+   * Where what had the focus goes, the heading that takes its place has it.
+   * @param {...Node} parts
+   */
+  const show = (...parts) => {
+    const hadFocus = node.contains(document.activeElement);
+    isReading = false;
+    node.replaceChildren(...parts);
+    if (hadFocus)
+      node.querySelector('h1')?.focus();
+  };
 
   /** @param {string[]} errors */
   const start = (errors = []) => {
     opened = [];
     const input = element('input', {class: 'govuk-file-upload', id: 'files', type: 'file', multiple: true,
-      accept: '.xlsx,.ods,.csv,.xml', 'aria-describedby': 'files-hint files-error'});
+      accept: '.xlsx,.ods,.csv,.xml,.tsv,.txt', 'aria-describedby': 'files-hint files-error'});
     input.addEventListener('change', () => read([...input.files ?? []]).catch(tools.fail));
     const example = element('button', {type: 'button', class: 'govuk-button govuk-button--secondary', click: () =>
       read([new File([EXAMPLE], 'invented-children.csv')], '2024-03-31').catch(tools.fail)}, 'Try it with invented children');
-    node.replaceChildren(
+    show(
       element('h1', {class: 'govuk-heading-l', tabindex: -1}, 'Our caseload'),
       element('p', {class: 'govuk-body-l'}, 'See which children are overdue for what, and how your figures stand beside England’s.'),
       paragraph('The files stay on this computer. This page sends nothing. You can turn off your network first and it still works.', 'sg-note'),
@@ -89,19 +103,24 @@ export function caseload(tools) {
       element('h2', {class: 'govuk-heading-m'}, 'Files that work'),
       element('ul', {class: 'govuk-list govuk-list--bullet'}, ...FILES.map(file => element('li', {}, file))),
       example);
+    if (errors.length > 0)
+      input.focus();
+  };
+
+  const close = () => {
+    reading++;
+    tools.stop();
+    start();
   };
 
   /** @param {File[]} files */
   const showReading = files => {
     const bar = element('progress', {max: 100, 'aria-label': 'How much has been read'});
-    node.replaceChildren(element('h1', {class: 'govuk-heading-l', tabindex: -1}, 'Our caseload'),
+    show(element('h1', {class: 'govuk-heading-l', tabindex: -1}, 'Our caseload'),
       element('p', {class: 'govuk-body', role: 'status'}, `Reading ${files.length === 1 ? '1 file' : `${files.length} files`}.`),
       element('p', {}, bar),
-      element('button', {type: 'button', class: 'govuk-button govuk-button--secondary', click: () => {
-        reading++;
-        tools.stop();
-        start();
-      }}, 'Stop'));
+      element('button', {type: 'button', class: 'govuk-button govuk-button--secondary', click: close}, 'Stop'));
+    isReading = true;
     return bar;
   };
 
@@ -144,7 +163,7 @@ export function caseload(tools) {
       tools.fail(error);
       return null;
     });
-    node.replaceChildren(result(answer, {close: () => start(), another: chosen => read(opened, chosen).catch(tools.fail), children}));
+    show(result(answer, {close, another: chosen => read(opened, chosen).catch(tools.fail), children}));
     node.querySelector('h1')?.focus();
   }
 
@@ -155,21 +174,23 @@ export function caseload(tools) {
    */
   async function behind(measure, day) {
     const mine = reading;
+    const latest = ++listed;
     try {
       const answer = await tools.caseload(opened, {year: day, measure, rows: MOST_CHILDREN}, () => {});
       if (answer.error)
         throw new Error(answer.error.message);
       return mine === reading ? answer : null;
     } catch (error) {
-      if (mine === reading)
+      // Whoever asks for another list stops the reading of this one.
+      if (mine === reading && latest === listed)
         throw error;
       return null;
     }
   }
 
   start();
-  return {node, title: 'Our caseload', ready: Promise.resolve(), unsaved: () => false, open: read, close: () => {
-    reading++;
-    start();
+  return {node, title: 'Our caseload', ready: Promise.resolve(), open: read, close: () => {
+    if (isReading)
+      close();
   }};
 }

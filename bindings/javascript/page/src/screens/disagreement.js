@@ -2,7 +2,7 @@
 import {paragraph} from '../elements.js';
 import {areaQuestion} from '../area.js';
 import {numbers} from '../numbers.js';
-import {notBefore, readDay} from '../days.js';
+import {answeredDay, notBefore} from '../days.js';
 
 /** @typedef {import('../types').Question} Question */
 
@@ -39,7 +39,7 @@ async function steps(answers, raised, tools) {
     questions.push({id: `step-${number}`, kind: 'list', ask: number === 1 ? 'What has happened since?' : 'And then?', options: STEPS});
     if (!type)
       break;
-    const day = notBefore(await readDay(answers[`day-${number}`], tools), events.at(-1)?.at ?? raised,
+    const day = notBefore(await answeredDay(answers, `day-${number}`, tools), events.at(-1)?.at ?? raised,
       number === 1 ? 'it was raised' : 'the step above');
     questions.push({id: `day-${number}`, kind: 'text', ask: 'When was that?', note: day.note, error: day.error});
     if (!day.at)
@@ -67,7 +67,7 @@ export const disagreement = {
   lead: 'A disagreement never holds up help for the child. If the child is in danger, call 999.',
   keeps: true,
   async view(answers, tools) {
-    const raised = await readDay(answers.raised, tools);
+    const raised = await answeredDay(answers, 'raised', tools);
     const since = await steps(answers, raised.at, tools);
     /** @type {Question[]} */
     const questions = [

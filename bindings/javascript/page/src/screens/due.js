@@ -2,7 +2,7 @@
 /* eslint-env browser */
 import {element, details, paragraph} from '../elements.js';
 import {areaQuestion} from '../area.js';
-import {dayInWords, readDay} from '../days.js';
+import {answeredDay, dayInWords} from '../days.js';
 import {numbers} from '../numbers.js';
 import {saveFile} from '../record.js';
 
@@ -64,7 +64,7 @@ export const due = {
   title: 'When is it due?',
   async view(answers, tools) {
     const common = {policy: answers.area || 'england', lapsed: true, at: tools.now(), explain: true};
-    const when = await readDay(answers.when, tools);
+    const when = await answeredDay(answers, 'when', tools);
     const other = answers.event === 'else';
     /** @type {Question[]} */
     const questions = [

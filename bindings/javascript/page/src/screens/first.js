@@ -22,5 +22,5 @@ export function first(groups, open) {
           element('a', {class: 'govuk-link', href: `#${link.address}`}, link.title), element('span', {}, link.says))))))),
     element('div', {class: 'govuk-form-group'},
       element('label', {class: 'govuk-label', for: 'saved'}, 'Saved something here before? Open a saved file'), input));
-  return {node, title: 'What do you need?', ready: Promise.resolve(), unsaved: () => false, close() {}};
+  return {node, title: 'What do you need?', ready: Promise.resolve(), close() {}};
 }

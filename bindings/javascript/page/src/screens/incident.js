@@ -2,7 +2,7 @@
 /* eslint-env browser */
 import {stepList} from '../answer.js';
 import {areaQuestion} from '../area.js';
-import {notBefore, readDay} from '../days.js';
+import {answeredDay, notBefore} from '../days.js';
 import {element, paragraph} from '../elements.js';
 
 /** @typedef {import('../types').Question} Question */
@@ -56,13 +56,16 @@ function facts(answers) {
  */
 async function review({aware, notified, sent}, common, tools) {
   if (!notified)
-    return [];
+    return null;
   const events = [['authority-aware', aware], ['notification-sent', notified], ['rapid-review-sent', sent]]
     .flatMap(([type, at]) => at ? [{type, at}] : []);
-  const {summary, error} = await tools.ask({verb: 'review', ...common, input: {id: 'incident', events}});
-  return [element('h2', {class: 'govuk-heading-m'}, 'Where the review stands'),
-    paragraph(error ? error.message : summary.headline), ...error ? [] : [stepList(summary)]];
+  const record = {id: 'incident', events};
+  return {record, ruling: await tools.ask({verb: 'review', ...common, input: record})};
 }
+
+/** @param {any} ruling */
+const reviewBeside = ({summary, error}) => [element('h2', {class: 'govuk-heading-m'}, 'Where the review stands'),
+  paragraph(error ? error.message : summary.headline), ...error ? [] : [stepList(summary)]];
 
 /** @type {import('../types').Guide} */
 export const incident = {
@@ -70,9 +73,9 @@ export const incident = {
   title: 'A serious incident',
   keeps: true,
   async view(answers, tools) {
-    const aware = await readDay(answers.aware, tools);
-    const notified = notBefore(await readDay(answers.notified, tools), aware.at, 'the council found out');
-    const sent = notBefore(await readDay(answers.sent, tools), notified.at, 'the panel was notified');
+    const aware = await answeredDay(answers, 'aware', tools);
+    const notified = notBefore(await answeredDay(answers, 'notified', tools), aware.at, 'the council found out');
+    const sent = notBefore(await answeredDay(answers, 'sent', tools), notified.at, 'the panel was notified');
     const common = {policy: answers.area || 'england', lapsed: true, at: tools.now()};
     const record = {...facts(answers), ...aware.at ? {aware: {'local-authority': aware.at}} : {},
       ...notified.at ? {notified: notified.at} : {}};
@@ -86,10 +89,11 @@ export const incident = {
       const asked = form.questions?.find((/** @type {any} */ one) => `fact:${one.id}` === id);
       return {id, kind: 'choice', ask: asked?.ask ?? next?.ask ?? id.slice(5), hint: asked?.help};
     };
+    const since = await review({aware: aware.at, notified: notified.at, sent: sent.at}, common, tools);
+    // The record of an incident knows nothing of a rapid review that was sent, and would go on asking for one.
+    const isSent = sent.at && since?.ruling.summary && ruling.summary && !ruling.summary.danger && ruling.summary.urgency !== 'now';
     return {
-      ruling,
-      record,
-      more: await review({aware: aware.at, notified: notified.at, sent: sent.at}, common, tools),
+      ...isSent ? since : {ruling, record, more: since ? reviewBeside(since.ruling) : []},
       questions: [
         {id: 'fact:immediate-danger', kind: 'choice', ask: 'Is any child in danger right now, such as a brother or sister?'},
         {id: 'what', kind: 'choice', ask: 'What has happened to the child?', options: WHAT},

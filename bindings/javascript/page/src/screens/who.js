@@ -99,12 +99,17 @@ async function year(common, name, tools) {
   const answer = await tools.ask({verb: 'duties', ...common, from, to});
   if (answer.error)
     return {questions: [], more: silent(answer.error, name)};
+  const {bodies = []} = await tools.ask({verb: 'who', ...common});
+  /** @param {any} entry */
+  const how = ({holder, limit}) => holder ? `${sentence(limit)} Who: ${
+    bodies.find((/** @type {any} */ body) => body.id === holder)?.name ?? holder.replaceAll('-', ' ')}` : sentence(limit);
   const entries = [...answer.entries].sort((a, b) => Number(b.overdue) - Number(a.overdue) || a.due.localeCompare(b.due));
   return {questions: [], policy: {name, on: from}, more: [card(`Due from ${dayInWords(from)} to ${dayInWords(to)}`, ...lapsed(answer),
     element('dl', {class: 'sg-facts sg-dates govuk-body'}, ...entries.map(entry => element('div', {},
       element('dt', {}, `${entry.overdue ? 'Overdue: ' : ''}${dayInWords(entry.due)}`),
-      element('dd', {}, entry.name, element('span', {class: 'sg-small'}, entry.limit))))),
-    ...entries.length === 0 ? [paragraph('The documents that are held set no day in this time.')] : [])]};
+      element('dd', {}, entry.name, element('span', {class: 'sg-small'}, how(entry)))))),
+    ...entries.length === 0 ? [paragraph('The documents that are held set no day in this time.')] : [],
+    ...list('Owed without a day', answer.undated, entry => `${sentence(entry.name)} ${how(entry)}`))]};
 }
 
 /** @param {any} common @param {string} name @param {import('../types').Answers} answers @param {import('../types').Tools} tools @returns {Promise<Found>} */

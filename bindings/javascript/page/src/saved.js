@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// The file in which somebody keeps a screen, to go on later.
+import {fixedDay} from './days.js';
+import {saveFile} from './record.js';
+
+/** @typedef {import('./types').Answers} Answers */
+/** @typedef {{screen: string, answers: Answers, headline: string | null}} Saved */
+
+const FORMAT = 1;
+// Far more than anybody types: a larger file is another program's, and reading it would hold up the page.
+const MOST = 8 * 1024 * 1024;
+// A file may hold what was typed for these, such as "today": that is said of the day on which it was saved.
+const DAYS = /^(when|aware|notified|sent|raised|day-\d+)$/;
+
+/**
+ * @param {Saved} saved
+ * @param {object | undefined} record as the library took it
+ * @param {import('./types').Tools} tools
+ */
+export function save({screen, answers, headline}, record, tools) {
+  const now = tools.now();
+  saveFile(`${screen}-${now.slice(0, 10)}-${now.slice(11).replace(':', '')}.json`, JSON.stringify({
+    'safeguard-page': FORMAT, version: tools.version, screen, saved: now, answers, record: record ?? null, headline,
+  }, null, 2), 'application/json');
+}
+
+/** @param {unknown} value */
+const isText = value => typeof value === 'string';
+
+/** @param {unknown} answers */
+const areAnswers = answers => typeof answers === 'object' && answers !== null && !Array.isArray(answers)
+  && Object.values(answers).every(value => isText(value) || Array.isArray(value) && value.every(isText));
+
+/** @param {File} file */
+async function parsed(file) {
+  try {
+    return file.size > MOST ? null : JSON.parse(await file.text());
+  } catch (error) {
+    if (error instanceof SyntaxError)
+      return null;
+    throw error;
+  }
+}
+
+/**
+ * What a file holds, or in words why it cannot be opened.
+ * @param {File} file
+ * @param {string[]} screens
+ * @returns {Promise<Saved | string>}
+ */
+export async function readSaved(file, screens) {
+  const saved = await parsed(file);
+  const format = saved?.['safeguard-page'];
+  if (format > FORMAT || format === FORMAT && isText(saved.screen) && !screens.includes(saved.screen))
+    return 'This file needs a newer copy of this page. Ask for it where you got this one.';
+  if (!screens.includes(saved?.screen) || !areAnswers(saved.answers))
+    return `“${file.name}” was not saved by this page.`;
+  const hasDay = /^\d{4}-\d\d-\d\dT\d\d:\d\d$/.test(saved.saved) && !Number.isNaN(Date.parse(saved.saved));
+  return {
+    screen: saved.screen,
+    answers: Object.fromEntries(Object.entries(saved.answers).map(([id, value]) =>
+      [id, hasDay && DAYS.test(id) ? fixedDay(String(value), saved.saved) : value])),
+    headline: isText(saved.headline) ? saved.headline : null,
+  };
+}

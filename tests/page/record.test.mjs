@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node, browser */
+// What is copied, printed and saved is what was entered, and means the same later.
+import assert from 'node:assert/strict';
+import {readFile} from 'node:fs/promises';
+import {after, before, test} from 'node:test';
+import {saved, start, type} from './browser.mjs';
+
+let pages;
+before(async () => {
+  pages = await start();
+});
+after(() => pages.close());
+
+const WEEKS_LATER = {now: new Date('2027-01-20T10:00:00Z')};
+const CLIPBOARD = {permissions: ['clipboard-read', 'clipboard-write']};
+
+const reopen = async (text, options = null) => {
+  const page = await pages.open('', options);
+  await page.setInputFiles('#saved', {name: 'saved.json', mimeType: 'application/json', buffer: Buffer.from(text)});
+  return page;
+};
+const copied = async page => {
+  await page.getByText('Copied. Paste it').waitFor();
+  return page.evaluate(() => navigator.clipboard.readText());
+};
+
+test('"yesterday" is the same day when the file is opened weeks later', async () => {
+  const page = await pages.open('#incident');
+  await type(page, '#q-aware', 'yesterday 23:30');
+  await type(page, '#q-notified', 'today');
+  await page.locator('#q-sent').waitFor();
+  const {text} = await saved(page, page.getByText('Save to go on later'));
+  const {aware, notified} = JSON.parse(text).answers;
+  assert.deepEqual([aware, notified], ['23/12/2026 23:30', '24/12/2026']);
+  const asTyped = JSON.stringify({...JSON.parse(text), answers: {aware: 'yesterday 23:30', notified: 'Thursday'}});
+  for (const file of [text, asTyped]) {
+    const again = await reopen(file, WEEKS_LATER);
+    await again.locator('#q-sent').waitFor();
+    assert.equal(await again.innerText('#q-aware-note'), 'Wednesday 23 December 2026 at 23:30');
+    assert.equal(await again.innerText('#q-notified-note'), 'Thursday 24 December 2026');
+  }
+});
+
+test('"today" is the same day when the tab stays open past midnight', async () => {
+  const page = await pages.open('#due');
+  await page.fill('#q-when', 'today');
+  await page.locator('#q-when-note').waitFor();
+  await page.evaluate(() => window.passTime(24 * 60 * 60 * 1000));
+  await page.check('#q-event-q-referral-received');
+  await page.locator('#answer').waitFor();
+  assert.equal(await page.innerText('#q-when-note'), 'Thursday 24 December 2026');
+});
+
+test('a rapid review that was sent is not asked for again, and danger still comes first', async () => {
+  const page = await reopen(JSON.stringify({'safeguard-page': 1, screen: 'incident', answers: {what: 'child-died', where: 'here',
+    'fact:abuse-or-neglect-known-or-suspected': 'yes', aware: '7/12/2026', notified: '11/12/2026', sent: '22/12/2026'}}), WEEKS_LATER);
+  assert.equal(await page.innerText('#answer'), 'The rapid review is with the Panel');
+  await page.check('#q-fact-immediate-danger-q-yes');
+  await page.locator('#danger').getByText('Call 999').first().waitFor();
+});
+
+test('the case record and paper have each answer, and the sources', async () => {
+  const page = await pages.open('#concern/leeds', CLIPBOARD);
+  await page.check('#q-fact-immediate-danger-q-unknown');
+  await type(page, '#q-known', 'bruise on a baby of 3 months\nflibbertigibbet\nno longer hits him');
+  await page.check('#q-sign-flibbertigibbet-q-no');
+  await page.click('text=Copy for the case record');
+  const text = await copied(page);
+  for (const part of [/in danger right now\?: Not known\n/, /live in\?: Leeds\n/, /not understood\. Is this a sign of harm\? No\n/,
+    /“no longer hits him”: taken for: .*Is this so now\? Not answered\n/, /Sources: .*Children Act 1989/])
+    assert.match(text, part);
+  await page.emulateMedia({media: 'print'});
+  assert.match(await page.innerText('main'), /in danger right now\?\s+Not known[^]*live in\?\s+Leeds[^]*Sources: .*Children Act 1989/);
+});
+
+test('a click straight after typing counts, and has the last words', async () => {
+  const page = await pages.open('#concern', CLIPBOARD);
+  await page.fill('#q-known', 'marks on his arm');
+  await page.getByText('Copy for the case record').click({delay: 50});
+  assert.match(await copied(page), /“marks on his arm”: taken for/);
+  await page.check('#q-fact-immediate-danger-q-no');
+  await page.getByText('Copied. Paste it').waitFor({state: 'detached'});
+});
+
+test('lines that differ in no Latin letter are asked about each by itself', async () => {
+  const page = await pages.open('#concern');
+  await type(page, '#q-known', 'синяки\nكدمات');
+  const [one, other] = [0, 1].map(place => page.locator('.sg-read li').nth(place));
+  await one.getByText('Yes', {exact: true}).click();
+  await other.getByText('No', {exact: true}).click();
+  const {text} = await saved(page, page.getByText('Save to go on later'));
+  assert.deepEqual(Object.entries(JSON.parse(text).answers).slice(1), [['sign:синяки', 'yes'], ['sign:كدمات', 'no']]);
+  assert.equal(await page.locator('.sg-read input:checked').count(), 2);
+});
+
+test('an incident that is not saved is asked about on leaving, from any screen', async () => {
+  const page = await pages.open('#concern');
+  const asks = () => page.evaluate(() => !dispatchEvent(new Event('beforeunload', {cancelable: true})));
+  await page.check('#q-fact-immediate-danger-q-no');
+  assert.equal(await asks(), false);
+  await page.click('text=All questions');
+  await page.click('text=A serious incident');
+  await page.check('#q-what-q-child-died');
+  await page.click('text=All questions');
+  await page.locator('#saved').waitFor();
+  assert.equal(await asks(), true);
+  await page.click('text=A serious incident');
+  await saved(page, page.getByText('Save to go on later'));
+  assert.equal(await asks(), false);
+});
+
+test('a file that this page did not save', async () => {
+  const file = answers => JSON.stringify({'safeguard-page': 1, screen: 'concern', answers});
+  for (const text of ['', '{', 'null', '[]', file(null), file(['yes']), file({known: {}}), file({signs: [1]}),
+    await readFile(new URL('../../bindings/javascript/page/package.json', import.meta.url), 'utf8'), file({known: 'x'.repeat(9e6)})]) {
+    const page = await reopen(text);
+    await page.getByText('“saved.json” was not saved by this page.').waitFor();
+    assert.deepEqual(page.troubles, []);
+  }
+  const later = await reopen(JSON.stringify({'safeguard-page': 1, screen: 'year', answers: {}}));
+  await later.getByText('This file needs a newer copy of this page.').waitFor();
+  await (await reopen(`\uFEFF${file({known: 'neglect'})}`)).locator('.sg-read li').waitFor();
+});
