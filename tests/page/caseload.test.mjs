@@ -68,6 +68,7 @@ const WRONG = {
   'empty.csv': ['', 'There is nothing in “empty.csv”.'],
   'no-child.csv': ['Colour,Size\nred,3\n', 'We cannot find the child’s ID in “no-child.csv”. Name that column Child ID, then open the file again.'],
   'no-days.csv': ['Child ID,Colour\n1,red\n', '“no-days.csv” has no day to count from. Open it together with the list of referrals'],
+  'other.xml': ['<a><b/></a>', 'We do not know what “other.xml” is. Of XML we read the children in need census'],
   'old.xls': ['\u00d0\u00cf\u0011\u00e0', '“old.xls” is an old kind of Excel file. Save it as .xlsx, then open it here.'],
   'broken.xlsx': ['PK\u0003\u0004 nothing', 'We cannot read “broken.xlsx”'],
 };

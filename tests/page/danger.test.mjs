@@ -75,6 +75,19 @@ test('at once: nothing waits for a pause in the typing', async () => {
   await isTold(page);
 });
 
+test('at the end of long notes, and beside what is no character', async () => {
+  const notes = Array.from({length: 300}, (_, day) => `late for school on day ${day}\n`).join('');
+  for (const before of [notes, 'a\0b \ud83d ']) {
+    const page = await pages.open('#concern');
+    await page.locator('#q-known').evaluate((field, text) => {
+      field.value = JSON.parse(text);
+      field.dispatchEvent(new Event('input', {bubbles: true}));
+    }, JSON.stringify(`${before}he is being strangled right now`));
+    await isTold(page);
+    await page.getByRole('heading', {name: 'When the child is safe'}).waitFor();
+  }
+});
+
 test('not after somebody said that the words do not mean it', async () => {
   const page = await pages.open('#concern');
   await page.fill('#q-known', 'he is being strangled right now');

@@ -70,6 +70,37 @@ for (const [screen, fill] of Object.entries(SCREENS)) {
   });
 }
 
+/** What has the focus: null once the page is left. */
+function focused() {
+  const at = document.activeElement;
+  if (at === document.body || at.wasReached)
+    return null;
+  at.wasReached = at.type !== 'date';
+  const named = at.labels?.[0] ?? document.getElementById(at.getAttribute('aria-labelledby')) ?? at;
+  const isSeen = [...at.getClientRects()].some(box => [box.top + 2, box.top + box.height / 2, box.bottom - 2].some(y => {
+    const top = document.elementFromPoint(box.left + 2, y);
+    return top !== null && (at.contains(top) || top.closest('.sg-999, .sg-peek') === null);
+  }));
+  return {name: named.textContent.trim(), isSeen};
+}
+
+for (const [screen, fill] of Object.entries(SCREENS)) {
+  test(`each stop of the keyboard has a name and is seen: ${screen || 'first page'}`, async () => {
+    for (const [width, height] of [[390, 844], [320, 256]]) {
+      const page = await pages.open(screen);
+      await page.setViewportSize({width, height});
+      await fill(page);
+      await answered(page);
+      await page.focus('#skip');
+      const stops = [];
+      for (let stop; (stop = await page.evaluate(focused)) !== null; await page.keyboard.press('Tab'))
+        stops.push(stop);
+      assert.deepEqual(stops.filter(({name, isSeen}) => name === '' || !isSeen), [], `${width} wide`);
+      assert.equal(stops.at(-1).name, 'About this page and its limits');
+    }
+  });
+}
+
 test('a concern by keyboard alone', async () => {
   const page = await pages.open('');
   await page.locator('h1').first().waitFor();

@@ -3,7 +3,7 @@
 // The page says what the library answers to the same record, and decides nothing.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
-import {answered, start} from './browser.mjs';
+import {answered, start, type} from './browser.mjs';
 
 let pages;
 before(async () => {
@@ -102,6 +102,14 @@ test('a limit in hours asks for the time', async () => {
   await page.fill('#q-when', '24/12/2026 04:30');
   await page.locator('#q-when').blur();
   await page.getByText('Sun 27 Dec 2026 04:30').first().waitFor();
+});
+
+test('a limit in school days says who knows them', async () => {
+  const page = await pages.open('#due');
+  await page.check('#q-event-q-else');
+  await page.selectOption('#q-clock', 'missing-from-school');
+  await type(page, '#q-when', '1/12/2026');
+  assert.match(await page.innerText('#q-clock-error'), /counts school days.*Ask the school/);
 });
 
 test('a serious incident begins with the notification', async () => {

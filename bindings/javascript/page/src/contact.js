@@ -43,13 +43,35 @@ async function readLine(line, chosen, common, tools) {
 }
 
 /**
+ * The different lines of a text. What is no character, as pasted from other programs, would have all of it refused.
+ * @param {string} text
+ */
+export const linesOf = text => [...new Set(text.replace(/[\0\p{Surrogate}]/gu, ' ').split('\n').map(line => line.trim()))]
+  .filter(Boolean);
+
+/**
+ * The lines that were read last: an answer to another question does not have them read again.
+ * @type {Map<string, Promise<Meaning>>}
+ */
+let readings = new Map();
+
+/**
  * @param {Answers} answers
- * @param {object} common
+ * @param {{policy: string | string[], at: string}} common
  * @param {import('./types').Tools} tools
  */
-export function readLines(answers, common, tools) {
-  const lines = [...new Set(String(answers.known ?? '').split('\n').map(line => line.trim()).filter(Boolean))];
-  return Promise.all(lines.map(line => readLine(line, answers[`meaning:${line}`]?.toString(), common, tools)));
+export async function readLines(answers, common, tools) {
+  readings = new Map(linesOf(String(answers.known ?? '')).map(line => {
+    const chosen = answers[`meaning:${line}`]?.toString();
+    const key = JSON.stringify([line, chosen, common.policy, common.at.slice(0, 10)]);
+    return [key, readings.get(key) ?? readLine(line, chosen, common, tools)];
+  }));
+  try {
+    return await Promise.all(readings.values());
+  } catch (error) {
+    readings = new Map();
+    throw error;
+  }
 }
 
 /**

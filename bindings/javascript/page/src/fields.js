@@ -43,10 +43,8 @@ function typed(question, value, changed) {
     const breaks = field.value.split('\n').length;
     fit();
     clearTimeout(waiting);
-    if (lines && breaks !== ended)
-      tell();
-    else
-      waiting = window.setTimeout(tell, PAUSE);
+    // Many lines may end in one go, as when they are dictated.
+    waiting = window.setTimeout(tell, lines && breaks !== ended ? 0 : PAUSE);
     ended = breaks;
   });
   field.addEventListener('change', tell);

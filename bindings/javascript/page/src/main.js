@@ -3,6 +3,7 @@
 /* global AREAS, VERSION */
 import {ageOf} from './age.js';
 import {dangerCard} from './answer.js';
+import {linesOf} from './contact.js';
 import {dangerOf, guided, isUnsaved} from './guide.js';
 import {dayInWords, londonTime} from './days.js';
 import {element} from './elements.js';
@@ -107,25 +108,38 @@ const tools = {
   fail,
 };
 
-// The last reading that was begun, and the last that was shown: an older one never takes the place of a newer.
-let begun = 0;
-let told = 0;
-
 /** Danger may be typed into any field, and is told wherever that is, unless somebody chose another meaning for it. */
-async function watch() {
+async function readFields() {
   const chosen = answers.get(shown) ?? {};
-  const fields = /** @type {NodeListOf<HTMLInputElement>} */ (place('main').querySelectorAll('textarea, input[type=text]'));
-  const lines = [...fields].flatMap(field => field.value.split('\n')).map(line => line.trim())
-    .filter(line => line !== '' && !chosen[`meaning:${line}`]);
+  const fields = /** @type {NodeListOf<HTMLInputElement>} */ (place('main').querySelectorAll(
+    'textarea:not([readonly]), input[type=text]'));
+  const lines = [...fields].flatMap(field => linesOf(field.value)).filter(line => !chosen[`meaning:${line}`]);
   const screen = open;
-  const mine = ++begun;
   const answer = lines.length > 0 ? await tools.ask({verb: 'assess', policy: 'england', at: now(), 'leave-out-unknown': true,
     input: {present: lines}}) : null;
-  if (screen !== open || mine < told)
+  if (screen !== open)
     return;
-  told = mine;
   danger.typed = answer?.summary?.danger ? answer.summary : answer?.danger ? dangerOf(answer.danger) : null;
   showDanger();
+}
+
+let isReading = false;
+let isChanged = false;
+
+/** One reading at a time, of what stands there by then: danger never waits behind readings of what is gone. */
+async function watch() {
+  isChanged = true;
+  if (isReading)
+    return;
+  isReading = true;
+  try {
+    while (isChanged) {
+      isChanged = false;
+      await readFields();
+    }
+  } finally {
+    isReading = false;
+  }
 }
 
 /**

@@ -49,6 +49,8 @@ async function refusal(file) {
 /** @param {any} error @param {File[]} files */
 function inWords(error, files) {
   const name = error.source ?? files.map(file => file.name).join(', ');
+  if (ending(name) === 'xml' && ['unknown-column', 'missing-key'].includes(error.code))
+    return `We do not know what “${name}” is. Of XML we read the children in need census and the looked-after children return.`;
   if (error.code === 'unknown-column')
     return `We cannot find the child’s ID in “${name}”. Name that column Child ID, then open the file again.`;
   if (error.code === 'missing-key' && !error.source)

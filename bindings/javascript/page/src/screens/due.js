@@ -84,6 +84,10 @@ export const due = {
       const error = 'This limit is in hours. Add the time, for example 24/12/2026 14:30';
       return {questions: questions.map(one => one.id === 'when' ? {...one, error} : one), ruling: null};
     }
+    if (ruling.error?.code === 'needs-school-calendar') {
+      const error = 'This limit counts school days, and we do not hold the terms of your schools. Ask the school for the day.';
+      return {questions: questions.map(one => one.id === 'clock' ? {...one, error} : one), ruling: null};
+    }
     if (ruling.error)
       return {questions, ruling};
     const calendar = async () => {
