@@ -2,7 +2,7 @@
 /* eslint-env node, browser */
 import {execFileSync} from 'node:child_process';
 import {mkdtempSync, rmSync} from 'node:fs';
-import {readFile} from 'node:fs/promises';
+import {readFile, writeFile} from 'node:fs/promises';
 import {createRequire} from 'node:module';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
@@ -19,7 +19,7 @@ export const NOW = new Date('2026-12-24T05:40:00Z');
 export const WITH_MODULE = process.env.SAFEGUARD_PAGE;
 
 // On a busy machine all is slow; what never comes still fails.
-const PATIENCE = 120000;
+export const PATIENCE = 120000;
 // It looks for nothing outside of the machine.
 const QUIET = ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update',
   '--disable-sync'];
@@ -80,6 +80,11 @@ export async function start() {
 
   return {
     program,
+    /** A file on disk, until the browser is closed. */
+    async file(name, data) {
+      await writeFile(join(folder, name), data);
+      return join(folder, name);
+    },
     /**
      * A screen as it is opened: the same tab again, unless the browser has to be another one.
      * What the page asks for beside itself, and what it complains of, is in `requests` and `troubles`.

@@ -5,6 +5,7 @@ import {readFile} from 'node:fs/promises';
 import {join, resolve} from 'node:path';
 import {pathToFileURL} from 'node:url';
 import {gzipSync} from 'node:zlib';
+import {census as censusOf} from '../page/census.mjs';
 
 const folder = resolve(process.argv[2]);
 const contact = {present: ['neglect']};
@@ -37,11 +38,7 @@ const further = await took(() => {
 });
 tell('each further one', `${(further.ms / 500).toFixed(2)} ms`);
 
-// The example's ten children, each a thousand times with an id of its own.
-const example = await readFile(new URL('../../examples/files/census.xml', import.meta.url), 'utf8');
-const children = /<Children>(.*)<\/Children>/s.exec(example)[1];
-const copies = Array.from({length: 1000}, (_, i) => children.replaceAll('<LAchildID>', `<LAchildID>${i}-`)).join('');
-const files = [{name: 'census.xml', data: new TextEncoder().encode(example.replace(children, () => copies))}];
+const files = [{name: 'census.xml', data: censusOf(10000)}];
 const read = () => door.caseload(files, {rows: 100});
 const census = await took(read);
 tell(`a census of ${census.made.children} children, ${(files[0].data.length / 1e6).toFixed(1)} MB`, `${census.ms.toFixed(0)} ms`);

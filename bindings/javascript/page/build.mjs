@@ -5,7 +5,7 @@
 //   npm ci
 //   node build.mjs safeguard.html            for tests, which bring their own engine
 //   node build.mjs safeguard.html MODULE.mjs with the library: the module of ../web that has all in one file
-import {readFile, writeFile} from 'node:fs/promises';
+import {readdir, readFile, writeFile} from 'node:fs/promises';
 import {dirname, join, resolve} from 'node:path';
 import {fileURLToPath} from 'node:url';
 import {build} from 'esbuild';
@@ -50,6 +50,28 @@ async function workerOf(module) {
   return `<script type="text/plain" id="worker">${text}</script>`;
 }
 
+/**
+ * The page is handed on as one file, so what has to go with the module is inside it.
+ * @param {string | undefined} module
+ */
+async function licences(module) {
+  const {version: styled} = JSON.parse(await read('node_modules/govuk-frontend/package.json'));
+  const texts = [`This page is part of libsafeguard, under the LGPL 2.1 or later. Its styles are made from govuk-frontend ${styled}: `
+    + 'Crown Copyright (Government Digital Service), under the MIT licence.'];
+  if (module) {
+    const folder = dirname(module);
+    const names = ['SOURCES.md', 'COPYING', ...(await readdir(join(folder, 'licences'))).sort().map(name => `licences/${name}`)];
+    /** @type {Map<string, string[]>} */
+    const byText = new Map();
+    for (const name of names) {
+      const text = await readFile(join(folder, name), 'utf8');
+      byText.set(text, [...byText.get(text) ?? [], name]);
+    }
+    texts.push(...[...byText].map(([text, same]) => `== ${same.join(', ')}\n\n${text}`));
+  }
+  return inPage(texts.join('\n\n').replace(/[\f\r]/g, ''));
+}
+
 const [to = 'safeguard.html', module] = process.argv.slice(2);
 const version = /version: '([^']+)'/.exec(await readFile(join(source, 'meson.build'), 'utf8'))?.[1] ?? '';
 const rules = (await readFile(join(source, 'src', 'packs', 'VERSION'), 'utf8')).trim().replaceAll('.', '-');
@@ -62,6 +84,7 @@ const parts = {
   month: new Date(rules).toLocaleDateString('en-GB', {timeZone: 'UTC', month: 'long', year: 'numeric'}),
   style: styles + own,
   start: inPage(await read('src/start.js')),
+  licences: await licences(module),
   worker: module ? await workerOf(module) : '',
   main: await bundle('main.js', {define: {AREAS: JSON.stringify(await areas()), VERSION: JSON.stringify(version)}}),
 };

@@ -55,6 +55,7 @@ export function about() {
       paragraph('Put the file on your intranet or a shared drive. You can add your own phone numbers and hours, so that every '
         + 'answer shows them.'),
       addNumbers(),
+      details('Licences and sources', element('div', {class: 'sg-licences'}, document.getElementById('licences')?.textContent)),
       ...numbers.keeper ? [paragraph(`This copy is looked after by: ${numbers.keeper}`)] : []));
   return {node, title: 'About this page', ready: Promise.resolve(), close() {}};
 }
