@@ -76,7 +76,7 @@ export async function start() {
     return page;
   }
   const usual = await makePage({});
-  let other = null;
+  const others = [];
 
   return {
     program,
@@ -91,10 +91,10 @@ export async function start() {
      */
     async open(hash = '', options = null) {
       if (options) {
-        await other?.context().close();
-        other = await makePage(options);
+        await others.pop()?.context().close();
+        others.push(await makePage(options));
       }
-      const page = options ? other : usual;
+      const page = options ? others[0] : usual;
       await page.goto('about:blank');
       if (!options) {
         await page.setViewportSize({width: 1280, height: 900});

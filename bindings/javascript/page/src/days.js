@@ -86,7 +86,7 @@ export async function answeredDay(answers, id, tools) {
   const now = tools.now();
   const day = await readDay(typed, {...tools, now: () => now});
   if (day.at && answers[id] === typed)
-    answers[id] = fixedDay(String(typed), now);
+    Object.assign(answers, {[id]: fixedDay(String(typed), now)});
   return day;
 }
 
