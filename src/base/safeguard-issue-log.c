@@ -142,6 +142,12 @@ safeguard_issue_log_add_at (SafeguardIssueLog *log,
 }
 
 void
+safeguard_issue_log_add_issue (SafeguardIssueLog *log, SafeguardIssue *issue)
+{
+  take_issue (log, g_object_ref (issue));
+}
+
+void
 safeguard_issue_log_take_error (SafeguardIssueLog *log, GError *error)
 {
   SafeguardIssue *issue = safeguard_error_peek_issue (error);

@@ -43,6 +43,8 @@ void safeguard_issue_log_add_at (SafeguardIssueLog *log,
                                  ...) G_GNUC_PRINTF (6, 7);
 /* Further complaints are counted, but not kept. */
 gboolean safeguard_issue_log_is_full (const SafeguardIssueLog *log);
+/* One that another log has. */
+void safeguard_issue_log_add_issue (SafeguardIssueLog *log, SafeguardIssue *issue);
 void safeguard_issue_log_take_error (SafeguardIssueLog *log, GError *error);
 /* How many steps may go into the terms of conditions before they are given up as too large: some
  * tenths of a second, and a hundred times what any pack of a partnership takes. */

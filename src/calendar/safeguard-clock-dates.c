@@ -196,24 +196,45 @@ is_sooner (const SafeguardDue *due, const SafeguardDue *other)
   return due->has_time && (!other->has_time || due->instant < other->instant);
 }
 
-/* Of two limits the one that is over sooner. */
+gboolean
+safeguard_circumstances_find_second_start (const SafeguardCircumstances *self,
+                                           const SafeguardTimescaleRule *rule,
+                                           SafeguardMoment *out)
+{
+  return rule->at_latest.unit != SAFEGUARD_UNIT_NONE && rule->latest_starts != NULL
+         && safeguard_circumstances_find_recorded (self, rule->latest_starts, FALSE, out);
+}
+
+/* Of two limits the one that is over sooner, or that has begun alone. */
 static gboolean
 compare_limits (const SafeguardCircumstances *self,
                 const SafeguardTimescaleRule *rule,
-                const SafeguardMoment *start,
+                SafeguardMoment *start,
                 const SafeguardMoment *last,
                 SafeguardDates *out,
                 GError **error)
 {
   SafeguardTimescaleRule latest = *rule;
+  SafeguardMoment from = *start;
   SafeguardDue due = {0};
 
+  if (rule->latest_starts != NULL && !safeguard_circumstances_find_second_start (self, rule, &from))
+    return TRUE;
+
+  g_autoptr (GArray) pauses
+      = rule->paused_by != NULL ? safeguard_circumstances_find_pauses (self, rule, &from, &out->met)
+                                : NULL;
+
   latest.limit = rule->at_latest;
-  if (!find_day (self, &latest, start, 0, last, out->pauses, &due, error))
+  if (!find_day (self, &latest, &from, 0, last, pauses, &due, error))
     return FALSE;
-  out->at_latest = is_sooner (&due, &out->due);
-  if (out->at_latest)
-    out->due = due;
+  out->at_latest = start->day == 0 || is_sooner (&due, &out->due);
+  if (!out->at_latest)
+    return TRUE;
+  out->due = due;
+  *start = from;
+  safeguard_dates_clear (out);
+  out->pauses = g_steal_pointer (&pauses);
 
   return TRUE;
 }
@@ -221,19 +242,26 @@ compare_limits (const SafeguardCircumstances *self,
 gboolean
 safeguard_circumstances_find_dates (const SafeguardCircumstances *self,
                                     const SafeguardTimescaleRule *rule,
-                                    const SafeguardMoment *start,
-                                    const SafeguardMoment *began,
+                                    SafeguardMoment *start,
+                                    SafeguardMoment *began,
                                     SafeguardDates *out,
                                     GError **error)
 {
-  SafeguardMoment first, last;
+  SafeguardMoment first, last, second;
+
+  /* It may be done once either limit runs. */
+  if (safeguard_circumstances_find_second_start (self, rule, &second)
+      && (start->day == 0 || safeguard_moment_compare (&second, began) < 0))
+    *began = second;
+
   guint rounds = safeguard_circumstances_find_met (self, rule, began, &first, &last);
 
   /* A clock that repeats is due again after it was met. */
   out->met = rule->repeats.kind == SAFEGUARD_REPEATS_NEVER ? first : last;
   if (rule->paused_by != NULL)
     out->pauses = safeguard_circumstances_find_pauses (self, rule, start, &out->met);
-  if (!find_day (self, rule, start, rounds, &last, out->pauses, &out->due, error))
+  if (start->day != 0
+      && !find_day (self, rule, start, rounds, &last, out->pauses, &out->due, error))
     return FALSE;
   if (rule->at_latest.unit != SAFEGUARD_UNIT_NONE
       && !compare_limits (self, rule, start, &last, out, error))

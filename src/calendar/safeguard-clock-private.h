@@ -68,11 +68,17 @@ SafeguardTimescaleRule safeguard_dates_pick_limit (const SafeguardDates *self,
                                                    const SafeguardTimescaleRule *rule);
 void safeguard_dates_clear (SafeguardDates *self);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardDates, safeguard_dates_clear)
-/* FALSE with the errors of safeguard_reckon_due(); @out is to be cleared all the same. */
+/* When a second limit began that has a start of its own; FALSE if there is none, or it has not. */
+gboolean safeguard_circumstances_find_second_start (const SafeguardCircumstances *self,
+                                                    const SafeguardTimescaleRule *rule,
+                                                    SafeguardMoment *out);
+/* @start and @began become those of the limit that counts, where there are two; then @start may
+ * have no day, if the second has begun alone. FALSE with the errors of safeguard_reckon_due(); @out
+ * is to be cleared all the same. */
 gboolean safeguard_circumstances_find_dates (const SafeguardCircumstances *self,
                                              const SafeguardTimescaleRule *rule,
-                                             const SafeguardMoment *start,
-                                             const SafeguardMoment *began,
+                                             SafeguardMoment *start,
+                                             SafeguardMoment *began,
                                              SafeguardDates *out,
                                              GError **error);
 /* When the clock was paused since @start, until it was met. (transfer full): of SafeguardPause. */

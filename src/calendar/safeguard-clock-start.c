@@ -26,10 +26,12 @@ static gboolean
 work_out (SafeguardClock *self, GError **error)
 {
   g_autoptr (GPtrArray) assumed = g_ptr_array_new ();
+  SafeguardMoment second;
 
   if (!safeguard_circumstances_find_start (self->circumstances, self->rule,
                                            self->rule != self->source ? assumed : NULL,
-                                           &self->started, &self->began, NULL))
+                                           &self->started, &self->began, NULL)
+      && !safeguard_circumstances_find_second_start (self->circumstances, self->rule, &second))
     return TRUE;
 
   g_ptr_array_add (assumed, NULL);

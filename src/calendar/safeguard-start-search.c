@@ -93,9 +93,12 @@ find_due (Search *search,
   g_auto (SafeguardDates) dates = {0};
   SafeguardMoment start;
 
-  if (!find_start (search, rule, search->scratch, &start))
+  if (find_start (search, rule, search->scratch, &start))
+    *began = find_beginning (search, rule, &start);
+  else if (safeguard_circumstances_find_second_start (search->circumstances, rule, began))
+    start = SAFEGUARD_MOMENT_NONE;
+  else
     return FALSE;
-  *began = find_beginning (search, rule, &start);
   if (!safeguard_circumstances_find_dates (search->circumstances, rule, &start, began, &dates, NULL)
       || dates.due.day == 0)
     return FALSE;

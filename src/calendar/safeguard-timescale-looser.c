@@ -65,13 +65,13 @@ check_comparable (const SafeguardTimescaleRule *self,
                              self->limit_text, whose, below->limit_text);
 }
 
-/* Of two limits the one that is over sooner. */
+/* Of two limits from one start the one that is over sooner. */
 static guint64
 longest_hours (const SafeguardTimescaleRule *self)
 {
   guint64 hours = safeguard_limit_estimate_hours (&self->limit);
 
-  return self->at_latest.unit != SAFEGUARD_UNIT_NONE
+  return self->at_latest.unit != SAFEGUARD_UNIT_NONE && self->latest_starts == NULL
              ? MIN (hours, safeguard_limit_estimate_hours (&self->at_latest))
              : hours;
 }

@@ -255,6 +255,8 @@ add_events (GPtrArray *events, const SafeguardTimescaleRule *rule)
 {
   for (guint i = 0; rule->start.events[i] != NULL; i++)
     add_id (events, rule->start.events[i]);
+  if (rule->latest_starts != NULL)
+    add_id (events, rule->latest_starts);
   for (guint i = 0; rule->met_by[i] != NULL; i++)
     add_id (events, rule->met_by[i]);
   for (guint i = 0; rule->falls_away[i] != NULL; i++)

@@ -45,8 +45,13 @@ describe_total (JsonObject *answer)
   g_autofree char *was = before != NULL ? pounds (before, "pence") : NULL;
   GString *text = g_string_new (NULL);
 
-  g_string_printf (text, "£%s%s%s, divided among %u", sum, year != NULL ? " in " : "",
-                   year != NULL ? year : "", safeguard_json_length (answer, "shares"));
+  guint n = safeguard_json_length (answer, "shares");
+
+  g_string_printf (text, "£%s%s%s", sum, year != NULL ? " in " : "", year != NULL ? year : "");
+  if (n > 0)
+    g_string_append_printf (text, ", divided among %u", n);
+  else
+    g_string_append (text, ", of which no document gives the shares");
   if (was != NULL)
     g_string_append_printf (text, "; £%s in %s", was, safeguard_json_text (before, "year"));
 
@@ -64,6 +69,10 @@ print_open (JsonObject *answer, SafeguardPage *page)
         page, "not settled",
         safeguard_json_text (safeguard_json_element (answer, "undecided", i), "says"));
   safeguard_page_field (page, "no share said", without);
+  for (guint i = 0; i < safeguard_json_length (answer, "ruled_out"); i++)
+    safeguard_page_field (
+        page, "ruled out",
+        json_array_get_string_element (json_object_get_array_member (answer, "ruled_out"), i));
 }
 
 static void

@@ -31,7 +31,8 @@ ids_in_words (JsonObject *object, const char *member)
 static void
 print_money (JsonObject *money, SafeguardPage *page)
 {
-  static const SafeguardColumn contributors[] = {{"Who contributes", "name"}, {NULL}};
+  static const SafeguardColumn contributors[]
+      = {{"Who contributes", "name"}, {"Share", "share"}, {NULL}};
   static const SafeguardColumn reserves[]
       = {{"Reserve", "name"}, {"For", "purpose"}, {"Drawn on", "draw_down"}, {NULL}};
 
@@ -42,6 +43,17 @@ print_money (JsonObject *money, SafeguardPage *page)
         safeguard_json_text (safeguard_json_element (money, "clauses", i), "says"));
   safeguard_page_list (page, NULL, contributors, money, "contributors");
   safeguard_page_list (page, NULL, reserves, money, "reserves");
+}
+
+/* A board had neither safeguarding partners nor relevant agencies. */
+static gboolean
+has_partners (JsonObject *answer)
+{
+  for (guint i = 0; i < safeguard_json_length (answer, "agencies"); i++)
+    if (json_object_get_boolean_member (safeguard_json_element (answer, "agencies", i), "partner"))
+      return TRUE;
+
+  return FALSE;
 }
 
 static void
@@ -102,6 +114,8 @@ safeguard_cli_print_held (JsonObject *answer, gboolean remarks, SafeguardPage *p
                                              {"Is a", "partner", partner_or_not},
                                              {"Takes part in", "takes_part", ids_in_words},
                                              {NULL}};
+  static const SafeguardColumn of_board[]
+      = {{"Agency", "name"}, {"Takes part in", "takes_part", ids_in_words}, {NULL}};
   static const SafeguardColumn reports[] = {{"Report", "name"},
                                             {"By", "by_names"},
                                             {"Has in it", "contents", ids_in_words},
@@ -125,7 +139,8 @@ safeguard_cli_print_held (JsonObject *answer, gboolean remarks, SafeguardPage *p
       print_checklists (answer, page);
     }
   print_decisions (answer, remarks, page);
-  safeguard_page_list (page, "Agencies", agencies, answer, "agencies");
+  safeguard_page_list (page, "Agencies", has_partners (answer) ? agencies : of_board, answer,
+                       "agencies");
   safeguard_page_list (page, "Reports", reports, answer, "reports");
   safeguard_page_list (page, "Audits", audits, answer, "audits");
   safeguard_page_list (page, "What is expected", expectations, answer, "expectations");

@@ -61,7 +61,9 @@ print_levels (JsonObject *answer, SafeguardPage *page)
 
   safeguard_page_heading (page, "Levels of need");
   if (n == 0)
-    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ", "none that are held as text");
+    safeguard_page_paragraph (
+        page, SAFEGUARD_TONE_PLAIN, "  ",
+        "none that are held as text; --section not-shown names where they stand");
   for (guint i = 0; i < n; i++)
     {
       JsonObject *level = safeguard_json_element (answer, "levels", i);
@@ -314,7 +316,7 @@ print_local (JsonObject *answer, SafeguardPage *page)
 }
 
 static void
-print_first (JsonObject *answer, SafeguardPage *page)
+print_held (JsonObject *answer, gboolean has_room, SafeguardPage *page)
 {
   g_autofree char *on = safeguard_json_moment (answer, "on");
   const char *area = safeguard_json_text (answer, "area");
@@ -334,9 +336,26 @@ print_first (JsonObject *answer, SafeguardPage *page)
   print_first_of (answer, "bodies", "who decides", NULL, 3, page);
   print_first_of (answer, "ladders", "disagreements", NULL, 2, page);
   print_first_of (answer, "priorities", "priorities", NULL, 4, page);
+  if (has_room)
+    {
+      print_first_of (answer, "audits", "audits", NULL, 2, page);
+      print_first_of (answer, "expectations", "expected", NULL, 1, page);
+    }
   print_first_of (answer, "contacts", "contacts", "telephone", 3, page);
   print_first_of (answer, "not_shown", "not held", NULL, 2, page);
   safeguard_page_field (page, "ask for more", ask);
+}
+
+static void
+print_first (JsonObject *answer, SafeguardPage *page)
+{
+  gsize before = page->text->len;
+
+  print_held (answer, TRUE, page);
+  if (safeguard_page_count_lines (page, 0) <= SAFEGUARD_FIRST_SCREEN)
+    return;
+  g_string_truncate (page->text, before);
+  print_held (answer, FALSE, page);
 }
 
 /* The id of a section that people may call otherwise: "time limits"; else @typed. Borrowed. */

@@ -8,7 +8,9 @@ holder_of (JsonObject *term)
   g_autofree char *from = safeguard_json_moment (term, "from");
   g_autofree char *until = safeguard_json_moment (term, "until");
   const char *doubt = safeguard_json_text (term, "gap") != NULL ? "undecided " : "";
-  const char *name = safeguard_json_text (term, "name");
+  const char *other = safeguard_json_text (term, "or_name");
+  g_autofree char *name = g_strconcat (safeguard_json_text (term, "name"),
+                                       other != NULL ? " or " : NULL, other, NULL);
 
   if (from != NULL && until != NULL)
     return g_strdup_printf ("%s (%sfrom %s until %s)", name, doubt, from, until);
@@ -17,7 +19,7 @@ holder_of (JsonObject *term)
   if (until != NULL)
     return g_strdup_printf ("%s (%suntil %s)", name, doubt, until);
 
-  return g_strdup (name);
+  return g_steal_pointer (&name);
 }
 
 static char *

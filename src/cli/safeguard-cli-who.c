@@ -32,27 +32,60 @@ end_list (GString *text, guint n, guint most)
 static char *
 seat_as (JsonObject *seat, const char *member)
 {
-  const char *klass = safeguard_json_text (seat, member);
+  const char *standing = safeguard_json_text (seat, "standing");
+  const char *klass = standing != NULL ? standing : safeguard_json_text (seat, member);
 
   return g_strdup (klass != NULL                                ? klass
                    : safeguard_json_text (seat, "open") != NULL ? "not said"
                                                                 : NULL);
 }
 
+/* "a lay member (2)" */
+static char *
+name_seat (JsonObject *seat, const char *member)
+{
+  const char *name = safeguard_json_text (seat, member);
+  gint64 count = json_object_get_int_member (seat, "count");
+
+  return count > 1 ? g_strdup_printf ("%s (%" G_GINT64_FORMAT ")", name, count) : g_strdup (name);
+}
+
+/* How the holder of a seat takes part, where that is the same in all of them. */
+static void
+print_class (JsonObject *who, SafeguardPage *page)
+{
+  const char *klass = NULL;
+
+  for (guint i = 0; i < safeguard_json_length (who, "seats"); i++)
+    {
+      const char *own = safeguard_json_text (safeguard_json_element (who, "seats", i), "class");
+
+      if (own == NULL || (i > 0 && strcmp (own, klass) != 0))
+        return;
+      klass = own;
+    }
+  safeguard_page_field (page, "as", klass);
+}
+
 /* @most of them. */
 static void
 print_seats (JsonObject *who, guint most, SafeguardPage *page)
 {
-  static const SafeguardColumn of_body[]
-      = {{"Who sits there", "name"}, {"For", "agency_name"}, {"As", "class", seat_as}, {NULL}};
+  static const SafeguardColumn of_body[] = {{"Who sits there", "name", name_seat},
+                                            {"For", "agency_name"},
+                                            {"As", "class", seat_as},
+                                            {NULL}};
   static const SafeguardColumn of_agency[]
-      = {{"Its seats", "name"}, {"On", "body_names"}, {"As", "class", seat_as}, {NULL}};
+      = {{"Its seats", "name", name_seat}, {"On", "body_names"}, {"As", "class", seat_as}, {NULL}};
   const char *kind = safeguard_json_text (who, "kind");
   guint n = safeguard_json_length (who, "seats");
   g_autoptr (GPtrArray) rows = g_ptr_array_new ();
 
   if (g_strcmp0 (kind, "seat") == 0)
-    return;
+    {
+      print_class (who, page);
+      return;
+    }
   safeguard_json_add_elements (rows, who, "seats");
   g_ptr_array_set_size (rows, (int)MIN (n, most));
   safeguard_page_table (page, NULL, g_strcmp0 (kind, "body") == 0 ? of_body : of_agency, rows);
@@ -123,6 +156,33 @@ print_names (JsonObject *who, const char *list, const char *label, SafeguardPage
 }
 
 static void
+print_open_once (JsonObject *object, GPtrArray *told, SafeguardPage *page)
+{
+  const char *open = safeguard_json_text (object, "open");
+
+  if (open == NULL || g_ptr_array_find_with_equal_func (told, open, g_str_equal, NULL))
+    return;
+  g_ptr_array_add (told, (gpointer)open);
+  safeguard_page_field (page, "open", open);
+}
+
+/* What the documents leave open of it. Of the seats of a body or an agency, and of all that it may
+ * and owes, there is too much for a first screen. */
+static void
+print_open (SafeguardCommand *command, JsonObject *who, SafeguardPage *page)
+{
+  static const char *const lists[] = {"seats", "decides", "owes"};
+  const char *kind = safeguard_json_text (who, "kind");
+  gboolean post = g_strcmp0 (kind, "seat") == 0 || g_strcmp0 (kind, "office") == 0;
+  g_autoptr (GPtrArray) told = g_ptr_array_new ();
+
+  print_open_once (who, told, page);
+  for (guint i = 0; (command->explain || post) && i < G_N_ELEMENTS (lists); i++)
+    for (guint j = 0; j < safeguard_json_length (who, lists[i]); j++)
+      print_open_once (safeguard_json_element (who, lists[i], j), told, page);
+}
+
+static void
 print_why (JsonObject *cited, SafeguardPage *page)
 {
   g_autofree char *why = safeguard_json_length (cited, "citations") > 0
@@ -136,14 +196,22 @@ static void
 print_whole (SafeguardCommand *command, JsonObject *who, guint most, SafeguardPage *page)
 {
   const char *led_by = safeguard_json_text (who, "asked");
+  const char *note = safeguard_json_text (who, "note");
   g_autofree char *asked = led_by != NULL ? begin_sentence (led_by) : NULL;
   g_autofree char *says = begin_sentence (safeguard_json_text (who, "says"));
 
   if (asked != NULL)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "", asked);
   safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "", says);
+  if (note != NULL && strstr (says, note) == NULL)
+    safeguard_page_field (page, "note", note);
   safeguard_page_field (page, "chair", safeguard_json_text (who, "chair_name"));
+  safeguard_page_field (page, "reports to", safeguard_json_text (who, "reports_to_name"));
+  print_names (who, "succeeds", "follows", page);
+  print_names (who, "succeeded_by", "replaced by", page);
   safeguard_page_field (page, "led by", safeguard_json_text (who, "lead_name"));
+  safeguard_page_field (page, "delegate", safeguard_json_text (who, "delegate_name"));
+  safeguard_page_field (page, "delegate of", safeguard_json_text (who, "delegate_of_name"));
   safeguard_page_field (page, "acts for", safeguard_json_text (who, "acts_for_name"));
   safeguard_page_field (page, "also", safeguard_json_text (who, "others"));
   safeguard_page_field (page, "has in it", safeguard_json_text (who, "has_in_it"));
@@ -155,6 +223,7 @@ print_whole (SafeguardCommand *command, JsonObject *who, guint most, SafeguardPa
   print_rights (command, who, "decides", "no", "may not", page);
   print_rights (command, who, "decides", "undecided", "left open", page);
   print_owed (command, who, page);
+  print_open (command, who, page);
   print_why (who, page);
 }
 
@@ -200,6 +269,17 @@ print_terms (JsonObject *act, GPtrArray *told, SafeguardPage *page)
     }
 }
 
+/* The area's own document, before the national rules. */
+static JsonObject *
+find_reason (JsonObject *act)
+{
+  for (guint i = 0; i < safeguard_json_length (act, "rights"); i++)
+    if (json_object_get_boolean_member (safeguard_json_element (act, "rights", i), "own"))
+      return safeguard_json_element (act, "rights", i);
+
+  return safeguard_json_element (act, "rights", 0);
+}
+
 static void
 print_decides (SafeguardCommand *command, JsonObject *matter, SafeguardPage *page)
 {
@@ -221,11 +301,12 @@ print_decides (SafeguardCommand *command, JsonObject *matter, SafeguardPage *pag
       g_autofree char *text = g_strdup_printf ("%s: %s", safeguard_json_text (right, "holders"),
                                                safeguard_json_text (right, "words"));
 
-      safeguard_page_field (page, "may not", text);
+      /* Who decides nothing at all is no news of this matter. */
+      if (safeguard_json_text (right, "matter") != NULL || command->explain)
+        safeguard_page_field (page, "may not", text);
     }
   if (safeguard_json_length (matter, "acts") > 0)
-    print_why (safeguard_json_element (safeguard_json_element (matter, "acts", 0), "rights", 0),
-               page);
+    print_why (find_reason (safeguard_json_element (matter, "acts", 0)), page);
 }
 
 /* --- every body */
@@ -233,17 +314,27 @@ print_decides (SafeguardCommand *command, JsonObject *matter, SafeguardPage *pag
 static char *
 count_seats (JsonObject *body, const char *member)
 {
-  guint n = safeguard_json_length (body, member);
+  gint64 n = json_object_get_int_member (body, member);
 
-  return n > 0 ? g_strdup_printf ("%u", n) : NULL;
+  /* What some seats add up to is not who belongs to it. */
+  return n > 0 && safeguard_json_text (body, "members_in_words") == NULL
+             ? g_strdup_printf ("%" G_GINT64_FORMAT, n)
+             : NULL;
+}
+
+static char *
+name_body (JsonObject *body, const char *member)
+{
+  return g_strconcat (safeguard_json_text (body, member),
+                      safeguard_json_length (body, "succeeded_by") > 0 ? " (replaced)" : "", NULL);
 }
 
 static void
 print_bodies (JsonObject *answer, SafeguardPage *page)
 {
   static const SafeguardColumn columns[] = {{"Body", "id"},
-                                            {"Name", "name"},
-                                            {"Seats", "seats", count_seats},
+                                            {"Name", "name", name_body},
+                                            {"Seats", "places", count_seats},
                                             {"Chair", "chair_name"},
                                             {NULL}};
 

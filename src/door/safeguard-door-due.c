@@ -6,6 +6,7 @@
 #include "safeguard-journey-steps-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-limit-screen-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 
 /* So long after a protection has ended whoever asks about it asks about the child. */
@@ -85,7 +86,7 @@ has_ended (const SafeguardClockRuling *self)
 }
 
 static void
-safeguard_clock_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+tell_clock (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
   SafeguardClock *clock = ((SafeguardClockRuling *)ruling)->clock;
   const SafeguardMoment *at = ruling->at.day != 0 ? &ruling->at : &clock->started;
@@ -151,6 +152,20 @@ safeguard_clock_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts
     safeguard_limit_screen_add_notices (&screen, clock, clock);
   else
     safeguard_summary_add_notice (out, safeguard_phrase ("summary-danger"));
+}
+
+/* A day that rests on one reading of the document is not told as certain. */
+static void
+safeguard_clock_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+{
+  const SafeguardClockRuling *self = (SafeguardClockRuling *)ruling;
+  const char *rhythm = safeguard_policy_say_open_rhythm (self->policy, self->clock->rule->id);
+  g_autoptr (GListModel) gaps = safeguard_ruling_get_undecided (ruling);
+
+  tell_clock (ruling, out);
+  safeguard_summary_add_open (out, rhythm);
+  for (guint i = 0; rhythm == NULL && i < g_list_model_get_n_items (gaps); i++)
+    safeguard_summary_add_open (out, safeguard_gap_get_says (safeguard_list_peek (gaps, i)));
 }
 
 static void
@@ -220,6 +235,7 @@ start (SafeguardRequest *request,
        GError **error)
 {
   g_autoptr (SafeguardChronology) others = safeguard_chronology_new ();
+  g_autoptr (SafeguardTimescales) of_day = NULL;
   SafeguardTimescales *timescales = safeguard_policy_peek_timescales (policy);
 
   SafeguardTimescaleRule *rule = safeguard_timescales_understand (timescales, id, error);
@@ -231,6 +247,8 @@ start (SafeguardRequest *request,
       safeguard_request_locate (safeguard_node_get (request->root, "clock"), error);
       return NULL;
     }
+  if (rule->repeats.kind != SAFEGUARD_REPEATS_NEVER)
+    timescales = of_day = safeguard_policy_find_timescales_of_day (policy);
   if (!safeguard_request_fill_events (request, safeguard_node_get (request->root, "events"), policy,
                                       SAFEGUARD_RECORD (others), error))
     return NULL;

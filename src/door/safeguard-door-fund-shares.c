@@ -3,8 +3,10 @@
 
 #include "safeguard-citation-private.h"
 #include "safeguard-division-private.h"
+#include "safeguard-fund-read-private.h"
 #include "safeguard-gap-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-request-keys-private.h"
 
 /* What each contributor gives: of a sum, or as the documents have it without one; and beside what
@@ -19,7 +21,8 @@ typedef struct
   gint64 uplift;
   gint64 pence; /* what is divided */
   SafeguardPolicy *policy;
-  SafeguardFunding *funding; /* NULL: the input says itself how it is divided */
+  SafeguardFunding *funding; /* may be NULL where it is proposed */
+  gboolean is_proposed;      /* the input says itself how it is divided */
   SafeguardDivision *own;    /* what of the input, or raised, is not the policy's */
   const SafeguardDivision *division;
   GListModel *shares;
@@ -119,6 +122,19 @@ read_question (SafeguardRequest *request, Year years[2], GError **error)
   return safeguard_request_check (request, error);
 }
 
+static gboolean
+find_funding (SafeguardRequest *request, Year *self, GError **error)
+{
+  SafeguardDayNumber day = self->year != 0 ? safeguard_financial_year_begin (self->year) : 0;
+
+  self->policy = day != 0 ? safeguard_fund_get_policy_of_year (request, day) : NULL;
+  if (self->policy == NULL)
+    self->policy = safeguard_request_get_policy (request, NULL, day, error);
+  self->funding = self->policy != NULL ? safeguard_policy_get_funding (self->policy, error) : NULL;
+
+  return self->funding != NULL;
+}
+
 /* As the input says; where it says nothing of how, as the policy does. */
 static gboolean
 find_division (SafeguardRequest *request, Year *self, GError **error)
@@ -130,14 +146,18 @@ find_division (SafeguardRequest *request, Year *self, GError **error)
       {
         self->division = self->own
             = safeguard_division_read (request->input, NULL, NULL, request->log);
+        self->is_proposed = TRUE;
+        /* It needs no policy, and is held against one that has a fund. */
+        if (safeguard_node_get (request->root, "policy") != NULL)
+          find_funding (request, self, NULL);
         return safeguard_request_check (request, error);
       }
-  self->policy = safeguard_request_get_policy (
-      request, NULL, self->year != 0 ? safeguard_financial_year_begin (self->year) : 0, error);
-  self->funding = self->policy != NULL ? safeguard_policy_get_funding (self->policy, error) : NULL;
-  self->division = self->funding != NULL
-                       ? safeguard_funding_get_division (self->funding, self->year, error)
-                       : NULL;
+  if (!find_funding (request, self, error))
+    return FALSE;
+  /* A document may name the sum of a year, and not who gives what of it. */
+  self->division = safeguard_funding_peek_division (self->funding, self->year);
+  if (self->division->pence < 0 || self->said >= 0)
+    self->division = safeguard_funding_get_division (self->funding, self->year, error);
 
   return self->division != NULL;
 }
@@ -174,7 +194,9 @@ divide (SafeguardRequest *request, Year *self, GError **error)
   if (find_sum (self, error))
     {
       shares = safeguard_division_make_shares (self->division, self->pence);
-      self->shares = safeguard_shares_divide (shares, error);
+      self->shares = self->is_proposed || self->division->rules->len > 0
+                         ? safeguard_shares_divide (shares, error)
+                         : safeguard_list_new_empty (SAFEGUARD_TYPE_SHARE);
     }
   if (self->shares == NULL)
     safeguard_request_locate (request->input != NULL ? request->input : request->root, error);
@@ -284,8 +306,15 @@ write_answer (const Year years[2], SafeguardJson *builder)
       safeguard_json_end_object (builder);
     }
   write_shares (years, builder);
-  if (years[0].funding != NULL)
+  if (!years[0].is_proposed)
     write_policy (&years[0], builder);
+  else if (years[0].funding != NULL)
+    {
+      g_auto (GStrv) ruled_out = safeguard_funding_list_ruled_out (years[0].funding, years[0].year,
+                                                                   years[0].pence, years[0].shares);
+
+      safeguard_json_add_texts (builder, "ruled_out", (const char *const *)ruled_out);
+    }
   safeguard_json_end_object (builder);
 }
 

@@ -30,3 +30,9 @@ SafeguardFund *safeguard_fund_read_entries (SafeguardRequest *request,
                                             SafeguardDayNumber day,
                                             SafeguardPolicy **policy,
                                             GError **error);
+/* The policy by which a financial year is held: that of the arrangements which the year ends with,
+ * or has come to at the moment that is asked for. Contributions are agreed for the year as a whole,
+ * and a document that begins in it says what they are. NULL if the area has none of its own then,
+ * or the request names a day. (transfer full) */
+SafeguardPolicy *safeguard_fund_get_policy_of_year (SafeguardRequest *request,
+                                                    SafeguardDayNumber first_day_of_year);

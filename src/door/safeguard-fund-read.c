@@ -243,30 +243,33 @@ get_policy (SafeguardRequest *request,
   return policy;
 }
 
-/* The policy by which a financial year is held: that of the arrangements which the year ends with,
- * or has come to at the moment that is asked for. Contributions are agreed for the year as a whole,
- * and a document that begins in it says what they are. NULL if the area has none of its own then.
- */
+/* The area's own policy of the day, where that has a fund; else NULL. */
 static SafeguardPolicy *
-get_policy_of_year (SafeguardRequest *request, SafeguardDayNumber first_day_of_year)
+get_own_policy (SafeguardRequest *request, SafeguardDayNumber day)
 {
-  SafeguardDayNumber last
-      = safeguard_financial_year_end (safeguard_day_number_get_financial_year (first_day_of_year));
-  SafeguardDayNumber at = request->at.day;
   gboolean lapsed = request->lapsed;
   SafeguardPolicy *policy;
 
-  if (request->on != 0)
-    return NULL;
   /* National rules, which stand in for an area without its own, have no fund. */
   request->lapsed = FALSE;
-  policy = safeguard_request_get_policy (request, NULL,
-                                         at > first_day_of_year && at < last ? at : last, NULL);
+  policy = safeguard_request_get_policy (request, NULL, day, NULL);
   request->lapsed = lapsed;
   if (policy != NULL && safeguard_policy_get_funding (policy, NULL) == NULL)
     g_clear_object (&policy);
 
   return policy;
+}
+
+SafeguardPolicy *
+safeguard_fund_get_policy_of_year (SafeguardRequest *request, SafeguardDayNumber first_day_of_year)
+{
+  SafeguardDayNumber last
+      = safeguard_financial_year_end (safeguard_day_number_get_financial_year (first_day_of_year));
+  SafeguardDayNumber at = request->at.day;
+
+  return request->on == 0
+             ? get_own_policy (request, at > first_day_of_year && at < last ? at : last)
+             : NULL;
 }
 
 /* --- the record */
@@ -325,33 +328,39 @@ get_funding (SafeguardRequest *request, SafeguardPolicy *policy, GError **error)
   return funding;
 }
 
-/* The fund of a year by the arrangements that it ends with; NULL if those do not know what it was
- * entered under, which is that of the arrangements with which it began. */
+/* NULL, and nothing is told of why, unless the entries can be read by @policy. */
+static SafeguardFund *
+try_fund (SafeguardRequest *request, const SafeguardFundEntries *entries, SafeguardPolicy *policy)
+{
+  SafeguardIssueLog *log = request->log;
+  SafeguardFund *fund;
+
+  request->log = safeguard_issue_log_new (TRUE);
+  fund = make_fund (request, entries, safeguard_policy_get_funding (policy, NULL), NULL);
+  safeguard_issue_log_free (request->log);
+  request->log = log;
+
+  return fund;
+}
+
+/* The fund of a year by @policy, the arrangements that it ends with; or by those with which it
+ * began, where it was entered under them. What fits neither is refused by the first. */
 static SafeguardFund *
 read_year (SafeguardRequest *request,
            const SafeguardFundEntries *entries,
            SafeguardDayNumber day,
-           SafeguardFunding **funding,
-           SafeguardPolicy **policy)
+           SafeguardPolicy **policy,
+           GError **error)
 {
-  g_autoptr (SafeguardPolicy) own = get_policy_of_year (request, day);
-  SafeguardIssueLog *log = request->log;
-  SafeguardFund *fund;
+  SafeguardFund *fund = try_fund (request, entries, *policy);
+  g_autoptr (SafeguardPolicy) earlier = fund == NULL ? get_own_policy (request, day) : NULL;
 
-  if (own == NULL)
-    return NULL;
-  /* What it complains of is told by the other policy, if at all. */
-  request->log = safeguard_issue_log_new (TRUE);
-  fund = make_fund (request, entries, safeguard_policy_get_funding (own, NULL), NULL);
-  safeguard_issue_log_free (request->log);
-  request->log = log;
-  if (fund != NULL)
-    {
-      *funding = safeguard_policy_get_funding (own, NULL);
-      *policy = g_steal_pointer (&own);
-    }
+  if (earlier != NULL && (fund = try_fund (request, entries, earlier)) != NULL)
+    g_set_object (policy, earlier);
 
-  return fund;
+  return fund != NULL
+             ? fund
+             : make_fund (request, entries, safeguard_policy_get_funding (*policy, NULL), error);
 }
 
 SafeguardFund *
@@ -365,12 +374,15 @@ safeguard_fund_read (SafeguardRequest *request,
 
   if (entries == NULL)
     return NULL;
-  if (day != 0 && safeguard_request_check (request, NULL))
+  *policy = day != 0 && safeguard_request_check (request, NULL)
+                ? safeguard_fund_get_policy_of_year (request, day)
+                : NULL;
+  if (*policy != NULL)
     {
-      SafeguardFund *fund = read_year (request, entries, day, funding, policy);
+      SafeguardFund *fund = read_year (request, entries, day, policy, error);
 
-      if (fund != NULL)
-        return fund;
+      *funding = safeguard_policy_get_funding (*policy, NULL);
+      return fund;
     }
   day = day != 0 ? day : first_day (request, entries, 0);
   if (!safeguard_request_check (request, error))

@@ -60,6 +60,24 @@ add_belonging (SafeguardDisputeRuling *self, GPtrArray *out)
     }
 }
 
+/* What is for everything else takes nothing in silence from a ladder that may be for it too. */
+static void
+add_passed_over (SafeguardDisputeRuling *self, GPtrArray *out)
+{
+  const SafeguardLadder *other
+      = self->was_found && self->ladder->otherwise
+            ? safeguard_escalation_find_passed_over (self->escalation, self->ladder, self->about,
+                                                     &SAFEGUARD_PROCEEDING_RULING (self)->parties)
+            : NULL;
+
+  if (other != NULL)
+    g_ptr_array_add (
+        out, safeguard_finding_new ("ladder-may-be-for-it",
+                                    safeguard_procedure_get_citations (other->procedure), NULL,
+                                    "procedure", safeguard_procedure_get_name (other->procedure),
+                                    "kind", other->kind, NULL));
+}
+
 static void
 safeguard_dispute_ruling_add_first (SafeguardProceedingRuling *ruling, GPtrArray *out)
 {
@@ -74,6 +92,7 @@ safeguard_dispute_ruling_add_first (SafeguardProceedingRuling *ruling, GPtrArray
           out, safeguard_finding_new ("matter-not-covered", NULL, NULL, "names", names, NULL));
       return;
     }
+  add_passed_over (self, out);
   if (ladder->goes_to == NULL)
     add_belonging (self, out);
   else

@@ -57,7 +57,9 @@ add_next_stage (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
   g_autofree char *act
       = safeguard_phrase_fill ("summary-next-stage", "stage", next->name, (char *)NULL);
 
-  safeguard_summary_add_step (out, act, safeguard_phrase ("summary-either"), NULL, 0);
+  safeguard_summary_add_step (
+      out, act, safeguard_phrase (self->parties.n > 2 ? "summary-any-of-you" : "summary-either"),
+      NULL, 0);
 }
 
 static void
@@ -161,17 +163,27 @@ tell_outcome (SafeguardRuling *ruling, SafeguardSummaryParts *out)
       safeguard_summary_tell_finding (out, g_ptr_array_index (findings, i));
 }
 
-/* Whoever is on the wrong ladder has to know first, and whose move it is may be left open. */
 static void
-add_findings (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+tell_findings (SafeguardRuling *ruling, const char *code, SafeguardSummaryParts *out)
 {
-  static const char *const codes[] = {"ladder-not-for-it", "stage-holder-undecided", NULL};
   const GPtrArray *findings = safeguard_ruling_peek_own_findings (ruling);
 
   for (guint i = 0; i < findings->len; i++)
-    if (g_strv_contains (codes, safeguard_finding_get_code (g_ptr_array_index (findings, i))))
+    if (strcmp (safeguard_finding_get_code (g_ptr_array_index (findings, i)), code) == 0)
       safeguard_summary_add_notice (
           out, safeguard_finding_get_message (g_ptr_array_index (findings, i)));
+}
+
+/* What the document leaves open of the stage that the matter is at. */
+static void
+add_gap_of_stage (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
+{
+  const SafeguardStageRule *stage = find_stage (self);
+  g_autoptr (GListModel) gaps = safeguard_ruling_get_undecided (SAFEGUARD_RULING (self));
+
+  for (guint i = 0; stage != NULL && i < g_list_model_get_n_items (gaps); i++)
+    if (g_strcmp0 (safeguard_gap_get_id (safeguard_list_peek (gaps, i)), stage->gap) == 0)
+      safeguard_summary_add_open (out, safeguard_gap_get_says (safeguard_list_peek (gaps, i)));
 }
 
 /* What sends the matter away from all ladders, also from one that somebody chose for it; or NULL.
@@ -241,12 +253,16 @@ safeguard_dispute_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPar
       return;
     }
   safeguard_summary_add_notice (out, safeguard_phrase ("summary-dispute"));
+  tell_findings (ruling, "ladder-may-be-for-it", out);
   if (elsewhere != NULL)
     {
       send_elsewhere (self, elsewhere, out);
       return;
     }
-  add_findings (ruling, out);
+  /* Whoever is on the wrong ladder has to know first, and whose move it is may be left open. */
+  tell_findings (ruling, "ladder-not-for-it", out);
+  tell_findings (ruling, "stage-holder-undecided", out);
+  add_gap_of_stage (proceeding, out);
   add_doubts (self, out);
 
   const SafeguardScreen *screen = safeguard_screens_show (self->escalation->screens, &subject, out);

@@ -16,6 +16,9 @@ enum
   NAMED,
 };
 
+/* ... and within each: perhaps for these parties, for anybody, for these parties. */
+#define WAYS 3
+
 static int
 fit_matter (const SafeguardLadder *ladder, const char *matter, gboolean is_said)
 {
@@ -44,7 +47,11 @@ fit (const SafeguardLadder *ladder,
   if (by_matter == NOT_FOR_IT || state == SAFEGUARD_ROW_STATE_NO)
     return 0;
 
-  return 2 * by_matter + (ladder->when != NULL && state == SAFEGUARD_ROW_STATE_YES ? 1 : 0);
+  /* With one party on record, a ladder for others is none that the record speaks for. */
+  if (state != SAFEGUARD_ROW_STATE_YES)
+    return WAYS * by_matter;
+
+  return WAYS * by_matter + (ladder->when != NULL ? 2 : 1);
 }
 
 static void
@@ -93,6 +100,25 @@ safeguard_escalation_choose (SafeguardEscalation *self,
   return NULL;
 }
 
+const SafeguardLadder *
+safeguard_escalation_find_passed_over (SafeguardEscalation *self,
+                                       const SafeguardLadder *ladder,
+                                       const char *matter,
+                                       const SafeguardParties *parties)
+{
+  if (fit_matter (ladder, matter, TRUE) != OTHERWISE)
+    return NULL;
+  for (guint i = 0; i < self->ladders->len; i++)
+    {
+      const SafeguardLadder *other = g_ptr_array_index (self->ladders, i);
+
+      if (fit (other, matter, TRUE, parties) / WAYS == NOT_SAID)
+        return other;
+    }
+
+  return NULL;
+}
+
 gboolean
 safeguard_escalation_is_for (SafeguardEscalation *self,
                              const SafeguardLadder *ladder,
@@ -104,13 +130,13 @@ safeguard_escalation_is_for (SafeguardEscalation *self,
 
   *better = NULL;
   /* Whoever names what no ladder is for means just that. */
-  if (ladder->goes_to != NULL || own >= 2 * NAMED)
+  if (ladder->goes_to != NULL || own >= WAYS * NAMED)
     return TRUE;
   *better = safeguard_escalation_choose (self, matter, matter != NULL, parties, NULL);
   if (own == 0)
     return FALSE;
 
-  return matter == NULL || *better == NULL || fit (*better, matter, TRUE, parties) < 2 * NAMED;
+  return matter == NULL || *better == NULL || fit (*better, matter, TRUE, parties) < WAYS * NAMED;
 }
 
 const char *

@@ -102,6 +102,12 @@ gboolean safeguard_escalation_is_for (SafeguardEscalation *self,
                                       const char *matter,
                                       const SafeguardParties *parties,
                                       const SafeguardLadder **better);
+/* A ladder of which no document says what it covers, where @ladder has the matter only because it
+ * is for everything else; or NULL. */
+const SafeguardLadder *safeguard_escalation_find_passed_over (SafeguardEscalation *self,
+                                                              const SafeguardLadder *ladder,
+                                                              const char *matter,
+                                                              const SafeguardParties *parties);
 /* The matters that ladders cover, as people read them. (transfer full) */
 char *safeguard_escalation_list_covered (SafeguardEscalation *self);
 

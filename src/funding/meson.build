@@ -6,6 +6,7 @@ safeguard_sources += files(
   'safeguard-book-snapshot.c',
   'safeguard-book-spending.c',
   'safeguard-book.c',
+  'safeguard-division-ruled-out.c',
   'safeguard-division.c',
   'safeguard-financial-year.c',
   'safeguard-fund-act.c',

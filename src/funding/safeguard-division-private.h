@@ -32,6 +32,14 @@ SafeguardShares *safeguard_division_make_shares (const SafeguardDivision *self, 
  * not say how a sum is divided. Borrowed. */
 const SafeguardDivision *
 safeguard_funding_get_division (const SafeguardFunding *self, gint year, GError **error);
+/* The same, though it may have a sum and no rules, or neither. */
+const SafeguardDivision *safeguard_funding_peek_division (const SafeguardFunding *self, gint year);
+/* What the documents rule out of @shares, a list of SafeguardShare that divides @pence in @year (0:
+ * any): a sentence for each. (transfer full) */
+char **safeguard_funding_list_ruled_out (const SafeguardFunding *self,
+                                         gint year,
+                                         gint64 pence,
+                                         GListModel *shares);
 /* (transfer container): contributors of whom the division says nothing; ends in NULL. */
 const char **safeguard_funding_list_without_share (const SafeguardFunding *self,
                                                    const SafeguardDivision *division);

@@ -359,7 +359,7 @@ read_values (Reading *reading)
   guint takes = types[act->type].needs | types[act->type].takes;
 
   if ((takes & FROM) != 0)
-    act->contributor = read_id (reading, "from", safeguard_funding_find_contributor);
+    act->contributor = read_id (reading, "from", safeguard_funding_understand_contributor);
   if ((takes & RESERVE) != 0)
     act->reserve = read_id (reading, "reserve", safeguard_funding_find_reserve);
   if ((takes & HEADING) != 0)

@@ -4,6 +4,7 @@
 #include "safeguard-actors-private.h"
 #include "safeguard-checklist-private.h"
 #include "safeguard-ledger-private.h"
+#include "safeguard-names-private.h"
 #include "safeguard-policy-difference-private.h"
 #include "safeguard-timescales-private.h"
 
@@ -26,10 +27,21 @@ typedef struct
   GListModel *citations;
 } SafeguardHeading;
 
+/* What a document says of a share without a figure. */
+typedef enum
+{
+  SAFEGUARD_SHARE_NOT_SAID,
+  SAFEGUARD_SHARE_LARGEST,
+  SAFEGUARD_SHARE_CORE,
+} SafeguardShareSaid;
+
 typedef struct
 {
   char *id;
   char *name;
+  char **also; /* may be NULL */
+  gboolean any_agency;
+  SafeguardShareSaid share;
   int heading;
   GListModel *citations;
 } SafeguardContributor;
@@ -48,7 +60,7 @@ typedef struct
   GListModel *citations;
 } SafeguardReserveRule;
 
-/* Who bears the cost under a heading; or what income is for. */
+/* Who bears the cost under a heading, or is given it; or what income is for. */
 typedef struct
 {
   char *id;
@@ -121,10 +133,12 @@ struct _SafeguardFunding
   GPtrArray *reserves;     /* of SafeguardReserveRule */
   GPtrArray *bears;        /* of SafeguardTie */
   GPtrArray *purposes;     /* of SafeguardTie */
-  GPtrArray *clauses;      /* of SafeguardFundClause */
-  GPtrArray *access;       /* of SafeguardChecklist: the tests of a business case */
-  char *decision_by;       /* NULL: nothing is asked before a commitment */
-  char *decision_vote;     /* the vote by which it is decided; NULL: none is named */
+  GPtrArray *recipients;   /* of SafeguardTie */
+  SafeguardUnderstood *said_contributors;
+  GPtrArray *clauses;  /* of SafeguardFundClause */
+  GPtrArray *access;   /* of SafeguardChecklist: the tests of a business case */
+  char *decision_by;   /* NULL: nothing is asked before a commitment */
+  char *decision_vote; /* the vote by which it is decided; NULL: none is named */
   char *signature_by;
   char *host;
   SafeguardTimescales *timescales;
@@ -171,6 +185,12 @@ void safeguard_fund_lists_diff (const SafeguardFunding *first,
 int safeguard_funding_find_heading (const SafeguardFunding *self, const char *id, GError **error);
 int
 safeguard_funding_find_contributor (const SafeguardFunding *self, const char *id, GError **error);
+/* The same of what an entry calls it: a name, or an agency that one stands for. */
+int safeguard_funding_understand_contributor (const SafeguardFunding *self,
+                                              const char *said,
+                                              GError **error);
+/* "largest", "core"; NULL where nothing is said. */
+const char *safeguard_contributor_get_share (const SafeguardContributor *self);
 int safeguard_funding_find_reserve (const SafeguardFunding *self, const char *id, GError **error);
 const SafeguardHeading *safeguard_funding_get_heading (const SafeguardFunding *self, guint heading);
 const SafeguardContributor *safeguard_funding_get_contributor (const SafeguardFunding *self,

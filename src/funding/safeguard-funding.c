@@ -29,13 +29,14 @@ static void
 clear_rules (SafeguardFunding *self)
 {
   GPtrArray **lists[] = {&self->headings, &self->contributors, &self->reserves, &self->bears,
-                         &self->purposes, &self->clauses,      &self->id_lists};
+                         &self->purposes, &self->recipients,   &self->clauses,  &self->id_lists};
 
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     g_clear_pointer (lists[i], g_ptr_array_unref);
   g_clear_pointer (&self->timescales, safeguard_timescales_unref);
   g_clear_pointer (&self->standstill_clocks, g_strfreev);
   g_free (self->contribution_clock);
+  g_clear_pointer (&self->said_contributors, safeguard_understood_free);
   g_clear_pointer (&self->actors, safeguard_actors_unref);
   g_clear_pointer (&self->standstill.ends, g_array_unref);
   g_clear_pointer (&self->division, safeguard_division_free);
@@ -137,6 +138,53 @@ safeguard_funding_find_contributor (const SafeguardFunding *self, const char *id
 {
   return require (self, self->contributors, id, SAFEGUARD_ERROR_UNKNOWN_CONTRIBUTOR, "contributor",
                   error);
+}
+
+/* By a name of its own; else as the agency of that name, or among those who are not named. */
+static const char *
+work_out_contributor (const SafeguardFunding *self, const char *said)
+{
+  g_autoptr (SafeguardNames) names = safeguard_names_new ();
+  const char *agency = safeguard_actors_find_called (self->actors, said, NULL);
+  const char *found = NULL;
+  const char *others = NULL;
+
+  for (guint i = 0; i < self->contributors->len; i++)
+    {
+      const SafeguardContributor *one = safeguard_funding_get_contributor (self, i);
+
+      safeguard_names_add (names, one->id, one->id);
+      safeguard_names_add (names, one->id, one->name);
+      for (guint j = 0; one->also != NULL && one->also[j] != NULL; j++)
+        safeguard_names_add (names, one->id, one->also[j]);
+      if (agency != NULL && safeguard_actors_find (self->actors, one->id, NULL) == agency)
+        found = one->id;
+      if (agency != NULL && one->any_agency)
+        others = one->id;
+    }
+
+  const char *called = safeguard_names_find_called (names, said, FALSE);
+
+  return called != NULL ? called : found != NULL ? found : others;
+}
+
+int
+safeguard_funding_understand_contributor (const SafeguardFunding *self,
+                                          const char *said,
+                                          GError **error)
+{
+  int found = find (self->contributors, said);
+  g_autofree char *id = NULL;
+
+  if (found >= 0)
+    return found;
+  if (!safeguard_understood_recall (self->said_contributors, said, &id))
+    {
+      id = g_strdup (work_out_contributor (self, said));
+      safeguard_understood_keep (self->said_contributors, said, id);
+    }
+
+  return safeguard_funding_find_contributor (self, id != NULL ? id : said, error);
 }
 
 int

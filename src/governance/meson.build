@@ -50,6 +50,7 @@ safeguard_sources += files(
   'safeguard-vote-ruling-findings.c',
   'safeguard-vote-ruling.c',
   'safeguard-vote.c',
+  'safeguard-who-defined.c',
   'safeguard-who.c',
   'safeguard-workstream-ruling.c',
   'safeguard-workstream.c',

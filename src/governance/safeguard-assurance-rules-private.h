@@ -66,7 +66,8 @@ typedef struct
 {
   char *id;
   int per_cent;
-  char **of; /* classes and seats; empty: which, the document does not say */
+  char **of;     /* classes and seats; empty: which, the document does not say */
+  char **bodies; /* empty: all */
   GListModel *citations;
 } SafeguardMinimum;
 
@@ -76,8 +77,9 @@ typedef struct
   char *id;
   char *name;
   char **bodies;
-  char *seat_class; /* or NULL */
-  int per_cent;     /* of its own, or 0 */
+  char *seat_class;   /* or NULL */
+  gboolean is_member; /* not only invited, or proposed */
+  int per_cent;       /* of its own, or 0 */
   GListModel *citations;
 } SafeguardSeatTerms;
 
@@ -123,6 +125,10 @@ void safeguard_assurance_rules_check (SafeguardAssuranceRules *self, SafeguardIs
 gboolean safeguard_assurance_rules_has_ended (const SafeguardAssuranceRules *self,
                                               const char *timescale,
                                               SafeguardDayNumber day);
+/* A body that meets so often in its first year meets after it too: the gap that leaves open how
+ * often then, or NULL if the timescale just ends. */
+const char *safeguard_assurance_rules_find_open_rhythm (const SafeguardAssuranceRules *self,
+                                                        const SafeguardTimescaleRule *rule);
 /* Of the rules object. */
 SafeguardAssuranceRules *safeguard_governance_peek_assurance (SafeguardGovernance *self);
 

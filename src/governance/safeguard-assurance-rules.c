@@ -361,3 +361,23 @@ safeguard_assurance_rules_has_ended (const SafeguardAssuranceRules *self,
 
   return FALSE;
 }
+
+const char *
+safeguard_assurance_rules_find_open_rhythm (const SafeguardAssuranceRules *self,
+                                            const SafeguardTimescaleRule *rule)
+{
+  g_autoptr (GPtrArray) sunsets = safeguard_provisions_list (self, "sunset");
+
+  if (rule->kind != SAFEGUARD_TIMESCALE_KIND_DUTY || rule->repeats.kind == SAFEGUARD_REPEATS_NEVER)
+    return NULL;
+  for (guint i = 0; i < sunsets->len; i++)
+    {
+      SafeguardProvision *sunset = g_ptr_array_index (sunsets, i);
+      const char *const *clocks = safeguard_provision_get_values (sunset, "clocks");
+
+      if (clocks != NULL && g_strv_contains (clocks, rule->id))
+        return safeguard_provision_get_value (sunset, "gap");
+    }
+
+  return NULL;
+}

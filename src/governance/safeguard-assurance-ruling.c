@@ -543,10 +543,11 @@ safeguard_assurance_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryP
 
   out->urgency = SAFEGUARD_URGENCY_NEXT;
   out->headline
-      = safeguard_phrase_fill (missing > 0       ? "summary-data-missing"
-                               : to_come != NULL ? "summary-data-to-come"
-                               : supplied > 0    ? "summary-data-supplied"
-                                                 : "summary-no-data-owed",
+      = safeguard_phrase_fill (missing > 0                 ? "summary-data-missing"
+                               : to_come != NULL           ? "summary-data-to-come"
+                               : supplied > 0              ? "summary-data-supplied"
+                               : ruling->at.day > self->to ? "summary-no-data-asked"
+                                                           : "summary-no-data-owed",
                                "who", to_come != NULL ? to_come : "", "period", when, (char *)NULL);
 }
 
@@ -574,6 +575,26 @@ safeguard_assurance_ruling_init (SafeguardAssuranceRuling *self)
 
 /* --- what happened */
 
+/* Those of whom something can be missing: what another brings is that other's to hand in. */
+static GPtrArray *
+list_owing (const SafeguardAssuranceRules *rules, SafeguardProvision *submission)
+{
+  GPtrArray *ids = safeguard_provision_list_agencies (rules, submission, "by");
+  g_autoptr (GPtrArray) bringing
+      = safeguard_provision_list_agencies (rules, submission, "brought-by");
+  g_autoptr (GPtrArray) brought
+      = safeguard_provision_list_agencies (rules, submission, "brought-for");
+  guint position;
+
+  for (guint i = 0; i < brought->len; i++)
+    if (g_ptr_array_find_with_equal_func (ids, brought->pdata[i], g_str_equal, &position))
+      g_ptr_array_remove_index (ids, position);
+  for (guint i = 0; i < bringing->len; i++)
+    safeguard_texts_add_once (ids, bringing->pdata[i]);
+
+  return ids;
+}
+
 static void
 make_dues (SafeguardAssuranceRuling *self)
 {
@@ -593,7 +614,7 @@ make_dues (SafeguardAssuranceRuling *self)
           due->provision = provision;
           due->period = g_array_index (periods, SafeguardPeriod, j);
           due->supplied = g_ptr_array_new ();
-          due->missing = safeguard_provision_list_agencies (rules_of (self), provision, "by");
+          due->missing = list_owing (rules_of (self), provision);
           g_ptr_array_add (self->dues, due);
         }
     }
@@ -651,7 +672,7 @@ take_request (SafeguardAssuranceRuling *self, SafeguardEvent *event)
       safeguard_texts_add_once (due->missing, asked);
       return;
     }
-  all = safeguard_provision_list_agencies (rules_of (self), provision, "by");
+  all = list_owing (rules_of (self), provision);
   for (guint i = 0; i < all->len; i++)
     safeguard_texts_add_once (due->missing, g_ptr_array_index (all, i));
 }

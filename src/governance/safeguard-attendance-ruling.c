@@ -223,28 +223,38 @@ take_planned (SafeguardAttendanceRuling *self, SafeguardEvent *event, const Tall
     g_array_append_val (self->planned, moment->day);
 }
 
+static gboolean
+is_for_body (const SafeguardMinimum *minimum, const char *body)
+{
+  return minimum->bodies[0] == NULL || g_strv_contains ((const char *const *)minimum->bodies, body);
+}
+
 static const SafeguardMinimum *
-find_minimum (const SafeguardAssuranceRules *rules, const char *id)
+find_minimum (const SafeguardAssuranceRules *rules, const char *body, const char *id)
 {
   for (guint i = 0; id != NULL && i < rules->minimums->len; i++)
     {
       const SafeguardMinimum *minimum = g_ptr_array_index (rules->minimums, i);
 
-      if (g_strv_contains ((const char *const *)minimum->of, id))
+      if (is_for_body (minimum, body) && g_strv_contains ((const char *const *)minimum->of, id))
         return minimum;
     }
 
   return NULL;
 }
 
-/* A seat of a class of its own may have no minimum at all. */
+/* A seat of a class of its own may have no minimum at all, and a chair has none that is said of
+ * those who represent others. */
 static void
-find_possible (const SafeguardAssuranceRules *rules, SafeguardSeatCount *out)
+find_possible (const SafeguardAssuranceRules *rules, const char *body, SafeguardSeatCount *out)
 {
   for (guint i = 0; i < rules->minimums->len; i++)
     {
       const SafeguardMinimum *minimum = g_ptr_array_index (rules->minimums, i);
 
+      if (!is_for_body (minimum, body)
+          || (minimum->of[0] != NULL && g_strcmp0 (out->seat_class, "chair") == 0))
+        continue;
       if (out->seat_class == NULL
           && (out->least == NULL || minimum->per_cent < out->least->per_cent))
         out->least = minimum;
@@ -257,16 +267,17 @@ find_possible (const SafeguardAssuranceRules *rules, SafeguardSeatCount *out)
  * of its class. */
 static void
 find_terms (const SafeguardAssuranceRules *rules,
+            const char *body,
             const SafeguardSeatTerms *seat,
             const SafeguardSuppliedTerms *supplied,
             SafeguardSeatCount *out)
 {
-  const SafeguardMinimum *minimum = find_minimum (rules, seat->id);
+  const SafeguardMinimum *minimum = find_minimum (rules, body, seat->id);
 
   out->seat_class
       = supplied != NULL && supplied->seat_class != NULL ? supplied->seat_class : seat->seat_class;
   if (minimum == NULL)
-    minimum = find_minimum (rules, out->seat_class);
+    minimum = find_minimum (rules, body, out->seat_class);
   if (supplied != NULL && supplied->per_cent > 0)
     out->minimum = supplied->per_cent;
   else if (seat->per_cent > 0)
@@ -280,7 +291,7 @@ find_terms (const SafeguardAssuranceRules *rules,
       out->citations = minimum->citations;
     }
   else
-    find_possible (rules, out);
+    find_possible (rules, body, out);
 }
 
 static void
@@ -294,7 +305,7 @@ count_seat (SafeguardAttendanceRuling *self,
          .attended = GPOINTER_TO_UINT (g_hash_table_lookup (tally->attended, seat->id))};
   SafeguardSeatAttendance *attended;
 
-  find_terms (self->governance->assurance, seat,
+  find_terms (self->governance->assurance, self->body, seat,
               g_hash_table_lookup (attendance->supplied, seat->id), &count);
   attended = safeguard_seat_attendance_new (seat, &count, self->planned);
   self->undecided = self->undecided || safeguard_seat_attendance_is_open (attended);
@@ -308,8 +319,13 @@ count_seats (SafeguardAttendanceRuling *self, SafeguardAttendance *attendance, c
   const SafeguardAssuranceRules *rules = self->governance->assurance;
 
   for (guint i = 0; i < rules->seats->len; i++)
-    if (safeguard_seat_terms_is_of (g_ptr_array_index (rules->seats, i), self->body))
-      count_seat (self, attendance, g_ptr_array_index (rules->seats, i), tally);
+    {
+      const SafeguardSeatTerms *seat = g_ptr_array_index (rules->seats, i);
+
+      if (safeguard_seat_terms_is_of (seat, self->body)
+          && (seat->is_member || g_hash_table_contains (tally->attended, seat->id)))
+        count_seat (self, attendance, seat, tally);
+    }
   for (guint i = 0; i < tally->present->len; i++)
     {
       char *id = g_ptr_array_index (tally->present, i);

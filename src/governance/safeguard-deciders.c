@@ -5,6 +5,7 @@
 
 #include "safeguard-gap-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-rights-private.h"
 
 /* Who decides in a matter: the question of `may`, asked of everybody at once, so that the two never
@@ -94,6 +95,16 @@ list_acts (const Matter *self)
 
 /* --- who */
 
+/* Whether the area's own document says it, and not one that it builds on. */
+static gboolean
+is_own (const Matter *self, const SafeguardRight *right)
+{
+  return g_list_model_get_n_items (right->citations) > 0
+         && g_strcmp0 (safeguard_citation_get_edition (safeguard_list_peek (right->citations, 0)),
+                       safeguard_layers_get_edition (self->governance->layers))
+                == 0;
+}
+
 /* Whoever a document names for the act, in its words. (transfer container): ends in NULL */
 static const char **
 list_named (const Matter *self, const char *act)
@@ -163,6 +174,7 @@ write_right (const Matter *self, const SafeguardRight *right, SafeguardJson *bui
   safeguard_json_begin_object (builder);
   safeguard_right_write (self->governance->assurance, right, builder);
   safeguard_json_add_boolean (builder, "reserved", right->reserved);
+  safeguard_json_add_boolean (builder, "own", is_own (self, right));
   write_before (self, right, builder);
   safeguard_json_add_text (
       builder, "open",
@@ -187,15 +199,65 @@ write_rights (const Matter *self, const char *name, const char *act, SafeguardJs
   safeguard_json_end_array (builder);
 }
 
-/* "anybody" where a right is nobody's own; (transfer full) */
-static char *
-name_holders (const Matter *self, const char *act)
+/* Those whom the area's own document names for the act, or else the others; @open says whether it
+ * is left open which of them it is. (transfer container): ends in NULL */
+static const char **
+list_named_by (const Matter *self, const char *act, gboolean own, gboolean *open)
 {
-  g_autofree const char **named = list_named (self, act);
+  GPtrArray *ids = g_ptr_array_new ();
 
-  return named[0] != NULL
-             ? safeguard_assurance_rules_list_bodies (self->governance->assurance, named)
-             : g_strdup ("anybody");
+  *open = FALSE;
+  for (guint i = 0; i < self->rights->len; i++)
+    {
+      const SafeguardRight *right = g_ptr_array_index (self->rights, i);
+
+      if (right->forbidden || strcmp (right->act, act) != 0 || is_own (self, right) != own)
+        continue;
+      add_once (ids, (const char *const *)right->bodies);
+      *open = *open || (right->gap != NULL && g_strv_length (right->bodies) > 1);
+    }
+  g_ptr_array_add (ids, NULL);
+
+  return (const char **)g_ptr_array_free (ids, FALSE);
+}
+
+/* "the chair or the partners", where it is open which; (transfer full) */
+static char *
+name_some (const Matter *self, const char **ids, gboolean open)
+{
+  const SafeguardAssuranceRules *rules = self->governance->assurance;
+  GString *text;
+
+  if (!open)
+    return safeguard_assurance_rules_list_bodies (rules, ids);
+  text = g_string_new (NULL);
+  for (guint i = 0; ids[i] != NULL; i++)
+    g_string_append_printf (text, "%s%s", i > 0 ? " or " : "",
+                            safeguard_assurance_rules_body_name (rules, ids[i]));
+
+  return g_string_free (text, FALSE);
+}
+
+/* "anybody" where a right is nobody's own. Whom national rules name beside the area's own document
+ * does not decide jointly with them, and is told @apart or not at all. (transfer full) */
+static char *
+name_holders (const Matter *self, const char *act, gboolean apart)
+{
+  gboolean own_open, others_open, more = FALSE;
+  g_autofree const char **own = list_named_by (self, act, TRUE, &own_open);
+  g_autofree const char **others = list_named_by (self, act, FALSE, &others_open);
+
+  if (own[0] == NULL)
+    return others[0] != NULL ? name_some (self, others, others_open) : g_strdup ("anybody");
+  for (guint i = 0; others[i] != NULL; i++)
+    more = more || !g_strv_contains (own, others[i]);
+  if (!apart || !more)
+    return name_some (self, own, own_open);
+
+  g_autofree char *first = name_some (self, own, own_open);
+  g_autofree char *second = name_some (self, others, others_open);
+
+  return g_strdup_printf ("%s; by the national rules, %s", first, second);
 }
 
 static void
@@ -204,7 +266,7 @@ write_act (const Matter *self, const char *act, SafeguardJson *builder)
   g_autofree const char **named = list_named (self, act);
   g_autofree const char **may = list_who_may (self, act);
   g_autofree char *words = safeguard_right_id_in_words (act);
-  g_autofree char *names = name_holders (self, act);
+  g_autofree char *names = name_holders (self, act, TRUE);
 
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "act", act);
@@ -230,7 +292,7 @@ sum_up (const Matter *self, const GPtrArray *acts, const char *name)
     {
       const char *act = g_ptr_array_index (acts, i);
       g_autofree char *words = safeguard_right_id_in_words (act);
-      g_autofree char *names = name_holders (self, act);
+      g_autofree char *names = name_holders (self, act, FALSE);
 
       if (i > 0 && (rank_of (act) == OTHER_ACTS || rank_of (act) != rank_of (acts->pdata[0])))
         break;
@@ -245,7 +307,7 @@ refuse (const SafeguardGovernance *self, const char *said, GError **error)
 {
   const GPtrArray *rights = self->assurance->rights;
   g_autoptr (SafeguardNames) names = safeguard_names_new ();
-  g_autofree char *subject = g_strdup_printf ("no document of %s says who decides on",
+  g_autofree char *subject = g_strdup_printf ("among what is decided in %s there is nothing called",
                                               safeguard_layers_get_area (self->layers));
 
   for (guint i = 0; i < rights->len; i++)

@@ -163,6 +163,32 @@ safeguard_decision_log_ruling_write_result (SafeguardRuling *ruling, SafeguardJs
   safeguard_json_end_object (builder);
 }
 
+/* What is in order may have been so only together with others, which the log does not show. */
+static void
+add_terms (SafeguardDecisionLogRuling *self, SafeguardSummaryParts *out)
+{
+  const SafeguardAssuranceRules *rules = self->governance->assurance;
+  g_autoptr (GHashTable) told = g_hash_table_new (NULL, NULL);
+
+  for (guint i = 0; i < self->decisions->len; i++)
+    {
+      const Decision *decision = &g_array_index (self->decisions, Decision, i);
+      const SafeguardRight *right = right_at (self, decision->right);
+
+      if (decision->state != SAFEGUARD_DECISION_IN_ORDER || right->with == NULL
+          || right->with[0] == NULL || !g_hash_table_add (told, (gpointer)right))
+        continue;
+
+      g_autofree char *act = safeguard_right_in_words (rules, right);
+      g_autofree char *who = safeguard_right_holders_in_words (rules, right);
+      g_autofree char *terms = safeguard_right_terms_in_words (rules, right);
+      g_autofree char *notice = safeguard_phrase_fill ("summary-shared", "who", who, "act", act,
+                                                       "terms", terms, (char *)NULL);
+
+      safeguard_summary_add_notice (out, notice);
+    }
+}
+
 static void
 safeguard_decision_log_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
@@ -175,6 +201,7 @@ safeguard_decision_log_ruling_summarise (SafeguardRuling *ruling, SafeguardSumma
   out->headline
       = safeguard_phrase_fill (breaches == 0 ? "summary-in-order" : "summary-not-in-order", "n", n,
                                "all", all, (char *)NULL);
+  add_terms (self, out);
 }
 
 static void

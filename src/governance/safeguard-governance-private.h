@@ -24,15 +24,25 @@ typedef enum
   SAFEGUARD_SEAT_ITEM_ONLY,
 } SafeguardSeatClass;
 
+/* Whether the holder of a seat belongs to the body. */
+typedef enum
+{
+  SAFEGUARD_STANDING_MEMBER,
+  SAFEGUARD_STANDING_INVITED,
+  SAFEGUARD_STANDING_PROPOSED, /* the document only means to look at it */
+} SafeguardSeatStanding;
+
 typedef struct
 {
   char *id;
   char *name;
+  char *note; /* may be NULL */
   char **bodies;
   char *agency;             /* an actor's own id; NULL: none */
   SafeguardSeatClass klass; /* CORE where none is said */
   gboolean class_said;
-  gboolean class_open; /* no document says it, nor whether the seat votes */
+  gboolean class_open; /* no document says whether the seat votes */
+  SafeguardSeatStanding standing;
   guint count;
   gboolean votes;
   char **deputies;
@@ -54,6 +64,7 @@ typedef struct
   char *id;
   char *name;
   char *kind; /* may be NULL */
+  char *note; /* likewise */
   SafeguardDayNumber from;
   SafeguardDayNumber until; /* 0: no end */
   char *reports_to;
@@ -71,8 +82,9 @@ typedef struct
 {
   char *id;
   char *name;
-  char *body;    /* may be NULL */
-  char **voters; /* actors' own ids; the facts of the table are in the same order */
+  char *body;       /* may be NULL */
+  char **voters;    /* actors' own ids; the facts of the table are in the same order */
+  char *voters_gap; /* what leaves open who else has a vote; or NULL */
   char *sign_off;
   char *settles_kind; /* the kind of work in which an act rests on it; or NULL */
   char *settles_act;
@@ -155,6 +167,8 @@ gboolean safeguard_governance_check_policy (SafeguardGovernance *self,
                                             GError **error);
 /* "statutory"; NULL if no document says. */
 const char *safeguard_seat_get_class (const SafeguardSeat *seat);
+/* "invited", "proposed"; NULL of a member. */
+const char *safeguard_seat_get_standing (const SafeguardSeat *seat);
 gboolean safeguard_seat_is_of (const SafeguardSeat *seat, const char *body);
 
 /* The facts that a quorum is judged by. */

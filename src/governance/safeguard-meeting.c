@@ -336,7 +336,7 @@ safeguard_meeting_add_attendee (SafeguardMeeting *self,
  * safeguard_meeting_set_stands_in_for:
  * @self: a meeting
  * @person: a substitute; where the person was added twice, the entry made last
- * @seat: the id of the seat that the person stands in for
+ * @seat: the seat that the person stands in for, by its id or as people call it
  * @error: return location for an error
  *
  * Records for which seat a substitute stands in. One who stands in for no seat of the
@@ -360,10 +360,14 @@ safeguard_meeting_set_stands_in_for (SafeguardMeeting *self,
 
   SAFEGUARD_HOLD_RECORD (self);
   SafeguardAttendee *attendee = find_attendee (self, person, error);
-  const SafeguardSeat *found
-      = attendee != NULL ? safeguard_governance_find_seat (self->governance, seat, error) : NULL;
 
-  if (found == NULL)
+  if (attendee == NULL)
+    return FALSE;
+
+  g_autofree char *id = safeguard_offices_find_called (self->governance, seat);
+  const SafeguardSeat *found = safeguard_offices_find_seat (self->governance, id, self->body->id);
+
+  if (found == NULL && safeguard_governance_find_seat (self->governance, seat, error) == NULL)
     return FALSE;
   attendee->seat = found;
 

@@ -15,6 +15,8 @@ static const struct
 } compared[] = {
     {"accountable", "accountable"},
     {"address", "address"},
+    {"brought-by", "brought-by"},
+    {"brought-for", "brought-for"},
     {"by", "supplied-by"},
     {"clocks", "clocks"},
     {"concerns", "concerns"},

@@ -29,7 +29,8 @@ names_holder (const Holder *self, SafeguardProvision *provision)
       = safeguard_provision_list_agencies (self->governance->assurance, provision, "of");
 
   for (guint i = 0; of != NULL && of[i] != NULL; i++)
-    if (safeguard_offices_are_one (self->governance, of[i], self->id))
+    if (safeguard_offices_are_one (self->governance, of[i], self->id)
+        || (strcmp (of[i], "partners") == 0 && strcmp (self->id, "safeguarding-partners") == 0))
       return TRUE;
 
   return g_ptr_array_find_with_equal_func (ids, self->id, g_str_equal, NULL)

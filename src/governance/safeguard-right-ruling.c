@@ -267,6 +267,8 @@ safeguard_right_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts
           self->may == SAFEGUARD_ANSWER_YES ? "summary-yes" : "summary-no", "answer",
           safeguard_finding_get_message (g_ptr_array_index (findings, 0)), (char *)NULL);
     }
+  if (self->found.gap != NULL)
+    safeguard_summary_add_open (out, safeguard_gaps_says (rules_of (self)->gaps, self->found.gap));
   add_steps_before (self, out);
 }
 

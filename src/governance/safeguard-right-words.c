@@ -36,11 +36,13 @@ static const char *const acts[] = {
 
 static const char *const matters[] = {
     " practice-review local-review kind-of-review case-review local-practice-review "
-    "child-safeguarding-practice-review local-child-safeguarding-practice-review next-steps ",
+    "child-safeguarding-practice-review local-child-safeguarding-practice-review next-steps "
+    "type-of-review local-case-review ",
     " national-review national-practice-review national-child-safeguarding-practice-review ",
     " serious-case-review scr ",
     " annual-report yearly-report ",
-    " serious-incident notifiable-incident incident notification ",
+    " serious-incident notifiable-incident incident notification "
+    "serious-incident-notification ",
     " budget finance finances fund pooled-fund money funding ",
     " organisation organisations partner partners board-partner board-partners "
     "partner-organisation "
@@ -54,7 +56,7 @@ static const char *const matters[] = {
     " action-plan remedial-action-plan improvement-plan ",
     " partnership-chair chair independent-chair ",
     " reviewer independent-reviewer ",
-    " policy policies procedure procedures ",
+    " policy policies procedure procedures guidance practice-guidance ",
     " audit audits multi-agency-audit ",
     " section-175-audit section-157-audit ",
     " dispute disputes disagreement disagreements ",

@@ -29,6 +29,8 @@ struct _SafeguardVoteClass
 
 SafeguardVote *safeguard_vote_copy (SafeguardVote *self);
 const char *safeguard_vote_name (SafeguardVote *self, const SafeguardVoterEntry *entry);
+/* Whether it voted, is not counted, and the documents leave open that it has a vote. */
+gboolean safeguard_vote_is_right_open (SafeguardVote *self, const SafeguardVoterEntry *entry);
 /* What happens when what is carried is signed off. */
 #define SAFEGUARD_VOTE_SIGNED_OFF "signed-off"
 

@@ -74,10 +74,13 @@ add_entry (SafeguardVoteRuling *self, const SafeguardVoterEntry *entry, GPtrArra
       self->vote->governance->assurance, (const char *const *)self->vote->rule->voters);
 
   if (entry->place < 0 && voted)
-    g_ptr_array_add (out, safeguard_finding_new (
-                              observer ? "vote-by-observer" : "vote-without-right",
-                              observer ? entry->seat->citations : self->vote->rule->citations, NULL,
-                              "who", who, "decision", decision, "voters", voters, NULL));
+    g_ptr_array_add (out,
+                     safeguard_finding_new (
+                         observer                                           ? "vote-by-observer"
+                         : safeguard_vote_is_right_open (self->vote, entry) ? "vote-right-open"
+                                                                            : "vote-without-right",
+                         observer ? entry->seat->citations : self->vote->rule->citations, NULL,
+                         "who", who, "decision", decision, "voters", voters, NULL));
   if (entry->conflict)
     g_ptr_array_add (out,
                      safeguard_finding_new (entry->place >= 0 && voted ? "conflict-and-voted"

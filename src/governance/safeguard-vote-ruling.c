@@ -66,6 +66,9 @@ safeguard_vote_ruling_add_undecided (SafeguardRuling *ruling, GPtrArray *out)
 
   safeguard_decision_add_undecided (self->vote->rule->decision, self->facts,
                                     self->vote->governance->gaps, out);
+  for (guint i = 0; i < self->vote->entries->len; i++)
+    if (safeguard_vote_is_right_open (self->vote, g_ptr_array_index (self->vote->entries, i)))
+      safeguard_gaps_add (self->vote->governance->gaps, self->vote->rule->voters_gap, out);
 }
 
 /* --- the answer in JSON */
@@ -163,10 +166,15 @@ safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
 
   safeguard_summary_tell_finding (out, g_ptr_array_index (findings, 0));
   for (guint i = 0; i < findings->len; i++)
-    if (strcmp (safeguard_finding_get_code (g_ptr_array_index (findings, i)), "vote-duty-stands")
-        == 0)
-      safeguard_summary_add_step (
-          out, safeguard_finding_get_message (g_ptr_array_index (findings, i)), NULL, NULL, 0);
+    {
+      SafeguardFinding *finding = g_ptr_array_index (findings, i);
+      const char *code = safeguard_finding_get_code (finding);
+
+      if (strcmp (code, "vote-duty-stands") == 0)
+        safeguard_summary_add_step (out, safeguard_finding_get_message (finding), NULL, NULL, 0);
+      else if (strcmp (code, "vote-right-open") == 0)
+        safeguard_summary_add_notice (out, safeguard_finding_get_message (finding));
+    }
 }
 
 static void

@@ -3,6 +3,7 @@
 
 #include "safeguard-names-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-rights-private.h"
 
 #include <string.h>
 
@@ -79,6 +80,19 @@ safeguard_vote_name (SafeguardVote *self, const SafeguardVoterEntry *entry)
 {
   return entry->seat != NULL ? entry->seat->name
                              : safeguard_actors_name (self->governance->actors, entry->voter);
+}
+
+gboolean
+safeguard_vote_is_right_open (SafeguardVote *self, const SafeguardVoterEntry *entry)
+{
+  const SafeguardSeat *seat = safeguard_governance_find_seat (self->governance, entry->voter, NULL);
+  const char *body = self->rule->body;
+
+  if (entry->place >= 0 || entry->ballot == 0 || (seat != NULL && !seat->votes))
+    return FALSE;
+
+  return self->rule->voters_gap != NULL
+         || (seat != NULL && seat->class_open && body != NULL && safeguard_seat_is_of (seat, body));
 }
 
 static gboolean
@@ -188,6 +202,44 @@ place_of (const SafeguardVoteRule *rule, const char *agency)
   return -1;
 }
 
+/* Whether nobody else sits for its agency where the vote is taken, and takes part in decisions. */
+static gboolean
+is_only_seat (SafeguardVote *self, const SafeguardSeat *seat)
+{
+  const char *body = self->rule->body;
+
+  if (body == NULL || !safeguard_seat_is_of (seat, body) || !seat->votes)
+    return FALSE;
+  for (guint i = 0; i < self->governance->seats->len; i++)
+    {
+      const SafeguardSeat *other = g_ptr_array_index (self->governance->seats, i);
+
+      if (other != seat && other->votes && safeguard_seat_is_of (other, body)
+          && g_strcmp0 (other->agency, seat->agency) == 0)
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+/* The voter for whom the text has an officer act, whose vote is that voter's; or NULL. */
+static const char *
+find_voted_for (SafeguardVote *self, const char *id)
+{
+  const SafeguardSeat *seat = safeguard_governance_find_seat (self->governance, id, NULL);
+
+  for (guint i = 0; self->rule->voters[i] != NULL; i++)
+    {
+      const char *voter = self->rule->voters[i];
+
+      if (safeguard_rights_acts_for (self->governance, id, voter)
+          || (seat != NULL && g_strcmp0 (seat->agency, voter) == 0 && is_only_seat (self, seat)))
+        return voter;
+    }
+
+  return NULL;
+}
+
 /* The entry of a voter, made if it is the first word of it; NULL with UNKNOWN_ACTOR. An id that is
  * both an actor's and a seat's is the actor's. */
 static SafeguardVoterEntry *
@@ -211,6 +263,14 @@ require_entry (SafeguardVote *self, const char *voter, GError **error)
       return NULL;
     }
   g_clear_error (&failure);
+
+  const char *voted_for = place_of (self->rule, id) < 0 ? find_voted_for (self, id) : NULL;
+
+  if (voted_for != NULL)
+    {
+      id = voted_for;
+      seat = NULL;
+    }
   for (guint i = 0; i < self->entries->len; i++)
     {
       SafeguardVoterEntry *entry = g_ptr_array_index (self->entries, i);
@@ -235,8 +295,9 @@ require_entry (SafeguardVote *self, const char *voter, GError **error)
  * @ballot: how it voted
  * @error: return location for an error
  *
- * Records how an agency voted. Somebody who has no vote in the decision, an observer
- * for one, is recorded too; the ruling says that it does not count.
+ * Records how an agency voted. The vote of an officer who acts for it by the documents is
+ * the agency's. Somebody who has no vote in the decision, an observer for one, is recorded
+ * too; the ruling says that it does not count.
  *
  * Returns: %TRUE, or %FALSE with %SAFEGUARD_ERROR_UNKNOWN_ACTOR, naming the nearest, or
  *   %SAFEGUARD_ERROR_CONTRADICTION if another vote of the same voter is on record

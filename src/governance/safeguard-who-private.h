@@ -21,3 +21,7 @@ gboolean safeguard_deciders_write (SafeguardGovernance *self,
                                    const char *said,
                                    SafeguardJson *builder,
                                    GError **error);
+/* Writes one JSON object on the team, panel or post that the documents explain under `definitions`
+ * and give no rules; FALSE, and nothing is written, unless one is called @said. */
+gboolean
+safeguard_who_write_defined (SafeguardLayers *layers, const char *said, SafeguardJson *builder);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-assurance-private.h"
+#include "safeguard-gap-private.h"
 #include "safeguard-offices-private.h"
 #include "safeguard-partnership-private.h"
 #include "safeguard-responsibilities-private.h"
@@ -11,6 +12,7 @@
 
 #define PARTNERS "safeguarding-partners"
 #define MEETINGS "multi-agency-meetings"
+#define DAYS_OF_A_YEAR 365
 
 /* One id may be a body's, a seat's and an actor's at once: it is the same office then. */
 typedef struct
@@ -47,6 +49,18 @@ static gboolean
 is_partner (const Who *who)
 {
   return who->actor && safeguard_actors_is_partner (who->governance->actors, who->own);
+}
+
+static gboolean
+has_partners (const SafeguardGovernance *self)
+{
+  g_autofree const char **ids = safeguard_actors_list_ids (self->actors);
+
+  for (guint i = 0; ids[i] != NULL; i++)
+    if (safeguard_actors_is_partner (self->actors, ids[i]))
+      return TRUE;
+
+  return FALSE;
 }
 
 static SafeguardProvision *
@@ -93,6 +107,13 @@ is_of_agency (const Who *who, const char *holder)
          && !safeguard_offices_are_one (self, holder, who->own);
 }
 
+/* "who chairs it is not said"; NULL without a gap. */
+static const char *
+say_gap (const SafeguardGovernance *self, const char *gap)
+{
+  return gap != NULL ? safeguard_gaps_says (self->gaps, gap) : NULL;
+}
+
 /* --- who sits there */
 
 /* The seats of a body, those that an agency fills, or the seat itself and what else is called by
@@ -111,8 +132,9 @@ list_seats (const Who *who)
 
       gboolean is_its = who->body != NULL
                             ? safeguard_seat_is_of (seat, who->id)
+                                  && seat->standing != SAFEGUARD_STANDING_PROPOSED
                             : safeguard_offices_are_one (who->governance, seat->id, who->id)
-                                  || (who->seat == NULL && g_strcmp0 (seat->agency, who->own) == 0);
+                                  || g_strcmp0 (seat->agency, who->own) == 0;
 
       if (is_its)
         g_ptr_array_add (list, (gpointer)seat);
@@ -141,11 +163,12 @@ write_seat (const SafeguardGovernance *self, const SafeguardSeat *seat, Safeguar
     safeguard_json_add_text (builder, "votes", NULL);
   else
     safeguard_json_add_boolean (builder, "votes", seat->votes);
+  safeguard_json_add_text (builder, "standing", safeguard_seat_get_standing (seat));
   safeguard_json_add_integer (builder, "count", seat->count);
+  safeguard_json_add_text (builder, "note", seat->note);
   safeguard_json_add_texts (builder, "deputies",
                             seat->deputies != NULL ? (const char *const *)seat->deputies : none);
-  safeguard_json_add_text (builder, "open",
-                           seat->gap != NULL ? safeguard_gaps_says (self->gaps, seat->gap) : NULL);
+  safeguard_json_add_text (builder, "open", say_gap (self, seat->gap));
   safeguard_json_add_list (builder, "citations", seat->citations, safeguard_citation_write);
   safeguard_json_end_object (builder);
 }
@@ -284,6 +307,7 @@ write_right (const Who *who, const SafeguardRight *right, SafeguardJson *builder
   safeguard_json_begin_object (builder);
   safeguard_right_write (self->assurance, right, builder);
   safeguard_json_add_text (builder, "may", answers[found.ground]);
+  safeguard_json_add_text (builder, "open", say_gap (self, right->gap));
   safeguard_json_add_text (builder, "note", right->note);
   safeguard_json_add_list (builder, "citations", right->citations, safeguard_citation_write);
   safeguard_json_end_object (builder);
@@ -370,14 +394,31 @@ is_met_by (const Who *who, const char *clock)
 }
 
 static gboolean
+has_ended (const SafeguardGovernance *self, const SafeguardTimescaleRule *rule)
+{
+  return safeguard_assurance_rules_has_ended (self->assurance, rule->id,
+                                              safeguard_layers_get_on (self->layers));
+}
+
+/* It was to be done by a day that is more than a year ago. */
+static gboolean
+is_past (const SafeguardGovernance *self, const SafeguardTimescaleRule *rule)
+{
+  return rule->limit.unit == SAFEGUARD_UNIT_DAY
+         && (SafeguardDayNumber)rule->limit.count + DAYS_OF_A_YEAR
+                < safeguard_layers_get_on (self->layers);
+}
+
+static gboolean
 owes_clock (const Who *who, const SafeguardTimescaleRule *rule)
 {
   const SafeguardGovernance *self = who->governance;
 
   return rule->kind == SAFEGUARD_TIMESCALE_KIND_DUTY
          && (is_met_by (who, rule->id) || (rule->holder != NULL && owes_for (who, rule->holder)))
-         && !safeguard_assurance_rules_has_ended (self->assurance, rule->id,
-                                                  safeguard_layers_get_on (self->layers));
+         && !is_past (self, rule)
+         && (!has_ended (self, rule)
+             || safeguard_assurance_rules_find_open_rhythm (self->assurance, rule) != NULL);
 }
 
 /* Its own, or those that it owes for others. @told gets the ids. */
@@ -394,9 +435,14 @@ write_clocks (const Who *who, gboolean for_others, GHashTable *told, SafeguardJs
 
       if (own == for_others || !owes_clock (who, rule))
         continue;
+
+      gboolean ended = has_ended (who->governance, rule);
+      g_autofree char *limit
+          = ended ? g_strdup ("how often is not said") : safeguard_timescale_rule_say_rhythm (rule);
+
       g_hash_table_add (told, rule->id);
       begin_debt (who, "clock", rule->id, rule->name, own ? NULL : rule->holder, builder);
-      safeguard_json_add_text (builder, "limit", rule->limit_text);
+      safeguard_json_add_text (builder, "limit", limit);
       safeguard_json_add_list (builder, "citations", rule->citations, safeguard_citation_write);
       safeguard_json_end_object (builder);
     }
@@ -481,6 +527,9 @@ write_responsibilities (const Who *who, gboolean by_itself, SafeguardJson *build
         continue;
       begin_debt (who, "responsibilities", provision->id, provision->name, NULL, builder);
       safeguard_json_add_text (builder, "limit", NULL);
+      safeguard_json_add_text (
+          builder, "open",
+          say_gap (who->governance, safeguard_provision_get_value (provision, "gap")));
       safeguard_json_add_list (builder, "citations", provision->citations,
                                safeguard_citation_write);
       safeguard_json_end_object (builder);
@@ -512,7 +561,11 @@ count_places (const GPtrArray *seats)
   guint n = 0;
 
   for (guint i = 0; i < seats->len; i++)
-    n += ((const SafeguardSeat *)g_ptr_array_index (seats, i))->count;
+    {
+      const SafeguardSeat *seat = g_ptr_array_index (seats, i);
+
+      n += seat->standing == SAFEGUARD_STANDING_MEMBER ? seat->count : 0;
+    }
 
   return n;
 }
@@ -545,8 +598,20 @@ sum_up_seat (const Who *who, const GPtrArray *seats)
   g_autofree char *bodies
       = safeguard_assurance_rules_list_bodies (self->assurance, (const char *const *)ids->pdata);
 
-  return g_strconcat ("a seat on ", bodies, agency != NULL ? ", for " : NULL,
-                      agency != NULL ? name_of (self, agency) : NULL, NULL);
+  GString *text = g_string_new (NULL);
+
+  if (who->seat->standing == SAFEGUARD_STANDING_PROPOSED)
+    g_string_printf (text, "no seat yet; one is proposed on %s", bodies);
+  else if (who->seat->standing == SAFEGUARD_STANDING_INVITED)
+    g_string_printf (text, "no member; invited to %s", bodies);
+  else if (seats->len == 1 && who->seat->count > 1)
+    g_string_printf (text, "%u seats on %s", who->seat->count, bodies);
+  else
+    g_string_printf (text, "a seat on %s", bodies);
+  if (agency != NULL)
+    g_string_append_printf (text, ", for %s", name_of (self, agency));
+
+  return g_string_free (text, FALSE);
 }
 
 /* "the Safeguarding Executive: 5 seats" */
@@ -560,10 +625,52 @@ sum_up (const Who *who, const GPtrArray *seats, const char *const *members)
                           : members[0] != NULL
                               ? safeguard_assurance_rules_list_bodies (self->assurance, members)
                           : is_partner (who) ? g_strdup ("one of the safeguarding partners")
-                          : find_agency (who) != NULL ? g_strdup ("a relevant agency")
-                                                      : g_strdup (note);
+                          : find_agency (who) != NULL
+                              ? g_strdup (has_partners (self) ? "a relevant agency"
+                                                              : "one of the agencies of the board")
+                              : g_strdup (note);
 
   return g_strconcat (name_of (self, who->id), what != NULL ? ": " : NULL, what, NULL);
+}
+
+/* Who chairs it on the day; NULL where that is not said, or was said for a time that has passed. */
+static const char *
+find_chair (const Who *who)
+{
+  const SafeguardGovernance *self = who->governance;
+  const char *chair = who->body->chair;
+  SafeguardRightFound found = {.ground = SAFEGUARD_RIGHT_HELD};
+
+  if (chair != NULL)
+    safeguard_rights_judge (self, chair, "chair", who->id, safeguard_layers_get_on (self->layers),
+                            &found);
+
+  return found.ground == SAFEGUARD_RIGHT_ENDED
+                 || (found.ground == SAFEGUARD_RIGHT_OPEN
+                     && ((const SafeguardRight *)self->assurance->rights->pdata[found.right])->from
+                            != 0)
+             ? NULL
+             : chair;
+}
+
+/* The bodies whose place it took, and those that took its place. */
+static void
+write_succession (const Who *who, SafeguardJson *builder)
+{
+  const SafeguardGovernance *self = who->governance;
+  g_autoptr (GPtrArray) later = g_ptr_array_new ();
+
+  for (guint i = 0; i < self->bodies->len; i++)
+    {
+      const SafeguardBody *other = g_ptr_array_index (self->bodies, i);
+
+      if (other->succeeds != NULL
+          && g_strv_contains ((const char *const *)other->succeeds, who->id))
+        g_ptr_array_add (later, other->id);
+    }
+  g_ptr_array_add (later, NULL);
+  write_named (self, "succeeds", (const char *const *)who->body->succeeds, builder);
+  write_named (self, "succeeded_by", (const char *const *)later->pdata, builder);
 }
 
 static void
@@ -571,19 +678,19 @@ write_body (const Who *who, SafeguardJson *builder)
 {
   const SafeguardGovernance *self = who->governance;
   const SafeguardBody *body = who->body;
+  const char *chair = find_chair (who);
 
   safeguard_json_add_day (builder, "from", body->from);
   safeguard_json_add_day (builder, "until", body->until);
-  safeguard_json_add_text (builder, "chair", body->chair);
-  safeguard_json_add_text (builder, "chair_name",
-                           body->chair != NULL ? name_of (self, body->chair) : NULL);
+  safeguard_json_add_text (builder, "chair", chair);
+  safeguard_json_add_text (builder, "chair_name", chair != NULL ? name_of (self, chair) : NULL);
   safeguard_json_add_text (builder, "reports_to", body->reports_to);
   safeguard_json_add_text (builder, "reports_to_name",
                            body->reports_to != NULL ? name_of (self, body->reports_to) : NULL);
   safeguard_json_add_text (builder, "members_in_words", body->members);
   safeguard_json_add_boolean (builder, "quorum_held", body->quorum->table != NULL);
-  safeguard_json_add_text (builder, "open",
-                           body->gap != NULL ? safeguard_gaps_says (self->gaps, body->gap) : NULL);
+  safeguard_json_add_text (builder, "open", say_gap (self, body->gap));
+  write_succession (who, builder);
 }
 
 /* Who leads an organisation, and to whom that is delegated. */
@@ -601,6 +708,43 @@ write_leads (const Who *who, SafeguardJson *builder)
       safeguard_json_add_text (builder, parts[i], id);
       safeguard_json_add_text (builder, name, id != NULL ? name_of (who->governance, id) : NULL);
     }
+}
+
+/* What the documents say of it in words. */
+static const char *
+find_note (const Who *who)
+{
+  const char *note = who->body != NULL   ? who->body->note
+                     : who->seat != NULL ? who->seat->note
+                                         : NULL;
+
+  return note != NULL ? note : safeguard_actors_get_note (who->governance->actors, who->own);
+}
+
+/* Those that are named are not all, where the documents have the others elsewhere. */
+static void
+write_open_of_agencies (const SafeguardGovernance *self, SafeguardJson *builder)
+{
+  g_autoptr (GPtrArray) gaps = g_ptr_array_new_with_free_func (g_object_unref);
+
+  safeguard_gaps_add_at (self->gaps, "actors", gaps);
+  safeguard_json_add_text (builder, "open",
+                           gaps->len > 0 ? safeguard_gap_get_says (gaps->pdata[0]) : NULL);
+}
+
+/* For whom a delegate acts: who leads the same organisation. */
+static void
+write_delegation (const Who *who, SafeguardJson *builder)
+{
+  g_autoptr (GPtrArray) leads = safeguard_provisions_list (who->governance->assurance, "leads");
+  const char *by = NULL;
+
+  for (guint i = 0; i < leads->len; i++)
+    if (g_strcmp0 (safeguard_provision_get_value (leads->pdata[i], "delegate"), who->own) == 0)
+      by = safeguard_provision_get_value (leads->pdata[i], "lead");
+  safeguard_json_add_text (builder, "delegate_of", by);
+  safeguard_json_add_text (builder, "delegate_of_name",
+                           by != NULL ? name_of (who->governance, by) : NULL);
 }
 
 static void
@@ -623,10 +767,14 @@ write_who (const Who *who, SafeguardJson *builder)
   safeguard_json_add_text (builder, "says", says);
   if (who->asked != NULL)
     safeguard_json_add_text (builder, "asked", who->asked);
-  safeguard_json_add_text (builder, "note", safeguard_actors_get_note (self->actors, who->own));
+  safeguard_json_add_text (builder, "note", find_note (who));
   if (who->body != NULL)
     write_body (who, builder);
+  else if (strcmp (who->own, "relevant-agencies") == 0)
+    write_open_of_agencies (self, builder);
+  safeguard_json_add_integer (builder, "places", count_places (seats));
   write_leads (who, builder);
+  write_delegation (who, builder);
   safeguard_json_add_text (builder, "acts_for", agency);
   safeguard_json_add_text (builder, "acts_for_name",
                            agency != NULL ? name_of (self, agency) : NULL);
@@ -691,7 +839,7 @@ sum_up_provided (const SafeguardGovernance *self,
   const char *clock = safeguard_provision_get_value (provision, "clocks");
   const SafeguardTimescaleRule *rule
       = clock != NULL ? safeguard_timescales_find (self->assurance->timescales, clock, NULL) : NULL;
-  const char *limit = rule != NULL ? rule->limit_text : NULL;
+  g_autofree char *limit = rule != NULL ? safeguard_timescale_rule_say_rhythm (rule) : NULL;
   g_autofree char *names = safeguard_assurance_rules_list_bodies (self->assurance, by);
 
   return g_strconcat (provision->name, by[0] != NULL ? ": by " : "", by[0] != NULL ? names : "",
@@ -768,6 +916,15 @@ tell_whom_for (const Who *who, const char *said)
   return g_strconcat (text, ": ", name_of (who->governance, who->id), NULL);
 }
 
+static gboolean
+is_called_so (SafeguardGovernance *self, const char *said)
+{
+  g_autofree char *id = safeguard_offices_find_called (self, said);
+  const Who who = look_up (self, id);
+
+  return who.body != NULL || who.seat != NULL || who.actor;
+}
+
 /* What is near is told, and nothing else. */
 static void
 refuse (SafeguardGovernance *self, const char *said, GError **error)
@@ -806,6 +963,10 @@ safeguard_who_write (SafeguardGovernance *self,
 
   who.asked = asked;
 
+  /* What the document explains under this very name comes before a guess. */
+  if (!is_called_so (self, said) && find_called (self, MEETINGS, said) == NULL
+      && safeguard_who_write_defined (self->layers, said, builder))
+    return TRUE;
   if (who.body != NULL || who.seat != NULL || who.actor)
     {
       write_who (&who, builder);

@@ -95,6 +95,30 @@ tell_failure (const Finder *self, const SafeguardTimescaleRule *rule, const GErr
                              (char *)NULL));
 }
 
+/* What starts the second of two limits, under the same referral: the last before the round began,
+ * or else the first since. */
+static void
+append_second_start (const Finder *self,
+                     const SafeguardTimescaleRule *rule,
+                     const Round *round,
+                     SafeguardRecord *record)
+{
+  guint referral = safeguard_way_find_referral (self->way, round->strand);
+  SafeguardMoment found = SAFEGUARD_MOMENT_NONE;
+
+  for (guint i = 0; rule->latest_starts != NULL && i < self->way->events->len; i++)
+    {
+      const SafeguardWayEvent *event = &g_array_index (self->way->events, SafeguardWayEvent, i);
+
+      if ((strcmp (event->type, rule->latest_starts) == 0
+           || strcmp (event->said, rule->latest_starts) == 0)
+          && safeguard_way_find_referral (self->way, event->strand) == referral
+          && (found.day == 0 || safeguard_moment_compare (&event->at, &round->from) <= 0))
+        found = event->at;
+    }
+  append (record, rule->latest_starts, &found);
+}
+
 static SafeguardOwed *
 add_clock (Finder *self, const SafeguardTimescaleRule *rule, const Round *round)
 {
@@ -108,6 +132,7 @@ add_clock (Finder *self, const SafeguardTimescaleRule *rule, const Round *round)
   if (once->met_by[0] != NULL)
     append (record, once->met_by[0], &round->done);
   append (record, round->ended_by, &round->ended);
+  append_second_start (self, once, round, record);
   circumstances = safeguard_circumstances_new (self->journey->journeys->timescales, record, once,
                                                &round->from, asked ? self->at.instant : G_MININT64);
   owed.clock = safeguard_clock_new (circumstances, once, once, &error);

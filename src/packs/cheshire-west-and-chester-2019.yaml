@@ -254,6 +254,16 @@ definitions:
       boards
     note: a linked document
     cite: {document: arrangements, section: section 4.9}
+  task-and-finish-group:
+    name: Task and finish group
+    says: >-
+      set up for one piece of work, which the Quality Assurance and Scrutiny Group or the Practice Improvement
+      Group directs to it; the two oversee its action plan
+    cite: {document: arrangements, section: section 4.8}
+  exploitation-operational-group:
+    name: Child Exploitation Operational Group
+    says: the operational group whose work the Child Exploitation Working Group oversees
+    cite: {document: arrangements, section: section 4.7}
 
 priorities:
   complex-needs:
@@ -482,11 +492,11 @@ figures:
 actors:
   executive:
     name: the Executive Group
-    also: [executive-group]
+    also: [executive-group, scp-executive]
     cite: {document: arrangements, section: section 4.2}
   quality-assurance:
     name: the Quality Assurance and Scrutiny Group
-    also: [quality-assurance-and-scrutiny-group]
+    also: [quality-assurance-and-scrutiny-group, qa-s, qa-and-s, qa-s-group]
     cite: {document: arrangements, section: section 4.3}
   practice-improvement:
     name: the Practice Improvement Group
@@ -502,7 +512,7 @@ actors:
     cite: {document: arrangements, section: section 4.6}
   exploitation:
     name: the Child Exploitation Working Group
-    also: [child-exploitation-working-group]
+    also: [child-exploitation-working-group, ce-working-group]
     cite: {document: arrangements, section: section 4.7}
   business-manager:
     name: the Business Manager of the Safeguarding Children Partnership
@@ -517,7 +527,9 @@ actors:
   independent-chair:
     name: the independent chair
     note: asked to stay for twelve months after the transition
-    cite: {document: arrangements, section: section 7}
+    cite:
+      - {document: arrangements, section: section 7}
+      - {document: arrangements, section: section 4.9}
   lay-member:
     name: the lay member
     cite: {document: arrangements, section: section 7}
@@ -552,6 +564,7 @@ actors:
     cite: {document: arrangements, section: section 3.1}
   safeguarding-children-in-education:
     name: the Safeguarding Children in Education Service
+    also: [scie]
     cite: {document: arrangements, section: section 3.5}
   children-in-care-sub-group:
     name: the Children in Care Sub-Group of the Children's Trust
@@ -718,7 +731,7 @@ facts:
     ask: Can the person take decisions and commit the organisation on policy, resourcing and practice?
     cite: {document: arrangements, section: section 3.4}
   holds-to-account:
-    ask: Can the person hold the own organisation and others to account?
+    ask: Can the person hold their own organisation and others to account?
     cite: {document: arrangements, section: section 3.4}
   # Special circumstances and complex safeguarding, as the arrangements name them. No level rests on them:
   # the levels of need stand in a picture.
@@ -854,10 +867,10 @@ timescales:
     limit: none
     starts: not-stated
     met-by: partnership-update-sent
-    holder: business-manager
+    holder: partnership
     note: >-
-      Printed as "bi-monthly", which has two senses; how the arrangements are built suggests every two
-      months. Who sends it is not said; the business unit supports the partnership.
+      Printed as "bi-monthly", which has two senses; how the arrangements are built suggests every two months.
+      Who in the partnership sends it is not said.
     cite: {document: arrangements, section: section 3.8}
     readings:
       - id: every-two-months
@@ -905,6 +918,7 @@ timescales:
     starts: arrangements-in-force
     met-by: quality-assurance-met
     holder: quality-assurance
+    gap: bi-monthly-meetings
     note: in the first year; printed as "bi-monthly", which has two senses, as for the Executive
     readings:
       - id: twice-a-month
@@ -920,6 +934,7 @@ timescales:
     starts: arrangements-in-force
     met-by: practice-improvement-met
     holder: practice-improvement
+    gap: bi-monthly-meetings
     note: in the first year; printed as "bi-monthly", which has two senses, as for the Executive
     readings:
       - id: twice-a-month
@@ -1390,6 +1405,16 @@ escalation:
           Every agency in Cheshire West and Chester stays under it; it has the principles and the steps, there
           is to be no difference of substance, and the partnership takes the part that it gives to the board.
         cite: {document: arrangements, section: section 10}
+  first-screens:
+    - id: between-members
+      fits: between-partners
+      headline: Meet today and settle it between you.
+      steps:
+        - {do: Say what each choice means for children., who: those who disagree, by: today}
+        - stage
+        - next-stage
+      why: The arrangements have these steps for any members of the partnership that disagree.
+      cite: {document: arrangements, section: section 10}
   elsewhere:
     whether-to-notify:
       name: Whether a serious incident is notified
@@ -1603,6 +1628,7 @@ governance:
       body: executive
       agency: local-authority
       gap: standing-of-the-lead-member
+      standing: invited
       note: "invited where it is of use, for another level of scrutiny"
       cite:
         - {document: arrangements, section: section 4.2}
@@ -1612,6 +1638,7 @@ governance:
       body: executive
       agency: health
       gap: standing-of-the-lead-member
+      standing: invited
       note: "invited where it is of use, for another level of scrutiny"
       cite:
         - {document: arrangements, section: section 4.2}
@@ -1925,6 +1952,12 @@ governance:
       note: it owns the plan and drives it
       cite: {document: arrangements, section: section 4.2}
     - {id: executive-manages-fund, body: executive, act: manage, matter: finance, cite: {document: arrangements, section: section 4.2}}
+    - id: executive-discusses-contributions
+      body: executive
+      act: discuss
+      matter: contributions
+      note: those after 2021, with the partners and the relevant agencies
+      cite: {document: arrangements, section: section 9}
     - id: executive-decides-pan-cheshire-work
       body: executive
       act: decide
@@ -1983,7 +2016,7 @@ governance:
       body: rapid-review-panel
       act: decide
       matter: practice-review
-      note: whether a review is held among them
+      note: as one of the next steps after an incident
       after: [panel-considers-incident]
       cite: {document: arrangements, section: section 4.5}
     - id: panel-oversees-review
@@ -2202,7 +2235,7 @@ governance:
           when: decides-and-commits
           cite: {document: arrangements, section: section 3.4}
         - id: holds-to-account
-          ask: "Can the person hold the own organisation and others to account?"
+          ask: "Can the person hold their own organisation and others to account?"
           when: holds-to-account
           cite: {document: arrangements, section: section 3.4}
 
@@ -2534,7 +2567,7 @@ governance:
       set: roles
       cite: {document: arrangements, section: section 7}
     agencies-train-their-staff:
-      name: Answer for training within the own agency
+      name: Answer for training within their own agency
       of: [partners, relevant-agencies]
       set: roles
       note: "the partnership makes sure through the audits under section 11, 157 and 175"
@@ -2680,7 +2713,7 @@ governance:
       set: functions
       cite: {document: arrangements, section: section 4.4}
     safeguarding-leads-contribute:
-      name: "Bring the own and the agency's view to the topic, and help to analyse"
+      name: "Bring their own and their agency's view to the topic, and help to analyse"
       of: [designated-safeguarding-leads]
       set: roles
       cite: {document: arrangements, section: section 4.4}
@@ -2978,6 +3011,8 @@ governance:
         - community-rehabilitation-company
       per: quarter
       clocks: [data-submission]
+      brought-by: health
+      brought-for: [mid-cheshire-hospitals, countess-of-chester-hospital]
       note: to the Quality Assurance group; the hospitals' through the clinical commissioning groups
       cite:
         - {document: arrangements, section: section 4.3}
@@ -3010,6 +3045,14 @@ governance:
       clocks: [multi-agency-audit, audit-programme]
       note: further themes are audited in the year where a trend wants it
       cite: {document: arrangements, section: section 6.1}
+    section-11:
+      name: Audits of agencies under section 11
+      by: quality-assurance
+      gap: section-11-cycle
+      note: the business unit leads them
+      cite:
+        - {document: arrangements, section: section 4.3}
+        - {document: arrangements, section: section 7}
     education:
       name: Audits of schools under sections 157 and 175
       by: quality-assurance
@@ -3093,12 +3136,17 @@ funding:
     says: The partnership's activity and staff are paid for from a pooled budget, as the board's were.
     clock: contribution
     cite: {document: arrangements, section: section 9}
+  shares:
+    says: The pooled budget is £218,866 in 2019-20; what each member gives of it is not printed.
+    years:
+      2019-20: {pence: 21886600}
+    cite: {document: arrangements, section: section 9}
   headings:
     contributions: {name: Contributions, kind: income, cite: {document: arrangements, section: section 9}}
     activity-and-staffing: {name: Activity and staffing, kind: expenditure, cite: {document: arrangements, section: section 9}}
     from-the-reserve: {name: Drawn from the reserve, kind: income, note: a heading of the project's own, cite: {document: arrangements, section: section 9}}
   contributors:
-    members: {name: the members of the former board together, heading: contributions, note: the document gives their total only, cite: {document: arrangements, section: section 9}}
+    members: {name: the members of the former board together, any-agency: true, heading: contributions, note: the document gives their total only, cite: {document: arrangements, section: section 9}}
     local-authority: {name: the local authority, heading: contributions, cite: {document: arrangements, section: section 9}}
     health: {name: the clinical commissioning groups, heading: contributions, cite: {document: arrangements, section: section 9}}
     police: {name: Cheshire Police, heading: contributions, cite: {document: arrangements, section: section 9}}
@@ -3274,7 +3322,7 @@ gaps:
       - {document: arrangements, section: section 4.1}
   - id: quorum
     where: governance/bodies
-    says: how many, or who, must be there for a group to decide stands in its terms of reference, which are not held
+    says: how many, or who, must be there for a group to decide is not said; the groups have terms of reference, which are not held
     could-be: [terms-of-reference]
     means:
       terms-of-reference: needs-rules

@@ -566,7 +566,7 @@ actors:
     cite: {document: arrangements, section: section 7, paragraph: Safeguarding Children Partnership}
   strategic-effectiveness:
     name: the Strategic Effectiveness sub-group
-    also: [strategic-effectiveness-sub-group]
+    also: [strategic-effectiveness-sub-group, seg]
     cite: {document: arrangements, section: section 7, paragraph: Strategic Effectiveness sub-group}
   practice-review:
     name: the Practice Review sub-group
@@ -597,6 +597,7 @@ actors:
     cite: {document: arrangements, section: section 7, paragraph: Themed sub-groups}
   independent-adviser:
     name: the independent adviser
+    note: commissioned where a disagreement needs it, to review and recommend; the Executive decides
     cite:
       - {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
       - {document: arrangements, section: section 6}
@@ -623,7 +624,9 @@ actors:
     cite: {document: arrangements, section: Foreword}
   head-of-business:
     name: the Partnership Head of Business
-    cite: {document: arrangements, section: section 10.1}
+    cite:
+      - {document: arrangements, section: section 10.1}
+      - {document: arrangements, section: section 9}
   business-support:
     name: the Partnership Business Support Unit
     cite: {document: arrangements, section: section 10.1}
@@ -632,6 +635,7 @@ actors:
     cite: {document: arrangements, section: section 6}
   lay-member:
     name: a lay member
+    note: one of those who scrutinise the partnership; no seat is named
     cite: {document: arrangements, section: section 6}
   cdop:
     name: the Child Death Overview Panel
@@ -690,7 +694,7 @@ facts:
     ask: Can the person take decisions and commit the organisation on policy, resourcing and practice?
     cite: {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
   holds-to-account:
-    ask: Can the person hold the own organisation to account?
+    ask: Can the person hold their own organisation to account?
     cite: {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
   clear-standards:
     ask: Does it rest on clear standards?
@@ -746,6 +750,9 @@ timescales:
     falls-away-with: criteria-not-met
     stands-again-with: [criteria-met, notification-sent]
     holder: practice-review
+    first-screen:
+      steps:
+        - {do: "Hold the rapid review, a first look at what to learn, and send it to the national panel.", who: the Practice Review sub-group}
     note: the findings go to the Panel within that time; from when it is counted the arrangements do not say, so it is counted as everywhere in England then
     cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
     readings:
@@ -1160,6 +1167,16 @@ escalation:
         cite:
           - {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
           - {document: challenge-procedures}
+  first-screens:
+    - id: between-members
+      fits: between-partners
+      headline: Meet today and settle it between you.
+      steps:
+        - {do: Say what each choice means for children., who: those who disagree, by: today}
+        - stage
+        - next-stage
+      why: The arrangements have these steps for partners and agencies that disagree.
+      cite: {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
 
 governance:
   # The words of the first screen.
@@ -1211,7 +1228,7 @@ governance:
       reports-to: practice-review
       quorum: {gap: quorum}
       gap: membership-of-the-sub-groups
-      note: called for the case
+      note: called for each case by the Practice Review sub-group, which oversees the rapid review through it
       cite:
         - {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
         - {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
@@ -1226,7 +1243,7 @@ governance:
       kind: group
       quorum: {gap: quorum}
       gap: chairs-of-the-sub-groups
-      note: joint with the adults' side
+      note: it covers both the children's and the adults' safeguarding partnerships
       cite: {document: arrangements, section: section 7, paragraph: Joint Strategic Workforce Development sub-group}
     voice-of-the-child:
       name: the Voice of the Child sub-group
@@ -1583,7 +1600,7 @@ governance:
       body: practice-review
       act: decide
       matter: kind-of-review
-      note: and who carries it out
+      note: its kind, and who carries it out
       cite: {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
     - id: practice-review-oversees-rapid-review
       body: practice-review
@@ -1703,7 +1720,7 @@ governance:
           when: decides-and-commits
           cite: {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
         - id: holds-to-account
-          ask: "Can the person hold the own organisation to account?"
+          ask: "Can the person hold their own organisation to account?"
           when: holds-to-account
           cite: {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
     independent-scrutiny:
@@ -2128,7 +2145,7 @@ governance:
       set: roles
       cite: {document: arrangements, section: section 6}
     lead-member-challenges:
-      name: "Challenge from the own independent place, and work closely with other partners"
+      name: "Challenge from an independent place, and work closely with other partners"
       of: [lead-member]
       set: roles
       cite:
@@ -2141,7 +2158,7 @@ governance:
       cite: {document: arrangements, section: section 6}
     # The groups.
     members-report-work-plans:
-      name: Report on a work plan for the own area
+      name: Report on a work plan for their own area
       of: [partnership]
       set: functions
       note: its members
@@ -2174,7 +2191,7 @@ governance:
         - {document: arrangements, section: section 7, paragraph: Strategic Effectiveness sub-group}
         - {document: arrangements, section: section 5.1, paragraph: Monitor performance}
     sub-groups-monitor:
-      name: "Watch performance in the own field, and what the work achieves"
+      name: "Watch performance in its own field, and what the work achieves"
       of: [strategic-effectiveness, practice-review, education, workforce, voice-of-the-child, themed-sub-groups]
       set: functions
       cite:
@@ -2186,7 +2203,7 @@ governance:
       set: functions
       cite: {document: arrangements, section: section 7}
     sub-groups-share-information:
-      name: "Promote good practice in sharing information, each in the own field"
+      name: "Promote good practice in sharing information, each in its own field"
       of: [strategic-effectiveness, practice-review, education, workforce, voice-of-the-child, themed-sub-groups]
       set: functions
       cite: {document: arrangements, section: section 10.3}
@@ -2284,7 +2301,7 @@ governance:
       set: voluntary-sector
       cite: {document: arrangements, section: section 7, paragraph: Voice of the Child sub-group and Listening Hub}
     vcse-priorities:
-      name: "Set safeguarding priorities of the own sector each year, for its forum and its work in the groups"
+      name: "Set safeguarding priorities of its own sector each year, for its forum and its work in the groups"
       of: [voluntary-organisation]
       set: voluntary-sector
       cite: {document: arrangements, section: section 7, paragraph: Voice of the Child sub-group and Listening Hub}
@@ -2300,7 +2317,7 @@ governance:
       cite: {document: arrangements, section: section 7, paragraph: Voice of the Child sub-group and Listening Hub}
     # Everybody.
     agencies-own-whistleblowing:
-      name: Keep to the own whistleblowing policy
+      name: Keep to its own whistleblowing policy
       of: [partners, relevant-agencies]
       set: roles
       cite: {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
@@ -2341,7 +2358,7 @@ governance:
       gap: reports-by-exception
       cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
     member-report:
-      name: Report of a member of the partnership group on the own work plan
+      name: Report of a member of the partnership group on their own work plan
       by: relevant-agencies
       contents: [work-plan]
       recipients: [partnership]
@@ -2391,6 +2408,14 @@ governance:
       cite:
         - {document: arrangements, section: section 5.1, paragraph: Monitor performance}
         - {document: arrangements, section: section 10.1}
+    section-11:
+      name: Audits of agencies under section 11
+      by: strategic-effectiveness
+      gap: section-11-cycle
+      note: who has to take part stands in the Stakeholder Directory
+      cite:
+        - {document: arrangements, section: section 3.2}
+        - {document: arrangements, section: section 7, paragraph: Strategic Effectiveness sub-group}
 
   information:
     controller:
@@ -2526,7 +2551,7 @@ gaps:
     cite: {document: arrangements, section: section 5.2}
   - id: quorum
     where: governance/bodies
-    says: how many, or who, must be there for a group to decide stands in its terms of reference, which are not held
+    says: how many, or who, must be there for a group to decide is not said; the sub-groups have terms of reference, which are not held
     could-be: [terms-of-reference]
     means:
       terms-of-reference: needs-rules

@@ -693,14 +693,21 @@ actors:
     cite:
       - {document: commitment, section: section 8}
       - {document: commitment, section: Appendix 1}
+      - {document: commitment, section: section 11}
+      - {document: commitment, section: Appendix 2}
   independent-chair:
     name: the independent chair
     cite: {document: commitment, section: section 8}
   corporate-director:
     name: "the Corporate Director, Children and Young People"
+    note: held to account by the Chief Executive of the council, and challenged by the Lead Member
     cite:
       - {document: commitment, section: section 8}
       - {document: commitment, section: Appendix 1}
+  chief-executive:
+    name: the Chief Executive of the council
+    note: holds the Corporate Director to account for the working of the Board
+    cite: {document: commitment, section: section 8, paragraph: "Role of Corporate Director, Children & Young People"}
   lead-member:
     name: the Lead Member, the Executive Councillor for children and young people
     also: [executive-councillor]
@@ -1209,7 +1216,9 @@ governance:
       body: partnership
       agency: local-authority
       gap: classes-of-seats
-      cite: {document: commitment, section: section 9}
+      cite:
+        - {document: commitment, section: section 9}
+        - {document: commitment, section: Appendix 1}
     head-of-safeguarding:
       name: the Head of Safeguarding
       body: partnership
@@ -1221,7 +1230,9 @@ governance:
       body: partnership
       agency: school
       gap: classes-of-seats
-      cite: {document: commitment, section: section 9}
+      cite:
+        - {document: commitment, section: section 9}
+        - {document: commitment, section: Appendix 1}
     secondary-school:
       name: a secondary school head teacher
       body: partnership
@@ -1235,13 +1246,17 @@ governance:
       body: partnership
       agency: local-authority
       gap: classes-of-seats
-      cite: {document: commitment, section: section 9}
+      cite:
+        - {document: commitment, section: section 9}
+        - {document: commitment, section: Appendix 1}
     head-of-youth-offending:
       name: the Head of Youth Offending Services
       body: partnership
       agency: youth-offending-team
       gap: classes-of-seats
-      cite: {document: commitment, section: section 9}
+      cite:
+        - {document: commitment, section: section 9}
+        - {document: commitment, section: Appendix 1}
     head-of-disability-partnership:
       name: the Head of the Children and Young People's Disability Partnership
       body: partnership
@@ -1266,7 +1281,9 @@ governance:
       body: partnership
       agency: community-health-stockport
       gap: classes-of-seats
-      cite: {document: commitment, section: section 9}
+      cite:
+        - {document: commitment, section: section 9}
+        - {document: commitment, section: Appendix 1}
     designated-nurse:
       name: the Designated Nurse for Safeguarding
       body: partnership
@@ -1278,46 +1295,60 @@ governance:
       body: partnership
       agency: health
       gap: classes-of-seats
-      cite: {document: commitment, section: section 9}
+      cite:
+        - {document: commitment, section: section 9}
+        - {document: commitment, section: Appendix 1}
     director-of-nursing:
       name: the Director of Nursing of Stockport NHS Foundation Trust
       body: partnership
       agency: stockport-nhs-foundation-trust
       deputies: [designated-deputy]
       gap: classes-of-seats
-      cite: {document: commitment, section: section 9}
+      cite:
+        - {document: commitment, section: section 9}
+        - {document: commitment, section: Appendix 1}
     designated-doctor:
       name: the Designated Doctor
       body: partnership
       agency: health
       gap: classes-of-seats
-      cite: {document: commitment, section: section 9}
+      cite:
+        - {document: commitment, section: section 9}
+        - {document: commitment, section: Appendix 1}
     general-practitioner:
       name: a general practitioner
       body: partnership
       agency: general-practice
       gap: classes-of-seats
-      cite: {document: commitment, section: section 9}
+      cite:
+        - {document: commitment, section: section 9}
+        - {document: commitment, section: Appendix 1}
     director-of-nursing-and-operations:
       name: the Director of Nursing and Operations of Pennine Care NHS Foundation Trust
       body: partnership
       agency: pennine-care-nhs-foundation-trust
       deputies: [designated-deputy]
       gap: classes-of-seats
-      cite: {document: commitment, section: section 9}
+      cite:
+        - {document: commitment, section: section 9}
+        - {document: commitment, section: Appendix 1}
     adult-mental-health:
       name: "the Service Manager, Adult Mental Health Services"
       body: partnership
       agency: pennine-care-nhs-foundation-trust
       gap: agency-of-adult-mental-health
-      cite: {document: commitment, section: section 9}
+      cite:
+        - {document: commitment, section: section 9}
+        - {document: commitment, section: Appendix 1}
     chief-superintendent:
       name: "the Chief Superintendent, Neighbourhoods and Partnerships"
       body: partnership
       agency: police
       deputies: [designated-deputy]
       gap: classes-of-seats
-      cite: {document: commitment, section: section 9}
+      cite:
+        - {document: commitment, section: section 9}
+        - {document: commitment, section: Appendix 1}
     probation:
       name: "the Assistant Chief Executive, probation service"
       body: partnership
@@ -1344,7 +1375,9 @@ governance:
       body: partnership
       agency: voluntary-organisation
       gap: classes-of-seats
-      cite: {document: commitment, section: section 9}
+      cite:
+        - {document: commitment, section: section 9}
+        - {document: commitment, section: Appendix 1}
     independent-school:
       name: a representative of independent schools
       body: partnership
@@ -1715,8 +1748,8 @@ governance:
     note: attendance is monitored; over what period is not said
     cite: {document: commitment, section: section 9}
     minimums:
-      - {id: key-statutory-partners, per-cent: 80, of: [statutory], note: at least, cite: {document: commitment, section: section 9}}
-      - {id: professional-advisers, per-cent: 50, of: [adviser], note: at least, cite: {document: commitment, section: section 9}}
+      - {id: key-statutory-partners, per-cent: 80, body: partnership, of: [statutory], note: at least, cite: {document: commitment, section: section 9}}
+      - {id: professional-advisers, per-cent: 50, body: partnership, of: [adviser], note: at least, cite: {document: commitment, section: section 9}}
 
   votes:
     summon:
@@ -1752,6 +1785,7 @@ governance:
           when: {all: []}
           then: not-carried
           cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
+      open-voters: who-agrees-to-a-summons
       note: the chair and the chair of the Child Death Overview Panel have no agency and are not counted here
       cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
 
@@ -1872,7 +1906,7 @@ governance:
       act: summon
       matter: partner
       after: [summons-agreed]
-      note: in exceptional circumstances
+      note: its Chair or Chief Executive, to the next meeting, in exceptional circumstances
       cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
     - id: summons-agreed
       body: partnership
@@ -1885,6 +1919,7 @@ governance:
       act: refer
       matter: concerns
       after: [partner-summoned]
+      note: to the relevant inspectorate and, if need be, to a government department
       cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
     - id: no-power-to-direct
       name: Direct organisations
@@ -2381,7 +2416,7 @@ governance:
   responsibilities:
     # What the organisations on the Board are there to do; each profession has its own besides what is common.
     members-support-standards:
-      name: Keep to the Board's standards and make its work known in the own organisation
+      name: Keep to the Board's standards and make its work known in their own organisation
       of: [relevant-agencies]
       set: roles
       cite: {document: commitment, section: section 5}
@@ -2391,12 +2426,12 @@ governance:
       set: roles
       cite: {document: commitment, section: section 5}
     members-keep-informed:
-      name: "Keep the own organisation informed, and tell its governance of the risk that a legal duty is not met"
+      name: "Keep their own organisation informed, and tell its governance of the risk that a legal duty is not met"
       of: [relevant-agencies]
       set: roles
       cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
     members-know-own-governance:
-      name: Know the own part in safeguarding and the lines of governance that it has at home
+      name: Know their own part in safeguarding, and the lines of governance of their organisation
       of: [relevant-agencies]
       set: roles
       cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
@@ -3130,7 +3165,7 @@ governance:
       cite: {document: commitment, section: Appendix 7}
     training-members:
       name: >-
-        Answer in the own organisation for who trains and is trained, decide on training or know it well, and give
+        Answer in their own organisation for who trains and is trained, decide on training or know it well, and give
         resources
       of: [training-and-development]
       set: roles-of-members
@@ -3244,9 +3279,9 @@ funding:
     projects-and-developments: {name: Projects and developments, kind: expenditure, cite: {document: commitment, section: section 11}}
     work-of-the-board: {name: Work of the board, kind: expenditure, cite: {document: commitment, section: section 11}}
   contributors:
-    local-authority: {name: Children Services, heading: contributions, cite: {document: commitment, section: section 11}}
-    health: {name: the primary care trust and the NHS trusts, heading: contributions, cite: {document: commitment, section: section 11}}
-    police: {name: Greater Manchester Police, heading: contributions, cite: {document: commitment, section: section 11}}
+    local-authority: {name: Children Services, share: core, heading: contributions, cite: {document: commitment, section: section 11}}
+    health: {name: the primary care trust and the NHS trusts, share: core, heading: contributions, cite: {document: commitment, section: section 11}}
+    police: {name: Greater Manchester Police, share: core, heading: contributions, cite: {document: commitment, section: section 11}}
     youth-offending-team: {name: the Youth Offending Team, heading: contributions, cite: {document: commitment, section: section 11}}
     probation: {name: the Probation Service, heading: contributions, cite: {document: commitment, section: section 11}}
     cafcass: {name: CAFCASS, heading: contributions, cite: {document: commitment, section: section 11}}

@@ -1742,12 +1742,16 @@ actors:
     cite:
       - {document: report, section: Stockport Safeguarding Children Board}
       - {document: report, section: Training Sub Group}
+      - {document: report, section: Training - Learning and Development}
   people-and-development-manager:
     name: the manager of People and Organisational Development
     cite: {document: report, section: Training Sub Group}
   board-partners:
     name: the agencies of the board together
-    cite: {document: report, section: Membership}
+    cite:
+      - {document: report, section: Membership}
+      - {document: report, section: Serious Case Review improvement plan}
+      - {document: report, section: Quality Assurance Sub Group}
   health:
     name: the NHS clinical commissioning group
     also: [ccg, clinical-commissioning-group]
@@ -1770,7 +1774,9 @@ actors:
     cite: {document: report, section: Membership}
   safer-stockport-partnership:
     name: the Safer Stockport Partnership
-    cite: {document: report, section: Membership}
+    cite:
+      - {document: report, section: Membership}
+      - {document: report, section: Children exposed to Domestic abuse}
   scrutiny-group:
     name: the council's Children and Young People Scrutiny group
     cite: {document: report, section: Membership}
@@ -2038,11 +2044,11 @@ timescales:
     cite: {document: report, section: The Role of Stockport Safeguarding Children Board's Annual Report}
   child-death-report:
     name: Annual report of the Child Death Overview Panel
-    repeats: {times: 1, per: year}
+    repeats: {every-year: 30 September}
     starts: arrangements-in-force
     met-by: child-death-report-received
     holder: cdop
-    note: reported; not before September of a year
+    note: reported; it is presented in September, and not before
     cite: {document: report, section: Child Death Overview Panel}
   complex-safeguarding-report:
     name: Report of the sub-group on complex safeguarding to the boards
@@ -2160,11 +2166,11 @@ timescales:
     cite: {document: report, section: Children Missing from Education}
   private-fostering-awareness:
     name: The Board makes private fostering known
-    repeats: {times: 1, per: month}
     starts: arrangements-in-force
     met-by: private-fostering-made-known
     holder: partnership
-    note: reported; by a message on Twitter each month
+    limit: none
+    note: reported; there was a message on Twitter each month, which is not laid down for the time to come
     cite: {document: report, section: Private Fostering}
   police-audits:
     name: Audits of the police, alone and with other agencies
@@ -2232,7 +2238,8 @@ governance:
       chair: independent-chair
       meets: [board-meeting]
       quorum: {gap: quorum}
-      note: reported
+      members: its partner agencies, which a picture lists that is not held; the chair and the Lead Member are named
+      note: reported; it has memoranda with the Children's Trust, the Health and Wellbeing Board, the Safer Stockport Partnership and the Safeguarding Adult Board
       cite: {document: report, section: Membership}
     learning-and-improvement:
       name: the learning and improvement panel
@@ -2297,7 +2304,7 @@ governance:
       name: the task and finish group on serious organised crime and criminal exploitation
       kind: task-and-finish
       reports-to: complex-safeguarding
-      note: reported; to be led by the police and the Youth Offending Service
+      note: reported; to be led by the police and the Youth Offending Service, with Aspire
       cite: {document: report, section: Complex Safeguarding Sub Group}
     early-help-and-prevention:
       name: the joint Early Help and Prevention sub-group
@@ -2450,7 +2457,7 @@ governance:
       - {document: report, section: Membership}
       - {document: report, section: Structure}
     minimums:
-      - {id: every-meeting, per-cent: 100, note: reported as an expectation, cite: {document: report, section: Membership}}
+      - {id: every-meeting, per-cent: 100, body: partnership, note: reported as an expectation, cite: {document: report, section: Membership}}
 
   rights:
     - id: panel-considers-cases
@@ -2545,7 +2552,7 @@ governance:
       body: independent-chair
       act: present
       matter: annual-report
-      note: as reported for 2017/18
+      note: to the council's Children and Young People Scrutiny group and the Health and Wellbeing Board, as reported for 2017/18
       cite: {document: report, section: Membership}
     - id: chair-challenges-attendance
       body: independent-chair
@@ -2817,6 +2824,12 @@ governance:
       cite:
         - {document: report, section: Quality Assurance Sub Group}
         - {document: report, section: Children subject to a child protection plan}
+    section-11:
+      name: Audits of agencies under section 11
+      by: quality-assurance
+      topics: [culture-of-safeguarding, a-safe-organisation, voice-of-the-child-staff-and-community]
+      note: reported; the main agencies presented their plans on one day of moderation
+      cite: {document: report, section: Serious Case Review improvement plan}
 
   sunset:
     - id: plan-for-the-partnership
@@ -3046,6 +3059,9 @@ funding:
       gap: reserve-draw-down
       note: the report gives what came out of it in the year, and no rule
       cite: {document: report, section: Appendix C}
+  recipients:
+    independent-chair: {heading: independent-chair-costs, who: independent-chair, says: The independent chair is paid from the fund., cite: {document: report, section: Appendix C}}
+    cdop: {heading: cdop, who: cdop, says: The Child Death Overview Panel is given money from the fund., cite: {document: report, section: Appendix C}}
   year-end:
     says: What becomes of what is left, or lacking, at the end of a year is not said here.
     gap: overspend

@@ -656,7 +656,7 @@ actors:
     cite: {document: arrangements, section: Governance arrangements, paragraph: The Executive of the Stockport Safeguarding Children Partnership}
   partnership:
     name: the full Stockport Safeguarding Partnership
-    also: [full-partnership]
+    also: [full-partnership, sscp]
     note: the arrangements constitute no meeting of it
     cite: {document: arrangements, section: Escalation and Dispute Resolution}
   practice-improvement:
@@ -685,6 +685,7 @@ actors:
     cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
   standards-board:
     name: the Greater Manchester Standards Board
+    also: [gm-standards-board]
     cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
   leader-of-the-council:
     name: the Leader of the council
@@ -747,6 +748,7 @@ actors:
     cite: {document: arrangements, section: Child Death Overview Panel (CDOP)}
   youth-offending-service-board:
     name: the Youth Offending Service Partnership Board
+    also: [yos-partnership-board, yos-board]
     cite: {document: arrangements, section: How any youth custody and residential homes for children will be included}
   greater-manchester-childrens-board:
     name: the Greater Manchester Children's Board
@@ -875,7 +877,7 @@ facts:
     ask: Can the person commit the organisation on policy and practice?
     cite: {document: arrangements, section: Statutory Partners as determined in Working Together 2018}
   holds-to-account:
-    ask: Can the person hold the own organisation and others to account?
+    ask: Can the person hold their own organisation and others to account?
     cite: {document: arrangements, section: Statutory Partners as determined in Working Together 2018}
   makes-and-reviews-arrangements:
     ask: Does the person take part in making and reviewing the arrangements?
@@ -1452,13 +1454,22 @@ escalation:
   # The words of the first screen.
   first-screens:
     - id: between-the-three-partners
-      fits: [began-at-three-partners, chief-officers]
+      fits: began-at-three-partners
       urgency: today
       headline: Meet today and settle it between you.
       steps:
         - {do: Say what each choice means for children., who: the three partners, by: today}
         - {do: "Still stuck? Ask your three chief officers.", who: any of you, by: on a day that you set when you meet}
       why: The three partners have primacy in determining it; where they cannot, it may go up to their chief officers.
+      cite: {document: arrangements, section: Escalation and Dispute Resolution}
+    - id: between-members
+      fits: between-partners
+      headline: Meet today and settle it between you.
+      steps:
+        - {do: Say what each choice means for children., who: those who disagree, by: today}
+        - stage
+        - next-stage
+      why: The arrangements have these steps for any agencies of the partnership that disagree.
       cite: {document: arrangements, section: Escalation and Dispute Resolution}
   ladders:
     between-partners:
@@ -1737,6 +1748,7 @@ governance:
       body: [quality-assurance, practice-improvement]
       class: lay
       gap: lay-members-in-the-groups
+      standing: proposed
       cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
     standards-board-chair:
       name: the independent chair of the Standards Board
@@ -1875,7 +1887,7 @@ governance:
       act: sign-off
       matter: action-plan
       after: [quality-assurance-recommends-action-plan]
-      # The recommendation is printed, the decision on it is not.
+      note: as the document implies; it prints only that the recommendation goes there
       cite: {document: arrangements, section: Local Child Safeguarding Practice Reviews}
     - id: practice-improvement-oversees-case-reviews
       body: practice-improvement
@@ -2019,8 +2031,16 @@ governance:
       body: independent-chair
       act: scrutinise
       matter: arrangements
-      until: 2021-09-28
+      until: 2020-09-28
       note: "during the transition of one or two years, beside the Standards Board"
+      cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
+    - id: chair-scrutinises-in-the-second-year
+      body: independent-chair
+      act: scrutinise
+      matter: arrangements
+      from: 2020-09-29
+      until: 2021-09-28
+      gap: transition-length
       cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
     - id: chair-mediates
       body: independent-chair
@@ -2091,7 +2111,7 @@ governance:
           when: commits-on-policy-and-practice
           cite: {document: arrangements, section: Statutory Partners as determined in Working Together 2018}
         - id: holds-to-account
-          ask: "Can the person hold the own organisation and others to account?"
+          ask: "Can the person hold their own organisation and others to account?"
           when: holds-to-account
           cite: {document: arrangements, section: Statutory Partners as determined in Working Together 2018}
         - id: makes-and-reviews-arrangements
@@ -2859,12 +2879,12 @@ funding:
     partnership-work: {name: Work of the partnership, kind: expenditure, note: the document names no other heading of expenditure, cite: {document: arrangements, section: How the Arrangements will be Funded}}
   contributors:
     health: {name: the clinical commissioning group, heading: health-contribution, cite: {document: arrangements, section: How the Arrangements will be Funded}}
-    stockport-nhs-foundation-trust: {name: Stockport NHS Foundation Trust, heading: health-contribution, cite: {document: arrangements, section: How the Arrangements will be Funded}}
+    stockport-nhs-foundation-trust: {name: Stockport NHS Foundation Trust, also: [stockport-ft, stockport-nhs-ft, foundation-trust], heading: health-contribution, cite: {document: arrangements, section: How the Arrangements will be Funded}}
     police: {name: Greater Manchester Police, heading: police-contribution, cite: {document: arrangements, section: How the Arrangements will be Funded}}
     probation: {name: the probation service, heading: probation-contribution, cite: {document: arrangements, section: How the Arrangements will be Funded}}
     schools: {name: schools, heading: schools-contribution, cite: {document: arrangements, section: How the Arrangements will be Funded}}
-    adults-board: {name: the Safeguarding Adults Board, heading: adults-board-contribution, cite: {document: arrangements, section: How the Arrangements will be Funded}}
-    local-authority: {name: the local authority, heading: local-authority-contribution, note: by far the highest contribution, cite: {document: arrangements, section: How the Arrangements will be Funded}}
+    adults-board: {name: the Safeguarding Adults Board, also: [adult-board, adult-safeguarding-board], heading: adults-board-contribution, cite: {document: arrangements, section: How the Arrangements will be Funded}}
+    local-authority: {name: the local authority, heading: local-authority-contribution, share: largest, note: by far the highest contribution, cite: {document: arrangements, section: How the Arrangements will be Funded}}
   standstill:
     says: Contributions stay for 2019/20 at the level that they had, and are looked at within that year.
     clocks: funding-review
@@ -2935,6 +2955,7 @@ gaps:
       one-year:
         - {where: escalation/ladders/between-partners/mediation, then: falls-away}
         - {where: governance/rights/chair-mediates-in-the-second-year, then: falls-away}
+        - {where: governance/rights/chair-scrutinises-in-the-second-year, then: falls-away}
         - {where: governance/sunset/independent-chair-stays, then: {by: 2020-09-28}}
       two-years: stands
     cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
@@ -2965,7 +2986,7 @@ gaps:
       - {document: arrangements, section: Governance arrangements, paragraph: The Executive of the Stockport Safeguarding Children Partnership}
   - id: quorum
     where: governance/bodies
-    says: how many, or who, must be there for a body to decide stands in terms of reference that are not held
+    says: how many, or who, must be there for a body to decide is not said
     could-be: [terms-of-reference]
     means:
       terms-of-reference: needs-rules
@@ -3009,6 +3030,7 @@ gaps:
     says: whether lay members join the two groups is still to be looked at
     could-be: [they-join, they-do-not]
     means:
+      they-join: {standing: null}
       they-do-not: falls-away
     cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
   - id: one-person-two-seats

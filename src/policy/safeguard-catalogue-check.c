@@ -151,6 +151,66 @@ check_below (SafeguardCatalogue *self, const SafeguardLayers *layers)
   return complaints;
 }
 
+static gboolean
+stands_on (const SafeguardLayers *layers, const SafeguardPack *other)
+{
+  for (guint i = 0; i + 1 < safeguard_layers_get_n_packs (layers); i++)
+    if (g_strcmp0 (safeguard_pack_get_area (safeguard_layers_get_pack (layers, i)),
+                   safeguard_pack_get_area (other))
+        == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* What is said of the limits on a later day, where nothing was said of the same place before. */
+static void
+add_looser (SafeguardLayers *layers, SafeguardIssueLog *log)
+{
+  g_autoptr (SafeguardIssueLog) later = safeguard_issue_log_new (TRUE);
+  g_autoptr (GListModel) before = safeguard_issue_log_to_list (log);
+
+  safeguard_policy_check_limits (layers, later);
+
+  g_autoptr (GListModel) found = safeguard_issue_log_to_list (later);
+
+  for (guint i = 0; i < g_list_model_get_n_items (found); i++)
+    {
+      SafeguardIssue *issue = safeguard_list_peek (found, i);
+      SafeguardError code = safeguard_issue_get_code (issue);
+
+      if ((code == SAFEGUARD_ERROR_LOOSER_TIMESCALE
+           || code == SAFEGUARD_ERROR_INCOMPARABLE_TIMESCALE)
+          && !contains (before, issue))
+        safeguard_issue_log_add_issue (log, issue);
+    }
+}
+
+/* The limits against those of each edition below that comes into force while the pack holds. */
+static void
+check_later_days (const SafeguardEditions *editions,
+                  SafeguardPack *pack,
+                  const SafeguardLayers *first,
+                  SafeguardIssueLog *log)
+{
+  SafeguardDayNumber to = safeguard_pack_get_to (pack);
+
+  if (safeguard_node_get (safeguard_pack_get_root (pack), "timescales") == NULL)
+    return;
+  for (guint i = 0; i < safeguard_editions_get_n_packs (editions); i++)
+    {
+      const SafeguardPack *other = safeguard_editions_get_pack (editions, i);
+      SafeguardDayNumber day = safeguard_pack_get_from (other);
+      SafeguardLayers *layers = day > safeguard_layers_get_on (first) && (to == 0 || day <= to)
+                                        && stands_on (first, other)
+                                    ? safeguard_editions_resolve_pack (editions, pack, day, NULL)
+                                    : NULL;
+
+      if (layers != NULL)
+        add_looser (layers, log);
+    }
+}
+
 /* Gives what the layers below have wrong by themselves. */
 static GListModel *
 check_pack (SafeguardCatalogue *self, SafeguardPack *pack, SafeguardIssueLog *log)
@@ -175,6 +235,8 @@ check_pack (SafeguardCatalogue *self, SafeguardPack *pack, SafeguardIssueLog *lo
     safeguard_node_complain (root, log, SAFEGUARD_ERROR_CHECK_INCOMPLETE, NULL,
                              "facts, calendar or time limits have errors, and everything else "
                              "refers to them");
+  if (safeguard_issue_log_get_n_errors (log) == 0)
+    check_later_days (editions, pack, kept, log);
   safeguard_pack_check_sections (pack, log);
   safeguard_pack_check_status (pack, log);
   safeguard_pack_check_texts (root, kept, log);

@@ -124,27 +124,33 @@ has_ended (SafeguardPolicy *policy, const SafeguardTimescaleRule *rule)
              safeguard_layers_get_on (safeguard_policy_peek_layers (policy)));
 }
 
-/* A body that meets so often in its first year meets after it too: its source leaves open how
- * often, and not whether. */
+/* A day that arrangements named which have run out since is nobody's to keep. */
 static gboolean
-is_rhythm_open (SafeguardPolicy *policy, const SafeguardTimescaleRule *rule)
+has_lapsed (SafeguardPolicy *policy, const SafeguardTimescaleRule *rule)
 {
-  const SafeguardAssuranceRules *rules
-      = safeguard_governance_peek_assurance (safeguard_policy_get_governance (policy, NULL));
-  g_autoptr (GPtrArray) sunsets = safeguard_provisions_list (rules, "sunset");
+  const GPtrArray *ended = safeguard_layers_get_ended (safeguard_policy_peek_layers (policy));
 
-  for (guint i = 0; i < sunsets->len; i++)
-    {
-      SafeguardProvision *sunset = g_ptr_array_index (sunsets, i);
-      const char *const *clocks = safeguard_provision_get_values (sunset, "clocks");
-
-      if (clocks != NULL && g_strv_contains (clocks, rule->id))
-        return rule->kind == SAFEGUARD_TIMESCALE_KIND_DUTY
-               && rule->repeats.kind != SAFEGUARD_REPEATS_NEVER
-               && safeguard_provision_get_value (sunset, "gap") != NULL;
-    }
+  for (guint i = 0; ended != NULL && rule->limit.unit == SAFEGUARD_UNIT_DAY && i < ended->len; i++)
+    if (g_strcmp0 (safeguard_pack_get_id (g_ptr_array_index (ended, i)), rule->edition) == 0)
+      return TRUE;
 
   return FALSE;
+}
+
+const char *
+safeguard_policy_say_open_rhythm (SafeguardPolicy *self, const char *id)
+{
+  const SafeguardTimescaleRule *rule
+      = safeguard_timescales_find (safeguard_policy_peek_timescales (self), id, NULL);
+
+  if (rule == NULL || rule->repeats.kind == SAFEGUARD_REPEATS_NEVER || !has_ended (self, rule))
+    return NULL;
+
+  const SafeguardAssuranceRules *rules
+      = safeguard_governance_peek_assurance (safeguard_policy_get_governance (self, NULL));
+  const char *gap = safeguard_assurance_rules_find_open_rhythm (rules, rule);
+
+  return gap != NULL ? safeguard_gaps_says (rules->gaps, gap) : NULL;
 }
 
 /* Without a limit, and never done with: it goes on, and nobody can say by when. */
@@ -176,8 +182,9 @@ find_what_holds (SafeguardPolicy *self, GPtrArray *ended)
   for (guint i = 0; i < safeguard_timescales_get_n (timescales); i++)
     {
       const SafeguardTimescaleRule *rule = safeguard_timescales_peek_nth (timescales, i);
-      gboolean over = is_duty_of_partnership (rule) && has_ended (self, rule);
-      gboolean open = over && is_rhythm_open (self, rule);
+      gboolean over
+          = is_duty_of_partnership (rule) && (has_ended (self, rule) || has_lapsed (self, rule));
+      gboolean open = over && safeguard_policy_say_open_rhythm (self, rule->id) != NULL;
 
       g_ptr_array_add (rules, open ? drop_rhythm (rule)
                                    : safeguard_timescale_rule_ref ((SafeguardTimescaleRule *)rule));
@@ -187,6 +194,14 @@ find_what_holds (SafeguardPolicy *self, GPtrArray *ended)
   g_ptr_array_add (ended, NULL);
 
   return safeguard_timescales_with_rules (timescales, rules);
+}
+
+SafeguardTimescales *
+safeguard_policy_find_timescales_of_day (SafeguardPolicy *self)
+{
+  g_autoptr (GPtrArray) ended = g_ptr_array_new ();
+
+  return find_what_holds (self, ended);
 }
 
 /* --- what an event on the record brings once */
@@ -227,6 +242,13 @@ start_for_each (SafeguardDutiesRuling *ruling,
       if (!is_one_of (event, rule->start.events))
         continue;
       safeguard_record_append (SAFEGUARD_RECORD (own), event, NULL);
+      for (guint j = i + 1; rule->latest_starts != NULL && j < n; j++)
+        {
+          SafeguardEvent *later = safeguard_record_peek_event (record, order[j]);
+
+          if (g_str_equal (safeguard_event_get_event_type (later), rule->latest_starts))
+            safeguard_record_append (SAFEGUARD_RECORD (own), later, NULL);
+        }
       for (guint j = i + 1; j < n; j++)
         {
           SafeguardEvent *later = safeguard_record_peek_event (record, order[j]);

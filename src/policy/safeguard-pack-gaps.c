@@ -79,6 +79,9 @@ compare_readings (const Gaps *self, const SafeguardNode *rule, const SafeguardNo
         safeguard_node_complain (reading, self->log, SAFEGUARD_ERROR_UNKNOWN_READING, NULL,
                                  "the gap does not list the reading '%.60s' under could-be", id);
     }
+  /* The own terms of a timescale bind, under whatever name the gap has for them. */
+  if (safeguard_node_get (rule, "starts") != NULL)
+    return;
   g_ptr_array_add (ids, NULL);
   SAFEGUARD_NODE_FOREACH (item, could_be)
     if (item->text != NULL && !g_strv_contains ((const char *const *)ids->pdata, item->text))

@@ -243,6 +243,34 @@ write_clause (const char *id, const char *says, GListModel *citations, Safeguard
   safeguard_json_end_object (builder);
 }
 
+static void
+write_ties (const GPtrArray *ties, SafeguardJson *builder)
+{
+  for (guint i = 0; i < ties->len; i++)
+    {
+      const SafeguardTie *tie = g_ptr_array_index (ties, i);
+
+      write_clause (tie->id, tie->says, tie->citations, builder);
+    }
+}
+
+/* What a bid for money has to meet. */
+static void
+write_access (const SafeguardFunding *funding, SafeguardJson *builder)
+{
+  for (guint i = 0; i < funding->access->len; i++)
+    {
+      const SafeguardChecklist *checklist = g_ptr_array_index (funding->access, i);
+      g_autoptr (GString) says = g_string_new (checklist->name);
+
+      g_string_append_c (says, ':');
+      for (guint j = 0; j < checklist->tests->len; j++)
+        g_string_append_printf (says, " %s",
+                                ((const SafeguardChecklistTest *)checklist->tests->pdata[j])->ask);
+      write_clause (checklist->id, says->str, checklist->citations, builder);
+    }
+}
+
 /* What is said of the money anywhere, and in the area's rules of its fund. */
 static void
 write_clauses (SafeguardPolicy *policy, const SafeguardFunding *funding, SafeguardJson *builder)
@@ -254,8 +282,9 @@ write_clauses (SafeguardPolicy *policy, const SafeguardFunding *funding, Safegua
   for (guint i = 0; i < commitments->len; i++)
     {
       SafeguardProvision *one = g_ptr_array_index (commitments, i);
+      const char *set = safeguard_provision_get_value (one, "set");
 
-      if (g_strcmp0 (safeguard_provision_get_value (one, "set"), "money") == 0)
+      if (g_strcmp0 (set, "money") == 0 || g_strcmp0 (set, "funding") == 0)
         write_clause (one->id, one->name, one->citations, builder);
     }
   for (guint i = 0; funding != NULL && i < funding->clauses->len; i++)
@@ -264,11 +293,12 @@ write_clauses (SafeguardPolicy *policy, const SafeguardFunding *funding, Safegua
 
       write_clause (clause->id, clause->says, clause->citations, builder);
     }
-  for (guint i = 0; funding != NULL && i < funding->bears->len; i++)
+  if (funding != NULL)
     {
-      const SafeguardTie *tie = g_ptr_array_index (funding->bears, i);
-
-      write_clause (tie->id, tie->says, tie->citations, builder);
+      write_ties (funding->bears, builder);
+      write_ties (funding->purposes, builder);
+      write_ties (funding->recipients, builder);
+      write_access (funding, builder);
     }
   safeguard_json_end_array (builder);
 }
@@ -289,6 +319,7 @@ safeguard_policy_write_money (SafeguardPolicy *policy, const char *part, Safegua
       safeguard_json_begin_object (builder);
       safeguard_json_add_text (builder, "id", one->id);
       safeguard_json_add_text (builder, "name", one->name);
+      safeguard_json_add_text (builder, "share", safeguard_contributor_get_share (one));
       safeguard_json_add_list (builder, "citations", one->citations, safeguard_citation_write);
       safeguard_json_end_object (builder);
     }

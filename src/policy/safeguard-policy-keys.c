@@ -8,7 +8,7 @@
 /* What decisions rest on and no room compares by what it leads to is compared as the packs say it,
  * key by key. A key that is added to a pack has its line here, or where its room compares. */
 
-#define MOST_KEYS 7
+#define MOST_KEYS 8
 
 typedef struct
 {
@@ -51,6 +51,7 @@ static const Section sections[] = {
      SAFEGUARD_ASPECT_AT_ONCE,
      TRUE,
      {{"when", "done-when"}, {"unless", "done-unless"}, {"notifies", "notifies"}}},
+    {"timescales", "timescales", SAFEGUARD_ASPECT_TIMESCALE, FALSE, {{"gap", "open-point"}}},
     {"calendar.holidays",
      "timescales",
      SAFEGUARD_ASPECT_HOLIDAY,
@@ -77,13 +78,15 @@ static const Section sections[] = {
      "governance",
      SAFEGUARD_ASPECT_SEAT,
      FALSE,
-     {{"agency", "seat-of"}, {"gap", "open-point"}}},
+     {{"agency", "seat-of"}, {"standing", "standing"}, {"gap", "open-point"}}},
     {"governance.votes",
      "governance",
      SAFEGUARD_ASPECT_VOTE,
      FALSE,
      {{"body", "decided-by-body"},
       {"voters", "voters"},
+      {"open-voters", "open-voters"},
+      {"gap", "open-point"},
       {"duty", "duty-whatever"},
       {"settles.procedure", "settled-work"},
       {"settles.act", "settles"}}},
@@ -103,6 +106,21 @@ static const Section sections[] = {
      SAFEGUARD_ASPECT_FUND,
      TRUE,
      {{"heading", "heading"}, {"for", "purpose"}}},
+    {"funding.recipients",
+     "funding",
+     SAFEGUARD_ASPECT_FUND,
+     TRUE,
+     {{"heading", "heading"}, {"who", "recipient"}}},
+    {"funding.contributors",
+     "funding",
+     SAFEGUARD_ASPECT_CONTRIBUTOR,
+     FALSE,
+     {{"share", "share-said"}, {"any-agency", "any-agency"}}},
+    {"governance.attendance.minimums",
+     "governance",
+     SAFEGUARD_ASPECT_ATTENDANCE,
+     FALSE,
+     {{"body", "minimum-body"}}},
     {"funding.reserves", "funding", SAFEGUARD_ASPECT_RESERVE, FALSE, {{"gap", "open-point"}}},
     {"figures", "particulars", SAFEGUARD_ASPECT_FIGURE, FALSE, {{"gap", "open-point"}}},
     {"gaps",

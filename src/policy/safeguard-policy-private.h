@@ -24,7 +24,14 @@ SafeguardPolicy *safeguard_policy_compile_or_fail (SafeguardLayers *layers, GErr
  * Takes
  * @layers. FALSE if what the rooms stand on is wrong, so that none of them was looked at. */
 gboolean safeguard_policy_check (SafeguardLayers *layers, SafeguardIssueLog *log);
+/* The same of the timescales alone, and whether one is looser than below. Takes @layers. */
+void safeguard_policy_check_limits (SafeguardLayers *layers, SafeguardIssueLog *log);
 SafeguardTimescales *safeguard_policy_peek_timescales (SafeguardPolicy *self);
+/* The same, where how often a body meets was said for a time that has passed: that has no limit.
+ * (transfer full) */
+SafeguardTimescales *safeguard_policy_find_timescales_of_day (SafeguardPolicy *self);
+/* What is left open of such a timescale since; NULL of any other. Borrowed. */
+const char *safeguard_policy_say_open_rhythm (SafeguardPolicy *self, const char *id);
 /* As safeguard_policy_assess_duties(), by the calendar that the record states; NULL: that of the
  * layers. */
 SafeguardDutiesRuling *safeguard_policy_assess_duties_planned (SafeguardPolicy *self,

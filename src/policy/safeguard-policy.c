@@ -430,6 +430,17 @@ safeguard_policy_check (SafeguardLayers *layers, SafeguardIssueLog *log)
   return TRUE;
 }
 
+void
+safeguard_policy_check_limits (SafeguardLayers *layers, SafeguardIssueLog *log)
+{
+  g_autoptr (SafeguardPolicy) self = g_object_new (SAFEGUARD_TYPE_POLICY, NULL);
+
+  self->layers = layers;
+  safeguard_layers_lapse (layers);
+  if (compile_ground (self, log))
+    safeguard_timescales_check_looser (self->timescales, layers, log);
+}
+
 SafeguardTimescales *
 safeguard_policy_peek_timescales (SafeguardPolicy *self)
 {

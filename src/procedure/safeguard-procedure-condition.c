@@ -7,6 +7,7 @@ static const SafeguardFactDeclaration party_facts[] = {
     {.id = "parties", .type = SAFEGUARD_FACT_NUMBER, .least = 0, .most = G_MAXINT32},
     {.id = "partner-parties", .type = SAFEGUARD_FACT_NUMBER, .least = 0, .most = G_MAXINT32},
     {.id = "partners-only", .type = SAFEGUARD_FACT_FLAG},
+    {.id = "one-agency", .type = SAFEGUARD_FACT_FLAG},
 };
 
 #define PARTY "party"
@@ -93,6 +94,35 @@ set_party (const SafeguardProcedure *self, const char *id, SafeguardFacts *facts
     safeguard_facts_set_flag (facts, first + positions[i], TRUE, NULL);
 }
 
+/* Where the agency stands for which somebody sits, or else they themselves. */
+static guint
+locate_agency (const SafeguardActors *actors, const char *id)
+{
+  g_autofree guint *positions = safeguard_actors_locate (actors, id);
+
+  return positions[0] != SAFEGUARD_NO_ACTOR && positions[1] != SAFEGUARD_NO_ACTOR ? positions[1]
+                                                                                  : positions[0];
+}
+
+/* Whether all parties are of one agency. Two of "a school" may be of one school, or of two. */
+static void
+set_one_agency (const SafeguardProcedure *self,
+                const SafeguardParties *parties,
+                guint fact,
+                SafeguardFacts *facts)
+{
+  const char *name = safeguard_actors_name (self->actors, parties->ids[0]);
+  gboolean one = TRUE;
+
+  for (guint i = 1; i < parties->n; i++)
+    one = one
+          && locate_agency (self->actors, parties->ids[i])
+                 == locate_agency (self->actors, parties->ids[0]);
+  safeguard_facts_clear (facts, fact);
+  if (!one || !(g_str_has_prefix (name, "a ") || g_str_has_prefix (name, "an ")))
+    safeguard_facts_set_flag (facts, fact, one, NULL);
+}
+
 /* An act that is not on the record has not happened; who else is a party may be unknown. */
 static SafeguardFacts *
 make_facts (const SafeguardProcedure *self, const guint *counts, const SafeguardParties *parties)
@@ -106,11 +136,16 @@ make_facts (const SafeguardProcedure *self, const guint *counts, const Safeguard
     set_party (self, parties->ids[i], facts);
   if (parties->known)
     {
+      gboolean twice = parties->n == 2 && g_str_equal (parties->ids[0], parties->ids[1]);
+
       safeguard_facts_set_number (facts, n, parties->n, NULL);
-      safeguard_facts_set_number (facts, n + 1, parties->n_partners, NULL);
+      safeguard_facts_set_number (facts, n + 1, parties->n_partners / (twice ? 2 : 1), NULL);
       safeguard_facts_set_flag (facts, n + 2, parties->n == parties->n_partners, NULL);
       safeguard_facts_close (facts);
+      set_one_agency (self, parties, n + 3, facts);
     }
+  else if (parties->n > parties->n_partners)
+    safeguard_facts_set_flag (facts, n + 2, FALSE, NULL);
 
   return facts;
 }

@@ -88,6 +88,7 @@ take_events_of (SafeguardProcedure *self, const char *section, const char *clock
   if (rule == NULL)
     return;
   take_events (self, section, rule->start.events);
+  take_event (self, section, rule->latest_starts);
   take_events (self, section, rule->met_by);
   take_events (self, section, rule->falls_away);
   take_events (self, section, rule->stands_again);

@@ -34,6 +34,8 @@ write_holder (const SafeguardHolderTerm *term,
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "id", term->id);
   safeguard_json_add_text (builder, "name", safeguard_actors_name (actors, term->id));
+  if (term->or_id != NULL)
+    safeguard_json_add_text (builder, "or_name", safeguard_actors_name (actors, term->or_id));
   safeguard_json_add_day (builder, "from", term->from);
   safeguard_json_add_day (builder, "until", term->until);
   safeguard_json_add_text (builder, "gap", term->gap);

@@ -120,6 +120,7 @@ static char **
 find_parties (const SafeguardActors *actors, const char *const *parties, GError **error)
 {
   g_autoptr (GPtrArray) found = g_ptr_array_new ();
+  const char *twice = NULL;
 
   for (guint i = 0; parties[i] != NULL; i++)
     {
@@ -128,12 +129,15 @@ find_parties (const SafeguardActors *actors, const char *const *parties, GError 
       if (id == NULL)
         return NULL;
       if (g_ptr_array_find (found, id, NULL))
-        {
-          safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                               "the party '%.80s' is named twice", id);
-          return NULL;
-        }
+        twice = id;
       g_ptr_array_add (found, (gpointer)id);
+    }
+  /* Two of one agency may disagree; beside others it would be counted as two. */
+  if (twice != NULL && found->len > 2)
+    {
+      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
+                           "the party '%.80s' is named twice", twice);
+      return NULL;
     }
   g_ptr_array_add (found, NULL);
 

@@ -440,12 +440,14 @@ static void
 add_declared_gaps (SafeguardClock *clock, const GPtrArray *gaps, GPtrArray *out)
 {
   g_autofree char *where = g_strconcat ("timescales/", safeguard_clock_get_id (clock), NULL);
+  const char *named = safeguard_node_say (clock->rule->node, "gap");
 
   for (guint i = 0; i < gaps->len; i++)
     {
       const SafeguardDeclaredGap *gap = g_ptr_array_index (gaps, i);
 
-      if (g_strcmp0 (gap->where, where) == 0 && !safeguard_gaps_are_told (out, gap->id))
+      if ((g_strcmp0 (gap->where, where) == 0 || g_strcmp0 (gap->id, named) == 0)
+          && !safeguard_gaps_are_told (out, gap->id))
         g_ptr_array_add (out, safeguard_gap_new (gap->id, gap->says,
                                                  due_days (clock, gap->could_be), gap->citations));
     }

@@ -7,6 +7,8 @@
 
 #include <string.h>
 
+#define IN_FORCE "arrangements-in-force"
+
 /* --- the words of a time limit */
 
 static char *
@@ -247,21 +249,67 @@ make_short (const char *headline, const char *act, const char *by, gboolean late
   return safeguard_phrase_fill ("summary-in-short", "by", first, "act", act, (char *)NULL);
 }
 
+/* What people call it; (transfer full) */
+static char *
+name_event (const SafeguardLimitScreen *self, const char *event)
+{
+  g_autoptr (GHashTable) names = safeguard_layers_collect_texts (self->layers, "event-names", NULL);
+  const char *step = self->name_event != NULL ? self->name_event (event) : NULL;
+  const char *name = step != NULL ? step : g_hash_table_lookup (names, event);
+
+  return name != NULL ? g_strdup (name) : g_strdelimit (g_strdup (event), "-", ' ');
+}
+
+/* What the clock is counted from; of the later of several, all of them. (transfer full) */
+static char *
+name_start (const SafeguardLimitScreen *self, const SafeguardClock *clock)
+{
+  const SafeguardTimescaleRule *rule = clock->rule;
+  GString *text;
+
+  if (clock->dates.at_latest && rule->latest_starts != NULL)
+    return name_event (self, rule->latest_starts);
+  if (rule->start.events[0] == NULL)
+    return g_strdelimit (g_strdup (rule->name), "-", ' ');
+  text = g_string_new (NULL);
+  for (guint i = 0;
+       rule->start.events[i] != NULL && (i == 0 || rule->start.kind == SAFEGUARD_START_LATER_OF);
+       i++)
+    {
+      g_autofree char *name = name_event (self, rule->start.events[i]);
+
+      g_string_append_printf (text, "%s%s", i > 0 ? " and " : "", name);
+    }
+
+  return g_string_free (text, FALSE);
+}
+
 /* "Referral, Thu 24 Dec 2026: 45 working days from then"; (transfer full) */
 static char *
 count (const SafeguardLimitScreen *self, const SafeguardClock *clock)
 {
-  const char *event = clock->rule->start.events[0];
-  g_autoptr (GHashTable) names = safeguard_layers_collect_texts (self->layers, "event-names", NULL);
-  const char *step = event != NULL && self->name_event != NULL ? self->name_event (event) : NULL;
-  const char *name = step != NULL || event == NULL ? step : g_hash_table_lookup (names, event);
-  g_autofree char *words
-      = g_strdelimit (g_strdup (event != NULL ? event : clock->rule->name), "-", ' ');
-  g_autofree char *named = safeguard_summary_make_sentence (name != NULL ? name : words);
+  const SafeguardTimescaleRule *rule = clock->rule;
   g_autofree char *day = safeguard_moment_to_text (&clock->started);
 
-  return safeguard_phrase_fill ("summary-counted", "event", named, "day", day, "limit",
-                                clock->rule->limit_text, (char *)NULL);
+  /* The day that is given of what comes back may be that of the last time. */
+  if (rule->repeats.kind != SAFEGUARD_REPEATS_NEVER
+      && g_strcmp0 (rule->start.events[0], IN_FORCE) == 0)
+    {
+      g_autofree char *rhythm = safeguard_timescale_rule_say_rhythm (rule);
+
+      return safeguard_phrase_fill ("summary-counted-rhythm", "day", day, "limit", rhythm,
+                                    (char *)NULL);
+    }
+
+  g_autofree char *start = name_start (self, clock);
+  g_autofree char *named = safeguard_summary_make_sentence (start);
+  g_autofree char *limit
+      = rule->latest_starts != NULL
+            ? safeguard_limit_to_text (clock->dates.at_latest ? &rule->at_latest : &rule->limit)
+            : g_strdup (rule->limit_text);
+
+  return safeguard_phrase_fill ("summary-counted", "event", named, "day", day, "limit", limit,
+                                (char *)NULL);
 }
 
 static char *

@@ -38,6 +38,8 @@ void safeguard_summary_add_step (SafeguardSummaryParts *self,
                                  const char *by,
                                  SafeguardDayNumber due);
 void safeguard_summary_add_notice (SafeguardSummaryParts *self, const char *notice);
+/* A notice of what a gap @says; nothing if that is NULL. */
+void safeguard_summary_add_open (SafeguardSummaryParts *self, const char *says);
 /* Whether somebody still has to do it by a day. */
 gboolean safeguard_summary_is_owed (SafeguardClock *clock);
 /* "by Tue 5 Jan 2027", or "today: it was due on ..."; (transfer full) */

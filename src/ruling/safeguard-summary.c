@@ -2,6 +2,7 @@
 #include "safeguard-summary-private.h"
 
 #include "safeguard-list-private.h"
+#include "safeguard-phrase-private.h"
 #include "safeguard-question-private.h"
 
 G_DEFINE_ENUM_TYPE (SafeguardUrgency,
@@ -250,6 +251,14 @@ safeguard_summary_add_notice (SafeguardSummaryParts *self, const char *notice)
 {
   if (notice != NULL)
     g_ptr_array_add (self->notices, g_strdup (notice));
+}
+
+void
+safeguard_summary_add_open (SafeguardSummaryParts *self, const char *says)
+{
+  if (says != NULL)
+    g_ptr_array_add (self->notices,
+                     safeguard_phrase_fill ("summary-left-open", "says", says, (char *)NULL));
 }
 
 SafeguardSummary *

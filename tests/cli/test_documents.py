@@ -538,7 +538,7 @@ class TheDatesOf201718(Documents):
             due.setdefault(entry['clock'], []).append((entry['due'], entry['holder']))
         self.assertEqual(due['section-11-asked-back'], [('2018-12-31', 'board-partners')])
         self.assertEqual(due['police-audits'], [('2019-03-31', 'police')])
-        self.assertEqual(len(due['private-fostering-awareness']), 12)
+        self.assertNotIn('private-fostering-awareness', due)
 
     def test_when_the_partnership_starts_is_told_in_two_ways(self):
         answer = self.ask('assurance', *REPORT, of={

@@ -482,7 +482,7 @@ test_what_is_refused (void)
        "between-partners"},
       {"between-partners", "local-authorty", "raised", "2020-03-02", NULL, NULL,
        SAFEGUARD_ERROR_UNKNOWN_ACTOR, "local-authority"},
-      {"between-partners", "health ccg", "raised", "2020-03-02", NULL, NULL,
+      {"between-partners", "health ccg police", "raised", "2020-03-02", NULL, NULL,
        SAFEGUARD_ERROR_WRONG_VALUE, NULL},
       {"between-partners", "", "raisd", "2020-03-02", NULL, NULL, SAFEGUARD_ERROR_UNKNOWN_EVENT,
        "raised"},

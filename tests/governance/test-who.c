@@ -290,14 +290,41 @@ test_posts (void)
 
 /* --- found by the name that is printed */
 
+/* Whether the answer is of it, or has it among the seats of one name. */
+static gboolean
+is_of (JsonObject *answer, const char *id)
+{
+  JsonArray *seats = json_object_has_member (answer, "seats")
+                         ? json_object_get_array_member (answer, "seats")
+                         : NULL;
+
+  for (guint i = 0; seats != NULL && i < json_array_get_length (seats); i++)
+    if (g_str_equal (json_object_get_string_member (json_array_get_object_element (seats, i), "id"),
+                     id))
+      return TRUE;
+
+  return g_str_equal (json_object_get_string_member (answer, "id"), id);
+}
+
 static void
-check_name (SafeguardGovernance *governance, const char *name)
+check_name (SafeguardGovernance *governance, const char *id, const char *name)
 {
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardJson) builder = safeguard_json_new ();
 
-  if (name != NULL && !safeguard_who_write (governance, name, builder, &error))
+  if (!safeguard_who_write (governance, name, builder, &error))
     g_error ("'%s' is not found by its name: %s", name, error->message);
+
+  g_autofree char *written = safeguard_json_to_text (builder);
+  g_autoptr (JsonNode) root = json_from_string (written, NULL);
+
+  if (!is_of (json_node_get_object (root), id))
+    {
+      g_test_message ("%s: '%s' finds '%s', and not '%s'",
+                      safeguard_layers_get_edition (governance->layers), name,
+                      json_object_get_string_member (json_node_get_object (root), "id"), id);
+      g_test_fail ();
+    }
 }
 
 static void
@@ -306,15 +333,27 @@ check_names (SafeguardGovernance *governance)
   static const char *const sections[] = {"agencies", "reports", "audits"};
 
   for (guint i = 0; i < governance->bodies->len; i++)
-    check_name (governance, ((SafeguardBody *)g_ptr_array_index (governance->bodies, i))->name);
+    {
+      const SafeguardBody *body = g_ptr_array_index (governance->bodies, i);
+
+      check_name (governance, body->id, body->name);
+    }
   for (guint i = 0; i < governance->seats->len; i++)
-    check_name (governance, ((SafeguardSeat *)g_ptr_array_index (governance->seats, i))->name);
+    {
+      const SafeguardSeat *seat = g_ptr_array_index (governance->seats, i);
+
+      check_name (governance, seat->id, seat->name);
+    }
   for (guint i = 0; i < G_N_ELEMENTS (sections); i++)
     {
       g_autoptr (GPtrArray) list = safeguard_provisions_list (governance->assurance, sections[i]);
 
       for (guint j = 0; j < list->len; j++)
-        check_name (governance, ((SafeguardProvision *)g_ptr_array_index (list, j))->name);
+        {
+          const SafeguardProvision *provision = g_ptr_array_index (list, j);
+
+          check_name (governance, provision->id, provision->name);
+        }
     }
 }
 

@@ -344,10 +344,36 @@ DUTIES = {
         'domestic-abuse-update': 'every six months',
         'private-fostering-meeting': 'four times a year', 'private-fostering-report': 'yearly',
         'providers-forum-meeting': 'quarterly', 'communication-meeting': 'quarterly',
-        'child-death-report': 'yearly', 'yearly-report': 'yearly',
+        'child-death-report': 'by 30 September', 'yearly-report': 'yearly',
     },
     'england-2023': {'yearly-report': 'by 30 September'},
 }
+
+
+class Posts(unittest.TestCase):
+    """A post cites each section that names it, and what it is said to do stands in one of those."""
+    SAID = (('responsibilities', 'of'), ('rights', 'body'), ('reports', 'by'), ('submissions', 'by'))
+
+    @staticmethod
+    def sections(rule):
+        cite = rule.get('cite', [])
+        return {one.get('section') for one in ([cite] if isinstance(cite, dict) else cite)}
+
+    def test_the_section_of_a_duty_names_the_post(self):
+        for edition in (name for name in EDITIONS if not name.startswith('england')):
+            pack, own = plain.load(edition), governance(edition)
+            actors, seats = dict(entries(pack['actors'])), dict(entries(own['seats']))
+            others = {'local-authority', 'health', 'police', *dict(entries(own['bodies'])),
+                      *dict(entries(own.get('agencies'))), *(seat.get('agency') for seat in seats.values())}
+            duties = [(name, rule, post)
+                      for section, key in [(pack['timescales'], 'holder'), *((own.get(s), k) for s, k in self.SAID)]
+                      for name, rule in entries(section) for post in plain.many(rule.get(key))
+                      if (post in actors or post in seats) and post not in others]
+            self.assertGreater(len(duties), 10, edition)
+            for name, rule, post in duties:
+                with self.subTest(edition=edition, duty=name, post=post):
+                    named = self.sections(actors.get(post, {})) | self.sections(seats.get(post, {}))
+                    self.assertTrue(self.sections(rule) & named)
 
 
 class WhatTheDocumentsSay(unittest.TestCase):

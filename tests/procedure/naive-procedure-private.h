@@ -81,6 +81,7 @@ typedef struct
 {
   int n_parties; /* NONE: not known */
   int n_partners;
+  gboolean other_named; /* of those who are not all known, one is no partner */
 } NaiveParties;
 
 /* What comes out of it, as text: the stage, the state, where it has been, and what is said of the

@@ -56,6 +56,8 @@ holds (const World *world, const NaiveCondition *condition)
              : world->parties->n_parties > 2         ? YES
                                                      : NO;
     case NAIVE_IF_PARTNERS:
+      if (world->parties->other_named)
+        return NO;
       return world->parties->n_parties == NAIVE_NONE                   ? MAYBE
              : world->parties->n_parties == world->parties->n_partners ? YES
                                                                        : NO;

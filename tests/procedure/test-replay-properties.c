@@ -367,6 +367,7 @@ check_list (GRand *rand, const NaiveProcedure *procedure, SafeguardEscalation *e
   g_autoptr (SafeguardDispute) dispute = record (escalation, &parties, events, n);
 
   /* Nobody disagrees alone: with one named, how many there are is not known. */
+  parties.other_named = parties.n_parties == 1 && parties.n_partners == 0;
   if (parties.n_parties == 1)
     parties.n_parties = NAIVE_NONE;
   for (int i = 0; i < 4; i++)

@@ -39,6 +39,8 @@ timescales:
     cite: {document: rules}
   letter: {name: Letter, limit: 2 working days, excludes: [saturday, sunday], pauses: {from: office-closed, until: office-opened, cite: {document: rules}}, starts: called, met-by: written, holder: executive, cite: {document: rules}}
   lesson: {name: Lesson, limit: 3 school days, starts: called, met-by: taught, holder: executive, cite: {document: rules}}
+  report: {name: Report, limit: 10 working days, at-latest: {limit: 3 days, starts: visited}, starts: called, met-by: reported, holder: executive, gap: how-long, cite: {document: rules}}
+  reply: {name: Reply, limit: 10 working days, at-latest: {limit: 4 days, starts: written}, starts: called, met-by: replied, holder: executive, cite: {document: rules}}
   before-visit: {name: Day before the visit, limit: 1 day, direction: before, starts: {due-of: visit}, met-by: prepared, holder: executive, cite: {document: rules}}
   before-letter: {name: Day before the letter, limit: 1 day, direction: before, starts: {due-of: letter}, met-by: drafted, holder: executive, cite: {document: rules}}
   spring-letter: {name: Letter in spring, limit: none, repeats: {every-year: 30 April}, starts: arrangements-in-force, met-by: spring-letter-sent, holder: executive, cite: {document: rules}}
@@ -141,6 +143,7 @@ governance:
     inquiry:
       name: Whether to inquire
       voters: [local-authority, health]
+      gap: who-inquires
       settles: {procedure: inquiry, act: begun}
       rows:
         - {id: both, when: {"yes": {all: [local-authority, health]}}, then: carried, cite: {document: rules}}
@@ -188,6 +191,8 @@ governance:
       cite: {document: rules}
   expectations:
     rated: {name: Staff are trained, set: standards, by: [partners], gap: who-rates, cite: {document: rules}}
+  submissions:
+    figures: {name: Figures, by: [partners], brought-by: local-authority, brought-for: [police], per: year, cite: {document: rules}}
   sources-of-assurance:
     survey: {name: Survey of staff, by: [local-authority], gap: who-asks, cite: {document: rules}}
   information:
@@ -250,3 +255,5 @@ gaps:
   - {id: who-comes, where: governance/multi-agency-meetings/strategy, says: who else comes is not said, cite: {document: rules}}
   - {id: which-number, where: contacts/front-door, says: two numbers are printed, cite: {document: rules}}
   - {id: what-it-shows, where: not-shown/map, says: what it shows is not said, cite: {document: rules}}
+  - {id: how-long, where: timescales, says: how long a report is, is not said, cite: {document: rules}}
+  - {id: who-inquires, where: governance/votes/inquiry, says: what follows where one is against it is not said, cite: {document: rules}}

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-who-private.h"
+
+#include <string.h>
+
+#include "safeguard-citation-private.h"
+#include "safeguard-names-private.h"
+
+/* "Team around the School (TAS)" goes by both of its parts. @parts keeps them. */
+static void
+add_names (SafeguardNames *names, const SafeguardRule *rule, GPtrArray *parts)
+{
+  const char *name = safeguard_node_say (rule->node, "name");
+  char **split = g_strsplit_set (name != NULL ? name : "", "()", -1);
+
+  g_ptr_array_add (parts, split);
+  safeguard_names_add (names, rule->id, rule->id);
+  for (guint i = 0; split[i] != NULL; i++)
+    if (*g_strstrip (split[i]) != '\0')
+      safeguard_names_add (names, rule->id, split[i]);
+}
+
+static void
+write_term (const SafeguardRule *rule, SafeguardJson *builder)
+{
+  /* What is wrong with it was told when the policy was compiled. */
+  g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
+  g_autoptr (GListModel) citations
+      = safeguard_pack_read_citations (rule->pack, rule->node, unheard);
+  const char *said = safeguard_node_say (rule->node, "name");
+  const char *name = said != NULL ? said : rule->id;
+  g_autofree char *says = g_strconcat (name, ": ", safeguard_node_say (rule->node, "says"), NULL);
+
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_text (builder, "id", rule->id);
+  safeguard_json_add_text (builder, "name", name);
+  safeguard_json_add_text (builder, "kind", "term");
+  safeguard_json_add_text (builder, "says", says);
+  safeguard_json_add_text (builder, "note", safeguard_node_say (rule->node, "note"));
+  safeguard_json_add_list (builder, "citations", citations, safeguard_citation_write);
+  safeguard_json_end_object (builder);
+}
+
+gboolean
+safeguard_who_write_defined (SafeguardLayers *layers, const char *said, SafeguardJson *builder)
+{
+  g_autoptr (GArray) rules = safeguard_layers_collect (layers, "definitions", NULL);
+  g_autoptr (GPtrArray) parts = g_ptr_array_new_with_free_func ((GDestroyNotify)g_strfreev);
+  g_autoptr (SafeguardNames) names = safeguard_names_new ();
+  const char *id;
+
+  for (guint i = 0; i < rules->len; i++)
+    add_names (names, &g_array_index (rules, SafeguardRule, i), parts);
+  id = safeguard_names_find_called (names, said, FALSE);
+  for (guint i = 0; id != NULL && i < rules->len; i++)
+    if (strcmp (g_array_index (rules, SafeguardRule, i).id, id) == 0)
+      write_term (&g_array_index (rules, SafeguardRule, i), builder);
+
+  return id != NULL;
+}

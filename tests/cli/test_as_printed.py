@@ -1,0 +1,215 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Whoever knows their own arrangements hears nothing that those do not say."""
+import json
+import unittest
+
+from command import CommandTest
+
+CHESHIRE = ('--policy', 'cheshire-west-and-chester', '--on', '2019-10-10')
+CHESHIRE_LATER = ('--policy', 'cheshire-west-and-chester', '--on', '2021-10-11')
+SALFORD = ('--policy', 'salford', '--on', '2023-02-01')
+STOCKPORT = ('--policy', 'stockport', '--on', '2020-01-10')
+REPORT = ('--policy', 'stockport', '--on', '2018-03-01')
+COMMITMENT = ('--policy', 'stockport', '--on', '2012-04-02')
+EDITIONS = (CHESHIRE, SALFORD, STOCKPORT, REPORT, COMMITMENT)
+
+
+class Asked(CommandTest):
+    def said(self, *arguments):
+        """The text, however it is wrapped."""
+        return ' '.join(self.text(*arguments).split())
+
+    def record(self, record):
+        return self.file('record.json', json.dumps(record))
+
+    def who(self, policy, name):
+        return self.answer('who', *policy, name)['who']
+
+
+class Posts(Asked):
+    def test_the_vote_of_who_acts_for_an_agency_is_the_agencys(self):
+        for officer, agency in (('director-of-childrens-services', 'local-authority'), ('DCS', 'local-authority'),
+                                ('detective-superintendent', 'police'), ('chief-constable', 'police')):
+            with self.subTest(officer=officer):
+                record = self.record({'decision': 'notify-serious-incident', 'votes': {officer: 'yes'}})
+                votes = self.answer('vote', *CHESHIRE, record)['result']['votes']
+                self.assertEqual([(vote['voter'], vote['counts']) for vote in votes], [(agency, True)])
+
+    def test_that_of_another_officer_is_not(self):
+        record = self.record({'decision': 'notify-serious-incident', 'votes': {'director-of-public-health': 'yes'}})
+        self.assertFalse(self.answer('vote', *CHESHIRE, record)['result']['votes'][0]['counts'])
+
+    def test_a_substitute_stands_in_for_a_post_by_its_name(self):
+        record = self.record({'body': 'executive', 'at': '2019-10-10T10:00', 'present': [
+            {'person': 'b', 'agency': 'local-authority', 'as': 'substitute', 'for': 'DCS', 'authority': False}]})
+        self.assertIn("the Director of Children's Services: the substitute does not count".lower(),
+                      self.said('meeting', *CHESHIRE, record).lower())
+
+    def test_who_is_invited_or_proposed_is_no_member(self):
+        self.assertEqual(self.who(STOCKPORT, 'practice-improvement')['seats'], [])
+        self.assertIn('no seat yet', self.said('who', *STOCKPORT, 'lay member'))
+        self.assertIn('no member; invited', self.said('who', *CHESHIRE, 'lead member'))
+        record = self.record({'body': 'executive', 'at': '2019-10-10T10:00', 'present': []})
+        self.assertNotIn('Lead Member', self.said('meeting', *CHESHIRE, '--explain', record))
+
+    def test_a_part_of_a_title_is_not_the_post(self):
+        self.assertEqual(self.who(COMMITMENT, 'Chief Executive')['id'], 'chief-executive')
+
+    def test_a_minimum_of_attendance_is_for_its_body_and_its_class(self):
+        def minimums(policy, body, day):
+            record = self.record({'body': body, 'from': day, 'to': day, 'meetings': [{'at': day, 'present': []}]})
+            seats = self.answer('attendance', *policy, record)['result']['seats']
+            return {seat['seat']: seat['could_be'] for seat in seats}
+
+        self.assertEqual(minimums(COMMITMENT, 'partnership', '2012-04-02')['chair'], [])
+        self.assertEqual(minimums(COMMITMENT, 'partnership', '2012-04-02')['probation'], [50, 80])
+        self.assertEqual(minimums(REPORT, 'private-fostering', '2018-03-01')['private-fostering-social-care'], [])
+
+
+class Bodies(Asked):
+    def test_the_text_drops_nothing_that_is_known_of_a_body(self):
+        for policy in EDITIONS:
+            for body in self.answer('who', *policy)['bodies']:
+                said = self.said('who', *policy, '--explain', body['id']).lower()
+                known = [body['note'], body['open'], body['reports_to_name'],
+                         *(other['name'] for other in body['succeeded_by']), *(seat['open'] for seat in body['seats'])]
+                for text in filter(None, known):
+                    with self.subTest(policy=policy, body=body['id'], text=text):
+                        self.assertIn(text.lower(), said)
+
+    def test_no_quorum_is_said_to_stand_where_no_document_puts_it(self):
+        for policy in EDITIONS:
+            record = self.record({'body': 'partnership', 'at': policy[-1] + 'T10:00', 'present': []})
+            with self.subTest(policy=policy):
+                self.assertIn('no document held here says who must be there', self.said('meeting', *policy, record))
+
+    def test_what_was_for_the_first_year_is_open_after_it(self):
+        self.assertEqual(self.who(CHESHIRE, 'executive')['chair'], 'independent-chair')
+        later = self.who(CHESHIRE_LATER, 'executive')
+        self.assertIsNone(later['chair'])
+        self.assertEqual({owed['id']: owed['limit'] for owed in later['owes'] if owed['kind'] == 'clock'},
+                         {'executive-meeting': 'how often is not said', 'annual-report': 'once in each year'})
+        answer = self.answer('due', *CHESHIRE_LATER[:2], 'executive meeting', CHESHIRE_LATER[-1])
+        self.assertIsNone(answer['result']['due'])
+        self.assertIn('after the first year', ' '.join(answer['summary']['notices']))
+
+    def test_a_day_of_arrangements_that_have_run_out_is_not_overdue(self):
+        for day, listed in (('2020-06-01', True), ('2026-06-01', False)):
+            entries = self.answer('duties', '--policy', 'stockport', '--lapsed', '--at', day)['entries']
+            self.assertEqual('funding-review' in [entry['clock'] for entry in entries], listed)
+
+    def test_a_board_had_no_relevant_agencies(self):
+        self.assertNotIn('relevant agency',
+                         self.said('policy', 'show', '--section', 'agencies', *COMMITMENT[2:], 'stockport'))
+        self.assertNotIn('relevant agency', self.said('who', *COMMITMENT, 'youth offending service'))
+
+    def test_either_of_two_officers_is_shown(self):
+        self.assertIn('the Leader of the council or the Chief',
+                      self.said('policy', 'show', '--section', 'procedures', *STOCKPORT[2:], 'stockport'))
+
+    def test_one_or_two_years_leave_the_second_open(self):
+        for day, may in (('2020-09-28', 'yes'), ('2020-09-29', 'undecided')):
+            answer = self.answer('may', '--policy', 'stockport', '--on', day,
+                                 'independent-chair', 'scrutinise', 'arrangements')
+            self.assertEqual(answer['result']['may'], may)
+        self.assertIn('one to two years', answer['summary']['notices'][0])
+
+    def test_they_are_found_by_the_words_of_their_document(self):
+        for policy, name, found in (
+                (STOCKPORT, 'SSCP', 'partnership'), (STOCKPORT, 'GM Standards Board', 'standards-board'),
+                (STOCKPORT, 'MASSH', 'massh'), (STOCKPORT, 'SASE', 'senior-adviser-for-safeguarding-in-education'),
+                (REPORT, 'Channel Panel', 'channel-panel'), (REPORT, 'Early Help Hub', 'early-help-hub'),
+                (SALFORD, 'SEG', 'strategic-effectiveness'), (CHESHIRE, 'QA&S', 'quality-assurance'),
+                (CHESHIRE, 'SCiE', 'safeguarding-children-in-education'), (CHESHIRE, 'SCP Executive', 'executive')):
+            with self.subTest(name=name):
+                self.assertEqual(self.who(policy, name)['id'], found)
+
+    def test_agencies_that_stand_in_a_directory_are_no_closed_list(self):
+        self.assertIn('stands in a directory', self.said('who', *SALFORD, 'relevant agencies'))
+
+
+class Decisions(Asked):
+    def test_national_and_local_holders_do_not_decide_jointly(self):
+        said = self.said('who', *SALFORD, '--decides', 'type of review')
+        self.assertIn('for the Practice Review sub-group to decide', said)
+        self.assertIn('by the national rules, the three safeguarding partners', said)
+        self.assertIn('section 5.1', said)
+
+    def test_a_shared_decision_is_told_as_one_on_the_first_screen(self):
+        record = self.record({'id': 'd', 'events': [
+            {'type': 'select', 'at': '2023-02-01', 'by': 'practice-review', 'matter': 'reviewer'}]})
+        self.assertIn('together with the Safeguarding Children Partnership group',
+                      self.said('decisions', *SALFORD, record))
+
+    def dispute(self, policy, parties, *events):
+        record = self.record({'id': 'd', 'kind': 'between-partners', 'parties': parties,
+                              'events': [{'at': policy[-1], **event} for event in ({'type': 'raised'}, *events)]})
+        return self.answer('dispute', *policy, '--at', policy[-1], record)['summary']
+
+    def test_a_disagreement_of_other_agencies_rests_on_the_arrangements(self):
+        for policy in (STOCKPORT, SALFORD, CHESHIRE):
+            with self.subTest(policy=policy):
+                summary = self.dispute(policy, ['probation', 'school'])
+                self.assertNotIn('16E', summary['why'])
+                self.assertNotIn('the partners who disagree', [step['who'] for step in summary['steps']])
+
+    def test_the_first_screen_is_of_the_stage_that_it_is_at(self):
+        up = {'type': 'escalated', 'to': 'chief-officers'}
+        parties = ['police', 'health']
+        self.assertNotIn('Ask your three chief officers', json.dumps(self.dispute(STOCKPORT, parties, up)))
+        self.assertIn('which officer of the police', ' '.join(self.dispute(CHESHIRE, parties, up)['notices']))
+
+
+class Money(Asked):
+    def fund(self, *contributors):
+        return self.record({'entries': [
+            {'type': 'received', 'at': '2019-05-01', 'from': who, 'pence': 100, 'id': f'c{n}'}
+            for n, who in enumerate(contributors)]})
+
+    def test_contributors_are_known_as_the_document_names_them(self):
+        for area, names in (('stockport', ('Stockport FT', 'CCG', 'GMP', 'Adults Board', 'Schools', 'Probation')),
+                            ('cheshire-west-and-chester', ('probation', 'Cheshire Police', 'Cafcass'))):
+            with self.subTest(area=area):
+                said = self.said('fund', 'statement', '--policy', area, '--year', '2019-20', self.fund(*names))
+                self.assertIn(f'{len(names)}.00', said)
+
+    def test_a_stranger_is_refused_by_the_arrangements_of_that_year(self):
+        for area, known in (('stockport', 'adults-board'), ('cheshire-west-and-chester', 'members')):
+            with self.subTest(area=area):
+                self.assert_refused(('fund', 'statement', '--policy', area, '--year', '2019-20',
+                                     self.fund('a lottery')), 'unknown-contributor', known)
+
+    def test_a_sum_without_shares_comes_out(self):
+        answer = self.answer('fund', 'shares', *CHESHIRE[:2], '--year', '2019-20')
+        self.assertEqual((answer['pence'], answer['shares']), (21886600, []))
+        self.assertIn('£218,866', self.said('policy', 'show', '--section', 'money', *CHESHIRE[2:], CHESHIRE[1]))
+
+    def test_a_share_that_the_text_rules_out_is_told(self):
+        for policy, flat, told in (
+                (STOCKPORT, {'local-authority': 100, 'police': 200}, ['£1 from the local authority']),
+                (STOCKPORT, {'local-authority': 200, 'police': 100}, []),
+                (COMMITMENT, {'local-authority': 100, 'health': 100}, ['nothing from Greater Manchester Police']),
+                ((*CHESHIRE, '--year', '2019-20'), {'police': 100}, ['£1 in all'])):
+            with self.subTest(policy=policy, flat=flat):
+                answer = self.answer('fund', 'shares', *policy, self.record({'flat': flat}))
+                self.assertEqual([text.partition(',')[0] for text in answer['ruled_out']], told)
+
+    def test_who_is_given_money_and_what_a_bid_has_to_meet_are_shown(self):
+        for policy, text in ((REPORT, 'The independent chair is paid'), (COMMITMENT, 'low cost or no cost')):
+            self.assertIn(text, self.said('policy', 'show', '--section', 'money', *policy[2:], policy[1]))
+
+
+class Data(Asked):
+    def test_nothing_is_still_to_come_of_a_period_that_is_over(self):
+        record = self.record({'id': 'y', 'from': '2022-10-01', 'to': '2022-12-31', 'events': []})
+        self.assertIn('No data was asked of any agency', self.said('assurance', *SALFORD, '--at', '2023-02-01', record))
+
+    def test_hospitals_are_not_blamed_for_what_their_commissioner_brings(self):
+        record = self.record({'id': 'y', 'from': '2019-07-01', 'to': '2019-09-30', 'events': []})
+        due = self.answer('assurance', *CHESHIRE, '--at', '2019-12-01', record)['result']['submissions'][0]
+        self.assertIn('health', due['missing'])
+        self.assertEqual([who for who in due['missing'] if 'hospital' in who], [])
+
+
+if __name__ == '__main__':
+    unittest.main()
