@@ -1034,6 +1034,7 @@ timescales:
     starts: arrangements-in-force
     met-by: child-death-report-received
     holder: cdop
+    also: [cdop-annual-report, cdop-report]
     cite: {document: arrangements, section: section 5}
   child-death-arrangements-review:
     name: Review of the Pan-Cheshire arrangements for the Child Death Overview Panel

@@ -2048,6 +2048,7 @@ timescales:
     starts: arrangements-in-force
     met-by: child-death-report-received
     holder: cdop
+    also: [cdop-annual-report, cdop-report]
     note: reported; it is presented in September, and not before
     cite: {document: report, section: Child Death Overview Panel}
   complex-safeguarding-report:

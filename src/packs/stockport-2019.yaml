@@ -1126,6 +1126,7 @@ timescales:
     starts: arrangements-in-force
     met-by: child-death-report-received
     holder: cdop
+    also: [cdop-annual-report, cdop-report]
     cite: {document: arrangements, section: Child Death Overview Panel (CDOP)}
   standards-board-data:
     name: Data for the Greater Manchester Standards Board

@@ -98,6 +98,9 @@ class Bodies(Asked):
             entries = self.answer('duties', '--policy', 'stockport', '--lapsed', '--at', day)['entries']
             self.assertEqual('funding-review' in [entry['clock'] for entry in entries], listed)
 
+    def test_a_report_is_due_in_the_month_that_is_printed(self):
+        self.assertEqual(self.answer('due', *REPORT, 'CDOP annual report', '2018-03-01')['result']['due'], '2018-09-30')
+
     def test_a_board_had_no_relevant_agencies(self):
         self.assertNotIn('relevant agency',
                          self.said('policy', 'show', '--section', 'agencies', *COMMITMENT[2:], 'stockport'))
