@@ -95,13 +95,13 @@ facts:
     ask: Is the child in police protection?
     help: The police can keep a child safe for up to 72 hours.
     also: [police-protection, taken-into-police-protection]
-    cite: {document: children-act-1989, section: section 46}
+    cite: {document: children-act-1989, section: sections 46 and 47(1)(a)(ii)}
   emergency-protection-order:
     name: emergency protection order
     ask: Is there an emergency protection order for the child?
     help: A court makes one, to keep a child safe at once.
     also: [epo]
-    cite: {document: children-act-1989, section: section 44}
+    cite: {document: children-act-1989, section: sections 44 and 47(1)(a)(i)}
   overdose:
     name: overdose, or something harmful swallowed
     ask: Has the child taken an overdose, or swallowed something harmful, and not been seen at a hospital since?
@@ -512,6 +512,11 @@ facts:
     least: 0
     most: 25
     cite: {document: children-act-1989, section: section 105}
+  online-grooming-or-images:
+    name: grooming or sexual images online
+    ask: Is the child groomed or abused online, or are there sexual pictures of the child?
+    help: It is abuse like any other.
+    cite: {document: children-act-1989, section: section 47(1)(b)}
 
 thresholds:
   # A "no" to harm suffered does not answer whether harm is likely.
@@ -537,6 +542,7 @@ thresholds:
       - harms-others
       - substance-misuse-in-the-family
       - sexual-activity
+      - online-grooming-or-images
     # Each is reasonable cause to suspect significant harm, though nobody can say yet that there is any.
     stand:
       - child-told
@@ -787,6 +793,11 @@ thresholds:
         - do: Refer the child to the National Referral Mechanism. The child's consent is not needed.
           who: the council or the police
           by: once the child is safe
+    - when: online-grooming-or-images
+      steps:
+        - do: Tell the police. Report grooming to CEOP, and pictures to the Internet Watch Foundation.
+          who: whoever knows of it
+          by: today
     - when: forced-marriage
       steps:
         - {do: Call 999 if the child may be taken away soon., who: whoever knows, by: now}
@@ -879,6 +890,13 @@ thresholds:
               who: safeguarding lead
               by: before the child goes home
             - strategy-discussion
+        # The council must make enquiries, with no further test.
+        - when: in-police-protection
+          why: &police-protection "Police protection: the council must make enquiries (Children Act 1989, section 47(1)(a)(ii))"
+          once-referred: {why: *police-protection}
+        - when: emergency-protection-order
+          why: &order "Emergency protection order: the council must make enquiries (Children Act 1989, section 47(1)(a)(i))"
+          once-referred: {why: *order}
       once-referred:
         steps: [strategy-discussion, {do: Begin the section 47 enquiries., who: social worker, by: today}]
         headline: "Child protection enquiries (section 47): hold the strategy discussion today"
@@ -887,7 +905,9 @@ thresholds:
         who: children's social care
         by: the same day
       clocks: [referral-decision, assessment]
-      cite: {document: children-act-1989, section: section 47(1)(b)}
+      cite:
+        - {document: children-act-1989, section: section 47(1)(b)}
+        - {document: children-act-1989, section: section 47(1)(a)}
     - id: medical-help
       name: Medical help today
       when: suicidal

@@ -108,10 +108,12 @@ safeguard_level_ruling_ask_of_safety (SafeguardLevelRuling *self, const char *fr
     for (guint i = 0; i < safeguard_vocabulary_get_n_facts (thresholds->vocabulary); i++)
       if (safeguard_table_uses (thresholds->danger, i))
         ask (self, i, from, NULL, out);
+  if (self->harm.answer != SAFEGUARD_ANSWER_YES)
+    ask_what_it_means (self, from, out);
+  /* Where there is harm, its kind still changes what is done and what the family is told. */
+  ask_what_is_doubted (self, from, out);
   if (self->harm.answer == SAFEGUARD_ANSWER_YES)
     return;
-  ask_what_it_means (self, from, out);
-  ask_what_is_doubted (self, from, out);
   if (!self->harm.sign && safeguard_signs_get_first (signs) != SAFEGUARD_NO_FACT)
     ask (self, (guint)safeguard_signs_get_first (signs), from, NULL, out);
   for (guint i = 0; self->harm.answer == SAFEGUARD_ANSWER_UNDETERMINED && i < asks->len; i++)

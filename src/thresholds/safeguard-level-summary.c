@@ -251,12 +251,13 @@ say_why (SafeguardLevelRuling *self)
       = level != NULL && known != NULL ? g_strconcat (level, ". ", known, NULL) : NULL;
   const char *text = both != NULL ? both : level != NULL ? level : known;
 
-  return said != NULL
-             ? g_strdup (said)
-             : safeguard_summary_cite (text != NULL ? text : safeguard_duty_get_name (self->duty),
-                                       level != NULL && row != NULL && !is_by_law (self)
-                                           ? row->citations
-                                           : safeguard_duty_get_citations (self->duty));
+  if (said != NULL)
+    return level != NULL ? g_strconcat (level, ". ", said, NULL) : g_strdup (said);
+
+  return safeguard_summary_cite (text != NULL ? text : safeguard_duty_get_name (self->duty),
+                                 level != NULL && row != NULL && !is_by_law (self)
+                                     ? row->citations
+                                     : safeguard_duty_get_citations (self->duty));
 }
 
 /* What is low waits for the question of harm, which a child can answer. */

@@ -124,9 +124,10 @@ typedef struct
 
 typedef struct
 {
-  gsize written; /* where in the text's letters it stands as it was written */
-  int known;     /* among the words of the lexicon; -1: it is none */
-  int stem;      /* among its stems; -1 */
+  gsize written;  /* where in the text's letters it stands, in small letters and unmended */
+  gsize from, to; /* the bytes of the text in which it was typed */
+  int known;      /* among the words of the lexicon; -1: it is none */
+  int stem;       /* among its stems; -1 */
   SafeguardPause pause;
   guint sentence;
   guint labels, n_labels; /* where its labels begin, and how many there are */
@@ -139,6 +140,7 @@ typedef struct
 {
   GArray *words;    /* of SafeguardWord */
   GArray *labelled; /* of SafeguardLabelled */
+  const char *text; /* as it was typed; borrowed */
   GString *letters;
   gboolean is_part;     /* the letters are those of a longer text */
   guint n_written;      /* words between blanks, as people count them */

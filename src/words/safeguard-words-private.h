@@ -42,7 +42,7 @@ typedef struct
 {
   const SafeguardMeaning *meaning;
   SafeguardSaid said;
-  char *words; /* what it was found in, as it was written but for punctuation */
+  char *words; /* what it was found in, as it was typed */
   /* What a short word may mean instead: "cerebral palsy", for CP. NULL: nothing. */
   const char *or_else;
   gboolean is_all; /* nothing else is in the text but small words and persons */

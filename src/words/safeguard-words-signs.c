@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-lexicon-private.h"
 
+#include <string.h>
+
 /* The small signs of a text: its words and pairs of them, their classes, what was found and how it
  * is said. */
 
@@ -70,6 +72,14 @@ begins_within (const SafeguardFound *found, guint from, guint to)
   return found->runs.run[0].from >= from && found->runs.run[0].from < to;
 }
 
+/* It says where to report the abuse or the exploitation that is found in the same words, and makes
+ * them no graver. */
+static gboolean
+counts_twice (const SafeguardFound *found)
+{
+  return strcmp (LEX->meanings[found->meaning].id, "online-grooming-or-images") == 0;
+}
+
 GArray *
 safeguard_words_list_signs (const SafeguardWords *self, const GArray *found, guint from, guint to)
 {
@@ -100,7 +110,7 @@ safeguard_words_list_signs (const SafeguardWords *self, const GArray *found, gui
     {
       const SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
 
-      if (!begins_within (one, from, to))
+      if (!begins_within (one, from, to) || counts_twice (one))
         continue;
       add (&list, SAFEGUARD_SIGN_SAID, one->said);
       if (one->said == SAFEGUARD_SAID_PRESENT)

@@ -46,7 +46,7 @@ spell_out (const char *behind)
   } short_forms[] = {{"ll", " wi"}, {"re", " a"}, {"ve", " ha"}, {"m ", " a"}, {"d ", " ha"}};
 
   for (guint i = 0; i < G_N_ELEMENTS (short_forms); i++)
-    if (g_str_has_prefix (behind, short_forms[i].behind))
+    if (g_ascii_strncasecmp (behind, short_forms[i].behind, strlen (short_forms[i].behind)) == 0)
       return short_forms[i].meant;
 
   return "";
@@ -58,26 +58,47 @@ is_apostrophe (gunichar letter)
   return letter == '\'' || letter == '`' || letter == 0x2018 || letter == 0x2019 || letter == 0xb4;
 }
 
-/* Small letters without accents and apostrophes. (transfer full) */
-static char *
-make_plain (const char *text)
+/* One letter as a small one, without its accents. */
+static void
+add_plain (GString *plain, const char *at)
 {
-  g_autofree char *small = g_utf8_strdown (text, -1);
+  if ((guint8)*at < 0x80)
+    {
+      g_string_append_c (plain, g_ascii_tolower (*at));
+      return;
+    }
+
+  g_autofree char *small = g_utf8_strdown (at, g_utf8_next_char (at) - at);
   g_autofree char *apart = g_utf8_normalize (small, -1, G_NORMALIZE_ALL);
+
+  for (const char *c = apart; *c != '\0'; c = g_utf8_next_char (c))
+    if (g_unichar_combining_class (g_utf8_get_char (c)) == 0)
+      g_string_append_unichar (plain, g_utf8_get_char (c));
+}
+
+/* Small letters without accents and apostrophes. @places gets for each byte where in @text its
+ * letter begins. (transfer full) */
+static char *
+make_plain (const char *text, GArray *places)
+{
   GString *plain = g_string_new (NULL);
+  gboolean is_text = g_utf8_validate (text, -1, NULL);
   gunichar before = ' ';
 
-  for (const char *at = apart; at != NULL && *at != '\0'; at = g_utf8_next_char (at))
+  for (const char *at = text; is_text && *at != '\0'; at = g_utf8_next_char (at))
     {
       gunichar letter = g_utf8_get_char (at);
+      gsize place = (gsize)(at - text);
 
       if (is_apostrophe (letter))
         g_string_append (plain,
                          g_unichar_isalpha (before) ? spell_out (g_utf8_next_char (at)) : "");
       else if (letter == '&')
         g_string_append (plain, " and ");
-      else if (g_unichar_combining_class (letter) == 0)
-        g_string_append_unichar (plain, letter);
+      else
+        add_plain (plain, at);
+      while (places->len < plain->len)
+        g_array_append_val (places, place);
       before = letter;
     }
 
@@ -270,9 +291,23 @@ joins (const char *text, const char *at)
   return *at == '.' && at > text && g_ascii_isalnum (at[-1]) && is_of_word (at + 1);
 }
 
+/* Tells the words from @first on that they were typed from one letter up to another. */
 static void
-split (SafeguardWords *self, const char *text)
+place_words (SafeguardWords *self, guint first, gsize from, gsize last)
 {
+  for (guint i = first; i < self->words->len; i++)
+    {
+      SafeguardWord *word = &g_array_index (self->words, SafeguardWord, i);
+
+      word->from = from;
+      word->to = (gsize)(g_utf8_next_char (self->text + last) - self->text);
+    }
+}
+
+static void
+split (SafeguardWords *self, const char *text, const GArray *places)
+{
+  const char *begun = text;
   g_autoptr (GString) piece = g_string_new (NULL);
   SafeguardPause pause = SAFEGUARD_PAUSE_NONE;
 
@@ -280,6 +315,7 @@ split (SafeguardWords *self, const char *text)
     {
       if (*at != '\0' && is_of_word (at))
         {
+          begun = piece->len == 0 ? at : begun;
           g_string_append_unichar (piece, g_utf8_get_char (at));
           continue;
         }
@@ -287,7 +323,11 @@ split (SafeguardWords *self, const char *text)
         continue;
       if (piece->len > 0)
         {
+          guint first = self->words->len;
+
           add_piece (self, piece->str, pause);
+          place_words (self, first, g_array_index (places, gsize, begun - text),
+                       g_array_index (places, gsize, at - 1 - text));
           g_string_truncate (piece, 0);
           pause = SAFEGUARD_PAUSE_NONE;
         }
@@ -351,13 +391,15 @@ label (SafeguardWords *self, guint at)
 void
 safeguard_words_init (SafeguardWords *self, const char *text)
 {
-  g_autofree char *plain = make_plain (text);
+  g_autoptr (GArray) places = g_array_new (FALSE, FALSE, sizeof (gsize));
+  g_autofree char *plain = make_plain (text, places);
   gboolean inside = FALSE;
 
   *self = (SafeguardWords){.words = g_array_new (FALSE, TRUE, sizeof (SafeguardWord)),
                            .labelled = g_array_new (FALSE, TRUE, sizeof (SafeguardLabelled)),
+                           .text = text,
                            .letters = g_string_new (NULL)};
-  split (self, plain);
+  split (self, plain, places);
   for (guint i = 0; i < self->words->len; i++)
     label (self, i);
   for (const char *at = text; *at != '\0'; at++)
@@ -373,6 +415,7 @@ safeguard_words_init_part (SafeguardWords *self, const SafeguardWords *whole, gu
   *self = (SafeguardWords){.words
                            = g_array_sized_new (FALSE, TRUE, sizeof (SafeguardWord), to - from),
                            .labelled = g_array_new (FALSE, TRUE, sizeof (SafeguardLabelled)),
+                           .text = whole->text,
                            .letters = whole->letters,
                            .is_part = TRUE};
   for (guint i = from; i < to; i++)

@@ -19,7 +19,7 @@
 /* So many more points a sentence needs to make a note graver that is a worry throughout. */
 #define MARGIN_OF_A_SENTENCE 15
 /* Fewer words mean what the sentences around them make of them: "Strike! Six pins." */
-#define LEAST_OF_A_SENTENCE 4
+#define LEAST_OF_A_SENTENCE 3
 #define MOST_BESIDE_A_DENIAL 2
 /* Up to so many clauses are weighed apart from the rest of a text, if that has so many words, if
  * they come to so much concern, and to so much more than the whole. */
@@ -29,11 +29,23 @@
 #define MARGIN_OVER_THE_WHOLE 10
 #define MARGIN_OF_A_NEED 12
 #define MOST_NAMED 4
+/* Of many ordinary sentences one will sound like a worry by chance. Beyond the first few, each adds
+ * to the points that a sign needs to count; a sign with fewer is asked about. */
+#define FEW_SENTENCES 4
+#define MARGIN_FOR_EACH_SENTENCE 3
+#define MOST_MARGIN_OF_CHANCE 12
 
 typedef struct
 {
   int of[SAFEGUARD_N_POINTS];
 } Points;
+
+/* A text as a whole, beside which its sentences are read. */
+typedef struct
+{
+  Points points;
+  int margin; /* of chance */
+} Note;
 
 static int
 get_points (SafeguardSignKind kind, guint number, guint column)
@@ -65,12 +77,11 @@ end_clause (const SafeguardWords *words, guint from)
   return to;
 }
 
-/* Whether the sentence of what was found sounds ordinary; a very short one says too little. */
+/* Whether the sentence of a word sounds ordinary; a very short one says too little. */
 static gboolean
-is_in_an_ordinary_sentence (const SafeguardWords *words, const GArray *found, guint i)
+is_in_an_ordinary_sentence (const SafeguardWords *words, const GArray *found, guint at, int margin)
 {
-  const SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
-  guint from = one->runs.run[0].from, to = from;
+  guint from = at, to = at;
   guint sentence = safeguard_words_get (words, from)->sentence;
 
   while (from > 0 && safeguard_words_get (words, from - 1)->sentence == sentence)
@@ -79,7 +90,8 @@ is_in_an_ordinary_sentence (const SafeguardWords *words, const GArray *found, gu
     to++;
 
   return to - from <= MOST_OF_A_PHRASE
-         || weigh (words, found, from, to).of[SAFEGUARD_POINTS_OF_CONCERN] <= MOST_OF_THE_ORDINARY;
+         || weigh (words, found, from, to).of[SAFEGUARD_POINTS_OF_CONCERN] - margin
+                <= MOST_OF_THE_ORDINARY;
 }
 
 /* "poor attendance, county lines": an item of a list in which another is a need. */
@@ -103,7 +115,7 @@ is_among_needs (const SafeguardWords *words, const GArray *found, const Safeguar
  * and is asked about. What is said in more words stands, however happy the child may be at school.
  */
 static void
-doubt_signs (const SafeguardWords *words, GArray *found, int concern)
+doubt_signs (const SafeguardWords *words, GArray *found, int concern, int margin)
 {
   g_autofree gboolean *doubted = g_new0 (gboolean, found->len + 1);
 
@@ -113,13 +125,17 @@ doubt_signs (const SafeguardWords *words, GArray *found, int concern)
 
       gboolean is_word = one->runs.n == 1 && one->runs.run[0].to == one->runs.run[0].from + 1;
 
-      doubted[i] = one->said == SAFEGUARD_SAID_PRESENT
-                   && (is_word
-                       || (concern <= MOST_BESIDE_MORE && !is_among_needs (words, found, one)
-                           && LEX->meanings[one->meaning].leads_to == SAFEGUARD_LEADS_TO_SIGN))
-                   && LEX->meanings[one->meaning].leads_to >= SAFEGUARD_LEADS_TO_SIGN
+      gboolean is_sign = LEX->meanings[one->meaning].leads_to == SAFEGUARD_LEADS_TO_SIGN;
+
+      if (one->said != SAFEGUARD_SAID_PRESENT
+          || LEX->meanings[one->meaning].leads_to < SAFEGUARD_LEADS_TO_SIGN)
+        continue;
+      doubted[i] = (is_word
+                    || (is_sign && (concern <= MOST_BESIDE_MORE || margin > 0)
+                        && !is_among_needs (words, found, one)))
                    && safeguard_words_stand_in_more (words, &one->runs, ENOUGH_OF_ELSE - 1)
-                   && is_in_an_ordinary_sentence (words, found, i);
+                   && is_in_an_ordinary_sentence (words, found, one->runs.run[0].from,
+                                                  is_sign ? margin : 0);
     }
   for (guint i = 0; i < found->len; i++)
     if (doubted[i])
@@ -144,6 +160,21 @@ get_worth (const SafeguardWords *words, guint at, guint column)
     }
 
   return worth;
+}
+
+/* Some bytes of the text as they were typed, on one line. */
+static void
+add_typed (GString *out, const SafeguardWords *words, gsize from, gsize to)
+{
+  for (const char *at = words->text + from; at < words->text + to; at = g_utf8_next_char (at))
+    {
+      gunichar letter = g_utf8_get_char (at);
+
+      if (g_unichar_isgraph (letter) && !g_unichar_isspace (letter))
+        g_string_append_unichar (out, letter);
+      else if (out->len > 0 && out->str[out->len - 1] != ' ')
+        g_string_append_c (out, ' ');
+    }
 }
 
 /* "told, secret, uncle": the words that count most, in their order. (transfer full) */
@@ -178,19 +209,23 @@ name_small_signs (const SafeguardWords *words, guint column)
       top[n - 1] = i;
     }
   for (guint i = 0; i < n; i++)
-    g_string_append_printf (text, "%s%s", i == 0 ? "" : ", ",
-                            words->letters->str + safeguard_words_get (words, top[i])->written);
+    {
+      const SafeguardWord *word = safeguard_words_get (words, top[i]);
+
+      g_string_append (text, i == 0 ? "" : ", ");
+      add_typed (text, words, word->from, word->to);
+    }
 
   return g_string_free (text, FALSE);
 }
 
-/* As it was written, from the first word to the last; what is far between is left out. (transfer
+/* As it was typed, from the first word to the last; what is far between is left out. (transfer
  * full) */
 static char *
 name_words (const SafeguardWords *words, const SafeguardRuns *runs)
 {
   GString *text = g_string_new (NULL);
-  gsize last = G_MAXSIZE;
+  gsize end = 0;
   gboolean gap = FALSE;
 
   for (guint i = 0; i < words->words->len; i++)
@@ -207,14 +242,15 @@ name_words (const SafeguardWords *words, const SafeguardRuns *runs)
           gap = text->len > 0;
           continue;
         }
-      if (safeguard_words_get (words, i)->written == last)
+
+      const SafeguardWord *word = safeguard_words_get (words, i);
+
+      if (word->to == end)
         continue;
-      last = safeguard_words_get (words, i)->written;
-      g_string_append_printf (text, "%s%s",
-                              gap             ? " … "
-                              : text->len > 0 ? " "
-                                              : "",
-                              words->letters->str + last);
+      if (gap)
+        g_string_append (text, " … ");
+      add_typed (text, words, gap || text->len == 0 ? word->from : end, word->to);
+      end = word->to;
       gap = FALSE;
     }
 
@@ -460,10 +496,43 @@ weigh_clauses (const SafeguardWords *words, const GArray *found, Points *points)
       }
 }
 
-/* (transfer full): of SafeguardTaken. @of_note gets the points of a whole text, and has them when
- * one of its sentences is read. */
+static guint
+count_sentences (const SafeguardWords *words)
+{
+  return words->words->len > 0 ? safeguard_words_get (words, words->words->len - 1)->sentence + 1
+                               : 0;
+}
+
+static int
+get_margin_of_chance (const SafeguardWords *words, const Points *points)
+{
+  guint n = count_sentences (words);
+
+  if (n <= FEW_SENTENCES || points->of[SAFEGUARD_POINTS_OF_CONCERN] > MOST_BESIDE_MORE)
+    return 0;
+
+  return (int)MIN (MOST_MARGIN_OF_CHANCE, (n - FEW_SENTENCES) * MARGIN_FOR_EACH_SENTENCE);
+}
+
+/* Small signs that would have counted in a shorter note. */
+static void
+ask_about_small_signs (const SafeguardWords *words, GPtrArray *out)
+{
+  for (guint i = 0; i < out->len; i++)
+    if (get_taken (out, i)->meaning->leads_to >= SAFEGUARD_LEADS_TO_SIGN)
+      return;
+
+  g_autofree char *signs = name_small_signs (words, SAFEGUARD_POINTS_OF_CONCERN);
+
+  if (signs[0] != '\0')
+    add_taken (out, get_meaning ("signs-of-harm"), SAFEGUARD_SAID_DOUBTFUL,
+               g_steal_pointer (&signs), NULL);
+}
+
+/* (transfer full): of SafeguardTaken. @note is filled from a whole text, and used when one of its
+ * sentences is read. */
 static GPtrArray *
-read_together (SafeguardWords *words, Points *of_note)
+read_together (SafeguardWords *words, Note *note)
 {
   GPtrArray *out = g_ptr_array_new_with_free_func (free_taken);
   g_autoptr (GArray) found = safeguard_words_find (words);
@@ -471,12 +540,22 @@ read_together (SafeguardWords *words, Points *of_note)
   Points points = weigh (words, found, 0, words->words->len);
 
   if (!words->is_part)
-    *of_note = points;
+    *note = (Note){points, get_margin_of_chance (words, &points)};
   weigh_clauses (words, found, &points);
-  if (is_note && points.of[SAFEGUARD_POINTS_OF_CONCERN] <= MOST_OF_THE_ORDINARY)
-    doubt_signs (words, found, points.of[SAFEGUARD_POINTS_OF_CONCERN]);
+
+  gboolean is_a_worry = points.of[SAFEGUARD_POINTS_OF_CONCERN] > 0;
+
+  points.of[SAFEGUARD_POINTS_OF_CONCERN] -= note->margin;
+
+  /* A worry in one sentence makes no sign of an ordinary word in another. */
+  int concern = count_sentences (words) > 1 && !words->is_part
+                    ? note->points.of[SAFEGUARD_POINTS_OF_CONCERN] - note->margin
+                    : points.of[SAFEGUARD_POINTS_OF_CONCERN];
+
+  if (is_note && concern <= MOST_OF_THE_ORDINARY)
+    doubt_signs (words, found, concern, note->margin);
   if (words->is_part)
-    ask_more_of_sentence (&points, of_note);
+    ask_more_of_sentence (&points, &note->points);
   for (guint i = 0; i < SAFEGUARD_N_POINTS && !is_note; i++)
     points.of[i] -= MARGIN_OF_A_PHRASE;
   if (is_all_of_a_need (words, found))
@@ -486,6 +565,8 @@ read_together (SafeguardWords *words, Points *of_note)
       && (points.of[SAFEGUARD_POINTS_OF_CONCERN] > 0 || points.of[SAFEGUARD_POINTS_OF_NEED] > 0))
     add_small_signs (words, found, points, out);
   add_found (words, found, FALSE, out);
+  if (note->margin > 0 && is_a_worry)
+    ask_about_small_signs (words, out);
 
   return out;
 }
@@ -516,9 +597,30 @@ add_what_raises (GPtrArray *part, GPtrArray *out)
     }
 }
 
-/* However much that is ordinary stands around a sentence, it says what it would say alone. */
+/* Takes over the doubts of @part, unless @out speaks of harm already. */
 static void
-read_sentences (const SafeguardWords *words, Points *of_note, GPtrArray *out)
+add_doubts (GPtrArray *part, GPtrArray *out)
+{
+  for (guint i = 0; i < out->len; i++)
+    if (get_taken (out, i)->meaning->leads_to >= SAFEGUARD_LEADS_TO_SIGN
+        && get_taken (out, i)->said != SAFEGUARD_SAID_IN_A_TALE)
+      return;
+  for (guint i = 0; i < part->len; i++)
+    if (get_taken (part, i)->said == SAFEGUARD_SAID_DOUBTFUL
+        && get_taken (part, i)->meaning->leads_to >= SAFEGUARD_LEADS_TO_SIGN)
+      {
+        for (guint j = out->len; j > 0; j--)
+          if (get_taken (out, j - 1)->meaning == get_taken (part, i)->meaning)
+            g_ptr_array_remove_index (out, j - 1);
+        g_ptr_array_add (out, g_ptr_array_steal_index (part, i));
+        return;
+      }
+}
+
+/* However much that is ordinary stands around a sentence, what it would say alone counts, or is
+ * asked about. */
+static void
+read_sentences (const SafeguardWords *words, Note *note, GPtrArray *out)
 {
   guint n = words->words->len;
 
@@ -533,9 +635,11 @@ read_sentences (const SafeguardWords *words, Points *of_note, GPtrArray *out)
 
           safeguard_words_init_part (&sentence, words, from, to);
 
-          g_autoptr (GPtrArray) taken = read_together (&sentence, of_note);
+          g_autoptr (GPtrArray) taken = read_together (&sentence, note);
 
           add_what_raises (taken, out);
+          if (note->margin > 0)
+            add_doubts (taken, out);
           safeguard_words_clear (&sentence);
         }
       from = to;
@@ -551,10 +655,10 @@ safeguard_words_read (const char *text)
     return g_ptr_array_new_with_free_func (free_taken);
   safeguard_words_init (&words, text);
 
-  Points points;
-  GPtrArray *out = read_together (&words, &points);
+  Note note = {0};
+  GPtrArray *out = read_together (&words, &note);
 
-  read_sentences (&words, &points, out);
+  read_sentences (&words, &note, out);
   safeguard_words_clear (&words);
 
   return out;

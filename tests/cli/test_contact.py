@@ -208,11 +208,26 @@ class ContactOfToday(CommandTest):
         self.assertIn("young carer's assessment", ' '.join(self.steps('young-carer', 'neglect')[1]))
         self.assertIn('Visit the home', ' '.join(self.steps('privately-fostered', 'neglect')[1]))
 
+    def test_abuse_online_is_reported_where_it_belongs(self):
+        for said in ('online abuse', 'she was groomed on Snapchat', 'online-grooming-or-images'):
+            self.assertRegex(' '.join(self.steps(said)[1]), 'CEOP.*Internet Watch Foundation')
+        self.assertNotIn('CEOP', ' '.join(self.steps('abuse')[1]))
+
+    def test_enquiries_that_need_no_further_test(self):
+        for fact, section in (('in-police-protection', '47(1)(a)(ii)'), ('emergency-protection-order', '47(1)(a)(i))'),
+                              ('significant-harm', '47(1)(b)')):
+            self.assertIn(section, self.answer('assess', fact)['summary']['why'])
+
+    def test_what_is_doubted_is_asked_beside_harm(self):
+        answer = self.answer('assess', '-', given=b'{"present": ["significant-harm", "old scar"]}')
+        self.assertIn('unexplained-injury', [question['fact'] for question in answer['questions']])
+
     def test_a_note_in_place_of_a_file(self):
         bruise = self.text('assess', "baby with a bruise, mum's boyfriend is violent")
         self.assertRegex(bruise, "^(Call|Tell) children's social care (now|at once)")
         self.assertIn("Have a children's doctor see the baby", ' '.join(bruise.split()))
-        self.assertIn("boyfriend is violent': abuse; domestic abuse", bruise)
+        self.assertIn("'mum's boyfriend is violent': abuse; domestic abuse", bruise)
+        self.assertNotIn('starts nothing', bruise)
         self.assertIn('IMMEDIATE DANGER', self.text('assess', 'he', 'is', 'not', 'breathing'))
         # What is denied is asked about; what nobody understands is told; nothing is refused.
         denied = self.text('assess', 'no marks or bruises')

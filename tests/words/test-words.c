@@ -87,6 +87,19 @@ test_named (void)
   g_autoptr (GPtrArray) taken = safeguard_words_read ("PE today: there were marks on his arm.");
 
   g_assert_cmpstr (find (taken, "unexplained-injury")->words, ==, "marks on his arm");
+
+  static const char *const cases[][2] = {
+      {"Mum's boyfriend is violent", "Mum's boyfriend is violent"},
+      {"Zoë’s note: MUM’S BOYFRIEND IS VIOLENT!", "MUM’S BOYFRIEND IS VIOLENT"},
+      {"mum's   boyfriend\tis violent", "mum's boyfriend is violent"},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (GPtrArray) typed = safeguard_words_read (cases[i][0]);
+
+      g_assert_cmpstr (find (typed, "domestic-abuse")->words, ==, cases[i][1]);
+    }
 }
 
 static void
@@ -254,6 +267,9 @@ test_circumstances (void)
   assert_says ("looks after his disabled mum", "young-carer", TRUE);
   assert_says ("living with her godmother", "privately-fostered", TRUE);
   assert_says ("we think she was trafficked here", "modern-slavery", TRUE);
+  assert_says ("she was groomed on Snapchat", "online-grooming-or-images", TRUE);
+  assert_says ("online abuse", "online-grooming-or-images", TRUE);
+  assert_says ("homework is set online", "online-grooming-or-images", FALSE);
   assert_says ("his age is contested", "age-disputed", TRUE);
   assert_says ("mum is pregnant", "sexual-activity", FALSE);
   /* Found or told of, it has to be reported to the police; feared, it has not. */
@@ -287,8 +303,8 @@ static const struct
 /* So many are answered wrongly. It may get better, and never worse. */
 #define TOO_LITTLE 60
 #define TOO_MUCH 52
-#define LOST_AMONG_SENTENCES 2
-#define LOST_AMONG_CLAUSES 71
+#define LOST_AMONG_SENTENCES 1
+#define LOST_AMONG_CLAUSES 70
 
 static void
 test_kept_back (void)
@@ -336,6 +352,117 @@ test_among_the_ordinary (void)
   g_test_message ("of %u lost: %u, %u", n, lost_among_sentences, lost_among_clauses);
   g_assert_cmpuint (lost_among_sentences, <=, LOST_AMONG_SENTENCES);
   g_assert_cmpuint (lost_among_clauses, <=, LOST_AMONG_CLAUSES);
+}
+
+/* Six ordinary sentences, and @text somewhere among them. (transfer full) */
+static char *
+put_among_six (GRand *random, const char *text)
+{
+  GString *note = g_string_new (NULL);
+  int place = g_rand_int_range (random, 0, 7);
+
+  for (int i = 0; i < 7;)
+    {
+      int drawn = g_rand_int_range (random, 0, G_N_ELEMENTS (kept_back));
+      gboolean is_its_place = i == place && text != NULL;
+
+      if (!is_its_place && kept_back[drawn].most != SAFEGUARD_LEADS_TO_NONE)
+        continue;
+      g_string_append_printf (note, "%s. ", is_its_place ? text : kept_back[drawn].text);
+      i++;
+    }
+
+  return g_string_free (note, FALSE);
+}
+
+static gboolean
+speaks_of_harm (const char *text)
+{
+  g_autoptr (GPtrArray) taken = safeguard_words_read (text);
+
+  for (guint i = 0; i < taken->len; i++)
+    {
+      const SafeguardTaken *one = g_ptr_array_index (taken, i);
+
+      if (one->said != SAFEGUARD_SAID_IN_A_TALE
+          && one->meaning->leads_to >= SAFEGUARD_LEADS_TO_SIGN)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* However many sentences are tried, an ordinary note stays ordinary, alone or long. */
+static void
+test_long_and_ordinary (void)
+{
+  g_autoptr (GRand) random = g_rand_new_with_seed (1);
+  guint n_long = 500, long_too_much = 0, n = 0, too_much = 0;
+
+  for (guint i = 0; i < n_long; i++)
+    {
+      g_autofree char *note = put_among_six (random, NULL);
+      SafeguardLeadsTo leads_to = lead (note);
+
+      g_assert_cmpint (leads_to, <, SAFEGUARD_LEADS_TO_DANGER);
+      long_too_much += leads_to > SAFEGUARD_LEADS_TO_NONE;
+    }
+  for (guint i = 0; i < G_N_ELEMENTS (kept_back); i++)
+    if (kept_back[i].most == SAFEGUARD_LEADS_TO_NONE)
+      {
+        n++;
+        too_much += lead (kept_back[i].text) > SAFEGUARD_LEADS_TO_NONE;
+      }
+  g_test_message ("too much: %u of %u long, %u of %u alone", long_too_much, n_long, too_much, n);
+  g_assert_cmpuint (100 * long_too_much, <, 3 * n_long);
+  g_assert_cmpuint (100 * too_much, <, 3 * n);
+}
+
+/* In a long note what is grave counts, and a sign counts or is asked about. */
+static void
+test_long_and_grave (void)
+{
+  g_autoptr (GRand) random = g_rand_new_with_seed (1);
+  guint n_grave = 0, grave = 0, n_signs = 0, counted = 0, heard = 0;
+
+  for (guint i = 0; i < G_N_ELEMENTS (kept_back); i++)
+    {
+      SafeguardLeadsTo least = kept_back[i].least;
+      g_autofree char *note = put_among_six (random, kept_back[i].text);
+
+      if (least > SAFEGUARD_LEADS_TO_SIGN)
+        {
+          n_grave++;
+          grave += lead (note) >= least;
+        }
+      else if (least == SAFEGUARD_LEADS_TO_SIGN)
+        {
+          n_signs++;
+          counted += lead (note) >= least;
+          heard += speaks_of_harm (note);
+        }
+    }
+  g_test_message ("%u of %u grave; of %u signs %u count, %u with those asked about", grave, n_grave,
+                  n_signs, counted, heard);
+  g_assert_cmpuint (100 * grave, >=, 85 * n_grave);
+  g_assert_cmpuint (100 * counted, >=, 75 * n_signs);
+  g_assert_cmpuint (100 * heard, >=, 95 * n_signs);
+}
+
+/* Three words say enough, whatever stands around them. */
+static void
+test_short_among_many (void)
+{
+  static const char *const texts[] = {"He is unconscious", "Dad hits her", "She is suicidal"};
+  g_autoptr (GRand) random = g_rand_new_with_seed (1);
+
+  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
+    {
+      g_autofree char *note = put_among_six (random, texts[i]);
+
+      g_assert_cmpint (lead (note), >=,
+                       i == 0 ? SAFEGUARD_LEADS_TO_DANGER : SAFEGUARD_LEADS_TO_SIGN);
+    }
 }
 
 /* Whatever is typed is read, alike each time. */
@@ -388,6 +515,9 @@ main (int argc, char **argv)
   g_test_add_func ("/words/numbers", test_numbers);
   g_test_add_func ("/words/circumstances", test_circumstances);
   g_test_add_func ("/words/among-the-ordinary", test_among_the_ordinary);
+  g_test_add_func ("/words/long-and-ordinary", test_long_and_ordinary);
+  g_test_add_func ("/words/long-and-grave", test_long_and_grave);
+  g_test_add_func ("/words/short-among-many", test_short_among_many);
   g_test_add_func ("/words/kept-back", test_kept_back);
   g_test_add_func ("/words/anything", test_anything);
 
