@@ -5,6 +5,7 @@
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-deadline-private.h"
 #include "safeguard-cli-first-private.h"
+#include "safeguard-cli-note-parts-private.h"
 #include "safeguard-cli-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-moment-private.h"
@@ -154,6 +155,28 @@ print_doubts (JsonObject *answer, SafeguardPage *page)
   safeguard_page_more (page, n > A_FEW ? n - A_FEW : 0, "to check, with --explain");
 }
 
+/* What was understood of a note is its way so far. */
+static void
+print_note (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+{
+  JsonObject *result = safeguard_json_object (answer, "result");
+
+  safeguard_cli_print_summary (answer, page);
+  safeguard_cli_print_taken (answer, page);
+  if (safeguard_json_text (result, "level_name") != NULL)
+    {
+      g_autofree char *heading = head (result);
+
+      safeguard_page_heading (page, heading);
+    }
+  print_late (result, page);
+  print_unknown (result, page);
+  print_doubts (answer, page);
+  if (command->explain)
+    print_levels (result, "levels", G_MAXUINT, page);
+  safeguard_cli_print_rest (command, answer, page);
+}
+
 static void
 print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
@@ -232,6 +255,8 @@ run (SafeguardCommand *command)
     return safeguard_command_check_arguments (command, 1, G_MAXUINT) ? run_child (command)
                                                                      : SAFEGUARD_EXIT_MISUSED;
   safeguard_cli_speak_for_now (command);
+  if (command->rest != NULL && safeguard_cli_is_note (command->rest))
+    return safeguard_cli_ask_journey_note (command, print_note);
 
   return safeguard_command_ask_record (command, print);
 }
@@ -242,13 +267,15 @@ const SafeguardCliVerb safeguard_cli_journey = {
     .arguments = "FILE",
     .summary = "where a child's case stands, what is next, and what was late",
     .details
-    = "FILE holds what happened:\n"
+    = "In place of FILE it takes a note of what happened and when, and says what it understood.\n\n"
+      "FILE holds what happened:\n"
       "  {\"id\": ID, \"events\": [{\"type\": \"referral-received\", \"at\": DAY}, ...]}\n"
       "Events go by their usual names too: Referral, ICPC, Core group, Looked after, Closed.\n"
       "Where several plans or referrals are open at once, \"strand\" names the one that is meant.\n"
       "With --child, FILEs are a council's own: the census, the SSDA903, lists of Annex A.\n"
       "Without --policy the national time limits answer.\n\n"
       "Examples:\n"
+      "  safeguard journey \"referral 3 days ago, strat held yesterday\"\n"
       "  safeguard journey journey.json\n"
       "  safeguard journey --policy stockport --at 2026-03-20 --explain journey.json\n"
       "  safeguard journey census.xml --child C-07",

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-deadline-private.h"
+#include "safeguard-cli-note-parts-private.h"
 
 /* The stage where a matter is has no day of leaving. */
 static char *
@@ -136,13 +137,40 @@ run (SafeguardCommand *command)
   return safeguard_command_ask_record (command, print);
 }
 
+static void
+print_note (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+{
+  JsonObject *result = safeguard_json_object (answer, "result");
+  g_autofree char *kind = safeguard_json_words (result, "kind");
+  g_autofree char *where = say_where (result);
+
+  safeguard_cli_print_summary (answer, page);
+  safeguard_cli_print_taken (answer, page);
+  safeguard_page_field (page, "kind", kind);
+  safeguard_page_field (page, "stage", where);
+  if (command->explain)
+    print_all (result, page);
+  safeguard_cli_print_ruling (command, answer, page);
+}
+
+static int
+run_dispute (SafeguardCommand *command)
+{
+  if (command->rest == NULL || !safeguard_cli_is_note (command->rest))
+    return run (command);
+  safeguard_cli_speak_for_now (command);
+
+  return safeguard_cli_ask_dispute_note (command, print_note);
+}
+
 const SafeguardCliVerb safeguard_cli_dispute = {
     .name = "dispute",
     .ask = "dispute",
     .arguments = "FILE",
     .summary = "where a disagreement stands on its ladder, and whose move it is",
     .details
-    = "FILE holds what happened:\n"
+    = "In place of FILE it takes a note of what happened and when, and says what it understood.\n\n"
+      "FILE holds what happened:\n"
       "  {\"id\": ID, \"kind\": \"between-partners\", \"parties\": [AGENCY...],\n"
       "   \"events\": [{\"type\": \"raised\", \"at\": TIME, \"by\": AGENCY}, ...]}\n"
       "Kinds: between-partners, between-practitioners, and what else the policy has. With\n"
@@ -153,10 +181,11 @@ const SafeguardCliVerb safeguard_cli_dispute = {
       "withdrawn, immediate-risk, immediate-risk-ended, paused, resumed, redated.\n"
       "An event may have an \"id\", and \"recorded\": when it was written down.\n\n"
       "Examples:\n"
+      "  safeguard dispute \"school disagrees with social care, raised on Monday\"\n"
       "  safeguard dispute --policy stockport dispute.json\n"
       "  safeguard dispute --policy stockport --at 2020-03-20T12:00 --explain dispute.json",
     .takes = SAFEGUARD_TAKES_CASE | SAFEGUARD_TAKES_SVG,
-    .run = run,
+    .run = run_dispute,
 };
 
 const SafeguardCliVerb safeguard_cli_review = {

@@ -1,0 +1,201 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-cli-note-parts-private.h"
+
+#include <string.h>
+
+/* A disagreement as somebody tells it. */
+
+typedef struct
+{
+  const char *type, *name;
+  const char *said[12];
+} Act;
+
+static const Act raised = {"raised",
+                           "The disagreement was raised",
+                           {"raised", "challenged", "disagree", "disagrees", "disagreed",
+                            "disagreement", "dispute", "disputes", "disputed", "objected"}};
+/* What ends a disagreement is taken from plain words only: "agreed" may be of anything. */
+static const Act acts[] = {
+    {"escalated", "It was escalated to the next stage", {"escalated"}},
+    {"resolved", "It was resolved", {"resolved", "settled"}},
+    {"withdrawn", "It was withdrawn", {"withdrawn"}},
+    {"responded", "It was answered", {"responded", "replied", "answered"}},
+    {"acknowledged", "It was acknowledged", {"acknowledged"}},
+};
+
+static gboolean
+tells_of (const SafeguardNotePart *part, const Act *act)
+{
+  for (guint i = 0; part->words[i] != NULL; i++)
+    if (g_strv_contains (act->said, part->words[i]))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* "resolved", "it was settled between managers"; and not "he has settled at school". */
+static gboolean
+is_of_the_matter (const SafeguardNotePart *part, const Act *act)
+{
+  static const char *const before[]
+      = {"it",   "this", "the", "all",    "was",     "is",           "has",       "been", "we",
+         "they", "now",  "and", "matter", "dispute", "disagreement", "challenge", NULL};
+  guint i = 0;
+
+  while (part->words[i] != NULL && g_strv_contains (before, part->words[i]))
+    i++;
+
+  return part->words[i] != NULL && g_strv_contains (act->said, part->words[i]);
+}
+
+static const Act *
+find_act (const SafeguardNotePart *part)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (acts) && !safeguard_note_part_is_open (part); i++)
+    {
+      gboolean ends
+          = strcmp (acts[i].type, "resolved") == 0 || strcmp (acts[i].type, "withdrawn") == 0;
+
+      if (ends ? is_of_the_matter (part, &acts[i]) : tells_of (part, &acts[i]))
+        return &acts[i];
+    }
+
+  return NULL;
+}
+
+/* The part that tells of its beginning, one with a day first; G_MAXUINT: none does. */
+static guint
+find_beginning (const SafeguardNote *note)
+{
+  guint found = G_MAXUINT;
+
+  for (guint i = 0; i < note->parts->len; i++)
+    {
+      const SafeguardNotePart *part = g_ptr_array_index (note->parts, i);
+
+      if (find_act (part) != NULL || (i > 0 && !tells_of (part, &raised)))
+        continue;
+      if (part->is_dated && tells_of (part, &raised))
+        return i;
+      found = MIN (found, i);
+    }
+
+  return found;
+}
+
+/* A disagreement of which no day is told is no younger than what was done about it. */
+static void
+take_events (SafeguardNote *note)
+{
+  guint beginning = find_beginning (note);
+
+  note->last = note->now;
+  for (guint i = 0; i < note->parts->len; i++)
+    {
+      const SafeguardNotePart *part = g_ptr_array_index (note->parts, i);
+
+      if (find_act (part) != NULL && part->moment.day != 0 && part->moment.day <= note->last.day)
+        note->last = safeguard_moment_from_day (part->moment.day);
+    }
+  if (beginning == G_MAXUINT
+      || !safeguard_note_take_part (note, beginning, raised.type, raised.name))
+    safeguard_note_add_event (note, raised.type, &note->last);
+  for (guint i = 0; i < note->parts->len; i++)
+    {
+      const Act *act = find_act (g_ptr_array_index (note->parts, i));
+
+      if (act != NULL)
+        safeguard_note_take_part (note, i, act->type, act->name);
+    }
+}
+
+/* Whether it speaks of harm at all: a note of a disagreement often has both views. */
+static gboolean
+speaks_of_harm (const char *text)
+{
+  g_autoptr (GPtrArray) taken = safeguard_words_read (text);
+
+  for (guint i = 0; i < taken->len; i++)
+    {
+      const SafeguardTaken *one = g_ptr_array_index (taken, i);
+
+      /* "not resolved" is said of the disagreement. */
+      if (one->meaning->leads_to >= SAFEGUARD_LEADS_TO_SIGN
+          && (one->said == SAFEGUARD_SAID_PRESENT
+              || strcmp (one->meaning->id, "signs-of-harm") != 0))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* Danger is an event of a dispute. What other harm calls for, a dispute does not say. */
+static void
+take_harm (SafeguardNote *note)
+{
+  const char *danger
+      = safeguard_note_weigh (note->text) == SAFEGUARD_LEADS_TO_DANGER ? note->text : NULL;
+  guint harm = G_MAXUINT;
+
+  for (guint i = 0; i < note->parts->len && danger == NULL; i++)
+    {
+      const char *typed = ((SafeguardNotePart *)g_ptr_array_index (note->parts, i))->typed;
+
+      if (safeguard_note_weigh (typed) == SAFEGUARD_LEADS_TO_DANGER)
+        danger = typed;
+      else if (harm == G_MAXUINT && speaks_of_harm (typed))
+        harm = i;
+    }
+  if (danger != NULL)
+    safeguard_note_add_event (note, "immediate-risk", &note->now);
+  else if (harm != G_MAXUINT || safeguard_note_weigh (note->text) >= SAFEGUARD_LEADS_TO_SIGN)
+    safeguard_note_leave_out (note, harm != G_MAXUINT ? harm : 0,
+                              "may tell of harm, which 'safeguard assess' judges");
+  safeguard_note_tell_harm (note, danger != NULL ? danger : note->text);
+}
+
+static JsonNode *
+ask (const SafeguardNote *note, SafeguardCommand *command, const char *kind)
+{
+  g_autoptr (SafeguardJson) request = safeguard_note_begin_request (note, command);
+
+  safeguard_json_add_text (request, "kind", kind);
+  safeguard_json_end_object (request);
+
+  return safeguard_command_answer (command, request, NULL);
+}
+
+static gboolean
+lacks_kind (JsonNode *answer)
+{
+  JsonObject *error = safeguard_json_object (json_node_get_object (answer), "error");
+
+  return g_strcmp0 (safeguard_json_text (error, "code"), "unknown-kind") == 0;
+}
+
+int
+safeguard_cli_ask_dispute_note (SafeguardCommand *command, SafeguardCliPrint print)
+{
+  g_auto (SafeguardNote) note = {0};
+
+  if (!safeguard_note_read (&note, command))
+    return SAFEGUARD_EXIT_MISUSED;
+  take_events (&note);
+  take_harm (&note);
+
+  /* One of the two ladders that all areas have; an area that has the other alone is answered by
+   * that. */
+  gboolean of_partners = g_regex_match_simple ("\\b(partners|partnership|budget|funding)\\b",
+                                               note.text, G_REGEX_RAW | G_REGEX_CASELESS, 0);
+  g_autoptr (JsonNode) answer
+      = ask (&note, command, of_partners ? "between-partners" : "between-practitioners");
+
+  if (lacks_kind (answer))
+    {
+      json_node_unref (answer);
+      answer = ask (&note, command, of_partners ? "between-practitioners" : "between-partners");
+    }
+
+  return safeguard_note_print (&note, command, answer, print);
+}
