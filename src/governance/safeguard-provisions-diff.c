@@ -36,6 +36,7 @@ static const struct
     {"per", "period-of"},
     {"period", "period"},
     {"recipients", "recipients"},
+    {"reporters", "reporters"},
     {"scrutinised-by", "scrutinised-by"},
     {"scrutinises", "scrutinises"},
     {"set", "set"},

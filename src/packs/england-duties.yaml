@@ -517,6 +517,12 @@ facts:
     ask: Is the child groomed or abused online, or are there sexual pictures of the child?
     help: It is abuse like any other.
     cite: {document: children-act-1989, section: section 47(1)(b)}
+  reporter:
+    name: who reports it
+    ask: Who reports the concern?
+    type: choice
+    values: [professional, public, teacher, nurse, police-officer, parent]
+    cite: {document: working-together}
 
 thresholds:
   # A "no" to harm suffered does not answer whether harm is likely.

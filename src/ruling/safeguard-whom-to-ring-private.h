@@ -29,6 +29,13 @@ extern const char *const safeguard_concerns_hours[];
 SafeguardWhomToRing *safeguard_whom_to_ring (const SafeguardLayers *layers,
                                              SafeguardCalendar *calendar,
                                              const SafeguardMoment *at);
+/* The same for somebody in particular: @reporter is a value of the fact `reporter`, or NULL. */
+SafeguardWhomToRing *safeguard_whom_to_ring_for (const SafeguardLayers *layers,
+                                                 SafeguardCalendar *calendar,
+                                                 const SafeguardMoment *at,
+                                                 const char *reporter);
+/* Whether that is a member of the public, a parent too; everybody else is a professional. */
+gboolean safeguard_reporter_is_public (const char *reporter);
 void safeguard_whom_to_ring_free (SafeguardWhomToRing *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardWhomToRing, safeguard_whom_to_ring_free)
 

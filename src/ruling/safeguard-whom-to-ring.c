@@ -90,13 +90,41 @@ list_contacts (const SafeguardLayers *layers)
                                                (GDestroyNotify)g_array_unref);
 }
 
-/* The contact that takes concerns at those hours: one of its own before one for all hours, a higher
- * layer's before a lower one's. NULL if none with a number is held. */
+gboolean
+safeguard_reporter_is_public (const char *reporter)
+{
+  return g_strcmp0 (reporter, "public") == 0 || g_strcmp0 (reporter, "parent") == 0;
+}
+
+/* How well a contact fits who asks: 0 it is for others, 1 for anybody, 2 for their like, 3 for
+ * them. */
+static guint
+fit_reporter (const SafeguardRule *contact, const char *reporter)
+{
+  g_autofree const char **reporters
+      = safeguard_node_as_texts (safeguard_node_get (contact->node, "reporters"), NULL);
+
+  if (reporters == NULL)
+    return 1;
+  if (reporter == NULL)
+    return 0;
+  if (g_strv_contains (reporters, reporter))
+    return 3;
+
+  return g_strv_contains (reporters,
+                          safeguard_reporter_is_public (reporter) ? "public" : "professional")
+             ? 2
+             : 0;
+}
+
+/* The contact that takes concerns at those hours: one for who asks before one for anybody, one for
+ * those hours before one for all, a higher layer's before a lower one's. NULL if none with a number
+ * is held. */
 static const SafeguardRule *
-find_contact (const GArray *contacts, const char *hours)
+find_contact (const GArray *contacts, const char *hours, const char *reporter)
 {
   const SafeguardRule *found = NULL;
-  gboolean own = FALSE;
+  guint best = 0;
 
   for (guint i = 0; i < contacts->len; i++)
     {
@@ -108,10 +136,14 @@ find_contact (const GArray *contacts, const char *hours)
            && (g_strcmp0 (taken, "always") != 0 || strcmp (hours, SAFEGUARD_ALLEGATIONS) == 0))
           || safeguard_node_get (rule->node, "telephone") == NULL)
         continue;
-      if (found == NULL || (is_own && !own) || (is_own == own && rule->layer > found->layer))
+
+      guint fits = fit_reporter (rule, reporter);
+      guint rank = 2 * fits + (is_own ? 1 : 0);
+
+      if (fits > 0 && (rank > best || (rank == best && rule->layer > found->layer)))
         {
           found = rule;
-          own = is_own;
+          best = rank;
         }
     }
 
@@ -200,10 +232,19 @@ safeguard_whom_to_ring (const SafeguardLayers *layers,
                         SafeguardCalendar *calendar,
                         const SafeguardMoment *at)
 {
+  return safeguard_whom_to_ring_for (layers, calendar, at, NULL);
+}
+
+SafeguardWhomToRing *
+safeguard_whom_to_ring_for (const SafeguardLayers *layers,
+                            SafeguardCalendar *calendar,
+                            const SafeguardMoment *at,
+                            const char *reporter)
+{
   SafeguardWhomToRing *self = g_new0 (SafeguardWhomToRing, 1);
   const GArray *contacts = list_contacts (layers);
-  const SafeguardRule *by_day = find_contact (contacts, "office-hours");
-  const SafeguardRule *by_night = find_contact (contacts, "out-of-hours");
+  const SafeguardRule *by_day = find_contact (contacts, "office-hours", reporter);
+  const SafeguardRule *by_night = find_contact (contacts, "out-of-hours", reporter);
   SafeguardDayNumber day = at->day != 0 ? at->day : safeguard_layers_get_on (layers);
   g_autofree char *office = tell (layers, by_day, "ring-social-care", day);
   g_autofree char *night = tell (layers, by_night, "ring-duty-team", day);
@@ -265,8 +306,8 @@ safeguard_tell_designated_officer (const SafeguardLayers *layers, const Safeguar
   const GArray *contacts = list_contacts (layers);
   SafeguardDayNumber day = at->day != 0 ? at->day : safeguard_layers_get_on (layers);
 
-  return tell (layers, find_contact (contacts, SAFEGUARD_ALLEGATIONS), "ring-designated-officer",
-               day);
+  return tell (layers, find_contact (contacts, SAFEGUARD_ALLEGATIONS, NULL),
+               "ring-designated-officer", day);
 }
 
 void

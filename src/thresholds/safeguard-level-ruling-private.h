@@ -4,6 +4,7 @@
 #include "safeguard-concern-private.h"
 #include "safeguard-ruling-private.h"
 #include "safeguard-started-clocks-private.h"
+#include "safeguard-whom-to-ring-private.h"
 
 struct _SafeguardLevelRuling
 {
@@ -39,6 +40,8 @@ const SafeguardLevelRow *safeguard_level_ruling_peek_row (SafeguardLevelRuling *
 /* The row at that position, if it is met and of the level that prevails; borrowed, or NULL. */
 const SafeguardLevelRow *safeguard_level_ruling_peek_met (SafeguardLevelRuling *self,
                                                           guint position);
+/* Whom the one who reports it rings at the moment of the ruling. (transfer full) */
+SafeguardWhomToRing *safeguard_level_ruling_find_ring (SafeguardLevelRuling *self);
 const SafeguardRoute *safeguard_level_ruling_peek_route (SafeguardLevelRuling *self);
 /* Takes over the signs of which the record says since when they are known. */
 void safeguard_level_ruling_add_dated_signs (SafeguardLevelRuling *self, SafeguardConcern *concern);

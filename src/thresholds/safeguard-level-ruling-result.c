@@ -65,7 +65,7 @@ write_ring (SafeguardLevelRuling *self, SafeguardJson *builder)
   if (at->day == 0)
     return;
 
-  g_autoptr (SafeguardWhomToRing) ring = safeguard_whom_to_ring (thresholds->layers, calendar, at);
+  g_autoptr (SafeguardWhomToRing) ring = safeguard_level_ruling_find_ring (self);
   SafeguardDayNumber next = safeguard_whom_to_ring_find_return (ring, calendar, at);
 
   if (next != 0)

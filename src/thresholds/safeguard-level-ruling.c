@@ -244,17 +244,39 @@ safeguard_level_ruling_peek_row (SafeguardLevelRuling *self)
   return g_ptr_array_index (self->thresholds->rows, index);
 }
 
+/* Who reports the concern, as the fact has it; NULL if that is not known. */
+static const char *
+find_reporter (SafeguardLevelRuling *self)
+{
+  SafeguardThresholds *thresholds = self->thresholds;
+  const SafeguardFactDeclaration *fact
+      = thresholds->reporter >= 0
+            ? safeguard_vocabulary_get_fact (thresholds->vocabulary, (guint)thresholds->reporter)
+            : NULL;
+  gint64 value;
+
+  return fact != NULL && fact->type == SAFEGUARD_FACT_CHOICE
+                 && safeguard_facts_get_value (self->facts, (guint)thresholds->reporter, &value)
+             ? fact->values[value]
+             : NULL;
+}
+
+SafeguardWhomToRing *
+safeguard_level_ruling_find_ring (SafeguardLevelRuling *self)
+{
+  return safeguard_whom_to_ring_for (
+      self->thresholds->layers, safeguard_timescales_peek_calendar (self->thresholds->timescales),
+      &SAFEGUARD_RULING (self)->at, find_reporter (self));
+}
+
 const SafeguardRoute *
 safeguard_level_ruling_peek_route (SafeguardLevelRuling *self)
 {
   SafeguardThresholds *thresholds = self->thresholds;
-  gint64 reporter;
 
   if (self->harm.danger == SAFEGUARD_ANSWER_YES)
     return &thresholds->emergency;
-  if (thresholds->reporter >= 0 && thresholds->public_route.id != NULL
-      && safeguard_facts_get_value (self->facts, (guint)thresholds->reporter, &reporter)
-      && reporter == thresholds->reporter_public)
+  if (thresholds->public_route.id != NULL && safeguard_reporter_is_public (find_reporter (self)))
     return &thresholds->public_route;
 
   return thresholds->professional.id != NULL ? &thresholds->professional : NULL;

@@ -72,9 +72,7 @@ static char *
 whom_to_contact (SafeguardLevelRuling *self)
 {
   const SafeguardRoute *route = safeguard_level_ruling_peek_route (self);
-  g_autoptr (SafeguardWhomToRing) ring = safeguard_whom_to_ring (
-      self->thresholds->layers, safeguard_timescales_peek_calendar (self->thresholds->timescales),
-      &SAFEGUARD_RULING (self)->at);
+  g_autoptr (SafeguardWhomToRing) ring = safeguard_level_ruling_find_ring (self);
 
   /* What cannot wait is told by telephone. */
   if (ring->hours == SAFEGUARD_HOURS_OUT_OF_OFFICE || route == NULL
@@ -321,8 +319,7 @@ ask_until (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 {
   const SafeguardMoment *at = &SAFEGUARD_RULING (self)->at;
   SafeguardCalendar *calendar = safeguard_timescales_peek_calendar (self->thresholds->timescales);
-  g_autoptr (SafeguardWhomToRing) ring
-      = safeguard_whom_to_ring (self->thresholds->layers, calendar, at);
+  g_autoptr (SafeguardWhomToRing) ring = safeguard_level_ruling_find_ring (self);
   SafeguardDayNumber until = safeguard_whom_to_ring_find_return (ring, calendar, at);
 
   if (until == 0)

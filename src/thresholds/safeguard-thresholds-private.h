@@ -55,8 +55,7 @@ struct _SafeguardThresholds
   GPtrArray *rows;      /* of SafeguardLevelRow, as declared: the table's index */
   const char **row_ids; /* in the table's order of precedence; borrowed */
   GHashTable *names;    /* id -> what people call it */
-  int reporter;         /* the fact that tells the public from professionals, or none */
-  int reporter_public;  /* its value */
+  int reporter;         /* the fact that tells who reports it, or none */
   SafeguardRoute emergency;
   SafeguardRoute professional;
   SafeguardRoute public_route;

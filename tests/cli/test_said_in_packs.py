@@ -181,6 +181,21 @@ class Shares(AuthorTest):
                 self.assertEqual(self.answer('fund', 'shares', *TOWN, '--year', '2027-28', 's.json')['ruled_out'], told)
 
 
+class WhoAsks(AuthorTest):
+    def test_a_contact_is_for_those_whom_it_names(self):
+        self.town('contacts:\n' + ''.join(
+            f'  line-{n}: {{name: a line, concerns: {hours}, {who} telephone: 01632 96000{n}, {CITE}}}\n'
+            for n, (hours, who) in enumerate((('office-hours', ''), ('office-hours', 'reporters: teacher,'),
+                                              ('office-hours', 'reporters: professional,'), ('out-of-hours', '')))))
+        for reporter, time, line in ((None, '10:00', 0), ('parent', '10:00', 0), ('teacher', '10:00', 1),
+                                     ('nurse', '10:00', 2), ('police-officer', '10:00', 2), ('teacher', '22:00', 3)):
+            with self.subTest(reporter=reporter, time=time):
+                facts = {'reporter': reporter} if reporter else {}
+                self.file('c.json', json.dumps({'present': ['neglect'], 'facts': facts}))
+                answer = self.answer('assess', *TOWN, '--at', f'2027-05-04T{time}', 'c.json')
+                self.assertEqual(answer['result']['ring']['telephone'], f'01632 96000{line}')
+
+
 class LaterNationalRules(AuthorTest):
     """A limit that keeps to the rules of its first day, and not to those that follow."""
 

@@ -202,6 +202,7 @@ governance:
 
 contacts:
   front-door: {name: the front door, telephone: 01632 960003, gap: which-number, cite: {document: rules}}
+  schools-line: {name: the line for schools, concerns: office-hours, reporters: [teacher, nurse], telephone: 01632 960004, cite: {document: rules}}
 not-shown:
   map: {name: A map, says: it is a picture, gap: what-it-shows, cite: {document: rules}}
 
