@@ -1,15 +1,17 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-words-private.h"
 
-/* "7 y/o", "aged 12", "3 months old". A school year is no age. */
+/* "7 y/o", "aged 12", "3 months old", "a baby of six weeks". A school year is no age. */
 #define YEARS "(\\d{1,2}|" IN_WORDS ")"
 #define IN_WORDS                                                                                   \
   "one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|thirteen|fourteen|fifteen|"      \
   "sixteen|seventeen|eighteen|nineteen"
+#define SHORTER "[ -]?(months?|mths?|mo|weeks?|wks?|days?)\\b"
 #define AGE                                                                                        \
   "\\b(?:aged? ?" YEARS "(?! ?(?:months?|mths?|weeks?|wks?|days?|pm|am|%|[:./-]?\\d))\\b"          \
   "|(?<!ty[ -])" YEARS "[ -]?(?:y/?o\\b|(?:years?|yrs?)[ -]old\\b|yr old\\b)"                      \
-  "|(?:\\d{1,2}|" IN_WORDS ")[ -]?(?:months?|mths?|mo|weeks?|wks?|days?)[ -](?:old|baby)\\b)"
+  "|(?|" YEARS SHORTER "[ -](?:old|baby)|(?:aged?|baby,?(?: of| is)?|infant of) " YEARS SHORTER    \
+  "(?! (?:ago|pregnant|early|premature)))\\b)"
 
 static GRegex *
 peek_pattern (void)
@@ -46,7 +48,12 @@ read_match (const GMatchInfo *match)
         return read_number (number);
     }
 
-  return 0;
+  g_autofree char *number = g_match_info_fetch (match, 3), *unit = g_match_info_fetch (match, 4);
+
+  return read_number (number)
+         / (g_ascii_tolower (*unit) == 'm'   ? 12
+            : g_ascii_tolower (*unit) == 'w' ? 52
+                                             : 365);
 }
 
 int

@@ -165,7 +165,11 @@ test_age (void)
       {"came at 9", -1},
       {"age of 10 toys", -1},
       {"5 yr old and 7 yr old", -1},
-      {"aged 6 months", -1},
+      {"aged 6 months", 0},
+      {"bruise on a baby of 3 months", 0},
+      {"baby, six weeks, has a mark", 0},
+      {"18 months old", 1},
+      {"had the baby 3 months ago", -1},
       {"", -1},
   };
 
