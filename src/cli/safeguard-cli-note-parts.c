@@ -11,6 +11,8 @@
 /* A day without its year that is so near, and would else be before all that was told, is to come.
  */
 #define DAYS_AHEAD 92
+/* Each is held against the names of all steps, slips included. */
+#define MOST_PARTS 300
 
 typedef struct
 {
@@ -265,6 +267,16 @@ safeguard_note_read (SafeguardNote *self, SafeguardCommand *command)
   for (guint i = 0; clauses[i] != NULL; i++)
     add_clause (self, clauses[i]);
   join_days (self->parts);
+  if (self->parts->len > MOST_PARTS)
+    {
+      safeguard_command_misuse (
+          command, "this note has more than %d parts: give so many events in a file. %s",
+          MOST_PARTS,
+          safeguard_note_weigh (self->text) == SAFEGUARD_LEADS_TO_DANGER
+              ? "It tells of immediate danger: ring 999 now"
+              : "In immediate danger ring 999");
+      return FALSE;
+    }
   self->last = SAFEGUARD_MOMENT_NONE;
 
   return TRUE;

@@ -68,6 +68,11 @@ class Notes(CommandTest):
         told = self.answer('journey', 'referral 3 days ago, strat held yesterday')
         self.assertEqual([level['days'] for level in told['result']['levels']][0], 2)
 
+    def test_too_many_parts(self):
+        note = 'seen at school, ' * 301
+        self.assert_misused(('journey', *AT, note), 'more than 300 parts', 'In immediate danger ring 999')
+        self.assert_misused(('dispute', *IN_LEEDS, note + '. He is not breathing.'), 'ring 999 now')
+
     def test_a_step_without_a_day(self):
         self.assertIn('Strategy discussion; no day is named, so Mon 2 Mar 2026 is taken',
                       self.text('journey', *AT, 'referral 2 March 2026, strat held'))
