@@ -95,7 +95,7 @@ is_no_test (const SafeguardChecklist *tests, const char *id)
 
   if (fact < 0
       || safeguard_vocabulary_get_fact (tests->vocabulary, (guint)fact)->type
-             != SAFEGUARD_FACT_NUMBER)
+             == SAFEGUARD_FACT_FLAG)
     return FALSE;
   for (guint i = 0; i < tests->tests->len; i++)
     if (safeguard_table_uses (

@@ -911,9 +911,7 @@ thresholds:
         who: children's social care
         by: the same day
       clocks: [referral-decision, assessment]
-      cite:
-        - {document: children-act-1989, section: section 47(1)(b)}
-        - {document: children-act-1989, section: section 47(1)(a)}
+      cite: {document: children-act-1989, section: section 47(1)(b)}
     - id: medical-help
       name: Medical help today
       when: suicidal

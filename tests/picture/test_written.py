@@ -90,7 +90,9 @@ class WrittenTest(unittest.TestCase):
     def test_attendance(self):
         picture = self.draw('attendance', '-p', 'stockport', '--on', '2012-04-02', FILES / 'meetings.json')
         self.assertIn('27 of 31 seats can no longer attend as often as they must', picture.findtext(f'{SVG}title'))
-        self.assertIn('the independent chair: 2 of 2; can reach 80 %; may miss none of 1 to come', rows(picture))
+        self.assertIn('the Corporate Director, Children and Young People: 2 of 2; can reach 50 % or 80 %; '
+                      'may miss none of 1 to come', rows(picture))
+        self.assertIn('the independent chair: 2 of 2; no minimum is said', rows(picture))
 
     def test_a_year_of_the_fund(self):
         picture = self.draw('fund', 'statement', '-p', 'stockport', '--year', '2017-18',
