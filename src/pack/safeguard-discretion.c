@@ -7,6 +7,10 @@
 #include "safeguard-nearest-private.h"
 
 #define HIDDEN "…"
+/* What still looks like a name, and not like a note. */
+#define LONGEST_NAME 48
+#define MOST_WORDS 3
+#define MOST_WORDS_OF_AREA 5
 
 /* Names begin with a capital, and ids, dates and telephone numbers have many digits. "section-47"
  * and the like have two at the most. */
@@ -195,6 +199,36 @@ hide_names_beside (const SafeguardNode *node, char **message)
       hide (message, other->text);
 }
 
+/* One word, or a few without what marks the name of a person; an area has capitals, and more words.
+ */
+static gboolean
+is_short_name (const SafeguardNode *node)
+{
+  const char *text = node->text;
+  guint n_words = 1;
+
+  for (const char *c = text; *c != '\0'; c++)
+    n_words += g_ascii_isspace (*c) ? 1 : 0;
+  if (strlen (text) > LONGEST_NAME || g_ascii_isdigit (*text))
+    return FALSE;
+  if (g_strcmp0 (node->key, "policy") == 0)
+    return n_words <= MOST_WORDS_OF_AREA;
+
+  return n_words == 1 || (n_words <= MOST_WORDS && is_plain (text));
+}
+
+/* A note about a child may have been typed where a request names a body or a time limit. */
+static void
+hide_notes (const SafeguardNode *node, const char *nearest, char **message)
+{
+  const SafeguardNode *request = node->parent != NULL ? node->parent : node;
+
+  SAFEGUARD_NODE_FOREACH (asked, request)
+    if (asked->kind == SAFEGUARD_NODE_SCALAR && !is_short_name (asked)
+        && !is_slip (asked->text, nearest))
+      hide (message, asked->text);
+}
+
 gboolean
 safeguard_discreet_key (const SafeguardNode *node)
 {
@@ -234,6 +268,8 @@ safeguard_discreet_message (const SafeguardNode *node,
           && (!is_plain (node->key) || (!tells_words && is_unknown (code))))
         hides_key = hide (&discreet, node->key);
     }
+  else if (node->document->is_request && is_unknown (code))
+    hide_notes (node, nearest, &discreet);
   if (path != NULL)
     *path = hides_key ? path_without_key (node) : safeguard_node_get_path (node);
 
