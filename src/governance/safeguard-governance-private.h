@@ -29,7 +29,8 @@ typedef enum
 {
   SAFEGUARD_STANDING_MEMBER,
   SAFEGUARD_STANDING_INVITED,
-  SAFEGUARD_STANDING_PROPOSED, /* the document only means to look at it */
+  SAFEGUARD_STANDING_PROPOSED,       /* the document only means to look at it */
+  SAFEGUARD_STANDING_ONE_OF_SEVERAL, /* what a record says that does not tell which seat it was */
 } SafeguardSeatStanding;
 
 typedef struct

@@ -133,6 +133,7 @@ list_seats (const Who *who)
       gboolean is_its = who->body != NULL
                             ? safeguard_seat_is_of (seat, who->id)
                                   && seat->standing != SAFEGUARD_STANDING_PROPOSED
+                                  && seat->standing != SAFEGUARD_STANDING_ONE_OF_SEVERAL
                             : safeguard_offices_are_one (who->governance, seat->id, who->id)
                                   || g_strcmp0 (seat->agency, who->own) == 0;
 
@@ -421,6 +422,24 @@ owes_clock (const Who *who, const SafeguardTimescaleRule *rule)
              || safeguard_assurance_rules_find_open_rhythm (self->assurance, rule) != NULL);
 }
 
+/* Two rules of one holder that name the same day, and that one event meets, are one duty. */
+static gboolean
+is_said_before (const SafeguardTimescaleRule *rule, SafeguardTimescales *timescales, guint position)
+{
+  for (guint i = 0; rule->limit.unit == SAFEGUARD_UNIT_DAY && i < position; i++)
+    {
+      const SafeguardTimescaleRule *other = safeguard_timescales_peek_nth (timescales, i);
+
+      if (other->kind == rule->kind && other->limit.unit == SAFEGUARD_UNIT_DAY
+          && other->limit.count == rule->limit.count && g_strcmp0 (other->holder, rule->holder) == 0
+          && other->met_by[0] != NULL
+          && g_strv_contains ((const char *const *)rule->met_by, other->met_by[0]))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 /* Its own, or those that it owes for others. @told gets the ids. */
 static void
 write_clocks (const Who *who, gboolean for_others, GHashTable *told, SafeguardJson *builder)
@@ -433,7 +452,7 @@ write_clocks (const Who *who, gboolean for_others, GHashTable *told, SafeguardJs
       gboolean own = is_met_by (who, rule->id) || g_strcmp0 (rule->holder, who->id) == 0
                      || g_strcmp0 (rule->holder, who->own) == 0;
 
-      if (own == for_others || !owes_clock (who, rule))
+      if (own == for_others || !owes_clock (who, rule) || is_said_before (rule, timescales, i))
         continue;
 
       gboolean ended = has_ended (who->governance, rule);
@@ -602,6 +621,8 @@ sum_up_seat (const Who *who, const GPtrArray *seats)
 
   if (who->seat->standing == SAFEGUARD_STANDING_PROPOSED)
     g_string_printf (text, "no seat yet; one is proposed on %s", bodies);
+  else if (who->seat->standing == SAFEGUARD_STANDING_ONE_OF_SEVERAL)
+    g_string_printf (text, "one of several seats on %s, where a record does not say which", bodies);
   else if (who->seat->standing == SAFEGUARD_STANDING_INVITED)
     g_string_printf (text, "no member; invited to %s", bodies);
   else if (seats->len == 1 && who->seat->count > 1)
@@ -614,17 +635,30 @@ sum_up_seat (const Who *who, const GPtrArray *seats)
   return g_string_free (text, FALSE);
 }
 
+/* Those of a list that stands elsewhere are some of it only. */
+static char *
+sum_up_members (const Who *who, const char *const *members)
+{
+  g_autofree char *names
+      = safeguard_assurance_rules_list_bodies (who->governance->assurance, members);
+  g_autoptr (GPtrArray) gaps = g_ptr_array_new_with_free_func (g_object_unref);
+
+  if (strcmp (who->own, "relevant-agencies") == 0)
+    safeguard_gaps_add_at (who->governance->gaps, "actors", gaps);
+
+  return g_strconcat (gaps->len > 0 ? "among others, " : "", names, NULL);
+}
+
 /* "the Safeguarding Executive: 5 seats" */
 static char *
 sum_up (const Who *who, const GPtrArray *seats, const char *const *members)
 {
   const SafeguardGovernance *self = who->governance;
   const char *note = safeguard_actors_get_note (self->actors, who->own);
-  g_autofree char *what = who->body != NULL   ? sum_up_body (who, seats)
-                          : who->seat != NULL ? sum_up_seat (who, seats)
-                          : members[0] != NULL
-                              ? safeguard_assurance_rules_list_bodies (self->assurance, members)
-                          : is_partner (who) ? g_strdup ("one of the safeguarding partners")
+  g_autofree char *what = who->body != NULL    ? sum_up_body (who, seats)
+                          : who->seat != NULL  ? sum_up_seat (who, seats)
+                          : members[0] != NULL ? sum_up_members (who, members)
+                          : is_partner (who)   ? g_strdup ("one of the safeguarding partners")
                           : find_agency (who) != NULL
                               ? g_strdup (has_partners (self) ? "a relevant agency"
                                                               : "one of the agencies of the board")

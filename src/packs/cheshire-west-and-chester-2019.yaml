@@ -1125,10 +1125,20 @@ reviews:
     stages:
       - id: awareness
         name: Somebody is aware of an incident
-        do: decide whether the incident meets the criteria; if it does, notify the Panel
+        do: decide whether the incident meets the criteria; if it does, notify Ofsted and the Panel
         holder: local-authority
         leads-to: [case-review-form, notification, rapid-review, learning-review]
         clocks: [notify-panel]
+        cite:
+          - {document: children-act-2004, section: section 16C(1)}
+          - {document: arrangements, section: section 8}
+      - id: notification
+        name: The incident is to be notified
+        do: notify Ofsted and the Child Safeguarding Practice Review Panel
+        holder: local-authority
+        leads-to: [rapid-review]
+        clocks: [notify-panel]
+        note: section 8 names Ofsted only; that the Panel is notified is the statute's
         cite:
           - {document: children-act-2004, section: section 16C(1)}
           - {document: arrangements, section: section 8}
@@ -1141,7 +1151,10 @@ reviews:
         cite: {document: arrangements, section: section 8}
       - id: rapid-review
         name: Rapid review
-        do: "gather the facts, settle what keeps children safe now, look at what could be better, decide what follows, and send it to the Panel"
+        do: >-
+          meet when the Business Manager convenes the panel, which follows the notification to Ofsted; gather the
+          facts, settle what keeps children safe now, look at what could be better, decide what follows, and send it
+          to the Panel
         holder: rapid-review-panel
         leads-to: [with-the-panel]
         clocks: [rapid-review]
@@ -1227,6 +1240,7 @@ reviews:
       rapid-review-convened:
         stage: rapid-review
         name: The Rapid Review Panel is convened
+        do: "gather the facts, settle what keeps children safe now, look at what could be better, decide what follows, and send it to the Panel"
         by: [business-manager, rapid-review-panel, safeguarding-partners, local-authority, health, police]
         after: [notification-sent]
         in: [rapid-review]
@@ -1442,7 +1456,7 @@ governance:
       gap: chair-after-the-first-year
       meets: [executive-meeting]
       quorum: {gap: quorum}
-      note: the body that decides; it may co-opt; the chair is for the first year
+      note: the body that decides; it may co-opt; the chair, and meeting every two months, are for the first year
       cite:
         - {document: arrangements, section: section 4.2}
         - {document: arrangements, section: section 7}
@@ -1886,6 +1900,7 @@ governance:
     notify-serious-incident:
       name: Whether a serious incident is notified
       voters: [local-authority, health, police]
+      open-voters: who-has-a-say-in-notifying
       duty: authority-notifies-incident
       note: >-
         the Director of Children's Services votes for the council; the partners confer by teleconference
@@ -3258,6 +3273,16 @@ gaps:
             when: {any: [{abstained: {any: [local-authority, health, police]}}, {absent: {any: [local-authority, health, police]}}]}
             then: carried
     note: one reading is that it is not carried, because section 8 notifies where it is agreed
+    cite: {document: arrangements, section: section 8}
+  - id: who-has-a-say-in-notifying
+    where: governance/votes/notify-serious-incident/voters
+    says: >-
+      the teleconference is between the safeguarding partners; whether the view of another agency that takes part
+      counts towards the majority is not said
+    could-be: [the-three-partners, all-who-take-part]
+    means:
+      the-three-partners: stands
+      all-who-take-part: needs-rules
     cite: {document: arrangements, section: section 8}
   - id: rapid-review-start
     where: timescales/rapid-review

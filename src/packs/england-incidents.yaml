@@ -199,6 +199,22 @@ reviews:
       family: Say who is told and why, unless that could put anyone at risk.
       why: Five working days from when the council knew.
       cite: {document: children-act-2004, section: section 16C}
+    - id: review-held
+      fits: review-undertaken
+      clock: rapid-review
+      headline: "Send the rapid review to the national panel {by}."
+      short: "Send the rapid review {by}"
+      steps:
+        - strategy-discussion
+        - other-children
+        - joint-response
+        - {do: Send the rapid review to the national panel., who: "council, health and police", clock: rapid-review}
+        - share-recommendations
+        - tell-of-child-in-care
+        - tell-of-care-leaver
+      family: Tell them that there is a review, and how to have their say.
+      why: The rapid review has been held, and its time runs until it is sent.
+      cite: {document: panel-questions}
     - id: reviewed
       fits: [abuse-here, abuse-outside-england]
       clock: rapid-review

@@ -2435,17 +2435,55 @@ governance:
       gap: classes-of-seats-in-the-groups
       note: reported
       cite: {document: report, section: Private Fostering}
-    private-fostering-others:
-      name: "education, health, early help and children's rights"
+    private-fostering-education:
+      name: a representative of education
       body: private-fostering
-      count: 4
       gap: classes-of-seats-in-the-groups
       note: reported
       cite: {document: report, section: Private Fostering}
-    organised-crime-leads:
-      name: the police and the Youth Offending Service
+    private-fostering-health:
+      name: a representative of health
+      body: private-fostering
+      gap: classes-of-seats-in-the-groups
+      note: reported
+      cite: {document: report, section: Private Fostering}
+    private-fostering-early-help:
+      name: a representative of early help
+      body: private-fostering
+      gap: classes-of-seats-in-the-groups
+      note: reported
+      cite: {document: report, section: Private Fostering}
+    private-fostering-childrens-rights:
+      name: "a representative of children's rights"
+      body: private-fostering
+      gap: classes-of-seats-in-the-groups
+      note: reported
+      cite: {document: report, section: Private Fostering}
+    private-fostering-others:
+      name: "somebody of education, health, early help or children's rights"
+      body: private-fostering
+      standing: one-of-several
+      gap: classes-of-seats-in-the-groups
+      note: reported
+      cite: {document: report, section: Private Fostering}
+    organised-crime-police:
+      name: the police
       body: serious-organised-crime
-      count: 2
+      agency: police
+      gap: classes-of-seats-in-the-groups
+      note: reported to lead it
+      cite: {document: report, section: Complex Safeguarding Sub Group}
+    organised-crime-youth-offending:
+      name: the Youth Offending Service
+      body: serious-organised-crime
+      agency: youth-offending-team
+      gap: classes-of-seats-in-the-groups
+      note: reported to lead it
+      cite: {document: report, section: Complex Safeguarding Sub Group}
+    organised-crime-leads:
+      name: somebody of the police or the Youth Offending Service
+      body: serious-organised-crime
+      standing: one-of-several
       gap: classes-of-seats-in-the-groups
       note: reported to lead it
       cite: {document: report, section: Complex Safeguarding Sub Group}

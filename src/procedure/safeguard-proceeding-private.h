@@ -87,6 +87,8 @@ SafeguardClock *safeguard_proceeding_ruling_add_stage (SafeguardProceedingRuling
 /* The headline is what is owed by a day, the nearest first. FALSE if no day is set. */
 gboolean safeguard_proceeding_ruling_tell_day (SafeguardProceedingRuling *self,
                                                SafeguardSummaryParts *out);
+/* What is owed first at the stage that it is at; borrowed, or NULL. */
+SafeguardClock *safeguard_proceeding_ruling_find_soonest (SafeguardProceedingRuling *self);
 /* The stage is all that there is to say: @by says by when where no time limit does, or is NULL. */
 void safeguard_proceeding_ruling_tell_stage (SafeguardProceedingRuling *self,
                                              const char *by,

@@ -99,12 +99,19 @@ tell_clock (SafeguardProceedingRuling *self, SafeguardClock *clock, SafeguardSum
                      : SAFEGUARD_URGENCY_BY;
 }
 
-gboolean
-safeguard_proceeding_ruling_tell_day (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
+SafeguardClock *
+safeguard_proceeding_ruling_find_soonest (SafeguardProceedingRuling *self)
 {
   const SafeguardStageRule *stage
       = safeguard_procedure_get_stage (self->procedure, (guint)self->progress->stage);
-  SafeguardClock *clock = find_sooner (self, find_clock (self, stage));
+
+  return find_sooner (self, find_clock (self, stage));
+}
+
+gboolean
+safeguard_proceeding_ruling_tell_day (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
+{
+  SafeguardClock *clock = safeguard_proceeding_ruling_find_soonest (self);
 
   if (clock != NULL)
     tell_clock (self, clock, out);

@@ -23,7 +23,24 @@ find_act (SafeguardIncidentRuling *self, const char *id)
   return NULL;
 }
 
-/* A criterion that is met, or an act that is done at once. */
+static gboolean
+has_happened (SafeguardIncidentRuling *self, const char *type)
+{
+  const SafeguardMoment *at = &SAFEGUARD_RULING (self)->at;
+
+  for (guint i = 0; i < safeguard_record_get_n_events (self->chronology); i++)
+    {
+      SafeguardEvent *event = safeguard_record_peek_event (self->chronology, i);
+
+      if (strcmp (safeguard_event_get_event_type (event), type) == 0
+          && (at->day == 0 || safeguard_event_peek_moment (event)->day <= at->day))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* A criterion that is met, an act that is done at once, or an event that has happened. */
 static gboolean
 holds (gpointer ruling, const char *rule)
 {
@@ -35,7 +52,7 @@ holds (gpointer ruling, const char *rule)
                == 0)
       return TRUE;
 
-  return find_act (self, rule) != NULL;
+  return find_act (self, rule) != NULL || has_happened (self, rule);
 }
 
 static void
@@ -93,9 +110,12 @@ ask_what_happened (const SafeguardIncidentRuling *self, SafeguardSummaryParts *o
 {
   gboolean is_known = truth_of (self, "child-died") == SAFEGUARD_TRUTH_PRESENT;
   gboolean is_answered = truth_of (self, "looked-after") == SAFEGUARD_TRUTH_ABSENT;
+  const char *unknown = truth_of (self, "child-seriously-harmed") == SAFEGUARD_TRUTH_PRESENT
+                            ? "summary-incident-harmed"
+                            : "summary-incident-unknown";
 
   out->urgency = SAFEGUARD_URGENCY_TODAY;
-  out->headline = g_strdup (safeguard_phrase (!is_known     ? "summary-incident-unknown"
+  out->headline = g_strdup (safeguard_phrase (!is_known     ? unknown
                                               : is_answered ? "summary-ask-of-leaving-care"
                                                             : "summary-ask-of-care"));
   safeguard_summary_add_notice (out, safeguard_phrase ("summary-danger"));

@@ -32,10 +32,10 @@ safeguard_incident_copy_as_known (SafeguardRecord *record, GDateTime *known)
   return SAFEGUARD_RECORD (copy);
 }
 
-/* Who knew when, and the notification, belong to any incident, whether or not this policy counts
- * from them. */
+/* Who knew when, the notification and that the rapid review was held belong to any incident,
+ * whether or not this policy counts from them. */
 static const char *const common_events[]
-    = {"authority-aware", "partners-aware", "notification-sent", NULL};
+    = {"authority-aware", "partners-aware", "notification-sent", "review-undertaken", NULL};
 
 static gboolean
 safeguard_incident_accepts_event (SafeguardRecord *record, SafeguardEvent *event, GError **error)

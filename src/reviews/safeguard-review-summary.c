@@ -1,7 +1,43 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-reviews-private.h"
 
+#include "safeguard-phrase-private.h"
+
+#include <string.h>
+
 /* The first screen of an answer on a review: what its stage asks for, by whom and by when. */
+
+#define RAPID_REVIEW "rapid-review"
+
+/* It has been held, and the matter is not with the Panel yet. */
+static gboolean
+is_left_to_send (SafeguardProceedingRuling *self)
+{
+  int held = safeguard_procedure_find_act (self->procedure, "review-undertaken", NULL);
+
+  return held != SAFEGUARD_NO_ACT && self->progress->counts[held] > 0
+         && self->progress->stage
+                == safeguard_procedure_find_stage (self->procedure, RAPID_REVIEW, NULL);
+}
+
+/* Nobody is told to hold what has been held. What is due sooner keeps the headline. */
+static void
+tell_of_sending (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
+{
+  SafeguardClock *clock = safeguard_proceeding_ruling_find_soonest (self);
+  const char *act = safeguard_phrase ("summary-send-review");
+
+  if (clock != NULL && strcmp (safeguard_clock_get_id (clock), RAPID_REVIEW) != 0)
+    return;
+
+  g_autofree char *by = clock != NULL ? safeguard_summary_say_by (clock) : NULL;
+
+  g_free (out->headline);
+  g_clear_pointer (&out->brief, g_free);
+  out->headline = by != NULL
+                      ? safeguard_phrase_fill ("summary-act", "act", act, "by", by, (char *)NULL)
+                      : g_strdup (act);
+}
 
 void
 safeguard_review_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
@@ -23,4 +59,6 @@ safeguard_review_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPart
     return;
 
   safeguard_proceeding_ruling_tell_stage (self, NULL, out);
+  if (is_left_to_send (self))
+    tell_of_sending (self, out);
 }

@@ -214,5 +214,117 @@ class Data(Asked):
         self.assertEqual([who for who in due['missing'] if 'hospital' in who], [])
 
 
+class Reviews(Asked):
+    AREAS = (('cheshire-west-and-chester', '2019-10'), ('stockport', '2019-10'), ('salford', '2023-10'),
+             ('england', '2025-10'))
+    HARMED = {'present': ['abuse-or-neglect-known-or-suspected', 'child-seriously-harmed', 'in-area'],
+              'absent': ['child-died']}
+
+    def review(self, area, month, *events):
+        record = self.record({'id': 'r', 'events': [{'type': event, 'at': f'{month}-02'} for event in events]})
+        return self.said('review', '--policy', area, '--at', f'{month}-09T12:00', record)
+
+    def incident(self, area, month, held):
+        record = self.record({**self.HARMED, 'aware': {'local-authority': f'{month}-02'}, 'notified': f'{month}-02',
+                              'events': {'review-undertaken': f'{month}-{held}'}})
+        return self.said('incident', '--policy', area, '--at', f'{month}-09T12:00', record)
+
+    def test_a_review_that_was_held_is_to_be_sent(self):
+        for area, month in self.AREAS:
+            with self.subTest(area=area):
+                said = self.review(area, month, 'authority-aware', 'notification-sent', 'review-undertaken')
+                self.assertRegex(said, '^Send the rapid review to the national panel')
+                self.assertNotIn('Hold the rapid review', self.incident(area, month, '08'))
+
+    def test_by_its_day_where_the_time_runs_until_then(self):
+        self.assertRegex(self.incident('salford', '2023-10', '08'), '^Send the rapid review .* by Mon 23 Oct 2023')
+
+    def test_until_then_it_is_to_be_held(self):
+        self.assertRegex(self.incident('salford', '2023-10', '12'), '^Hold the rapid review')
+
+    def test_ofsted_is_told_and_the_business_manager_convenes(self):
+        self.assertIn('Notify Ofsted and', self.review(*self.AREAS[0], 'authority-aware', 'criteria-met'))
+        events = ('authority-aware', 'notification-sent')
+        self.assertIn('the Business Manager convenes', self.review(*self.AREAS[0], *events))
+        self.assertNotIn('convenes', self.review(*self.AREAS[0], *events, 'rapid-review-convened'))
+
+    def test_harm_that_is_known_is_not_asked_for(self):
+        record = self.record({**self.HARMED, 'aware': {'local-authority': '2012-04-02'}})
+        self.assertRegex(self.said('incident', *COMMITMENT, '--at', '2012-04-03', record),
+                         '^Find out today whether the harm to the child meets the criteria')
+
+
+class Members(Asked):
+    def attendance(self, seat):
+        record = self.record({'body': 'private-fostering', 'from': '2017-04-01', 'to': '2018-03-31',
+                              'meetings': [{'at': '2017-06-13', 'held': True, 'present': [seat]}]})
+        return self.said('attendance', *REPORT, '--explain', record)
+
+    def test_whether_another_agency_has_a_vote_is_open(self):
+        record = self.record({'decision': 'notify-serious-incident',
+                              'votes': {'local-authority': 'yes', 'probation': 'no'}})
+        said = self.said('vote', *CHESHIRE, '--explain', record)
+        self.assertIn('has a vote is left open', said)
+        self.assertNotIn('Breaches', said)
+
+    def test_that_is_not_told_where_only_the_partners_vote(self):
+        record = self.record({'decision': 'notify-serious-incident',
+                              'votes': {'local-authority': 'no', 'health': 'no', 'police': 'yes'}})
+        self.assertEqual([gap['id'] for gap in self.answer('vote', *CHESHIRE, record)['undecided']],
+                         ['director-against-one-for'])
+
+    def test_each_service_has_its_seat(self):
+        self.assertEqual([seat['count'] for seat in self.who(REPORT, 'Private Fostering Working Group')['seats']],
+                         [1] * 6)
+        self.assertIn('education 1 1 100.0 %', self.attendance('private-fostering-education'))
+
+    def test_a_record_that_does_not_say_which_service_came_credits_none(self):
+        self.assertNotIn('education 1 1', self.attendance('private-fostering-others'))
+
+    def test_some_agencies_are_not_told_as_all(self):
+        self.assertIn('among others', self.who(SALFORD, 'relevant agencies')['says'])
+        self.assertNotIn('among others', self.who(SALFORD, 'safeguarding partners')['says'])
+
+    def test_a_duty_is_owed_once(self):
+        owed = [debt['id'] for debt in self.who(CHESHIRE, 'executive')['owes']]
+        self.assertEqual([id for id in owed if 'contributions' in id], ['contributions-discussed'])
+
+
+class YearlyReport(Asked):
+    def overdue(self, year, *record):
+        said = self.said('duties', '--policy', 'stockport', '--from', f'{year}-01-01', '--at', f'{year}-12-01',
+                         '--to', f'{year}-12-31', *record)
+        return 'OVERDUE Annual report of the partnership' in said
+
+    def test_late_by_a_day_that_is_named_and_not_by_one_that_is_assumed(self):
+        self.assertTrue(self.overdue(2026))
+        self.assertFalse(self.overdue(2020))
+
+    def test_late_twelve_months_after_the_last(self):
+        record = self.record({'id': 'p', 'events': [{'type': 'annual-report-published', 'at': '2019-10-20'}]})
+        self.assertTrue(self.overdue(2020, record))
+
+
+class Refusals(Asked):
+    def refusals(self, typed):
+        for question in (('who', *SALFORD, typed), ('who', *SALFORD, '--decides', typed),
+                         ('due', *SALFORD, typed, '2023-02-01'), ('may', *SALFORD, typed, 'agree', 'budget'),
+                         ('may', *SALFORD, 'police', typed, 'budget'), ('may', *SALFORD, 'police', 'agree', typed),
+                         ('policy', 'show', '--on', '2023-02-01', '--of', typed, 'salford')):
+            yield question, json.loads(self.run_command(*question, '--json')[1])['error']['message']
+
+    def test_a_note_is_not_repeated(self):
+        for typed in ('Zebedee Quux', 'zebedee has marks on his arm', "Zebedee's mum said: \"no\", twice. " * 9,
+                      'zebedee, née quux, aged 7\nhas marks ' + 'é' * 60):
+            for question, message in self.refusals(typed):
+                with self.subTest(question=question):
+                    self.assertNotRegex(message, '(?i)zebedee|quux|marks')
+
+    def test_a_short_name_is(self):
+        for question, message in self.refusals('zebra club'):
+            with self.subTest(question=question):
+                self.assertRegex(message, 'zebra.club')
+
+
 if __name__ == '__main__':
     unittest.main()

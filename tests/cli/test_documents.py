@@ -503,7 +503,7 @@ class TheYearOf201718(Documents):
     def test_attendance_of_a_group(self):
         seats = self.of('attendance', 'attendance.json', '--at', '2017-12-31')['result']['seats']
         self.assertEqual([(seat['attended'], seat['held']) for seat in seats],
-                         [(2, 2), (1, 2), (1, 2)])
+                         [(2, 2), (1, 2), (0, 2), (1, 2), (0, 2), (0, 2)])
 
 
 class TheDatesOf201718(Documents):

@@ -225,7 +225,8 @@ class Gaps(unittest.TestCase):
                     if key not in node:
                         node = dict(entries(node.get('stages', {})))
                     self.assertIn(key, node, (edition, gap['id']))
-                    node = dict(entries(node[key])) if isinstance(node[key], list) else node[key]
+                    has_rules = isinstance(node[key], list) and key != 'voters'
+                    node = dict(entries(node[key])) if has_rules else node[key]
 
     def test_no_document_states_a_quorum(self):
         for edition in EDITIONS:
