@@ -10,6 +10,9 @@ GString *safeguard_icalendar_begin (void);
 /* The whole text; (transfer full). */
 char *safeguard_icalendar_end (GString *calendar, gboolean is_empty);
 
+/* The same for the same @parts, which end in NULL, and telling none of them: an id of a child has
+ * no place in a UID (RFC 7986, 5.3). (transfer full) */
+char *safeguard_icalendar_make_uid (const char *const *parts);
 /* The stamp is when the event was written, by which a later file replaces an earlier one. */
 void safeguard_icalendar_begin_event (GString *calendar, const char *uid, gint64 stamp);
 void safeguard_icalendar_end_event (GString *calendar);

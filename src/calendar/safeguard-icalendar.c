@@ -17,15 +17,13 @@
 /* Without the end of the line (RFC 5545, 3.1). */
 #define MOST_OCTETS 75
 
-/* A description has lines of ours; what they quote is shown as anywhere. Nobody is shown an UID, by
- * which a calendar knows the event. (transfer full) */
+/* A description has lines of ours; what they quote is shown as anywhere.
+ * (transfer full) */
 static char *
 show (const char *name, const char *text)
 {
   g_auto (GStrv) lines = g_strsplit (text, "\n", -1);
 
-  if (strcmp (name, "UID") == 0)
-    return g_strdup (text);
   if (strcmp (name, "DESCRIPTION") != 0)
     return safeguard_shown_text (text);
   for (guint i = 0; lines[i] != NULL; i++)
@@ -103,6 +101,33 @@ static int
 make_sequence (gint64 stamp)
 {
   return (int)CLAMP ((stamp - FIRST_STAMP) / G_USEC_PER_SEC, 0, G_MAXINT32);
+}
+
+/* A UUID of version 5 (RFC 9562, 5.5), of the parts with a line feed behind each. */
+char *
+safeguard_icalendar_make_uid (const char *const *parts)
+{
+  /* That of the name safeguard.invalid. */
+  static const guint8 name_space[] = {0x13, 0x52, 0x86, 0x2e, 0x72, 0xd9, 0x56, 0x24,
+                                      0x95, 0x16, 0x11, 0x35, 0x49, 0xbe, 0x4b, 0xd7};
+  g_autoptr (GChecksum) sum = g_checksum_new (G_CHECKSUM_SHA1);
+  GString *uid = g_string_new (NULL);
+  guint8 digest[20];
+  gsize length = sizeof digest;
+
+  g_checksum_update (sum, name_space, sizeof name_space);
+  for (; *parts != NULL; parts++)
+    {
+      g_checksum_update (sum, (const guchar *)*parts, -1);
+      g_checksum_update (sum, (const guchar *)"\n", 1);
+    }
+  g_checksum_get_digest (sum, digest, &length);
+  digest[6] = (digest[6] & 0x0f) | 0x50;
+  digest[8] = (digest[8] & 0x3f) | 0x80;
+  for (guint i = 0; i < 16; i++)
+    g_string_append_printf (uid, "%s%02x", i >= 4 && i <= 10 && i % 2 == 0 ? "-" : "", digest[i]);
+
+  return g_string_free (uid, FALSE);
 }
 
 void

@@ -2,38 +2,90 @@
 #include "safeguard-caseload-private.h"
 
 #include "safeguard-icalendar-private.h"
-#include "safeguard-list-private.h"
 
-/* The same for the same duty of the same child, in each file that is written. */
-static char *
-make_uid (SafeguardDeadline *deadline)
+/* How far back a file takes back what an earlier one may have had. */
+#define DAYS_BACK 92
+
+typedef struct
 {
-  g_autofree char *child
-      = g_uri_escape_string (safeguard_deadline_get_child (deadline), NULL, TRUE);
-  g_autoptr (GDate) started = safeguard_deadline_get_started_day (deadline);
-  g_autofree char *from = safeguard_day_number_to_text (safeguard_day_number_from_date (started));
+  const SafeguardCaseload *caseload;
+  GString *text;
+  GHashTable *uids; /* that it has */
+  gint64 stamp;
+} Calendar;
 
-  return g_strdup_printf ("%s/%s/%s@safeguard", child, safeguard_deadline_get_id (deadline), from);
+/* A child is owed one such at a time, and a list tells of the latest alone. */
+static gboolean
+comes_round (const SafeguardCaseDuty *duty)
+{
+  return duty->kind == SAFEGUARD_CASE_DUTY_PLAN_REVIEW
+         || duty->kind == SAFEGUARD_CASE_DUTY_CARE_REVIEW
+         || duty->kind == SAFEGUARD_CASE_DUTY_CARE_VISIT;
+}
+
+/* The same for the same duty of the same child of an authority, in each file that is written: the
+ * next review takes the place of the last. */
+static char *
+make_uid (const SafeguardCaseload *self, const SafeguardCaseDuty *duty)
+{
+  g_autofree char *from = comes_round (duty) ? NULL : safeguard_day_number_to_iso (duty->from);
+
+  return safeguard_icalendar_make_uid (
+      (const char *const[]){self->authority, g_ptr_array_index (self->rows->ids, duty->child),
+                            safeguard_case_duty_get_id (duty->kind), from, NULL});
 }
 
 static void
-add_event (GString *text, SafeguardDeadline *deadline, gboolean overdue, gint64 stamp)
+add_event (Calendar *self, const SafeguardCaseDuty *duty, const char *before, gboolean cancelled)
 {
-  g_autoptr (GDate) started = safeguard_deadline_get_started_day (deadline);
-  g_autoptr (GDate) due = safeguard_deadline_get_due_day (deadline);
-  g_autofree char *from = safeguard_day_number_to_text (safeguard_day_number_from_date (started));
-  g_autofree char *uid = make_uid (deadline);
-  g_autofree char *summary = g_strdup_printf ("%s%s (child %s)", overdue ? "Overdue: " : "",
-                                              safeguard_deadline_get_name (deadline),
-                                              safeguard_deadline_get_child (deadline));
+  char *uid = make_uid (self->caseload, duty);
+
+  if (!g_hash_table_add (self->uids, uid))
+    return;
+
+  g_autofree char *from = safeguard_day_number_to_text (duty->from);
+  g_autofree char *summary
+      = g_strdup_printf ("%s%s (child %s)", before, safeguard_case_duty_get_name (duty->kind),
+                         (const char *)g_ptr_array_index (self->caseload->rows->ids, duty->child));
   g_autofree char *description = g_strdup_printf ("Counted from: %s\n", from);
 
-  safeguard_icalendar_begin_event (text, uid, stamp);
-  safeguard_icalendar_add_day (text, safeguard_day_number_from_date (due));
-  safeguard_icalendar_add_words (text, summary, description, FALSE);
-  if (!overdue)
-    safeguard_icalendar_add_alarm (text, summary, FALSE);
-  safeguard_icalendar_end_event (text);
+  safeguard_icalendar_begin_event (self->text, uid, self->stamp);
+  safeguard_icalendar_add_day (self->text, duty->due);
+  safeguard_icalendar_add_words (self->text, summary, description, cancelled);
+  if (!cancelled && duty->state == SAFEGUARD_CASE_STATE_RUNNING)
+    safeguard_icalendar_add_alarm (self->text, summary, FALSE);
+  safeguard_icalendar_end_event (self->text);
+}
+
+/* What an earlier file may have had, since it came within @working_days of its day, and is over.
+ * Some programs show what is cancelled as if it were not, so that the words say it too. */
+static void
+take_back (Calendar *self, const SafeguardCaseDuty *duty, guint working_days)
+{
+  SafeguardDayNumber last = self->caseload->year.to;
+
+  if (duty->due == 0)
+    return;
+  if (duty->done != 0)
+    {
+      if (duty->done + DAYS_BACK >= last
+          && safeguard_case_rules_add_working_days (self->caseload->rules, duty->done,
+                                                    (int)MIN (working_days, 2500))
+                 >= duty->due)
+        add_event (self, duty, "Done: ", TRUE);
+    }
+  else if (duty->state == SAFEGUARD_CASE_STATE_RUNNING)
+    {
+      /* It counts from the one before, of which the files may say no more. */
+      SafeguardCaseDuty before = *duty;
+
+      before.due = duty->from;
+      if (comes_round (duty) && duty->from + DAYS_BACK >= last)
+        add_event (self, &before, "No longer due: ", TRUE);
+    }
+  /* No file says when it fell away: what was overdue by then may have been so for long. */
+  else if (duty->state == SAFEGUARD_CASE_STATE_MISSED || duty->due + DAYS_BACK >= last)
+    add_event (self, duty, "No longer due: ", TRUE);
 }
 
 /**
@@ -44,7 +96,8 @@ add_event (GString *text, SafeguardDeadline *deadline, gboolean overdue, gint64 
  *
  * Writes what [method@Caseload.get_overdue] and [method@Caseload.get_due_within] list as an
  * iCalendar file (RFC 5545): an event on each due day, with an alarm a day before what is still to
- * come. It names the children by their ids.
+ * come. It names the children by their ids, though not in a UID. What a file of the last three
+ * months may have had, and is done or no longer due, follows as cancelled events.
  *
  * Returns: (transfer full): the text
  *
@@ -56,16 +109,18 @@ safeguard_caseload_to_icalendar (SafeguardCaseload *self, guint working_days, GD
   g_return_val_if_fail (SAFEGUARD_IS_CASELOAD (self) && self->rules != NULL, NULL);
   g_return_val_if_fail (stamp != NULL, NULL);
 
-  g_autoptr (GListModel) overdue = safeguard_caseload_get_overdue (self);
-  g_autoptr (GListModel) soon = safeguard_caseload_get_due_within (self, working_days);
-  guint n_overdue = g_list_model_get_n_items (overdue), n_soon = g_list_model_get_n_items (soon);
-  gint64 instant = safeguard_moment_from_date_time (stamp).instant;
-  GString *text = safeguard_icalendar_begin ();
+  g_autoptr (GPtrArray) overdue = safeguard_caseload_find_overdue (self);
+  g_autoptr (GPtrArray) soon = safeguard_caseload_find_due_within (self, working_days);
+  g_autoptr (GHashTable) uids = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  Calendar calendar
+      = {self, safeguard_icalendar_begin (), uids, safeguard_moment_from_date_time (stamp).instant};
 
-  for (guint i = 0; i < n_overdue; i++)
-    add_event (text, safeguard_list_peek (overdue, i), TRUE, instant);
-  for (guint i = 0; i < n_soon; i++)
-    add_event (text, safeguard_list_peek (soon, i), FALSE, instant);
+  for (guint i = 0; i < overdue->len; i++)
+    add_event (&calendar, g_ptr_array_index (overdue, i), "Overdue: ", FALSE);
+  for (guint i = 0; i < soon->len; i++)
+    add_event (&calendar, g_ptr_array_index (soon, i), "", FALSE);
+  for (guint i = 0; i < self->duties->len; i++)
+    take_back (&calendar, &g_array_index (self->duties, SafeguardCaseDuty, i), working_days);
 
-  return safeguard_icalendar_end (text, n_overdue + n_soon == 0);
+  return safeguard_icalendar_end (calendar.text, g_hash_table_size (uids) == 0);
 }

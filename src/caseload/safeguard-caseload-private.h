@@ -17,6 +17,7 @@ struct _SafeguardCaseload
   gboolean year_is_guessed;     /* from the latest day in the files, ... */
   SafeguardDayNumber last_told; /* ... which is this */
   char *edition;
+  char *authority; /* as the files number it; else the area that was asked for */
   GArray *duties;  /* of SafeguardCaseDuty, in the order of the children */
   GArray *tallies; /* of SafeguardTally: of all, then of each group */
   GPtrArray

@@ -38,6 +38,7 @@ safeguard_caseload_finalize (GObject *object)
   g_clear_pointer (&self->rows, safeguard_case_rows_free);
   g_clear_pointer (&self->rules, safeguard_case_rules_free);
   g_free (self->edition);
+  g_free (self->authority);
   g_clear_pointer (&self->duties, g_array_unref);
   g_clear_pointer (&self->tallies, g_array_unref);
   g_clear_pointer (&self->groups, g_ptr_array_unref);
@@ -302,7 +303,12 @@ find_rules (SafeguardCaseload *self,
     return FALSE;
   self->edition = g_strdup (safeguard_policy_get_edition (policy));
   /* The policy of an area without a pack is that of England. */
-  find_published (self, area != NULL ? safeguard_catalogue_find_area (catalogue, area) : NULL);
+  area = area != NULL ? safeguard_catalogue_find_area (catalogue, area) : NULL;
+  find_published (self, area);
+  self->authority
+      = g_strdup (self->rows->authority != NULL && !self->rows->mixed ? self->rows->authority
+                  : area != NULL                                      ? area
+                                                                      : "england");
   self->rules = safeguard_case_rules_new (safeguard_policy_peek_timescales (policy), error);
 
   return self->rules != NULL;

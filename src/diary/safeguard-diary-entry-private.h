@@ -8,7 +8,8 @@ struct _SafeguardDiaryEntry
 {
   GObject parent_instance;
 
-  char *record; /* a GRefString: the entries of a record share it */
+  char *record;     /* a GRefString: the entries of a record share it */
+  const char *area; /* whose rules it rests on; interned */
   SafeguardClock *clock;
   SafeguardDue due;
   /* The first instant at which it is too late: what entries are ordered by. G_MAXINT64: no day. */

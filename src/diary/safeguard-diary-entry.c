@@ -187,6 +187,7 @@ safeguard_diary_entry_new_round (SafeguardDiaryEntry *self, guint round, const S
     return g_object_ref (self);
 
   SafeguardDiaryEntry *entry = entry_new (self->record, self->clock, self->place, due);
+  entry->area = self->area;
   entry->round = self->round + round;
   entry->until = self->until;
 

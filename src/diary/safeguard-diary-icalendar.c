@@ -13,22 +13,17 @@ add_when (GString *calendar, const SafeguardDiaryEntry *entry)
     safeguard_icalendar_add_day (calendar, entry->due.day);
 }
 
-/* The same for the same duty of the same record, however often it is written and wherever it moves
- * to, so that a calendar replaces what it had. */
+/* The same for the same duty of the same record of an area, however often it is written and
+ * wherever it moves to, so that a calendar replaces what it had. */
 static char *
 make_uid (SafeguardDiaryEntry *entry)
 {
-  g_autofree char *record = g_uri_escape_string (entry->record, NULL, TRUE);
-  GString *uid = g_string_new (NULL);
+  g_autofree char *place = g_strdup_printf ("%u", entry->place);
+  const char *round
+      = safeguard_diary_entry_repeats (entry) ? safeguard_diary_entry_get_due_text (entry) : NULL;
 
-  g_string_append_printf (uid, "%s/%s", record, entry->clock->rule->id);
-  if (entry->place > 1)
-    g_string_append_printf (uid, "/%u", entry->place);
-  if (safeguard_diary_entry_repeats (entry))
-    g_string_append_printf (uid, "/%s", safeguard_diary_entry_get_due_text (entry));
-  g_string_append (uid, "@safeguard");
-
-  return g_string_free (uid, FALSE);
+  return safeguard_icalendar_make_uid ((const char *const[]){
+      entry->area, entry->record, entry->clock->rule->id, place, round, NULL});
 }
 
 /* Its event stands on the last day of a period that was counted from an assumed first day. */
@@ -229,8 +224,8 @@ write_calendar (GPtrArray *entries, GPtrArray *earlier, gint64 stamp)
  *
  * The same diary and stamp give the same text. An event keeps its UID when its date
  * moves, and its SEQUENCE and LAST-MODIFIED grow with the stamp, so that a calendar
- * that reads a later file replaces it; a round of a clock that repeats has its date
- * in the UID.
+ * that reads a later file replaces it; each round of a clock that repeats has one of its
+ * own. No UID tells the id of a record, and those of two areas differ.
  *
  * Returns: (transfer full): the text, or %NULL with %SAFEGUARD_ERROR_OUT_OF_RANGE
  *   if the window ends before it begins

@@ -9,8 +9,13 @@ static SafeguardDiaryEntry *
 redate_entry (SafeguardDiaryEntry *entry, SafeguardCalendar *calendar, GError **error)
 {
   g_autoptr (SafeguardClock) clock = safeguard_clock_redate (entry->clock, calendar, error);
+  SafeguardDiaryEntry *moved
+      = clock != NULL ? safeguard_diary_entry_new (entry->record, clock, entry->place) : NULL;
 
-  return clock != NULL ? safeguard_diary_entry_new (entry->record, clock, entry->place) : NULL;
+  if (moved != NULL)
+    moved->area = entry->area;
+
+  return moved;
 }
 
 /* For each slot the entry to be, or NULL for one that is free; NULL with the errors of

@@ -2,6 +2,7 @@
 #include "safeguard-diary-private.h"
 
 #include "safeguard-list-private.h"
+#include "safeguard-ruling-private.h"
 
 /**
  * SafeguardDiary:
@@ -212,6 +213,17 @@ find_told (SafeguardDiary *self, const char *record)
   return told;
 }
 
+/* Where the national rules stand in for an area, it is still that area's. */
+static void
+set_area (GPtrArray *entries, SafeguardRuling *ruling)
+{
+  const char *asked = safeguard_layers_get_asked (ruling->layers);
+  const char *area = g_intern_string (asked != NULL ? asked : safeguard_ruling_get_area (ruling));
+
+  for (guint i = 0; i < entries->len; i++)
+    ((SafeguardDiaryEntry *)g_ptr_array_index (entries, i))->area = area;
+}
+
 /* What a ruling has for the diary: the open entries, and those that are settled. */
 static GPtrArray *
 make_entries (char *record, SafeguardRuling *ruling, GPtrArray *earlier)
@@ -235,6 +247,11 @@ make_entries (char *record, SafeguardRuling *ruling, GPtrArray *earlier)
         g_ptr_array_add (entries, safeguard_diary_entry_new (record, clock, place));
       if (before != NULL)
         g_ptr_array_add (earlier, before);
+    }
+  if (n > 0)
+    {
+      set_area (entries, ruling);
+      set_area (earlier, ruling);
     }
 
   return entries;

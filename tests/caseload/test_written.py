@@ -181,10 +181,35 @@ class WrittenTest(unittest.TestCase):
 
     def test_a_calendar(self):
         text = self.ask(CENSUS, '--ics').replace('\r\n ', '')
-        self.assertEqual(text.count('BEGIN:VEVENT'), 4)
+        self.assertEqual(text.count('STATUS:CONFIRMED'), 4)
         self.assertIn('SUMMARY:Overdue: Review conference (child C-07)', text)
         self.assertIn('DTSTART;VALUE=DATE:20240410', text)
         self.assertEqual(text.count('BEGIN:VALARM'), 1)
+
+    def events(self, heading, row, *arguments):
+        """By UID: the status and the words of each event."""
+        text = self.ask(self.table(heading, row), '--ics', *arguments).replace('\r\n ', '')
+        found = [dict(line.partition(':')[::2] for line in event.split('BEGIN:VALARM')[0].splitlines())
+                 for event in text.split('BEGIN:VEVENT')[1:]]
+        return {event['UID']: (event['STATUS'], event['SUMMARY']) for event in found}
+
+    def test_a_later_calendar_takes_back_what_is_done(self):
+        cases = ['Child ID', 'Referral date', 'Assessment start', 'Assessment completed']
+        visits = ['Child ID', 'Date started to be looked after', 'Date of last social work visit']
+        for heading, before, after, words in (
+                (cases, ('2023-09-11', '2023-09-11', ''), ('2023-09-11', '2023-09-11', '2024-02-20'), 'Done: '),
+                (visits, ('2023-06-05', '2023-11-06'), ('2023-06-05', '2024-02-20'), 'No longer due: ')):
+            (uid, (status, summary)), = self.events(heading, ('K-77', *before), '--year', '2024-01-31').items()
+            self.assertEqual((status, 'K-77' in uid), ('CONFIRMED', False))
+            self.assertEqual(self.events(heading, ('K-77', *after), '--year', '2024-02-29'),
+                             {uid: ('CANCELLED', summary.replace('Overdue: ', words))})
+        # What was done long before its day was in no calendar.
+        self.assertEqual(self.events(cases, ('K-77', '2024-02-01', '2024-02-01', '2024-02-20')), {})
+
+    def test_calendars_of_two_areas_share_no_event(self):
+        heading, row = ['Child ID', 'Referral date', 'Assessment start'], ('1', '2023-09-11', '')
+        uids = [uid for area in ('leeds', 'rutland', 'bolton') for uid in self.events(heading, row, '--policy', area)]
+        self.assertEqual(len(set(uids)), 3)
 
     def test_nothing_small_is_published(self):
         """By group: how many referrals there are, and how many of them come to nothing."""

@@ -57,8 +57,7 @@ class Shown(CommandTest):
                 status, out, err = self.run_command(*arguments)
                 answered += status == 0 and 'x' in out
                 for text in (out, err):
-                    # Nobody is shown the name by which a calendar knows an event.
-                    lines = [line for line in text.replace('\r\n', '\n').split('\n') if not line.startswith('UID:')]
+                    lines = text.replace('\r\n', '\n').split('\n')
                     self.assertFalse([line for line in lines if turns_or_breaks(line)], text)
                     self.assertFalse([line for line in lines if line.startswith(('y', '[31m', '?[31m'))], text)
         self.assertGreater(answered, 12)

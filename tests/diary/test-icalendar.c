@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-icalendar-private.h"
+
 #include "diary-fixture.h"
 
 /* The file itself, property by property; tests/python has another parser read it. */
@@ -33,6 +35,19 @@ assert_has (const char *text, const char *line)
     g_error ("no \"%s\" in:\n%s", line, text);
 }
 
+/* Where the event of a clock begins; @round is NULL if it does not repeat. */
+static const char *
+find_event (
+    const char *text, const char *record, const char *clock, const char *place, const char *round)
+{
+  g_autofree char *uid = safeguard_icalendar_make_uid (
+      (const char *const[]){"town", record, clock, place, round, NULL});
+
+  assert_has (text, uid);
+
+  return strstr (text, uid);
+}
+
 static void
 test_properties (void)
 {
@@ -40,17 +55,14 @@ test_properties (void)
   static const char *const lines[]
       = {"BEGIN:VCALENDAR\r\nPRODID:-//libsafeguard//diary//EN\r\nVERSION:2.0\r\n"
          "METHOD:PUBLISH\r\n",
-         "UID:case-1/rapid-review@safeguard\r\nDTSTAMP:20191007T173005Z\r\n"
+         "UID:167bd0a6-7e92-5513-9546-6574614ec7d5\r\nDTSTAMP:20191007T173005Z\r\n"
          "LAST-MODIFIED:20191007T173005Z\r\nSEQUENCE:308165405\r\n"
          "DTSTART;VALUE=DATE:20191030\r\nDTEND;VALUE=DATE:20191031\r\n"
          "SUMMARY:Rapid review (record case-1)\r\n",
          "CATEGORIES:safeguarding-partners\r\nBEGIN:VALARM\r\nACTION:DISPLAY\r\n"
          "DESCRIPTION:Rapid review (record case-1)\r\nTRIGGER:-P1D\r\nEND:VALARM\r\n",
          /* 72 hours over the night on which the clocks go back. */
-         "DTSTART:20191028T100000Z\r\n", "TRIGGER:-PT2H\r\n",
-         "UID:case-1/visits/2019-10-14@safeguard\r\n", "UID:case-1/visits/2019-11-25@safeguard\r\n",
-         /* The same timescale for the second time in one record. */
-         "UID:case-1/rapid-review/2@safeguard\r\n"};
+         "DTSTART:20191028T100000Z\r\n", "TRIGGER:-PT2H\r\n"};
 
   put_clocks (diary, "case-1", town,
               "rapid-review rapid-review return-home-interview visits strategy-discussion",
@@ -60,7 +72,11 @@ test_properties (void)
   g_autofree char *text = write_window (diary, "2019-10-01", "2019-12-31");
   for (guint i = 0; i < G_N_ELEMENTS (lines); i++)
     assert_has (text, lines[i]);
-  g_assert_null (strstr (text, "strategy-discussion"));
+  find_event (text, "case-1", "visits", "1", "2019-10-14");
+  find_event (text, "case-1", "visits", "1", "2019-11-25");
+  /* The same timescale for the second time in one record. */
+  find_event (text, "case-1", "rapid-review", "2", NULL);
+  g_assert_null (strstr (text, "SUMMARY:Strategy"));
   g_assert_true (g_str_has_suffix (text, "END:VCALENDAR\r\n"));
 }
 
@@ -75,7 +91,7 @@ test_escaped (void)
               NULL);
   g_autofree char *text = write_window (diary, NULL, NULL);
   assert_has (text, "(record a\\,b\\;c\\\\d");
-  assert_has (text, "UID:a%2Cb%3Bc%5Cd%20BEGIN%3AVEVENT%20é/notify-panel@safeguard\r\n");
+  find_event (text, "a,b;c\\d BEGIN:VEVENT é", "notify-panel", "1", NULL);
   g_assert_null (strstr (strstr (text, "\nBEGIN:VEVENT") + 1, "\nBEGIN:VEVENT"));
 }
 
@@ -146,7 +162,7 @@ test_cancelled (void)
       g_test_message ("%s", steps[i].events);
       put_clocks (diary, "a", set, "reply", steps[i].events, "2019-10-18");
       g_autofree char *text = write_at (diary, NULL, NULL, "2019-10-18T09:00");
-      assert_has (text, "UID:a/reply@safeguard\r\n");
+      find_event (text, "a", "reply", "1", NULL);
       assert_has (text, status);
       assert_has (text, start);
       assert_has (text, summary);
@@ -177,10 +193,8 @@ test_redated_rounds (void)
   g_assert_cmpuint (g_list_model_get_n_items (moves), ==, 1);
 
   g_autofree char *text = write_window (diary, NULL, NULL);
-  char *open = strstr (text, "UID:a/calls/2019-10-10@safeguard");
-  char *cancelled = strstr (text, "UID:a/calls/2019-10-09@safeguard");
-  g_assert_nonnull (open);
-  g_assert_nonnull (cancelled);
+  const char *open = find_event (text, "a", "calls", "1", "2019-10-10");
+  const char *cancelled = find_event (text, "a", "calls", "1", "2019-10-09");
   assert_has (cancelled, "STATUS:CANCELLED");
   g_assert_nonnull (strstr (open, "STATUS:CONFIRMED"));
 }

@@ -5,6 +5,7 @@ import json
 import pathlib
 import tempfile
 import unittest
+import uuid
 import zoneinfo
 
 import icalendar
@@ -220,8 +221,9 @@ class Calendar(DiaryCase):
     def test_each_event_has_a_name_of_its_own_that_stays(self):
         names = [str(event['UID']) for event in self.events]
         self.assertEqual(len(set(names)), len(names))
-        self.assertIn('child-2/meeting@safeguard', names)
-        self.assertIn('child-2/yearly-report/2022-09-30@safeguard', names)
+        space = uuid.uuid5(uuid.NAMESPACE_DNS, 'safeguard.invalid')
+        self.assertIn(str(uuid.uuid5(space, 'town\nchild-2\nmeeting\n1\n')), names)
+        self.assertIn(str(uuid.uuid5(space, 'town\nchild-2\nyearly-report\n1\n2022-09-30\n')), names)
         then = self.policy.calendar.as_known(datetime_(2022, 9, 8, tzinfo=LONDON))
         self.assertEqual({move.clock_id for move in self.diary.redate(then)}, {'meeting'})
         moved = icalendar.Calendar.from_ical(self.diary.to_icalendar(*self.window, STAMP))
@@ -258,22 +260,20 @@ class Calendar(DiaryCase):
             self.assertEqual(event.walk('VALARM'), [])
         gone = set(before) - {str(event['UID']) for event in events}
         self.assertEqual(gone, set())
-        return {str(event['UID']).split('/', 1)[1].rpartition('@')[0]: str(event['SUMMARY'])
-                for event in cancelled}
+        return {str(event['DTSTART'].dt): str(event['SUMMARY']) for event in cancelled}
 
     def test_what_is_met_is_cancelled(self):
         self.assertEqual(list(self.cancelled_by(STAMP + delta(days=9), met=date(2022, 9, 18)).items()),
-                         [('meeting', f'Done: {AWKWARD} (record child/17; é, 2)')])
+                         [('2022-09-21', f'Done: {AWKWARD} (record child/17; é, 2)')])
 
     def test_rounds_on_another_day_are_cancelled(self):
         cancelled = self.cancelled_by(STAMP + delta(days=9), visited=date(2022, 9, 18))
-        self.assertEqual(list(cancelled), ['visits/2022-09-22', 'visits/2022-11-03',
-                                           'visits/2022-12-15', 'visits/2023-01-26'])
+        self.assertEqual(list(cancelled), ['2022-09-22', '2022-11-03', '2022-12-15', '2023-01-26'])
         self.assertTrue(all(text.startswith('No longer due: Visit') for text in cancelled.values()))
 
     def test_a_round_that_is_met_on_its_day_leaves_the_others(self):
         self.assertEqual(list(self.cancelled_by(STAMP + delta(days=14), visited=date(2022, 9, 22))),
-                         ['visits/2022-09-22'])
+                         ['2022-09-22'])
 
     def test_the_file_itself(self):
         self.assertEqual(self.text, self.diary.to_icalendar(*self.window, STAMP))
