@@ -15,15 +15,20 @@ typedef enum
   CHILD,
   DUTY,
   STATE,
+  TEAM,
+  WORKER,
   REFERRAL,
   WORKING_DAYS,
+  DAYS_LATE,
   FROM,
+  BEGAN,
   DUE,
   DONE,
 } Column;
 
 static const char *const names[]
-    = {"child", "duty", "state", "referral", "working-days", "from", "due", "done", NULL};
+    = {"child",     "duty", "state", "team", "worker", "referral", "working-days",
+       "days-late", "from", "began", "due",  "done",   NULL};
 
 static gboolean
 find_column (const char *name, guint n, Column *out, GError **error)
@@ -40,8 +45,49 @@ find_column (const char *name, guint n, Column *out, GError **error)
   return FALSE;
 }
 
+/* The teams or the workers, each once, in the order of the children; (transfer container). Where
+ * @places is given, it gets that of each child's, or -1. */
+static GPtrArray *
+list_holders (const SafeguardCaseload *self, Column column, gint32 *places)
+{
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+  GPtrArray *all = g_ptr_array_new ();
+
+  for (guint i = 0; i < self->rows->ids->len; i++)
+    {
+      const SafeguardCaseHolder *holder
+          = safeguard_case_rows_get_holder (self->rows, g_ptr_array_index (self->rows->ids, i));
+      const char *name = holder == NULL ? NULL : column == TEAM ? holder->team : holder->worker;
+
+      if (name != NULL && !g_hash_table_contains (seen, name))
+        {
+          g_hash_table_insert (seen, (gpointer)name, GUINT_TO_POINTER (all->len));
+          g_ptr_array_add (all, (gpointer)name);
+        }
+      if (places != NULL)
+        places[i] = name != NULL ? GPOINTER_TO_INT (g_hash_table_lookup (seen, name)) : -1;
+    }
+
+  return all;
+}
+
+/* Of what fell away, no file says how late it was by then. */
 static gint32
-get_number (const SafeguardCaseDuty *duty, Column column)
+count_days_late (const SafeguardCaseload *self, const SafeguardCaseDuty *duty)
+{
+  if (duty->state == SAFEGUARD_CASE_STATE_MISSED || duty->state == SAFEGUARD_CASE_STATE_NO_START)
+    return -1;
+
+  return duty->state == SAFEGUARD_CASE_STATE_LATE || duty->state == SAFEGUARD_CASE_STATE_OVERDUE
+             ? (gint32)safeguard_caseload_count_days_late (self, duty->due, duty->done)
+             : 0;
+}
+
+static gint32
+get_number (const SafeguardCaseload *self,
+            const SafeguardCaseDuty *duty,
+            Column column,
+            const gint32 *holders)
 {
   switch (column)
     {
@@ -51,6 +97,11 @@ get_number (const SafeguardCaseDuty *duty, Column column)
       return duty->kind;
     case STATE:
       return duty->state;
+    case TEAM:
+    case WORKER:
+      return holders[duty->child];
+    case DAYS_LATE:
+      return count_days_late (self, duty);
     case REFERRAL:
       return duty->episode;
     default:
@@ -61,7 +112,10 @@ get_number (const SafeguardCaseDuty *duty, Column column)
 static gint64
 get_day (const SafeguardCaseDuty *duty, Column column, SafeguardDayNumber first)
 {
-  SafeguardDayNumber day = column == FROM ? duty->from : column == DUE ? duty->due : duty->done;
+  SafeguardDayNumber day = column == DONE                        ? duty->done
+                           : column == DUE                       ? duty->due
+                           : column == BEGAN && duty->begun != 0 ? duty->begun
+                                                                 : duty->from;
 
   return day != 0 ? (gint64)day - first : NO_DAY;
 }
@@ -69,7 +123,8 @@ get_day (const SafeguardCaseDuty *duty, Column column, SafeguardDayNumber first)
 /**
  * safeguard_caseload_get_column:
  * @self: a caseload
- * @name: "child", "duty", "state", "referral", "working-days", "from", "due" or "done"
+ * @name: "child", "duty", "state", "referral", "working-days", "from", "due" or "done"; since 1.2
+ *   "team", "worker", "days-late" or "began"
  * @error: return location for an error
  *
  * Gets one column of the table of all deadlines, those that are met too, child by child.
@@ -77,7 +132,9 @@ get_day (const SafeguardCaseDuty *duty, Column column, SafeguardDayNumber first)
  * "from", "due" and "done" are days since 1 January 1970, in 64 bits, and the least number where
  * there is none: what numpy calls `datetime64[D]`. The others are numbers of 32 bits. For what
  * those of "child", "duty" and "state" stand [method@Caseload.get_categories] tells; "referral"
- * counts from 1 for each child, 0 being none; "working-days" are those it took, or -1.
+ * counts from 1 for each child, 0 being none; "working-days" are those it took, or -1. "team" and
+ * "worker" have categories too, and "days-late" are days of the calendar; each is -1 where no file
+ * tells it. "began" is the day on which the work began, where that is later than "from".
  *
  * Returns: (transfer full): the numbers in the byte order of the machine, or %NULL with
  *   %SAFEGUARD_ERROR_UNKNOWN_COLUMN
@@ -101,9 +158,12 @@ safeguard_caseload_get_column (SafeguardCaseload *self, const char *name, GError
   if (column < FROM)
     {
       gint32 *numbers = g_new (gint32, MAX (n, 1));
+      g_autofree gint32 *holders = g_new0 (gint32, (gsize)self->rows->ids->len + 1);
 
+      if (column == TEAM || column == WORKER)
+        g_ptr_array_unref (list_holders (self, column, holders));
       for (gsize i = 0; i < n; i++)
-        numbers[i] = get_number (&duties[i], column);
+        numbers[i] = get_number (self, &duties[i], column, holders);
       return g_bytes_new_take (numbers, n * sizeof *numbers);
     }
 
@@ -119,7 +179,7 @@ safeguard_caseload_get_column (SafeguardCaseload *self, const char *name, GError
 /**
  * safeguard_caseload_get_categories:
  * @self: a caseload
- * @name: "child", "duty" or "state"
+ * @name: "child", "duty" or "state"; since 1.2 "team" or "worker"
  * @error: return location for an error
  *
  * Gets what the numbers of a column stand for, from 0 on.
@@ -142,6 +202,13 @@ safeguard_caseload_get_categories (SafeguardCaseload *self, const char *name, GE
     return NULL;
   if (column == CHILD)
     return safeguard_caseload_get_children (self);
+  if (column == TEAM || column == WORKER)
+    {
+      g_autoptr (GPtrArray) holders = list_holders (self, column, NULL);
+
+      g_ptr_array_add (holders, NULL);
+      return g_strdupv ((char **)holders->pdata);
+    }
 
   guint n = column == DUTY ? SAFEGUARD_CASE_DUTY_N : SAFEGUARD_CASE_STATE_N;
   char **ids = g_new0 (char *, n + 1);

@@ -182,6 +182,27 @@ class CaseloadTest(unittest.TestCase):
         self.assertGreaterEqual(owed.working_days.min(), 0)
         self.assertTrue(owed.working_days.isna().any())
 
+    def test_each_duty_has_its_days_and_who_works_with_the_child(self):
+        """45 working days from 11 September end on 13 November."""
+        heading = b'Child ID,Date of referral,Assessment start date,Assessment completed,Team,Social worker\n'
+        owed = Safeguard.Caseload.read(heading + b'A,2023-09-11,2023-09-13,2023-11-20,North,W1\n'
+                                       b'B,2023-09-11,2023-09-11,2023-10-02,,W2\n'
+                                       b'C,2023-09-11,,,North,\nD,05/06/0223,05/06/0223,2023-07-03,South,W1\n',
+                                       year='2023-11-30').to_pandas().set_index('child')
+        self.assertEqual(list(owed.days_late[:3]), [7, 0, 17])
+        self.assertEqual(list(owed.began[:2]), [pandas.Timestamp('2023-09-13'), pandas.Timestamp('2023-09-11')])
+        self.assertEqual([list(owed[name].astype(object).fillna('')) for name in ('team', 'worker')],
+                         [['North', '', 'North', 'South'], ['W1', 'W2', '', 'W1']])
+        self.assertIs(owed['from']['D'], pandas.NaT)
+        nothing = Safeguard.Caseload.read(b'Child ID,Date of referral,NFA\nA,2023-09-11,yes\n').to_pandas()
+        self.assertEqual((len(nothing), list(nothing.columns)), (0, ['child', *owed.columns]))
+
+    def test_the_table_gives_a_measure(self):
+        owed = self.caseload.to_pandas()
+        held = owed[(owed.duty == 'conference') & (owed.done >= '2023-04-01')]
+        measure, = (one for one in self.caseload.measures if one.id == 'conferences-in-15-days')
+        self.assertEqual(((held.days_late == 0).sum(), len(held)), (measure.numerator, measure.denominator))
+
 
 if __name__ == '__main__':
     unittest.main()

@@ -5,11 +5,6 @@ import os
 import pathlib
 from typing import Any, Callable, Iterable, Union
 
-# As the library has them: text that repeats, days, and numbers.
-CATEGORIES = ('child', 'duty', 'state')
-DAYS = ('from', 'due', 'done')
-NUMBERS = ('referral', 'working-days')
-
 
 def _is_path(part: Any) -> bool:
     return isinstance(part, (str, os.PathLike))
@@ -50,11 +45,22 @@ def to_pandas(caseload: Any) -> Any:
     def column(name: str, kind: str) -> Any:
         return numpy.frombuffer(caseload.get_column(name), kind)
 
-    table = {name: pandas.Categorical.from_codes(column(name, 'int32'), caseload.get_categories(name))
-             for name in CATEGORIES}
-    table.update((name, column(name, 'datetime64[D]').astype('datetime64[ns]')) for name in DAYS)
-    for name in NUMBERS:
-        numbers = column(name, 'int32')
-        # Where there is none: in no referral, or not counted in working days.
-        table[name.replace('-', '_')] = pandas.arrays.IntegerArray(numbers.copy(), numbers < (name == 'referral'))
-    return pandas.DataFrame(table)
+    def categories(name: str) -> Any:
+        return pandas.Categorical.from_codes(column(name, 'int32'), caseload.get_categories(name))
+
+    def days(name: str) -> Any:
+        """A mistyped year lies outside the days of pandas, and would run over into another."""
+        found = column(name, 'datetime64[D]')
+        fits = (found > numpy.datetime64(pandas.Timestamp.min.date())) & (
+            found < numpy.datetime64(pandas.Timestamp.max.date()))
+        return numpy.where(fits, found, numpy.datetime64('NaT')).astype('datetime64[ns]')
+
+    def numbers(name: str) -> Any:
+        """There is none in no referral, for what is not counted in working days, or is not known."""
+        found = column(name, 'int32')
+        return pandas.arrays.IntegerArray(found.copy(), found < (name == 'referral'))
+
+    columns = {'child': categories, 'duty': categories, 'state': categories, 'from': days, 'due': days, 'done': days,
+               'referral': numbers, 'working-days': numbers, 'began': days, 'days-late': numbers,
+               'team': categories, 'worker': categories}
+    return pandas.DataFrame({name.replace('-', '_'): read(name) for name, read in columns.items()})
