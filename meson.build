@@ -47,6 +47,8 @@ yaml_dep = dependency('yaml-0.1', version: '>= 0.2.5')
 json_dep = dependency('json-glib-1.0', version: '>= 1.6', required: get_option('cli') or with_tests)
 crypto_dep = dependency('libcrypto', version: '>= 3.0', required: get_option('signatures'))
 zip_dep = dependency('libzip', version: '>= 1.7')
+# The command writes workbooks with it.
+xlsx_dep = dependency('xlsxwriter', required: get_option('workbooks'))
 # libcsv brings no pkg-config file.
 csv_dep = cc.find_library('csv', has_headers: 'csv.h')
 # Windows has it in its C library.
@@ -91,6 +93,7 @@ endif
 
 summary({
   'command': get_option('cli'),
+  'workbooks': xlsx_dep.found(),
   'signatures': get_option('signatures'),
   'introspection': get_option('introspection'),
   'docs': with_docs,

@@ -60,6 +60,9 @@ SafeguardCaseload *safeguard_caseload_read_bytes_watched (GBytes *const *files,
                                                           gpointer data,
                                                           GError **error);
 
+/* Of a caseload that is counted by a column: what that says of a child. Borrowed. */
+const char *safeguard_caseload_get_group_of (const SafeguardCaseload *self, guint32 child);
+
 /* What the files say nothing of, in words, and is not judged therefore; (transfer full). */
 GPtrArray *safeguard_caseload_list_unknown (const SafeguardCaseload *self);
 

@@ -171,7 +171,7 @@ write_measures (const Publication *self, SafeguardJson *builder)
 /**
  * safeguard_caseload_publish:
  * @self: a caseload
- * @threshold: the least number that is published, from 1; 5 is usual
+ * @threshold: the least number that is published, from 1; the Department for Education has 6
  *
  * Writes the measures so that they may be published: null stands for a number under the threshold
  * that is not 0, and for as many others as it takes that none can be worked out, be it from the

@@ -314,6 +314,14 @@ find_rules (SafeguardCaseload *self,
   return self->rules != NULL;
 }
 
+const char *
+safeguard_caseload_get_group_of (const SafeguardCaseload *self, guint32 child)
+{
+  const char *said = g_array_index (self->rows->groups, SafeguardCaseGroup, child).text;
+
+  return said != NULL ? said : "not recorded";
+}
+
 /* The group of each child; NULL where there is one for all. (transfer full) */
 static guint32 *
 find_groups (SafeguardCaseload *self)
@@ -328,8 +336,7 @@ find_groups (SafeguardCaseload *self)
   g_array_set_size (self->rows->groups, self->rows->ids->len);
   for (guint i = 0; i < self->rows->ids->len; i++)
     {
-      const char *said = g_array_index (self->rows->groups, SafeguardCaseGroup, i).text;
-      const char *text = said != NULL ? said : "not recorded";
+      const char *text = safeguard_caseload_get_group_of (self, i);
       guint place = GPOINTER_TO_UINT (g_hash_table_lookup (places, text));
 
       if (place == 0)

@@ -20,5 +20,7 @@ typedef struct
  * if there is none. */
 SafeguardPublished *safeguard_published_find (const char *authority, gint year);
 void safeguard_published_free (SafeguardPublished *self);
+/* "England 2023-24"; (transfer full) */
+char *safeguard_published_to_name (const SafeguardPublished *self);
 /* The number of the authority that has this number or name; NULL if none has. (transfer full) */
 char *safeguard_published_find_authority (const char *said);

@@ -4,6 +4,8 @@
 #include <gio/gio.h>
 #include <string.h>
 
+#include "safeguard-ledger-private.h"
+
 #include "safeguard-authorities-private.h"
 #include "safeguard-packs.h"
 
@@ -146,4 +148,12 @@ safeguard_published_free (SafeguardPublished *self)
     return;
   g_free (self->name);
   g_free (self);
+}
+
+char *
+safeguard_published_to_name (const SafeguardPublished *self)
+{
+  g_autofree char *year = safeguard_financial_year_to_text (self->year);
+
+  return g_strdup_printf ("%s %s", self->name, year);
 }

@@ -74,6 +74,42 @@ safeguard_cli_caseload_deadlines_to_csv (SafeguardCaseload *caseload, guint work
   return g_string_free (sheet, FALSE);
 }
 
+static void
+add_day (GString *sheet, SafeguardDayNumber day)
+{
+  g_autofree char *text = day != 0 ? safeguard_day_number_to_iso (day) : NULL;
+
+  add_cell (sheet, say (text));
+}
+
+char *
+safeguard_cli_caseload_counted_to_csv (SafeguardCaseload *caseload, SafeguardMeasureKind kind)
+{
+  g_autoptr (GArray) counted = safeguard_caseload_find_counted (caseload, kind);
+  GString *sheet = g_string_new (
+      "\"child\",\"in_numerator\",\"from\",\"due\",\"done\",\"days_late\",\"team\",\"worker\"\r\n");
+
+  for (guint i = 0; i < counted->len; i++)
+    {
+      const SafeguardCaseCounted *one = &g_array_index (counted, SafeguardCaseCounted, i);
+      SafeguardListedChild child = safeguard_cli_caseload_get_listed (caseload, one);
+
+      add_cell (sheet, child.id);
+      add_cell (sheet, one->hit ? "yes" : "no");
+      add_day (sheet, one->from);
+      add_day (sheet, one->due);
+      add_day (sheet, one->done);
+      g_string_append_c (sheet, ',');
+      if (one->due != 0)
+        g_string_append_printf (sheet, "%u", child.days_late);
+      add_cell (sheet, say (child.team));
+      add_cell (sheet, say (child.worker));
+      g_string_append (sheet, "\r\n");
+    }
+
+  return g_string_free (sheet, FALSE);
+}
+
 /* A count that is suppressed is a star, as in the field's own tables. */
 static void
 add_count (GString *sheet, JsonObject *measure, const char *member)

@@ -109,13 +109,8 @@ print_deadlines (SafeguardPage *page, const char *heading, GListModel *deadlines
 static char *
 name_published (const GPtrArray *published, guint place)
 {
-  if (place >= published->len)
-    return g_strdup ("");
-
-  const SafeguardPublished *one = g_ptr_array_index (published, place);
-  g_autofree char *year = safeguard_financial_year_to_text (one->year);
-
-  return g_strdup_printf ("%s %s", one->name, year);
+  return place < published->len ? safeguard_published_to_name (published->pdata[place])
+                                : g_strdup ("");
 }
 
 /* Beside a share of what was done, what was not. */
@@ -404,7 +399,17 @@ print_csv (const char *text)
 
 /* --- to be published */
 
-#define LEAST_PUBLISHED 5
+/* The Department for Education suppresses 1 to 5. */
+#define LEAST_PUBLISHED 6
+
+/* (transfer full) */
+static char *
+publish (const SafeguardCommand *command, SafeguardCaseload *caseload)
+{
+  return safeguard_caseload_publish (caseload, command->threshold != SAFEGUARD_NO_THRESHOLD
+                                                   ? (guint)command->threshold
+                                                   : LEAST_PUBLISHED);
+}
 
 static char *
 to_count (JsonObject *row, const char *member)
@@ -425,19 +430,19 @@ print_published (SafeguardPage *page, SafeguardCaseload *caseload, JsonObject *a
   g_autoptr (GPtrArray) rows = g_ptr_array_new ();
   g_autofree char *day = safeguard_day_number_to_text (caseload->year.to);
   g_autofree char *heading = g_strdup_printf ("Children's social care, year to %s", day);
+  g_autofree char *star = g_strdup_printf (SAFEGUARD_CLI_SUPPRESSED,
+                                           json_object_get_int_member (answer, "threshold") - 1);
 
   safeguard_json_add_elements (rows, answer, "measures");
   safeguard_page_table (page, heading, columns, rows);
-  safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "",
-                            "* stands for a number that is suppressed: one under 5 that is not 0, "
-                            "or one from which such a number could be worked out.");
+  safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "", star);
 }
 
 static int
 print_measures_for_others (SafeguardCommand *command, SafeguardCaseload *caseload)
 {
-  g_autofree char *text = command->publish ? safeguard_caseload_publish (caseload, LEAST_PUBLISHED)
-                                           : safeguard_caseload_to_json (caseload);
+  g_autofree char *text
+      = command->publish ? publish (command, caseload) : safeguard_caseload_to_json (caseload);
   g_autoptr (JsonNode) root = safeguard_json_read (text);
   JsonObject *answer = json_node_get_object (root);
   SafeguardPage page;
@@ -475,6 +480,23 @@ print_sheet (SafeguardCaseload *caseload)
   return print_csv (text);
 }
 
+static int
+print_counted (SafeguardCommand *command, SafeguardCaseload *caseload, SafeguardMeasureKind kind)
+{
+  g_autofree char *text
+      = command->csv ? safeguard_cli_caseload_counted_to_csv (caseload, kind) : NULL;
+  SafeguardPage page;
+
+  if (text != NULL)
+    return print_csv (text);
+  safeguard_page_open (&page, stdout);
+  print_heading (&page, caseload);
+  print_unknown (&page, caseload);
+  safeguard_cli_caseload_print_counted (&page, caseload, kind);
+
+  return safeguard_page_close (&page, stdout) ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
+}
+
 /* The same files as they tell of the year before; NULL, said beside the answer, if nothing can be
  * judged by it. */
 static SafeguardCaseload *
@@ -489,8 +511,7 @@ read_year_before (SafeguardCommand *command,
       (const char *const *)command->rest, before, command->by, command->policy, catalogue, &error);
 
   if (earlier == NULL)
-    safeguard_cli_print_line (stderr, "safeguard: the picture is without the year before: %s",
-                              error->message);
+    safeguard_cli_print_line (stderr, "safeguard: the year before is left out: %s", error->message);
 
   return earlier;
 }
@@ -507,6 +528,33 @@ write_picture (SafeguardCommand *command,
   return safeguard_cli_write_picture (command->svg, svg, error);
 }
 
+/* A return has only that of the year before which was still open: its figures take one of its own.
+ */
+static gboolean
+write_workbook (SafeguardCommand *command,
+                SafeguardCaseload *caseload,
+                SafeguardCatalogue *catalogue,
+                GError **error)
+{
+  gboolean has_before = caseload->rows->since != 0 && caseload->rows->since < caseload->year.from;
+  g_autofree char *text = command->publish ? publish (command, caseload) : NULL;
+  g_autoptr (JsonNode) published = text != NULL ? safeguard_json_read (text) : NULL;
+  g_autoptr (SafeguardCaseload) before
+      = has_before && !command->publish ? read_year_before (command, caseload, catalogue) : NULL;
+
+  return safeguard_cli_caseload_write_workbook (
+      command->output, caseload, before,
+      published != NULL ? json_node_get_object (published) : NULL, error);
+}
+
+static gboolean
+is_named_as_workbook (const char *path)
+{
+  const char *ending = strrchr (path, '.');
+
+  return ending != NULL && g_ascii_strcasecmp (ending, ".xlsx") == 0;
+}
+
 /* What names children is not to be published, and one answer has one form. */
 static gboolean
 check_forms (SafeguardCommand *command)
@@ -515,8 +563,21 @@ check_forms (SafeguardCommand *command)
     return safeguard_command_misuse (command, "--svg shows the small numbers that --publish leaves "
                                               "out")
            == SAFEGUARD_EXIT_ANSWERED;
-  if (command->publish && (command->overdue || command->children || command->ics))
+  if (command->publish
+      && (command->overdue || command->children || command->ics || command->list != NULL))
     return safeguard_command_misuse (command, "--publish has measures alone, and names no child")
+           == SAFEGUARD_EXIT_ANSWERED;
+  if (command->threshold != SAFEGUARD_NO_THRESHOLD && (!command->publish || command->threshold < 2))
+    return safeguard_command_misuse (command, "--threshold goes with --publish, and is 2 at least")
+           == SAFEGUARD_EXIT_ANSWERED;
+  if (command->list != NULL
+      && (command->json || command->ics || command->children || command->overdue
+          || command->measures))
+    return safeguard_command_misuse (command, "--list is a table by itself, or with --csv")
+           == SAFEGUARD_EXIT_ANSWERED;
+  if (command->output != NULL && !is_named_as_workbook (command->output))
+    return safeguard_command_misuse (command,
+                                     "--output writes a workbook, whose name ends in .xlsx")
            == SAFEGUARD_EXIT_ANSWERED;
   if (command->json + command->csv + command->ics + command->children > 1)
     return safeguard_command_misuse (command, "it takes one of --json, --csv, --ics and --children")
@@ -583,8 +644,12 @@ run_caseload (SafeguardCommand *command)
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardCatalogue) catalogue = NULL;
   g_autoptr (SafeguardCaseload) caseload = NULL;
+  SafeguardMeasureKind listed = SAFEGUARD_MEASURE_N;
 
   if (!safeguard_command_check_arguments (command, 1, G_MAXUINT) || !check_forms (command))
+    return SAFEGUARD_EXIT_MISUSED;
+  if (command->list != NULL
+      && (listed = safeguard_cli_caseload_find_measure (command)) == SAFEGUARD_MEASURE_N)
     return SAFEGUARD_EXIT_MISUSED;
   catalogue = safeguard_command_load (command, &error);
   if (catalogue != NULL)
@@ -592,10 +657,12 @@ run_caseload (SafeguardCommand *command)
   if (caseload == NULL)
     return refuse (command, error);
 
-  int status = print_answer (command, caseload);
+  int status = command->list != NULL ? print_counted (command, caseload, listed)
+                                     : print_answer (command, caseload);
 
   /* One that cannot be written costs nobody the answer. */
-  if (command->svg == NULL || write_picture (command, caseload, catalogue, &error))
+  if ((command->svg == NULL || write_picture (command, caseload, catalogue, &error))
+      && (command->output == NULL || write_workbook (command, caseload, catalogue, &error)))
     return status;
   safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
 
@@ -616,6 +683,8 @@ const SafeguardCliVerb safeguard_cli_caseload = {
       "  safeguard caseload census.xml\n"
       "  safeguard caseload census.xml --measures\n"
       "  safeguard caseload census.xml --measures --svg measures.svg\n"
+      "  safeguard caseload census.xml --list assessments\n"
+      "  safeguard caseload census.xml --output caseload.xlsx\n"
       "  safeguard caseload census.xml --overdue\n"
       "  safeguard caseload census.xml --overdue --csv > overdue.csv\n"
       "  safeguard caseload census.xml --ics > overdue.ics\n"

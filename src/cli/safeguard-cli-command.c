@@ -148,7 +148,16 @@ static const Option options[] = {
       "for a spreadsheet: the children, or with --measures or --publish these", NULL}},
     {SAFEGUARD_TAKES_CASELOAD,
      {"publish", 0, G_OPTION_ARG_NONE, G_STRUCT_OFFSET (SafeguardCommand, publish),
-      "the measures without numbers under 5, and without what would tell them", NULL}},
+      "the measures without numbers from 1 to 5, and without what would tell them", NULL}},
+    {SAFEGUARD_TAKES_CASELOAD,
+     {"threshold", 0, G_OPTION_ARG_INT, G_STRUCT_OFFSET (SafeguardCommand, threshold),
+      "the least number that --publish shows (default: 6)", "N"}},
+    {SAFEGUARD_TAKES_CASELOAD,
+     {"list", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, list),
+      "every child whom a measure counts, the latest first", "MEASURE"}},
+    {SAFEGUARD_TAKES_CASELOAD,
+     {"output", 'o', G_OPTION_ARG_FILENAME, G_STRUCT_OFFSET (SafeguardCommand, output),
+      "a new workbook too: the measures, and the children behind each", "FILE.xlsx"}},
     {SAFEGUARD_TAKES_CASELOAD,
      {"by", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, by),
       "the measures for each team, ethnicity or whatever the column holds", "COLUMN"}},
@@ -364,7 +373,8 @@ safeguard_command_clear (SafeguardCommand *self)
       &self->year,    &self->format, &self->score,   &self->clock,    &self->from,  &self->negative,
       &self->mapping, &self->fund,   &self->meeting, &self->section,  &self->facts, &self->as,
       &self->group,   &self->name,   &self->profile, &self->output,   &self->code,  &self->of,
-      &self->append,  &self->by,     &self->child,   &self->decides,  &self->svg,   &self->against};
+      &self->append,  &self->by,     &self->child,   &self->decides,  &self->svg,   &self->against,
+      &self->list};
   char ***lists[]
       = {&self->packs, &self->keys, &self->events, &self->recipes, &self->answers, &self->rest};
 

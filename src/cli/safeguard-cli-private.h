@@ -118,6 +118,7 @@ struct _SafeguardCommand
   gboolean csv;
   gboolean publish;
   char *by;
+  char *list; /* the measure whose children are */
   char *child;
   gboolean require_signed;
   GString *guesses; /* which days were guessed, or NULL */

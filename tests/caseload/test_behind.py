@@ -1,0 +1,129 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""From a figure to its children: the list of a measure, and the workbook as another program reads it."""
+import csv
+import datetime
+import io
+import json
+import os
+import pathlib
+import subprocess
+import tempfile
+import unittest
+
+import openpyxl
+
+COMMAND = os.environ['SAFEGUARD']
+CENSUS = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'], 'examples', 'files', 'census.xml')
+CASES = 'Child ID,Date of referral,Assessment start date,Assessment completed,Team,Social worker\n'
+# 45 working days from 11 September end on 13 November.
+OWN = CASES + ('0012,2023-09-11,2023-09-11,2023-11-20,North,W1\n'
+               '"=1+1",2023-09-11,2023-09-11,2023-10-02,"=SUM(A1)",@W2\n'
+               'C,2023-09-11,,,South,W3\nD,2023-09-12,,,North,W1\nE,2023-09-13,,,,\n'
+               'F,2023-09-11,2023-09-11,31/11/2023,South,W3\n,2023-09-11,,,South,W3\n')
+
+
+def day(text):
+    return datetime.datetime.fromisoformat(text)
+
+
+class BehindTest(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = pathlib.Path(folder.name)
+
+    def file(self, name, text):
+        (self.folder / name).write_text(text, encoding='utf-8')
+        return name
+
+    def ask(self, *arguments, status=0):
+        done = subprocess.run([COMMAND, 'caseload', *map(str, arguments)], cwd=self.folder, capture_output=True,
+                              check=False, text=True)
+        self.assertEqual(done.returncode, status, done.stderr)
+        return done.stdout + done.stderr
+
+    def workbook(self, *arguments):
+        self.ask(*arguments, '--output', 'out.xlsx')
+        book = openpyxl.load_workbook(self.folder / 'out.xlsx')
+        (self.folder / 'out.xlsx').unlink()
+        return book
+
+    def test_each_number_has_its_children(self):
+        book = self.workbook(CENSUS, '--policy', 'stockport')
+        heading, *rows = book['Measures'].rows
+        measures = json.loads(self.ask(CENSUS, '--json'))['measures']
+        self.assertEqual([cell.value for cell in heading[5:]], ['Last year', 'Stockport 2023-24', 'England 2023-24'])
+        self.assertEqual(round(rows[0][7].value, 3), 0.845)
+        self.assertGreater(len(rows), 4)
+        for row, measure in zip(rows, (one for one in measures if one['denominator']), strict=True):
+            numerator, denominator = measure['numerator'], measure['denominator']
+            self.assertEqual([cell.value for cell in row[2:4]], [numerator, denominator])
+            self.assertAlmostEqual(row[4].value, numerator / denominator)
+            self.assertIsNone(row[5].value)
+            children = list(book[row[0].hyperlink.location.split("'")[1]].values)[1:]
+            self.assertEqual((sum(child[3] == 'yes' for child in children), len(children)), (numerator, denominator))
+            listed = csv.DictReader(io.StringIO(self.ask(CENSUS, '--list', measure['id'], '--csv')))
+            self.assertEqual([(child['child'], child['in_numerator']) for child in listed],
+                             [(child[0], child[3]) for child in children])
+
+    def test_days_are_dates_and_what_files_say_is_text(self):
+        book = self.workbook(self.file('own.csv', OWN), '--year', '2023-11-30', '--by', 'Team')
+        self.assertEqual(list(book['Assessments in 45 days'].values)[1:], [
+            ('0012', 'North', 'W1', 'no', day('2023-09-11'), day('2023-11-13'), day('2023-11-20'), 7, 'North'),
+            ('=1+1', '=SUM(A1)', '@W2', 'yes', day('2023-09-11'), day('2023-11-13'), day('2023-10-02'), 0, '=SUM(A1)')])
+        self.assertEqual([(row[0], row[1], row[7]) for row in book['Overdue and due soon'].values][1:],
+                         [('E', None, 15), ('D', 'North', 16), ('C', 'South', 17), ('F', 'South', 17)])
+        self.assertEqual([(row[0], row[2]) for row in book['Faults'].values][1:],
+                         [('the row', 8), ('the value', 7), ('nothing', 3)])
+        for sheet in book:
+            self.assertEqual(sheet.freeze_panes, 'A2')
+            self.assertEqual(sheet.auto_filter.ref, sheet.dimensions if sheet.title != 'Notes' else None)
+            self.assertNotIn('f', {cell.data_type for row in sheet.rows for cell in row})
+
+    def test_last_year_takes_its_return(self):
+        def census(year, *completed):
+            return self.file(f'{year}.xml', f'<Message><Header><ReferenceDate>{year}-03-31</ReferenceDate></Header>'
+                             '<Children>' + ''.join(
+                                 f'<Child><ChildIdentifiers><LAchildID>{year}-{i}</LAchildID></ChildIdentifiers>'
+                                 f'<CINdetails><CINreferralDate>{year - 1}-06-01</CINreferralDate><Assessments>'
+                                 f'<AssessmentActualStartDate>{year - 1}-06-01</AssessmentActualStartDate>'
+                                 f'<AssessmentAuthorisationDate>{year - 1}-{done}</AssessmentAuthorisationDate>'
+                                 '</Assessments></CINdetails></Child>' for i, done in enumerate(completed))
+                             + '</Children></Message>')
+
+        book = self.workbook(census(2024, '06-20', '11-01'), census(2023, '06-20', '11-01', '11-01', '11-01'))
+        self.assertEqual(list(book['Measures'].values)[1][2:6], (1, 2, 0.5, 0.25))
+
+    def test_what_is_published_names_no_child_and_no_five(self):
+        numbers = {'North': (40, 5), 'South': (30, 12), 'East': (50, 20)}
+        name = self.file('own.csv', 'Child ID,Team,Date of referral,NFA\n' + ''.join(
+            f'K-{team}-{n},{team},2023-05-02,{"yes" if n < nothing else "no"}\n'
+            for team, (all_, nothing) in numbers.items() for n in range(all_)))
+        for more, north in (((), ('*', 40, None)), (('--threshold', '5'), (5, 40, 0.125))):
+            book = self.workbook(name, '--by', 'Team', '--publish', *more)
+            self.assertEqual(book.sheetnames, ['Measures', 'Notes'])
+            self.assertIn(north, [row[2:] for row in book['Measures'].values if row[1] == 'North'])
+            self.assertNotIn('K-', str([list(sheet.values) for sheet in book]))
+        self.assertIn('from 1 to 5', self.ask(name, '--publish'))
+
+    def test_a_list_at_the_terminal(self):
+        name = self.file('own.csv', OWN)
+        out = self.ask(name, '--year', '2023-11-30', '--list', 'Assessments')
+        self.assertIn('Assessments within 45 working days: 1 of 2', out)
+        self.assertRegex(out, r'0012 +no .* 7 +North +W1')
+        self.assertIn('nobody', self.ask(name, '--list', 'plans reviewed'))
+        for unclear in ('plans', 'weather', ''):
+            self.assertIn('plans-reviewed-in-time', self.ask(name, '--list', unclear, status=2))
+
+    def test_no_file_is_replaced(self):
+        self.file('ours.xlsx', 'kept')
+        self.assertIn('it is there already', self.ask(CENSUS, '--output', 'ours.xlsx', status=1))
+        self.assertEqual((self.folder / 'ours.xlsx').read_text(), 'kept')
+        self.assertIn('nowhere', self.ask(CENSUS, '--output', 'nowhere/out.xlsx', status=1))
+        for arguments in (('--output', 'out.csv'), ('--threshold', '6'), ('--publish', '--threshold', '0'),
+                          ('--publish', '--list', 'assessments'), ('--json', '--list', 'assessments')):
+            self.ask(CENSUS, *arguments, status=2)
+
+
+if __name__ == '__main__':
+    unittest.main()
