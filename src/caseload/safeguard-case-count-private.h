@@ -13,16 +13,15 @@ typedef struct
   SafeguardDayNumber from, due, done; /* 0: there is none */
 } SafeguardCaseCounted;
 
-/* Those that one measure counts. */
+/* Those that each measure counts. */
 typedef struct
 {
-  SafeguardMeasureKind kind;
-  GArray *found; /* of SafeguardCaseCounted, in the order of the children */
+  GArray *found[SAFEGUARD_MEASURE_N]; /* of SafeguardCaseCounted; NULL: they are not asked for */
 } SafeguardCaseCounting;
 
 /* Puts the rows of each child together, judges it, and counts. @duties gets SafeguardCaseDuty, in
  * the order of the children; @tallies has one SafeguardTally for all, or one for each group, which
- * @group_of says. @counting, if it is not NULL, gets those behind its measure. */
+ * @group_of says. @counting, if it is not NULL, gets those behind measures. */
 void safeguard_case_rows_judge (SafeguardCaseRows *self,
                                 const SafeguardCaseRules *rules,
                                 const SafeguardCaseYear *year,

@@ -43,11 +43,11 @@ count_one (Counter *self,
   SafeguardCaseCounted one = {self->judge.child, hit, from, 0, done};
 
   safeguard_tally_count (self->tally, kind, hit);
-  if (self->counting == NULL || self->counting->kind != kind)
+  if (self->counting == NULL || self->counting->found[kind] == NULL)
     return;
   if (limit != SAFEGUARD_CASE_LIMIT_N)
     one.due = safeguard_case_rules_find_due (self->judge.rules, limit, from);
-  g_array_append_val (self->counting->found, one);
+  g_array_append_val (self->counting->found[kind], one);
 }
 
 /* Counts one that rests on a duty. */
@@ -57,8 +57,8 @@ count_duty (Counter *self, SafeguardMeasureKind kind, gboolean hit, const Safegu
   const SafeguardCaseCounted one = {self->judge.child, hit, duty->from, duty->due, duty->done};
 
   safeguard_tally_count (self->tally, kind, hit);
-  if (self->counting != NULL && self->counting->kind == kind)
-    g_array_append_val (self->counting->found, one);
+  if (self->counting != NULL && self->counting->found[kind] != NULL)
+    g_array_append_val (self->counting->found[kind], one);
 }
 
 static void

@@ -75,6 +75,8 @@ GPtrArray *safeguard_caseload_find_due_within (SafeguardCaseload *self, guint wo
 
 /* Those that a measure counts, the latest first; (transfer full), of SafeguardCaseCounted. */
 GArray *safeguard_caseload_find_counted (SafeguardCaseload *self, SafeguardMeasureKind kind);
+/* The same of each measure for which @counting has an array: the children are judged once. */
+void safeguard_caseload_fill_counting (SafeguardCaseload *self, SafeguardCaseCounting *counting);
 /* How many days after it was due it was done, or is not yet at the end of the last day; 0: it is
  * not late. */
 guint safeguard_caseload_count_days_late (const SafeguardCaseload *self,

@@ -767,20 +767,28 @@ compare_counted (gconstpointer a, gconstpointer b, gpointer data)
   return one->child < two->child ? -1 : one->child > two->child;
 }
 
-GArray *
-safeguard_caseload_find_counted (SafeguardCaseload *self, SafeguardMeasureKind kind)
+void
+safeguard_caseload_fill_counting (SafeguardCaseload *self, SafeguardCaseCounting *counting)
 {
   g_autoptr (GArray) duties = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseDuty));
   g_autoptr (GArray) tallies = g_array_new (FALSE, TRUE, sizeof (SafeguardTally));
-  SafeguardCaseCounting counting
-      = {kind, g_array_new (FALSE, FALSE, sizeof (SafeguardCaseCounted))};
 
   g_array_set_size (tallies, 1);
-  safeguard_case_rows_judge (self->rows, self->rules, &self->year, duties, tallies, NULL,
-                             &counting);
-  g_array_sort_with_data (counting.found, compare_counted, self);
+  safeguard_case_rows_judge (self->rows, self->rules, &self->year, duties, tallies, NULL, counting);
+  for (guint i = 0; i < SAFEGUARD_MEASURE_N; i++)
+    if (counting->found[i] != NULL)
+      g_array_sort_with_data (counting->found[i], compare_counted, self);
+}
 
-  return counting.found;
+GArray *
+safeguard_caseload_find_counted (SafeguardCaseload *self, SafeguardMeasureKind kind)
+{
+  SafeguardCaseCounting counting = {{NULL}};
+
+  counting.found[kind] = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseCounted));
+  safeguard_caseload_fill_counting (self, &counting);
+
+  return counting.found[kind];
 }
 
 static GListModel *

@@ -34,7 +34,7 @@ void safeguard_cli_caseload_print_counted (SafeguardPage *page,
                                            SafeguardCaseload *caseload,
                                            SafeguardMeasureKind kind);
 
-/* Writes a workbook into a file that is not there yet. @before is the same of last year, or NULL.
+/* Writes a workbook, in the place of none but its like. @before is the same of last year, or NULL.
  * With @published, what safeguard_caseload_publish() gives, it has those measures alone. */
 gboolean safeguard_cli_caseload_write_workbook (const char *path,
                                                 SafeguardCaseload *caseload,

@@ -1,13 +1,19 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-caseload-private.h"
 
+#include <errno.h>
+#include <fcntl.h>
+#include <glib/gstdio.h>
 #include <string.h>
 #include <xlsxwriter.h>
+#include <zip.h>
 
 #include "safeguard-cli-append-private.h"
 
 /* A caseload as a workbook: the measures, and behind each of them its children. Whatever a file
  * said is written as text, so that none of it becomes a number or a formula. */
+
+#define AUTHOR "libsafeguard"
 
 typedef struct
 {
@@ -231,7 +237,7 @@ put_child (Writer *self, const SafeguardListedChild *child)
 }
 
 static void
-write_counted (Writer *self, SafeguardMeasureKind kind)
+write_counted (Writer *self, SafeguardMeasureKind kind, const GArray *counted)
 {
   const SafeguardCaseRows *rows = self->caseload->rows;
   const Heading headings[] = {{"Child", 16},
@@ -244,7 +250,6 @@ write_counted (Writer *self, SafeguardMeasureKind kind)
                               {"Days late", 12},
                               {rows->by != NULL ? "Group" : NULL, 18},
                               {NULL, 0}};
-  g_autoptr (GArray) counted = safeguard_caseload_find_counted (self->caseload, kind);
   g_autofree char *name = name_sheet (kind);
 
   if (!begin_sheet (self, name, headings))
@@ -265,6 +270,23 @@ write_counted (Writer *self, SafeguardMeasureKind kind)
       end_row (self);
     }
   end_table (self);
+}
+
+static void
+write_all_counted (Writer *self)
+{
+  SafeguardCaseCounting counting = {{NULL}};
+
+  for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
+    if (is_counted (tally_at (self->caseload, 0), kind))
+      counting.found[kind] = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseCounted));
+  safeguard_caseload_fill_counting (self->caseload, &counting);
+  for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
+    if (counting.found[kind] != NULL)
+      {
+        write_counted (self, (SafeguardMeasureKind)kind, counting.found[kind]);
+        g_array_unref (counting.found[kind]);
+      }
 }
 
 static SafeguardListedChild
@@ -414,6 +436,8 @@ write_book (const char *path,
 
   if (self.book == NULL)
     return LXW_ERROR_MEMORY_MALLOC_FAILED;
+  note (&self,
+        workbook_set_properties (self.book, &(lxw_doc_properties){.author = (char *)AUTHOR}));
   self.heading = add_format (self.book, "@");
   format_set_bold (self.heading);
   self.text = add_format (self.book, "@");
@@ -426,15 +450,28 @@ write_book (const char *path,
     {
       write_measures (&self, before);
       write_owed (&self);
-      for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
-        if (is_counted (tally_at (caseload, 0), kind))
-          write_counted (&self, (SafeguardMeasureKind)kind);
+      write_all_counted (&self);
       write_faults (&self);
     }
   write_notes (&self, before, published);
   note (&self, workbook_close (self.book));
 
   return self.failure;
+}
+
+/* Whether it is one of ours, and nobody has saved it since: any other may be somebody's work. */
+static gboolean
+is_replaceable (const char *path)
+{
+  zip_t *zip = zip_open (path, ZIP_RDONLY, NULL);
+  zip_file_t *part = zip != NULL ? zip_fopen (zip, "docProps/core.xml", 0) : NULL;
+  char text[2048] = "";
+  gboolean is_read = part != NULL && zip_fread (part, text, sizeof text - 1) > 0;
+
+  g_clear_pointer (&part, zip_fclose);
+  g_clear_pointer (&zip, zip_discard);
+
+  return is_read && strstr (text, "<cp:lastModifiedBy>" AUTHOR "<") != NULL;
 }
 
 gboolean
@@ -444,30 +481,29 @@ safeguard_cli_caseload_write_workbook (const char *path,
                                        JsonObject *published,
                                        GError **error)
 {
-  g_autoptr (GFile) file = g_file_new_for_path (path);
-  g_autoptr (GError) failure = NULL;
-  /* Never in the place of another: it may be one of the council's own. */
-  g_autoptr (GFileOutputStream) claimed = g_file_create (
-      file, published != NULL ? G_FILE_CREATE_NONE : G_FILE_CREATE_PRIVATE, NULL, &failure);
+  g_autofree char *draft = g_strconcat (path, ".XXXXXX", NULL);
 
-  if (claimed == NULL)
-    return safeguard_held_file_refuse (path,
-                                       g_error_matches (failure, G_IO_ERROR, G_IO_ERROR_EXISTS)
-                                           ? "it is there already: name another file, or delete it"
-                                           : failure->message,
+  if (g_file_test (path, G_FILE_TEST_EXISTS) && !is_replaceable (path))
+    return safeguard_held_file_refuse (path, "another program has saved it: name another file",
                                        error);
-  g_clear_object (&claimed);
 
-  lxw_error result = write_book (path, caseload, before, published);
+  int file = g_mkstemp_full (draft, O_WRONLY, published != NULL ? 0666 : 0600);
 
-  if (result == LXW_NO_ERROR)
+  if (file < 0)
+    return safeguard_held_file_refuse (path, g_strerror (errno), error);
+  g_close (file, NULL);
+
+  lxw_error result = write_book (draft, caseload, before, published);
+
+  if (result == LXW_NO_ERROR && g_rename (draft, path) == 0)
     return TRUE;
-  g_file_delete (file, NULL, NULL);
 
-  return safeguard_held_file_refuse (
-      path,
-      result == LXW_ERROR_WORKSHEET_INDEX_OUT_OF_RANGE
-          ? "a sheet holds 1,048,575 rows: --list with --csv gives any number"
-          : lxw_strerror (result),
-      error);
+  const char *why = result == LXW_NO_ERROR ? g_strerror (errno)
+                    : result == LXW_ERROR_WORKSHEET_INDEX_OUT_OF_RANGE
+                        ? "a sheet holds 1,048,575 rows: --list with --csv gives any number"
+                        : lxw_strerror (result);
+
+  g_unlink (draft);
+
+  return safeguard_held_file_refuse (path, why, error);
 }

@@ -157,7 +157,7 @@ static const Option options[] = {
       "every child whom a measure counts, the latest first", "MEASURE"}},
     {SAFEGUARD_TAKES_CASELOAD,
      {"output", 'o', G_OPTION_ARG_FILENAME, G_STRUCT_OFFSET (SafeguardCommand, output),
-      "a new workbook too: the measures, and the children behind each", "FILE.xlsx"}},
+      "a workbook too: the measures, and the children behind each", "FILE.xlsx"}},
     {SAFEGUARD_TAKES_CASELOAD,
      {"by", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, by),
       "the measures for each team, ethnicity or whatever the column holds", "COLUMN"}},

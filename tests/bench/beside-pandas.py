@@ -141,6 +141,9 @@ def main():
                     raise SystemExit(f'{measure}: {figures[measure]} here, {figure} by hand')
             print(f'{n:9,} children  {our_time:7.2f} s {our_memory:6.0f} MB   by hand {their_time:7.2f} s '
                   f'{their_memory:6.0f} MB   {their_time / our_time:5.1f} times ours')
+            book = pathlib.Path(folder, f'{n}.xlsx')
+            _answer, time, memory = measured([safeguard, 'caseload', path, '--json', '--output', book])
+            print(f'{"with the workbook":>18}  {time:7.2f} s {memory:6.0f} MB   {time / our_time:5.1f} times without')
 
 
 if __name__ == '__main__':

@@ -115,10 +115,18 @@ class BehindTest(unittest.TestCase):
         for unclear in ('plans', 'weather', ''):
             self.assertIn('plans-reviewed-in-time', self.ask(name, '--list', unclear, status=2))
 
-    def test_no_file_is_replaced(self):
-        self.file('ours.xlsx', 'kept')
-        self.assertIn('it is there already', self.ask(CENSUS, '--output', 'ours.xlsx', status=1))
-        self.assertEqual((self.folder / 'ours.xlsx').read_text(), 'kept')
+    def test_nobodys_work_is_replaced(self):
+        path = self.folder / 'ours.xlsx'
+        self.ask(CENSUS, '--output', path)
+        self.ask(CENSUS, '--output', path, '--publish')
+        book = openpyxl.load_workbook(path)
+        self.assertEqual(book.sheetnames, ['Measures', 'Notes'])
+        book.properties.lastModifiedBy = 'an analyst'
+        book.save(path)
+        for kept in (path.read_bytes(), b'no workbook'):
+            path.write_bytes(kept)
+            self.assertIn('another program has saved it', self.ask(CENSUS, '--output', path, status=1))
+            self.assertEqual((list(self.folder.iterdir()), path.read_bytes()), ([path], kept))
         self.assertIn('nowhere', self.ask(CENSUS, '--output', 'nowhere/out.xlsx', status=1))
         for arguments in (('--output', 'out.csv'), ('--threshold', '6'), ('--publish', '--threshold', '0'),
                           ('--publish', '--list', 'assessments'), ('--json', '--list', 'assessments')):

@@ -114,7 +114,7 @@ class CaseloadTest(unittest.TestCase):
         self.assertEqual((published['to'], published['threshold']), ('2024-03-31', 5))
         self.assertIn(None, [measure['numerator'] for measure in published['measures']])
         text = self.caseload.to_icalendar(10, datetime.datetime(2024, 4, 2, 9, 0))
-        self.assertEqual(text.count('BEGIN:VEVENT'), 4)
+        self.assertEqual(text.count('STATUS:CONFIRMED'), 4)
 
     def test_what_could_not_be_read(self):
         read = Safeguard.Caseload.read([table(['Child ID', 'Date of referral'], ['A-1', '31/02/2024'],
