@@ -1,6 +1,10 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-case-activity-cover.c',
+  'safeguard-case-activity-suppress.c',
+  'safeguard-case-activity.c',
   'safeguard-case-by.c',
+  'safeguard-case-categories.c',
   'safeguard-case-checks.c',
   'safeguard-case-children.c',
   'safeguard-case-count.c',
@@ -12,6 +16,7 @@ safeguard_sources += files(
   'safeguard-case-lost.c',
   'safeguard-case-measures.c',
   'safeguard-case-overlap-checks.c',
+  'safeguard-case-period.c',
   'safeguard-case-rows.c',
   'safeguard-case-table.c',
   'safeguard-case-whole-checks.c',

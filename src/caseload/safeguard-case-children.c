@@ -121,6 +121,7 @@ safeguard_case_rows_take_life (SafeguardCaseRows *self,
           "records with the same id have different days of birth, and count as one child");
     }
   child->birth = MAX (child->birth, birth);
+  child->is_expected |= safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_EXPECTED_BIRTH) != 0;
   child->death = MAX (child->death, safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_DEATH));
   child->ended_by_death = MAX (child->ended_by_death, ended);
   /* Of all files the census alone has a place for the day. */
@@ -175,6 +176,7 @@ safeguard_case_rows_end_children (SafeguardCaseRows *self)
         {
           child->birth = MAX (child->birth, life->birth);
           child->death = MAX (child->death, life->death);
+          child->is_expected |= life->is_expected;
         }
       if (child->death == 0)
         child->death = child->ended_by_death;

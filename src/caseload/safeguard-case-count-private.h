@@ -3,6 +3,7 @@
 
 #include "safeguard-case-duties-private.h"
 #include "safeguard-case-measures-private.h"
+#include "safeguard-case-period-private.h"
 #include "safeguard-case-rows-private.h"
 
 /* One that a measure counts. */
@@ -29,6 +30,9 @@ void safeguard_case_rows_judge (SafeguardCaseRows *self,
                                 GArray *tallies,
                                 const guint32 *group_of,
                                 SafeguardCaseCounting *counting);
+/* The places of the rows, those of each child together; @starts: where each child's begin in that
+ * order. Both (transfer full). */
+guint32 *safeguard_case_rows_order (const SafeguardCaseRows *self, guint32 **starts);
 /* From which on the files have every review of a looked-after child. */
 SafeguardDayNumber safeguard_case_rows_find_reviews (const SafeguardCaseRows *self);
 /* The latest visit or review of a child, if it came after @until, hides those before it: @reach, as

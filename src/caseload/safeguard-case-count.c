@@ -288,9 +288,8 @@ count (const SafeguardCaseRow *row, guint first, gpointer data)
 
 /* --- all children */
 
-/* Where the rows of each child begin in the order that puts them together. (transfer full) */
-static guint32 *
-order_rows (const SafeguardCaseRows *self, guint32 **starts)
+guint32 *
+safeguard_case_rows_order (const SafeguardCaseRows *self, guint32 **starts)
 {
   guint32 n_children = self->ids->len;
   guint32 *order = g_new (guint32, (gsize)self->rows->len + 1);
@@ -396,9 +395,11 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
   /* With room from the start: a child of whom nothing is known has rows to go through too. */
   g_autoptr (GArray) rows = g_array_sized_new (FALSE, FALSE, sizeof (SafeguardCaseRow), 64);
   g_autofree guint32 *starts = NULL;
-  g_autofree guint32 *order = order_rows (self, &starts);
+  g_autofree guint32 *order = safeguard_case_rows_order (self, &starts);
+  /* What is owed does not depend on the period that is counted. */
+  SafeguardDayNumber april = safeguard_case_year_find_april (year);
   Counter counter = {
-      {rules, year, find_known (self), MIN (safeguard_case_rows_find_reviews (self), year->from), 0,
+      {rules, year, find_known (self), MIN (safeguard_case_rows_find_reviews (self), april), 0,
        rows, duties, count, &counter},
       NULL,
       counting,
@@ -410,8 +411,7 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
   counter.judge.has_reviews_of_years
       = (self->fields & SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_CARE_REVIEW)) != 0;
   safeguard_case_rows_find_reach (self, year->to, reach);
-  if (self->since != 0)
-    counter.judge.since = MIN (self->since, year->from);
+  counter.judge.since = self->since != 0 ? MIN (self->since, april) : april;
   for (guint32 child = 0; child < self->ids->len; child++)
     {
       g_array_set_size (rows, 0);

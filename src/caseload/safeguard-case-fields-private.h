@@ -44,6 +44,9 @@ typedef enum
   SAFEGUARD_CASE_FIELD_DEATH,
   SAFEGUARD_CASE_FIELD_ENDED_WITH, /* a case, or care: all that counts is whether the child died */
   SAFEGUARD_CASE_FIELD_AUTHORITY,
+  SAFEGUARD_CASE_FIELD_EXPECTED_BIRTH, /* all that counts is that there is one */
+  SAFEGUARD_CASE_FIELD_INITIAL_CATEGORY,
+  SAFEGUARD_CASE_FIELD_LATEST_CATEGORY,
   SAFEGUARD_CASE_N_FIELDS,
 } SafeguardCaseField;
 

@@ -203,6 +203,21 @@ static const Field fields[] = {
     [SAFEGUARD_CASE_FIELD_AUTHORITY]
     = {"the local authority of a child", SAFEGUARD_CASE_SAYS_TEXT,
        CALLED ("lea", "leacode", "lacode", "localauthoritycode", "la", "laname", "localauthority")},
+    [SAFEGUARD_CASE_FIELD_EXPECTED_BIRTH]
+    = {"that a child is not yet born", SAFEGUARD_CASE_SAYS_TEXT,
+       CALLED (
+           "expectedpersonbirthdate", "expecteddateofbirth", "expectedbirthdate", "expecteddob")},
+    [SAFEGUARD_CASE_FIELD_INITIAL_CATEGORY]
+    = {"the category of abuse with which a plan began", SAFEGUARD_CASE_SAYS_TEXT,
+       CALLED ("initialcategoryofabuse", "initialcategory")},
+    [SAFEGUARD_CASE_FIELD_LATEST_CATEGORY]
+    = {"the latest category of abuse of a plan", SAFEGUARD_CASE_SAYS_TEXT,
+       CALLED ("latestcategoryofabuse",
+               "latestcategory",
+               "categoryofabuse",
+               "abusecategory",
+               "cpcategory",
+               "cppcategory")},
 };
 
 G_STATIC_ASSERT (G_N_ELEMENTS (fields) == SAFEGUARD_CASE_N_FIELDS);
@@ -328,5 +343,8 @@ safeguard_case_field_is_event (SafeguardCaseField field)
   return field != SAFEGUARD_CASE_N_FIELDS && field != SAFEGUARD_CASE_FIELD_CHILD
          && field != SAFEGUARD_CASE_FIELD_BIRTH && field != SAFEGUARD_CASE_FIELD_DEATH
          && field != SAFEGUARD_CASE_FIELD_LEGAL_STATUS && field != SAFEGUARD_CASE_FIELD_ENDED_WITH
-         && field != SAFEGUARD_CASE_FIELD_AUTHORITY && !safeguard_case_field_is_holder (field);
+         && field != SAFEGUARD_CASE_FIELD_EXPECTED_BIRTH
+         && field != SAFEGUARD_CASE_FIELD_INITIAL_CATEGORY
+         && field != SAFEGUARD_CASE_FIELD_LATEST_CATEGORY && field != SAFEGUARD_CASE_FIELD_AUTHORITY
+         && !safeguard_case_field_is_holder (field);
 }

@@ -37,6 +37,7 @@ typedef struct
   guint16 referrals;                 /* ... and how many of its referrals were read there */
   guint8 shares_id;                  /* with a child of another authority */
   guint8 has_two_births;
+  guint8 is_expected; /* a file has the day on which it is to be born */
 } SafeguardCaseChild;
 
 /* Under the column by which children are put together. */
@@ -92,6 +93,7 @@ typedef struct
   SafeguardCaseSpot spot; /* of the frame that was checked last */
   guint told_line;        /* of the file that is read: the last of which something was told */
   GArray *groups;         /* of SafeguardCaseGroup, by child */
+  GHashTable *categories; /* the place of a plan among the rows -> its two categories of abuse */
 } SafeguardCaseRows;
 
 /* Tells whoever watches that so many bytes more of the file were read; of no more than it has.
@@ -250,6 +252,19 @@ void safeguard_case_rows_add_frame (SafeguardCaseRows *self,
                                     const SafeguardCaseFrame *frame,
                                     guint32 child,
                                     guint16 episode);
+
+/* --- the categories of abuse of a plan */
+
+/* Neglect, physical, sexual and emotional abuse, several of them; and none that is recorded. */
+#define SAFEGUARD_CASE_N_CATEGORIES 6
+
+/* By code or in words; from 1 in that order, or 0 if the text names none. */
+guint safeguard_case_category_read (const char *text);
+/* Those of the row that was added last. */
+void safeguard_case_rows_take_categories (SafeguardCaseRows *self, const SafeguardCaseFrame *frame);
+/* The initial or the latest; where a row has one alone, that stands for both. */
+guint
+safeguard_case_rows_get_category (const SafeguardCaseRows *self, guint place, gboolean latest);
 
 /* --- who works with a child */
 

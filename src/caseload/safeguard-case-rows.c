@@ -39,6 +39,7 @@ safeguard_case_rows_new (const char *by)
   g_array_set_clear_func (self->faults, fault_clear);
   self->files = g_ptr_array_new_with_free_func (file_free);
   self->holders = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free);
+  self->categories = g_hash_table_new (NULL, NULL);
   self->by = g_strdup (by);
   self->names = g_ptr_array_new ();
   self->marks = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseMark));
@@ -64,6 +65,7 @@ safeguard_case_rows_free (SafeguardCaseRows *self)
   g_array_unref (self->faults);
   g_ptr_array_unref (self->files);
   g_hash_table_unref (self->holders);
+  g_hash_table_unref (self->categories);
   g_array_unref (self->groups);
   g_hash_table_unref (self->lives);
   g_ptr_array_unref (self->broken);
@@ -171,6 +173,11 @@ safeguard_case_frame_set (SafeguardCaseFrame *self,
       return safeguard_cell_read_count (text, length, 1000, value);
     case SAFEGUARD_CASE_SAYS_TEXT:
     default:
+      if (field == SAFEGUARD_CASE_FIELD_EXPECTED_BIRTH)
+        *value = 1;
+      if (field == SAFEGUARD_CASE_FIELD_INITIAL_CATEGORY
+          || field == SAFEGUARD_CASE_FIELD_LATEST_CATEGORY)
+        *value = safeguard_case_category_read (text);
       if (field == SAFEGUARD_CASE_FIELD_LEGAL_STATUS)
         *value = is_of_short_breaks (text) ? 1 : 0;
       if (field == SAFEGUARD_CASE_FIELD_ENDED_WITH
@@ -381,6 +388,8 @@ safeguard_case_rows_add_frame (SafeguardCaseRows *self,
         }
       complete (&row, frame);
       g_array_append_val (self->rows, row);
+      if (row.kind == SAFEGUARD_CASE_PLAN)
+        safeguard_case_rows_take_categories (self, frame);
       if (self->spot.row != 0 || may_overlap (&row))
         {
           SafeguardCaseMark mark = {self->rows->len - 1, self->spot.line, self->spot.row};

@@ -139,7 +139,7 @@ tell_row (const Teller *self, guint number)
 static SafeguardDayNumber
 find_first_day (const SafeguardCaseload *self, const GArray *rows)
 {
-  SafeguardDayNumber first = self->year.from;
+  SafeguardDayNumber first = safeguard_case_year_find_april (&self->year);
 
   if (self->rows->since != 0)
     first = MIN (first, self->rows->since);

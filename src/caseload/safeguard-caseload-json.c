@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-caseload-private.h"
 
+#include "safeguard-case-activity-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
@@ -169,6 +170,7 @@ void
 safeguard_caseload_write (SafeguardCaseload *self, SafeguardJson *builder)
 {
   g_autoptr (GListModel) measures = safeguard_caseload_get_measures (self);
+  g_autoptr (GArray) activity = safeguard_caseload_list_activity (self, 1);
 
   safeguard_json_begin_object (builder);
   safeguard_json_add_integer (builder, "safeguard-caseload", 1);
@@ -185,6 +187,7 @@ safeguard_caseload_write (SafeguardCaseload *self, SafeguardJson *builder)
   safeguard_json_add_list (builder, "measures", measures, write_measure);
   if (self->published->len > 0)
     safeguard_json_add_text (builder, "published_by", SAFEGUARD_PUBLISHED_CREDIT);
+  safeguard_caseload_write_activity (self, activity, builder);
   safeguard_json_end_object (builder);
 }
 
@@ -193,7 +196,7 @@ safeguard_caseload_write (SafeguardCaseload *self, SafeguardJson *builder)
  * @self: a caseload
  *
  * Writes the totals: the year, the files, what they say nothing of and is not judged therefore,
- * what is owed by its state, and the measures. No child is named.
+ * what is owed by its state, the measures, and the activity. No child is named.
  *
  * Returns: (transfer full): JSON
  *

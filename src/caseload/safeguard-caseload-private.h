@@ -16,6 +16,7 @@ struct _SafeguardCaseload
   SafeguardCaseYear year;
   gboolean year_is_guessed;     /* from the latest day in the files, ... */
   SafeguardDayNumber last_told; /* ... which is this */
+  guint population;             /* the children of the area; 0: that is not known */
   char *edition;
   char *authority; /* as the files number it; else the area that was asked for */
   GArray *duties;  /* of SafeguardCaseDuty, in the order of the children */
@@ -42,6 +43,8 @@ typedef struct
   const char *year, *by, *area;
   SafeguardCatalogue *catalogue;
   SafeguardDayNumber today; /* nothing is judged as of a later day; 0: that is not known */
+  gboolean rolling;         /* the twelve months up to the last day are counted */
+  guint population;         /* the children of the area; 0: that is not known */
 } SafeguardCaseSaid;
 
 /* As safeguard_caseload_read(); @watch is told of long files as they are read, and may have it end

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-caseload-private.h"
 
+#include "safeguard-case-activity-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-suppression-private.h"
 
@@ -22,6 +23,7 @@ typedef struct
   guint n_groups;                                   /* 1 where children are not put into groups */
   SafeguardCountTable *tables[SAFEGUARD_MEASURE_N]; /* NULL: not counted */
   SafeguardMeasureKind wider[SAFEGUARD_MEASURE_N];  /* which counts all of its children, and more */
+  SafeguardActivity activity;
 } Publication;
 
 /* Which measures look at the same children, the wider one second. */
@@ -123,6 +125,93 @@ suppress (Publication *self, guint threshold)
     }
 }
 
+/* --- beside the activity */
+
+/* Which measures are of the things that the activity counts, or of most of them. */
+static const struct
+{
+  SafeguardMeasureKind measure;
+  SafeguardActivityKind count;
+} alike[] = {
+    {SAFEGUARD_MEASURE_RE_REFERRALS, SAFEGUARD_ACTIVITY_REFERRALS},
+    {SAFEGUARD_MEASURE_NO_FURTHER_ACTION, SAFEGUARD_ACTIVITY_REFERRALS},
+    {SAFEGUARD_MEASURE_ASSESSMENTS_IN_TIME, SAFEGUARD_ACTIVITY_ASSESSMENTS},
+    {SAFEGUARD_MEASURE_CONFERENCES_IN_TIME, SAFEGUARD_ACTIVITY_CONFERENCES},
+    {SAFEGUARD_MEASURE_SECOND_PLANS, SAFEGUARD_ACTIVITY_PLANS_BEGUN},
+    {SAFEGUARD_MEASURE_ENDED_LONG_PLANS, SAFEGUARD_ACTIVITY_PLANS_ENDED},
+    {SAFEGUARD_MEASURE_OPEN_LONG_PLANS, SAFEGUARD_ACTIVITY_PLANS_OPEN},
+    {SAFEGUARD_MEASURE_PLANS_REVIEWED, SAFEGUARD_ACTIVITY_PLANS_OPEN},
+    {SAFEGUARD_MEASURE_CARE_REVIEWED, SAFEGUARD_ACTIVITY_LOOKED_AFTER},
+    {SAFEGUARD_MEASURE_CARE_VISITED, SAFEGUARD_ACTIVITY_LOOKED_AFTER},
+};
+
+/* The activity gives way to the measures: a total goes where they keep it back, or where it differs
+ * from theirs by few. If one that they share has to go, they have nothing that adds up to it. */
+static void
+suppress_activity (Publication *self, guint threshold)
+{
+  gboolean is_same[G_N_ELEMENTS (alike)] = {FALSE};
+
+  for (guint i = 0; i < G_N_ELEMENTS (alike); i++)
+    {
+      const SafeguardCountTable *table = self->tables[alike[i].measure];
+      SafeguardActivityCount *count = &self->activity.now[alike[i].count];
+      gint64 total = count->cells[SAFEGUARD_ACTIVITY_TOTAL];
+
+      if (table == NULL || total == 0)
+        continue;
+
+      guint all = safeguard_count_table_at (table, self->n_groups, N_COLUMNS);
+
+      is_same[i] = total == table->counts[all];
+      count->suppressed[SAFEGUARD_ACTIVITY_TOTAL]
+          |= is_same[i] ? table->suppressed[all] : ABS (total - table->counts[all]) < threshold;
+    }
+  safeguard_activity_suppress (&self->activity, threshold);
+  for (guint i = 0; i < G_N_ELEMENTS (alike); i++)
+    if (is_same[i] && self->activity.now[alike[i].count].suppressed[SAFEGUARD_ACTIVITY_TOTAL])
+      for (guint row = 0; row <= self->n_groups; row++)
+        hide_row (self, alike[i].measure, row);
+}
+
+static void
+publication_init (Publication *self, const SafeguardCaseload *caseload, guint threshold)
+{
+  const SafeguardTally *all = &g_array_index (caseload->tallies, SafeguardTally, 0);
+
+  *self = (Publication){.caseload = caseload, .n_groups = MAX (caseload->groups->len - 1, 1)};
+  relate (self);
+  for (guint i = 0; i < SAFEGUARD_MEASURE_N; i++)
+    if (!safeguard_measure_entries[i].is_reading && all->denominators[i] > 0)
+      self->tables[i] = make_table (self, (SafeguardMeasureKind)i);
+  suppress (self, threshold);
+  safeguard_activity_count (&self->activity, caseload);
+  suppress_activity (self, threshold);
+}
+
+static void
+publication_clear (Publication *self)
+{
+  for (guint i = 0; i < SAFEGUARD_MEASURE_N; i++)
+    g_clear_pointer (&self->tables[i], safeguard_count_table_free);
+}
+
+GArray *
+safeguard_caseload_list_activity (const SafeguardCaseload *self, guint threshold)
+{
+  Publication publication = {.caseload = self};
+
+  if (threshold > 1)
+    publication_init (&publication, self, threshold);
+  else
+    safeguard_activity_count (&publication.activity, self);
+  publication_clear (&publication);
+
+  return safeguard_activity_list (&publication.activity, self);
+}
+
+/* --- JSON */
+
 /* null where it is suppressed. */
 static void
 write_number (SafeguardJson *builder, const char *name, gboolean known, gint64 number)
@@ -173,10 +262,10 @@ write_measures (const Publication *self, SafeguardJson *builder)
  * @self: a caseload
  * @threshold: the least number that is published, from 1; the Department for Education has 6
  *
- * Writes the measures so that they may be published: null stands for a number under the threshold
- * that is not 0, and for as many others as it takes that none can be worked out, be it from the
- * totals or from two measures of the same children. Other readings are left out: two of them tell
- * how few children make the difference.
+ * Writes the measures and the activity to be published: null stands for a number under the
+ * threshold that is not 0, and for as many others as it takes that none can be worked out, be it
+ * from the totals or from two measures of the same children. Other readings are left out: two of
+ * them tell how few children make the difference.
  *
  * Returns: (transfer full): JSON
  *
@@ -188,23 +277,20 @@ safeguard_caseload_publish (SafeguardCaseload *self, guint threshold)
   g_return_val_if_fail (SAFEGUARD_IS_CASELOAD (self) && self->rules != NULL, NULL);
   g_return_val_if_fail (threshold >= 1, NULL);
 
-  const SafeguardTally *all = &g_array_index (self->tallies, SafeguardTally, 0);
   g_autoptr (SafeguardJson) builder = safeguard_json_new ();
-  Publication publication = {.caseload = self, .n_groups = MAX (self->groups->len - 1, 1)};
+  g_autoptr (GArray) activity = NULL;
+  Publication publication;
 
-  relate (&publication);
-  for (guint i = 0; i < SAFEGUARD_MEASURE_N; i++)
-    if (!safeguard_measure_entries[i].is_reading && all->denominators[i] > 0)
-      publication.tables[i] = make_table (&publication, (SafeguardMeasureKind)i);
-  suppress (&publication, threshold);
+  publication_init (&publication, self, threshold);
+  activity = safeguard_activity_list (&publication.activity, self);
   safeguard_json_begin_object (builder);
   safeguard_json_add_day (builder, "from", self->year.from);
   safeguard_json_add_day (builder, "to", self->year.to);
   safeguard_json_add_integer (builder, "threshold", threshold);
   write_measures (&publication, builder);
+  safeguard_caseload_write_activity (self, activity, builder);
   safeguard_json_end_object (builder);
-  for (guint i = 0; i < SAFEGUARD_MEASURE_N; i++)
-    g_clear_pointer (&publication.tables[i], safeguard_count_table_free);
+  publication_clear (&publication);
 
   return safeguard_json_to_text (builder);
 }

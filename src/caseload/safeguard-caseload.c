@@ -209,29 +209,17 @@ refuse_year (const SafeguardCaseRows *rows, GError **error)
   safeguard_error_set_issue (error, issue);
 }
 
-/* "2023-24"; or a day, which is the last that is looked at. */
-static gboolean
-read_year (const char *said, gint *year, SafeguardDayNumber *last, GError **error)
-{
-  SafeguardMoment moment;
-
-  if (!safeguard_moment_parse (said, NULL, &moment, NULL))
-    return safeguard_financial_year_parse (said, year, error);
-  *year = safeguard_day_number_get_financial_year (moment.day);
-  *last = moment.day;
-
-  return TRUE;
-}
-
 static gboolean
 find_year (SafeguardCaseload *self, const char *said, SafeguardDayNumber today, GError **error)
 {
   gint year = 0;
-  SafeguardDayNumber last = 0;
+  SafeguardCaseYear period = {0, 0};
 
-  if (said != NULL && !read_year (said, &year, &last, error))
+  if (said != NULL && !safeguard_case_period_read (said, &period, error))
     return FALSE;
-  if (said == NULL && self->rows->year_end != 0)
+  if (said != NULL)
+    year = safeguard_day_number_get_financial_year (period.to);
+  else if (self->rows->year_end != 0)
     year = safeguard_day_number_get_financial_year (self->rows->year_end);
   self->year_is_guessed = year == 0;
   if (year == 0)
@@ -247,15 +235,15 @@ find_year (SafeguardCaseload *self, const char *said, SafeguardDayNumber today, 
       if (slack != 0
           && (self->rows->care_year == 0
               || day + MAX (slack, 31) <= safeguard_financial_year_end (year)))
-        last = MIN (day, safeguard_financial_year_end (year));
+        period.to = MIN (day, safeguard_financial_year_end (year));
     }
   if (year == 0)
     {
       refuse_year (self->rows, error);
       return FALSE;
     }
-  self->year.from = safeguard_financial_year_begin (year);
-  self->year.to = last != 0 ? last : safeguard_financial_year_end (year);
+  self->year.from = period.from != 0 ? period.from : safeguard_financial_year_begin (year);
+  self->year.to = period.to != 0 ? period.to : safeguard_financial_year_end (year);
   /* Nobody is late on a day that is still to come. */
   if (today >= self->year.from && today < self->year.to)
     self->year.to = today;
@@ -388,7 +376,11 @@ judge (SafeguardCaseload *self)
 static gboolean
 knows_earlier_referrals (const SafeguardCaseload *self)
 {
-  if (self->rows->since != 0 && self->rows->since < self->year.from)
+  SafeguardDayNumber april
+      = safeguard_financial_year_begin (safeguard_day_number_get_financial_year (self->year.from));
+
+  if (self->rows->since != 0
+      && self->rows->since <= safeguard_case_find_year_before (self->year.from))
     return TRUE;
   for (guint i = 0; i < self->rows->rows->len; i++)
     {
@@ -396,7 +388,7 @@ knows_earlier_referrals (const SafeguardCaseload *self)
 
       if (row->kind == SAFEGUARD_CASE_REFERRAL
           && ((row->says & SAFEGUARD_CASE_COUNTED) != 0
-              || (self->rows->since == 0 && row->from != 0 && row->from < self->year.from)))
+              || (self->rows->since == 0 && row->from != 0 && row->from < april)))
         return TRUE;
     }
 
@@ -421,6 +413,12 @@ safeguard_caseload_list_unknown (const SafeguardCaseload *self)
       g_ptr_array_add (
           unknown,
           g_strdup_printf ("referrals of %s, so that \"referred again\" is too low", year));
+    }
+  if (self->rows->since > self->year.from && self->rows->since <= self->year.to)
+    {
+      g_autofree char *day = safeguard_day_number_to_text (self->rows->since);
+
+      g_ptr_array_add (unknown, g_strdup_printf ("cases that closed before %s", day));
     }
   if (self->rows->n_lost > 0)
     g_ptr_array_add (unknown,
@@ -456,6 +454,9 @@ finish (SafeguardCaseload *self, const SafeguardCaseSaid *said, GError **error)
       || !find_year (self, said->year, said->today, error)
       || !find_rules (self, said->catalogue, said->area, error))
     return FALSE;
+  if (said->rolling)
+    self->year.from = safeguard_case_find_year_before (self->year.to + 1);
+  self->population = said->population;
   safeguard_case_rows_check_whole (self->rows, said->year == NULL ? self->year.to : 0);
   judge (self);
 
@@ -516,8 +517,8 @@ safeguard_caseload_read_bytes_watched (GBytes *const *files,
 /**
  * safeguard_caseload_read:
  * @paths: (array zero-terminated=1): files of the same children
- * @year: (nullable): the year to 31 March, "2023-24", or up to a day in it, "2023-12-15"; %NULL for
- *   that of the files
+ * @year: (nullable): the year to 31 March, "2023-24", up to a day in it, "2023-12-15", or a
+ *   quarter of it, "2023-24 Q3"; %NULL for that of the files
  * @by: (nullable): the name of a column or an element by which the measures are told apart too
  * @area: (nullable): the area whose limits count; %NULL for the national ones
  * @catalogue: (nullable): where its arrangements are; %NULL for those that come with the library
@@ -554,8 +555,8 @@ safeguard_caseload_read (const char *const *paths,
 /**
  * safeguard_caseload_read_bytes:
  * @files: (array zero-terminated=1): what stands in files of the same children
- * @year: (nullable): the year to 31 March, "2023-24", or up to a day in it, "2023-12-15"; %NULL for
- *   that of the files
+ * @year: (nullable): the year to 31 March, "2023-24", up to a day in it, "2023-12-15", or a
+ *   quarter of it, "2023-24 Q3"; %NULL for that of the files
  * @by: (nullable): the name of a column or an element by which the measures are told apart too
  * @area: (nullable): the area whose limits count; %NULL for the national ones
  * @catalogue: (nullable): where its arrangements are; %NULL for those that come with the library
@@ -634,7 +635,7 @@ safeguard_caseload_get_children (SafeguardCaseload *self)
  *
  * Gets the first day of the year that is looked at.
  *
- * Returns: (transfer full): a new date, a 1 April
+ * Returns: (transfer full): a new date: a 1 April, or the first day of the quarter
  *
  * Since: 1.1
  */

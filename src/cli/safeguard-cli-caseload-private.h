@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-caseload-private.h"
+#include "safeguard-case-activity-private.h"
 #include "safeguard-cli-private.h"
 
 /* Takes the greatest number that is. */
@@ -16,6 +16,23 @@ char *safeguard_cli_caseload_measures_to_csv (JsonObject *answer);
 /* Those that a measure counts, a row each; (transfer full). */
 char *safeguard_cli_caseload_counted_to_csv (SafeguardCaseload *caseload,
                                              SafeguardMeasureKind kind);
+
+/* Of SafeguardActivityRow, a row each; (transfer full). */
+char *safeguard_cli_caseload_activity_to_csv (const GArray *activity);
+
+/* The totals; with @in_full their age bands and categories too. */
+void safeguard_cli_caseload_print_activity (SafeguardPage *page,
+                                            const SafeguardCaseload *caseload,
+                                            const GArray *activity,
+                                            gboolean in_full);
+/* The cells of a row as texts: a star where one is suppressed, NULL where it is not known. */
+typedef struct
+{
+  char *number, *last_year, *change, *rate;
+} SafeguardActivityCells;
+
+SafeguardActivityCells safeguard_cli_activity_cells_new (const SafeguardActivityRow *row);
+void safeguard_cli_activity_cells_clear (SafeguardActivityCells *self);
 
 /* A child in a list; the texts are borrowed, and NULL where no file tells. */
 typedef struct

@@ -139,3 +139,28 @@ safeguard_cli_caseload_measures_to_csv (JsonObject *answer)
 
   return g_string_free (sheet, FALSE);
 }
+
+char *
+safeguard_cli_caseload_activity_to_csv (const GArray *activity)
+{
+  GString *sheet = g_string_new ("\"id\",\"name\",\"by\",\"group\",\"number\",\"last_year\","
+                                 "\"change\",\"rate\",\"in_part\"\r\n");
+
+  for (guint i = 0; i < activity->len; i++)
+    {
+      const SafeguardActivityRow *row = &g_array_index (activity, SafeguardActivityRow, i);
+      SafeguardActivityCells cells = safeguard_cli_activity_cells_new (row);
+
+      add_cell (sheet, row->id);
+      add_cell (sheet, row->name);
+      add_cell (sheet, say (row->by));
+      add_cell (sheet, say (row->group));
+      g_string_append_printf (sheet, ",%s,%s,%s,%s", cells.number, say (cells.last_year),
+                              say (cells.change), say (cells.rate));
+      add_cell (sheet, row->in_part ? "yes" : "no");
+      g_string_append (sheet, "\r\n");
+      safeguard_cli_activity_cells_clear (&cells);
+    }
+
+  return g_string_free (sheet, FALSE);
+}

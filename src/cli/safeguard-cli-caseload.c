@@ -19,6 +19,19 @@
 /* Of a list on the first screen. */
 #define A_FEW 5
 
+/* The Department for Education suppresses 1 to 5. */
+#define LEAST_PUBLISHED 6
+
+/* The least number that is shown. */
+static guint
+find_threshold (const SafeguardCommand *command)
+{
+  if (!command->publish)
+    return 1;
+
+  return command->threshold != SAFEGUARD_NO_THRESHOLD ? (guint)command->threshold : LEAST_PUBLISHED;
+}
+
 /* --- rows for a table */
 
 /* Of an authority and of England. */
@@ -228,6 +241,13 @@ print_heading (SafeguardPage *page, SafeguardCaseload *caseload)
       = g_strdup_printf ("%u %s, as they stood on %s", n, n == 1 ? "child" : "children", day);
 
   safeguard_page_heading (page, text);
+  if (caseload->year.from != safeguard_case_year_find_april (&caseload->year))
+    {
+      g_autofree char *from = safeguard_day_number_to_text (caseload->year.from);
+      g_autofree char *told = g_strdup_printf ("Measures and activity are counted from %s.", from);
+
+      safeguard_page_line (page, SAFEGUARD_TONE_FAINT, told);
+    }
   if (caseload->year_is_guessed)
     {
       g_autofree char *last = safeguard_day_number_to_text (caseload->last_told);
@@ -318,6 +338,16 @@ print_issues (SafeguardPage *page, SafeguardCaseload *caseload, gboolean all)
 }
 
 static void
+print_activity (const SafeguardCommand *command, SafeguardCaseload *caseload, SafeguardPage *page)
+{
+  g_autoptr (GArray) activity
+      = safeguard_caseload_list_activity (caseload, find_threshold (command));
+
+  safeguard_cli_caseload_print_activity (page, caseload, activity,
+                                         command->activity || command->explain);
+}
+
+static void
 print_page (SafeguardCommand *command, SafeguardCaseload *caseload, SafeguardPage *page)
 {
   g_autoptr (GListModel) overdue = safeguard_caseload_get_overdue (caseload);
@@ -328,12 +358,14 @@ print_page (SafeguardCommand *command, SafeguardCaseload *caseload, SafeguardPag
   print_unknown (page, caseload);
   if (command->measures)
     print_measures (page, caseload, command->explain);
+  if ((command->measures && command->by == NULL) || command->activity)
+    print_activity (command, caseload, page);
   if (command->overdue)
     {
       print_deadlines (page, "Overdue", overdue, G_MAXUINT);
       print_deadlines (page, "Due within ten working days", soon, G_MAXUINT);
     }
-  if (!command->measures && !command->overdue)
+  if (!command->measures && !command->activity && !command->overdue)
     {
       print_summary (page, caseload);
       print_deadlines (page, n > A_FEW ? "Longest overdue (--overdue lists all)" : "Overdue",
@@ -399,16 +431,11 @@ print_csv (const char *text)
 
 /* --- to be published */
 
-/* The Department for Education suppresses 1 to 5. */
-#define LEAST_PUBLISHED 6
-
 /* (transfer full) */
 static char *
 publish (const SafeguardCommand *command, SafeguardCaseload *caseload)
 {
-  return safeguard_caseload_publish (caseload, command->threshold != SAFEGUARD_NO_THRESHOLD
-                                                   ? (guint)command->threshold
-                                                   : LEAST_PUBLISHED);
+  return safeguard_caseload_publish (caseload, find_threshold (command));
 }
 
 static char *
@@ -420,7 +447,10 @@ to_count (JsonObject *row, const char *member)
 }
 
 static void
-print_published (SafeguardPage *page, SafeguardCaseload *caseload, JsonObject *answer)
+print_published (const SafeguardCommand *command,
+                 SafeguardPage *page,
+                 SafeguardCaseload *caseload,
+                 JsonObject *answer)
 {
   static const SafeguardColumn columns[] = {{"Measure", "name", NULL},
                                             {"Group", "group", NULL},
@@ -429,12 +459,17 @@ print_published (SafeguardPage *page, SafeguardCaseload *caseload, JsonObject *a
                                             {NULL, NULL, NULL}};
   g_autoptr (GPtrArray) rows = g_ptr_array_new ();
   g_autofree char *day = safeguard_day_number_to_text (caseload->year.to);
-  g_autofree char *heading = g_strdup_printf ("Children's social care, year to %s", day);
+  g_autofree char *from = safeguard_day_number_to_text (caseload->year.from);
+  g_autofree char *heading = command->period != NULL || command->rolling
+                                 ? g_strdup_printf ("Children's social care, %s to %s", from, day)
+                                 : g_strdup_printf ("Children's social care, year to %s", day);
   g_autofree char *star = g_strdup_printf (SAFEGUARD_CLI_SUPPRESSED,
                                            json_object_get_int_member (answer, "threshold") - 1);
 
   safeguard_json_add_elements (rows, answer, "measures");
   safeguard_page_table (page, heading, columns, rows);
+  if (command->by == NULL || command->activity)
+    print_activity (command, caseload, page);
   safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "", star);
 }
 
@@ -456,7 +491,7 @@ print_measures_for_others (SafeguardCommand *command, SafeguardCaseload *caseloa
   if (command->json)
     return puts (text) != EOF ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
   safeguard_page_open (&page, stdout);
-  print_published (&page, caseload, answer);
+  print_published (command, &page, caseload, answer);
 
   return safeguard_page_close (&page, stdout) ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
 }
@@ -476,6 +511,16 @@ static int
 print_sheet (SafeguardCaseload *caseload)
 {
   g_autofree char *text = safeguard_cli_caseload_deadlines_to_csv (caseload, SAFEGUARD_CASE_SOON);
+
+  return print_csv (text);
+}
+
+static int
+print_activity_sheet (const SafeguardCommand *command, SafeguardCaseload *caseload)
+{
+  g_autoptr (GArray) activity
+      = safeguard_caseload_list_activity (caseload, find_threshold (command));
+  g_autofree char *text = safeguard_cli_caseload_activity_to_csv (activity);
 
   return print_csv (text);
 }
@@ -505,10 +550,17 @@ read_year_before (SafeguardCommand *command,
                   SafeguardCatalogue *catalogue)
 {
   gint year = safeguard_day_number_get_financial_year (caseload->year.to);
-  g_autofree char *before = safeguard_financial_year_to_text (year - 1);
+  g_autofree char *whole = safeguard_financial_year_to_text (year - 1);
+  g_autofree char *before = command->rolling ? safeguard_day_number_to_iso (
+                                safeguard_case_find_year_before (caseload->year.to + 1) - 1)
+                            : command->period != NULL
+                                ? g_strconcat (whole, command->period + strlen (whole), NULL)
+                                : g_strdup (whole);
+  const SafeguardCaseSaid said
+      = {before, command->by, command->policy, catalogue, .rolling = command->rolling};
   g_autoptr (GError) error = NULL;
-  SafeguardCaseload *earlier = safeguard_caseload_read (
-      (const char *const *)command->rest, before, command->by, command->policy, catalogue, &error);
+  SafeguardCaseload *earlier = safeguard_caseload_read_watched ((const char *const *)command->rest,
+                                                                &said, NULL, NULL, &error);
 
   if (earlier == NULL)
     safeguard_cli_print_line (stderr, "safeguard: the year before is left out: %s", error->message);
@@ -536,7 +588,9 @@ write_workbook (SafeguardCommand *command,
                 SafeguardCatalogue *catalogue,
                 GError **error)
 {
-  gboolean has_before = caseload->rows->since != 0 && caseload->rows->since < caseload->year.from;
+  gboolean has_before
+      = caseload->rows->since != 0
+        && caseload->rows->since <= safeguard_case_find_year_before (caseload->year.from);
   g_autofree char *text = command->publish ? publish (command, caseload) : NULL;
   g_autoptr (JsonNode) published = text != NULL ? safeguard_json_read (text) : NULL;
   g_autoptr (SafeguardCaseload) before
@@ -572,7 +626,7 @@ check_forms (SafeguardCommand *command)
            == SAFEGUARD_EXIT_ANSWERED;
   if (command->list != NULL
       && (command->json || command->ics || command->children || command->overdue
-          || command->measures))
+          || command->measures || command->activity))
     return safeguard_command_misuse (command, "--list is a table by itself, or with --csv")
            == SAFEGUARD_EXIT_ANSWERED;
   if (command->output != NULL && !is_named_as_workbook (command->output))
@@ -584,6 +638,45 @@ check_forms (SafeguardCommand *command)
            == SAFEGUARD_EXIT_ANSWERED;
 
   return TRUE;
+}
+
+/* The children of the area, "62,500" too; 0 if it is none that can be. */
+static guint
+read_population (const char *typed)
+{
+  g_autoptr (GString) digits = g_string_new (typed);
+  guint64 number = 0;
+
+  for (gsize end = digits->len; end > 4 && digits->str[end - 4] == ','; end -= 4)
+    g_string_erase (digits, (gssize)end - 4, 1);
+
+  return g_ascii_string_to_unsigned (digits->str, 10, 1, G_MAXINT, &number, NULL) ? (guint)number
+                                                                                  : 0;
+}
+
+static gboolean
+check_counting (SafeguardCommand *command)
+{
+  SafeguardCaseYear period;
+  const char *fault = NULL;
+
+  if (command->period != NULL && command->year != NULL)
+    fault = "it takes one of --period and --year";
+  else if (command->period != NULL
+           && (strpbrk (command->period, "Qq") == NULL
+               || !safeguard_case_period_read (command->period, &period, NULL)))
+    fault = "--period is a quarter such as \"2024-25 Q3\"; Q1 is April to June";
+  else if (command->svg != NULL && (command->period != NULL || command->rolling))
+    fault = "--svg compares years to 31 March, without --period and --rolling";
+  else if (command->population != NULL && read_population (command->population) == 0)
+    fault = "--population is the number of children who live in the area, such as 62500";
+  else if (command->activity
+           && (command->ics || command->children
+               || (command->csv && (command->measures || command->overdue))))
+    fault = "--activity is a table by itself in --csv, and has no --ics or --children";
+
+  return fault == NULL
+         || safeguard_command_misuse (command, "%s", fault) == SAFEGUARD_EXIT_ANSWERED;
 }
 
 /* --- long files */
@@ -606,8 +699,13 @@ show_progress (gsize read, gpointer data)
 static SafeguardCaseload *
 read_files (SafeguardCommand *command, SafeguardCatalogue *catalogue, GError **error)
 {
-  const SafeguardCaseSaid said
-      = {command->year, command->by, command->policy, catalogue, safeguard_cli_today_number ()};
+  const SafeguardCaseSaid said = {command->period != NULL ? command->period : command->year,
+                                  command->by,
+                                  command->policy,
+                                  catalogue,
+                                  safeguard_cli_today_number (),
+                                  command->rolling,
+                                  read_population (command->population)};
   gsize read = 0;
   SafeguardCaseload *caseload = safeguard_caseload_read_watched (
       (const char *const *)command->rest, &said, isatty (STDERR_FILENO) ? show_progress : NULL,
@@ -628,6 +726,8 @@ print_answer (SafeguardCommand *command, SafeguardCaseload *caseload)
     return print_children (caseload);
   if (command->ics)
     return print_calendar (caseload);
+  if (command->csv && command->activity)
+    return print_activity_sheet (command, caseload);
   if (command->publish || command->json || (command->csv && command->measures))
     return print_measures_for_others (command, caseload);
   if (command->csv)
@@ -646,7 +746,8 @@ run_caseload (SafeguardCommand *command)
   g_autoptr (SafeguardCaseload) caseload = NULL;
   SafeguardMeasureKind listed = SAFEGUARD_MEASURE_N;
 
-  if (!safeguard_command_check_arguments (command, 1, G_MAXUINT) || !check_forms (command))
+  if (!safeguard_command_check_arguments (command, 1, G_MAXUINT) || !check_forms (command)
+      || !check_counting (command))
     return SAFEGUARD_EXIT_MISUSED;
   if (command->list != NULL
       && (listed = safeguard_cli_caseload_find_measure (command)) == SAFEGUARD_MEASURE_N)
@@ -683,6 +784,7 @@ const SafeguardCliVerb safeguard_cli_caseload = {
       "  safeguard caseload census.xml\n"
       "  safeguard caseload census.xml --measures\n"
       "  safeguard caseload census.xml --measures --svg measures.svg\n"
+      "  safeguard caseload census.xml --activity --period \"2023-24 Q3\" --population 62500\n"
       "  safeguard caseload census.xml --list assessments\n"
       "  safeguard caseload census.xml --output caseload.xlsx\n"
       "  safeguard caseload census.xml --overdue\n"

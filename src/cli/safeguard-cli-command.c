@@ -138,6 +138,18 @@ static const Option options[] = {
      {"measures", 0, G_OPTION_ARG_NONE, G_STRUCT_OFFSET (SafeguardCommand, measures),
       "what is counted over all children, as it is published", NULL}},
     {SAFEGUARD_TAKES_CASELOAD,
+     {"activity", 0, G_OPTION_ARG_NONE, G_STRUCT_OFFSET (SafeguardCommand, activity),
+      "referrals, plans and children by age and category, beside last year's", NULL}},
+    {SAFEGUARD_TAKES_CASELOAD,
+     {"period", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, period),
+      "count a quarter, such as \"2024-25 Q3\"", "QUARTER"}},
+    {SAFEGUARD_TAKES_CASELOAD,
+     {"rolling", 0, G_OPTION_ARG_NONE, G_STRUCT_OFFSET (SafeguardCommand, rolling),
+      "count the last 12 months", NULL}},
+    {SAFEGUARD_TAKES_CASELOAD,
+     {"population", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, population),
+      "the children of the area, for rates per 10,000", "N"}},
+    {SAFEGUARD_TAKES_CASELOAD,
      {"overdue", 0, G_OPTION_ARG_NONE, G_STRUCT_OFFSET (SafeguardCommand, overdue),
       "every child for whom something is overdue, or due within ten working days", NULL}},
     {SAFEGUARD_TAKES_CASELOAD,
@@ -145,7 +157,7 @@ static const Option options[] = {
       "what was owed to each child, as JSON, a child a line", NULL}},
     {SAFEGUARD_TAKES_CASELOAD,
      {"csv", 0, G_OPTION_ARG_NONE, G_STRUCT_OFFSET (SafeguardCommand, csv),
-      "for a spreadsheet: the children, or with --measures or --publish these", NULL}},
+      "for a spreadsheet: the children, or the --measures, or the --activity", NULL}},
     {SAFEGUARD_TAKES_CASELOAD,
      {"publish", 0, G_OPTION_ARG_NONE, G_STRUCT_OFFSET (SafeguardCommand, publish),
       "the measures without numbers from 1 to 5, and without what would tell them", NULL}},
@@ -368,13 +380,14 @@ safeguard_command_parse (SafeguardCommand *self, char ***words, int *status)
 void
 safeguard_command_clear (SafeguardCommand *self)
 {
-  char **texts[] = {
-      &self->policy,  &self->on,     &self->at,      &self->known_on, &self->to,    &self->holidays,
-      &self->year,    &self->format, &self->score,   &self->clock,    &self->from,  &self->negative,
-      &self->mapping, &self->fund,   &self->meeting, &self->section,  &self->facts, &self->as,
-      &self->group,   &self->name,   &self->profile, &self->output,   &self->code,  &self->of,
-      &self->append,  &self->by,     &self->child,   &self->decides,  &self->svg,   &self->against,
-      &self->list};
+  char **texts[]
+      = {&self->policy,   &self->on,       &self->at,        &self->known_on, &self->to,
+         &self->holidays, &self->year,     &self->format,    &self->score,    &self->clock,
+         &self->from,     &self->negative, &self->mapping,   &self->fund,     &self->meeting,
+         &self->section,  &self->facts,    &self->as,        &self->group,    &self->name,
+         &self->profile,  &self->output,   &self->code,      &self->of,       &self->append,
+         &self->by,       &self->child,    &self->decides,   &self->svg,      &self->against,
+         &self->list,     &self->period,   &self->population};
   char ***lists[]
       = {&self->packs, &self->keys, &self->events, &self->recipes, &self->answers, &self->rest};
 

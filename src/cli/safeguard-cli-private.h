@@ -113,6 +113,10 @@ struct _SafeguardCommand
   int threshold; /* SAFEGUARD_NO_THRESHOLD: none was given */
   gboolean release_note;
   gboolean measures;
+  gboolean activity;
+  gboolean rolling;
+  char *period;
+  char *population;
   gboolean overdue;
   gboolean children;
   gboolean csv;

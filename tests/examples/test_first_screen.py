@@ -9,7 +9,8 @@ import printed
 
 LINES = 25
 # What is asked for as a file, for a program, or in full.
-WHOLE = re.compile(r'--(explain|json|ics|format|release-note|readings)\b|[>|]|^openssl|fund import|policy new')
+WHOLE = re.compile(r'--(explain|json|ics|format|release-note|readings|activity)\b'
+                   r'|[>|]|^openssl|fund import|policy new')
 STOCKPORT = pathlib.Path('examples', 'stockport')
 # The cases of the demo, and the verbs that take them.
 CASES = {

@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-caseload-private.h"
+
+/* The activity of a year, a quarter or twelve months: how much was done, for how many children. */
+
+/* --- as rows for a table */
+
+/* In the place of a number. */
+#define SAFEGUARD_ACTIVITY_UNKNOWN (-1) /* the files do not cover it */
+#define SAFEGUARD_ACTIVITY_SUPPRESSED (-2)
+
+typedef struct
+{
+  const char *id, *name; /* "plans-begun", "Child protection plans begun" */
+  const char *by;        /* "age" or "category"; NULL: it is the total */
+  const char *group;     /* "5 to 9", "Neglect"; NULL likewise */
+  gint64 number;
+  gint64 last_year; /* in the same days, a year before */
+  double rate;      /* per 10,000 children; else one of the two above */
+  gboolean in_part; /* the files may have no more than a part of the period */
+} SafeguardActivityRow;
+
+/* Of SafeguardActivityRow: each total that the files tell of, and behind it its groups; (transfer
+ * full). With a @threshold above 1, as safeguard_caseload_publish() has them. */
+GArray *safeguard_caseload_list_activity (const SafeguardCaseload *self, guint threshold);
+
+/* Whether @number less @last_year says anything. */
+static inline gboolean
+safeguard_activity_row_has_change (const SafeguardActivityRow *self)
+{
+  return self->number >= 0 && self->last_year >= 0 && !self->in_part;
+}
+
+/* The member "activity". */
+void safeguard_caseload_write_activity (const SafeguardCaseload *self,
+                                        const GArray *rows,
+                                        SafeguardJson *builder);
+
+/* --- as it is counted */
+
+typedef enum
+{
+  SAFEGUARD_ACTIVITY_REFERRALS,
+  SAFEGUARD_ACTIVITY_ASSESSMENTS,
+  SAFEGUARD_ACTIVITY_ENQUIRIES,
+  SAFEGUARD_ACTIVITY_CONFERENCES,
+  SAFEGUARD_ACTIVITY_PLANS_BEGUN,
+  SAFEGUARD_ACTIVITY_PLANS_ENDED,
+  SAFEGUARD_ACTIVITY_PLANS_OPEN, /* this and the next are of the last day */
+  SAFEGUARD_ACTIVITY_IN_NEED,
+  SAFEGUARD_ACTIVITY_LOOKED_AFTER,
+  SAFEGUARD_ACTIVITY_N,
+} SafeguardActivityKind;
+
+/* The cells of a count: its total, its age bands, and of plans its categories. */
+enum
+{
+  SAFEGUARD_ACTIVITY_TOTAL,
+  SAFEGUARD_ACTIVITY_AGES,
+  SAFEGUARD_ACTIVITY_CATEGORIES = SAFEGUARD_ACTIVITY_AGES + 7,
+  SAFEGUARD_ACTIVITY_N_CELLS = SAFEGUARD_ACTIVITY_CATEGORIES + SAFEGUARD_CASE_N_CATEGORIES,
+};
+
+typedef enum
+{
+  SAFEGUARD_COVERED_NOT,
+  SAFEGUARD_COVERED_IN_PART,
+  SAFEGUARD_COVERED_LIKELY, /* as far as few days can show */
+  SAFEGUARD_COVERED_SURELY,
+} SafeguardCovered;
+
+typedef struct
+{
+  SafeguardCovered covered;
+  guint32 cells[SAFEGUARD_ACTIVITY_N_CELLS];
+  gboolean suppressed[SAFEGUARD_ACTIVITY_N_CELLS];
+} SafeguardActivityCount;
+
+typedef struct
+{
+  SafeguardActivityCount now[SAFEGUARD_ACTIVITY_N], before[SAFEGUARD_ACTIVITY_N];
+} SafeguardActivity;
+
+void safeguard_activity_count (SafeguardActivity *self, const SafeguardCaseload *caseload);
+/* Suppresses what is from 1 to @threshold - 1, and as much more as it takes that none of it, nor of
+ * what was suppressed before, can be worked out. */
+void safeguard_activity_suppress (SafeguardActivity *self, guint threshold);
+/* (transfer full), of SafeguardActivityRow */
+GArray *safeguard_activity_list (const SafeguardActivity *self, const SafeguardCaseload *caseload);
+
+/* --- which days the files cover */
+
+typedef struct
+{
+  SafeguardCaseYear likely, sure; /* up to day 0: none */
+} SafeguardCaseCover;
+
+/* Of SafeguardCaseCover, for each file one of each SafeguardActivityKind; (transfer full). */
+GArray *safeguard_caseload_find_covers (const SafeguardCaseload *self);
+/* How far the files together tell of a kind in @period. */
+SafeguardCovered safeguard_case_covers_tell (const GArray *covers,
+                                             SafeguardActivityKind kind,
+                                             const SafeguardCaseYear *period);

@@ -1,0 +1,412 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-case-activity-private.h"
+
+#include <string.h>
+
+/* Counts the activity of a period and of the same a year before, and makes rows of it. */
+
+static const struct
+{
+  const char *id, *name;
+} kinds[SAFEGUARD_ACTIVITY_N] = {
+    {"referrals", "Referrals"},
+    {"assessments", "Assessments completed"},
+    {"section-47-enquiries", "Section 47 enquiries"},
+    {"initial-conferences", "Initial conferences"},
+    {"plans-begun", "Protection plans begun"},
+    {"plans-ended", "Protection plans ended"},
+    {"plans-open", "Protection plans open"},
+    {"children-in-need", "Children in need"},
+    {"looked-after", "Children looked after"},
+};
+
+/* By cell: the Department's age bands, and its categories of abuse. */
+static const char *const groups[] = {
+    NULL,           "Unborn",          "Under 1",      "1 to 4",       "5 to 9",
+    "10 to 15",     "16 and over",     "Not recorded", "Neglect",      "Physical abuse",
+    "Sexual abuse", "Emotional abuse", "Multiple",     "Not recorded",
+};
+
+G_STATIC_ASSERT (G_N_ELEMENTS (groups) == SAFEGUARD_ACTIVITY_N_CELLS);
+
+#define NO_AGE (SAFEGUARD_ACTIVITY_CATEGORIES - 1)
+#define NO_CATEGORY (SAFEGUARD_ACTIVITY_N_CELLS - 1)
+
+/* --- counting */
+
+typedef struct
+{
+  const SafeguardCaseRows *all;
+  const GArray *covers;
+  SafeguardCaseYear period;
+  SafeguardActivityCount *counts;
+  const SafeguardCaseChild *child;
+  const guint32 *places; /* of its rows as the files have them, ... */
+  guint n_places;
+  GArray *rows; /* ... and what happened to it */
+} Counter;
+
+static const SafeguardCaseRow *
+row_at (const Counter *self, guint i)
+{
+  return &g_array_index (self->all->rows, SafeguardCaseRow, self->places[i]);
+}
+
+/* The place of the file that has a row of the child. */
+static guint
+file_of (const Counter *self, guint i)
+{
+  guint file = 0;
+
+  while (((const SafeguardCaseFile *)self->all->files->pdata[file])->end_row <= self->places[i])
+    file++;
+
+  return file;
+}
+
+static gboolean
+has_last_day (const Counter *self, guint file, SafeguardActivityKind kind)
+{
+  const SafeguardCaseCover *cover
+      = &g_array_index (self->covers, SafeguardCaseCover, file * SAFEGUARD_ACTIVITY_N + kind);
+
+  return safeguard_case_year_has (&cover->likely, self->period.to)
+         || safeguard_case_year_has (&cover->sure, self->period.to);
+}
+
+static guint
+find_age (const SafeguardCaseChild *child, SafeguardDayNumber day)
+{
+  static const guint birthdays[] = {0, 1, 5, 10, 16};
+  guint band = 0;
+
+  if (child->birth == 0)
+    return child->is_expected ? SAFEGUARD_ACTIVITY_AGES : NO_AGE;
+  while (band < G_N_ELEMENTS (birthdays)
+         && safeguard_case_add_months (child->birth, 12 * birthdays[band]) <= day)
+    band++;
+
+  return SAFEGUARD_ACTIVITY_AGES + band;
+}
+
+/* FALSE if the day is none of the period. */
+static gboolean
+count_on (Counter *self, SafeguardActivityKind kind, SafeguardDayNumber day)
+{
+  SafeguardActivityCount *count = &self->counts[kind];
+
+  if (count->covered == SAFEGUARD_COVERED_NOT || !safeguard_case_year_has (&self->period, day))
+    return FALSE;
+  count->cells[SAFEGUARD_ACTIVITY_TOTAL]++;
+  count->cells[find_age (self->child, day)]++;
+
+  return TRUE;
+}
+
+/* As the file of the period says, else the latest that says any. A plan began under its initial
+ * category, and stands or ended under its latest. */
+static guint
+find_category (const Counter *self, const SafeguardCaseRow *plan, SafeguardActivityKind kind)
+{
+  guint found = 0, best = 0;
+
+  for (guint i = 0; i < self->n_places; i++)
+    {
+      if (row_at (self, i)->kind != SAFEGUARD_CASE_PLAN || row_at (self, i)->from != plan->from)
+        continue;
+
+      guint said = safeguard_case_rows_get_category (self->all, self->places[i],
+                                                     kind != SAFEGUARD_ACTIVITY_PLANS_BEGUN);
+      guint file = file_of (self, i);
+      guint rank = ((const SafeguardCaseFile *)self->all->files->pdata[file])->year
+                   + (has_last_day (self, file, kind) ? G_MAXUINT16 : 0);
+
+      if (said == 0 || rank < best || (rank == best && said < found))
+        continue;
+      found = said;
+      best = rank;
+    }
+
+  return found != 0 ? SAFEGUARD_ACTIVITY_CATEGORIES + found - 1 : NO_CATEGORY;
+}
+
+static void
+count_plan (Counter *self, const SafeguardCaseRow *plan)
+{
+  const SafeguardDayNumber days[] = {plan->from, plan->to, plan->to == 0 ? self->period.to : 0};
+
+  for (guint i = 0; i < G_N_ELEMENTS (days); i++)
+    {
+      SafeguardActivityKind kind = SAFEGUARD_ACTIVITY_PLANS_BEGUN + i;
+
+      if (count_on (self, kind, days[i]))
+        self->counts[kind].cells[find_category (self, plan, kind)]++;
+    }
+}
+
+static SafeguardDayNumber
+conference_of (const SafeguardCaseRow *row)
+{
+  return row->kind == SAFEGUARD_CASE_ENQUIRY    ? row->to
+         : row->kind == SAFEGUARD_CASE_MOVED_IN ? row->from
+                                                : 0;
+}
+
+/* Two enquiries may lead to one. */
+static void
+count_conference (Counter *self, const SafeguardCaseRow *row)
+{
+  for (const SafeguardCaseRow *other = (const SafeguardCaseRow *)self->rows->data; other != row;
+       other++)
+    if (conference_of (other) == conference_of (row))
+      return;
+  count_on (self, SAFEGUARD_ACTIVITY_CONFERENCES, conference_of (row));
+}
+
+/* Whether any file has the end of a case by the last day. */
+static gboolean
+is_closed (const Counter *self, const SafeguardCaseRow *referral)
+{
+  for (guint i = 0; i < self->n_places; i++)
+    {
+      const SafeguardCaseRow *row = row_at (self, i);
+
+      if (row->kind == SAFEGUARD_CASE_REFERRAL && row->from == referral->from
+          && (row == referral || row->episode == 0 || referral->episode == 0)
+          && ((row->to != 0 && row->to <= self->period.to)
+              || (row->says & SAFEGUARD_CASE_NO_FURTHER_ACTION) != 0))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* By the files that would have the closure: a list of referrals leaves every case open. As the
+ * Department counts, a case goes on past the 18th birthday, though nothing is owed. */
+static gboolean
+is_in_need (const Counter *self)
+{
+  if (self->child->death != 0 && self->child->death <= self->period.to)
+    return FALSE;
+  for (guint i = 0; i < self->n_places; i++)
+    if (row_at (self, i)->kind == SAFEGUARD_CASE_REFERRAL
+        && row_at (self, i)->from <= self->period.to
+        && has_last_day (self, file_of (self, i), SAFEGUARD_ACTIVITY_IN_NEED)
+        && !is_closed (self, row_at (self, i)))
+      return TRUE;
+
+  return FALSE;
+}
+
+static void
+count_child (Counter *self)
+{
+  gboolean looked_after = FALSE;
+
+  for (guint i = 0; i < self->rows->len; i++)
+    {
+      const SafeguardCaseRow *row = &g_array_index (self->rows, SafeguardCaseRow, i);
+
+      if (row->kind == SAFEGUARD_CASE_REFERRAL)
+        count_on (self, SAFEGUARD_ACTIVITY_REFERRALS, row->from);
+      else if (row->kind == SAFEGUARD_CASE_ASSESSMENT)
+        count_on (self, SAFEGUARD_ACTIVITY_ASSESSMENTS, row->to);
+      else if (row->kind == SAFEGUARD_CASE_ENQUIRY)
+        count_on (self, SAFEGUARD_ACTIVITY_ENQUIRIES, row->from);
+      else if (row->kind == SAFEGUARD_CASE_PLAN)
+        count_plan (self, row);
+      else if (row->kind == SAFEGUARD_CASE_CARE)
+        looked_after |= row->to == 0 && (row->says & SAFEGUARD_CASE_SHORT_BREAKS) == 0;
+      if (conference_of (row) != 0)
+        count_conference (self, row);
+    }
+  if (is_in_need (self))
+    count_on (self, SAFEGUARD_ACTIVITY_IN_NEED, self->period.to);
+  if (looked_after)
+    count_on (self, SAFEGUARD_ACTIVITY_LOOKED_AFTER, self->period.to);
+}
+
+/* What is covered less than @least is not counted. */
+static void
+count_period (Counter *self, SafeguardCovered least)
+{
+  const SafeguardCaseRows *all = self->all;
+  g_autofree guint32 *starts = NULL;
+  g_autofree guint32 *order = NULL;
+  gboolean any = FALSE;
+
+  for (guint i = 0; i < SAFEGUARD_ACTIVITY_N; i++)
+    {
+      SafeguardCovered covered = safeguard_case_covers_tell (self->covers, i, &self->period);
+
+      self->counts[i].covered = covered >= least ? covered : SAFEGUARD_COVERED_NOT;
+      any |= covered >= least;
+    }
+  if (!any)
+    return;
+  order = safeguard_case_rows_order (all, &starts);
+  for (guint32 child = 0; child < all->ids->len; child++)
+    {
+      self->child = &g_array_index (all->children, SafeguardCaseChild, child);
+      self->places = order + starts[child];
+      self->n_places = starts[child + 1] - starts[child];
+      g_array_set_size (self->rows, self->n_places);
+      for (guint i = 0; i < self->n_places; i++)
+        g_array_index (self->rows, SafeguardCaseRow, i) = *row_at (self, i);
+      safeguard_case_rows_gather (all, child, self->rows, self->period.to);
+      count_child (self);
+    }
+}
+
+static SafeguardCaseYear
+find_last_year (const SafeguardCaseload *caseload)
+{
+  return (SafeguardCaseYear){safeguard_case_find_year_before (caseload->year.from),
+                             safeguard_case_find_year_before (caseload->year.to + 1) - 1};
+}
+
+void
+safeguard_activity_count (SafeguardActivity *self, const SafeguardCaseload *caseload)
+{
+  g_autoptr (GArray) covers = safeguard_caseload_find_covers (caseload);
+  g_autoptr (GArray) rows = g_array_sized_new (FALSE, FALSE, sizeof (SafeguardCaseRow), 64);
+  Counter counter = {caseload->rows, covers, caseload->year, self->now, .rows = rows};
+
+  memset (self, 0, sizeof *self);
+  count_period (&counter, SAFEGUARD_COVERED_IN_PART);
+  counter.period = find_last_year (caseload);
+  counter.counts = self->before;
+  count_period (&counter, SAFEGUARD_COVERED_SURELY);
+  /* Last year is there to be compared with. */
+  for (guint i = 0; i < SAFEGUARD_ACTIVITY_N; i++)
+    if (self->now[i].covered == SAFEGUARD_COVERED_NOT)
+      self->before[i] = self->now[i];
+}
+
+/* --- rows */
+
+static gint64
+number_of (const SafeguardActivityCount *count, guint cell)
+{
+  return count->covered == SAFEGUARD_COVERED_NOT ? SAFEGUARD_ACTIVITY_UNKNOWN
+         : count->suppressed[cell]               ? SAFEGUARD_ACTIVITY_SUPPRESSED
+                                                 : (gint64)count->cells[cell];
+}
+
+/* Groups are there where anybody is in one; those who are in none, where there are any. */
+static gboolean
+is_shown (const SafeguardActivityCount *now, const SafeguardActivityCount *before, guint cell)
+{
+  gboolean is_age = cell < SAFEGUARD_ACTIVITY_CATEGORIES;
+  guint first = is_age ? SAFEGUARD_ACTIVITY_AGES : SAFEGUARD_ACTIVITY_CATEGORIES;
+  guint none = is_age ? NO_AGE : NO_CATEGORY;
+  gboolean any = cell == SAFEGUARD_ACTIVITY_TOTAL;
+
+  for (guint i = first; i < none; i++)
+    any |= now->cells[i] > 0 || before->cells[i] > 0;
+
+  return any && (cell != none || now->cells[cell] > 0 || before->cells[cell] > 0);
+}
+
+/* To one place. An age band would need the children of that age. */
+static double
+find_rate (gint64 number, guint cell, guint population)
+{
+  if (population == 0 || (cell >= SAFEGUARD_ACTIVITY_AGES && cell <= NO_AGE))
+    return SAFEGUARD_ACTIVITY_UNKNOWN;
+
+  gint64 tenths = (number * 200000 / population + 1) / 2;
+
+  return number < 0 ? (double)number : (double)tenths / 10;
+}
+
+GArray *
+safeguard_activity_list (const SafeguardActivity *self, const SafeguardCaseload *caseload)
+{
+  GArray *rows = g_array_new (FALSE, FALSE, sizeof (SafeguardActivityRow));
+
+  for (guint kind = 0; kind < SAFEGUARD_ACTIVITY_N; kind++)
+    for (guint cell = 0; cell < SAFEGUARD_ACTIVITY_N_CELLS; cell++)
+      {
+        const SafeguardActivityCount *now = &self->now[kind], *before = &self->before[kind];
+        const SafeguardActivityRow row = {
+            kinds[kind].id,
+            kinds[kind].name,
+            cell == SAFEGUARD_ACTIVITY_TOTAL ? NULL
+            : cell <= NO_AGE                 ? "age"
+                                             : "category",
+            groups[cell],
+            number_of (now, cell),
+            number_of (before, cell),
+            find_rate (number_of (now, cell), cell, caseload->population),
+            now->covered == SAFEGUARD_COVERED_IN_PART,
+        };
+
+        if (now->covered != SAFEGUARD_COVERED_NOT && is_shown (now, before, cell))
+          g_array_append_val (rows, row);
+      }
+
+  return rows;
+}
+
+/* --- JSON */
+
+/* null where it is suppressed, and nothing where it is not known. */
+static void
+write_number (SafeguardJson *builder, const char *name, gint64 number)
+{
+  if (number == SAFEGUARD_ACTIVITY_UNKNOWN)
+    return;
+  safeguard_json_set_name (builder, name);
+  if (number == SAFEGUARD_ACTIVITY_SUPPRESSED)
+    safeguard_json_put_null (builder);
+  else
+    safeguard_json_put_integer (builder, number);
+}
+
+static void
+write_row (const SafeguardActivityRow *row, SafeguardJson *builder)
+{
+  char rate[G_ASCII_DTOSTR_BUF_SIZE];
+
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_text (builder, "id", row->id);
+  safeguard_json_add_text (builder, "name", row->name);
+  if (row->by != NULL)
+    {
+      safeguard_json_add_text (builder, "by", row->by);
+      safeguard_json_add_text (builder, "group", row->group);
+    }
+  write_number (builder, "number", row->number);
+  write_number (builder, "last_year", row->last_year);
+  if (safeguard_activity_row_has_change (row))
+    safeguard_json_add_integer (builder, "change", row->number - row->last_year);
+  else if (row->last_year != SAFEGUARD_ACTIVITY_UNKNOWN && !row->in_part)
+    write_number (builder, "change", SAFEGUARD_ACTIVITY_SUPPRESSED);
+  if (row->rate < 0)
+    write_number (builder, "rate", (gint64)row->rate);
+  else
+    {
+      safeguard_json_set_name (builder, "rate");
+      safeguard_json_put_plain (builder, g_ascii_formatd (rate, sizeof rate, "%.1f", row->rate));
+    }
+  if (row->in_part)
+    safeguard_json_add_boolean (builder, "in_part", TRUE);
+  safeguard_json_end_object (builder);
+}
+
+void
+safeguard_caseload_write_activity (const SafeguardCaseload *self,
+                                   const GArray *rows,
+                                   SafeguardJson *builder)
+{
+  safeguard_json_set_name (builder, "activity");
+  safeguard_json_begin_object (builder);
+  if (self->population != 0)
+    safeguard_json_add_integer (builder, "population", self->population);
+  safeguard_json_begin_list (builder, "rows");
+  for (guint i = 0; i < rows->len; i++)
+    write_row (&g_array_index (rows, SafeguardActivityRow, i), builder);
+  safeguard_json_end_array (builder);
+  safeguard_json_end_object (builder);
+}
