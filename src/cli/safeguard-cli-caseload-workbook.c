@@ -19,7 +19,7 @@ typedef struct
 {
   SafeguardCaseload *caseload;
   lxw_workbook *book;
-  lxw_format *heading, *text, *day, *share;
+  lxw_format *heading, *text, *day, *share, *rate;
   SafeguardDayNumber day_0; /* from which a spreadsheet counts */
   /* The next cell. Rows go to a temporary file one by one, and none is written twice. */
   lxw_worksheet *sheet;
@@ -223,6 +223,44 @@ write_published (Writer *self, JsonObject *published)
       double denominator = put_published_number (self, measure, "denominator");
 
       put_share (self, numerator, numerator >= 0 ? denominator : 0);
+      end_row (self);
+    }
+  end_table (self);
+}
+
+/* What the files do not cover stays empty. */
+static void
+put_count (Writer *self, double number, lxw_format *format)
+{
+  if (number == SAFEGUARD_ACTIVITY_SUPPRESSED)
+    put_text (self, "*");
+  else
+    put_number (self, number >= 0, number, format);
+}
+
+static void
+write_activity (Writer *self, guint threshold)
+{
+  static const Heading headings[]
+      = {{"What", 40},   {"By", 10},         {"Group", 22}, {"Number", 11}, {"Last year", 12},
+         {"Change", 11}, {"Per 10,000", 13}, {"Note", 48},  {NULL, 0}};
+  g_autoptr (GArray) rows = safeguard_caseload_list_activity (self->caseload, threshold);
+
+  if (!begin_sheet (self, "Activity", headings))
+    return;
+  for (guint i = 0; i < rows->len; i++)
+    {
+      const SafeguardActivityRow *row = &g_array_index (rows, SafeguardActivityRow, i);
+
+      put_text (self, row->name);
+      put_text (self, row->by);
+      put_text (self, row->group != NULL ? row->group : "All");
+      put_count (self, (double)row->number, NULL);
+      put_count (self, (double)row->last_year, NULL);
+      put_number (self, safeguard_activity_row_has_change (row),
+                  (double)(row->number - row->last_year), NULL);
+      put_count (self, row->rate, self->rate);
+      put_text (self, row->in_part ? "or more: the files seem to have a part of these days" : NULL);
       end_row (self);
     }
   end_table (self);
@@ -443,12 +481,17 @@ write_book (const char *path,
   self.text = add_format (self.book, "@");
   self.day = add_format (self.book, "dd/mm/yyyy");
   self.share = add_format (self.book, "0.0%");
+  self.rate = add_format (self.book, "0.0");
   safeguard_day_number_from_ymd (1899, 12, 30, &self.day_0);
   if (published != NULL)
-    write_published (&self, published);
+    {
+      write_published (&self, published);
+      write_activity (&self, (guint)json_object_get_int_member (published, "threshold"));
+    }
   else
     {
       write_measures (&self, before);
+      write_activity (&self, 1);
       write_owed (&self);
       write_all_counted (&self);
       write_faults (&self);

@@ -554,7 +554,7 @@ read_year_before (SafeguardCommand *command,
   g_autofree char *before = command->rolling ? safeguard_day_number_to_iso (
                                 safeguard_case_find_year_before (caseload->year.to + 1) - 1)
                             : command->period != NULL
-                                ? g_strconcat (whole, command->period + strlen (whole), NULL)
+                                ? g_strconcat (whole, " ", strpbrk (command->period, "Qq"), NULL)
                                 : g_strdup (whole);
   const SafeguardCaseSaid said
       = {before, command->by, command->policy, catalogue, .rolling = command->rolling};

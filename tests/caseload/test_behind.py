@@ -93,6 +93,13 @@ class BehindTest(unittest.TestCase):
 
         book = self.workbook(census(2024, '06-20', '11-01'), census(2023, '06-20', '11-01', '11-01', '11-01'))
         self.assertEqual(list(book['Measures'].values)[1][2:6], (1, 2, 0.5, 0.25))
+        self.assertEqual(list(book['Activity'].values)[1][2:7], ('All', 2, 4, -2, None))
+        for period in ('2023-24 Q1', '2023/24Q1', '2023-24 q1'):
+            book = self.workbook('2024.xml', '2023.xml', '--period', period, '--population', '1000')
+            self.assertEqual(list(book['Measures'].values)[1][2:6], (1, 1, 1, 1))
+            self.assertEqual(list(book['Activity'].values)[1][2:7], ('All', 2, 4, -2, 20))
+        book = self.workbook('2024.xml', '2023.xml', '--publish', '--population', '1000')
+        self.assertEqual(list(book['Activity'].values)[1][2:7], ('All', '*', '*', None, '*'))
 
     def test_what_is_published_names_no_child_and_no_five(self):
         numbers = {'North': (40, 5), 'South': (30, 12), 'East': (50, 20)}
@@ -101,7 +108,7 @@ class BehindTest(unittest.TestCase):
             for team, (all_, nothing) in numbers.items() for n in range(all_)))
         for more, north in (((), ('*', 40, None)), (('--threshold', '5'), (5, 40, 0.125))):
             book = self.workbook(name, '--by', 'Team', '--publish', *more)
-            self.assertEqual(book.sheetnames, ['Measures', 'Notes'])
+            self.assertEqual(book.sheetnames, ['Measures', 'Activity', 'Notes'])
             self.assertIn(north, [row[2:] for row in book['Measures'].values if row[1] == 'North'])
             self.assertNotIn('K-', str([list(sheet.values) for sheet in book]))
         self.assertIn('from 1 to 5', self.ask(name, '--publish'))
@@ -120,7 +127,7 @@ class BehindTest(unittest.TestCase):
         self.ask(CENSUS, '--output', path)
         self.ask(CENSUS, '--output', path, '--publish')
         book = openpyxl.load_workbook(path)
-        self.assertEqual(book.sheetnames, ['Measures', 'Notes'])
+        self.assertEqual(book.sheetnames, ['Measures', 'Activity', 'Notes'])
         book.properties.lastModifiedBy = 'an analyst'
         book.save(path)
         for kept in (path.read_bytes(), b'no workbook'):
