@@ -18,7 +18,7 @@ struct _SafeguardCaseload
   SafeguardDayNumber last_told; /* ... which is this */
   guint population;             /* the children of the area; 0: that is not known */
   char *edition;
-  char *authority; /* as the files number it; else the area that was asked for */
+  char *authority; /* of the files, else the one asked for; by its number, if it has one */
   GArray *duties;  /* of SafeguardCaseDuty, in the order of the children */
   GArray *tallies; /* of SafeguardTally: of all, then of each group */
   GPtrArray
@@ -68,6 +68,8 @@ const char *safeguard_caseload_get_group_of (const SafeguardCaseload *self, guin
 
 /* What the files say nothing of, in words, and is not judged therefore; (transfer full). */
 GPtrArray *safeguard_caseload_list_unknown (const SafeguardCaseload *self);
+/* Of that, what has no number of children in it, and may be published; (transfer full). */
+GPtrArray *safeguard_caseload_list_uncovered (const SafeguardCaseload *self);
 
 /* What "soon" is wherever it is not asked for, in working days. */
 #define SAFEGUARD_CASE_SOON 10

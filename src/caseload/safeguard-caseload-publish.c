@@ -243,16 +243,38 @@ write_row (const Publication *self, SafeguardMeasureKind kind, guint row, Safegu
   safeguard_json_end_object (builder);
 }
 
-/* All children first, then each group. */
+/* The groups that have more than one child; (transfer container). */
+static GHashTable *
+find_shared (const SafeguardCaseload *caseload)
+{
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+  GHashTable *shared = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint32 i = 0; i < caseload->rows->ids->len; i++)
+    {
+      gpointer group = (gpointer)safeguard_caseload_get_group_of (caseload, i);
+
+      if (!g_hash_table_add (seen, group))
+        g_hash_table_add (shared, group);
+    }
+
+  return shared;
+}
+
+/* All children first, then each group. That of one child is not named: it may be a pupil's number,
+ * or an address. */
 static void
-write_measures (const Publication *self, SafeguardJson *builder)
+write_measures (const Publication *self, guint threshold, SafeguardJson *builder)
 {
   gboolean grouped = self->caseload->groups->len > 1;
+  g_autoptr (GHashTable) shared = grouped ? find_shared (self->caseload) : NULL;
 
   safeguard_json_begin_list (builder, "measures");
   for (guint i = 0; i < (grouped ? self->n_groups + 1 : 1); i++)
     for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
-      if (self->tables[kind] != NULL)
+      if (self->tables[kind] != NULL
+          && (i == 0 || threshold == 1
+              || g_hash_table_contains (shared, g_ptr_array_index (self->caseload->groups, i))))
         write_row (self, (SafeguardMeasureKind)kind, i == 0 ? self->n_groups : i - 1, builder);
   safeguard_json_end_array (builder);
 }
@@ -265,7 +287,7 @@ write_measures (const Publication *self, SafeguardJson *builder)
  * Writes the measures and the activity to be published: null stands for a number under the
  * threshold that is not 0, and for as many others as it takes that none can be worked out, be it
  * from the totals or from two measures of the same children. Other readings are left out: two of
- * them tell how few children make the difference.
+ * them tell how few children make the difference. So is a group of one child.
  *
  * Returns: (transfer full): JSON
  *
@@ -278,6 +300,7 @@ safeguard_caseload_publish (SafeguardCaseload *self, guint threshold)
   g_return_val_if_fail (threshold >= 1, NULL);
 
   g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+  g_autoptr (GPtrArray) uncovered = safeguard_caseload_list_uncovered (self);
   g_autoptr (GArray) activity = NULL;
   Publication publication;
 
@@ -287,7 +310,11 @@ safeguard_caseload_publish (SafeguardCaseload *self, guint threshold)
   safeguard_json_add_day (builder, "from", self->year.from);
   safeguard_json_add_day (builder, "to", self->year.to);
   safeguard_json_add_integer (builder, "threshold", threshold);
-  write_measures (&publication, builder);
+  safeguard_json_begin_list (builder, "unknown");
+  for (guint i = 0; i < uncovered->len; i++)
+    safeguard_json_put_text (builder, g_ptr_array_index (uncovered, i));
+  safeguard_json_end_array (builder);
+  write_measures (&publication, threshold, builder);
   safeguard_caseload_write_activity (self, activity, builder);
   safeguard_json_end_object (builder);
   publication_clear (&publication);

@@ -293,10 +293,11 @@ find_rules (SafeguardCaseload *self,
   /* The policy of an area without a pack is that of England. */
   area = area != NULL ? safeguard_catalogue_find_area (catalogue, area) : NULL;
   find_published (self, area);
-  self->authority
-      = g_strdup (self->rows->authority != NULL && !self->rows->mixed ? self->rows->authority
-                  : area != NULL                                      ? area
-                                                                      : "england");
+  if (self->rows->authority != NULL && !self->rows->mixed)
+    area = self->rows->authority;
+  self->authority = area != NULL ? safeguard_published_find_authority (area) : NULL;
+  if (self->authority == NULL)
+    self->authority = g_strdup (area != NULL ? area : "england");
   self->rules = safeguard_case_rules_new (safeguard_policy_peek_timescales (policy), error);
 
   return self->rules != NULL;
@@ -395,8 +396,18 @@ knows_earlier_referrals (const SafeguardCaseload *self)
   return FALSE;
 }
 
+static gboolean
+has_returns_alone (const SafeguardCaseRows *rows)
+{
+  for (guint i = 0; i < rows->files->len; i++)
+    if (!((const SafeguardCaseFile *)g_ptr_array_index (rows->files, i))->is_return)
+      return FALSE;
+
+  return TRUE;
+}
+
 GPtrArray *
-safeguard_caseload_list_unknown (const SafeguardCaseload *self)
+safeguard_caseload_list_uncovered (const SafeguardCaseload *self)
 {
   const SafeguardTally *all = &g_array_index (self->tallies, SafeguardTally, 0);
   GPtrArray *unknown = g_ptr_array_new_with_free_func (g_free);
@@ -414,12 +425,30 @@ safeguard_caseload_list_unknown (const SafeguardCaseload *self)
           unknown,
           g_strdup_printf ("referrals of %s, so that \"referred again\" is too low", year));
     }
-  if (self->rows->since > self->year.from && self->rows->since <= self->year.to)
+  if (self->rows->since > self->year.from)
     {
       g_autofree char *day = safeguard_day_number_to_text (self->rows->since);
 
       g_ptr_array_add (unknown, g_strdup_printf ("cases that closed before %s", day));
     }
+  if (self->rows->year_end != 0 && self->rows->year_end < self->year.to
+      && has_returns_alone (self->rows))
+    {
+      g_autofree char *day = safeguard_day_number_to_text (self->rows->year_end);
+
+      g_ptr_array_add (
+          unknown,
+          g_strdup_printf ("what was done after %s, which may be much of what seems overdue", day));
+    }
+
+  return unknown;
+}
+
+GPtrArray *
+safeguard_caseload_list_unknown (const SafeguardCaseload *self)
+{
+  GPtrArray *unknown = safeguard_caseload_list_uncovered (self);
+
   if (self->rows->n_lost > 0)
     g_ptr_array_add (unknown,
                      g_strdup_printf ("what became of %u %s who only an earlier return has",

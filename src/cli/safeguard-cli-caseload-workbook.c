@@ -420,7 +420,6 @@ write_line (Writer *self, const char *format, ...)
   end_row (self);
 }
 
-/* What is not known tells numbers of children, so that it is not published. */
 static void
 write_notes (Writer *self, const SafeguardCaseload *before, JsonObject *published)
 {
@@ -428,11 +427,14 @@ write_notes (Writer *self, const SafeguardCaseload *before, JsonObject *publishe
   const SafeguardCaseload *caseload = self->caseload;
   g_autofree char *from = safeguard_day_number_to_text (caseload->year.from);
   g_autofree char *to = safeguard_day_number_to_text (caseload->year.to);
-  g_autoptr (GPtrArray) unknown = safeguard_caseload_list_unknown (caseload);
+  g_autoptr (GPtrArray) unknown = published != NULL ? safeguard_caseload_list_uncovered (caseload)
+                                                    : safeguard_caseload_list_unknown (caseload);
 
   if (!begin_sheet (self, "Notes", headings))
     return;
   write_line (self, "From %s to %s, as things stood at the end of that day.", from, to);
+  for (guint i = 0; i < unknown->len; i++)
+    write_line (self, "Not in the files, and so not judged: %s.", (const char *)unknown->pdata[i]);
   if (published != NULL)
     {
       write_line (self, SAFEGUARD_CLI_SUPPRESSED,
@@ -440,8 +442,6 @@ write_notes (Writer *self, const SafeguardCaseload *before, JsonObject *publishe
       return;
     }
   write_line (self, "This workbook names children by their ids, and is not to be published.");
-  for (guint i = 0; i < unknown->len; i++)
-    write_line (self, "Not in the files, and so not judged: %s.", (const char *)unknown->pdata[i]);
   if (before == NULL)
     write_line (self, "Last year's figures take last year's return beside this one.");
   if (caseload->rows->n_told > caseload->rows->faults->len)

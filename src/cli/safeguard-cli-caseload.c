@@ -259,9 +259,10 @@ print_heading (SafeguardPage *page, SafeguardCaseload *caseload)
 }
 
 static void
-print_unknown (SafeguardPage *page, const SafeguardCaseload *caseload)
+print_unknown (SafeguardPage *page, const SafeguardCaseload *caseload, gboolean is_published)
 {
-  g_autoptr (GPtrArray) unknown = safeguard_caseload_list_unknown (caseload);
+  g_autoptr (GPtrArray) unknown = is_published ? safeguard_caseload_list_uncovered (caseload)
+                                               : safeguard_caseload_list_unknown (caseload);
 
   for (guint i = 0; i < unknown->len; i++)
     {
@@ -355,7 +356,7 @@ print_page (SafeguardCommand *command, SafeguardCaseload *caseload, SafeguardPag
   guint n = g_list_model_get_n_items (overdue);
 
   print_heading (page, caseload);
-  print_unknown (page, caseload);
+  print_unknown (page, caseload, FALSE);
   if (command->measures)
     print_measures (page, caseload, command->explain);
   if ((command->measures && command->by == NULL) || command->activity)
@@ -460,9 +461,10 @@ print_published (const SafeguardCommand *command,
   g_autoptr (GPtrArray) rows = g_ptr_array_new ();
   g_autofree char *day = safeguard_day_number_to_text (caseload->year.to);
   g_autofree char *from = safeguard_day_number_to_text (caseload->year.from);
-  g_autofree char *heading = command->period != NULL || command->rolling
-                                 ? g_strdup_printf ("Children's social care, %s to %s", from, day)
-                                 : g_strdup_printf ("Children's social care, year to %s", day);
+  g_autofree char *heading
+      = caseload->year.from != safeguard_case_find_year_before (caseload->year.to + 1)
+            ? g_strdup_printf ("Children's social care, %s to %s", from, day)
+            : g_strdup_printf ("Children's social care, year to %s", day);
   g_autofree char *star = g_strdup_printf (SAFEGUARD_CLI_SUPPRESSED,
                                            json_object_get_int_member (answer, "threshold") - 1);
 
@@ -470,6 +472,7 @@ print_published (const SafeguardCommand *command,
   safeguard_page_table (page, heading, columns, rows);
   if (command->by == NULL || command->activity)
     print_activity (command, caseload, page);
+  print_unknown (page, caseload, TRUE);
   safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "", star);
 }
 
@@ -536,26 +539,27 @@ print_counted (SafeguardCommand *command, SafeguardCaseload *caseload, Safeguard
     return print_csv (text);
   safeguard_page_open (&page, stdout);
   print_heading (&page, caseload);
-  print_unknown (&page, caseload);
+  print_unknown (&page, caseload, FALSE);
   safeguard_cli_caseload_print_counted (&page, caseload, kind);
 
   return safeguard_page_close (&page, stdout) ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
 }
 
-/* The same files as they tell of the year before; NULL, said beside the answer, if nothing can be
- * judged by it. */
+/* The same files as they tell of the same days a year before, or of all that year; NULL, said
+ * beside the answer, if nothing can be judged by them. */
 static SafeguardCaseload *
 read_year_before (SafeguardCommand *command,
                   const SafeguardCaseload *caseload,
+                  gboolean same_days,
                   SafeguardCatalogue *catalogue)
 {
   gint year = safeguard_day_number_get_financial_year (caseload->year.to);
   g_autofree char *whole = safeguard_financial_year_to_text (year - 1);
-  g_autofree char *before = command->rolling ? safeguard_day_number_to_iso (
-                                safeguard_case_find_year_before (caseload->year.to + 1) - 1)
-                            : command->period != NULL
+  g_autofree char *before = !same_days ? g_strdup (whole)
+                            : command->period != NULL && !command->rolling
                                 ? g_strconcat (whole, " ", strpbrk (command->period, "Qq"), NULL)
-                                : g_strdup (whole);
+                                : safeguard_day_number_to_iso (
+                                    safeguard_case_find_year_before (caseload->year.to + 1) - 1);
   const SafeguardCaseSaid said
       = {before, command->by, command->policy, catalogue, .rolling = command->rolling};
   g_autoptr (GError) error = NULL;
@@ -574,7 +578,7 @@ write_picture (SafeguardCommand *command,
                SafeguardCatalogue *catalogue,
                GError **error)
 {
-  g_autoptr (SafeguardCaseload) before = read_year_before (command, caseload, catalogue);
+  g_autoptr (SafeguardCaseload) before = read_year_before (command, caseload, FALSE, catalogue);
   g_autofree char *svg = safeguard_caseload_to_svg (caseload, before);
 
   return safeguard_cli_write_picture (command->svg, svg, error);
@@ -593,8 +597,9 @@ write_workbook (SafeguardCommand *command,
         && caseload->rows->since <= safeguard_case_find_year_before (caseload->year.from);
   g_autofree char *text = command->publish ? publish (command, caseload) : NULL;
   g_autoptr (JsonNode) published = text != NULL ? safeguard_json_read (text) : NULL;
-  g_autoptr (SafeguardCaseload) before
-      = has_before && !command->publish ? read_year_before (command, caseload, catalogue) : NULL;
+  g_autoptr (SafeguardCaseload) before = has_before && !command->publish
+                                             ? read_year_before (command, caseload, TRUE, catalogue)
+                                             : NULL;
 
   return safeguard_cli_caseload_write_workbook (
       command->output, caseload, before,

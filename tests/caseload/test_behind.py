@@ -98,6 +98,10 @@ class BehindTest(unittest.TestCase):
             book = self.workbook('2024.xml', '2023.xml', '--period', period, '--population', '1000')
             self.assertEqual(list(book['Measures'].values)[1][2:6], (1, 1, 1, 1))
             self.assertEqual(list(book['Activity'].values)[1][2:7], ('All', 2, 4, -2, 20))
+        book = self.workbook('2024.xml', '2023.xml', '--year', '2023-09-30')
+        self.assertEqual(list(book['Measures'].values)[1][2:6], (1, 1, 1, 1))
+        self.assertIn('cases that closed before Sat 1 Apr 2023', self.ask('2024.xml', '--period', '2022-23 Q4'))
+        self.assertIn('what was done after Sun 31 Mar 2024', self.ask('2024.xml', '--period', '2024-25 Q1'))
         book = self.workbook('2024.xml', '2023.xml', '--publish', '--population', '1000')
         self.assertEqual(list(book['Activity'].values)[1][2:7], ('All', '*', '*', None, '*'))
 
@@ -112,6 +116,11 @@ class BehindTest(unittest.TestCase):
             self.assertIn(north, [row[2:] for row in book['Measures'].values if row[1] == 'North'])
             self.assertNotIn('K-', str([list(sheet.values) for sheet in book]))
         self.assertIn('from 1 to 5', self.ask(name, '--publish'))
+        for form in ((), ('--csv',), ('--json',)):
+            self.assertNotIn('K-', self.ask(name, '--publish', '--by', 'Child ID', *form))
+        out = self.ask(name, '--publish', '--year', '2023-12-15')
+        self.assertIn('Sat 1 Apr 2023 to Fri 15 Dec 2023', out.splitlines()[0])
+        self.assertIn('is too low', ' '.join(out.split()))
 
     def test_a_list_at_the_terminal(self):
         name = self.file('own.csv', OWN)

@@ -210,6 +210,8 @@ class WrittenTest(unittest.TestCase):
         heading, row = ['Child ID', 'Referral date', 'Assessment start'], ('1', '2023-09-11', '')
         uids = [uid for area in ('leeds', 'rutland', 'bolton') for uid in self.events(heading, row, '--policy', area)]
         self.assertEqual(len(set(uids)), 3)
+        # An authority is the same by its name and by its number in a file.
+        self.assertEqual(list(self.events(['LA', *heading], ('383', *row))), uids[:1])
 
     def test_nothing_small_is_published(self):
         """By group: how many referrals there are, and how many of them come to nothing."""
