@@ -5,8 +5,9 @@
 /* Which terms each state of each fact kills, and which wait while it is unknown, as sets of bits;
  * for flags four at a time. Evaluation is then a handful of ORs. */
 
-#define NIBBLES 16
-#define STATES 16
+/* A condition by itself with up to so many literals is judged as fast by going through them. A
+ * policy has scores of those, and tables would take 48 kB each for every 64 flags. */
+#define FEW_LITERALS 16
 
 static void
 set_bit (guint64 *words, guint bit)
@@ -38,7 +39,6 @@ flag_tables_add (SafeguardFlagTables *tables, const SafeguardEngine *engine, gui
   gsize first = ((gsize)word * (64 / engine->step) + group) << engine->step;
 
   tables->relevant[word] |= G_GUINT64_CONSTANT (1) << (slot % 64);
-  tables->any = TRUE;
   for (guint state = 0; state < 1u << engine->step; state++)
     if (state & (1u << bit))
       set_bit (tables->terms + (first + state) * engine->n_words, term);
@@ -92,6 +92,14 @@ add_literal (SafeguardTable *table, const SafeguardLiteral *literal, guint term)
       guint slot = safeguard_vocabulary_get_slot (table->vocabulary, literal->fact);
       gboolean present = literal->cells == SAFEGUARD_CELL_PRESENT;
 
+      if (engine->few != NULL)
+        {
+          SafeguardFlagLiteral one = {slot / 64, G_GUINT64_CONSTANT (1) << (slot % 64),
+                                      G_GUINT64_CONSTANT (1) << term, present};
+
+          g_array_append_val (engine->few, one);
+          return;
+        }
       flag_tables_add (present ? &engine->absent : &engine->present, engine, slot, term);
       flag_tables_add (&engine->unknown, engine, slot, term);
       return;
@@ -255,6 +263,13 @@ count_terms (SafeguardTable *table)
   engine->direct = engine->n_terms == table->n_rows && engine->counted->len == 0;
 }
 
+static gboolean
+asks_little (const SafeguardTable *table)
+{
+  return table->n_rows == 1 && !table->engine.has_gaps && table->engine.n_words == 1
+         && count_literals (table->terms[0].maybe) <= FEW_LITERALS;
+}
+
 void
 safeguard_engine_build (SafeguardTable *table)
 {
@@ -273,9 +288,14 @@ safeguard_engine_build (SafeguardTable *table)
   engine->end_of = g_new0 (guint32, engine->n_terms + 1);
   engine->values = g_new0 (SafeguardValueTables,
                            safeguard_vocabulary_get_n_value_words (table->vocabulary) + 1);
-  flag_tables_init (&engine->absent, engine);
-  flag_tables_init (&engine->present, engine);
-  flag_tables_init (&engine->unknown, engine);
+  if (asks_little (table))
+    engine->few = g_array_new (FALSE, FALSE, sizeof (SafeguardFlagLiteral));
+  else
+    {
+      flag_tables_init (&engine->absent, engine);
+      flag_tables_init (&engine->present, engine);
+      flag_tables_init (&engine->unknown, engine);
+    }
 
   for (guint i = 0; i < table->n_rows; i++)
     next = lay_out (table, i, table->terms[i].maybe, next);
@@ -302,6 +322,7 @@ safeguard_engine_clear (SafeguardEngine *engine)
     g_free (g_array_index (engine->counted, SafeguardCountedRow, i).flags);
   g_clear_pointer (&engine->counted, g_array_unref);
   g_clear_pointer (&engine->asked, g_array_unref);
+  g_clear_pointer (&engine->few, g_array_unref);
   flag_tables_clear (&engine->absent);
   flag_tables_clear (&engine->present);
   flag_tables_clear (&engine->unknown);

@@ -27,6 +27,27 @@ gather_flags (const SafeguardFlagTables *tables,
     }
 }
 
+/* The same without tables, for the one word of terms that a small condition has. */
+static inline void
+gather_few (const GArray *few,
+            const guint64 *present,
+            const guint64 *absent,
+            guint64 *killed,
+            guint64 *open)
+{
+  for (guint i = 0; i < few->len; i++)
+    {
+      const SafeguardFlagLiteral *literal = &g_array_index (few, SafeguardFlagLiteral, i);
+      gboolean is_present = (present[literal->word] & literal->flag) != 0;
+      gboolean is_absent = (absent[literal->word] & literal->flag) != 0;
+
+      if (is_present == is_absent)
+        *open |= literal->term;
+      else if (is_present != literal->present)
+        *killed |= literal->term;
+    }
+}
+
 /* The terms that the value kills. FALSE, as if nobody knew it, if it is none that the fact can
  * have: the words may be a caller's own. */
 static inline gboolean
@@ -58,8 +79,11 @@ gather (const SafeguardEngine *engine,
   const guint64 *present = words, *absent = words + engine->n_flag_words;
   const guint64 *known = absent + engine->n_flag_words;
   const guint64 *values = known + engine->n_known_words;
+  gboolean few = n_words == 1 && engine->few != NULL;
 
-  for (guint word = 0; word < engine->n_flag_words; word++)
+  if (few)
+    gather_few (engine->few, present, absent, killed, open);
+  for (guint word = 0; !few && word < engine->n_flag_words; word++)
     {
       /* A flag that is both is as good as unknown. */
       guint64 known_flags = present[word] ^ absent[word];

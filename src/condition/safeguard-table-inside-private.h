@@ -26,8 +26,16 @@ typedef struct
 {
   guint64 *relevant; /* a word for each word of flags: those that decide a term */
   guint64 *terms;    /* [flag word][group][state][term word] */
-  gboolean any;
 } SafeguardFlagTables;
+
+/* A flag that a term asks for. */
+typedef struct
+{
+  guint word;
+  guint64 flag; /* its bit in that word */
+  guint64 term; /* the bit of the term, in the one word that there is */
+  gboolean present;
+} SafeguardFlagLiteral;
 
 /* A number or choice that the table asks. */
 typedef struct
@@ -75,6 +83,7 @@ typedef struct
   GArray *counted; /* of SafeguardCountedRow: judged one by one */
   GArray *asked;   /* of SafeguardAskedFact: by those that do not ask flags alone */
   guint cost;      /* of judging the table by sets of cells */
+  GArray *few;     /* of SafeguardFlagLiteral, in place of the three tables; or NULL */
   SafeguardFlagTables absent;
   SafeguardFlagTables present;
   SafeguardFlagTables unknown;
