@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-calendar-private.h"
 
+#include <string.h>
+
 #include "safeguard-list-private.h"
 
 /**
@@ -69,12 +71,14 @@ safeguard_calendar_init (SafeguardCalendar *self)
 static void
 mark_kinds (SafeguardCalendar *self)
 {
-  guint weekday = safeguard_day_number_weekday (self->working.first);
+  guint8 *kinds = self->kinds;
+  guint n_days = self->working.n_days, weekday = safeguard_day_number_weekday (self->working.first);
 
-  for (guint i = 0; i < self->working.n_days; i++, weekday = weekday % 7 + 1)
-    self->kinds[i] = weekday == 6   ? SAFEGUARD_DAY_KIND_SATURDAY
-                     : weekday == 7 ? SAFEGUARD_DAY_KIND_SUNDAY
-                                    : SAFEGUARD_DAY_KIND_WORKING;
+  memset (kinds, SAFEGUARD_DAY_KIND_WORKING, n_days);
+  for (guint i = (G_DATE_SATURDAY + 7 - weekday) % 7; i < n_days; i += 7)
+    kinds[i] = SAFEGUARD_DAY_KIND_SATURDAY;
+  for (guint i = G_DATE_SUNDAY - weekday; i < n_days; i += 7)
+    kinds[i] = SAFEGUARD_DAY_KIND_SUNDAY;
 
   for (guint i = 0; i < self->holidays->len; i++)
     {

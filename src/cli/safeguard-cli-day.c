@@ -104,11 +104,15 @@ note_guess (SafeguardCommand *self, const char *typed, SafeguardDayNumber day)
 static char *
 fill_in (SafeguardCommand *self, const char *typed, SafeguardCliDay kind, const char *beside)
 {
-  SafeguardDayNumber today = safeguard_cli_today_number (), from = 0;
   SafeguardWrittenDay written;
 
-  if (today == 0 || !safeguard_written_day_read (typed, &written)
-      || written.by == SAFEGUARD_WRITTEN_DATE || written.time.has_offset)
+  if (!safeguard_written_day_read (typed, &written) || written.by == SAFEGUARD_WRITTEN_DATE
+      || written.time.has_offset)
+    return NULL;
+
+  /* Only now, since it reads the history of the time zone. */
+  SafeguardDayNumber today = safeguard_cli_today_number (), from = 0;
+  if (today == 0)
     return NULL;
   if (written.by == SAFEGUARD_WRITTEN_NOW)
     return (kind & SAFEGUARD_CLI_DAY_ALONE) != 0 ? safeguard_cli_today () : safeguard_cli_now ();
