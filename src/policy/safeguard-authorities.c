@@ -6,8 +6,7 @@
 #include "safeguard-bundled-images-private.h"
 #include "safeguard-packs.h"
 
-#define FILE_NAME "england.yaml"
-#define AUTHORITIES "/org/safeguard/authorities/" FILE_NAME
+#define AUTHORITIES "/org/safeguard/authorities/" SAFEGUARD_AUTHORITIES_FILE
 
 /* The list that comes with the library, read when it is first asked for and kept. */
 typedef struct
@@ -53,8 +52,8 @@ read_text (void)
 static SafeguardDocument *
 read_document (void)
 {
-  g_autoptr (GHashTable) images = safeguard_bundled_images_open ();
-  GVariant *image = g_hash_table_lookup (images, FILE_NAME);
+  GVariant *image
+      = g_hash_table_lookup (safeguard_bundled_images_get (), SAFEGUARD_AUTHORITIES_FILE);
 
   return image != NULL ? safeguard_document_from_image ("authorities", image,
                                                         safeguard_document_image_get_digest (image))

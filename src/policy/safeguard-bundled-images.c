@@ -7,8 +7,8 @@
 
 #define IMAGES "/org/safeguard/images/packs.images"
 
-GHashTable *
-safeguard_bundled_images_open (void)
+static GHashTable *
+open_images (void)
 {
   GHashTable *images
       = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_variant_unref);
@@ -34,4 +34,15 @@ safeguard_bundled_images_open (void)
 #endif
 
   return images;
+}
+
+GHashTable *
+safeguard_bundled_images_get (void)
+{
+  static gsize images = 0;
+
+  if (g_once_init_enter (&images))
+    g_once_init_leave (&images, (gsize)open_images ());
+
+  return (GHashTable *)images;
 }

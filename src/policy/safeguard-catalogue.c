@@ -128,12 +128,34 @@ read_bundled (const char *name, SafeguardIssueLog *log)
   return safeguard_pack_read (name, text, length, log);
 }
 
+/* In the order of the alphabet. The images are of all packs or of none, and are asked first: among
+ * the resources each name stands beside its text, and to list them brings all into memory. */
+static char **
+list_bundled (GHashTable *images)
+{
+  if (g_hash_table_size (images) == 0)
+    return g_resource_enumerate_children (safeguard_packs_get_resource (), BUNDLED,
+                                          G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
+
+  GPtrArray *names = g_ptr_array_new ();
+  GHashTableIter iter;
+  gpointer name;
+
+  g_hash_table_iter_init (&iter, images);
+  while (g_hash_table_iter_next (&iter, &name, NULL))
+    if (!g_str_equal (name, SAFEGUARD_AUTHORITIES_FILE))
+      g_ptr_array_add (names, g_strdup (name));
+  g_ptr_array_sort (names, safeguard_catalogue_compare_names);
+  g_ptr_array_add (names, NULL);
+
+  return (char **)g_ptr_array_free (names, FALSE);
+}
+
 /* They are part of the library, and trusted with it. */
 static void
 add_bundled (const Loading *loading)
 {
-  g_auto (GStrv) names = g_resource_enumerate_children (safeguard_packs_get_resource (), BUNDLED,
-                                                        G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
+  g_auto (GStrv) names = list_bundled (loading->images);
 
   for (guint i = 0; names != NULL && names[i] != NULL; i++)
     {
@@ -298,7 +320,7 @@ load (const char *const *paths,
 {
   g_autoptr (SafeguardCatalogue) self = g_object_new (SAFEGUARD_TYPE_CATALOGUE, NULL);
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
-  g_autoptr (GHashTable) images = safeguard_bundled_images_open ();
+  GHashTable *images = safeguard_bundled_images_get ();
   Loading loading = {
       safeguard_editions_new (), keys, images, SAFEGUARD_PRECEDENCE_BUNDLED, TRUE, log, leaves_out};
 
