@@ -68,6 +68,17 @@ safeguard_node_is_list (const SafeguardNode *node, SafeguardIssueLog *log)
   return node->kind == SAFEGUARD_NODE_LIST || wrong_type (node, log, "a list");
 }
 
+/* As g_strv_contains(), but nearly every key that is another begins otherwise. */
+static gboolean
+is_known (const char *const *known, const char *key)
+{
+  for (; *known != NULL; known++)
+    if (**known == *key && strcmp (*known, key) == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
 /* TRUE unless @child, whose map is being checked, has a key that is an error there. */
 static gboolean
 check_key (const SafeguardNode *child,
@@ -75,7 +86,7 @@ check_key (const SafeguardNode *child,
            SafeguardIssueSeverity severity,
            SafeguardIssueLog *log)
 {
-  if (g_strv_contains (known, child->key) || g_str_has_prefix (child->key, "x-")
+  if (is_known (known, child->key) || g_str_has_prefix (child->key, "x-")
       || (child->kind == SAFEGUARD_NODE_SCALAR && safeguard_issue_log_lets_be (log, child->parent)))
     return TRUE;
   if (!safeguard_issue_log_is_full (log))
