@@ -7,30 +7,32 @@
 
 /* To be counted up whenever a record changes. Read in the other order of bytes it is another
  * number. */
-#define IMAGE_FORMAT 2
+#define IMAGE_FORMAT 3
 
 /* Format, digest, whether "off" stands in it, the texts one after the other with their NULs, the
  * nodes: the root, its children, and then all below each of them in turn. A node is so many numbers
- * in a row, since GLib works out what a type of eleven numbers is anew for every image. */
+ * in a row, since GLib works out what a type of eight numbers is anew for every image. */
 #define IMAGE_TYPE "(usbayau)"
 #define NUMBERS (sizeof (Record) / sizeof (guint32))
 
 /* What stands for a node; a text is its place among the texts, a node its place among the nodes.
- * 0 is none, since nothing leads back to the root and the first text is one of nothing. */
+ * 0 is none, since nothing leads back to the root and the first text is one of nothing. Its parent
+ * and the next node follow from the order. */
 typedef struct
 {
-  guint32 kind; /* doubled, with 1 added for a scalar in quotation marks */
+  guint32 shape; /* CHILD for each child, QUOTED, and the kind */
   guint32 line;
   guint32 column;
-  guint32 n_children;
   guint32 text;
   guint32 key;
   guint32 key_line;
   guint32 key_column;
-  guint32 parent;
   guint32 first;
-  guint32 next;
 } Record;
+
+#define QUOTED 4
+#define CHILD 8
+G_STATIC_ASSERT (SAFEGUARD_NODE_MAP < QUOTED);
 
 typedef struct
 {
@@ -56,27 +58,23 @@ place_of_text (Imaging *imaging, const char *text)
   return at;
 }
 
-/* Behind the one before it, where there is one. Returns its place. */
+/* Returns its place. */
 static guint32
-add_record (Imaging *imaging, const SafeguardNode *node, guint32 parent, guint32 previous)
+add_record (Imaging *imaging, const SafeguardNode *node, guint32 parent)
 {
   guint32 at = imaging->records->len;
   Record record = {
-      .kind = (guint32)node->kind * 2 + (node->quoted ? 1 : 0),
+      .shape = node->n_children * CHILD + (node->quoted ? QUOTED : 0) + (guint32)node->kind,
       .line = node->line,
       .column = node->column,
-      .n_children = node->n_children,
       .text = place_of_text (imaging, node->text),
       .key = place_of_text (imaging, node->key),
       .key_line = node->key_line,
       .key_column = node->key_column,
-      .parent = parent,
   };
 
   g_array_append_val (imaging->records, record);
-  if (previous != 0)
-    g_array_index (imaging->records, Record, previous).next = at;
-  else if (at != 0)
+  if (g_array_index (imaging->records, Record, parent).first == 0)
     g_array_index (imaging->records, Record, parent).first = at;
 
   return at;
@@ -85,13 +83,8 @@ add_record (Imaging *imaging, const SafeguardNode *node, guint32 parent, guint32
 static void
 add_below (Imaging *imaging, const SafeguardNode *node, guint32 at)
 {
-  guint32 previous = 0;
-
   SAFEGUARD_NODE_FOREACH (child, node)
-    {
-      previous = add_record (imaging, child, at, previous);
-      add_below (imaging, child, previous);
-    }
+    add_below (imaging, child, add_record (imaging, child, at));
 }
 
 /* The sections of a pack stand side by side, so that a look at all of them is one at a page or two
@@ -99,11 +92,10 @@ add_below (Imaging *imaging, const SafeguardNode *node, guint32 at)
 static void
 add_all (Imaging *imaging, const SafeguardNode *root)
 {
-  guint32 at = add_record (imaging, root, 0, 0);
+  guint32 at = add_record (imaging, root, 0);
 
   SAFEGUARD_NODE_FOREACH (section, root)
-    at = add_record (imaging, section, 0, at);
-  at = 0;
+    add_record (imaging, section, 0);
   SAFEGUARD_NODE_FOREACH (section, root)
     add_below (imaging, section, ++at);
 }
@@ -155,33 +147,54 @@ typedef struct
   const char *texts;
 } Source;
 
-/* From @from up to, and not with, @end. */
-static void
-fill_nodes (SafeguardDocument *document, const Source *source, gsize from, gsize end)
+/* As the last of its parent's children. */
+static SafeguardNode *
+fill_node (SafeguardDocument *document, const Source *source, gsize at, const SafeguardNode *parent)
 {
   SafeguardNode *nodes = document->root;
-  const char *texts = source->texts;
+  const Record *record = &source->records[at];
 
-  for (gsize i = from; i < end; i++)
+  nodes[at] = (SafeguardNode){
+      .kind = (SafeguardNodeKind)(record->shape % QUOTED),
+      .quoted = (record->shape & QUOTED) != 0,
+      .line = record->line,
+      .column = record->column,
+      .n_children = record->shape / CHILD,
+      .text = record->text != 0 ? source->texts + record->text : NULL,
+      .key = record->key != 0 ? source->texts + record->key : NULL,
+      .key_line = record->key_line,
+      .key_column = record->key_column,
+      .document = document,
+      .parent = parent,
+      .first = record->first != 0 ? &nodes[record->first] : NULL,
+  };
+
+  return &nodes[at];
+}
+
+/* The root and its children. */
+static void
+fill_top (SafeguardDocument *self, const Source *source)
+{
+  const SafeguardNode *root = fill_node (self, source, 0, NULL);
+
+  for (guint i = 1; i <= root->n_children; i++)
+    fill_node (self, source, i, root)->next = i < root->n_children ? &root[i + 1] : NULL;
+}
+
+/* All below @parent, which begins at the place @at. Returns the place behind it. */
+static gsize
+fill_below (SafeguardDocument *self, const Source *source, const SafeguardNode *parent, gsize at)
+{
+  for (guint i = 1; i <= parent->n_children; i++)
     {
-      const Record *record = &source->records[i];
+      SafeguardNode *child = fill_node (self, source, at, parent);
 
-      nodes[i] = (SafeguardNode){
-          .kind = (SafeguardNodeKind)(record->kind / 2),
-          .quoted = record->kind % 2 != 0,
-          .line = record->line,
-          .column = record->column,
-          .n_children = record->n_children,
-          .text = record->text != 0 ? texts + record->text : NULL,
-          .key = record->key != 0 ? texts + record->key : NULL,
-          .key_line = record->key_line,
-          .key_column = record->key_column,
-          .document = document,
-          .parent = i != 0 ? &nodes[record->parent] : NULL,
-          .first = record->first != 0 ? &nodes[record->first] : NULL,
-          .next = record->next != 0 ? &nodes[record->next] : NULL,
-      };
+      at = fill_below (self, source, child, at + 1);
+      child->next = i < parent->n_children ? &self->root[at] : NULL;
     }
+
+  return at;
 }
 
 /* The image keeps what @source points to. */
@@ -201,13 +214,7 @@ open_source (GVariant *image, Source *source)
 static void
 fill_section (SafeguardDocument *self, const Source *source, const SafeguardNode *section)
 {
-  const Record *record = &source->records[section - self->root];
-  guint32 from = record->first, next = record->next;
-
-  while (next != 0 && source->records[next].first == 0)
-    next = source->records[next].next;
-  if (from != 0)
-    fill_nodes (self, source, from, next != 0 ? source->records[next].first : source->n);
+  fill_below (self, source, section, source->records[section - self->root].first);
 }
 
 SafeguardDocument *
@@ -227,7 +234,7 @@ safeguard_document_begin_image (const char *name,
 
   document->root = safeguard_document_add_nodes (document, (guint)source.n);
   document->image = g_variant_ref (image);
-  fill_nodes (document, &source, 0, (gsize)source.records[0].n_children + 1);
+  fill_top (document, &source);
   document->sections = g_new0 (gsize, document->root->n_children);
   SAFEGUARD_NODE_FOREACH (section, document->root)
     {
