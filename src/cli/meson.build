@@ -5,6 +5,13 @@ if host_machine.system() == 'windows'
   cli_system_sources = files('safeguard-cli-append-windows.c', 'safeguard-cli-system-windows.c')
 endif
 
+# The table of relocations, which every start reads, is then some kilobytes instead of hundreds. An older C library
+# would not start such a program.
+cli_link_args = []
+if cc.get_define('__GLIBC_MINOR__', prefix: '#include <limits.h>').version_compare('>= 36')
+  cli_link_args = cc.get_supported_link_arguments('-Wl,-z,pack-relative-relocs')
+endif
+
 # The inside of the library is linked in: safeguard-cli-ask.c says why.
 safeguard_cli = executable('safeguard',
   cli_system_sources,
@@ -67,5 +74,6 @@ safeguard_cli = executable('safeguard',
   'safeguard-cli.c',
   c_args: ['-DSAFEGUARD_CLI_VERSION="' + meson.project_version() + '"'],
   dependencies: [internal_dep, json_dep, xlsx_dep, cli_system_dep],
+  link_args: cli_link_args,
   install: true,
 )
