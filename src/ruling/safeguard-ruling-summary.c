@@ -198,6 +198,25 @@ safeguard_summary_tell_finding (SafeguardSummaryParts *self, SafeguardFinding *f
     self->urgency = SAFEGUARD_URGENCY_NEXT;
 }
 
+static void
+settle_headline (SafeguardSummaryParts *parts)
+{
+  if (parts->danger)
+    parts->urgency = SAFEGUARD_URGENCY_NOW;
+  if (parts->brief == NULL)
+    parts->brief = shorten (parts->headline);
+}
+
+SafeguardSummary *
+safeguard_summary_new_headline (SafeguardSummaryParts *parts)
+{
+  parts->notices = g_ptr_array_new ();
+  parts->steps = g_ptr_array_new ();
+  settle_headline (parts);
+
+  return safeguard_summary_new_take (parts, safeguard_list_new_empty (SAFEGUARD_TYPE_QUESTION));
+}
+
 /* What the room left to be said: its first finding is the answer. */
 static void
 fill (SafeguardRuling *self, SafeguardSummaryParts *parts)
@@ -215,16 +234,13 @@ fill (SafeguardRuling *self, SafeguardSummaryParts *parts)
     parts->danger = TRUE;
   if (parts->steps->len == 0 && !parts->danger)
     safeguard_summary_add_clocks (parts, self->layers, all_clocks);
-  if (parts->danger)
-    parts->urgency = SAFEGUARD_URGENCY_NOW;
   if (parts->headline == NULL && first != NULL)
     safeguard_summary_tell_finding (parts, first);
   if (parts->why == NULL && first != NULL)
     parts->why = safeguard_summary_cite (NULL, safeguard_finding_get_citations (first));
   if (parts->headline == NULL)
     parts->headline = g_strdup (safeguard_phrase ("summary-nothing"));
-  if (parts->brief == NULL)
-    parts->brief = shorten (parts->headline);
+  settle_headline (parts);
 }
 
 /* The sooner of two clocks, of which @other is dropped or taken. */

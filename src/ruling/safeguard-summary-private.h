@@ -62,4 +62,6 @@ char *safeguard_summary_make_sentence (const char *text);
 void safeguard_summary_tell_finding (SafeguardSummaryParts *self, SafeguardFinding *finding);
 /* Takes what @parts hold; @questions is a list of SafeguardQuestion, which is taken too. */
 SafeguardSummary *safeguard_summary_new_take (SafeguardSummaryParts *parts, GListModel *questions);
+/* The same of @parts that hold danger, urgency and a headline, and no lists. */
+SafeguardSummary *safeguard_summary_new_headline (SafeguardSummaryParts *parts);
 void safeguard_summary_write (SafeguardSummary *self, SafeguardJson *builder);

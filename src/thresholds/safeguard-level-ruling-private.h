@@ -71,6 +71,9 @@ safeguard_level_ruling_make_safe (SafeguardLevelRuling *self, int level, GArray 
 SafeguardExplained safeguard_level_ruling_explain (SafeguardLevelRuling *self);
 void safeguard_level_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out);
 void safeguard_level_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out);
+/* A summary of which only danger, urgency and the headline count: what a list shows. (transfer
+ * full) */
+SafeguardSummary *safeguard_level_ruling_get_headline (SafeguardLevelRuling *self);
 void safeguard_level_ruling_take_stance (SafeguardRuling *ruling, SafeguardStance *out);
 /* The code of the finding that tells the level; NULL if none is told. */
 const char *safeguard_level_ruling_peek_level_code (SafeguardLevelRuling *self);

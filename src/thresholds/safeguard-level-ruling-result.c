@@ -200,7 +200,8 @@ find_place (SafeguardLevelRuling *self, SafeguardSummary *summary)
 void
 safeguard_level_ruling_write_headline (SafeguardRuling *ruling, SafeguardJson *builder)
 {
-  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (ruling);
+  g_autoptr (SafeguardSummary) summary
+      = safeguard_level_ruling_get_headline (SAFEGUARD_LEVEL_RULING (ruling));
 
   safeguard_json_begin_object (builder);
   safeguard_json_add_integer (builder, "place",

@@ -258,33 +258,76 @@ say_why (SafeguardLevelRuling *self)
                                      : safeguard_duty_get_citations (self->duty));
 }
 
-/* What is low waits for the question of harm, which a child can answer. */
-static void
-ask_the_child (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
+/* What somebody decided after weighing the signs goes on; it covers nothing new. */
+static gboolean
+keeps_to_decision (SafeguardLevelRuling *self)
 {
-  g_autofree char *contact = whom_to_contact (self);
-
-  out->urgency = SAFEGUARD_URGENCY_NEXT;
-  out->headline = g_strdup (safeguard_phrase ("summary-ask-the-child"));
-  g_ptr_array_add (out->steps,
-                   safeguard_summary_step_new (safeguard_phrase ("summary-not-ruled-out"),
-                                               safeguard_phrase ("summary-whoever-knows"),
-                                               safeguard_phrase ("summary-today"), 0, contact));
+  return self->harm.weighed && self->ended->len > 0;
 }
 
-/* What somebody decided after weighing the signs goes on; it covers nothing new. */
-static void
-keep_to_decision (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
+/* Whether, with no duty certain yet, only the child's needs are left to ask about. */
+static gboolean
+is_safe (SafeguardLevelRuling *self)
 {
-  SafeguardJudgement *last = g_ptr_array_index (self->ended, self->ended->len - 1);
-  g_autofree char *day = safeguard_day_number_to_text (safeguard_judgement_peek_when (last)->day);
+  return self->harm.answer == SAFEGUARD_ANSWER_NO && self->harm.danger == SAFEGUARD_ANSWER_NO
+         && !safeguard_level_ruling_is_unclear (self);
+}
+
+/* How soon, and the answer in a line. */
+static void
+say_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
+{
+  out->danger = self->harm.danger == SAFEGUARD_ANSWER_YES;
+  if (self->duty == NULL)
+    {
+      gboolean safe = is_safe (self);
+
+      out->urgency = safe ? SAFEGUARD_URGENCY_NEXT : SAFEGUARD_URGENCY_TODAY;
+      out->headline = g_strdup (safeguard_phrase (
+          safe ? "summary-ask-needs"
+          : self->not_understood[0] != NULL && self->harm.danger != SAFEGUARD_ANSWER_UNDETERMINED
+              ? "summary-ask-meaning"
+              : "summary-not-known"));
+      return;
+    }
+
+  const SafeguardDutyTexts *texts = safeguard_duty_peek_texts (self->duty);
+
+  out->urgency = safeguard_duty_peek_urgency (self->duty);
+  if (safeguard_level_ruling_asks_before_low (self))
+    {
+      out->urgency = SAFEGUARD_URGENCY_NEXT;
+      out->headline = g_strdup (safeguard_phrase ("summary-ask-the-child"));
+    }
+  else if (keeps_to_decision (self))
+    {
+      SafeguardJudgement *last = g_ptr_array_index (self->ended, self->ended->len - 1);
+      g_autofree char *day
+          = safeguard_day_number_to_text (safeguard_judgement_peek_when (last)->day);
+
+      out->headline = safeguard_phrase_fill ("summary-agreed", "day", day, (char *)NULL);
+    }
+  else
+    {
+      out->headline = g_strdup (texts->headline != NULL ? texts->headline
+                                                        : safeguard_duty_get_name (self->duty));
+      out->brief = g_strdup (texts->brief);
+    }
+}
+
+/* A step that comes before those of the duty; the three are names of phrases. */
+static void
+add_first_step (SafeguardLevelRuling *self,
+                const char *act,
+                const char *who,
+                const char *by,
+                SafeguardSummaryParts *out)
+{
   g_autofree char *contact = whom_to_contact (self);
 
-  out->headline = safeguard_phrase_fill ("summary-agreed", "day", day, (char *)NULL);
   g_ptr_array_add (out->steps,
-                   safeguard_summary_step_new (safeguard_phrase ("summary-new-sign"),
-                                               safeguard_phrase ("summary-whoever-sees"),
-                                               safeguard_phrase ("summary-same-day"), 0, contact));
+                   safeguard_summary_step_new (safeguard_phrase (act), safeguard_phrase (who),
+                                               safeguard_phrase (by), 0, contact));
 }
 
 /* A professional's judgement stands beside the ruling, whichever of the two is higher. */
@@ -382,22 +425,12 @@ safeguard_level_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts
 {
   SafeguardLevelRuling *self = SAFEGUARD_LEVEL_RULING (ruling);
 
-  out->danger = self->harm.danger == SAFEGUARD_ANSWER_YES;
+  say_headline (self, out);
   if (self->harm.danger == SAFEGUARD_ANSWER_UNDETERMINED)
     safeguard_summary_add_notice (out, safeguard_phrase ("summary-danger"));
   if (self->duty == NULL)
     {
-      gboolean safe = self->harm.answer == SAFEGUARD_ANSWER_NO
-                      && self->harm.danger == SAFEGUARD_ANSWER_NO
-                      && !safeguard_level_ruling_is_unclear (self);
-
-      out->urgency = safe ? SAFEGUARD_URGENCY_NEXT : SAFEGUARD_URGENCY_TODAY;
-      out->headline = g_strdup (safeguard_phrase (
-          safe ? "summary-ask-needs"
-          : self->not_understood[0] != NULL && self->harm.danger != SAFEGUARD_ANSWER_UNDETERMINED
-              ? "summary-ask-meaning"
-              : "summary-not-known"));
-      if (safe)
+      if (is_safe (self))
         safeguard_summary_add_notice (out, safeguard_phrase ("summary-worried"));
       advise (self, out);
       return;
@@ -405,17 +438,11 @@ safeguard_level_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts
 
   const SafeguardDutyTexts *texts = safeguard_duty_peek_texts (self->duty);
 
-  out->urgency = safeguard_duty_peek_urgency (self->duty);
+  /* What is low waits for the question of harm, which a child can answer. */
   if (safeguard_level_ruling_asks_before_low (self))
-    ask_the_child (self, out);
-  else if (self->harm.weighed && self->ended->len > 0)
-    keep_to_decision (self, out);
-  else
-    {
-      out->headline = g_strdup (texts->headline != NULL ? texts->headline
-                                                        : safeguard_duty_get_name (self->duty));
-      out->brief = g_strdup (texts->brief);
-    }
+    add_first_step (self, "summary-not-ruled-out", "summary-whoever-knows", "summary-today", out);
+  else if (keeps_to_decision (self))
+    add_first_step (self, "summary-new-sign", "summary-whoever-sees", "summary-same-day", out);
   if (may_wait (self, out))
     ask_until (self, out);
   tell_document (self, out);
@@ -429,4 +456,17 @@ safeguard_level_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts
   advise (self, out);
   if (out->urgency == SAFEGUARD_URGENCY_NEXT)
     safeguard_summary_add_notice (out, safeguard_phrase ("summary-worried"));
+}
+
+SafeguardSummary *
+safeguard_level_ruling_get_headline (SafeguardLevelRuling *self)
+{
+  SafeguardSummaryParts parts = {0};
+
+  /* A time limit that runs may make it more urgent. */
+  if (self->clocks.clocks->len > 0)
+    return safeguard_ruling_get_summary (SAFEGUARD_RULING (self));
+  say_headline (self, &parts);
+
+  return safeguard_summary_new_headline (&parts);
 }

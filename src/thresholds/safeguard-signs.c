@@ -450,10 +450,12 @@ add_known (const SafeguardSigns *self,
     {
       const char *id = g_ptr_array_index (self->ids, i);
       int fact = safeguard_vocabulary_find (vocabulary, id);
-      guint own = (guint)safeguard_vocabulary_find (self->vocabulary, id);
 
-      if (is_flag (vocabulary, fact) && safeguard_signs_is_standing (self, own) == standing
-          && safeguard_facts_get_flag (facts, (guint)fact) == SAFEGUARD_TRUTH_PRESENT)
+      if (is_flag (vocabulary, fact)
+          && safeguard_facts_get_flag (facts, (guint)fact) == SAFEGUARD_TRUTH_PRESENT
+          && safeguard_signs_is_standing (self,
+                                          (guint)safeguard_vocabulary_find (self->vocabulary, id))
+                 == standing)
         g_strv_builder_add (out, id);
     }
 }

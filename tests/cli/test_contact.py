@@ -27,6 +27,25 @@ class ContactOfToday(CommandTest):
         self.assertLessEqual(len(shown.splitlines()), 25, shown)
         return shown
 
+    def test_a_line_of_a_list_says_what_the_whole_answer_says(self):
+        facts = ('immediate-danger', 'significant-harm-suspected', 'neglect', 'additional-need', 'needs-unclear')
+        cases = [{'id': f'c-{i}', 'present': [fact for fact, told in zip(facts, way) if told == 'yes'],
+                  'absent': [fact for fact, told in zip(facts, way) if told == 'no']}
+                 for i, way in enumerate(itertools.product(('yes', 'no', 'unknown'), repeat=len(facts)))]
+        file = self.file('cases.jsonl', '\n'.join(json.dumps(case) for case in cases))
+        for area in AREAS:
+            whole = self.run_command('assess', *area, '--lapsed', '--json', file)[1].splitlines()
+            summaries = {case['id']: json.loads(line)['summary'] for case, line in zip(cases, whole, strict=True)}
+            said = dict(re.findall(r'^(c-\d+): (.*)$', self.run_command('assess', *area, file)[1], re.MULTILINE))
+            self.assertEqual(len(said), len(cases))
+            for name, summary in summaries.items():
+                if summary['danger']:
+                    self.assertTrue(said[name].startswith('IMMEDIATE DANGER: '), name)
+                else:
+                    self.assertEqual(said[name], summary['short'])
+            soon = [('now', 'today', 'by', 'next').index(summaries[name]['urgency']) for name in said]
+            self.assertEqual(soon, sorted(soon))
+
     def test_each_duty(self):
         for present, duty in (('likely-significant-harm', 'section 47'), ('significant-harm', 'section 47'),
                               ('disabled', 'section 17'), ('additional-need', 'Ask the child today what is going on'),
