@@ -351,11 +351,9 @@ safeguard_assurance_rules_has_ended (const SafeguardAssuranceRules *self,
     {
       SafeguardProvision *sunset = g_ptr_array_index (list, i);
       const char *const *clocks = safeguard_provision_get_values (sunset, "clocks");
-      const char *by = safeguard_provision_get_value (sunset, "by");
-      SafeguardDayNumber last;
 
-      if (clocks != NULL && by != NULL && g_strv_contains (clocks, timescale)
-          && safeguard_day_number_parse (by, NULL, &last, NULL) && last < day)
+      if (clocks != NULL && sunset->last_day != 0 && sunset->last_day < day
+          && g_strv_contains (clocks, timescale))
         return TRUE;
     }
 

@@ -264,11 +264,10 @@ add_sunsets (SafeguardAssuranceRuling *self, GPtrArray *out)
   for (guint i = 0; i < list->len; i++)
     {
       SafeguardProvision *provision = g_ptr_array_index (list, i);
-      const char *by = safeguard_provision_get_value (provision, "by");
       const char *what = safeguard_provision_get_value (provision, "what");
-      SafeguardDayNumber day;
+      SafeguardDayNumber day = provision->last_day;
 
-      if (by != NULL && safeguard_day_number_parse (by, NULL, &day, NULL))
+      if (day != 0)
         {
           g_autofree char *when = safeguard_day_number_to_text (day);
           /* Without a moment nothing has passed yet. */
@@ -476,23 +475,6 @@ safeguard_assurance_ruling_write_result (SafeguardRuling *ruling, SafeguardJson 
   safeguard_json_end_object (builder);
 }
 
-/* 0 where it is made on request. */
-static guint
-months_of (SafeguardProvision *submission)
-{
-  const char *per = safeguard_provision_get_value (submission, "per");
-
-  if (g_strcmp0 (per, "month") == 0)
-    return 1;
-  if (g_strcmp0 (per, "half-year") == 0)
-    return 6;
-
-  if (g_strcmp0 (per, "quarter") == 0)
-    return 3;
-
-  return g_strcmp0 (per, "year") == 0 ? 12 : 0;
-}
-
 /* The first screen names so many agencies; the rest is counted. */
 #define MOST_NAMED 4
 
@@ -507,7 +489,7 @@ say_to_come (SafeguardAssuranceRuling *self)
     {
       const Due *due = g_ptr_array_index (self->dues, i);
 
-      if (is_over (self, due) || (due->supplied->len == 0 && months_of (due->provision) > 0))
+      if (is_over (self, due) || (due->supplied->len == 0 && due->provision->months > 0))
         continue;
       for (guint j = 0; j < due->missing->len; j++)
         safeguard_texts_add_once (ids, g_ptr_array_index (due->missing, j));
@@ -603,7 +585,7 @@ make_dues (SafeguardAssuranceRuling *self)
   for (guint i = 0; i < list->len; i++)
     {
       SafeguardProvision *provision = g_ptr_array_index (list, i);
-      guint months = months_of (provision);
+      guint months = provision->months;
       g_autoptr (GArray) periods
           = months > 0 ? safeguard_periods_list (self->from, self->to, months) : NULL;
 
@@ -664,7 +646,7 @@ take_request (SafeguardAssuranceRuling *self, SafeguardEvent *event)
   g_autoptr (GPtrArray) all = NULL;
   Due *due;
 
-  if (months_of (provision) > 0)
+  if (provision->months > 0)
     return;
   due = find_requested (self, provision);
   if (asked != NULL)
