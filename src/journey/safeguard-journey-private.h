@@ -21,6 +21,11 @@ enum
   SAFEGUARD_HELD_CORE_GROUPS = 1 << 20,
 };
 
+/* What the packs say of signs of harm, compiled. */
+typedef struct _SafeguardSignRules SafeguardSignRules;
+
+void safeguard_sign_rules_free (SafeguardSignRules *self);
+
 struct _SafeguardJourneys
 {
   GObject parent_instance;
@@ -28,8 +33,9 @@ struct _SafeguardJourneys
   SafeguardLayers *layers;
   SafeguardTimescales *timescales;
   SafeguardCaseRules *rules;
-  GHashTable *standing; /* ids of signs of harm that are reason by themselves to suspect it */
-  GArray *duties;       /* of SafeguardRule: what is owed to a child in any area */
+  GHashTable *standing;      /* ids of signs of harm that are reason by themselves to suspect it */
+  GArray *duties;            /* of SafeguardRule: what is owed to a child in any area */
+  SafeguardSignRules *signs; /* NULL until a ruling first needs them */
 };
 
 /* NULL if the policy lacks a time limit that every child's way has. */

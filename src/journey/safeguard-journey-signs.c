@@ -131,6 +131,62 @@ safeguard_journey_ruling_is_open (const SafeguardJourneyRuling *self)
 
 /* --- what is known, as the packs ask for it */
 
+struct _SafeguardSignRules
+{
+  SafeguardVocabulary *vocabulary;
+  SafeguardSignAdvice *advice;
+  GHashTable *conditions; /* SafeguardTable, by the node of a case of a duty */
+};
+
+void
+safeguard_sign_rules_free (SafeguardSignRules *self)
+{
+  g_hash_table_unref (self->conditions);
+  g_clear_pointer (&self->advice, safeguard_sign_advice_free);
+  g_clear_pointer (&self->vocabulary, safeguard_vocabulary_unref);
+  g_free (self);
+}
+
+static SafeguardSignRules *
+compile_sign_rules (const SafeguardJourneys *journeys)
+{
+  /* What is wrong with them was told when the policy was compiled. */
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
+  SafeguardSignRules *self = g_new0 (SafeguardSignRules, 1);
+
+  self->vocabulary = safeguard_vocabulary_compile (journeys->layers, log);
+  self->advice = safeguard_sign_advice_compile (journeys->layers, self->vocabulary, log);
+  self->conditions = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify)safeguard_table_free);
+  for (guint i = 0; i < journeys->duties->len; i++)
+    {
+      const SafeguardNode *cases = safeguard_duty_rule_say (
+          &g_array_index (journeys->duties, SafeguardRule, i), "in-case");
+      g_autoptr (SafeguardIssueLog) of_duty = safeguard_issue_log_new (FALSE);
+
+      if (cases == NULL)
+        continue;
+      SAFEGUARD_NODE_FOREACH (told, cases)
+        {
+          SafeguardTable *when = safeguard_table_compile_when (self->vocabulary, told, of_duty);
+
+          if (when != NULL)
+            g_hash_table_insert (self->conditions, (gpointer)told, when);
+        }
+    }
+
+  return self;
+}
+
+/* Most ways have no sign of harm, and never wait for them. */
+static const SafeguardSignRules *
+peek_sign_rules (SafeguardJourneys *journeys)
+{
+  if (g_once_init_enter (&journeys->signs))
+    g_once_init_leave (&journeys->signs, compile_sign_rules (journeys));
+
+  return journeys->signs;
+}
+
 static void
 set_known (SafeguardFacts *facts, const GArray *signs)
 {
@@ -165,11 +221,9 @@ set_events (SafeguardFacts *facts, const SafeguardWay *way)
 
 /* (transfer full) */
 static SafeguardFacts *
-list_known (const SafeguardJourneyRuling *self, SafeguardIssueLog *log)
+list_known (const SafeguardJourneyRuling *self)
 {
-  g_autoptr (SafeguardVocabulary) vocabulary
-      = safeguard_vocabulary_compile (self->journeys->layers, log);
-  SafeguardFacts *facts = safeguard_facts_new (vocabulary);
+  SafeguardFacts *facts = safeguard_facts_new (peek_sign_rules (self->journeys)->vocabulary);
 
   set_known (facts, self->way->dangers);
   set_known (facts, self->way->signs);
@@ -193,19 +247,17 @@ const SafeguardNode *
 safeguard_journey_ruling_find_case (const SafeguardJourneyRuling *self, const SafeguardRule *duty)
 {
   const SafeguardNode *cases = safeguard_duty_rule_say (duty, "in-case");
-  /* What is wrong with it was told when the policy was compiled. */
-  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
   const SafeguardNode *found = NULL;
 
   if (cases == NULL)
     return NULL;
 
-  g_autoptr (SafeguardFacts) facts = list_known (self, log);
+  g_autoptr (SafeguardFacts) facts = list_known (self);
 
   SAFEGUARD_NODE_FOREACH (told, cases)
     {
-      g_autoptr (SafeguardTable) when
-          = safeguard_table_compile_when (safeguard_facts_get_vocabulary (facts), told, log);
+      const SafeguardTable *when
+          = g_hash_table_lookup (peek_sign_rules (self->journeys)->conditions, told);
 
       if (when != NULL && (found == NULL || urgency_of (told) > urgency_of (found))
           && safeguard_table_is_met (when, facts))
@@ -224,12 +276,10 @@ safeguard_journey_ruling_advise (const SafeguardJourneyRuling *self,
   if (self->way->signs->len == 0)
     return;
 
-  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
-  g_autoptr (SafeguardFacts) facts = list_known (self, log);
-  g_autoptr (SafeguardSignAdvice) advice = safeguard_sign_advice_compile (
-      self->journeys->layers, safeguard_facts_get_vocabulary (facts), log);
+  g_autoptr (SafeguardFacts) facts = list_known (self);
 
-  safeguard_sign_advice_give (advice, facts, NULL, NULL, contact, told, TRUE, out);
+  safeguard_sign_advice_give (peek_sign_rules (self->journeys)->advice, facts, NULL, NULL, contact,
+                              told, TRUE, out);
 }
 
 /* --- what is said of it */

@@ -22,6 +22,7 @@ safeguard_journeys_finalize (GObject *object)
 
   g_clear_pointer (&self->rules, safeguard_case_rules_free);
   g_clear_pointer (&self->standing, g_hash_table_unref);
+  g_clear_pointer (&self->signs, safeguard_sign_rules_free);
   g_clear_pointer (&self->duties, g_array_unref);
   g_clear_pointer (&self->timescales, safeguard_timescales_unref);
   g_clear_pointer (&self->layers, safeguard_layers_unref);
