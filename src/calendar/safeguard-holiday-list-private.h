@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-extract-private.h"
 #include "safeguard-holidays-private.h"
 
 /* A line of a list of bank holidays that somebody brings. */
@@ -72,6 +73,9 @@ safeguard_holiday_list_covers (SafeguardDayNumber day, const SafeguardPlace *pla
 gboolean safeguard_holiday_list_read_icalendar (SafeguardHolidayList *self,
                                                 const char *text,
                                                 GError **error);
+gboolean safeguard_holiday_list_read_rows (SafeguardHolidayList *self,
+                                           const SafeguardExtract *extract,
+                                           GError **error);
 gboolean safeguard_holiday_list_read_table (SafeguardHolidayList *self,
                                             const char *text,
                                             gsize length,

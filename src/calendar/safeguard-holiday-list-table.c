@@ -58,11 +58,13 @@ is_weekday (const char *cell)
 }
 
 static gboolean
-is_day (const char *cell)
+is_day (const SafeguardExtractRow *row, guint column)
 {
   SafeguardDayNumber day, month_first;
 
-  return safeguard_holiday_day_read (cell, 2000, &day, &month_first);
+  return safeguard_extract_value (row, column).day != 0
+         || safeguard_holiday_day_read (safeguard_extract_field (row, column), 2000, &day,
+                                        &month_first);
 }
 
 static guint
@@ -124,20 +126,26 @@ take_title (Reading *self, const SafeguardExtractRow *row)
 
 /* --- the cells of a row */
 
-/* What belongs to a day: where each day of a row has a column of that heading, its own. */
+/* The column of what belongs to a day: where each day of a row has one of that heading, its own.
+ * G_MAXUINT if there is none. */
+static guint
+find_column_beside (const Reading *self, SafeguardHolidayHeading heading, const Cell *day)
+{
+  g_autoptr (GArray) columns = safeguard_holiday_columns_find (self->columns, heading);
+  guint place = columns->len == day->n_places ? day->place : 0;
+
+  return columns->len > 0 ? g_array_index (columns, guint, place) : G_MAXUINT;
+}
+
 static const char *
 find_beside (const Reading *self,
              const SafeguardExtractRow *row,
              SafeguardHolidayHeading heading,
              const Cell *day)
 {
-  g_autoptr (GArray) columns = safeguard_holiday_columns_find (self->columns, heading);
-  guint place = columns->len == day->n_places ? day->place : 0;
+  guint column = find_column_beside (self, heading, day);
 
-  if (columns->len == 0 || g_array_index (columns, guint, place) >= row->n_fields)
-    return NULL;
-
-  return safeguard_extract_field (row, g_array_index (columns, guint, place));
+  return column < row->n_fields ? safeguard_extract_field (row, column) : NULL;
 }
 
 /* Without a name for its column it is the first cell that says anything else. */
@@ -150,7 +158,7 @@ find_name (const Reading *self, const SafeguardExtractRow *row, const Cell *day)
     {
       const char *cell = safeguard_extract_field (row, i);
 
-      if (!is_blank (cell) && !is_weekday (cell) && !is_day (cell)
+      if (!is_blank (cell) && !is_weekday (cell) && !is_day (row, i)
           && strspn (cell, "0123456789 ") < strlen (cell))
         name = cell;
     }
@@ -187,7 +195,7 @@ find_cells (const Reading *self, const SafeguardExtractRow *row)
     {
       Cell cell = {safeguard_extract_field (row, i), i, SAFEGUARD_HOLIDAY_HEADING_DATE, 0, 1, 0, 0};
 
-      if (is_day (safeguard_extract_field (row, i)))
+      if (is_day (row, i))
         g_array_append_val (cells, cell);
     }
   add_cells (self, row, SAFEGUARD_HOLIDAY_HEADING_FROM, cells);
@@ -226,14 +234,17 @@ read_cell (const Reading *self, const SafeguardExtractRow *row, Cell *cell, GErr
   g_autofree char *message = NULL;
   guint above = year_above (self, cell->column), year, month, day;
 
-  if (!safeguard_holiday_day_read (text, find_year (self, row, cell), &cell->day,
-                                   &cell->month_first))
+  cell->day = safeguard_extract_value (row, cell->column).day;
+  if (cell->day == 0
+      && !safeguard_holiday_day_read (text, find_year (self, row, cell), &cell->day,
+                                      &cell->month_first))
     {
       message = g_strdup_printf (
-          is_day (text) ? "found '%.40s' and no one year for it: write the year in the day, or "
-                          "above it"
-                        : "found '%.40s', expected a day such as 2020-05-08, or 08/05/2020 with "
-                          "the day before the month",
+          is_day (row, cell->column)
+              ? "found '%.40s' and no one year for it: write the year in the day, or "
+                "above it"
+              : "found '%.40s', expected a day such as 2020-05-08, or 08/05/2020 with "
+                "the day before the month",
           text);
       return refuse (self, row, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, message, error);
     }
@@ -306,6 +317,24 @@ check_weekdays (const Reading *self,
 
 /* --- what a row says */
 
+/* FALSE where the text has to say it, or what is wrong with it: it has an offset, is outside the
+ * calendar, or is of a day on which the clocks change. */
+static gboolean
+take_moment (const SafeguardCellValue *value, const char *text, SafeguardMoment *out)
+{
+  if (value->day == 0 || !safeguard_day_number_check (value->day, NULL))
+    return FALSE;
+  *out = safeguard_moment_from_day (value->day);
+  if (value->type == SAFEGUARD_CELL_TYPE_DAY)
+    return strchr (text, ':') == NULL;
+
+  gint64 midnight = safeguard_day_number_to_instant (value->day);
+
+  *out = safeguard_moment_from_instant (midnight + value->seconds * G_TIME_SPAN_SECOND);
+
+  return safeguard_day_number_to_instant (value->day + 1) - midnight == G_TIME_SPAN_DAY;
+}
+
 static gboolean
 read_published (const Reading *self,
                 const SafeguardExtractRow *row,
@@ -314,14 +343,16 @@ read_published (const Reading *self,
                 GError **error)
 {
   SafeguardPlace place = {self->list->source, row->line, 0, NULL};
-  const char *cell = find_beside (self, row, SAFEGUARD_HOLIDAY_HEADING_PUBLISHED, day);
-  g_autofree char *text = cell != NULL ? trim (cell) : NULL;
+  guint column = find_column_beside (self, SAFEGUARD_HOLIDAY_HEADING_PUBLISHED, day);
+  SafeguardCellValue value = safeguard_extract_value (row, column);
+  g_autofree char *text = trim (safeguard_extract_field (row, column));
   SafeguardMoment moment;
 
   *out = G_MININT64;
-  if (text == NULL || is_blank (text))
+  if (is_blank (text))
     return TRUE;
-  if (!safeguard_moment_parse (text, &place, &moment, error))
+  if (!take_moment (&value, text, &moment)
+      && !safeguard_moment_parse (text, &place, &moment, error))
     return FALSE;
   *out = safeguard_moment_end (&moment);
 
@@ -421,7 +452,7 @@ take_row (Reading *self, const SafeguardExtractRow *row, GError **error)
   if (cells->len == 0 && n_filled > 1 && self->columns->len > 0)
     return refuse (self, row, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
                    "found no day in the row, expected one such as 2020-05-08", error);
-  if (cells->len == 0 || (n_filled == 1 && !is_day (g_array_index (cells, Cell, 0).text)))
+  if (cells->len == 0 || (n_filled == 1 && !is_day (row, g_array_index (cells, Cell, 0).column)))
     {
       take_title (self, row);
       return TRUE;
@@ -446,7 +477,7 @@ count_days (const SafeguardExtract *extract, gpointer data)
       const SafeguardExtractRow *row = safeguard_extract_get_row (extract, i);
 
       for (guint j = 0; j < row->n_held; j++)
-        if (is_day (safeguard_extract_field (row, j)))
+        if (is_day (row, j))
           {
             n += row->n_fields > 1 ? 2 : 1;
             break;
@@ -495,19 +526,15 @@ take_rows (Reading *self, const SafeguardExtract *extract, GError **error)
 }
 
 gboolean
-safeguard_holiday_list_read_table (SafeguardHolidayList *self,
-                                   const char *text,
-                                   gsize length,
-                                   GError **error)
+safeguard_holiday_list_read_rows (SafeguardHolidayList *self,
+                                  const SafeguardExtract *extract,
+                                  GError **error)
 {
-  char delimiter = safeguard_delimiter_find (text, length, count_days, NULL);
-  g_autoptr (SafeguardExtract) extract = safeguard_extract_read (
-      self->source, text, length, "UTF-8", delimiter != '\0' ? delimiter : ',', error);
   g_autoptr (GArray) columns = safeguard_holiday_columns_new ();
   Reading reading = {.list = self, .columns = columns};
   SafeguardPlace place = {self->source, 0, 0, NULL};
 
-  if (extract == NULL || !take_rows (&reading, extract, error))
+  if (!take_rows (&reading, extract, error))
     return FALSE;
   if (self->holidays->len > 0 || self->not_ours->len > 0)
     return TRUE;
@@ -516,4 +543,17 @@ safeguard_holiday_list_read_table (SafeguardHolidayList *self,
                        "no bank holidays found: expected the government's file of bank holidays, "
                        "or rows with a day and a name");
   return FALSE;
+}
+
+gboolean
+safeguard_holiday_list_read_table (SafeguardHolidayList *self,
+                                   const char *text,
+                                   gsize length,
+                                   GError **error)
+{
+  char delimiter = safeguard_delimiter_find (text, length, count_days, NULL);
+  g_autoptr (SafeguardExtract) extract = safeguard_extract_read (
+      self->source, text, length, "UTF-8", delimiter != '\0' ? delimiter : ',', error);
+
+  return extract != NULL && safeguard_holiday_list_read_rows (self, extract, error);
 }

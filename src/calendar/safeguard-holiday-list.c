@@ -303,7 +303,7 @@ check_length (const char *source, gsize length, GError **error)
 
 /* The one sheet that says anything. Of several, which may be of other years or nations, none is
  * guessed. (transfer full) */
-static GBytes *
+static SafeguardExtract *
 read_sheet (const char *source, GBytes *bytes, GError **error)
 {
   SafeguardPlace place = {source, 0, 0, NULL};
@@ -316,14 +316,18 @@ read_sheet (const char *source, GBytes *bytes, GError **error)
 
   for (guint i = 0; sheets != NULL && failure == NULL && i < sheets->len; i++)
     {
-      g_autoptr (GBytes) csv = safeguard_workbook_read_sheet (workbook, sheets->pdata[i], &failure);
-      gsize length = csv != NULL ? g_bytes_get_size (csv) : 0;
+      g_autoptr (GBytes) cells
+          = safeguard_workbook_read_sheet (workbook, sheets->pdata[i], &failure);
+      g_autoptr (SafeguardExtract) first
+          = cells != NULL ? safeguard_extract_read_sheet (source, cells, TRUE, &failure) : NULL;
 
-      if (length > 0 && memchr (g_bytes_get_data (csv, NULL), '"', length) != NULL && n++ == 0)
-        found = g_steal_pointer (&csv);
+      if (first != NULL && safeguard_extract_get_n_rows (first) > 0 && n++ == 0)
+        found = g_steal_pointer (&cells);
     }
   if (failure == NULL && n == 1)
-    return g_steal_pointer (&found);
+    return check_length (source, g_bytes_get_size (found), error)
+               ? safeguard_extract_read_sheet (source, found, FALSE, error)
+               : NULL;
   if (failure == NULL)
     safeguard_error_set (
         error, SAFEGUARD_ERROR_WRONG_VALUE, &place, NULL,
@@ -340,15 +344,13 @@ read_sheet (const char *source, GBytes *bytes, GError **error)
 static SafeguardHolidayList *
 read_workbook (const char *source, GBytes *bytes, GError **error)
 {
-  g_autoptr (GBytes) csv = read_sheet (source, bytes, error);
-  gsize length = csv != NULL ? g_bytes_get_size (csv) : 0;
+  g_autoptr (SafeguardExtract) sheet = read_sheet (source, bytes, error);
+  g_autoptr (SafeguardHolidayList) list = safeguard_holiday_list_new (source);
 
-  if (csv == NULL || !check_length (source, length, error))
-    return NULL;
-
-  g_autofree char *text = g_strndup (g_bytes_get_data (csv, NULL), length);
-
-  return read_other (source, text, length, error);
+  return sheet != NULL && safeguard_holiday_list_read_rows (list, sheet, error)
+                 && safeguard_holiday_list_check (list, error)
+             ? g_steal_pointer (&list)
+             : NULL;
 }
 
 /* Of a text that is not plainly in one encoding. A calendar file is folded by bytes, and may be so

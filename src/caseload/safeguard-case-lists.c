@@ -27,9 +27,9 @@ safeguard_case_rows_read_workbook (SafeguardCaseRows *self,
     {
       const SafeguardSheet *sheet = g_ptr_array_index (safeguard_workbook_get_sheets (workbook), i);
       g_autofree char *tab = g_strdup_printf ("%s, %s", name, sheet->name);
-      g_autoptr (GBytes) csv = safeguard_workbook_read_sheet (workbook, sheet, error);
+      g_autoptr (GBytes) cells = safeguard_workbook_read_sheet (workbook, sheet, error);
 
-      done = csv != NULL && safeguard_case_rows_read_sheet (self, tab, csv, error);
+      done = cells != NULL && safeguard_case_rows_read_sheet (self, tab, cells, error);
     }
   self->day_0 = day_0;
 

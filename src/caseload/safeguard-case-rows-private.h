@@ -293,10 +293,10 @@ gboolean safeguard_case_rows_read_xml (SafeguardCaseRows *self,
                                        const char *name,
                                        GInputStream *stream,
                                        GError **error);
-/* A sheet of a workbook, as CSV with commas; it may have no list of children. */
+/* The cells of a sheet of a workbook; it may have no list of children. */
 gboolean safeguard_case_rows_read_sheet (SafeguardCaseRows *self,
                                          const char *name,
-                                         GBytes *csv,
+                                         GBytes *cells,
                                          GError **error);
 /* Each sheet that has a list of children, of a workbook of Excel. */
 gboolean safeguard_case_rows_read_workbook (SafeguardCaseRows *self,

@@ -199,10 +199,22 @@ take_field (SafeguardCaseRows *self,
             SafeguardCaseFrame *frame,
             const SafeguardCaseSpot *spot,
             SafeguardCaseField field,
-            const char *text,
+            const SafeguardExtractRow *row,
+            guint column,
             gboolean month_first)
 {
-  SafeguardCell cell = safeguard_cell_read (text);
+  SafeguardDayNumber day = safeguard_case_field_says (field) == SAFEGUARD_CASE_SAYS_DAY
+                               ? safeguard_extract_value (row, column).day
+                               : 0;
+
+  if (day != 0)
+    {
+      safeguard_case_frame_set (frame, field, "", 0);
+      frame->days[field] = day;
+      return;
+    }
+
+  SafeguardCell cell = safeguard_cell_read (safeguard_extract_field (row, column));
 
   if (cell.kind == SAFEGUARD_CELL_NOT_CALCULATED && !safeguard_case_field_is_holder (field))
     {
@@ -397,7 +409,7 @@ read_row (SafeguardCaseRows *self,
       SafeguardCaseField field = g_array_index (columns->fields, SafeguardCaseField, i);
 
       if (field != SAFEGUARD_CASE_N_FIELDS && field != SAFEGUARD_CASE_FIELD_CHILD)
-        take_field (self, &frame, spot, field, safeguard_extract_field (row, i),
+        take_field (self, &frame, spot, field, row, i,
                     safeguard_month_first_has (&columns->month_first, i));
     }
   if (has_holders (columns))
@@ -637,20 +649,17 @@ safeguard_case_rows_read_table (SafeguardCaseRows *self,
 gboolean
 safeguard_case_rows_read_sheet (SafeguardCaseRows *self,
                                 const char *name,
-                                GBytes *csv,
+                                GBytes *cells,
                                 GError **error)
 {
-  gboolean is_empty = g_bytes_get_size (csv) == 0;
-  g_autoptr (SafeguardExtract) extract
-      = is_empty ? NULL : safeguard_extract_read_part (name, csv, "UTF-8", ',', error);
+  g_autoptr (SafeguardExtract) extract = safeguard_extract_read_sheet (name, cells, TRUE, error);
   g_autoptr (GError) failure = NULL;
 
-  if (!is_empty && extract == NULL)
+  if (extract == NULL)
     return FALSE;
-  if (extract != NULL && read_extract (self, name, extract, FALSE, &failure))
+  if (read_extract (self, name, extract, FALSE, &failure))
     return TRUE;
-  if (failure != NULL
-      && !g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_COLUMN))
+  if (!g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_COLUMN))
     {
       g_propagate_error (error, g_steal_pointer (&failure));
       return FALSE;

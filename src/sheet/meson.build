@@ -8,6 +8,7 @@ safeguard_sources += files(
   'safeguard-markup-decode.c',
   'safeguard-markup.c',
   'safeguard-month-first.c',
+  'safeguard-sheet-cells.c',
   'safeguard-sum.c',
   'safeguard-workbook-opendocument.c',
   'safeguard-workbook-part.c',

@@ -309,7 +309,12 @@ read_date (const char *text, gsize length, gboolean month_first, SafeguardDayNum
         written = g_strdup_printf ("%u%c%u%c%02u", n[1], said.mark, n[0], said.mark, n[2]);
     }
   else if (count_digits (text, length) == 8 && safeguard_cell_measure_whole (text, length) == 8)
-    written = g_strdup_printf ("%.4s-%.2s-%.2s", text, text + 4, text + 6);
+    {
+      guint n = (guint)g_ascii_strtoull (text, NULL, 10); /* 20230911 */
+
+      return safeguard_day_number_from_ymd (n / 10000, n / 100 % 100, n % 100, out)
+             && safeguard_day_number_check (*out, NULL);
+    }
   else if (length >= 10 && count_digits (text, length) == 4 && g_ascii_isalpha (text[5]))
     written = g_strdup_printf ("%.*s %.4s", (int)length - 5, text + 5, text); /* 2023-Sep-11 */
   if (written == NULL)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-issue-private.h"
+#include "safeguard-sheet-cells-private.h"
 
 /* Above what ten years of a busy account come to. */
 #define SAFEGUARD_EXTRACT_MAX_BYTES (256 * 1024 * 1024)
@@ -10,8 +11,9 @@
 #define SAFEGUARD_EXTRACT_MAX_FIELDS 20000000
 #define SAFEGUARD_EXTRACT_MAX_ROWS 5000000
 
-/* A text of rows and fields (CSV), as banks and finance systems write it out. A row that cannot be
- * read says so and takes no other row with it. Immutable, unless it is read on. */
+/* A text of rows and fields (CSV), as banks and finance systems write it out, or a sheet of a
+ * workbook. A row that cannot be read says so and takes no other row with it. Immutable, unless it
+ * is read on. */
 typedef struct _SafeguardExtract SafeguardExtract;
 
 typedef struct
@@ -22,7 +24,8 @@ typedef struct
   const char **held; /* the first n_held fields: all behind them are empty */
   guint n_held;
   guint n_fields;
-  const char *fault; /* why it cannot be read; NULL: it can */
+  const char *fault;  /* why it cannot be read; NULL: it can */
+  gboolean has_types; /* it is of a workbook */
 } SafeguardExtractRow;
 
 /* Valid UTF-8, borrowed from the extract; "" where the row has no such field. */
@@ -30,6 +33,14 @@ static inline const char *
 safeguard_extract_field (const SafeguardExtractRow *row, guint field)
 {
   return field < row->n_held ? row->held[field] : "";
+}
+
+/* What the field is beside its text, which is for messages where it is a day. */
+static inline SafeguardCellValue
+safeguard_extract_value (const SafeguardExtractRow *row, guint field)
+{
+  return row->has_types ? safeguard_sheet_get_value (safeguard_extract_field (row, field))
+                        : (SafeguardCellValue){.type = SAFEGUARD_CELL_TYPE_TEXT};
 }
 
 /* @encoding is "UTF-8" or "WINDOWS-1252", and counts where the text does not show its own. NULL
@@ -44,15 +55,20 @@ SafeguardExtract *safeguard_extract_read (const char *name,
  * row by row, takes no more memory however long it is. */
 SafeguardExtract *safeguard_extract_read_part (
     const char *name, GBytes *bytes, const char *encoding, char delimiter, GError **error);
+/* The rows of what safeguard_workbook_read_sheet() gave: all, or a few thousand at a time. NULL
+ * with TOO_LARGE. */
+SafeguardExtract *
+safeguard_extract_read_sheet (const char *name, GBytes *cells, gboolean in_parts, GError **error);
 /* The rows that come next, in place of those that it holds; none are left when it has no rows.
  * FALSE with TOO_LARGE. */
 gboolean safeguard_extract_read_on (SafeguardExtract *self, GError **error);
 /* Holds the first rows again. */
 gboolean safeguard_extract_start_again (SafeguardExtract *self, GError **error);
+/* Of a sheet its packed cells, among which each text stands as it is. */
 const char *safeguard_extract_get_text (const SafeguardExtract *self, gsize *length);
 /* How far it has come in its text, in bytes. */
 gsize safeguard_extract_get_read (const SafeguardExtract *self);
-/* The same text, divided by another delimiter. */
+/* The same text, divided by another delimiter. Not for a sheet. */
 SafeguardExtract *
 safeguard_extract_read_again (const SafeguardExtract *self, char delimiter, GError **error);
 /* The lines below the first one of @row, as rows of their own. */

@@ -13,12 +13,14 @@
 #define MAX_COLUMNS 16384
 /* Rows of one that is read in parts. */
 #define PART 4096
+/* The delimiter, which no character is, of the packed cells of a sheet. */
+#define OF_SHEET G_MAXINT
 
 struct _SafeguardExtract
 {
   char *name;
   GBytes *text; /* in UTF-8, but for bytes that are of no character in it */
-  char delimiter;
+  int delimiter;
   GStringChunk *texts;
   GPtrArray *fields; /* of borrowed texts, row after row */
   GArray *rows;      /* of SafeguardExtractRow */
@@ -50,6 +52,8 @@ keep_text (Reading *reading, const char *text, gsize length)
   GStringChunk *texts = reading->extract->texts;
   g_autofree char *mended = NULL;
 
+  if (reading->extract->delimiter == OF_SHEET)
+    return text;
   if (g_utf8_validate (text, (gssize)length, NULL))
     return g_string_chunk_insert_len (texts, text, (gssize)length);
   mended = safeguard_extract_mend (text, length);
@@ -199,7 +203,7 @@ take_open_row (Reading *reading, const char *line, gsize length)
   csv_fini (&reading->parser, NULL, NULL, NULL);
   g_ptr_array_set_size (reading->extract->fields, (int)reading->first_field);
   reading->n_empty = 0;
-  reading->fault = has_text_behind_mark (line, length, reading->extract->delimiter)
+  reading->fault = has_text_behind_mark (line, length, (char)reading->extract->delimiter)
                        ? "text follows the quotation mark that closes a field; one that belongs to "
                          "the text is written twice"
                        : "a quotation mark is never closed";
@@ -251,7 +255,7 @@ read_row (Reading *reading, const char *text, gsize length, gsize at, guint *n_l
       lines.n++;
       lines.n_like_rows
           += n_delimiters > 0
-             && count_delimiters (text + end, n, reading->extract->delimiter) == n_delimiters;
+             && count_delimiters (text + end, n, (char)reading->extract->delimiter) == n_delimiters;
 
       if (!feed_line (reading, text + end, n))
         return 0;
@@ -262,7 +266,7 @@ read_row (Reading *reading, const char *text, gsize length, gsize at, guint *n_l
     }
   while (end < length && !are_rows (reading, &lines)
          && may_go_on (text + end, line_length (text + end, length - end),
-                       reading->extract->delimiter));
+                       (char)reading->extract->delimiter));
   reading->extract->in_vain += end - at;
   take_open_row (reading, text + at, first);
   *n_lines = 1;
@@ -303,7 +307,40 @@ refuse_size (const SafeguardExtract *self, gboolean is_full, GError **error)
 }
 
 static gboolean
-read_rows (SafeguardExtract *self, GError **error)
+read_cells (SafeguardExtract *self, GError **error)
+{
+  gsize length;
+  const char *cells = g_bytes_get_data (self->text, &length);
+  Reading reading = {.extract = self};
+
+  for (; self->at < length && self->rows->len < self->most && !reading.is_full; self->line++)
+    {
+      const char *at = cells + self->at, *text;
+      guint n = 0;
+
+      for (; (text = safeguard_sheet_read_cell (&at, self->texts)) != NULL; n++)
+        take_field ((char *)text, strlen (text), &reading);
+      self->at = (gsize)(at - cells);
+      if (n == 0)
+        continue;
+      take_row (-1, &reading);
+
+      SafeguardExtractRow *row
+          = &g_array_index (self->rows, SafeguardExtractRow, self->rows->len - 1);
+
+      row->line = self->line;
+      row->n_lines = 1;
+      row->has_types = TRUE;
+    }
+  point_to_fields (self);
+  if (reading.is_full)
+    refuse_size (self, TRUE, error);
+
+  return !reading.is_full;
+}
+
+static gboolean
+read_text (SafeguardExtract *self, GError **error)
 {
   gsize length, n = 1;
   const char *text = g_bytes_get_data (self->text, &length);
@@ -341,10 +378,16 @@ read_rows (SafeguardExtract *self, GError **error)
   return FALSE;
 }
 
+static gboolean
+read_rows (SafeguardExtract *self, GError **error)
+{
+  return self->delimiter == OF_SHEET ? read_cells (self, error) : read_text (self, error);
+}
+
 /* --- the whole */
 
 static SafeguardExtract *
-extract_new (const char *name, GBytes *text, char delimiter, guint most, GError **error)
+extract_new (const char *name, GBytes *text, int delimiter, guint most, GError **error)
 {
   g_autoptr (SafeguardExtract) self = g_new0 (SafeguardExtract, 1);
 
@@ -407,6 +450,12 @@ safeguard_extract_read_part (
   return check_length (name, g_bytes_get_size (bytes), error)
              ? read_bytes (name, bytes, encoding, delimiter, PART, error)
              : NULL;
+}
+
+SafeguardExtract *
+safeguard_extract_read_sheet (const char *name, GBytes *cells, gboolean in_parts, GError **error)
+{
+  return extract_new (name, g_bytes_ref (cells), OF_SHEET, in_parts ? PART : G_MAXUINT, error);
 }
 
 static gboolean

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-markup-private.h"
+#include "safeguard-sheet-cells-private.h"
 #include "safeguard-workbook-private.h"
 
 /* For the readers of the parts of a workbook. */
@@ -9,8 +10,6 @@
 /* What stands in a cell with a formula and no value. */
 #define SAFEGUARD_WORKBOOK_NOT_CALCULATED "="
 
-/* Adds a field of CSV, in quotation marks. */
-void safeguard_sheet_add_text (GString *csv, const char *text);
 /* Adds the sheets of an OpenDocument spreadsheet. */
 gboolean
 safeguard_workbook_read_opendocument (SafeguardWorkbook *self, GPtrArray *sheets, GError **error);

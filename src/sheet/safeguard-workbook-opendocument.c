@@ -16,8 +16,9 @@ typedef struct
   SafeguardWorkbook *workbook;
   GPtrArray *sheets; /* of SafeguardSheet */
   char *name;        /* of the table that is open */
-  GString *csv, *row, *text;
-  char *value;             /* of the cell, where its text only shows it; or NULL */
+  GString *cells, *row, *text;
+  char *value; /* of the cell, where its text only shows it; or NULL */
+  void (*add) (GString *cells, const char *text); /* as is right for its type */
   guint64 rows, columns;   /* that are empty, and stand before what comes next */
   guint64 row_is, cell_is; /* so many times: what repeats is written once */
   guint64 n_cells;
@@ -68,8 +69,16 @@ read_times (SafeguardAttributes attributes, const char *name)
 static void
 begin_cell (Reading *self, SafeguardAttributes attributes)
 {
-  static const char *const values[]
-      = {":date-value", ":value", ":boolean-value", ":string-value", NULL};
+  static const struct
+  {
+    const char *attribute;
+    void (*add) (GString *cells, const char *text);
+  } values[] = {
+      {":date-value", safeguard_sheet_add_iso_day},
+      {":value", safeguard_sheet_add_number},
+      {":boolean-value", safeguard_sheet_add_text},
+      {":string-value", safeguard_sheet_add_text},
+  };
 
   self->in_cell = TRUE;
   self->cell_is = read_times (attributes, ":number-columns-repeated");
@@ -77,8 +86,11 @@ begin_cell (Reading *self, SafeguardAttributes attributes)
                      && safeguard_attributes_get (attributes, ":value-type") == NULL;
   g_string_truncate (self->text, 0);
   g_clear_pointer (&self->value, g_free);
-  for (guint i = 0; values[i] != NULL && self->value == NULL; i++)
-    self->value = g_strdup (safeguard_attributes_get (attributes, values[i]));
+  for (guint i = 0; i < G_N_ELEMENTS (values) && self->value == NULL; i++)
+    {
+      self->value = g_strdup (safeguard_attributes_get (attributes, values[i].attribute));
+      self->add = self->value != NULL ? values[i].add : safeguard_sheet_add_text;
+    }
 }
 
 static void
@@ -98,12 +110,9 @@ end_cell (Reading *self)
       || !count (self, 1, (gsize)self->columns, self->columns))
     return;
   for (; self->columns > 0; self->columns--)
-    g_string_append_c (self->row, ',');
+    safeguard_sheet_add_empty (self->row);
   for (; self->cell_is > 0; self->cell_is--)
-    {
-      safeguard_sheet_add_text (self->row, text);
-      g_string_append_c (self->row, ',');
-    }
+    self->add (self->row, text);
 }
 
 static void
@@ -118,13 +127,11 @@ end_row (Reading *self)
   if (!count (self, self->rows, ROW, 0) || !count (self, self->row_is, self->row->len + ROW, 1))
     return;
   for (; self->rows > 0; self->rows--)
-    g_string_append_c (self->csv, '\n');
-  /* The last comma is that of the cell behind. */
-  g_string_truncate (self->row, self->row->len - 1);
+    safeguard_sheet_end_row (self->cells);
   for (; self->row_is > 0; self->row_is--)
     {
-      g_string_append_len (self->csv, self->row->str, (gssize)self->row->len);
-      g_string_append_c (self->csv, '\n');
+      g_string_append_len (self->cells, self->row->str, (gssize)self->row->len);
+      safeguard_sheet_end_row (self->cells);
     }
   g_string_truncate (self->row, 0);
 }
@@ -135,9 +142,9 @@ end_table (Reading *self)
   SafeguardSheet *sheet = g_new0 (SafeguardSheet, 1);
 
   sheet->name = g_steal_pointer (&self->name);
-  sheet->csv = g_bytes_new (self->csv->str, self->csv->len);
+  sheet->cells = g_bytes_new (self->cells->str, self->cells->len);
   g_ptr_array_add (self->sheets, sheet);
-  g_string_truncate (self->csv, 0);
+  g_string_truncate (self->cells, 0);
   self->rows = 0;
 }
 
@@ -198,10 +205,15 @@ safeguard_workbook_read_opendocument (SafeguardWorkbook *workbook,
                                       GError **error)
 {
   static const SafeguardMarkupReader reader = {on_begin, on_text, on_end, NULL};
-  g_autoptr (GString) csv = g_string_new (NULL), row = g_string_new (NULL);
+  g_autoptr (GString) cells = g_string_new (NULL), row = g_string_new (NULL);
   g_autoptr (GString) text = g_string_new (NULL);
-  Reading self = {{.reader = &reader}, .workbook = workbook, .sheets = sheets,
-                  .csv = csv,          .row = row,           .text = text};
+  Reading self = {{.reader = &reader},
+                  .workbook = workbook,
+                  .sheets = sheets,
+                  .cells = cells,
+                  .row = row,
+                  .text = text,
+                  .add = safeguard_sheet_add_text};
   gboolean good = safeguard_workbook_read_part (workbook, "content.xml", &self.markup, error);
 
   g_free (self.name);

@@ -16,7 +16,7 @@ typedef struct
 {
   char *name; /* as on its tab */
   char *part;
-  GBytes *csv; /* NULL: it has not been read */
+  GBytes *cells; /* NULL: it has not been read */
 } SafeguardSheet;
 
 /* Is told how many bytes more of the file have been read. FALSE, with STOPPED, ends the reading. */
@@ -34,9 +34,9 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardWorkbook, safeguard_workbook_free)
 GPtrArray *safeguard_workbook_get_sheets (SafeguardWorkbook *self);
 /* From which it counts the days that it has as numbers. */
 SafeguardDayNumber safeguard_workbook_get_day_0 (const SafeguardWorkbook *self);
-/* The sheet as CSV with commas, a line for each of its rows, for safeguard_extract_read_part(). A
- * cell that is shown as a day is written as one, "2025-04-24" or "2025-04-24T14:30:00", and every
- * other number as a number: 45771. (transfer full) */
+/* Its cells, for safeguard_extract_read_sheet(). One that is shown as a day is a day or a moment,
+ * with the text "2025-04-24" or "2025-04-24T14:30:00"; every other number is a number: 45771.
+ * (transfer full) */
 GBytes *safeguard_workbook_read_sheet (SafeguardWorkbook *self,
                                        const SafeguardSheet *sheet,
                                        GError **error);

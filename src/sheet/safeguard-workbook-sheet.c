@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-workbook-inside-private.h"
 
-#include <csv.h>
 #include <math.h>
 #include <string.h>
 
 #include "safeguard-error-private.h"
 
-/* The rows of a sheet as CSV, so that a list is read in one way wherever it stands. */
+/* The cells of a sheet of Excel (.xlsx). */
 
 /* As many as a sheet of Excel can have. */
 #define MAX_ROWS 1048576
@@ -18,11 +17,11 @@ typedef struct
 {
   SafeguardCellText cell;
   SafeguardWorkbook *workbook;
-  GString *csv;
-  guint row, column; /* where the text of the sheet has come to, from 1; column 0 begins a row */
+  GString *cells;
+  guint row, column; /* where the packed cells have come to, from 1; column 0 begins a row */
   guint at;          /* the column of the cell that is read */
   guint64 n_cells;
-  char type; /* of that cell: 's' is the number of a shared text */
+  char type; /* of that cell: 'n' a number, 's' that of a shared text, 'd' a day, 't' a text */
   gboolean is_formula, shows_day;
 } Sheet;
 
@@ -78,7 +77,7 @@ begin_row (Sheet *self, const char *number)
     return;
   for (; self->row < MIN (row, MAX_ROWS); self->row++)
     if (self->row > 0)
-      g_string_append_c (self->csv, '\n');
+      safeguard_sheet_end_row (self->cells);
   self->column = self->at = 0;
 }
 
@@ -91,7 +90,9 @@ begin_cell (Sheet *self, SafeguardAttributes attributes)
   guint column = place != NULL ? read_column (place) : 0;
 
   self->at = column > self->at ? column : self->at + 1;
-  self->type = type == NULL || strcmp (type, "n") == 0 ? 'n' : strcmp (type, "s") == 0 ? 's' : 't';
+  self->type = type == NULL                                          ? 'n'
+               : strlen (type) == 1 && strchr ("nsd", *type) != NULL ? *type
+                                                                     : 't';
   self->is_formula = FALSE;
   self->shows_day
       = style != NULL
@@ -105,25 +106,30 @@ begin_cell (Sheet *self, SafeguardAttributes attributes)
 #define LAST_DAY 73050
 #define SECONDS 86400
 
-/* NULL if it is none. (transfer full) */
-static char *
-say_day (const Sheet *self)
+/* FALSE if it is none. */
+static gboolean
+read_day (const Sheet *self, SafeguardCellValue *out)
 {
   char *end;
-  double value = g_ascii_strtod (self->cell.text->str, &end);
+  double value;
 
+  if (self->type != 'n' || !self->shows_day)
+    return FALSE;
+  value = g_ascii_strtod (self->cell.text->str, &end);
   if (*end != '\0' || !(value >= FIRST_DAY && value <= LAST_DAY))
-    return NULL;
+    return FALSE;
 
   /* A midnight that was calculated may lie a moment before itself. */
   guint64 seconds = (guint64)(value * SECONDS + 0.9);
-  guint time = (guint)(seconds % SECONDS);
-  g_autofree char *day = safeguard_day_number_to_iso (safeguard_workbook_get_day_0 (self->workbook)
-                                                      + (SafeguardDayNumber)(seconds / SECONDS));
 
-  return time == 0
-             ? g_steal_pointer (&day)
-             : g_strdup_printf ("%sT%02u:%02u:%02u", day, time / 3600, time / 60 % 60, time % 60);
+  *out = (SafeguardCellValue){
+      .type = seconds % SECONDS == 0 ? SAFEGUARD_CELL_TYPE_DAY : SAFEGUARD_CELL_TYPE_MOMENT,
+      .day
+      = safeguard_workbook_get_day_0 (self->workbook) + (SafeguardDayNumber)(seconds / SECONDS),
+      .seconds = (guint32)(seconds % SECONDS),
+  };
+
+  return TRUE;
 }
 
 /* XML cannot hold every character of a text: the end of a line in a heading is "_x000D_". */
@@ -152,12 +158,9 @@ unescape (char *text)
 static char *
 say (const Sheet *self)
 {
-  char *day = self->type == 'n' && self->shows_day ? say_day (self) : NULL;
   guint64 number;
   double value;
 
-  if (day != NULL)
-    return day;
   /* A formula of texts may come to an empty one. */
   if (self->is_formula && self->type == 'n' && self->cell.text->len == 0)
     return g_strdup (SAFEGUARD_WORKBOOK_NOT_CALCULATED);
@@ -186,42 +189,52 @@ refuse_text (Sheet *self)
   safeguard_markup_stop (&self->cell.markup, error);
 }
 
-void
-safeguard_sheet_add_text (GString *csv, const char *text)
+/* Adds the empty cells before one with a text of that length. FALSE, and the reading ends, if that
+ * is too much. */
+static gboolean
+make_room (Sheet *self, gsize length)
 {
-  gsize before = csv->len, length = strlen (text), most = 2 * length + 2;
+  if (!count (self, length + 2 + self->at - self->column))
+    return FALSE;
+  self->n_cells += self->at - self->column;
+  if (self->n_cells > SAFEGUARD_WORKBOOK_MAX_CELLS)
+    {
+      refuse_cells (self);
+      return FALSE;
+    }
+  for (guint column = self->column + 1; column < self->at; column++)
+    safeguard_sheet_add_empty (self->cells);
+  self->column = self->at;
 
-  g_string_set_size (csv, before + most);
-  g_string_set_size (csv, before + csv_write (csv->str + before, most, text, length));
-  for (char *c = csv->str + before; *c != '\0'; c++)
-    if (g_ascii_iscntrl (*c))
-      *c = ' ';
+  return TRUE;
 }
 
 static void
 end_cell (Sheet *self)
 {
+  SafeguardCellValue day;
+
+  if (read_day (self, &day))
+    {
+      if (make_room (self, sizeof day.day + sizeof day.seconds))
+        safeguard_sheet_add_day (self->cells, &day);
+      return;
+    }
+
   g_autofree char *text = say (self);
-  gsize length, n_marks = 2;
 
   if (text != NULL)
     unescape (text);
-  length = text != NULL ? strlen (text) : 0;
-  if (text == NULL && self->cell.text->len > 0)
+  else if (self->cell.text->len > 0)
     refuse_text (self);
-  for (gsize i = 0; i < length; i++)
-    n_marks += text[i] == '"' ? 1 : 0;
-  if (length == 0 || !count (self, length + n_marks + self->at - self->column))
+  if (text == NULL || *text == '\0' || !make_room (self, strlen (text)))
     return;
-  self->n_cells += self->at - self->column;
-  if (self->n_cells > SAFEGUARD_WORKBOOK_MAX_CELLS)
-    {
-      refuse_cells (self);
-      return;
-    }
-  for (self->column = MAX (self->column, 1); self->column < self->at; self->column++)
-    g_string_append_c (self->csv, ',');
-  safeguard_sheet_add_text (self->csv, text);
+  if (self->type == 'n')
+    safeguard_sheet_add_number (self->cells, text);
+  else if (self->type == 'd')
+    safeguard_sheet_add_iso_day (self->cells, text);
+  else
+    safeguard_sheet_add_text (self->cells, text);
 }
 
 static void
@@ -257,13 +270,14 @@ safeguard_workbook_read_sheet (SafeguardWorkbook *workbook,
 {
   static const SafeguardMarkupReader reader = {on_begin, safeguard_cell_text_add, on_end, NULL};
   g_autoptr (GString) value = g_string_new (NULL);
-  g_autoptr (GString) csv = g_string_new (NULL);
-  Sheet self = {{{.reader = &reader}, .text = value}, workbook, csv};
+  g_autoptr (GString) cells = g_string_new (NULL);
+  Sheet self = {{{.reader = &reader}, .text = value}, workbook, cells};
 
-  if (sheet->csv != NULL)
-    return g_bytes_ref (sheet->csv);
+  if (sheet->cells != NULL)
+    return g_bytes_ref (sheet->cells);
+  if (!safeguard_workbook_read_part (workbook, sheet->part, &self.cell.markup, error))
+    return NULL;
+  safeguard_sheet_end_row (cells);
 
-  return safeguard_workbook_read_part (workbook, sheet->part, &self.cell.markup, error)
-             ? g_string_free_to_bytes (g_steal_pointer (&csv))
-             : NULL;
+  return g_string_free_to_bytes (g_steal_pointer (&cells));
 }

@@ -29,7 +29,7 @@ sheet_free (gpointer data)
 
   g_free (self->name);
   g_free (self->part);
-  g_clear_pointer (&self->csv, g_bytes_unref);
+  g_clear_pointer (&self->cells, g_bytes_unref);
   g_free (self);
 }
 

@@ -17,6 +17,32 @@
   "<xf numFmtId='164'><alignment/></xf><xf numFmtId='165'/><xf numFmtId='20'/>"                    \
   "<xf numFmtId='166'/></cellXfs></styleSheet>"
 
+#define TEXT SAFEGUARD_CELL_TYPE_TEXT
+#define NUMBER SAFEGUARD_CELL_TYPE_NUMBER
+#define DAY SAFEGUARD_CELL_TYPE_DAY
+#define MOMENT SAFEGUARD_CELL_TYPE_MOMENT
+
+/* (transfer full) */
+static GBytes *
+pack_parts (const char *const parts[][2], guint n)
+{
+  g_autofree char *folder = g_dir_make_tmp (NULL, NULL);
+  g_autofree char *path = g_build_filename (folder, "a.xlsx", NULL);
+  zip_t *zip = zip_open (path, ZIP_CREATE, NULL);
+  char *text;
+  gsize length;
+
+  for (guint i = 0; i < n; i++)
+    zip_file_add (zip, parts[i][0], zip_source_buffer (zip, parts[i][1], strlen (parts[i][1]), 0),
+                  0);
+  g_assert_cmpint (zip_close (zip), ==, 0);
+  g_assert_true (g_file_get_contents (path, &text, &length, NULL));
+  g_remove (path);
+  g_rmdir (folder);
+
+  return g_bytes_new_take (text, length);
+}
+
 /* (transfer full) */
 static GBytes *
 pack (const char *properties, const char *cell)
@@ -33,21 +59,33 @@ pack (const char *properties, const char *cell)
       {"xl/styles.xml", STYLES},
       {"xl/sheet.xml", sheet},
   };
-  g_autofree char *folder = g_dir_make_tmp (NULL, NULL);
-  g_autofree char *path = g_build_filename (folder, "a.xlsx", NULL);
-  zip_t *zip = zip_open (path, ZIP_CREATE, NULL);
-  char *text;
-  gsize length;
 
-  for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
-    zip_file_add (zip, parts[i][0], zip_source_buffer (zip, parts[i][1], strlen (parts[i][1]), 0),
-                  0);
-  g_assert_cmpint (zip_close (zip), ==, 0);
-  g_assert_true (g_file_get_contents (path, &text, &length, NULL));
-  g_remove (path);
-  g_rmdir (folder);
+  return pack_parts (parts, G_N_ELEMENTS (parts));
+}
 
-  return g_bytes_new_take (text, length);
+static void
+assert_first_cell (GBytes *bytes, const char *says, SafeguardCellType type, double number)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardWorkbook) book = safeguard_workbook_open ("a", bytes, NULL, NULL, &error);
+  SafeguardDayNumber day = 0;
+
+  g_assert_no_error (error);
+
+  const SafeguardSheet *sheet = g_ptr_array_index (safeguard_workbook_get_sheets (book), 0);
+  g_autoptr (GBytes) cells = safeguard_workbook_read_sheet (book, sheet, NULL);
+  g_autoptr (SafeguardExtract) rows = safeguard_extract_read_sheet (sheet->name, cells, TRUE, NULL);
+  const SafeguardExtractRow *row = safeguard_extract_get_row (rows, 0);
+  SafeguardCellValue value = safeguard_extract_value (row, 0);
+
+  if (type == DAY || type == MOMENT)
+    safeguard_day_number_from_ymd (2025, 4, 24, &day);
+  g_assert_cmpstr (safeguard_extract_field (row, 0), ==, says);
+  g_assert_cmpint (value.type, ==, type);
+  g_assert_cmpuint (value.day, ==, day);
+  g_assert_cmpuint (value.seconds, ==, type == MOMENT ? (guint)number : 0);
+  g_assert_cmpfloat_with_epsilon (value.number, type == NUMBER ? number : 0, 1e-9);
+  g_assert_cmpint (safeguard_extract_value (row, 2).type, ==, TEXT);
 }
 
 static void
@@ -56,41 +94,87 @@ test_cells (void)
   static const struct
   {
     const char *properties, *cell, *says;
+    SafeguardCellType type;
+    double value; /* the number, or the seconds of 24 April 2025 */
   } cells[] = {
-      {"", "<c><v>45771</v></c>", "45771"},
-      {"", "<c s='0'><v>45771</v></c>", "45771"},
-      {"", "<c s='1'><v>45771</v></c>", "2025-04-24"},
-      {"", "<c s='2'><f>A2+1</f><v>45771.0</v></c>", "2025-04-24"},
-      {"", "<c s='1'><v>45771.604166666664</v></c>", "2025-04-24T14:30:00"},
-      {"", "<c s='1'><v>45770.99999999</v></c>", "2025-04-24"},
-      {"date1904='1'", "<c s='1'><v>44309</v></c>", "2025-04-24"},
-      {"", "<c s='1'><v>4</v></c>", "4"},
-      {"", "<c s='3'><v>45771</v></c>", "45771"},
-      {"", "<c s='4'><v>45771</v></c>", "45771"},
-      {"", "<c s='5'><v>45771</v></c>", "45771"},
-      {"", "<c s='99'><v>45771</v></c>", "45771"},
-      {"", "<c s='1' t='str'><v>45771</v></c>", "45771"},
+      {"", "<c><v>45771</v></c>", "45771", NUMBER, 45771},
+      {"", "<c s='0'><v>45771</v></c>", "45771", NUMBER, 45771},
+      {"", "<c s='1'><v>45771</v></c>", "2025-04-24", DAY},
+      {"", "<c s='2'><f>A2+1</f><v>45771.0</v></c>", "2025-04-24", DAY},
+      {"", "<c s='1'><v>45771.604166666664</v></c>", "2025-04-24T14:30:00", MOMENT, 52200},
+      {"", "<c s='1'><v>45770.99999999</v></c>", "2025-04-24", DAY},
+      {"date1904='1'", "<c s='1'><v>44309</v></c>", "2025-04-24", DAY},
+      {"", "<c t='d'><v>2025-04-24</v></c>", "2025-04-24", DAY},
+      {"", "<c s='1'><v>4</v></c>", "4", NUMBER, 4},
+      {"", "<c><v>-1.25E-1</v></c>", "-1.25E-1", NUMBER, -0.125},
+      {"", "<c s='3'><v>45771</v></c>", "45771", NUMBER, 45771},
+      {"", "<c s='4'><v>45771</v></c>", "45771", NUMBER, 45771},
+      {"", "<c s='5'><v>45771</v></c>", "45771", NUMBER, 45771},
+      {"", "<c s='99'><v>45771</v></c>", "45771", NUMBER, 45771},
+      {"", "<c s='1' t='str'><v>45771</v></c>", "45771", TEXT},
+      {"", "<c s='1' t='str'><v>2025-04-24</v></c>", "2025-04-24", TEXT},
+      {"", "<c t='b'><v>1</v></c>", "1", TEXT},
+      {"", "<c s='1'><f>A2+1</f></c>", "=", TEXT},
+      {"", "<c r='B1' s='1'><v>45771</v></c>", "", TEXT},
       {"", "<c t='inlineStr'><is><t>Due_x000D_date _x005F_x000D_</t></is></c>", "Due date _x000D_"},
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (cells); i++)
     {
-      g_autoptr (GError) error = NULL;
       g_autoptr (GBytes) bytes = pack (cells[i].properties, cells[i].cell);
-      g_autoptr (SafeguardWorkbook) book
-          = safeguard_workbook_open ("a.xlsx", bytes, NULL, NULL, &error);
 
       g_test_message ("%s", cells[i].cell);
-      g_assert_no_error (error);
-
-      const SafeguardSheet *sheet = g_ptr_array_index (safeguard_workbook_get_sheets (book), 0);
-      g_autoptr (GBytes) csv = safeguard_workbook_read_sheet (book, sheet, NULL);
-      g_autoptr (SafeguardExtract) rows
-          = safeguard_extract_read_part (sheet->name, csv, "UTF-8", ',', NULL);
-
-      g_assert_cmpstr (safeguard_extract_field (safeguard_extract_get_row (rows, 0), 0), ==,
-                       cells[i].says);
+      assert_first_cell (bytes, cells[i].says, cells[i].type, cells[i].value);
     }
+}
+
+static void
+test_opendocument (void)
+{
+  static const struct
+  {
+    const char *attribute, *says;
+    SafeguardCellType type;
+    double value;
+  } cells[] = {
+      {"date-value", "2025-04-24", DAY},
+      {"date-value", "2025-04-24T00:00:00", MOMENT, 0},
+      {"date-value", "2025-04-24T14:30:00", MOMENT, 52200},
+      {"date-value", "2025-04-24T14:30:00.25", MOMENT, 52200},
+      {"date-value", "2025-04-23T23:00:00Z", DAY},
+      {"date-value", "2025-02-30", TEXT},
+      {"value", "45771", NUMBER, 45771},
+      {"value", "many", TEXT},
+      {"string-value", "2025-04-24", TEXT},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cells); i++)
+    {
+      g_autofree char *content = g_strdup_printf (
+          "<document-content><table t:name='Actions'><table-row><table-cell o:%s='%s'><p>shown</p>"
+          "</table-cell></table-row></table></document-content>",
+          cells[i].attribute, cells[i].says);
+      const char *const parts[][2] = {
+          {"mimetype", "application/vnd.oasis.opendocument.spreadsheet"},
+          {"content.xml", content},
+      };
+      g_autoptr (GBytes) bytes = pack_parts (parts, G_N_ELEMENTS (parts));
+
+      g_test_message ("%s", content);
+      assert_first_cell (bytes, cells[i].says, cells[i].type, cells[i].value);
+    }
+}
+
+static void
+test_csv (void)
+{
+  const char *text = "2025-04-24,45771\n";
+  g_autoptr (SafeguardExtract) rows
+      = safeguard_extract_read ("a.csv", text, strlen (text), "UTF-8", ',', NULL);
+
+  for (guint i = 0; i < 3; i++)
+    g_assert_cmpint (safeguard_extract_value (safeguard_extract_get_row (rows, 0), i).type, ==,
+                     TEXT);
 }
 
 int
@@ -98,6 +182,8 @@ main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/sheet/workbook/cells", test_cells);
+  g_test_add_func ("/sheet/workbook/opendocument", test_opendocument);
+  g_test_add_func ("/sheet/workbook/csv", test_csv);
 
   return g_test_run ();
 }
