@@ -47,14 +47,14 @@ yaml_dep = dependency('yaml-0.1', version: '>= 0.2.5')
 json_dep = dependency('json-glib-1.0', version: '>= 1.6', required: get_option('cli') or with_tests)
 crypto_dep = dependency('libcrypto', version: '>= 3.0', required: get_option('signatures'))
 zip_dep = dependency('libzip', version: '>= 1.7')
-# The command writes workbooks with it.
+# Without it the library reads workbooks, and refuses to write one.
 xlsx_dep = dependency('xlsxwriter', required: get_option('workbooks'))
 # libcsv brings no pkg-config file.
 csv_dep = cc.find_library('csv', has_headers: 'csv.h')
 # Windows has it in its C library.
 math_dep = cc.find_library('m', required: false)
 public_deps = [glib_dep, gobject_dep, gio_dep]
-private_deps = [yaml_dep, csv_dep, crypto_dep, zip_dep, math_dep]
+private_deps = [yaml_dep, csv_dep, crypto_dep, zip_dep, xlsx_dep, math_dep]
 
 add_project_arguments(cc.get_supported_arguments([
     '-Wshadow', '-Wstrict-prototypes', '-Wmissing-prototypes', '-Wpointer-arith', '-Wcast-align',

@@ -312,7 +312,8 @@ class Door {
   }
 }
 
-const CASELOAD_OPTIONS = ['year', 'by', 'policy', 'on', 'rows', 'measure'];
+const CASELOAD_OPTIONS = ['year', 'by', 'policy', 'on', 'rows', 'measure', 'period', 'rolling', 'population', 'publish', 'threshold',
+  'workbook'];
 
 /**
  * @param {readonly {name: string, data: Uint8Array}[]} files

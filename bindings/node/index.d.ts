@@ -240,6 +240,34 @@ export interface CaseloadOptions {
   rows?: number;
   /** The id of a measure whose children are listed too, under `counted`. */
   measure?: string;
+  /** A quarter in place of the year: "2024-25 Q3". */
+  period?: string;
+  /** The twelve months up to the last day are counted. */
+  rolling?: boolean;
+  /** How many children live in the area, for rates. */
+  population?: number;
+  /** The answer has the workbook too. */
+  workbook?: boolean;
+}
+
+/** For figures that may be published. */
+export interface PublishOptions extends Omit<CaseloadOptions, 'measure'> {
+  publish: true;
+  /** The least number that is shown; 6 if left out. */
+  threshold?: number;
+}
+
+/** Measures and activity that name no child; null stands for a number that is suppressed. */
+export interface Published {
+  from: string;
+  to: string;
+  threshold: number;
+  unknown: string[];
+  measures: {id: string; name: string; group?: string; numerator: number | null; denominator: number | null}[];
+  /** A file of .xlsx in base64, if it was asked for. */
+  workbook?: string;
+  library_version: string;
+  [member: string]: unknown;
 }
 
 /** An `AbortSignal`, as much of it as is used. */
@@ -334,6 +362,10 @@ export interface Caseload {
   due_soon: Deadlines;
   /** Behind the measure that was asked for, the latest first. */
   counted?: {measure: string; number: number; rows: Counted[]};
+  /** A file of .xlsx in base64, if it was asked for. */
+  workbook?: string;
+  /** Why the workbook lacks last year's measures though the files have that year. */
+  last_year_left_out?: string;
   library_version: string;
   [member: string]: unknown;
 }
@@ -381,8 +413,10 @@ export class Door {
    */
   due(clock: string, from: Moment, options?: Options & {policy?: string; events?: Record<string, Moment>}): Clock;
   /** Who is overdue for what, from a council's own files of the same children. */
+  caseload(files: readonly CaseFile[], options: PublishOptions): Published;
   caseload(files: readonly CaseFile[], options?: CaseloadOptions): Caseload;
   /** The same on another thread. Once `signal` aborts, it is refused as `stopped`. */
+  caseloadAsync(files: readonly CaseFile[], options: PublishOptions & {signal?: Signal}): Promise<Published>;
   caseloadAsync(files: readonly CaseFile[], options?: CaseloadOptions & {signal?: Signal}): Promise<Caseload>;
   /** The day so many working days later in England, or earlier if below nothing. */
   workingDays(date: string, days: number): string;

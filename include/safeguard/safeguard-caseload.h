@@ -145,6 +145,12 @@ char *safeguard_caseload_to_svg (SafeguardCaseload *self,
 SAFEGUARD_AVAILABLE_IN_1_1
 char *safeguard_caseload_publish (SafeguardCaseload *self, guint threshold);
 
+SAFEGUARD_AVAILABLE_IN_1_2
+GBytes *safeguard_caseload_to_workbook (SafeguardCaseload *self,
+                                        SafeguardCaseload *before,
+                                        guint threshold,
+                                        GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
 SAFEGUARD_AVAILABLE_IN_1_1
 char *
 safeguard_caseload_to_icalendar (SafeguardCaseload *self, guint working_days, GDateTime *stamp);

@@ -37,38 +37,6 @@ safeguard_cli_caseload_find_measure (SafeguardCommand *command)
   return SAFEGUARD_MEASURE_N;
 }
 
-const char *
-safeguard_cli_caseload_name_hit (SafeguardMeasureKind kind)
-{
-  switch (kind)
-    {
-    case SAFEGUARD_MEASURE_SECOND_PLANS:
-      return "Second or later";
-    case SAFEGUARD_MEASURE_ENDED_LONG_PLANS:
-    case SAFEGUARD_MEASURE_OPEN_LONG_PLANS:
-      return "Two years or more";
-    case SAFEGUARD_MEASURE_RE_REFERRALS:
-      return "Referred again";
-    case SAFEGUARD_MEASURE_NO_FURTHER_ACTION:
-      return "No further action";
-    default:
-      return "In time";
-    }
-}
-
-SafeguardListedChild
-safeguard_cli_caseload_get_listed (const SafeguardCaseload *caseload,
-                                   const SafeguardCaseCounted *counted)
-{
-  const char *id = g_ptr_array_index (caseload->rows->ids, counted->child);
-  const SafeguardCaseHolder *holder = safeguard_case_rows_get_holder (caseload->rows, id);
-
-  return (SafeguardListedChild){
-      id, holder != NULL ? holder->team : NULL, holder != NULL ? holder->worker : NULL,
-      counted->hit ? 0
-                   : safeguard_caseload_count_days_late (caseload, counted->due, counted->done)};
-}
-
 static void
 set_day (JsonObject *row, const char *name, SafeguardDayNumber day)
 {
@@ -83,7 +51,7 @@ safeguard_cli_caseload_print_counted (SafeguardPage *page,
                                       SafeguardMeasureKind kind)
 {
   const SafeguardColumn columns[] = {{"Child", "child", NULL, TRUE},
-                                     {safeguard_cli_caseload_name_hit (kind), "hit", NULL},
+                                     {safeguard_measure_name_hit (kind), "hit", NULL},
                                      {"From", "from", NULL},
                                      {"Due", "due", NULL},
                                      {"Done", "done", NULL},
@@ -100,7 +68,7 @@ safeguard_cli_caseload_print_counted (SafeguardPage *page,
   for (guint i = 0; i < counted->len; i++)
     {
       const SafeguardCaseCounted *one = &g_array_index (counted, SafeguardCaseCounted, i);
-      SafeguardListedChild child = safeguard_cli_caseload_get_listed (caseload, one);
+      SafeguardListedChild child = safeguard_caseload_get_listed (caseload, one);
       g_autofree char *late = child.days_late > 0 ? g_strdup_printf ("%u", child.days_late) : NULL;
       JsonObject *row = json_object_new ();
 

@@ -1,34 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-caseload-private.h"
 
-#include <csv.h>
-#include <string.h>
-
 #include "safeguard-cli-page-private.h"
+#include "safeguard-csv-writer-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-moment-private.h"
 
 /* A caseload as CSV, for a spreadsheet. */
-
-/* What begins so is a formula to a spreadsheet; behind an apostrophe it stays a text. */
-static gboolean
-looks_like_formula (const char *text)
-{
-  return text[0] != '\0' && strchr ("=+-@\t\r", text[0]) != NULL;
-}
-
-static void
-add_cell (GString *row, const char *text)
-{
-  g_autofree char *safe = g_strconcat (looks_like_formula (text) ? "'" : "", text, NULL);
-  gsize length = strlen (safe), before;
-
-  if (row->len > 0 && row->str[row->len - 1] != '\n')
-    g_string_append_c (row, ',');
-  before = row->len;
-  g_string_set_size (row, before + 2 * length + 2);
-  g_string_set_size (row, before + csv_write (row->str + before, 2 * length + 2, safe, length));
-}
 
 /* What no file tells is an empty cell. */
 static const char *
@@ -49,13 +27,13 @@ add_deadlines (GString *sheet, GListModel *deadlines)
 
       g_date_strftime (days[0], sizeof days[0], "%Y-%m-%d", from);
       g_date_strftime (days[1], sizeof days[1], "%Y-%m-%d", due);
-      add_cell (sheet, safeguard_deadline_get_child (deadline));
-      add_cell (sheet, safeguard_deadline_get_name (deadline));
-      add_cell (sheet, safeguard_deadline_get_state (deadline));
-      add_cell (sheet, days[0]);
-      add_cell (sheet, days[1]);
-      add_cell (sheet, say (safeguard_deadline_get_team (deadline)));
-      add_cell (sheet, say (safeguard_deadline_get_worker (deadline)));
+      safeguard_csv_add_cell (sheet, safeguard_deadline_get_child (deadline));
+      safeguard_csv_add_cell (sheet, safeguard_deadline_get_name (deadline));
+      safeguard_csv_add_cell (sheet, safeguard_deadline_get_state (deadline));
+      safeguard_csv_add_cell (sheet, days[0]);
+      safeguard_csv_add_cell (sheet, days[1]);
+      safeguard_csv_add_cell (sheet, safeguard_deadline_get_team (deadline));
+      safeguard_csv_add_cell (sheet, safeguard_deadline_get_worker (deadline));
       g_string_append (sheet, "\r\n");
     }
 }
@@ -79,7 +57,7 @@ add_day (GString *sheet, SafeguardDayNumber day)
 {
   g_autofree char *text = day != 0 ? safeguard_day_number_to_iso (day) : NULL;
 
-  add_cell (sheet, say (text));
+  safeguard_csv_add_cell (sheet, text);
 }
 
 char *
@@ -92,18 +70,18 @@ safeguard_cli_caseload_counted_to_csv (SafeguardCaseload *caseload, SafeguardMea
   for (guint i = 0; i < counted->len; i++)
     {
       const SafeguardCaseCounted *one = &g_array_index (counted, SafeguardCaseCounted, i);
-      SafeguardListedChild child = safeguard_cli_caseload_get_listed (caseload, one);
+      SafeguardListedChild child = safeguard_caseload_get_listed (caseload, one);
 
-      add_cell (sheet, child.id);
-      add_cell (sheet, one->hit ? "yes" : "no");
+      safeguard_csv_add_cell (sheet, child.id);
+      safeguard_csv_add_cell (sheet, one->hit ? "yes" : "no");
       add_day (sheet, one->from);
       add_day (sheet, one->due);
       add_day (sheet, one->done);
       g_string_append_c (sheet, ',');
       if (one->due != 0)
         g_string_append_printf (sheet, "%u", child.days_late);
-      add_cell (sheet, say (child.team));
-      add_cell (sheet, say (child.worker));
+      safeguard_csv_add_cell (sheet, child.team);
+      safeguard_csv_add_cell (sheet, child.worker);
       g_string_append (sheet, "\r\n");
     }
 
@@ -129,9 +107,10 @@ safeguard_cli_caseload_measures_to_csv (JsonObject *answer)
     {
       JsonObject *measure = json_array_get_object_element (measures, i);
 
-      add_cell (sheet, json_object_get_string_member (measure, "id"));
-      add_cell (sheet, json_object_get_string_member (measure, "name"));
-      add_cell (sheet, json_object_get_string_member_with_default (measure, "group", ""));
+      safeguard_csv_add_cell (sheet, json_object_get_string_member (measure, "id"));
+      safeguard_csv_add_cell (sheet, json_object_get_string_member (measure, "name"));
+      safeguard_csv_add_cell (sheet,
+                              json_object_get_string_member_with_default (measure, "group", ""));
       add_count (sheet, measure, "numerator");
       add_count (sheet, measure, "denominator");
       g_string_append (sheet, "\r\n");
@@ -151,13 +130,13 @@ safeguard_cli_caseload_activity_to_csv (const GArray *activity)
       const SafeguardActivityRow *row = &g_array_index (activity, SafeguardActivityRow, i);
       SafeguardActivityCells cells = safeguard_cli_activity_cells_new (row);
 
-      add_cell (sheet, row->id);
-      add_cell (sheet, row->name);
-      add_cell (sheet, say (row->by));
-      add_cell (sheet, say (row->group));
+      safeguard_csv_add_cell (sheet, row->id);
+      safeguard_csv_add_cell (sheet, row->name);
+      safeguard_csv_add_cell (sheet, row->by);
+      safeguard_csv_add_cell (sheet, row->group);
       g_string_append_printf (sheet, ",%s,%s,%s,%s", cells.number, say (cells.last_year),
                               say (cells.change), say (cells.rate));
-      add_cell (sheet, row->in_part ? "yes" : "no");
+      safeguard_csv_add_cell (sheet, row->in_part ? "yes" : "no");
       g_string_append (sheet, "\r\n");
       safeguard_cli_activity_cells_clear (&cells);
     }

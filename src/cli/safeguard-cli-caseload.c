@@ -595,15 +595,12 @@ write_workbook (SafeguardCommand *command,
   gboolean has_before
       = caseload->rows->since != 0
         && caseload->rows->since <= safeguard_case_find_year_before (caseload->year.from);
-  g_autofree char *text = command->publish ? publish (command, caseload) : NULL;
-  g_autoptr (JsonNode) published = text != NULL ? safeguard_json_read (text) : NULL;
   g_autoptr (SafeguardCaseload) before = has_before && !command->publish
                                              ? read_year_before (command, caseload, TRUE, catalogue)
                                              : NULL;
 
   return safeguard_cli_caseload_write_workbook (
-      command->output, caseload, before,
-      published != NULL ? json_node_get_object (published) : NULL, error);
+      command->output, caseload, before, command->publish ? find_threshold (command) : 0, error);
 }
 
 static gboolean

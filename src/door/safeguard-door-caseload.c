@@ -1,10 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-door-caseload-private.h"
 
+#include <string.h>
+
+#include "safeguard-caseload-workbook-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-request-keys-private.h"
 
 /* A caseload through the door: the files stand beside the request, as the bytes that they are. */
+
+/* The Department for Education suppresses 1 to 5. */
+#define LEAST_PUBLISHED 6
 
 typedef struct
 {
@@ -12,6 +18,8 @@ typedef struct
   const char **names;           /* of the files; NULL: none were given */
   gint64 rows;                  /* of each list of children, at most */
   SafeguardMeasureKind measure; /* whose children are listed too; SAFEGUARD_MEASURE_N: none is */
+  guint threshold; /* the least number that is published; 0: it is not for the public */
+  gboolean workbook;
 } Asked;
 
 static void
@@ -33,6 +41,53 @@ read_measure (Asked *self, const SafeguardNode *node, SafeguardIssueLog *log)
   if (id != NULL && self->measure == SAFEGUARD_MEASURE_N)
     safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
                              "no measure has this id; the answer gives each with its own");
+}
+
+static void
+read_period (Asked *self, const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  const char *said = safeguard_node_as_text (node, log);
+  SafeguardCaseYear period;
+
+  if (said == NULL)
+    return;
+  if (self->said.year != NULL)
+    safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                             "found a period and a year, expected one of them");
+  else if (strpbrk (said, "Qq") == NULL || !safeguard_case_period_read (said, &period, NULL))
+    safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                             "expected a quarter such as \"2024-25 Q3\"; Q1 is April to June");
+  self->said.year = said;
+}
+
+static void
+read_counting (Asked *self, const SafeguardNode *root, SafeguardIssueLog *log)
+{
+  gint64 population = 0;
+
+  read_period (self, safeguard_node_get (root, "period"), log);
+  safeguard_node_as_boolean (safeguard_node_get (root, "rolling"), log, &self->said.rolling);
+  safeguard_node_as_integer (safeguard_node_get (root, "population"), 1, G_MAXINT, log,
+                             &population);
+  self->said.population = (guint)population;
+}
+
+/* Who gives a threshold means to publish, and is not to get children instead. */
+static void
+read_publishing (Asked *self, const SafeguardNode *root, SafeguardIssueLog *log)
+{
+  const SafeguardNode *least = safeguard_node_get (root, "threshold");
+  gint64 threshold = LEAST_PUBLISHED;
+  gboolean publish = FALSE;
+
+  safeguard_node_as_boolean (safeguard_node_get (root, "publish"), log, &publish);
+  if (safeguard_node_as_integer (least, 2, G_MAXINT, log, &threshold) && !publish)
+    safeguard_node_complain (least, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                             "a threshold goes with \"publish\": true");
+  if (publish && self->measure != SAFEGUARD_MEASURE_N)
+    safeguard_node_complain (safeguard_node_get (root, "measure"), log, SAFEGUARD_ERROR_WRONG_VALUE,
+                             NULL, "what is published names no child: leave the measure out");
+  self->threshold = publish ? (guint)threshold : 0;
 }
 
 static void
@@ -59,6 +114,9 @@ read_asked (Asked *self, const SafeguardNode *root, guint n_files, SafeguardIssu
   safeguard_node_as_day (safeguard_node_get (root, "on"), log, &self->said.today);
   safeguard_node_as_integer (safeguard_node_get (root, "rows"), 0, G_MAXINT, log, &self->rows);
   read_measure (self, safeguard_node_get (root, "measure"), log);
+  read_counting (self, root, log);
+  read_publishing (self, root, log);
+  safeguard_node_as_boolean (safeguard_node_get (root, "workbook"), log, &self->workbook);
 }
 
 /* What is judged at the end of a year is not as it stood on a day before it. */
@@ -93,12 +151,114 @@ read_files (const Asked *asked,
                                                                       : NULL;
 }
 
+/* --- the workbook */
+
+/* All has been told as read by then; the second reading can be stopped all the same. */
 static gboolean
-answer (SafeguardDoor *door,
-        const char *request,
-        const SafeguardCaseFiles *files,
-        SafeguardJson *builder,
-        GError **error)
+watch_again (gsize read, gpointer data)
+{
+  const SafeguardCaseFiles *files = data;
+
+  return files->watch == NULL || files->watch (0, files->watch_data);
+}
+
+/* NULL without an error where the files have no year before. */
+static SafeguardCaseload *
+read_year_before (const SafeguardCaseload *caseload,
+                  const Asked *asked,
+                  const SafeguardCaseFiles *files,
+                  GError **error)
+{
+  g_autofree char *year = safeguard_caseload_name_year_before (caseload, &asked->said);
+  const SafeguardCaseSaid said = {year, asked->said.by, asked->said.area, asked->said.catalogue,
+                                  .rolling = asked->said.rolling};
+
+  return year != NULL ? safeguard_caseload_read_bytes_watched (files->bytes, NULL, &said,
+                                                               watch_again, (gpointer)files, error)
+                      : NULL;
+}
+
+static gboolean
+write_workbook (SafeguardCaseload *caseload,
+                const Asked *asked,
+                const SafeguardCaseFiles *files,
+                SafeguardJson *builder,
+                GError **error)
+{
+  g_autoptr (GError) cause = NULL;
+  g_autoptr (SafeguardCaseload) before
+      = asked->threshold == 0 ? read_year_before (caseload, asked, files, &cause) : NULL;
+
+  if (g_error_matches (cause, SAFEGUARD_ERROR, SAFEGUARD_ERROR_STOPPED))
+    {
+      g_propagate_error (error, g_steal_pointer (&cause));
+      return FALSE;
+    }
+
+  g_autoptr (GBytes) book
+      = safeguard_caseload_to_workbook (caseload, before, asked->threshold, error);
+
+  if (book == NULL)
+    return FALSE;
+
+  g_autofree char *text = g_base64_encode (g_bytes_get_data (book, NULL), g_bytes_get_size (book));
+
+  safeguard_json_add_text (builder, "workbook", text);
+  if (cause != NULL)
+    safeguard_json_add_text (builder, "last_year_left_out", cause->message);
+
+  return TRUE;
+}
+
+/* --- the answer */
+
+static void
+write_children (SafeguardCaseload *caseload, const Asked *asked, SafeguardJson *builder)
+{
+  safeguard_caseload_write (caseload, builder);
+  safeguard_caseload_write_deadlines (caseload, (guint)asked->rows, builder);
+  if (asked->measure != SAFEGUARD_MEASURE_N)
+    safeguard_caseload_write_counted (caseload, asked->measure, (guint)asked->rows, builder);
+}
+
+/* One object with the members of two, none of which is empty; (transfer full). */
+static char *
+join_objects (char *one, const char *other)
+{
+  *strrchr (one, '}') = '\0';
+
+  return g_strconcat (g_strchomp (one), ",", other + 1, NULL);
+}
+
+static char *
+write_answer (SafeguardCaseload *caseload,
+              const Asked *asked,
+              const SafeguardCaseFiles *files,
+              GError **error)
+{
+  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+
+  if (asked->threshold == 0)
+    write_children (caseload, asked, builder);
+  else
+    {
+      safeguard_json_begin_object (builder);
+      safeguard_json_end_object (builder);
+    }
+  if (asked->workbook && !write_workbook (caseload, asked, files, builder, error))
+    return NULL;
+  safeguard_door_add_version (builder);
+  if (asked->threshold == 0)
+    return safeguard_json_to_text (builder);
+
+  g_autofree char *published = safeguard_caseload_publish (caseload, asked->threshold);
+  g_autofree char *rest = safeguard_json_to_text (builder);
+
+  return join_objects (published, rest);
+}
+
+static char *
+answer (SafeguardDoor *door, const char *request, const SafeguardCaseFiles *files, GError **error)
 {
   g_autoptr (SafeguardDocument) document = safeguard_document_read_request (request, error);
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
@@ -106,23 +266,16 @@ answer (SafeguardDoor *door,
   Asked asked = {.said = {.catalogue = safeguard_door_peek_catalogue (door)}};
 
   if (document == NULL)
-    return FALSE;
+    return NULL;
 
   const SafeguardNode *root = safeguard_document_get_root (document);
 
   read_asked (&asked, root, files->n, log);
   if (safeguard_issue_log_check (log, error))
     caseload = read_files (&asked, root, files, error);
-  g_free (asked.names);
-  if (caseload == NULL)
-    return FALSE;
-  safeguard_caseload_write (caseload, builder);
-  safeguard_caseload_write_deadlines (caseload, (guint)asked.rows, builder);
-  if (asked.measure != SAFEGUARD_MEASURE_N)
-    safeguard_caseload_write_counted (caseload, asked.measure, (guint)asked.rows, builder);
-  safeguard_door_add_version (builder);
+  g_clear_pointer (&asked.names, g_free);
 
-  return TRUE;
+  return caseload != NULL ? write_answer (caseload, &asked, files, error) : NULL;
 }
 
 char *
@@ -130,11 +283,15 @@ safeguard_door_answer_caseload (SafeguardDoor *door,
                                 const char *request,
                                 const SafeguardCaseFiles *files)
 {
-  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
   g_autoptr (GError) error = NULL;
+  char *text = answer (door, request, files, &error);
 
-  if (!answer (door, request, files, builder, &error))
-    safeguard_refusal_begin (builder, error);
+  if (text != NULL)
+    return text;
+
+  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+
+  safeguard_refusal_begin (builder, error);
 
   return safeguard_json_to_text (builder);
 }

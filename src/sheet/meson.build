@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
   'safeguard-cell.c',
+  'safeguard-csv-writer.c',
   'safeguard-date-format.c',
   'safeguard-extract-text.c',
   'safeguard-extract.c',
@@ -14,5 +15,6 @@ safeguard_sources += files(
   'safeguard-workbook-part.c',
   'safeguard-workbook-sheet.c',
   'safeguard-workbook-styles.c',
+  xlsx_dep.found() ? 'safeguard-workbook-writer.c' : 'safeguard-workbook-writer-none.c',
   'safeguard-workbook.c',
 )

@@ -24,6 +24,11 @@ test('door-caseload',
 if get_option('b_sanitize') == 'none'
   test('door-workbook', python, args: [files('test_workbook.py')], depends: libsafeguard,
     env: {'SAFEGUARD_LIBRARY': libsafeguard.full_path(), 'PYTHONDONTWRITEBYTECODE': '1'}, suite: 'door', timeout: 120)
+  if xlsx_dep.found()
+    test('door-workbook-written', python, args: [files('test_workbook_written.py')], depends: [libsafeguard, safeguard_cli],
+      env: {'SAFEGUARD_LIBRARY': libsafeguard.full_path(), 'SAFEGUARD': safeguard_cli.full_path(),
+        'SAFEGUARD_SOURCE_ROOT': meson.project_source_root()}, suite: 'door', timeout: 120)
+  endif
 endif
 # Plain C that includes no GLib, as a foreign-function interface sees the library.
 test('door-plain',

@@ -54,4 +54,8 @@ await test('for the public, and for a calendar', () => {
     assert(caseload.to_icalendar(10, new Date('2024-04-02T09:00:00Z')).includes('(child C-04)'));
 });
 
+await test('as a workbook, which is a zip', () => {
+    assertEqual(String.fromCharCode(...caseload.to_workbook(null, 0).toArray().slice(0, 2)), 'PK');
+});
+
 done();

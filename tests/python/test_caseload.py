@@ -2,11 +2,13 @@
 """A council's own files, as an analyst reads them."""
 import csv
 import datetime
+import io
 import json
 import os
 import pathlib
 import tempfile
 import unittest
+import zipfile
 
 from gi.repository import GLib
 from recording import Safeguard
@@ -115,6 +117,11 @@ class CaseloadTest(unittest.TestCase):
         self.assertIn(None, [measure['numerator'] for measure in published['measures']])
         text = self.caseload.to_icalendar(10, datetime.datetime(2024, 4, 2, 9, 0))
         self.assertEqual(text.count('STATUS:CONFIRMED'), 4)
+
+    def test_workbook(self):
+        for threshold, names_children in ((0, True), (6, False)):
+            with zipfile.ZipFile(io.BytesIO(self.caseload.to_workbook(None, threshold).get_data())) as book:
+                self.assertEqual(any(b'C-07' in book.read(part) for part in book.namelist()), names_children)
 
     def test_what_could_not_be_read(self):
         read = Safeguard.Caseload.read([table(['Child ID', 'Date of referral'], ['A-1', '31/02/2024'],

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-import {Door as SharedDoor, type CaseFile, type Caseload, type CaseloadOptions, type Signal} from './door.js';
+import {
+  Door as SharedDoor, type CaseFile, type Caseload, type CaseloadOptions, type Published, type PublishOptions, type Signal,
+} from './door.js';
 
 export * from './door.js';
 
@@ -11,7 +13,9 @@ export interface Watched {
 /** As in Node.js, but `open()` makes it. What ends in `Async` is answered in a worker. */
 export class Door extends SharedDoor {
   private constructor();
+  caseload(files: readonly CaseFile[], options: PublishOptions & Watched): Published;
   caseload(files: readonly CaseFile[], options?: CaseloadOptions & Watched): Caseload;
+  caseloadAsync(files: readonly CaseFile[], options: PublishOptions & Watched & {signal?: Signal}): Promise<Published>;
   caseloadAsync(files: readonly CaseFile[], options?: CaseloadOptions & Watched & {signal?: Signal}): Promise<Caseload>;
 }
 

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-case-listed-private.h"
+
+const char *
+safeguard_measure_name_hit (SafeguardMeasureKind kind)
+{
+  switch (kind)
+    {
+    case SAFEGUARD_MEASURE_SECOND_PLANS:
+      return "Second or later";
+    case SAFEGUARD_MEASURE_ENDED_LONG_PLANS:
+    case SAFEGUARD_MEASURE_OPEN_LONG_PLANS:
+      return "Two years or more";
+    case SAFEGUARD_MEASURE_RE_REFERRALS:
+      return "Referred again";
+    case SAFEGUARD_MEASURE_NO_FURTHER_ACTION:
+      return "No further action";
+    default:
+      return "In time";
+    }
+}
+
+SafeguardListedChild
+safeguard_caseload_get_listed (const SafeguardCaseload *caseload,
+                               const SafeguardCaseCounted *counted)
+{
+  const char *id = g_ptr_array_index (caseload->rows->ids, counted->child);
+  const SafeguardCaseHolder *holder = safeguard_case_rows_get_holder (caseload->rows, id);
+
+  return (SafeguardListedChild){
+      id, holder != NULL ? holder->team : NULL, holder != NULL ? holder->worker : NULL,
+      counted->hit ? 0
+                   : safeguard_caseload_count_days_late (caseload, counted->due, counted->done)};
+}

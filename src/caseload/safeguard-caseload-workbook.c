@@ -1,0 +1,452 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-caseload-workbook-private.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "safeguard-case-activity-private.h"
+#include "safeguard-case-listed-private.h"
+#include "safeguard-issue-private.h"
+#include "safeguard-ledger-private.h"
+#include "safeguard-node-private.h"
+#include "safeguard-workbook-writer-private.h"
+
+/* A caseload as a workbook: the measures, and behind each of them its children. */
+
+typedef struct
+{
+  SafeguardCaseload *caseload;
+  SafeguardWorkbookWriter *book;
+} Writer;
+
+static void
+put_number (Writer *self, gboolean is_known, double number)
+{
+  safeguard_workbook_put_number (self->book, is_known ? number : NAN, SAFEGUARD_SHOWN_PLAIN);
+}
+
+static void
+put_share (Writer *self, double numerator, double denominator)
+{
+  safeguard_workbook_put_number (self->book, denominator > 0 ? numerator / denominator : NAN,
+                                 SAFEGUARD_SHOWN_SHARE);
+}
+
+/* --- figures */
+
+/* "Assessments in 45 days": the names of measures are too long for a sheet. (transfer full) */
+static char *
+name_sheet (SafeguardMeasureKind kind)
+{
+  char *name = g_strdelimit (g_strdup (safeguard_measure_entries[kind].id), "-", ' ');
+
+  name[0] = g_ascii_toupper (name[0]);
+
+  return name;
+}
+
+static gboolean
+is_counted (const SafeguardTally *tally, guint kind)
+{
+  return !safeguard_measure_entries[kind].is_reading && tally->denominators[kind] > 0;
+}
+
+static const SafeguardTally *
+tally_at (const SafeguardCaseload *caseload, guint group)
+{
+  return &g_array_index (caseload->tallies, SafeguardTally, group);
+}
+
+static void
+put_share_of (Writer *self, const SafeguardTally *tally, guint kind)
+{
+  put_share (self, tally != NULL ? tally->numerators[kind] : 0,
+             tally != NULL ? tally->denominators[kind] : 0);
+}
+
+/* Last year's and the published figures are of all children. */
+static void
+write_measure (Writer *self, guint kind, guint group, const SafeguardCaseload *before)
+{
+  const SafeguardTally *tally = tally_at (self->caseload, group);
+  const GPtrArray *published = self->caseload->published;
+  g_autofree char *sheet = name_sheet ((SafeguardMeasureKind)kind);
+
+  safeguard_workbook_put_link (self->book, safeguard_measure_entries[kind].name, sheet);
+  safeguard_workbook_put_text (
+      self->book, group > 0 ? g_ptr_array_index (self->caseload->groups, group) : "All");
+  put_number (self, TRUE, tally->numerators[kind]);
+  put_number (self, TRUE, tally->denominators[kind]);
+  put_share_of (self, tally, kind);
+  put_share_of (self, before != NULL && group == 0 ? tally_at (before, 0) : NULL, kind);
+  for (guint i = 0; i < published->len && group == 0; i++)
+    put_share_of (self, &((SafeguardPublished *)g_ptr_array_index (published, i))->tally, kind);
+  safeguard_workbook_end_row (self->book);
+}
+
+static void
+write_measures (Writer *self, const SafeguardCaseload *before)
+{
+  const GPtrArray *published = self->caseload->published;
+  g_autofree char *one
+      = published->len > 0 ? safeguard_published_to_name (published->pdata[0]) : NULL;
+  g_autofree char *two
+      = published->len > 1 ? safeguard_published_to_name (published->pdata[1]) : NULL;
+  const SafeguardWorkbookHeading headings[]
+      = {{"Measure", 52},     {"Group", 18},      {"Numerator", 13},
+         {"Denominator", 15}, {"Percentage", 14}, {"Last year", 12},
+         {one, 24},           {two, 20},          {NULL, 0}};
+
+  safeguard_workbook_begin_sheet (self->book, "Measures", headings);
+  for (guint group = 0; group < self->caseload->groups->len; group++)
+    for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
+      if (is_counted (tally_at (self->caseload, group), kind))
+        write_measure (self, kind, group, before);
+  safeguard_workbook_add_filter (self->book);
+}
+
+/* What the files do not cover stays empty. */
+static void
+put_count (Writer *self, double number, SafeguardShown shown)
+{
+  if (number == SAFEGUARD_ACTIVITY_SUPPRESSED)
+    safeguard_workbook_put_text (self->book, "*");
+  else
+    safeguard_workbook_put_number (self->book, number >= 0 ? number : NAN, shown);
+}
+
+static void
+write_activity (Writer *self, guint threshold)
+{
+  static const SafeguardWorkbookHeading headings[]
+      = {{"What", 40},   {"By", 10},         {"Group", 22}, {"Number", 11}, {"Last year", 12},
+         {"Change", 11}, {"Per 10,000", 13}, {"Note", 48},  {NULL, 0}};
+  g_autoptr (GArray) rows = safeguard_caseload_list_activity (self->caseload, threshold);
+
+  safeguard_workbook_begin_sheet (self->book, "Activity", headings);
+  for (guint i = 0; i < rows->len; i++)
+    {
+      const SafeguardActivityRow *row = &g_array_index (rows, SafeguardActivityRow, i);
+
+      safeguard_workbook_put_text (self->book, row->name);
+      safeguard_workbook_put_text (self->book, row->by);
+      safeguard_workbook_put_text (self->book, row->group != NULL ? row->group : "All");
+      put_count (self, (double)row->number, SAFEGUARD_SHOWN_PLAIN);
+      put_count (self, (double)row->last_year, SAFEGUARD_SHOWN_PLAIN);
+      put_number (self, safeguard_activity_row_has_change (row),
+                  (double)(row->number - row->last_year));
+      put_count (self, row->rate, SAFEGUARD_SHOWN_TENTHS);
+      safeguard_workbook_put_text (
+          self->book, row->in_part ? "or more: the files seem to have a part of these days" : NULL);
+      safeguard_workbook_end_row (self->book);
+    }
+  safeguard_workbook_add_filter (self->book);
+}
+
+/* --- to be published */
+
+/* SAFEGUARD_ACTIVITY_SUPPRESSED where it is null. */
+static double
+get_published (const SafeguardNode *measure, const char *member, SafeguardIssueLog *log)
+{
+  gint64 number = SAFEGUARD_ACTIVITY_SUPPRESSED;
+
+  safeguard_node_as_integer (safeguard_node_get (measure, member), 0, G_MAXINT64, log, &number);
+
+  return (double)number;
+}
+
+/* The rows are those of safeguard_caseload_publish(), so that the two never differ. */
+static gboolean
+write_published (Writer *self, guint threshold, GError **error)
+{
+  static const SafeguardWorkbookHeading headings[]
+      = {{"Measure", 52},     {"Group", 18},      {"Numerator", 13},
+         {"Denominator", 15}, {"Percentage", 14}, {NULL, 0}};
+  g_autofree char *text = safeguard_caseload_publish (self->caseload, threshold);
+  g_autoptr (SafeguardDocument) published = safeguard_document_read_request (text, error);
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+
+  if (published == NULL)
+    return FALSE;
+  safeguard_workbook_begin_sheet (self->book, "Measures", headings);
+  SAFEGUARD_NODE_FOREACH (measure,
+                          safeguard_node_get (safeguard_document_get_root (published), "measures"))
+    {
+      const char *group = safeguard_node_as_text (safeguard_node_get (measure, "group"), log);
+      double numerator = get_published (measure, "numerator", log);
+      double denominator = get_published (measure, "denominator", log);
+
+      safeguard_workbook_put_text (
+          self->book, safeguard_node_as_text (safeguard_node_get (measure, "name"), log));
+      safeguard_workbook_put_text (self->book, group != NULL ? group : "All");
+      put_count (self, numerator, SAFEGUARD_SHOWN_PLAIN);
+      put_count (self, denominator, SAFEGUARD_SHOWN_PLAIN);
+      put_share (self, numerator, numerator >= 0 ? denominator : 0);
+      safeguard_workbook_end_row (self->book);
+    }
+  safeguard_workbook_add_filter (self->book);
+  write_activity (self, threshold);
+
+  return safeguard_issue_log_check (log, error);
+}
+
+/* --- children */
+
+static void
+put_child (Writer *self, const SafeguardListedChild *child)
+{
+  safeguard_workbook_put_text (self->book, child->id);
+  safeguard_workbook_put_text (self->book, child->team);
+  safeguard_workbook_put_text (self->book, child->worker);
+}
+
+static void
+write_counted (Writer *self, SafeguardMeasureKind kind, const GArray *counted)
+{
+  const SafeguardCaseRows *rows = self->caseload->rows;
+  const SafeguardWorkbookHeading headings[] = {{"Child", 16},
+                                               {"Team", 22},
+                                               {"Worker", 20},
+                                               {safeguard_measure_name_hit (kind), 20},
+                                               {"From", 12},
+                                               {"Due", 12},
+                                               {"Done", 12},
+                                               {"Days late", 12},
+                                               {rows->by != NULL ? "Group" : NULL, 18},
+                                               {NULL, 0}};
+  g_autofree char *name = name_sheet (kind);
+
+  safeguard_workbook_begin_sheet (self->book, name, headings);
+  for (guint i = 0; i < counted->len; i++)
+    {
+      const SafeguardCaseCounted *one = &g_array_index (counted, SafeguardCaseCounted, i);
+      SafeguardListedChild child = safeguard_caseload_get_listed (self->caseload, one);
+
+      put_child (self, &child);
+      safeguard_workbook_put_word (self->book, one->hit ? "yes" : "no");
+      safeguard_workbook_put_day (self->book, one->from);
+      safeguard_workbook_put_day (self->book, one->due);
+      safeguard_workbook_put_day (self->book, one->done);
+      put_number (self, one->due != 0, child.days_late);
+      if (rows->by != NULL)
+        safeguard_workbook_put_text (self->book,
+                                     safeguard_caseload_get_group_of (self->caseload, one->child));
+      safeguard_workbook_end_row (self->book);
+    }
+  safeguard_workbook_add_filter (self->book);
+}
+
+static void
+write_all_counted (Writer *self)
+{
+  SafeguardCaseCounting counting = {{NULL}};
+
+  for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
+    if (is_counted (tally_at (self->caseload, 0), kind))
+      counting.found[kind] = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseCounted));
+  safeguard_caseload_fill_counting (self->caseload, &counting);
+  for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
+    if (counting.found[kind] != NULL)
+      {
+        write_counted (self, (SafeguardMeasureKind)kind, counting.found[kind]);
+        g_array_unref (counting.found[kind]);
+      }
+}
+
+static SafeguardListedChild
+get_owed_child (const SafeguardCaseload *caseload, const SafeguardCaseDuty *duty)
+{
+  return safeguard_caseload_get_listed (
+      caseload, &(SafeguardCaseCounted){.child = duty->child, .due = duty->due});
+}
+
+/* Children without a team come first: nobody else will look for them. */
+static int
+compare_teams (gconstpointer a, gconstpointer b, gpointer caseload)
+{
+  return g_strcmp0 (get_owed_child (caseload, *(const SafeguardCaseDuty *const *)a).team,
+                    get_owed_child (caseload, *(const SafeguardCaseDuty *const *)b).team);
+}
+
+static void
+write_owed (Writer *self)
+{
+  static const SafeguardWorkbookHeading headings[]
+      = {{"Child", 16}, {"Team", 22}, {"Worker", 20},    {"What", 24}, {"State", 12},
+         {"From", 12},  {"Due", 12},  {"Days late", 12}, {NULL, 0}};
+  g_autoptr (GPtrArray) owed = safeguard_caseload_find_overdue (self->caseload);
+
+  g_ptr_array_extend_and_steal (
+      owed, safeguard_caseload_find_due_within (self->caseload, SAFEGUARD_CASE_SOON));
+  /* It keeps the order of the days within a team. */
+  g_ptr_array_sort_with_data (owed, compare_teams, self->caseload);
+  safeguard_workbook_begin_sheet (self->book, "Overdue and due soon", headings);
+  for (guint i = 0; i < owed->len; i++)
+    {
+      const SafeguardCaseDuty *duty = g_ptr_array_index (owed, i);
+      SafeguardListedChild child = get_owed_child (self->caseload, duty);
+
+      put_child (self, &child);
+      safeguard_workbook_put_word (self->book, safeguard_case_duty_get_name (duty->kind));
+      safeguard_workbook_put_word (
+          self->book, duty->state == SAFEGUARD_CASE_STATE_OVERDUE ? "overdue" : "due soon");
+      safeguard_workbook_put_day (self->book, duty->from);
+      safeguard_workbook_put_day (self->book, duty->due);
+      put_number (self, TRUE, child.days_late);
+      safeguard_workbook_end_row (self->book);
+    }
+  safeguard_workbook_add_filter (self->book);
+}
+
+/* --- faults and notes */
+
+static void
+write_faults (Writer *self)
+{
+  static const SafeguardWorkbookHeading headings[]
+      = {{"Left out", 12}, {"File", 28},   {"Row or line", 14},
+         {"Column", 24},   {"Fault", 110}, {NULL, 0}};
+  static const struct
+  {
+    guint cost;
+    const char *name;
+  } costs[] = {{SAFEGUARD_CASE_COSTS_ROW, "the row"},
+               {SAFEGUARD_CASE_COSTS_VALUE, "the value"},
+               {SAFEGUARD_CASE_COSTS_NOTHING, "nothing"}};
+  const GArray *faults = self->caseload->rows->faults;
+
+  safeguard_workbook_begin_sheet (self->book, "Faults", headings);
+  for (guint i = 0; i < G_N_ELEMENTS (costs); i++)
+    for (guint j = 0; j < faults->len; j++)
+      {
+        const SafeguardCaseFault *fault = &g_array_index (faults, SafeguardCaseFault, j);
+        guint place = fault->row != 0 ? fault->row : safeguard_issue_get_line (fault->issue);
+
+        if (fault->cost != costs[i].cost)
+          continue;
+        safeguard_workbook_put_text (self->book, costs[i].name);
+        safeguard_workbook_put_text (self->book, safeguard_issue_get_source (fault->issue));
+        put_number (self, place != 0, place);
+        safeguard_workbook_put_text (self->book, safeguard_issue_get_path (fault->issue));
+        safeguard_workbook_put_text (self->book, safeguard_issue_get_message (fault->issue));
+        safeguard_workbook_end_row (self->book);
+      }
+  safeguard_workbook_add_filter (self->book);
+}
+
+static void write_line (Writer *self, const char *format, ...) G_GNUC_PRINTF (2, 3);
+
+static void
+write_line (Writer *self, const char *format, ...)
+{
+  va_list arguments;
+
+  va_start (arguments, format);
+  g_autofree char *line = g_strdup_vprintf (format, arguments);
+  va_end (arguments);
+  safeguard_workbook_put_text (self->book, line);
+  safeguard_workbook_end_row (self->book);
+}
+
+static void
+write_notes (Writer *self, const SafeguardCaseload *before, guint threshold)
+{
+  static const SafeguardWorkbookHeading headings[] = {{"Notes", 140}, {NULL, 0}};
+  const SafeguardCaseload *caseload = self->caseload;
+  g_autofree char *from = safeguard_day_number_to_text (caseload->year.from);
+  g_autofree char *to = safeguard_day_number_to_text (caseload->year.to);
+  g_autoptr (GPtrArray) unknown = threshold > 0 ? safeguard_caseload_list_uncovered (caseload)
+                                                : safeguard_caseload_list_unknown (caseload);
+
+  safeguard_workbook_begin_sheet (self->book, "Notes", headings);
+  write_line (self, "From %s to %s, as things stood at the end of that day.", from, to);
+  for (guint i = 0; i < unknown->len; i++)
+    write_line (self, "Not in the files, and so not judged: %s.", (const char *)unknown->pdata[i]);
+  if (threshold > 1)
+    write_line (self, SAFEGUARD_CASE_SUPPRESSED, (gint64)threshold - 1);
+  if (threshold > 0)
+    return;
+  write_line (self, "This workbook names children by their ids, and is not to be published.");
+  if (before == NULL)
+    write_line (self, "Last year's figures take last year's return beside this one.");
+  if (caseload->rows->n_told > caseload->rows->faults->len)
+    write_line (self, "The first %u of %" G_GUINT64_FORMAT " faults are listed.",
+                caseload->rows->faults->len, caseload->rows->n_told);
+  if (caseload->published->len > 0)
+    write_line (self, "Published figures: " SAFEGUARD_PUBLISHED_CREDIT ".");
+}
+
+/* --- the whole */
+
+/* A return has only that of the year before which was still open: its figures take one of its own.
+ */
+char *
+safeguard_caseload_name_year_before (const SafeguardCaseload *self, const SafeguardCaseSaid *said)
+{
+  const char *quarter = said->year != NULL && !said->rolling ? strpbrk (said->year, "Qq") : NULL;
+  g_autofree char *whole = safeguard_financial_year_to_text (
+      safeguard_day_number_get_financial_year (self->year.to) - 1);
+
+  if (self->rows->since == 0
+      || self->rows->since > safeguard_case_find_year_before (self->year.from))
+    return NULL;
+
+  return quarter != NULL ? g_strconcat (whole, " ", quarter, NULL)
+                         : safeguard_day_number_to_iso (
+                             safeguard_case_find_year_before (self->year.to + 1) - 1);
+}
+
+/**
+ * safeguard_caseload_to_workbook:
+ * @self: a caseload
+ * @before: (nullable): the same days a year before, for the column "Last year" of the measures
+ * @threshold: 0 for the workbook that names children; else the least number that is published, as
+ *   for [method@Caseload.publish]
+ * @error: return location for an error
+ *
+ * Writes a workbook (.xlsx): the measures, the activity, who is overdue or due soon, the children
+ * behind each measure, and the faults of the files. With a threshold it has the measures and the
+ * activity alone, and names no child. Whatever the files say is text, and never a formula.
+ *
+ * It is made in a folder among the temporary files that only the user can open, which is gone when
+ * the function returns.
+ *
+ * Returns: (transfer full): what stands in the file, or %NULL with %SAFEGUARD_ERROR_TOO_LARGE if a
+ *   sheet cannot hold its rows, or %SAFEGUARD_ERROR_FILE_UNWRITABLE, also where the library was
+ *   built without libxlsxwriter
+ *
+ * Since: 1.2
+ */
+GBytes *
+safeguard_caseload_to_workbook (SafeguardCaseload *self,
+                                SafeguardCaseload *before,
+                                guint threshold,
+                                GError **error)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_CASELOAD (self) && self->rules != NULL, NULL);
+  g_return_val_if_fail (before == NULL || (SAFEGUARD_IS_CASELOAD (before) && before->rules != NULL),
+                        NULL);
+  g_return_val_if_fail (error == NULL || *error == NULL, NULL);
+
+  Writer writer = {self, safeguard_workbook_writer_new (error)};
+
+  if (writer.book == NULL)
+    return NULL;
+  if (threshold == 0)
+    {
+      write_measures (&writer, before);
+      write_activity (&writer, 1);
+      write_owed (&writer);
+      write_all_counted (&writer);
+      write_faults (&writer);
+    }
+  else if (!write_published (&writer, threshold, error))
+    {
+      g_bytes_unref (safeguard_workbook_writer_finish (writer.book, NULL));
+      return NULL;
+    }
+  write_notes (&writer, before, threshold);
+
+  return safeguard_workbook_writer_finish (writer.book, error);
+}

@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-workbook-writer-private.h"
+
+#include "safeguard-error-private.h"
+
+/* Where the library is built without libxlsxwriter. Nobody gets a writer to call the others with.
+ */
+
+SafeguardWorkbookWriter *
+safeguard_workbook_writer_new (GError **error)
+{
+  safeguard_error_set (error, SAFEGUARD_ERROR_FILE_UNWRITABLE, NULL, NULL,
+                       "this library was built without libxlsxwriter, and writes no workbook");
+
+  return NULL;
+}
+
+GBytes *
+safeguard_workbook_writer_finish (SafeguardWorkbookWriter *self, GError **error)
+{
+  g_return_val_if_reached (NULL);
+}
+
+void
+safeguard_workbook_begin_sheet (SafeguardWorkbookWriter *self,
+                                const char *name,
+                                const SafeguardWorkbookHeading *headings)
+{
+}
+
+void
+safeguard_workbook_offer_choices (SafeguardWorkbookWriter *self,
+                                  guint column,
+                                  const char *const *choices)
+{
+}
+
+void
+safeguard_workbook_add_filter (SafeguardWorkbookWriter *self)
+{
+}
+
+void
+safeguard_workbook_put_text (SafeguardWorkbookWriter *self, const char *text)
+{
+}
+
+void
+safeguard_workbook_put_word (SafeguardWorkbookWriter *self, const char *word)
+{
+}
+
+void
+safeguard_workbook_put_link (SafeguardWorkbookWriter *self, const char *text, const char *sheet)
+{
+}
+
+void
+safeguard_workbook_put_number (SafeguardWorkbookWriter *self, double number, SafeguardShown shown)
+{
+}
+
+void
+safeguard_workbook_put_day (SafeguardWorkbookWriter *self, SafeguardDayNumber day)
+{
+}
+
+void
+safeguard_workbook_end_row (SafeguardWorkbookWriter *self)
+{
+}

@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-moment-private.h"
+
+/* Writes a workbook (.xlsx): sheet by sheet, row by row, from left to right. What goes wrong on the
+ * way is told at the end. */
+
+/* Who it says has saved it last. */
+#define SAFEGUARD_WORKBOOK_AUTHOR "libsafeguard"
+
+typedef struct _SafeguardWorkbookWriter SafeguardWorkbookWriter;
+
+typedef struct
+{
+  const char *name; /* NULL: there is no further one */
+  double width;     /* in characters */
+} SafeguardWorkbookHeading;
+
+/* How a number is shown. */
+typedef enum
+{
+  SAFEGUARD_SHOWN_PLAIN,
+  SAFEGUARD_SHOWN_TENTHS, /* 41.5 */
+  SAFEGUARD_SHOWN_SHARE,  /* 0.845 as 84.5% */
+  SAFEGUARD_SHOWN_PENCE,  /* 125000 as £1,250.00; the cell holds pounds */
+  SAFEGUARD_SHOWN_N,
+} SafeguardShown;
+
+/* NULL with FILE_UNWRITABLE, also where the library is built without libxlsxwriter. */
+SafeguardWorkbookWriter *safeguard_workbook_writer_new (GError **error);
+/* Frees @self. NULL with TOO_LARGE or FILE_UNWRITABLE. (transfer full) */
+GBytes *safeguard_workbook_writer_finish (SafeguardWorkbookWriter *self, GError **error);
+
+/* The headings stay in sight. @name has 31 characters at most, and is not "Choices". */
+void safeguard_workbook_begin_sheet (SafeguardWorkbookWriter *self,
+                                     const char *name,
+                                     const SafeguardWorkbookHeading *headings);
+/* Whoever fills in @column, from 0, of this sheet chooses one of @choices, which end in NULL. */
+void safeguard_workbook_offer_choices (SafeguardWorkbookWriter *self,
+                                       guint column,
+                                       const char *const *choices);
+/* Behind the last row of a sheet: its headings filter and sort it. */
+void safeguard_workbook_add_filter (SafeguardWorkbookWriter *self);
+
+/* What people wrote: no number and no formula, even once the cell is edited. NULL: an empty cell.
+ */
+void safeguard_workbook_put_text (SafeguardWorkbookWriter *self, const char *text);
+/* The same for a word of the library's own, such as "yes", which takes less room. */
+void safeguard_workbook_put_word (SafeguardWorkbookWriter *self, const char *word);
+/* A text that leads to another sheet. */
+void
+safeguard_workbook_put_link (SafeguardWorkbookWriter *self, const char *text, const char *sheet);
+/* NAN: an empty cell. */
+void
+safeguard_workbook_put_number (SafeguardWorkbookWriter *self, double number, SafeguardShown shown);
+/* 0: an empty cell. */
+void safeguard_workbook_put_day (SafeguardWorkbookWriter *self, SafeguardDayNumber day);
+void safeguard_workbook_end_row (SafeguardWorkbookWriter *self);
