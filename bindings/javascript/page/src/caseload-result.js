@@ -6,6 +6,7 @@ import {rowsOf} from './caseload-rows.js';
 import {faultList, leftOut} from './caseload-faults.js';
 import {overdueList, saveRows} from './caseload-list.js';
 import {measures} from './caseload-measures.js';
+import {workbookSaver} from './caseload-workbook.js';
 import {count} from './long-table.js';
 
 /** @param {number} number @param {string} one @param {string} many */
@@ -85,12 +86,13 @@ function headline(answer, things, children) {
 /**
  * What the files say: who is overdue, and the measures.
  * @param {any} answer
- * @param {{close(): void, another(day: string): void, children(measure: string): Promise<any>}} acts
+ * @param {{close(): void, another(day: string): void, children(measure: string): Promise<any>, workbook(): Promise<any>}} acts
  */
 export function result(answer, acts) {
   const {overdue, soon} = rowsOf(answer);
   const children = new Set(overdue.map(row => row.child)).size;
   const list = overdue.length + soon.length > 0 ? overdueList(overdue, soon) : null;
+  const workbook = workbookSaver(acts.workbook);
   return element('div', {},
     element('h1', {class: 'govuk-heading-l', tabindex: -1}, headline(answer, overdue.length, children)),
     paragraph(`${counted(answer.children, 'child', 'children')}, as they stood on ${dayInWords(answer.to)}.`),
@@ -106,7 +108,8 @@ export function result(answer, acts) {
       () => list?.choose('')), big(soon.length, 'due in the next 10 working days', 'list',
       () => list?.choose('soon')), big(answer.faults, answer.faults === 1 ? 'fault in the files' : 'faults in the files', 'faults')),
     element('div', {class: 'sg-buttons sg-screen'}, button('Save as a spreadsheet', () => saveRows('overdue.csv', overdue), true),
-      button('Print', () => window.print()), button('Close these files', acts.close)),
+      workbook.button, button('Print', () => window.print()), button('Close these files', acts.close)),
+    workbook.said,
     list?.node,
     element('h2', {class: 'govuk-heading-m', id: 'measures'}, 'How the figures stand'),
     measures(answer, acts.children),

@@ -161,31 +161,28 @@ export function caseload(tools) {
       return;
     }
     opened = files;
-    const children = (/** @type {string} */ measure) => behind(measure, answer.to).catch(error => {
-      tools.fail(error);
-      return null;
-    });
-    show(result(answer, {close, another: chosen => read(opened, chosen).catch(tools.fail), children}));
+    const children = (/** @type {string} */ measure) => again({year: answer.to, measure, rows: MOST_CHILDREN});
+    const workbook = () => again({...day ? {year: day} : {}, rows: 0, workbook: true});
+    show(result(answer, {close, another: chosen => read(opened, chosen).catch(tools.fail), children, workbook}));
     node.querySelector('h1')?.focus();
   }
 
   /**
-   * The children behind a measure: the same files once more, since nothing of them is kept.
-   * @param {string} measure
-   * @param {string} day as they stood on it
+   * The same files once more, since nothing of them is kept; null if there is no answer.
+   * @param {object} options
    */
-  async function behind(measure, day) {
+  async function again(options) {
     const mine = reading;
     const latest = ++listed;
     try {
-      const answer = await tools.caseload(opened, {year: day, measure, rows: MOST_CHILDREN}, () => {});
+      const answer = await tools.caseload(opened, options, () => {});
       if (answer.error)
         throw new Error(answer.error.message);
       return mine === reading ? answer : null;
     } catch (error) {
       // Whoever asks for another list stops the reading of this one.
       if (mine === reading && latest === listed)
-        throw error;
+        tools.fail(error);
       return null;
     }
   }

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+import {button, element} from './elements.js';
+import {saveFile} from './record.js';
+
+const XLSX = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
+
+/** @param {string} text in base64 */
+function bytesOf(text) {
+  const plain = atob(text);
+  return new Uint8Array(plain.length).map((_, at) => plain.charCodeAt(at));
+}
+
+/**
+ * The button that saves the workbook of the command, and the place that says how far it is.
+ * @param {() => Promise<any>} ask for the same files with their workbook; null if that came to nothing
+ */
+export function workbookSaver(ask) {
+  const said = element('p', {class: 'govuk-body sg-screen', role: 'status'});
+  let asked = 0;
+
+  const save = async () => {
+    const mine = ++asked;
+    said.textContent = 'Reading the files again for the workbook.';
+    const answer = await ask();
+    if (mine !== asked)
+      return;
+    if (!answer) {
+      said.textContent = 'The workbook was not saved.';
+      return;
+    }
+    saveFile(`caseload-${answer.to}.xlsx`, bytesOf(answer.workbook), XLSX);
+    said.textContent = `The workbook has records of children. Keep it safe, and do not publish it.${
+      answer.last_year_left_out ? ` Last year’s figures are left out: ${answer.last_year_left_out}` : ''}`;
+  };
+  return {button: button('Save the workbook', save), said};
+}
