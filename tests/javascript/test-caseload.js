@@ -55,7 +55,7 @@ await test('for the public, and for a calendar', () => {
 });
 
 await test('as a workbook, which is a zip', () => {
-    assertEqual(String.fromCharCode(...caseload.to_workbook(null, 0).toArray().slice(0, 2)), 'PK');
+    assertEqual(String.fromCharCode(...caseload.to_workbook(null, 0).slice(0, 2)), 'PK');
 });
 
 done();

@@ -120,7 +120,7 @@ class CaseloadTest(unittest.TestCase):
 
     def test_workbook(self):
         for threshold, names_children in ((0, True), (6, False)):
-            with zipfile.ZipFile(io.BytesIO(self.caseload.to_workbook(None, threshold).get_data())) as book:
+            with zipfile.ZipFile(io.BytesIO(self.caseload.to_workbook(None, threshold))) as book:
                 self.assertEqual(any(b'C-07' in book.read(part) for part in book.namelist()), names_children)
 
     def test_what_could_not_be_read(self):
