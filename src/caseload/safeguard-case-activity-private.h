@@ -33,6 +33,10 @@ safeguard_activity_row_has_change (const SafeguardActivityRow *self)
   return self->number >= 0 && self->last_year >= 0 && !self->in_part;
 }
 
+/* Where the population comes from, as a sentence; NULL unless it is a published one. (transfer
+ * full) */
+char *safeguard_caseload_tell_population (const SafeguardCaseload *self);
+
 /* The member "activity". */
 void safeguard_caseload_write_activity (const SafeguardCaseload *self,
                                         const GArray *rows,
@@ -84,6 +88,12 @@ typedef struct
 } SafeguardActivity;
 
 void safeguard_activity_count (SafeguardActivity *self, const SafeguardCaseload *caseload);
+/* All that the files have in @period, whether they cover it or not. @covers: as they are found
+ * below. */
+void safeguard_activity_count_all (SafeguardActivityCount counts[SAFEGUARD_ACTIVITY_N],
+                                   const SafeguardCaseload *caseload,
+                                   const GArray *covers,
+                                   const SafeguardCaseYear *period);
 /* Suppresses what is from 1 to @threshold - 1, and as much more as it takes that none of it, nor of
  * what was suppressed before, can be worked out. */
 void safeguard_activity_suppress (SafeguardActivity *self, guint threshold);

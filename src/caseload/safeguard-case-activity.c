@@ -226,25 +226,13 @@ count_child (Counter *self)
     count_on (self, SAFEGUARD_ACTIVITY_LOOKED_AFTER, self->period.to);
 }
 
-/* What is covered less than @least is not counted. */
 static void
-count_period (Counter *self, SafeguardCovered least)
+count_children (Counter *self)
 {
   const SafeguardCaseRows *all = self->all;
   g_autofree guint32 *starts = NULL;
-  g_autofree guint32 *order = NULL;
-  gboolean any = FALSE;
+  g_autofree guint32 *order = safeguard_case_rows_order (all, &starts);
 
-  for (guint i = 0; i < SAFEGUARD_ACTIVITY_N; i++)
-    {
-      SafeguardCovered covered = safeguard_case_covers_tell (self->covers, i, &self->period);
-
-      self->counts[i].covered = covered >= least ? covered : SAFEGUARD_COVERED_NOT;
-      any |= covered >= least;
-    }
-  if (!any)
-    return;
-  order = safeguard_case_rows_order (all, &starts);
   for (guint32 child = 0; child < all->ids->len; child++)
     {
       self->child = &g_array_index (all->children, SafeguardCaseChild, child);
@@ -258,11 +246,35 @@ count_period (Counter *self, SafeguardCovered least)
     }
 }
 
-static SafeguardCaseYear
-find_last_year (const SafeguardCaseload *caseload)
+/* What is covered less than @least is not counted. */
+static void
+count_period (Counter *self, SafeguardCovered least)
 {
-  return (SafeguardCaseYear){safeguard_case_find_year_before (caseload->year.from),
-                             safeguard_case_find_year_before (caseload->year.to + 1) - 1};
+  gboolean any = FALSE;
+
+  for (guint i = 0; i < SAFEGUARD_ACTIVITY_N; i++)
+    {
+      SafeguardCovered covered = safeguard_case_covers_tell (self->covers, i, &self->period);
+
+      self->counts[i].covered = covered >= least ? covered : SAFEGUARD_COVERED_NOT;
+      any |= covered >= least;
+    }
+  if (any)
+    count_children (self);
+}
+
+void
+safeguard_activity_count_all (SafeguardActivityCount counts[SAFEGUARD_ACTIVITY_N],
+                              const SafeguardCaseload *caseload,
+                              const GArray *covers,
+                              const SafeguardCaseYear *period)
+{
+  g_autoptr (GArray) rows = g_array_sized_new (FALSE, FALSE, sizeof (SafeguardCaseRow), 64);
+  Counter counter = {caseload->rows, covers, *period, counts, .rows = rows};
+
+  for (guint i = 0; i < SAFEGUARD_ACTIVITY_N; i++)
+    counts[i] = (SafeguardActivityCount){.covered = SAFEGUARD_COVERED_IN_PART};
+  count_children (&counter);
 }
 
 void
@@ -274,7 +286,7 @@ safeguard_activity_count (SafeguardActivity *self, const SafeguardCaseload *case
 
   memset (self, 0, sizeof *self);
   count_period (&counter, SAFEGUARD_COVERED_IN_PART);
-  counter.period = find_last_year (caseload);
+  counter.period = safeguard_case_year_find_before (&caseload->year);
   counter.counts = self->before;
   count_period (&counter, SAFEGUARD_COVERED_SURELY);
   /* Last year is there to be compared with. */
@@ -349,6 +361,16 @@ safeguard_activity_list (const SafeguardActivity *self, const SafeguardCaseload 
   return rows;
 }
 
+char *
+safeguard_caseload_tell_population (const SafeguardCaseload *self)
+{
+  return self->population_year != 0 ? g_strdup_printf (
+             "Rates are of the authority's %u children in mid-%d (" SAFEGUARD_POPULATION_CREDIT
+             ").",
+             self->population, self->population_year)
+                                    : NULL;
+}
+
 /* --- JSON */
 
 /* null where it is suppressed, and nothing where it is not known. */
@@ -404,6 +426,11 @@ safeguard_caseload_write_activity (const SafeguardCaseload *self,
   safeguard_json_begin_object (builder);
   if (self->population != 0)
     safeguard_json_add_integer (builder, "population", self->population);
+  if (self->population_year != 0)
+    {
+      safeguard_json_add_integer (builder, "population_year", self->population_year);
+      safeguard_json_add_text (builder, "population_by", SAFEGUARD_POPULATION_CREDIT);
+    }
   safeguard_json_begin_list (builder, "rows");
   for (guint i = 0; i < rows->len; i++)
     write_row (&g_array_index (rows, SafeguardActivityRow, i), builder);

@@ -9,5 +9,7 @@
 gboolean safeguard_case_period_read (const char *said, SafeguardCaseYear *period, GError **error);
 /* The 1 April of the year in which it ends. */
 SafeguardDayNumber safeguard_case_year_find_april (const SafeguardCaseYear *period);
+/* The same days a year before. */
+SafeguardCaseYear safeguard_case_year_find_before (const SafeguardCaseYear *period);
 /* The same day a year before; of 29 February, 1 March. */
 SafeguardDayNumber safeguard_case_find_year_before (SafeguardDayNumber day);

@@ -63,3 +63,10 @@ safeguard_case_find_year_before (SafeguardDayNumber day)
 
   return before;
 }
+
+SafeguardCaseYear
+safeguard_case_year_find_before (const SafeguardCaseYear *period)
+{
+  return (SafeguardCaseYear){safeguard_case_find_year_before (period->from),
+                             safeguard_case_find_year_before (period->to + 1) - 1};
+}

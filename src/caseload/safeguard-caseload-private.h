@@ -7,16 +7,21 @@
 #include "safeguard-json-private.h"
 #include "safeguard-published-private.h"
 
+typedef struct _SafeguardKeptBack SafeguardKeptBack;
+
 struct _SafeguardCaseload
 {
   GObject parent_instance;
 
+  SafeguardCaseload
+      *reader; /* which has read the files, and owns what is in the rows; NULL: this */
   SafeguardCaseRows *rows;
   SafeguardCaseRules *rules;
   SafeguardCaseYear year;
   gboolean year_is_guessed;     /* from the latest day in the files, ... */
   SafeguardDayNumber last_told; /* ... which is this */
   guint population;             /* the children of the area; 0: that is not known */
+  gint population_year;         /* in the middle of which it was estimated; 0: it was not */
   char *edition;
   char *authority; /* of the files, else the one asked for; by its number, if it has one */
   GArray *duties;  /* of SafeguardCaseDuty, in the order of the children */
@@ -24,6 +29,7 @@ struct _SafeguardCaseload
   GPtrArray
       *published;    /* of SafeguardPublished: of the authority, if it is known, and of England */
   GPtrArray *groups; /* their names, borrowed; the first is NULL: of all */
+  SafeguardKeptBack *kept_back; /* NULL: it is published by itself */
 };
 
 /* @year is a financial one; @published, of SafeguardPublished, may be NULL. */
@@ -44,7 +50,8 @@ typedef struct
   SafeguardCatalogue *catalogue;
   SafeguardDayNumber today; /* nothing is judged as of a later day; 0: that is not known */
   gboolean rolling;         /* the twelve months up to the last day are counted */
-  guint population;         /* the children of the area; 0: that is not known */
+  guint population;         /* the children of the area; 0: as it is published */
+  SafeguardCaseYear days;   /* in the place of a year, unless they are 0 */
 } SafeguardCaseSaid;
 
 /* As safeguard_caseload_read(); @watch is told of long files as they are read, and may have it end
@@ -62,6 +69,14 @@ SafeguardCaseload *safeguard_caseload_read_bytes_watched (GBytes *const *files,
                                                           SafeguardCaseWatch watch,
                                                           gpointer data,
                                                           GError **error);
+
+/* The files that @reader has read, in another period; its column and its day of today hold. NULL
+ * with the errors of a year or a policy. (transfer full) */
+SafeguardCaseload *safeguard_caseload_look_again (SafeguardCaseload *reader,
+                                                  const SafeguardCaseSaid *said,
+                                                  GError **error);
+/* Its tallies of other days, by the same rules; (transfer full). */
+GArray *safeguard_caseload_tally (const SafeguardCaseload *self, const SafeguardCaseYear *days);
 
 /* Of a caseload that is counted by a column: what that says of a child. Borrowed. */
 const char *safeguard_caseload_get_group_of (const SafeguardCaseload *self, guint32 child);

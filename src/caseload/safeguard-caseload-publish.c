@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-caseload-private.h"
+#include "safeguard-caseload-publish-private.h"
 
-#include "safeguard-case-activity-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-suppression-private.h"
 
@@ -25,13 +24,6 @@ typedef struct
   SafeguardMeasureKind wider[SAFEGUARD_MEASURE_N];  /* which counts all of its children, and more */
   SafeguardActivity activity;
 } Publication;
-
-/* Which measures look at the same children, the wider one second. */
-static const SafeguardMeasureKind related[][2] = {
-    {SAFEGUARD_MEASURE_PLANS_REVIEWED, SAFEGUARD_MEASURE_OPEN_LONG_PLANS},
-    {SAFEGUARD_MEASURE_RE_REFERRALS, SAFEGUARD_MEASURE_NO_FURTHER_ACTION},
-    {SAFEGUARD_MEASURE_CARE_REVIEWED, SAFEGUARD_MEASURE_CARE_VISITED},
-};
 
 static const SafeguardTally *
 tally_of (const Publication *self, guint group)
@@ -58,9 +50,9 @@ relate (Publication *self)
 {
   for (guint i = 0; i < SAFEGUARD_MEASURE_N; i++)
     self->wider[i] = (SafeguardMeasureKind)i;
-  for (guint i = 0; i < G_N_ELEMENTS (related); i++)
-    if (is_wider (self, related[i][0], related[i][1]))
-      self->wider[related[i][0]] = related[i][1];
+  for (guint i = 0; i < G_N_ELEMENTS (safeguard_measures_related); i++)
+    if (is_wider (self, safeguard_measures_related[i][0], safeguard_measures_related[i][1]))
+      self->wider[safeguard_measures_related[i][0]] = safeguard_measures_related[i][1];
 }
 
 static SafeguardCountTable *
@@ -127,35 +119,17 @@ suppress (Publication *self, guint threshold)
 
 /* --- beside the activity */
 
-/* Which measures are of the things that the activity counts, or of most of them. */
-static const struct
-{
-  SafeguardMeasureKind measure;
-  SafeguardActivityKind count;
-} alike[] = {
-    {SAFEGUARD_MEASURE_RE_REFERRALS, SAFEGUARD_ACTIVITY_REFERRALS},
-    {SAFEGUARD_MEASURE_NO_FURTHER_ACTION, SAFEGUARD_ACTIVITY_REFERRALS},
-    {SAFEGUARD_MEASURE_ASSESSMENTS_IN_TIME, SAFEGUARD_ACTIVITY_ASSESSMENTS},
-    {SAFEGUARD_MEASURE_CONFERENCES_IN_TIME, SAFEGUARD_ACTIVITY_CONFERENCES},
-    {SAFEGUARD_MEASURE_SECOND_PLANS, SAFEGUARD_ACTIVITY_PLANS_BEGUN},
-    {SAFEGUARD_MEASURE_ENDED_LONG_PLANS, SAFEGUARD_ACTIVITY_PLANS_ENDED},
-    {SAFEGUARD_MEASURE_OPEN_LONG_PLANS, SAFEGUARD_ACTIVITY_PLANS_OPEN},
-    {SAFEGUARD_MEASURE_PLANS_REVIEWED, SAFEGUARD_ACTIVITY_PLANS_OPEN},
-    {SAFEGUARD_MEASURE_CARE_REVIEWED, SAFEGUARD_ACTIVITY_LOOKED_AFTER},
-    {SAFEGUARD_MEASURE_CARE_VISITED, SAFEGUARD_ACTIVITY_LOOKED_AFTER},
-};
-
 /* The activity gives way to the measures: a total goes where they keep it back, or where it differs
  * from theirs by few. If one that they share has to go, they have nothing that adds up to it. */
 static void
 suppress_activity (Publication *self, guint threshold)
 {
-  gboolean is_same[G_N_ELEMENTS (alike)] = {FALSE};
+  gboolean is_same[G_N_ELEMENTS (safeguard_measures_alike)] = {FALSE};
 
-  for (guint i = 0; i < G_N_ELEMENTS (alike); i++)
+  for (guint i = 0; i < G_N_ELEMENTS (safeguard_measures_alike); i++)
     {
-      const SafeguardCountTable *table = self->tables[alike[i].measure];
-      SafeguardActivityCount *count = &self->activity.now[alike[i].count];
+      const SafeguardCountTable *table = self->tables[safeguard_measures_alike[i].measure];
+      SafeguardActivityCount *count = &self->activity.now[safeguard_measures_alike[i].count];
       gint64 total = count->cells[SAFEGUARD_ACTIVITY_TOTAL];
 
       if (table == NULL || total == 0)
@@ -168,10 +142,30 @@ suppress_activity (Publication *self, guint threshold)
           |= is_same[i] ? table->suppressed[all] : ABS (total - table->counts[all]) < threshold;
     }
   safeguard_activity_suppress (&self->activity, threshold);
-  for (guint i = 0; i < G_N_ELEMENTS (alike); i++)
-    if (is_same[i] && self->activity.now[alike[i].count].suppressed[SAFEGUARD_ACTIVITY_TOTAL])
+  for (guint i = 0; i < G_N_ELEMENTS (safeguard_measures_alike); i++)
+    if (is_same[i]
+        && self->activity.now[safeguard_measures_alike[i].count]
+               .suppressed[SAFEGUARD_ACTIVITY_TOTAL])
       for (guint row = 0; row <= self->n_groups; row++)
-        hide_row (self, alike[i].measure, row);
+        hide_row (self, safeguard_measures_alike[i].measure, row);
+}
+
+static void
+take_kept_back (Publication *self, const SafeguardKeptBack *kept)
+{
+  self->activity = kept->activity;
+  for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
+    for (guint group = 0; self->tables[kind] != NULL && group < self->caseload->groups->len;
+         group++)
+      {
+        SafeguardCountTable *table = self->tables[kind];
+        guint first = safeguard_count_table_at (table, group == 0 ? self->n_groups : group - 1, 0);
+
+        for (guint column = 0; column <= N_COLUMNS; column++)
+          table->suppressed[first + column] = column == HIT
+                                                  ? kept->groups[group].numerators[kind]
+                                                  : kept->groups[group].denominators[kind];
+      }
 }
 
 static void
@@ -184,6 +178,11 @@ publication_init (Publication *self, const SafeguardCaseload *caseload, guint th
   for (guint i = 0; i < SAFEGUARD_MEASURE_N; i++)
     if (!safeguard_measure_entries[i].is_reading && all->denominators[i] > 0)
       self->tables[i] = make_table (self, (SafeguardMeasureKind)i);
+  if (caseload->kept_back != NULL && caseload->kept_back->threshold == threshold)
+    {
+      take_kept_back (self, caseload->kept_back);
+      return;
+    }
   suppress (self, threshold);
   safeguard_activity_count (&self->activity, caseload);
   suppress_activity (self, threshold);
@@ -279,6 +278,31 @@ write_measures (const Publication *self, guint threshold, SafeguardJson *builder
   safeguard_json_end_array (builder);
 }
 
+void
+safeguard_caseload_write_published (const SafeguardCaseload *self,
+                                    guint threshold,
+                                    SafeguardJson *builder)
+{
+  g_autoptr (GPtrArray) uncovered = safeguard_caseload_list_uncovered (self);
+  g_autoptr (GArray) activity = NULL;
+  Publication publication;
+
+  publication_init (&publication, self, threshold);
+  activity = safeguard_activity_list (&publication.activity, self);
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_day (builder, "from", self->year.from);
+  safeguard_json_add_day (builder, "to", self->year.to);
+  safeguard_json_add_integer (builder, "threshold", threshold);
+  safeguard_json_begin_list (builder, "unknown");
+  for (guint i = 0; i < uncovered->len; i++)
+    safeguard_json_put_text (builder, g_ptr_array_index (uncovered, i));
+  safeguard_json_end_array (builder);
+  write_measures (&publication, threshold, builder);
+  safeguard_caseload_write_activity (self, activity, builder);
+  safeguard_json_end_object (builder);
+  publication_clear (&publication);
+}
+
 /**
  * safeguard_caseload_publish:
  * @self: a caseload
@@ -300,24 +324,8 @@ safeguard_caseload_publish (SafeguardCaseload *self, guint threshold)
   g_return_val_if_fail (threshold >= 1, NULL);
 
   g_autoptr (SafeguardJson) builder = safeguard_json_new ();
-  g_autoptr (GPtrArray) uncovered = safeguard_caseload_list_uncovered (self);
-  g_autoptr (GArray) activity = NULL;
-  Publication publication;
 
-  publication_init (&publication, self, threshold);
-  activity = safeguard_activity_list (&publication.activity, self);
-  safeguard_json_begin_object (builder);
-  safeguard_json_add_day (builder, "from", self->year.from);
-  safeguard_json_add_day (builder, "to", self->year.to);
-  safeguard_json_add_integer (builder, "threshold", threshold);
-  safeguard_json_begin_list (builder, "unknown");
-  for (guint i = 0; i < uncovered->len; i++)
-    safeguard_json_put_text (builder, g_ptr_array_index (uncovered, i));
-  safeguard_json_end_array (builder);
-  write_measures (&publication, threshold, builder);
-  safeguard_caseload_write_activity (self, activity, builder);
-  safeguard_json_end_object (builder);
-  publication_clear (&publication);
+  safeguard_caseload_write_published (self, threshold, builder);
 
   return safeguard_json_to_text (builder);
 }

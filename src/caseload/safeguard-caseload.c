@@ -35,7 +35,12 @@ safeguard_caseload_finalize (GObject *object)
 {
   SafeguardCaseload *self = SAFEGUARD_CASELOAD (object);
 
-  g_clear_pointer (&self->rows, safeguard_case_rows_free);
+  if (self->reader != NULL)
+    g_free (self->rows);
+  else
+    safeguard_case_rows_free (self->rows);
+  g_clear_object (&self->reader);
+  g_free (self->kept_back);
   g_clear_pointer (&self->rules, safeguard_case_rules_free);
   g_free (self->edition);
   g_free (self->authority);
@@ -311,18 +316,17 @@ safeguard_caseload_get_group_of (const SafeguardCaseload *self, guint32 child)
   return said != NULL ? said : "not recorded";
 }
 
-/* The group of each child; NULL where there is one for all. (transfer full) */
+/* The group of each child; NULL where there is one for all. @names gets theirs. (transfer full) */
 static guint32 *
-find_groups (SafeguardCaseload *self)
+find_groups (const SafeguardCaseload *self, GPtrArray *names)
 {
   g_autoptr (GHashTable) places = g_hash_table_new (g_str_hash, g_str_equal);
   guint32 *group_of;
 
-  g_ptr_array_add (self->groups, NULL);
+  g_ptr_array_add (names, NULL);
   if (self->rows->by == NULL)
     return NULL;
   group_of = g_new0 (guint32, (gsize)self->rows->ids->len + 1);
-  g_array_set_size (self->rows->groups, self->rows->ids->len);
   for (guint i = 0; i < self->rows->ids->len; i++)
     {
       const char *text = safeguard_caseload_get_group_of (self, i);
@@ -330,8 +334,8 @@ find_groups (SafeguardCaseload *self)
 
       if (place == 0)
         {
-          place = self->groups->len;
-          g_ptr_array_add (self->groups, (gpointer)text);
+          place = names->len;
+          g_ptr_array_add (names, (gpointer)text);
           g_hash_table_insert (places, (gpointer)text, GUINT_TO_POINTER (place));
         }
       group_of[i] = place;
@@ -341,14 +345,14 @@ find_groups (SafeguardCaseload *self)
 }
 
 static void
-add_up (SafeguardCaseload *self)
+add_up (GArray *tallies)
 {
-  SafeguardTally *all = &g_array_index (self->tallies, SafeguardTally, 0);
+  SafeguardTally *all = &g_array_index (tallies, SafeguardTally, 0);
 
-  for (guint i = 1; i < self->tallies->len; i++)
+  for (guint i = 1; i < tallies->len; i++)
     for (guint j = 0; j < SAFEGUARD_MEASURE_N; j++)
       {
-        const SafeguardTally *group = &g_array_index (self->tallies, SafeguardTally, i);
+        const SafeguardTally *group = &g_array_index (tallies, SafeguardTally, i);
 
         all->numerators[j] += group->numerators[j];
         all->denominators[j] += group->denominators[j];
@@ -363,12 +367,28 @@ judge (SafeguardCaseload *self)
   self->duties = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseDuty));
   self->tallies = g_array_new (FALSE, TRUE, sizeof (SafeguardTally));
 
-  g_autofree guint32 *group_of = find_groups (self);
+  g_autofree guint32 *group_of = find_groups (self, self->groups);
 
   g_array_set_size (self->tallies, self->groups->len);
   safeguard_case_rows_judge (self->rows, self->rules, &self->year, self->duties, self->tallies,
                              group_of, NULL);
-  add_up (self);
+  add_up (self->tallies);
+}
+
+GArray *
+safeguard_caseload_tally (const SafeguardCaseload *self, const SafeguardCaseYear *days)
+{
+  g_autoptr (GPtrArray) names = g_ptr_array_new ();
+  g_autofree guint32 *group_of = find_groups (self, names);
+  g_autoptr (GArray) duties = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseDuty));
+  GArray *tallies = g_array_new (FALSE, TRUE, sizeof (SafeguardTally));
+  SafeguardCaseCounting nobody = {{NULL}}; /* with which the rows stay as they are */
+
+  g_array_set_size (tallies, names->len);
+  safeguard_case_rows_judge (self->rows, self->rules, days, duties, tallies, group_of, &nobody);
+  add_up (tallies);
+
+  return tallies;
 }
 
 /* --- what is not known */
@@ -474,22 +494,64 @@ safeguard_caseload_list_unknown (const SafeguardCaseload *self)
   return unknown;
 }
 
+/* The children of several authorities live in none of them. */
+static void
+find_population (SafeguardCaseload *self, guint said)
+{
+  gint year = safeguard_day_number_get_financial_year (self->year.to);
+
+  self->population = said;
+  if (said != 0 || self->rows->mixed)
+    return;
+  self->population = safeguard_published_find_population (self->authority, &year);
+  self->population_year = self->population != 0 ? year : 0;
+}
+
+/* Which days are looked at, and by what. */
+static gboolean
+settle (SafeguardCaseload *self, const SafeguardCaseSaid *said, GError **error)
+{
+  self->year = said->days;
+  if ((said->days.to == 0 && !find_year (self, said->year, self->rows->today, error))
+      || !find_rules (self, said->catalogue, said->area, error))
+    return FALSE;
+  if (said->rolling)
+    self->year.from = safeguard_case_find_year_before (self->year.to + 1);
+  find_population (self, said->population);
+
+  return TRUE;
+}
+
 /* What is left to do once the files are read. */
 static gboolean
 finish (SafeguardCaseload *self, const SafeguardCaseSaid *said, GError **error)
 {
   safeguard_case_rows_end_children (self->rows);
-  if (!safeguard_case_rows_check_by (self->rows, error)
-      || !find_year (self, said->year, said->today, error)
-      || !find_rules (self, said->catalogue, said->area, error))
+  if (!safeguard_case_rows_check_by (self->rows, error) || !settle (self, said, error))
     return FALSE;
-  if (said->rolling)
-    self->year.from = safeguard_case_find_year_before (self->year.to + 1);
-  self->population = said->population;
+  if (self->rows->by != NULL)
+    g_array_set_size (self->rows->groups, self->rows->ids->len);
   safeguard_case_rows_check_whole (self->rows, said->year == NULL ? self->year.to : 0);
   judge (self);
 
   return TRUE;
+}
+
+SafeguardCaseload *
+safeguard_caseload_look_again (SafeguardCaseload *reader,
+                               const SafeguardCaseSaid *said,
+                               GError **error)
+{
+  g_autoptr (SafeguardCaseload) self = g_object_new (SAFEGUARD_TYPE_CASELOAD, NULL);
+
+  self->reader = g_object_ref (reader);
+  /* Judging notes in the rows how many are not known of on its day. */
+  self->rows = g_memdup2 (reader->rows, sizeof *reader->rows);
+  if (!settle (self, said, error))
+    return NULL;
+  judge (self);
+
+  return g_steal_pointer (&self);
 }
 
 static SafeguardCaseload *

@@ -7,6 +7,8 @@
 #define SAFEGUARD_PUBLISHED_CREDIT                                                                 \
   "Department for Education, Children in need, Open Government Licence v3.0"
 
+#define SAFEGUARD_POPULATION_CREDIT "Office for National Statistics, Open Government Licence v3.0"
+
 /* What was published of an authority, or of England, for one year to 31 March. */
 typedef struct
 {
@@ -24,3 +26,6 @@ void safeguard_published_free (SafeguardPublished *self);
 char *safeguard_published_to_name (const SafeguardPublished *self);
 /* The number of the authority that has this number or name; NULL if none has. (transfer full) */
 char *safeguard_published_find_authority (const char *said);
+/* The children aged 0 to 17 who live in the authority of this number; 0 if that is not known. @year
+ * is a financial one, in which the estimate is to lie, and becomes that of the latest up to it. */
+guint safeguard_published_find_population (const char *authority, gint *year);

@@ -10,6 +10,7 @@
 #include "safeguard-packs.h"
 
 #define FIGURES "/org/safeguard/published/children-in-need.csv"
+#define POPULATION "/org/safeguard/published/population.csv"
 
 /* The columns: first the year and the number and area of the authority. */
 #define NUMBER 1
@@ -139,6 +140,31 @@ safeguard_published_find_authority (const char *said)
     }
 
   return number;
+}
+
+guint
+safeguard_published_find_population (const char *authority, gint *year)
+{
+  g_autoptr (GBytes) bytes = g_resource_lookup_data (safeguard_packs_get_resource (), POPULATION,
+                                                     G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
+  const char *text = g_bytes_get_data (bytes, NULL); /* a resource ends in NUL */
+  g_autofree char *start = g_strconcat ("\n", authority, ",", NULL);
+  const char *line = strstr (text, start);
+
+  if (line == NULL)
+    return 0;
+
+  g_auto (GStrv) years = split (text, strchr (text, '\n'));
+  g_auto (GStrv) cells = split (line + 1, strchr (line + 1, '\n'));
+
+  for (guint i = MIN (g_strv_length (years), g_strv_length (cells)) - 1; i > 0; i--)
+    if (*cells[i] != '\0' && g_ascii_strtoll (years[i], NULL, 10) <= *year)
+      {
+        *year = (gint)g_ascii_strtoll (years[i], NULL, 10);
+        return (guint)g_ascii_strtoull (cells[i], NULL, 10);
+      }
+
+  return 0;
 }
 
 void

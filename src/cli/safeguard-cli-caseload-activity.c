@@ -98,6 +98,7 @@ safeguard_cli_caseload_print_activity (SafeguardPage *page,
   g_autoptr (GPtrArray) rows = g_ptr_array_new_with_free_func ((GDestroyNotify)json_object_unref);
   g_autofree char *from = safeguard_day_number_to_text (caseload->year.from);
   g_autofree char *to = safeguard_day_number_to_text (caseload->year.to);
+  g_autofree char *population = safeguard_caseload_tell_population (caseload);
   g_autofree char *heading = g_strdup_printf (
       "Activity, %s to %s%s", from, to, in_full ? "" : " (--activity has ages and categories)");
 
@@ -106,4 +107,6 @@ safeguard_cli_caseload_print_activity (SafeguardPage *page,
       add_row (rows, &g_array_index (activity, SafeguardActivityRow, i));
   safeguard_page_table (page, heading, columns, rows);
   print_limits (page, activity, in_full);
+  if (population != NULL && rows->len > 0)
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "", population);
 }

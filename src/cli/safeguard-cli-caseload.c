@@ -3,7 +3,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "safeguard-caseload-private.h"
+#include "safeguard-case-periods-private.h"
 #include "safeguard-cli-caseload-private.h"
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-private.h"
@@ -372,9 +372,6 @@ print_page (SafeguardCommand *command, SafeguardCaseload *caseload, SafeguardPag
       print_deadlines (page, n > A_FEW ? "Longest overdue (--overdue lists all)" : "Overdue",
                        overdue, A_FEW);
     }
-  if (command->explain)
-    print_files (page, caseload);
-  print_issues (page, caseload, command->explain);
 }
 
 static int
@@ -448,16 +445,15 @@ to_count (JsonObject *row, const char *member)
 }
 
 static void
-print_published (const SafeguardCommand *command,
-                 SafeguardPage *page,
-                 SafeguardCaseload *caseload,
-                 JsonObject *answer)
+print_published (const SafeguardCommand *command, SafeguardPage *page, SafeguardCaseload *caseload)
 {
   static const SafeguardColumn columns[] = {{"Measure", "name", NULL},
                                             {"Group", "group", NULL},
                                             {"Number", "numerator", to_count},
                                             {"Of", "denominator", to_count},
                                             {NULL, NULL, NULL}};
+  g_autofree char *text = publish (command, caseload);
+  g_autoptr (JsonNode) root = safeguard_json_read (text);
   g_autoptr (GPtrArray) rows = g_ptr_array_new ();
   g_autofree char *day = safeguard_day_number_to_text (caseload->year.to);
   g_autofree char *from = safeguard_day_number_to_text (caseload->year.from);
@@ -465,38 +461,12 @@ print_published (const SafeguardCommand *command,
       = caseload->year.from != safeguard_case_find_year_before (caseload->year.to + 1)
             ? g_strdup_printf ("Children's social care, %s to %s", from, day)
             : g_strdup_printf ("Children's social care, year to %s", day);
-  g_autofree char *star = g_strdup_printf (SAFEGUARD_CLI_SUPPRESSED,
-                                           json_object_get_int_member (answer, "threshold") - 1);
 
-  safeguard_json_add_elements (rows, answer, "measures");
+  safeguard_json_add_elements (rows, json_node_get_object (root), "measures");
   safeguard_page_table (page, heading, columns, rows);
   if (command->by == NULL || command->activity)
     print_activity (command, caseload, page);
   print_unknown (page, caseload, TRUE);
-  safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "", star);
-}
-
-static int
-print_measures_for_others (SafeguardCommand *command, SafeguardCaseload *caseload)
-{
-  g_autofree char *text
-      = command->publish ? publish (command, caseload) : safeguard_caseload_to_json (caseload);
-  g_autoptr (JsonNode) root = safeguard_json_read (text);
-  JsonObject *answer = json_node_get_object (root);
-  SafeguardPage page;
-
-  if (command->csv)
-    {
-      g_autofree char *csv = safeguard_cli_caseload_measures_to_csv (answer);
-
-      return print_csv (csv);
-    }
-  if (command->json)
-    return puts (text) != EOF ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
-  safeguard_page_open (&page, stdout);
-  print_published (command, &page, caseload, answer);
-
-  return safeguard_page_close (&page, stdout) ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
 }
 
 /* --- for other programs */
@@ -510,61 +480,77 @@ print_calendar (SafeguardCaseload *caseload)
   return print_text (text);
 }
 
-static int
-print_sheet (SafeguardCaseload *caseload)
+/* (transfer full) */
+static char *
+to_json (const SafeguardCommand *command, SafeguardCaseload *caseload)
 {
-  g_autofree char *text = safeguard_cli_caseload_deadlines_to_csv (caseload, SAFEGUARD_CASE_SOON);
-
-  return print_csv (text);
+  return command->publish ? publish (command, caseload) : safeguard_caseload_to_json (caseload);
 }
 
 static int
-print_activity_sheet (const SafeguardCommand *command, SafeguardCaseload *caseload)
+print_json (const SafeguardCommand *command, const GPtrArray *periods)
 {
-  g_autoptr (GArray) activity
-      = safeguard_caseload_list_activity (caseload, find_threshold (command));
-  g_autofree char *text = safeguard_cli_caseload_activity_to_csv (activity);
+  g_autofree char *text = periods->len > 1
+                              ? safeguard_case_periods_to_json (periods, find_threshold (command))
+                              : to_json (command, periods->pdata[0]);
 
-  return print_csv (text);
+  return puts (text) != EOF ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
+}
+
+/* (transfer full) */
+static char *
+to_csv (const SafeguardCommand *command, SafeguardCaseload *caseload, SafeguardMeasureKind listed)
+{
+  if (command->list != NULL)
+    return safeguard_cli_caseload_counted_to_csv (caseload, listed);
+  if (command->activity)
+    {
+      g_autoptr (GArray) activity
+          = safeguard_caseload_list_activity (caseload, find_threshold (command));
+
+      return safeguard_cli_caseload_activity_to_csv (activity);
+    }
+  if (!command->publish && !command->measures)
+    return safeguard_cli_caseload_deadlines_to_csv (caseload, SAFEGUARD_CASE_SOON);
+
+  g_autofree char *text = to_json (command, caseload);
+  g_autoptr (JsonNode) root = safeguard_json_read (text);
+
+  return safeguard_cli_caseload_measures_to_csv (json_node_get_object (root));
 }
 
 static int
-print_counted (SafeguardCommand *command, SafeguardCaseload *caseload, SafeguardMeasureKind kind)
+print_sheet (const SafeguardCommand *command, const GPtrArray *periods, SafeguardMeasureKind listed)
 {
-  g_autofree char *text
-      = command->csv ? safeguard_cli_caseload_counted_to_csv (caseload, kind) : NULL;
-  SafeguardPage page;
+  g_autoptr (GPtrArray) tables = g_ptr_array_new_with_free_func (g_free);
 
-  if (text != NULL)
-    return print_csv (text);
-  safeguard_page_open (&page, stdout);
-  print_heading (&page, caseload);
-  print_unknown (&page, caseload, FALSE);
-  safeguard_cli_caseload_print_counted (&page, caseload, kind);
+  for (guint i = 0; i < periods->len; i++)
+    g_ptr_array_add (tables, to_csv (command, periods->pdata[i], listed));
+  if (periods->len == 1)
+    return print_csv (tables->pdata[0]);
 
-  return safeguard_page_close (&page, stdout) ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
+  g_autofree char *text = safeguard_case_periods_join_csv (periods, tables);
+
+  return print_csv (text);
 }
 
 /* The same files as they tell of the same days a year before, or of all that year; NULL, said
  * beside the answer, if nothing can be judged by them. */
 static SafeguardCaseload *
 read_year_before (SafeguardCommand *command,
-                  const SafeguardCaseload *caseload,
+                  SafeguardCaseload *caseload,
                   gboolean same_days,
                   SafeguardCatalogue *catalogue)
 {
-  gint year = safeguard_day_number_get_financial_year (caseload->year.to);
-  g_autofree char *whole = safeguard_financial_year_to_text (year - 1);
-  g_autofree char *before = !same_days ? g_strdup (whole)
-                            : command->period != NULL && !command->rolling
-                                ? g_strconcat (whole, " ", strpbrk (command->period, "Qq"), NULL)
-                                : safeguard_day_number_to_iso (
-                                    safeguard_case_find_year_before (caseload->year.to + 1) - 1);
+  gint year = safeguard_day_number_get_financial_year (caseload->year.to) - 1;
+  const SafeguardCaseYear whole
+      = {safeguard_financial_year_begin (year), safeguard_financial_year_end (year)};
   const SafeguardCaseSaid said
-      = {before, command->by, command->policy, catalogue, .rolling = command->rolling};
+      = {.area = command->policy,
+         .catalogue = catalogue,
+         .days = same_days ? safeguard_case_year_find_before (&caseload->year) : whole};
   g_autoptr (GError) error = NULL;
-  SafeguardCaseload *earlier = safeguard_caseload_read_watched ((const char *const *)command->rest,
-                                                                &said, NULL, NULL, &error);
+  SafeguardCaseload *earlier = safeguard_caseload_look_again (caseload, &said, &error);
 
   if (earlier == NULL)
     safeguard_cli_print_line (stderr, "safeguard: the year before is left out: %s", error->message);
@@ -657,18 +643,29 @@ read_population (const char *typed)
 }
 
 static gboolean
+are_periods (char **periods)
+{
+  for (guint i = 0; periods[i] != NULL; i++)
+    if (!safeguard_case_periods_understand (periods[i]))
+      return FALSE;
+
+  return TRUE;
+}
+
+static gboolean
 check_counting (SafeguardCommand *command)
 {
-  SafeguardCaseYear period;
   const char *fault = NULL;
 
-  if (command->period != NULL && command->year != NULL)
-    fault = "it takes one of --period and --year";
-  else if (command->period != NULL
-           && (strpbrk (command->period, "Qq") == NULL
-               || !safeguard_case_period_read (command->period, &period, NULL)))
-    fault = "--period is a quarter such as \"2024-25 Q3\"; Q1 is April to June";
-  else if (command->svg != NULL && (command->period != NULL || command->rolling))
+  if (command->periods != NULL && command->year != NULL)
+    fault = "it takes one of --period and --year; a year is a --period too";
+  else if (command->periods != NULL && !are_periods (command->periods))
+    fault = "--period is a quarter such as \"2024-25 Q3\" (Q1 is April to June), a year, a day, or "
+            "rolling";
+  else if (command->periods != NULL && command->periods[1] != NULL
+           && (command->ics || command->children))
+    fault = "--ics and --children are of one day, and take one --period";
+  else if (command->svg != NULL && (command->periods != NULL || command->rolling))
     fault = "--svg compares years to 31 March, without --period and --rolling";
   else if (command->population != NULL && read_population (command->population) == 0)
     fault = "--population is the number of children who live in the area, such as 62500";
@@ -698,10 +695,11 @@ show_progress (gsize read, gpointer data)
   return TRUE;
 }
 
-static SafeguardCaseload *
+/* A caseload for each period; (transfer full) */
+static GPtrArray *
 read_files (SafeguardCommand *command, SafeguardCatalogue *catalogue, GError **error)
 {
-  const SafeguardCaseSaid said = {command->period != NULL ? command->period : command->year,
+  const SafeguardCaseSaid said = {command->year,
                                   command->by,
                                   command->policy,
                                   catalogue,
@@ -709,33 +707,62 @@ read_files (SafeguardCommand *command, SafeguardCatalogue *catalogue, GError **e
                                   command->rolling,
                                   read_population (command->population)};
   gsize read = 0;
-  SafeguardCaseload *caseload = safeguard_caseload_read_watched (
-      (const char *const *)command->rest, &said, isatty (STDERR_FILENO) ? show_progress : NULL,
-      &read, error);
+  GPtrArray *periods = safeguard_case_periods_read (
+      (const char *const *)command->rest, &said, (const char *const *)command->periods,
+      isatty (STDERR_FILENO) ? show_progress : NULL, &read, error);
 
   if (read >= TELL_EACH)
     fprintf (stderr, "\r%*s\r", 20, "");
 
-  return caseload;
+  return periods;
+}
+
+/* One period after the other; what holds for all of them comes last. */
+static void
+print_periods (SafeguardCommand *command,
+               const GPtrArray *periods,
+               SafeguardMeasureKind listed,
+               SafeguardPage *page)
+{
+  g_autofree char *star
+      = g_strdup_printf (SAFEGUARD_CASE_SUPPRESSED, (gint64)find_threshold (command) - 1);
+
+  for (guint i = 0; i < periods->len; i++)
+    if (command->list != NULL)
+      {
+        print_heading (page, periods->pdata[i]);
+        print_unknown (page, periods->pdata[i], FALSE);
+        safeguard_cli_caseload_print_counted (page, periods->pdata[i], listed);
+      }
+    else if (command->publish)
+      print_published (command, page, periods->pdata[i]);
+    else
+      print_page (command, periods->pdata[i], page);
+  if (command->publish)
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "", star);
+  else if (command->list == NULL)
+    {
+      if (command->explain)
+        print_files (page, periods->pdata[0]);
+      print_issues (page, periods->pdata[0], command->explain);
+    }
 }
 
 static int
-print_answer (SafeguardCommand *command, SafeguardCaseload *caseload)
+print_answer (SafeguardCommand *command, const GPtrArray *periods, SafeguardMeasureKind listed)
 {
   SafeguardPage page;
 
   if (command->children)
-    return print_children (caseload);
+    return print_children (periods->pdata[0]);
   if (command->ics)
-    return print_calendar (caseload);
-  if (command->csv && command->activity)
-    return print_activity_sheet (command, caseload);
-  if (command->publish || command->json || (command->csv && command->measures))
-    return print_measures_for_others (command, caseload);
+    return print_calendar (periods->pdata[0]);
   if (command->csv)
-    return print_sheet (caseload);
+    return print_sheet (command, periods, listed);
+  if (command->json)
+    return print_json (command, periods);
   safeguard_page_open (&page, stdout);
-  print_page (command, caseload, &page);
+  print_periods (command, periods, listed, &page);
 
   return safeguard_page_close (&page, stdout) ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
 }
@@ -745,7 +772,7 @@ run_caseload (SafeguardCommand *command)
 {
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardCatalogue) catalogue = NULL;
-  g_autoptr (SafeguardCaseload) caseload = NULL;
+  g_autoptr (GPtrArray) periods = NULL;
   SafeguardMeasureKind listed = SAFEGUARD_MEASURE_N;
 
   if (!safeguard_command_check_arguments (command, 1, G_MAXUINT) || !check_forms (command)
@@ -756,12 +783,14 @@ run_caseload (SafeguardCommand *command)
     return SAFEGUARD_EXIT_MISUSED;
   catalogue = safeguard_command_load (command, &error);
   if (catalogue != NULL)
-    caseload = read_files (command, catalogue, &error);
-  if (caseload == NULL)
+    periods = read_files (command, catalogue, &error);
+  if (periods == NULL
+      || (command->publish
+          && !safeguard_case_periods_suppress (periods, find_threshold (command), &error)))
     return refuse (command, error);
 
-  int status = command->list != NULL ? print_counted (command, caseload, listed)
-                                     : print_answer (command, caseload);
+  SafeguardCaseload *caseload = periods->pdata[0];
+  int status = print_answer (command, periods, listed);
 
   /* One that cannot be written costs nobody the answer. */
   if ((command->svg == NULL || write_picture (command, caseload, catalogue, &error))
@@ -787,6 +816,7 @@ const SafeguardCliVerb safeguard_cli_caseload = {
       "  safeguard caseload census.xml --measures\n"
       "  safeguard caseload census.xml --measures --svg measures.svg\n"
       "  safeguard caseload census.xml --activity --period \"2023-24 Q3\" --population 62500\n"
+      "  safeguard caseload census.xml --publish --period 2023-24 --period \"2023-24 Q4\"\n"
       "  safeguard caseload census.xml --list assessments\n"
       "  safeguard caseload census.xml --output caseload.xlsx\n"
       "  safeguard caseload census.xml --overdue\n"

@@ -141,14 +141,14 @@ static const Option options[] = {
      {"activity", 0, G_OPTION_ARG_NONE, G_STRUCT_OFFSET (SafeguardCommand, activity),
       "referrals, plans and children by age and category, beside last year's", NULL}},
     {SAFEGUARD_TAKES_CASELOAD,
-     {"period", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, period),
-      "count a quarter, such as \"2024-25 Q3\"", "QUARTER"}},
+     {"period", 0, G_OPTION_ARG_STRING_ARRAY, G_STRUCT_OFFSET (SafeguardCommand, periods),
+      "count \"2024-25 Q3\", 2024-25 or rolling; several stand side by side", "PERIOD"}},
     {SAFEGUARD_TAKES_CASELOAD,
      {"rolling", 0, G_OPTION_ARG_NONE, G_STRUCT_OFFSET (SafeguardCommand, rolling),
       "count the last 12 months", NULL}},
     {SAFEGUARD_TAKES_CASELOAD,
      {"population", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, population),
-      "the children of the area, for rates per 10,000", "N"}},
+      "the children of the area, for rates (default: as published)", "N"}},
     {SAFEGUARD_TAKES_CASELOAD,
      {"overdue", 0, G_OPTION_ARG_NONE, G_STRUCT_OFFSET (SafeguardCommand, overdue),
       "every child for whom something is overdue, or due within ten working days", NULL}},
@@ -381,15 +381,15 @@ void
 safeguard_command_clear (SafeguardCommand *self)
 {
   char **texts[]
-      = {&self->policy,   &self->on,       &self->at,        &self->known_on, &self->to,
-         &self->holidays, &self->year,     &self->format,    &self->score,    &self->clock,
-         &self->from,     &self->negative, &self->mapping,   &self->fund,     &self->meeting,
-         &self->section,  &self->facts,    &self->as,        &self->group,    &self->name,
-         &self->profile,  &self->output,   &self->code,      &self->of,       &self->append,
-         &self->by,       &self->child,    &self->decides,   &self->svg,      &self->against,
-         &self->list,     &self->period,   &self->population};
-  char ***lists[]
-      = {&self->packs, &self->keys, &self->events, &self->recipes, &self->answers, &self->rest};
+      = {&self->policy,   &self->on,        &self->at,      &self->known_on, &self->to,
+         &self->holidays, &self->year,      &self->format,  &self->score,    &self->clock,
+         &self->from,     &self->negative,  &self->mapping, &self->fund,     &self->meeting,
+         &self->section,  &self->facts,     &self->as,      &self->group,    &self->name,
+         &self->profile,  &self->output,    &self->code,    &self->of,       &self->append,
+         &self->by,       &self->child,     &self->decides, &self->svg,      &self->against,
+         &self->list,     &self->population};
+  char ***lists[] = {&self->packs,   &self->keys,    &self->events, &self->recipes,
+                     &self->answers, &self->periods, &self->rest};
 
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
     g_clear_pointer (texts[i], g_free);

@@ -115,7 +115,7 @@ struct _SafeguardCommand
   gboolean measures;
   gboolean activity;
   gboolean rolling;
-  char *period;
+  char **periods;
   char *population;
   gboolean overdue;
   gboolean children;

@@ -49,6 +49,7 @@
   </gresource>
   <gresource prefix="/org/safeguard/published">
     <file alias="children-in-need.csv" compressed="true">published/children-in-need.csv</file>
+    <file alias="population.csv" compressed="true">published/population.csv</file>
   </gresource>
   <gresource prefix="/org/safeguard/profiles">
     <file alias="author.yaml">profiles/author.yaml</file>

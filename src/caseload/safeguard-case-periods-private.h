@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-caseload-private.h"
+
+/* Several periods of the same files: an array with a SafeguardCaseload for each. */
+
+/* Whether it is what safeguard_case_period_read() takes; "rolling" behind that, for the twelve
+ * months up to its end; or "rolling" alone, for those up to the day of the files. */
+gboolean safeguard_case_periods_understand (const char *period);
+
+/* Reads the files once, as safeguard_caseload_read_watched(). @periods end in NULL; if they are
+ * NULL, there is the one of @said. (transfer full) */
+GPtrArray *safeguard_case_periods_read (const char *const *paths,
+                                        const SafeguardCaseSaid *said,
+                                        const char *const *periods,
+                                        SafeguardCaseWatch watch,
+                                        gpointer data,
+                                        GError **error);
+
+/* From now on, whatever is published of any of them with this @threshold, from 2, is suppressed so
+ * that they can stand beside each other. Before they are shared between threads. FALSE with
+ * TOO_LARGE. */
+gboolean safeguard_case_periods_suppress (const GPtrArray *self, guint threshold, GError **error);
+
+/* Under "periods" the answer of each; with a @threshold above 1, what is published of it. (transfer
+ * full) */
+char *safeguard_case_periods_to_json (const GPtrArray *self, guint threshold);
+/* One table out of @tables, which has a text of CSV for each, with the days of its period before
+ * each row. (transfer full) */
+char *safeguard_case_periods_join_csv (const GPtrArray *self, const GPtrArray *tables);

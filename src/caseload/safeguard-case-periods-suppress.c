@@ -1,0 +1,393 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-case-periods-private.h"
+
+#include "safeguard-case-sums-private.h"
+#include "safeguard-caseload-publish-private.h"
+#include "safeguard-error-private.h"
+
+/* What a reader of several periods knows. Time is cut wherever a period, or the same a year before,
+ * begins or ends, and each stretch between two cuts is counted too. A period is the sum of its
+ * stretches, so that whatever is left when periods are taken from each other is made of those. */
+
+/* Each has some thirty numbers in every period and every stretch. */
+#define MOST_GROUPS 1000
+
+enum
+{
+  HIT,
+  MISSED,
+  ALL,
+  N_COLUMNS,
+};
+
+/* Where the numbers of some days stand among the sums. */
+typedef struct
+{
+  SafeguardCaseYear days;
+  gboolean is_counted[SAFEGUARD_ACTIVITY_N];
+  guint cells[SAFEGUARD_ACTIVITY_N][SAFEGUARD_ACTIVITY_N_CELLS];
+  guint *measures; /* by group, measure and column; NULL: none is shown of these days */
+} Span;
+
+typedef struct
+{
+  const GPtrArray *periods;
+  guint n_groups; /* with that of all, which is the first */
+  SafeguardSums *sums;
+  GArray *shown;     /* of Span: each period, and the same a year before */
+  GArray *stretches; /* of Span, one after the other; of the first its last day alone counts */
+} Reader;
+
+static Span *
+span_at (const GArray *spans, guint i)
+{
+  return &g_array_index (spans, Span, i);
+}
+
+static void
+span_clear (gpointer span)
+{
+  g_free (((Span *)span)->measures);
+}
+
+static guint
+place_measure (guint group, guint kind, guint column)
+{
+  return (group * SAFEGUARD_MEASURE_N + kind) * N_COLUMNS + column;
+}
+
+static gboolean
+is_of_last_day (guint measure)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (safeguard_measures_alike); i++)
+    if (safeguard_measures_alike[i].measure == measure)
+      return safeguard_measures_alike[i].count >= SAFEGUARD_ACTIVITY_PLANS_OPEN;
+
+  return FALSE;
+}
+
+static gboolean
+holds (const SafeguardCaseYear *period, const SafeguardCaseYear *stretch)
+{
+  return period->from <= stretch->from && stretch->to <= period->to;
+}
+
+static void
+differ (Reader *self, guint one, guint other)
+{
+  safeguard_sums_take (self->sums, one, 1);
+  safeguard_sums_take (self->sums, other, -1);
+  safeguard_sums_end_difference (self->sums);
+}
+
+/* --- within the same days */
+
+static void
+add_up_cells (Reader *self, const guint *cells, guint first, guint end)
+{
+  safeguard_sums_take (self->sums, cells[SAFEGUARD_ACTIVITY_TOTAL], -1);
+  for (guint i = first; i < end; i++)
+    safeguard_sums_take (self->sums, cells[i], 1);
+  safeguard_sums_end (self->sums);
+}
+
+static void
+add_activity (Reader *self, Span *span, const SafeguardActivityCount *counts, gboolean is_shown)
+{
+  for (guint kind = 0; kind < SAFEGUARD_ACTIVITY_N; kind++)
+    {
+      span->is_counted[kind] = counts[kind].covered != SAFEGUARD_COVERED_NOT;
+      for (guint cell = 0; cell < SAFEGUARD_ACTIVITY_N_CELLS; cell++)
+        span->cells[kind][cell] = safeguard_sums_add (
+            self->sums, counts[kind].cells[cell], kind * SAFEGUARD_ACTIVITY_N_CELLS + cell,
+            !is_shown                          ? SAFEGUARD_SUMS_UNSHOWN
+            : cell == SAFEGUARD_ACTIVITY_TOTAL ? SAFEGUARD_SUMS_TOTAL
+                                               : SAFEGUARD_SUMS_PART);
+      add_up_cells (self, span->cells[kind], SAFEGUARD_ACTIVITY_AGES,
+                    SAFEGUARD_ACTIVITY_CATEGORIES);
+      if (kind >= SAFEGUARD_ACTIVITY_PLANS_BEGUN && kind <= SAFEGUARD_ACTIVITY_PLANS_OPEN)
+        add_up_cells (self, span->cells[kind], SAFEGUARD_ACTIVITY_CATEGORIES,
+                      SAFEGUARD_ACTIVITY_N_CELLS);
+    }
+}
+
+static void
+add_measure (Reader *self, Span *span, const GArray *tallies, guint kind, gboolean is_shown)
+{
+  for (guint group = 0; group < self->n_groups; group++)
+    {
+      const SafeguardTally *tally = &g_array_index (tallies, SafeguardTally, group);
+      const guint32 values[N_COLUMNS]
+          = {tally->numerators[kind], tally->denominators[kind] - tally->numerators[kind],
+             tally->denominators[kind]};
+
+      for (guint column = 0; column < N_COLUMNS; column++)
+        {
+          guint place = place_measure (group, kind, column);
+
+          span->measures[place] = safeguard_sums_add (
+              self->sums, values[column], SAFEGUARD_ACTIVITY_N * SAFEGUARD_ACTIVITY_N_CELLS + place,
+              !is_shown || column == MISSED ? SAFEGUARD_SUMS_UNSHOWN
+              : group == 0                  ? SAFEGUARD_SUMS_MEASURE
+                                            : SAFEGUARD_SUMS_PART);
+          safeguard_sums_take (self->sums, span->measures[place], column == ALL ? -1 : 1);
+        }
+      safeguard_sums_end (self->sums);
+    }
+  for (guint column = 0; self->n_groups > 1 && column < N_COLUMNS; column++)
+    {
+      for (guint group = 0; group < self->n_groups; group++)
+        safeguard_sums_take (self->sums, span->measures[place_measure (group, kind, column)],
+                             group == 0 ? -1 : 1);
+      safeguard_sums_end (self->sums);
+    }
+}
+
+/* After the activity. Of a stretch, those of its last day are not to be had by any sum. */
+static void
+add_measures (Reader *self, Span *span, const GArray *tallies, gboolean is_shown)
+{
+  span->measures = g_new0 (guint, place_measure (self->n_groups, 0, 0));
+  for (guint i = 0; i < G_N_ELEMENTS (safeguard_measures_alike); i++)
+    {
+      guint kind = safeguard_measures_alike[i].measure, count = safeguard_measures_alike[i].count;
+      const guint *all = &span->measures[place_measure (0, kind, ALL)];
+
+      if (is_shown || !is_of_last_day (kind))
+        add_measure (self, span, tallies, kind, is_shown);
+      if (*all != 0 && span->is_counted[count])
+        differ (self, span->cells[count][SAFEGUARD_ACTIVITY_TOTAL], *all);
+    }
+  for (guint i = 0; i < G_N_ELEMENTS (safeguard_measures_related); i++)
+    for (guint group = 0; group < self->n_groups; group++)
+      differ (self, span->measures[place_measure (group, safeguard_measures_related[i][0], ALL)],
+              span->measures[place_measure (group, safeguard_measures_related[i][1], ALL)]);
+}
+
+/* --- periods and stretches */
+
+static void
+add_period (Reader *self, const SafeguardCaseload *period, SafeguardActivity *activity)
+{
+  Span now = {.days = period->year};
+  Span before = {.days = safeguard_case_year_find_before (&period->year)};
+
+  safeguard_activity_count (activity, period);
+  add_activity (self, &now, activity->now, TRUE);
+  add_measures (self, &now, period->tallies, TRUE);
+  add_activity (self, &before, activity->before, TRUE);
+  g_array_append_val (self->shown, now);
+  g_array_append_val (self->shown, before);
+}
+
+static gboolean
+says_anything (const Span *span)
+{
+  gboolean any = span->measures != NULL;
+
+  for (guint kind = 0; kind < SAFEGUARD_ACTIVITY_N; kind++)
+    any |= span->is_counted[kind];
+
+  return any;
+}
+
+/* The first day after @day with which a stretch ends; 0: there is none. */
+static SafeguardDayNumber
+find_cut (const Reader *self, SafeguardDayNumber day)
+{
+  SafeguardDayNumber next = 0;
+
+  for (guint i = 0; i < self->shown->len; i++)
+    {
+      const Span *span = span_at (self->shown, i);
+      SafeguardDayNumber cut = span->days.from - 1 > day ? span->days.from - 1 : span->days.to;
+
+      if (cut > day && (next == 0 || cut < next) && says_anything (span))
+        next = cut;
+    }
+
+  return next;
+}
+
+static void
+add_stretch (Reader *self, const GArray *covers, SafeguardCaseYear days)
+{
+  SafeguardActivityCount counts[SAFEGUARD_ACTIVITY_N];
+  Span span = {.days = days};
+
+  safeguard_activity_count_all (counts, self->periods->pdata[0], covers, &days);
+  add_activity (self, &span, counts, FALSE);
+  for (guint i = 0; i < self->periods->len && span.measures == NULL; i++)
+    if (holds (&((const SafeguardCaseload *)self->periods->pdata[i])->year, &days))
+      {
+        g_autoptr (GArray) tallies = safeguard_caseload_tally (self->periods->pdata[i], &days);
+
+        add_measures (self, &span, tallies, FALSE);
+      }
+  g_array_append_val (self->stretches, span);
+}
+
+static void
+add_stretches (Reader *self)
+{
+  g_autoptr (GArray) covers = safeguard_caseload_find_covers (self->periods->pdata[0]);
+  SafeguardDayNumber first = find_cut (self, 0);
+
+  for (SafeguardCaseYear days = {first, first}; days.to != 0;
+       days = (SafeguardCaseYear){days.to + 1, find_cut (self, days.to)})
+    add_stretch (self, covers, days);
+}
+
+/* --- over time */
+
+static void
+add_up_activity (Reader *self, const Span *span, guint kind, guint cell)
+{
+  safeguard_sums_take (self->sums, span->cells[kind][cell], -1);
+  for (guint i = 0; i < self->stretches->len; i++)
+    {
+      const Span *stretch = span_at (self->stretches, i);
+
+      if (kind >= SAFEGUARD_ACTIVITY_PLANS_OPEN ? stretch->days.to == span->days.to
+                                                : holds (&span->days, &stretch->days))
+        safeguard_sums_take (self->sums, stretch->cells[kind][cell], 1);
+    }
+  safeguard_sums_end (self->sums);
+}
+
+/* Two periods that end together have the same children on that day, of whom more were late in the
+ * longer. */
+static void
+add_up_measure (Reader *self, const Span *span, guint place)
+{
+  if (is_of_last_day (place / N_COLUMNS % SAFEGUARD_MEASURE_N))
+    {
+      for (const Span *other = span_at (self->shown, 0); other != span; other++)
+        if (other->measures != NULL && other->days.to == span->days.to)
+          differ (self, span->measures[place], other->measures[place]);
+      return;
+    }
+  safeguard_sums_take (self->sums, span->measures[place], -1);
+  for (guint i = 0; i < self->stretches->len; i++)
+    if (holds (&span->days, &span_at (self->stretches, i)->days))
+      safeguard_sums_take (self->sums, span_at (self->stretches, i)->measures[place], 1);
+  safeguard_sums_end (self->sums);
+}
+
+static void
+add_up_stretches (Reader *self, const Span *span)
+{
+  for (guint kind = 0; kind < SAFEGUARD_ACTIVITY_N; kind++)
+    for (guint cell = 0; span->is_counted[kind] && cell < SAFEGUARD_ACTIVITY_N_CELLS; cell++)
+      add_up_activity (self, span, kind, cell);
+  for (guint i = 0; span->measures != NULL && i < place_measure (self->n_groups, 0, 0); i++)
+    add_up_measure (self, span, i);
+}
+
+/* The plans open at the end of a stretch are those of an earlier one, with those begun and without
+ * those ended since: of the latest for which that holds, as a plan may change its category. */
+static void
+turn_over (Reader *self, guint last, guint cell)
+{
+  SafeguardSums *sums = self->sums;
+
+  safeguard_sums_take (
+      sums, span_at (self->stretches, last)->cells[SAFEGUARD_ACTIVITY_PLANS_OPEN][cell], -1);
+  for (guint i = last; i > 0; i--)
+    {
+      const Span *stretch = span_at (self->stretches, i);
+      guint open = span_at (self->stretches, i - 1)->cells[SAFEGUARD_ACTIVITY_PLANS_OPEN][cell];
+
+      safeguard_sums_take (sums, stretch->cells[SAFEGUARD_ACTIVITY_PLANS_BEGUN][cell], 1);
+      safeguard_sums_take (sums, stretch->cells[SAFEGUARD_ACTIVITY_PLANS_ENDED][cell], -1);
+      if (safeguard_sums_take (sums, open, 1) == 0)
+        {
+          safeguard_sums_end (sums);
+          return;
+        }
+      safeguard_sums_take (sums, open, -1);
+    }
+  safeguard_sums_drop (sums);
+}
+
+/* --- the whole */
+
+static void
+keep_back_counts (const Reader *self, const Span *span, SafeguardActivityCount *counts)
+{
+  for (guint kind = 0; kind < SAFEGUARD_ACTIVITY_N; kind++)
+    for (guint cell = 0; cell < SAFEGUARD_ACTIVITY_N_CELLS; cell++)
+      counts[kind].suppressed[cell]
+          = safeguard_sums_is_suppressed (self->sums, span->cells[kind][cell]);
+}
+
+static void
+keep_back (const Reader *self, guint period, SafeguardKeptBack *kept)
+{
+  const Span *now = span_at (self->shown, 2 * period);
+
+  keep_back_counts (self, now, kept->activity.now);
+  keep_back_counts (self, now + 1, kept->activity.before);
+  for (guint group = 0; group < self->n_groups; group++)
+    for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
+      {
+        const guint *columns = &now->measures[place_measure (group, kind, 0)];
+
+        kept->groups[group].numerators[kind]
+            = safeguard_sums_is_suppressed (self->sums, columns[HIT]);
+        kept->groups[group].denominators[kind]
+            = safeguard_sums_is_suppressed (self->sums, columns[ALL]);
+      }
+}
+
+static void
+suppress (const GPtrArray *periods, guint n_groups, guint threshold)
+{
+  g_autoptr (SafeguardSums) sums = safeguard_sums_new (threshold);
+  g_autoptr (GArray) shown = g_array_new (FALSE, FALSE, sizeof (Span));
+  g_autoptr (GArray) stretches = g_array_new (FALSE, FALSE, sizeof (Span));
+  Reader self = {periods, n_groups, sums, shown, stretches};
+
+  g_array_set_clear_func (shown, span_clear);
+  g_array_set_clear_func (stretches, span_clear);
+  for (guint i = 0; i < periods->len; i++)
+    {
+      SafeguardCaseload *period = periods->pdata[i];
+
+      g_free (period->kept_back);
+      period->kept_back
+          = g_malloc0 (sizeof *period->kept_back + n_groups * sizeof period->kept_back->groups[0]);
+      period->kept_back->threshold = threshold;
+      add_period (&self, period, &period->kept_back->activity);
+    }
+  add_stretches (&self);
+  for (guint i = 0; i < shown->len; i++)
+    add_up_stretches (&self, span_at (shown, i));
+  for (guint i = 1; i < stretches->len; i++)
+    for (guint cell = 0; cell < SAFEGUARD_ACTIVITY_N_CELLS; cell++)
+      if (cell == SAFEGUARD_ACTIVITY_TOTAL || cell >= SAFEGUARD_ACTIVITY_CATEGORIES)
+        turn_over (&self, i, cell);
+  safeguard_sums_suppress (sums);
+  for (guint i = 0; i < periods->len; i++)
+    keep_back (&self, i, ((SafeguardCaseload *)periods->pdata[i])->kept_back);
+}
+
+gboolean
+safeguard_case_periods_suppress (const GPtrArray *self, guint threshold, GError **error)
+{
+  guint n_groups = ((const SafeguardCaseload *)self->pdata[0])->groups->len;
+
+  if (self->len == 1)
+    return TRUE;
+  if (n_groups - 1 > MOST_GROUPS)
+    {
+      safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
+                           "found %u groups of children, expected %d at most where several periods "
+                           "are published",
+                           n_groups - 1, MOST_GROUPS);
+      return FALSE;
+    }
+  suppress (self, n_groups, threshold);
+
+  return TRUE;
+}

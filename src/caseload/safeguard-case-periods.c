@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-case-periods-private.h"
+
+#include <string.h>
+
+#include "safeguard-caseload-publish-private.h"
+#include "safeguard-error-private.h"
+
+/* Each is judged by itself, and so is each stretch of days between them. */
+#define MOST_PERIODS 40
+
+#define ROLLING "rolling"
+
+/* What stands before that word; NULL if it stands alone. (transfer full) */
+static char *
+take_rolling (const char *period, gboolean *is_rolling)
+{
+  g_autofree char *text = g_strstrip (g_ascii_strdown (period, -1));
+
+  *is_rolling = g_str_has_suffix (text, ROLLING);
+  if (!*is_rolling)
+    return g_strdup (period);
+  text[strlen (text) - strlen (ROLLING)] = '\0';
+
+  return *g_strchomp (text) != '\0' ? g_steal_pointer (&text) : NULL;
+}
+
+gboolean
+safeguard_case_periods_understand (const char *period)
+{
+  gboolean is_rolling;
+  g_autofree char *year = take_rolling (period, &is_rolling);
+  SafeguardCaseYear days;
+
+  return year == NULL || safeguard_case_period_read (year, &days, NULL);
+}
+
+GPtrArray *
+safeguard_case_periods_read (const char *const *paths,
+                             const SafeguardCaseSaid *said,
+                             const char *const *periods,
+                             SafeguardCaseWatch watch,
+                             gpointer data,
+                             GError **error)
+{
+  g_autoptr (GPtrArray) self = g_ptr_array_new_with_free_func (g_object_unref);
+  guint n = periods != NULL ? g_strv_length ((char **)periods) : 0;
+
+  if (n > MOST_PERIODS)
+    {
+      safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
+                           "found %u periods, expected %d at most", n, MOST_PERIODS);
+      return NULL;
+    }
+  for (guint i = 0; i < MAX (n, 1); i++)
+    {
+      gboolean is_rolling = FALSE;
+      g_autofree char *year
+          = n > 0 ? take_rolling (periods[i], &is_rolling) : g_strdup (said->year);
+      SafeguardCaseSaid one = *said;
+
+      one.year = year;
+      one.rolling |= is_rolling;
+
+      SafeguardCaseload *caseload
+          = i == 0 ? safeguard_caseload_read_watched (paths, &one, watch, data, error)
+                   : safeguard_caseload_look_again (self->pdata[0], &one, error);
+
+      if (caseload == NULL)
+        return NULL;
+      g_ptr_array_add (self, caseload);
+    }
+
+  return g_steal_pointer (&self);
+}
+
+char *
+safeguard_case_periods_to_json (const GPtrArray *self, guint threshold)
+{
+  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+
+  safeguard_json_begin_object (builder);
+  safeguard_json_begin_list (builder, "periods");
+  for (guint i = 0; i < self->len; i++)
+    if (threshold > 1)
+      safeguard_caseload_write_published (self->pdata[i], threshold, builder);
+    else
+      safeguard_caseload_write (self->pdata[i], builder);
+  safeguard_json_end_array (builder);
+  safeguard_json_end_object (builder);
+
+  return safeguard_json_to_text (builder);
+}
+
+/* With its end; a cell in quotation marks may have several lines. */
+static gsize
+measure_row (const char *row)
+{
+  gboolean is_quoted = FALSE;
+  gsize length = 0;
+
+  for (; row[length] != '\0' && (is_quoted || row[length] != '\n'); length++)
+    is_quoted ^= row[length] == '"';
+
+  return length + (row[length] != '\0' ? 1 : 0);
+}
+
+char *
+safeguard_case_periods_join_csv (const GPtrArray *self, const GPtrArray *tables)
+{
+  GString *all = g_string_new ("\"period_from\",\"period_to\",");
+
+  g_string_append_len (all, tables->pdata[0], (gssize)measure_row (tables->pdata[0]));
+  for (guint i = 0; i < self->len; i++)
+    {
+      const SafeguardCaseload *caseload = self->pdata[i];
+      g_autofree char *from = safeguard_day_number_to_iso (caseload->year.from);
+      g_autofree char *to = safeguard_day_number_to_iso (caseload->year.to);
+      const char *table = tables->pdata[i];
+
+      for (const char *row = table + measure_row (table); *row != '\0'; row += measure_row (row))
+        {
+          g_string_append_printf (all, "\"%s\",\"%s\",", from, to);
+          g_string_append_len (all, row, (gssize)measure_row (row));
+        }
+    }
+
+  return g_string_free (all, FALSE);
+}

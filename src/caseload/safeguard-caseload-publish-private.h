@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-case-activity-private.h"
+
+/* Which measures look at the same children, the wider one second. */
+static const SafeguardMeasureKind safeguard_measures_related[][2] = {
+    {SAFEGUARD_MEASURE_PLANS_REVIEWED, SAFEGUARD_MEASURE_OPEN_LONG_PLANS},
+    {SAFEGUARD_MEASURE_RE_REFERRALS, SAFEGUARD_MEASURE_NO_FURTHER_ACTION},
+    {SAFEGUARD_MEASURE_CARE_REVIEWED, SAFEGUARD_MEASURE_CARE_VISITED},
+};
+
+/* Each measure, and the count of the activity that is of the same things, or of most of them. */
+static const struct
+{
+  SafeguardMeasureKind measure;
+  SafeguardActivityKind count;
+} safeguard_measures_alike[] = {
+    {SAFEGUARD_MEASURE_RE_REFERRALS, SAFEGUARD_ACTIVITY_REFERRALS},
+    {SAFEGUARD_MEASURE_NO_FURTHER_ACTION, SAFEGUARD_ACTIVITY_REFERRALS},
+    {SAFEGUARD_MEASURE_ASSESSMENTS_IN_TIME, SAFEGUARD_ACTIVITY_ASSESSMENTS},
+    {SAFEGUARD_MEASURE_CONFERENCES_IN_TIME, SAFEGUARD_ACTIVITY_CONFERENCES},
+    {SAFEGUARD_MEASURE_SECOND_PLANS, SAFEGUARD_ACTIVITY_PLANS_BEGUN},
+    {SAFEGUARD_MEASURE_ENDED_LONG_PLANS, SAFEGUARD_ACTIVITY_PLANS_ENDED},
+    {SAFEGUARD_MEASURE_OPEN_LONG_PLANS, SAFEGUARD_ACTIVITY_PLANS_OPEN},
+    {SAFEGUARD_MEASURE_PLANS_REVIEWED, SAFEGUARD_ACTIVITY_PLANS_OPEN},
+    {SAFEGUARD_MEASURE_CARE_REVIEWED, SAFEGUARD_ACTIVITY_LOOKED_AFTER},
+    {SAFEGUARD_MEASURE_CARE_VISITED, SAFEGUARD_ACTIVITY_LOOKED_AFTER},
+};
+
+/* What is suppressed of a period that is published beside others. */
+struct _SafeguardKeptBack
+{
+  guint threshold;
+  SafeguardActivity activity;
+  struct
+  {
+    gboolean numerators[SAFEGUARD_MEASURE_N], denominators[SAFEGUARD_MEASURE_N];
+  } groups[]; /* as its tallies */
+};
+
+/* What safeguard_caseload_publish() gives, as one object. */
+void safeguard_caseload_write_published (const SafeguardCaseload *self,
+                                         guint threshold,
+                                         SafeguardJson *builder);
