@@ -12,3 +12,10 @@
  * if they have too little of those. (transfer full) */
 char *safeguard_caseload_name_year_before (const SafeguardCaseload *self,
                                            const SafeguardCaseSaid *said);
+
+/* As safeguard_caseload_to_workbook(), of several periods of the same files. @befores has the year
+ * before of each, or NULL for it. */
+GBytes *safeguard_case_periods_to_workbook (const GPtrArray *periods,
+                                            const GPtrArray *befores,
+                                            guint threshold,
+                                            GError **error);

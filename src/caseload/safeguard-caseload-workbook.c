@@ -15,9 +15,46 @@
 
 typedef struct
 {
-  SafeguardCaseload *caseload;
+  const GPtrArray *periods, *befores;
   SafeguardWorkbookWriter *book;
+  SafeguardCaseload *caseload, *before; /* of the rows that are written */
 } Writer;
+
+/* FALSE if there are not so many. */
+static gboolean
+turn_to (Writer *self, guint period)
+{
+  if (period >= self->periods->len)
+    return FALSE;
+  self->caseload = self->periods->pdata[period];
+  self->before = self->befores->pdata[period];
+
+  return TRUE;
+}
+
+/* Several periods share a sheet, so that they can be filtered and compared. */
+static void
+begin_sheet (Writer *self, const char *name, const SafeguardWorkbookHeading *headings)
+{
+  static const SafeguardWorkbookHeading days[] = {{"Period from", 14}, {"Period to", 14}};
+  g_autoptr (GArray) all = g_array_new (TRUE, TRUE, sizeof *headings);
+
+  if (self->periods->len > 1)
+    g_array_append_vals (all, days, G_N_ELEMENTS (days));
+  for (; headings->name != NULL; headings++)
+    g_array_append_vals (all, headings, 1);
+  safeguard_workbook_begin_sheet (self->book, name,
+                                  &g_array_index (all, SafeguardWorkbookHeading, 0));
+}
+
+static void
+begin_row (Writer *self)
+{
+  if (self->periods->len == 1)
+    return;
+  safeguard_workbook_put_day (self->book, self->caseload->year.from);
+  safeguard_workbook_put_day (self->book, self->caseload->year.to);
+}
 
 static void
 put_number (Writer *self, gboolean is_known, double number)
@@ -66,26 +103,34 @@ put_share_of (Writer *self, const SafeguardTally *tally, guint kind)
 
 /* Last year's and the published figures are of all children. */
 static void
-write_measure (Writer *self, guint kind, guint group, const SafeguardCaseload *before)
+write_measure (Writer *self, guint kind, guint group)
 {
   const SafeguardTally *tally = tally_at (self->caseload, group);
   const GPtrArray *published = self->caseload->published;
   g_autofree char *sheet = name_sheet ((SafeguardMeasureKind)kind);
 
+  begin_row (self);
   safeguard_workbook_put_link (self->book, safeguard_measure_entries[kind].name, sheet);
   safeguard_workbook_put_text (
       self->book, group > 0 ? g_ptr_array_index (self->caseload->groups, group) : "All");
   put_number (self, TRUE, tally->numerators[kind]);
   put_number (self, TRUE, tally->denominators[kind]);
   put_share_of (self, tally, kind);
-  put_share_of (self, before != NULL && group == 0 ? tally_at (before, 0) : NULL, kind);
+  put_share_of (self, self->before != NULL && group == 0 ? tally_at (self->before, 0) : NULL, kind);
   for (guint i = 0; i < published->len && group == 0; i++)
-    put_share_of (self, &((SafeguardPublished *)g_ptr_array_index (published, i))->tally, kind);
+    {
+      const SafeguardPublished *figures = g_ptr_array_index (published, i);
+      g_autofree char *name = safeguard_published_to_name (figures);
+
+      if (self->periods->len > 1)
+        safeguard_workbook_put_text (self->book, name);
+      put_share_of (self, &figures->tally, kind);
+    }
   safeguard_workbook_end_row (self->book);
 }
 
 static void
-write_measures (Writer *self, const SafeguardCaseload *before)
+write_measures (Writer *self)
 {
   const GPtrArray *published = self->caseload->published;
   g_autofree char *one
@@ -96,12 +141,19 @@ write_measures (Writer *self, const SafeguardCaseload *before)
       = {{"Measure", 52},     {"Group", 18},      {"Numerator", 13},
          {"Denominator", 15}, {"Percentage", 14}, {"Last year", 12},
          {one, 24},           {two, 20},          {NULL, 0}};
+  /* Each period has the published figures of its own year. */
+  static const SafeguardWorkbookHeading of_several[]
+      = {{"Measure", 52},        {"Group", 18},      {"Numerator", 13},
+         {"Denominator", 15},    {"Percentage", 14}, {"Last year", 12},
+         {"Published for", 24},  {"Published", 12},  {"Also published for", 20},
+         {"Also published", 16}, {NULL, 0}};
 
-  safeguard_workbook_begin_sheet (self->book, "Measures", headings);
-  for (guint group = 0; group < self->caseload->groups->len; group++)
-    for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
-      if (is_counted (tally_at (self->caseload, group), kind))
-        write_measure (self, kind, group, before);
+  begin_sheet (self, "Measures", self->periods->len > 1 ? of_several : headings);
+  for (guint period = 0; turn_to (self, period); period++)
+    for (guint group = 0; group < self->caseload->groups->len; group++)
+      for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
+        if (is_counted (tally_at (self->caseload, group), kind))
+          write_measure (self, kind, group);
   safeguard_workbook_add_filter (self->book);
 }
 
@@ -116,18 +168,15 @@ put_count (Writer *self, double number, SafeguardShown shown)
 }
 
 static void
-write_activity (Writer *self, guint threshold)
+write_activity_rows (Writer *self, guint threshold)
 {
-  static const SafeguardWorkbookHeading headings[]
-      = {{"What", 40},   {"By", 10},         {"Group", 22}, {"Number", 11}, {"Last year", 12},
-         {"Change", 11}, {"Per 10,000", 13}, {"Note", 48},  {NULL, 0}};
   g_autoptr (GArray) rows = safeguard_caseload_list_activity (self->caseload, threshold);
 
-  safeguard_workbook_begin_sheet (self->book, "Activity", headings);
   for (guint i = 0; i < rows->len; i++)
     {
       const SafeguardActivityRow *row = &g_array_index (rows, SafeguardActivityRow, i);
 
+      begin_row (self);
       safeguard_workbook_put_text (self->book, row->name);
       safeguard_workbook_put_text (self->book, row->by);
       safeguard_workbook_put_text (self->book, row->group != NULL ? row->group : "All");
@@ -140,6 +189,18 @@ write_activity (Writer *self, guint threshold)
           self->book, row->in_part ? "or more: the files seem to have a part of these days" : NULL);
       safeguard_workbook_end_row (self->book);
     }
+}
+
+static void
+write_activity (Writer *self, guint threshold)
+{
+  static const SafeguardWorkbookHeading headings[]
+      = {{"What", 40},   {"By", 10},         {"Group", 22}, {"Number", 11}, {"Last year", 12},
+         {"Change", 11}, {"Per 10,000", 13}, {"Note", 48},  {NULL, 0}};
+
+  begin_sheet (self, "Activity", headings);
+  for (guint period = 0; turn_to (self, period); period++)
+    write_activity_rows (self, threshold);
   safeguard_workbook_add_filter (self->book);
 }
 
@@ -158,18 +219,14 @@ get_published (const SafeguardNode *measure, const char *member, SafeguardIssueL
 
 /* The rows are those of safeguard_caseload_publish(), so that the two never differ. */
 static gboolean
-write_published (Writer *self, guint threshold, GError **error)
+write_published_rows (Writer *self, guint threshold, GError **error)
 {
-  static const SafeguardWorkbookHeading headings[]
-      = {{"Measure", 52},     {"Group", 18},      {"Numerator", 13},
-         {"Denominator", 15}, {"Percentage", 14}, {NULL, 0}};
   g_autofree char *text = safeguard_caseload_publish (self->caseload, threshold);
   g_autoptr (SafeguardDocument) published = safeguard_document_read_request (text, error);
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
 
   if (published == NULL)
     return FALSE;
-  safeguard_workbook_begin_sheet (self->book, "Measures", headings);
   SAFEGUARD_NODE_FOREACH (measure,
                           safeguard_node_get (safeguard_document_get_root (published), "measures"))
     {
@@ -177,6 +234,7 @@ write_published (Writer *self, guint threshold, GError **error)
       double numerator = get_published (measure, "numerator", log);
       double denominator = get_published (measure, "denominator", log);
 
+      begin_row (self);
       safeguard_workbook_put_text (
           self->book, safeguard_node_as_text (safeguard_node_get (measure, "name"), log));
       safeguard_workbook_put_text (self->book, group != NULL ? group : "All");
@@ -185,10 +243,25 @@ write_published (Writer *self, guint threshold, GError **error)
       put_share (self, numerator, numerator >= 0 ? denominator : 0);
       safeguard_workbook_end_row (self->book);
     }
+
+  return safeguard_issue_log_check (log, error);
+}
+
+static gboolean
+write_published (Writer *self, guint threshold, GError **error)
+{
+  static const SafeguardWorkbookHeading headings[]
+      = {{"Measure", 52},     {"Group", 18},      {"Numerator", 13},
+         {"Denominator", 15}, {"Percentage", 14}, {NULL, 0}};
+
+  begin_sheet (self, "Measures", headings);
+  for (guint period = 0; turn_to (self, period); period++)
+    if (!write_published_rows (self, threshold, error))
+      return FALSE;
   safeguard_workbook_add_filter (self->book);
   write_activity (self, threshold);
 
-  return safeguard_issue_log_check (log, error);
+  return TRUE;
 }
 
 /* --- children */
@@ -202,7 +275,30 @@ put_child (Writer *self, const SafeguardListedChild *child)
 }
 
 static void
-write_counted (Writer *self, SafeguardMeasureKind kind, const GArray *counted)
+write_counted_rows (Writer *self, const GArray *counted)
+{
+  for (guint i = 0; i < counted->len; i++)
+    {
+      const SafeguardCaseCounted *one = &g_array_index (counted, SafeguardCaseCounted, i);
+      SafeguardListedChild child = safeguard_caseload_get_listed (self->caseload, one);
+
+      begin_row (self);
+      put_child (self, &child);
+      safeguard_workbook_put_word (self->book, one->hit ? "yes" : "no");
+      safeguard_workbook_put_day (self->book, one->from);
+      safeguard_workbook_put_day (self->book, one->due);
+      safeguard_workbook_put_day (self->book, one->done);
+      put_number (self, one->due != 0, child.days_late);
+      if (self->caseload->rows->by != NULL)
+        safeguard_workbook_put_text (self->book,
+                                     safeguard_caseload_get_group_of (self->caseload, one->child));
+      safeguard_workbook_end_row (self->book);
+    }
+}
+
+/* @countings has one for each period. */
+static void
+write_counted (Writer *self, SafeguardMeasureKind kind, SafeguardCaseCounting *countings)
 {
   const SafeguardCaseRows *rows = self->caseload->rows;
   const SafeguardWorkbookHeading headings[] = {{"Child", 16},
@@ -217,22 +313,13 @@ write_counted (Writer *self, SafeguardMeasureKind kind, const GArray *counted)
                                                {NULL, 0}};
   g_autofree char *name = name_sheet (kind);
 
-  safeguard_workbook_begin_sheet (self->book, name, headings);
-  for (guint i = 0; i < counted->len; i++)
+  begin_sheet (self, name, headings);
+  for (guint period = 0; turn_to (self, period); period++)
     {
-      const SafeguardCaseCounted *one = &g_array_index (counted, SafeguardCaseCounted, i);
-      SafeguardListedChild child = safeguard_caseload_get_listed (self->caseload, one);
+      g_autoptr (GArray) counted = g_steal_pointer (&countings[period].found[kind]);
 
-      put_child (self, &child);
-      safeguard_workbook_put_word (self->book, one->hit ? "yes" : "no");
-      safeguard_workbook_put_day (self->book, one->from);
-      safeguard_workbook_put_day (self->book, one->due);
-      safeguard_workbook_put_day (self->book, one->done);
-      put_number (self, one->due != 0, child.days_late);
-      if (rows->by != NULL)
-        safeguard_workbook_put_text (self->book,
-                                     safeguard_caseload_get_group_of (self->caseload, one->child));
-      safeguard_workbook_end_row (self->book);
+      if (counted != NULL)
+        write_counted_rows (self, counted);
     }
   safeguard_workbook_add_filter (self->book);
 }
@@ -240,18 +327,23 @@ write_counted (Writer *self, SafeguardMeasureKind kind, const GArray *counted)
 static void
 write_all_counted (Writer *self)
 {
-  SafeguardCaseCounting counting = {{NULL}};
+  g_autofree SafeguardCaseCounting *countings = g_new0 (SafeguardCaseCounting, self->periods->len);
+  gboolean has_sheet[SAFEGUARD_MEASURE_N] = {FALSE};
 
+  for (guint period = 0; turn_to (self, period); period++)
+    {
+      for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
+        if (is_counted (tally_at (self->caseload, 0), kind))
+          {
+            countings[period].found[kind]
+                = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseCounted));
+            has_sheet[kind] = TRUE;
+          }
+      safeguard_caseload_fill_counting (self->caseload, &countings[period]);
+    }
   for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
-    if (is_counted (tally_at (self->caseload, 0), kind))
-      counting.found[kind] = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseCounted));
-  safeguard_caseload_fill_counting (self->caseload, &counting);
-  for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
-    if (counting.found[kind] != NULL)
-      {
-        write_counted (self, (SafeguardMeasureKind)kind, counting.found[kind]);
-        g_array_unref (counting.found[kind]);
-      }
+    if (has_sheet[kind])
+      write_counted (self, (SafeguardMeasureKind)kind, countings);
 }
 
 static SafeguardListedChild
@@ -269,6 +361,19 @@ compare_teams (gconstpointer a, gconstpointer b, gpointer caseload)
                     get_owed_child (caseload, *(const SafeguardCaseDuty *const *)b).team);
 }
 
+/* Who is overdue is of one day: the latest. */
+static void
+turn_to_latest (Writer *self)
+{
+  guint latest = 0;
+
+  for (guint period = 0; turn_to (self, period); period++)
+    if (self->caseload->year.to
+        > ((const SafeguardCaseload *)self->periods->pdata[latest])->year.to)
+      latest = period;
+  turn_to (self, latest);
+}
+
 static void
 write_owed (Writer *self)
 {
@@ -281,12 +386,13 @@ write_owed (Writer *self)
       owed, safeguard_caseload_find_due_within (self->caseload, SAFEGUARD_CASE_SOON));
   /* It keeps the order of the days within a team. */
   g_ptr_array_sort_with_data (owed, compare_teams, self->caseload);
-  safeguard_workbook_begin_sheet (self->book, "Overdue and due soon", headings);
+  begin_sheet (self, "Overdue and due soon", headings);
   for (guint i = 0; i < owed->len; i++)
     {
       const SafeguardCaseDuty *duty = g_ptr_array_index (owed, i);
       SafeguardListedChild child = get_owed_child (self->caseload, duty);
 
+      begin_row (self);
       put_child (self, &child);
       safeguard_workbook_put_word (self->book, safeguard_case_duty_get_name (duty->kind));
       safeguard_workbook_put_word (
@@ -350,30 +456,47 @@ write_line (Writer *self, const char *format, ...)
 }
 
 static void
-write_notes (Writer *self, const SafeguardCaseload *before, guint threshold)
+write_period_notes (Writer *self, guint threshold)
 {
-  static const SafeguardWorkbookHeading headings[] = {{"Notes", 140}, {NULL, 0}};
   const SafeguardCaseload *caseload = self->caseload;
   g_autofree char *from = safeguard_day_number_to_text (caseload->year.from);
   g_autofree char *to = safeguard_day_number_to_text (caseload->year.to);
+  g_autofree char *population = safeguard_caseload_tell_population (caseload);
   g_autoptr (GPtrArray) unknown = threshold > 0 ? safeguard_caseload_list_uncovered (caseload)
                                                 : safeguard_caseload_list_unknown (caseload);
 
-  safeguard_workbook_begin_sheet (self->book, "Notes", headings);
   write_line (self, "From %s to %s, as things stood at the end of that day.", from, to);
   for (guint i = 0; i < unknown->len; i++)
     write_line (self, "Not in the files, and so not judged: %s.", (const char *)unknown->pdata[i]);
+  if (population != NULL)
+    write_line (self, "%s", population);
+}
+
+static void
+write_notes (Writer *self, guint threshold)
+{
+  static const SafeguardWorkbookHeading headings[] = {{"Notes", 140}, {NULL, 0}};
+  const SafeguardCaseRows *rows = self->caseload->rows;
+  gboolean lacks_last_year = FALSE, has_published = FALSE;
+
+  safeguard_workbook_begin_sheet (self->book, "Notes", headings);
+  for (guint period = 0; turn_to (self, period); period++)
+    {
+      write_period_notes (self, threshold);
+      lacks_last_year |= self->before == NULL;
+      has_published |= self->caseload->published->len > 0;
+    }
   if (threshold > 1)
     write_line (self, SAFEGUARD_CASE_SUPPRESSED, (gint64)threshold - 1);
   if (threshold > 0)
     return;
   write_line (self, "This workbook names children by their ids, and is not to be published.");
-  if (before == NULL)
+  if (lacks_last_year)
     write_line (self, "Last year's figures take last year's return beside this one.");
-  if (caseload->rows->n_told > caseload->rows->faults->len)
-    write_line (self, "The first %u of %" G_GUINT64_FORMAT " faults are listed.",
-                caseload->rows->faults->len, caseload->rows->n_told);
-  if (caseload->published->len > 0)
+  if (rows->n_told > rows->faults->len)
+    write_line (self, "The first %u of %" G_GUINT64_FORMAT " faults are listed.", rows->faults->len,
+                rows->n_told);
+  if (has_published)
     write_line (self, "Published figures: " SAFEGUARD_PUBLISHED_CREDIT ".");
 }
 
@@ -395,6 +518,35 @@ safeguard_caseload_name_year_before (const SafeguardCaseload *self, const Safegu
   return quarter != NULL ? g_strconcat (whole, " ", quarter, NULL)
                          : safeguard_day_number_to_iso (
                              safeguard_case_find_year_before (self->year.to + 1) - 1);
+}
+
+GBytes *
+safeguard_case_periods_to_workbook (const GPtrArray *periods,
+                                    const GPtrArray *befores,
+                                    guint threshold,
+                                    GError **error)
+{
+  Writer writer = {periods, befores, safeguard_workbook_writer_new (error), periods->pdata[0]};
+
+  if (writer.book == NULL)
+    return NULL;
+  if (threshold == 0)
+    {
+      write_measures (&writer);
+      write_activity (&writer, 1);
+      turn_to_latest (&writer);
+      write_owed (&writer);
+      write_all_counted (&writer);
+      write_faults (&writer);
+    }
+  else if (!write_published (&writer, threshold, error))
+    {
+      g_bytes_unref (safeguard_workbook_writer_finish (writer.book, NULL));
+      return NULL;
+    }
+  write_notes (&writer, threshold);
+
+  return safeguard_workbook_writer_finish (writer.book, error);
 }
 
 /**
@@ -429,24 +581,11 @@ safeguard_caseload_to_workbook (SafeguardCaseload *self,
                         NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  Writer writer = {self, safeguard_workbook_writer_new (error)};
+  g_autoptr (GPtrArray) periods = g_ptr_array_new ();
+  g_autoptr (GPtrArray) befores = g_ptr_array_new ();
 
-  if (writer.book == NULL)
-    return NULL;
-  if (threshold == 0)
-    {
-      write_measures (&writer, before);
-      write_activity (&writer, 1);
-      write_owed (&writer);
-      write_all_counted (&writer);
-      write_faults (&writer);
-    }
-  else if (!write_published (&writer, threshold, error))
-    {
-      g_bytes_unref (safeguard_workbook_writer_finish (writer.book, NULL));
-      return NULL;
-    }
-  write_notes (&writer, before, threshold);
+  g_ptr_array_add (periods, self);
+  g_ptr_array_add (befores, before);
 
-  return safeguard_workbook_writer_finish (writer.book, error);
+  return safeguard_case_periods_to_workbook (periods, befores, threshold, error);
 }

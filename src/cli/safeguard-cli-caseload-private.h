@@ -40,9 +40,9 @@ void safeguard_cli_caseload_print_counted (SafeguardPage *page,
                                            SafeguardCaseload *caseload,
                                            SafeguardMeasureKind kind);
 
-/* Saves what safeguard_caseload_to_workbook() gives, in the place of none but its like. */
+/* Saves what safeguard_case_periods_to_workbook() gives, in the place of none but its like. */
 gboolean safeguard_cli_caseload_write_workbook (const char *path,
-                                                SafeguardCaseload *caseload,
-                                                SafeguardCaseload *before,
+                                                const GPtrArray *periods,
+                                                const GPtrArray *befores,
                                                 guint threshold,
                                                 GError **error);

@@ -53,8 +53,8 @@ save (const char *path, GBytes *book, int mode, GError **error)
 
 gboolean
 safeguard_cli_caseload_write_workbook (const char *path,
-                                       SafeguardCaseload *caseload,
-                                       SafeguardCaseload *before,
+                                       const GPtrArray *periods,
+                                       const GPtrArray *befores,
                                        guint threshold,
                                        GError **error)
 {
@@ -64,7 +64,8 @@ safeguard_cli_caseload_write_workbook (const char *path,
     return safeguard_held_file_refuse (path, "another program has saved it: name another file",
                                        error);
 
-  g_autoptr (GBytes) book = safeguard_caseload_to_workbook (caseload, before, threshold, &cause);
+  g_autoptr (GBytes) book
+      = safeguard_case_periods_to_workbook (periods, befores, threshold, &cause);
 
   if (book != NULL)
     return save (path, book, threshold > 0 ? 0666 : 0600, error);

@@ -574,19 +574,30 @@ write_picture (SafeguardCommand *command,
  */
 static gboolean
 write_workbook (SafeguardCommand *command,
-                SafeguardCaseload *caseload,
+                const GPtrArray *periods,
                 SafeguardCatalogue *catalogue,
                 GError **error)
 {
-  gboolean has_before
-      = caseload->rows->since != 0
-        && caseload->rows->since <= safeguard_case_find_year_before (caseload->year.from);
-  g_autoptr (SafeguardCaseload) before = has_before && !command->publish
-                                             ? read_year_before (command, caseload, TRUE, catalogue)
-                                             : NULL;
+  g_autoptr (GPtrArray) befores = g_ptr_array_new ();
 
-  return safeguard_cli_caseload_write_workbook (
-      command->output, caseload, before, command->publish ? find_threshold (command) : 0, error);
+  for (guint i = 0; i < periods->len; i++)
+    {
+      SafeguardCaseload *caseload = periods->pdata[i];
+      gboolean has_before
+          = !command->publish && caseload->rows->since != 0
+            && caseload->rows->since <= safeguard_case_find_year_before (caseload->year.from);
+
+      g_ptr_array_add (befores,
+                       has_before ? read_year_before (command, caseload, TRUE, catalogue) : NULL);
+    }
+
+  gboolean is_written = safeguard_cli_caseload_write_workbook (
+      command->output, periods, befores, command->publish ? find_threshold (command) : 0, error);
+
+  for (guint i = 0; i < befores->len; i++)
+    g_clear_object (&befores->pdata[i]);
+
+  return is_written;
 }
 
 static gboolean
@@ -789,12 +800,11 @@ run_caseload (SafeguardCommand *command)
           && !safeguard_case_periods_suppress (periods, find_threshold (command), &error)))
     return refuse (command, error);
 
-  SafeguardCaseload *caseload = periods->pdata[0];
   int status = print_answer (command, periods, listed);
 
   /* One that cannot be written costs nobody the answer. */
-  if ((command->svg == NULL || write_picture (command, caseload, catalogue, &error))
-      && (command->output == NULL || write_workbook (command, caseload, catalogue, &error)))
+  if ((command->svg == NULL || write_picture (command, periods->pdata[0], catalogue, &error))
+      && (command->output == NULL || write_workbook (command, periods, catalogue, &error)))
     return status;
   safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
 

@@ -122,6 +122,28 @@ class BehindTest(unittest.TestCase):
         self.assertIn('Sat 1 Apr 2023 to Fri 15 Dec 2023', out.splitlines()[0])
         self.assertIn('is too low', ' '.join(out.split()))
 
+    def test_several_periods_share_the_sheets(self):
+        periods = '2023-24 Q4', '2023-24', '2023-24 Q2'
+        alone = [self.workbook(CENSUS, '--period', one) for one in periods]
+        book = self.workbook(CENSUS, *(word for one in periods for word in ('--period', one)))
+        days = [(day('2024-01-01'), day('2024-03-31')), (day('2023-04-01'), day('2024-03-31')),
+                (day('2023-07-01'), day('2023-09-30'))]
+        self.assertEqual(book.sheetnames, alone[1].sheetnames)
+        for name in set(book.sheetnames) - {'Faults', 'Notes'}:
+            width = 6 if name == 'Measures' else 8
+            self.assertEqual([row[:2 + width] for row in book[name].values][1:], [
+                (*when, *row[:width]) for when, one in zip(days, alone[:1 if name.startswith('Overdue') else 3])
+                if name in one for row in list(one[name].values)[1:]], name)
+        self.assertIn('England 2023-24', list(book['Measures'].values)[1])
+
+    def test_periods_are_suppressed_together(self):
+        name = self.file('own.csv', 'Child ID,Date of referral,NFA\n' + ''.join(
+            f'{end}-{n},{day(end) - datetime.timedelta(n * step):%Y-%m-%d},no\n'
+            for end, number, step in (('2023-12-31', 40, 7), ('2024-03-28', 3, 30)) for n in range(number)))
+        book = self.workbook(name, '--publish', '--period', '2023-24', '--period', '2023-12-31')
+        self.assertEqual([row[5] for row in book['Measures'].values][1:], [43, 43, '*', '*'])
+        self.assertEqual([row[5] for row in book['Activity'].values][1:], [43, '*'])
+
     def test_a_list_at_the_terminal(self):
         name = self.file('own.csv', OWN)
         out = self.ask(name, '--year', '2023-11-30', '--list', 'Assessments')
