@@ -8,6 +8,11 @@ endif
 install_data('gi/overrides/Safeguard.py', 'gi/overrides/safeguard_frames.py', 'gi/overrides/safeguard_shown.py', 'gi/overrides/safeguard_values.py',
   install_dir: python_overrides_dir)
 
+# `import safeguard`: over the plain C functions, without introspection.
+install_data('safeguard/__init__.py', 'safeguard/_caseload.py', 'safeguard/_door.py', 'safeguard/_error.py',
+  'safeguard/_files.py', 'safeguard/_library.py', 'safeguard/_request.py', 'safeguard/_table.py', 'safeguard/py.typed',
+  install_dir: python.get_install_dir(pure: true) / 'safeguard')
+
 # Where Python finds what is not installed yet.
 python_path = [meson.project_source_root() / 'bindings' / 'python', meson.project_build_root() / 'bindings' / 'python']
 python_docs_script = files('docs.py')

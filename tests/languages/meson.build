@@ -5,6 +5,7 @@ language_env = environment({
   'SAFEGUARD_SOURCE_ROOT': meson.project_source_root(),
   'LD_LIBRARY_PATH': meson.project_build_root() / 'src',
   'PYTHONDONTWRITEBYTECODE': '1',
+  'PYTHONPATH': meson.project_source_root() / 'bindings' / 'python',
   'G_DEBUG': 'gc-friendly,fatal-warnings,fatal-criticals',
 })
 language_doors = []
@@ -13,6 +14,10 @@ language_plain = executable('serve-plain', 'serve.c',
 language_programs = [libsafeguard, language_plain]
 languages_tested = {}
 language_pages = []
+
+test('python', python, args: files('test_python.py'), depends: libsafeguard, env: language_env, suite: 'languages',
+  timeout: 120)
+language_doors += '"python": ["@0@", "@1@"]'.format(python.full_path(), meson.current_source_dir() / 'serve.py')
 
 mcs = find_program('mcs', required: false)
 mono = find_program('mono', required: false)

@@ -114,9 +114,10 @@ class DebsTest(unittest.TestCase):
             shutil.copy(SOURCE / 'examples' / 'python' / 'concern.py', root.folder / 'tmp')
             self.assert_judged(self.said(root, 'python3 concern.py'))
             page = (SOURCE / 'doc' / 'python.md').read_text(encoding='utf-8')
-            first = next(text for language, text in test_pages.BLOCK.findall(page) if language == 'python')
-            (root.folder / 'tmp' / 'page.py').write_text(first, encoding='utf-8')
-            self.assertRegex(self.said(root, 'python3 page.py'), "^Tell children's social care today")
+            for module in ('safeguard', 'gi'):
+                first = next(text for _, text in test_pages.BLOCK.findall(page) if f'import {module}\n' in text)
+                (root.folder / 'tmp' / 'page.py').write_text(first, encoding='utf-8')
+                self.assertRegex(self.said(root, 'python3 page.py'), "^Tell children's social care today")
 
     def test_gjs(self):
         with self.installed('gir1.2-safeguard-1', brought=['gjs']) as root:

@@ -17,3 +17,8 @@ for origin in "$packages"/libsafeguard-*.whl "git+file://$repository"; do
   grep -q "^Tell children's social care today" said.txt
   [ "$(env -i PATH=/usr/bin:/bin venv/bin/safeguard working-days 2026-01-05 5)" = '2026-01-12  Mon 12 Jan 2026' ]
 done
+
+# The module safeguard needs nothing of the system's Python.
+/usr/bin/python3 -m venv alone
+alone/bin/pip install --quiet --disable-pip-version-check --no-index "$packages"/libsafeguard-*.whl
+env -i PATH=/usr/bin:/bin SAFEGUARD_SOURCE_ROOT="$source" alone/bin/python "$source/tests/languages/test_python.py"

@@ -1,0 +1,25 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""England's child-safeguarding arrangements, alike on Windows and Linux.
+
+    safeguard.assess('leeds', {'present': ['neglect']})['summary']['headline']
+    safeguard.Caseload('census.xml').overdue.to_pandas()
+
+Requests and answers are those of the manual's JSON interface. What cannot be answered raises `Error`. Nothing but
+Python and the library is needed; `from gi.repository import Safeguard` has all objects of the library, on Linux.
+"""
+from ._caseload import Caseload
+from ._door import SHARED as _SHARED, Door
+from ._error import Error
+from ._library import version
+from ._table import Table
+
+answer = _SHARED.answer
+ask = _SHARED.ask
+assess = _SHARED.assess
+due = _SHARED.due
+form = _SHARED.form
+incident = _SHARED.incident
+working_days = _SHARED.working_days
+
+__all__ = ['Caseload', 'Door', 'Error', 'Table', 'answer', 'ask', 'assess', 'due', 'form', 'incident', 'version',
+           'working_days']

@@ -1,0 +1,39 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""What cannot be answered."""
+from typing import Any, Dict, Optional
+
+
+class Error(Exception):
+    """An error of the library. `code` is stable, such as 'unknown-fact'; `details` has all that was said.
+
+    `danger` is not None where the request names immediate danger: show what it `says` before all else.
+    """
+    __module__ = 'safeguard'
+
+    def __init__(self, details: Dict[str, Any], danger: Optional[Dict[str, Any]] = None) -> None:
+        super().__init__(details, danger)
+        place = details.get('at') or {}
+        self.details = details
+        self.danger = danger
+        self.code: str = details['code']
+        self.nick = self.code  # as introspection calls it
+        self.message: str = details['message']
+        self.remedy: Optional[str] = details.get('remedy')
+        self.nearest: Optional[str] = details.get('nearest')
+        self.source: Optional[str] = details.get('source')
+        self.line: Optional[int] = place.get('line') or None
+        self.column: Optional[int] = place.get('column') or None
+        self.path: Optional[str] = place.get('path') or None
+
+    def __str__(self) -> str:
+        # Nobody saw the lines of a request that was made of Python's values.
+        file = None if self.source == 'request' else self.source
+        parts = [f'{file}:{self.line}' if file and self.line else file, self.path, self.message]
+        said = ': '.join(filter(None, parts)) + (f"; did you mean '{self.nearest}'?" if self.nearest else '')
+        return (f'{self.danger["says"]}\n' if self.danger else '') + f'{said} [{self.code}]'
+
+
+def refusal(code: str, message: str, path: Optional[str] = None, source: Optional[str] = None) -> Error:
+    """Of what never reaches the library, in its form and with one of its codes."""
+    return Error({'code': code, 'severity': 'error', 'message': message, 'source': source,
+                  'at': {'line': 0, 'column': 0, 'path': path} if path else None})

@@ -1,0 +1,113 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The functions of safeguard-plain.h. All that knows of C is here."""
+import concurrent.futures
+import ctypes
+import functools
+import importlib
+import importlib.util
+import json
+import os
+import sys
+import threading
+from typing import Any, Dict, Optional, Sequence
+
+from ._error import Error
+
+_NAME = 'safeguard-1.dll' if sys.platform == 'win32' else 'libsafeguard-1.so.0'
+_WATCH = ctypes.CFUNCTYPE(ctypes.c_int, ctypes.c_int64, ctypes.c_int64, ctypes.c_void_p)
+_TEXT, _NUMBER, _POINTER = ctypes.c_char_p, ctypes.c_int64, ctypes.c_void_p
+# What each returns, then what it takes. An answer is a pointer, since it has to be freed.
+_FUNCTIONS: Dict[str, Sequence[Any]] = {
+    'open': (_NUMBER, _TEXT),
+    'answer': (_POINTER, _NUMBER, _TEXT),
+    'caseload': (_POINTER, _NUMBER, _TEXT, _TEXT, ctypes.POINTER(_NUMBER), ctypes.c_int32, _WATCH, _POINTER),
+    'free': (None, _POINTER),
+    'last_error': (_TEXT,),
+    'close': (None, _NUMBER),
+    'version': (_TEXT,),
+}
+
+
+def _find() -> str:
+    """The library that a wheel has brought, else the system's."""
+    wheel = importlib.util.find_spec('libsafeguard')
+    folders = (wheel.submodule_search_locations if wheel else None) or []
+    paths = (os.path.abspath(os.path.join(folder, _NAME)) for folder in folders)
+    return next(filter(os.path.isfile, paths), _NAME)
+
+
+@functools.lru_cache(maxsize=None)
+def _load() -> ctypes.CDLL:
+    if sys.platform == 'win32':
+        # A process has one DLL of a name. Where Python's OpenSSL is called like ours, its ssl needs that one.
+        importlib.import_module('hashlib')
+    try:
+        library = ctypes.CDLL(_find())
+        for name, (result, *arguments) in _FUNCTIONS.items():
+            function = getattr(library, f'safeguard_plain_{name}')
+            function.restype, function.argtypes = result, arguments
+    except (OSError, AttributeError) as error:
+        raise ImportError(f'safeguard needs {_NAME} of version 1.2 or later, which its wheel and the Debian package '
+                          f'libsafeguard-1-0 have: {error}') from error
+    return library
+
+
+def _last_error() -> Error:
+    return Error(json.loads(_load().safeguard_plain_last_error())['error'])
+
+
+def _take(pointer: Optional[int]) -> Dict[str, Any]:
+    if not pointer:
+        raise _last_error()
+    try:
+        text = ctypes.string_at(pointer).decode()
+    finally:
+        _load().safeguard_plain_free(pointer)
+    answer: Dict[str, Any] = json.loads(text)
+    if 'error' in answer:
+        raise Error(answer['error'], answer.get('danger'))
+    return answer
+
+
+def version() -> str:
+    """That of the library, such as '1.2.0'."""
+    return str(_load().safeguard_plain_version().decode())
+
+
+def open_door(packs: bytes) -> int:
+    number: int = _load().safeguard_plain_open(packs)
+    if number == 0:
+        raise _last_error()
+    return number
+
+
+def close_door(number: int) -> None:
+    _load().safeguard_plain_close(number)
+
+
+def answer(door: int, request: bytes) -> Dict[str, Any]:
+    return _take(_load().safeguard_plain_answer(door, request))
+
+
+def answer_of_files(door: int, request: bytes, data: bytes, sizes: Sequence[int]) -> Dict[str, Any]:
+    """Ctrl-C ends the wait at once, and the reading soon after."""
+    stopped = threading.Event()
+
+    def read() -> Dict[str, Any]:
+        watch = _WATCH(lambda _read, _all, _user: stopped.is_set())
+        return _take(_load().safeguard_plain_caseload(door, request, data, (_NUMBER * len(sizes))(*sizes), len(sizes),
+                                                      watch, None))
+
+    if threading.current_thread() is not threading.main_thread():
+        return read()
+    # On the main thread the interrupt would be raised inside the watch, where ctypes drops it.
+    reader = concurrent.futures.ThreadPoolExecutor(1, 'safeguard')
+    try:
+        reading = reader.submit(read)
+        # Windows interrupts no wait that has no end.
+        while not concurrent.futures.wait([reading], timeout=0.1).done:
+            pass
+        return reading.result()
+    finally:
+        stopped.set()
+        reader.shutdown(wait=False)

@@ -1,0 +1,152 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Python's values as the text of a request. What one means is kept, or it is refused."""
+import codecs
+import collections.abc
+import datetime
+import decimal
+import json
+import math
+import os
+import pathlib
+import zoneinfo
+from typing import Any, Dict, List, Mapping, Tuple, Union
+
+from ._error import Error, refusal
+
+Path = Union[str, 'os.PathLike[str]']
+# More than the library reads, and fewer than Python's stack holds.
+_DEEPEST = 150
+_MONEY = ('pence', 'flat', 'least', 'most')
+# Keys of a request that take no time of day.
+_DAYS = ('on', 'today', 'date', 'year')
+
+
+def _day_of(moment: datetime.datetime) -> datetime.date:
+    """In England, wherever this runs."""
+    if moment.tzinfo is None:
+        return moment.date()
+    try:
+        return moment.astimezone(zoneinfo.ZoneInfo('Europe/London')).date()
+    except zoneinfo.ZoneInfoNotFoundError:  # Python for Windows brings no time zones: the machine's stands in
+        return moment.astimezone(None).date()
+
+
+def today() -> datetime.date:
+    """The library reads no clock."""
+    return _day_of(datetime.datetime.now(datetime.timezone.utc))
+
+
+def members(keywords: Mapping[str, Any]) -> Dict[str, Any]:
+    """Keyword arguments as JSON calls them: known_on is "known-on", and from_ is "from"."""
+    return {name.rstrip('_').replace('_', '-'): value for name, value in keywords.items()}
+
+
+def name_of(path: Path) -> str:
+    """For messages: a file's name may have bytes that are no letters."""
+    return os.fsdecode(path).encode(errors='replace').decode()
+
+
+def read_file(path: Path) -> bytes:
+    try:
+        return pathlib.Path(path).read_bytes()
+    except (OSError, ValueError) as error:
+        raise refusal('file-unreadable', f'cannot be read: {getattr(error, "strerror", None) or error}',
+                      source=name_of(path)) from error
+
+
+def encode(text: str) -> bytes:
+    """The library reads no further than a NUL."""
+    if '\0' in text:
+        raise refusal('contains-nul', 'there is a NUL character in the text')
+    try:
+        return text.encode()
+    except UnicodeEncodeError:
+        raise refusal('not-utf8', 'there is half a letter in the text, which UTF-8 cannot have') from None
+
+
+def _read_text(path: Path) -> str:
+    """As the editors of Windows save it too."""
+    content = read_file(path)
+    is_wide = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+    for encoding in ('utf-16',) if is_wide else ('utf-8-sig', 'cp1252'):
+        try:
+            return content.decode(encoding)
+        except UnicodeDecodeError:
+            continue
+    raise refusal('not-utf8', 'the file is not text in UTF-8, UTF-16 or Windows-1252', source=name_of(path))
+
+
+def _plain(value: Any) -> Any:
+    """What numpy and pandas hold, as Python's own; an empty cell is None."""
+    kind = type(value).__name__
+    if kind == 'datetime64':
+        value = value.astype('datetime64[us]').item()
+    if kind in ('datetime64', 'Timestamp') and isinstance(value, datetime.datetime):
+        # They have no other way to hold a day.
+        return value.date() if value.tzinfo is None and value.time() == datetime.time() else value
+    if getattr(value, 'shape', None) == () and hasattr(value, 'item'):
+        value = value.item()
+    if kind in ('NAType', 'NaTType') or (isinstance(value, float) and math.isnan(value)):
+        return None
+    if hasattr(value, 'columns') and hasattr(value, 'to_dict'):
+        return value.to_dict('records')
+    if kind == 'Series' and len(value) > 0 and all(isinstance(label, str) for label in value.index):
+        return value.to_dict()  # a row; a column is a list
+    return os.fsdecode(value) if isinstance(value, os.PathLike) else value
+
+
+def _moment(moment: datetime.datetime) -> str:
+    """Without a zone it is London's, where the hour from 1:00 comes twice on the last Sunday of October."""
+    is_second = moment.fold and (moment.month, moment.weekday(), moment.hour) == (10, 6, 1) and moment.day > 24
+    if is_second and moment.tzinfo is None:
+        moment = moment.replace(tzinfo=datetime.timezone.utc)
+    return datetime.datetime.isoformat(moment)  # pandas would write nanoseconds
+
+
+class Written:
+    """The `text` of a request, and its `faults`: the values that JSON does not have, which stand as null."""
+
+    def __init__(self, request: Mapping[str, Any]) -> None:
+        self.faults: List[Error] = []
+        file = request.get('input')
+        if isinstance(file, os.PathLike):
+            others = {key: value for key, value in request.items() if key != 'input'}
+            request = {'input-text': _read_text(file), 'input-name': name_of(file), **others}
+        self.text = self._write(request, '', ())
+
+    def _refuse(self, code: str, message: str, path: str) -> str:
+        self.faults.append(refusal(code, message, path))
+        return 'null'
+
+    def _write(self, value: Any, path: str, around: Tuple[int, ...]) -> str:
+        value = _plain(value)
+        if value is None or isinstance(value, (str, int)):
+            return json.dumps(value)
+        if isinstance(value, (float, decimal.Decimal)):
+            return self._write_number(value, path)
+        if isinstance(value, datetime.datetime):
+            return json.dumps(_day_of(value).isoformat() if path in _DAYS else _moment(value))
+        if isinstance(value, datetime.date):
+            return json.dumps(value.isoformat())
+        if isinstance(value, (bytes, bytearray, memoryview)) or not isinstance(value, collections.abc.Iterable):
+            return self._refuse('wrong-type', f'found {type(value).__name__}, expected a value that JSON has', path)
+        if id(value) in around or len(around) > _DEEPEST:
+            return self._refuse('too-deep', 'the request is nested too deeply, or holds itself', path)
+        around = (*around, id(value))
+        if isinstance(value, collections.abc.Mapping):
+            return '{' + ','.join(self._write_member(key, one, path, around) for key, one in value.items()) + '}'
+        items = sorted(value, key=str) if isinstance(value, (set, frozenset)) else value
+        return '[' + ','.join(self._write(one, f'{path}[{i}]', around) for i, one in enumerate(items)) + ']'
+
+    def _write_member(self, key: Any, value: Any, path: str, around: Tuple[int, ...]) -> str:
+        if not isinstance(key, (str, int, datetime.date)):
+            self._refuse('wrong-type', f'found {type(key).__name__} as a key, expected a text', path)
+        return f'{json.dumps(str(key))}:{self._write(value, f"{path}.{key}" if path else str(key), around)}'
+
+    def _write_number(self, number: Union[float, decimal.Decimal], path: str) -> str:
+        if not decimal.Decimal(number).is_finite():
+            return self._refuse('wrong-type', f'found {number}, expected a number', path)
+        if path.endswith(_MONEY):
+            return str(number)  # 12.0 may be pounds, and the library refuses it
+        # One empty cell makes pandas keep a whole column of counts as 3.0.
+        return str(int(number) if isinstance(number, float) and number.is_integer() and abs(number) < 2**53 else number)
