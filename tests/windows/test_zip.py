@@ -8,6 +8,7 @@ import shutil
 import subprocess
 import unittest
 
+import openpyxl
 from command import CommandTest
 
 FOLDER = pathlib.Path(os.environ['SAFEGUARD_EXE']).parent
@@ -48,6 +49,14 @@ class ZipTest(CommandTest):
     def test_a_census(self):
         shutil.copy(FOLDER / 'examples' / 'census.xml', self.folder)
         self.assertIn('Wed 27 Mar 2024  Initial conference  C-10', self.text('caseload', 'census.xml'))
+
+    def test_a_workbook(self):
+        shutil.copy(FOLDER / 'examples' / 'census.xml', self.folder)
+        for _ in ('new', 'over the last'):
+            self.text('caseload', 'census.xml', '--output', 'Tŷ Môn.xlsx')
+        self.assertEqual(sorted(path.name for path in self.folder.iterdir()), ['Tŷ Môn.xlsx', 'census.xml'])
+        sheet = openpyxl.load_workbook(self.folder / 'Tŷ Môn.xlsx')['Overdue and due soon']
+        self.assertIn('C-10', [cell for row in sheet.values for cell in row])
 
     def test_names_that_no_code_page_has(self):
         name = self.file('Tŷ Môn – ä.json', '\ufeff' + json.dumps(CONCERN).replace(', ', ',\r\n'))
