@@ -16,6 +16,7 @@ import tempfile
 import threading
 import time
 import unittest
+import zipfile
 
 import safeguard
 
@@ -215,6 +216,34 @@ class CaseloadTest(Case):
         self.assertEqual(self.refused('unknown-key', safeguard.Caseload, LIST, yer='2023-24').nearest, 'year')
         self.refused('wrong-value', safeguard.Caseload(LIST).counted, 'nothing')
         self.refused('wrong-type', safeguard.Caseload(LIST).counted, None)
+
+    def test_periods_and_rates(self):
+        caseload = safeguard.Caseload(CENSUS, period='2023-24 Q3')
+        self.assertEqual((caseload.first_day, caseload.last_day), (date(2023, 10, 1), date(2023, 12, 31)))
+        self.assertEqual(safeguard.Caseload(CENSUS, population=20000).activity[0]['rate'], 5)
+
+    def test_to_publish(self):
+        caseload = safeguard.Caseload(LIST, publish=True)
+        self.assertEqual([caseload.measures[0][name] for name in ('numerator', 'percentage')], [None, None])
+        self.refused('wrong-value', getattr, caseload, 'overdue')
+        self.refused('wrong-value', caseload.counted, 'assessments-in-45-days')
+
+    def test_the_workbook(self):
+        def names_a_child():
+            with zipfile.ZipFile(path) as archive:
+                return any(b'>A-1<' in archive.read(name) for name in archive.namelist())
+
+        caseload, path = safeguard.Caseload(LIST), self.folder / 'llyfr tŷ.xlsx'
+        caseload.to_workbook(path)
+        self.assertTrue(names_a_child())
+        if os.name == 'posix':
+            self.assertEqual(path.stat().st_mode & 0o777, 0o600)
+        caseload.to_workbook(str(path), publish=True)
+        self.assertFalse(names_a_child())
+        theirs = self.file('theirs.xlsx', LIST)
+        for wrong in (theirs, self.folder, self.folder / 'none' / 'a.xlsx'):
+            self.refused('file-unwritable', caseload.to_workbook, wrong)
+        self.assertEqual((theirs.read_bytes(), sorted(self.folder.iterdir())), (LIST, [path, theirs]))
 
     def test_it_shows_no_child(self):
         self.assertEqual(repr(safeguard.Caseload(LIST)), '<safeguard.Caseload from 2023-04-01 to 2024-03-31>')

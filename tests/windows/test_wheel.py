@@ -10,6 +10,8 @@ import sys
 import tempfile
 import unittest
 
+import openpyxl
+
 ROOT = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'])
 sys.path[:0] = [str(ROOT / 'tests' / 'languages'), str(ROOT / 'tests' / 'conformance')]
 os.environ.update(SAFEGUARD_PLAIN='', SAFEGUARD_DOORS='{}')
@@ -67,6 +69,13 @@ class WheelTest(unittest.TestCase):
 
     def test_as_on_linux(self):
         self.python(on_windows(ROOT / 'tests' / 'languages' / 'test_python.py'))
+
+    def test_a_user_whose_name_no_code_page_has(self):
+        """A workbook is made in the temporary folder, which lies in the user's own."""
+        census = on_windows(ROOT / 'examples' / 'files' / 'census.xml')
+        self.python('-c', 'import os, sys, safeguard; os.environ.update(TEMP=os.getcwd(), TMP=os.getcwd()); '
+                          'safeguard.Caseload(sys.argv[1]).to_workbook("made.xlsx")', census)
+        self.assertIn('Measures', openpyxl.load_workbook(self.folder / 'made.xlsx').sheetnames)
 
     def test_python_keeps_its_own_libraries(self):
         self.assertIn('OpenSSL', self.python('-c', 'import safeguard; safeguard.version(); import ssl, zlib; '
