@@ -8,6 +8,7 @@ safeguard_sources += files(
   'safeguard-door-attendance.c',
   'safeguard-door-caseload.c',
   'safeguard-door-check.c',
+  'safeguard-door-deadlines.c',
   'safeguard-door-diary.c',
   'safeguard-door-due.c',
   'safeguard-door-form.c',

@@ -17,3 +17,6 @@ typedef struct
 char *safeguard_door_answer_caseload (SafeguardDoor *door,
                                       const char *request,
                                       const SafeguardCaseFiles *files);
+
+/* The member "deadlines" of such an answer: every deadline of every child, met ones too. */
+void safeguard_door_write_all_deadlines (SafeguardCaseload *caseload, SafeguardJson *builder);

@@ -20,6 +20,7 @@ typedef struct
   SafeguardMeasureKind measure; /* whose children are listed too; SAFEGUARD_MEASURE_N: none is */
   guint threshold; /* the least number that is published; 0: it is not for the public */
   gboolean workbook;
+  gboolean deadlines;
 } Asked;
 
 static void
@@ -87,6 +88,10 @@ read_publishing (Asked *self, const SafeguardNode *root, SafeguardIssueLog *log)
   if (publish && self->measure != SAFEGUARD_MEASURE_N)
     safeguard_node_complain (safeguard_node_get (root, "measure"), log, SAFEGUARD_ERROR_WRONG_VALUE,
                              NULL, "what is published names no child: leave the measure out");
+  if (publish && self->deadlines)
+    safeguard_node_complain (safeguard_node_get (root, "deadlines"), log,
+                             SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                             "what is published names no child: leave the deadlines out");
   self->threshold = publish ? (guint)threshold : 0;
 }
 
@@ -114,6 +119,7 @@ read_asked (Asked *self, const SafeguardNode *root, guint n_files, SafeguardIssu
   safeguard_node_as_day (safeguard_node_get (root, "on"), log, &self->said.today);
   safeguard_node_as_integer (safeguard_node_get (root, "rows"), 0, G_MAXINT, log, &self->rows);
   read_measure (self, safeguard_node_get (root, "measure"), log);
+  safeguard_node_as_boolean (safeguard_node_get (root, "deadlines"), log, &self->deadlines);
   read_counting (self, root, log);
   read_publishing (self, root, log);
   safeguard_node_as_boolean (safeguard_node_get (root, "workbook"), log, &self->workbook);
@@ -219,6 +225,8 @@ write_children (SafeguardCaseload *caseload, const Asked *asked, SafeguardJson *
   safeguard_caseload_write_deadlines (caseload, (guint)asked->rows, builder);
   if (asked->measure != SAFEGUARD_MEASURE_N)
     safeguard_caseload_write_counted (caseload, asked->measure, (guint)asked->rows, builder);
+  if (asked->deadlines)
+    safeguard_door_write_all_deadlines (caseload, builder);
 }
 
 /* One object with the members of two, none of which is empty; (transfer full). */

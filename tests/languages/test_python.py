@@ -173,6 +173,13 @@ class CaseloadTest(Case):
         self.assertEqual([(row['child'], row['days_late']) for row in small.counted('assessments-in-45-days')],
                          [('A-2', 2), ('A-3', 0)])
 
+    def test_all_deadlines(self):
+        rows = safeguard.Caseload(LIST).deadlines()
+        self.assertEqual([(row['child'], row['state'], row['done'], row['days_late'], row['team']) for row in rows], [
+            ('A-1', 'overdue', None, 20, 'Tŷ Môn'), ('A-2', 'late', date(2024, 3, 13), 2, 'North'),
+            ('A-3', 'met', date(2024, 2, 1), 0, None)])
+        self.refused('wrong-value', safeguard.Caseload(LIST, publish=True).deadlines)
+
     def test_activity_and_england(self):
         caseload = safeguard.Caseload(CENSUS)
         days = re.findall('<CINreferralDate>(.*?)<', CENSUS.read_text(encoding='utf-8'))

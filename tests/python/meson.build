@@ -10,6 +10,7 @@ python_tests = [
   'conformance',
   'diary',
   'events',
+  'frames',
   'funding',
   'governance',
   'installed',

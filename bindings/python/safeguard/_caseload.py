@@ -6,7 +6,7 @@ from typing import Any, Dict, List, Optional
 from ._door import Answer
 from ._error import refusal
 from ._files import Subject
-from ._table import CATEGORY, DAY, NUMBER, TEXT, WHOLE, YES_NO, Table
+from ._table import CATEGORY, DAY, NUMBER, TEXT, WHOLE, YES_NO, Table, frame_of, table_of
 
 _FIGURES = {'numerator': WHOLE, 'denominator': WHOLE, 'percentage': NUMBER}
 _SUPPRESSED = {'id': TEXT, 'name': TEXT, 'group': TEXT, **_FIGURES}
@@ -106,6 +106,14 @@ class Caseload(Subject):
     def fault_rules(self) -> Table:
         """How many children break each rule of the Department for Education."""
         return Table(_RULES, _member(self.answer, 'fault_rules'))
+
+    def deadlines(self) -> Table:
+        """Every deadline of every child, those that were met too."""
+        return table_of(self._ask(deadlines=True, rows=0)['deadlines'])
+
+    def to_pandas(self) -> Any:
+        """The same as a DataFrame."""
+        return frame_of(self._ask(deadlines=True, rows=0)['deadlines'])
 
     def counted(self, measure: str) -> Table:
         """Every child behind the measure of this id, in its numerator or not, the latest first."""

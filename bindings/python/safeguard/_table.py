@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Rows of an answer, and the same for pandas, which is looked for when it is needed."""
 import datetime
-from typing import Any, Dict, Iterable, List, Mapping, Sequence
+from typing import Any, Dict, Iterable, List, Mapping, Optional, Sequence
 
 # The type of a column, as pandas calls it. Whole numbers may be missing, which int32 could not be.
 TEXT, CATEGORY, DAY, WHOLE, NUMBER, YES_NO = 'object', 'category', 'datetime64[ns]', 'Int32', 'float64', 'bool'
@@ -23,6 +23,46 @@ def _column(values: Sequence[Any], kind: str) -> Any:
         first, last = pandas.Timestamp.min.date(), pandas.Timestamp.max.date()
         values = [day if day is not None and first < day < last else None for day in values]
     return pandas.Series(values, dtype=kind)
+
+
+def _day(number: Optional[int]) -> Optional[str]:
+    """So many days after 1 January 1970."""
+    ordinal = 0 if number is None else number + datetime.date(1970, 1, 1).toordinal()
+    return datetime.date.fromordinal(ordinal).isoformat() if 0 < ordinal <= datetime.date.max.toordinal() else None
+
+
+def table_of(columns: Mapping[str, Mapping[str, Any]]) -> 'Table':
+    """Of columns as the library writes them: `numbers`, `days`, or `categories` with `codes`."""
+    kinds, cells = {}, []
+    for name, column in columns.items():
+        if 'codes' in column:
+            kinds[name] = CATEGORY
+            cells.append([None if code is None else column['categories'][code] for code in column['codes']])
+        elif 'days' in column:
+            kinds[name] = DAY
+            days = {number: _day(number) for number in set(column['days'])}
+            cells.append([days[number] for number in column['days']])
+        else:
+            kinds[name] = WHOLE
+            cells.append(column['numbers'])
+    return Table(kinds, (dict(zip(kinds, row)) for row in zip(*cells)))
+
+
+def frame_of(columns: Mapping[str, Mapping[str, Any]]) -> Any:
+    """The same as a DataFrame, without a dict for each row, and with the categories that no row has."""
+    import pandas
+
+    def read(column: Mapping[str, Any]) -> Any:
+        if 'codes' in column:
+            return pandas.Categorical.from_codes([-1 if code is None else code for code in column['codes']],
+                                                 column['categories'])
+        if 'numbers' in column:
+            return _column(column['numbers'], WHOLE)
+        places = {number: place for place, number in enumerate(set(column['days']))}
+        days = _column([_cell(_day(number), DAY) for number in places], DAY)
+        return days.array.take([places[number] for number in column['days']])
+
+    return pandas.DataFrame({name: read(column) for name, column in columns.items()})
 
 
 class Table(List[Dict[str, Any]]):

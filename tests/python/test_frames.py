@@ -1,0 +1,33 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""`import safeguard` and introspection make the same DataFrame of a caseload."""
+import os
+import pathlib
+import unittest
+
+import safeguard
+from recording import Safeguard
+
+try:
+    import pandas
+except ImportError:
+    pandas = None
+
+CENSUS = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'], 'examples', 'files', 'census.xml')
+HEAD = b'Child ID,Date of referral,Assessment start date,Assessment completed,Allocated Team\n'
+FILES = {'a census': CENSUS, 'no deadline': HEAD + b'A-1,,,,North\n',
+         'a mistyped year': HEAD + b'A-1,1600-01-08,1600-01-08,,North\nA-2,2024-01-08,2024-01-09,2024-03-13,\n'}
+
+
+@unittest.skipUnless(pandas, 'pandas is not installed')
+class FramesTest(unittest.TestCase):
+    def test_alike(self):
+        for name, file in FILES.items():
+            with self.subTest(name):
+                caseload = safeguard.Caseload(file, year='2023-24')
+                expected = Safeguard.Caseload.read(file, '2023-24').to_pandas()
+                pandas.testing.assert_frame_equal(caseload.to_pandas(), expected)
+                pandas.testing.assert_frame_equal(caseload.deadlines().to_pandas(), expected, check_categorical=False)
+
+
+if __name__ == '__main__':
+    unittest.main()
