@@ -6,9 +6,6 @@
 #include "safeguard-caseload-workbook-private.h"
 #include "safeguard-cli-private.h"
 
-/* The terminal explains a star as the workbook does. */
-#define SAFEGUARD_CLI_SUPPRESSED SAFEGUARD_CASE_SUPPRESSED
-
 /* What is overdue or falls due within @working_days, a child a row; (transfer full). */
 char *safeguard_cli_caseload_deadlines_to_csv (SafeguardCaseload *caseload, guint working_days);
 /* The measures of an answer in JSON; (transfer full). */
