@@ -102,18 +102,20 @@ count_assessment (Counter *self, const SafeguardCaseRow *assessment, const Safeg
 {
   gint32 limit
       = safeguard_case_rules_get_count (self->judge.rules, SAFEGUARD_CASE_LIMIT_ASSESSMENT);
+  gint32 days = safeguard_case_rules_count_working_days (self->judge.rules, assessment->from,
+                                                         assessment->to);
+  /* A start in a mistyped year may lie before the calendar, and has no number of days then. */
+  gboolean has_days = days >= 0 || assessment->to < assessment->from;
 
   if (duty->state == SAFEGUARD_CASE_STATE_OVERDUE)
     leave_out (self, SAFEGUARD_MEASURE_ASSESSMENTS_IN_TIME);
   if (!is_in_year (self, assessment->to))
     return;
-  count_one (
-      self, SAFEGUARD_MEASURE_ASSESSMENTS_IN_TIME,
-      safeguard_case_rules_count_working_days (self->judge.rules, assessment->from, assessment->to)
-          <= limit,
-      SAFEGUARD_CASE_LIMIT_ASSESSMENT, assessment->from, assessment->to);
+  count_one (self, SAFEGUARD_MEASURE_ASSESSMENTS_IN_TIME, has_days && days <= limit,
+             SAFEGUARD_CASE_LIMIT_ASSESSMENT, assessment->from, assessment->to);
   safeguard_tally_count (self->tally, SAFEGUARD_MEASURE_ASSESSMENTS_FROM_REFERRAL,
-                         duty->working_days <= limit);
+                         duty->state != SAFEGUARD_CASE_STATE_NO_START
+                             && duty->working_days <= limit);
 }
 
 static void

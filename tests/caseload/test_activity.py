@@ -230,6 +230,15 @@ class Activity(unittest.TestCase):
                 row = self.rows(path, '--year', '2023-24')['plans-begun', None, None]
                 self.assertEqual(set(row) - {'id', 'name', 'number'}, members)
 
+    def test_a_start_in_a_mistyped_year_is_not_in_time(self):
+        for began, in_time in (('2023-05-02', 1), ('1023-05-02', 0), ('1923-05-02', 0), ('2003-05-02', 0), ('', 1)):
+            path = self.table(['Child ID', 'Date of referral', 'Assessment start', 'Assessment completed'],
+                              ['A', began or '2023-05-02', began, '2023-06-02'], ['B', '2023-05-02', '', ''])
+            measure = json.loads(self.ask(path, '--json'))['measures'][0]
+            self.assertEqual([(one['numerator'], one['denominator']) for one in
+                              (measure, *measure['other_readings'].values())],
+                             [(in_time, 1)] * 2, began)
+
     def test_categories_as_people_write_them(self):
         said = ('a) Neglect', 'NEGLECT', 'phy', 'Neglect and emotional abuse',
                 'e) Multiple/not recommended', 'other', '')
