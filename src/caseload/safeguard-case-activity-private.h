@@ -95,8 +95,9 @@ void safeguard_activity_count_all (SafeguardActivityCount counts[SAFEGUARD_ACTIV
                                    const GArray *covers,
                                    const SafeguardCaseYear *period);
 /* Suppresses what is from 1 to @threshold - 1, and as much more as it takes that none of it, nor of
- * what was suppressed before, can be worked out. */
-void safeguard_activity_suppress (SafeguardActivity *self, guint threshold);
+ * what was suppressed before, can be worked out; nor a small number of plans that were open at
+ * first. @is_year: the period is of twelve months. */
+void safeguard_activity_suppress (SafeguardActivity *self, gboolean is_year, guint threshold);
 /* (transfer full), of SafeguardActivityRow */
 GArray *safeguard_activity_list (const SafeguardActivity *self, const SafeguardCaseload *caseload);
 

@@ -7,7 +7,10 @@
  * the sums are the points of a graph, and the counts are arrows between them. A count can be
  * another only round a circle of suppressed arrows, which are raised along their way and lowered
  * against it. As in a table, what is 0 is published, so that none is lowered below 1; and no total
- * is lowered, which the measures might rule out. */
+ * is lowered, which the measures might rule out.
+ *
+ * Where last year's column does not have the plans that were open when the period began, they
+ * follow from the others all the same: they are counts too, which are never shown. */
 
 #define N_COUNTS (2 * SAFEGUARD_ACTIVITY_N)
 
@@ -18,6 +21,7 @@ enum
   CATEGORIES = AGES + N_COUNTS,     /* likewise */
   TURNOVER = CATEGORIES + N_COUNTS, /* of the plans of each category, ... */
   TURNOVER_OF_OTHERS = TURNOVER + SAFEGUARD_CASE_N_CATEGORIES, /* ... and of those that change */
+  OPENING, /* the categories of the plans that were open at first */
   N_SUMS,
 };
 
@@ -31,8 +35,10 @@ typedef struct
 
 typedef struct
 {
-  Arrow arrows[N_COUNTS * SAFEGUARD_ACTIVITY_N_CELLS];
+  Arrow arrows[(N_COUNTS + 1) * SAFEGUARD_ACTIVITY_N_CELLS];
   guint n_arrows;
+  gboolean has_opening; /* it is not in last year's column, and follows from this year's */
+  gboolean unshown;     /* TRUE, for its arrows */
 } Graph;
 
 static gboolean
@@ -45,8 +51,10 @@ turns_over (const SafeguardActivity *activity, guint cell)
 }
 
 static guint
-find_turnover (const SafeguardActivity *activity, guint cell)
+find_turnover (const Graph *self, const SafeguardActivity *activity, gboolean is_now, guint cell)
 {
+  if (self->has_opening)
+    return is_now ? TURNOVER + cell - SAFEGUARD_ACTIVITY_CATEGORIES : NO_SUM;
   if (activity->before[SAFEGUARD_ACTIVITY_PLANS_OPEN].covered == SAFEGUARD_COVERED_NOT)
     return NO_SUM;
   if (turns_over (activity, cell))
@@ -80,7 +88,7 @@ add_count (Graph *self, SafeguardActivity *activity, guint place)
       else if (cell >= SAFEGUARD_ACTIVITY_CATEGORIES)
         {
           from = CATEGORIES + place;
-          to = turns ? find_turnover (activity, cell) : NO_SUM;
+          to = turns ? find_turnover (self, activity, is_now, cell) : NO_SUM;
         }
       if (count->cells[cell] > 0)
         self->arrows[self->n_arrows++]
@@ -89,6 +97,34 @@ add_count (Graph *self, SafeguardActivity *activity, guint place)
                       cell == SAFEGUARD_ACTIVITY_TOTAL,
                       &count->suppressed[cell]};
     }
+}
+
+static gboolean
+has_opening (const SafeguardActivity *activity, gboolean is_year)
+{
+  for (guint kind = SAFEGUARD_ACTIVITY_PLANS_BEGUN; kind <= SAFEGUARD_ACTIVITY_PLANS_OPEN; kind++)
+    if (activity->now[kind].covered == SAFEGUARD_COVERED_NOT)
+      return FALSE;
+
+  return !is_year
+         || activity->before[SAFEGUARD_ACTIVITY_PLANS_OPEN].covered == SAFEGUARD_COVERED_NOT;
+}
+
+/* Less than 0, where plans changed their category, is no small number of children. */
+static void
+add_opening (Graph *self, const SafeguardActivity *activity, guint cell, guint threshold)
+{
+  gboolean is_total = cell == SAFEGUARD_ACTIVITY_TOTAL;
+  gint64 number = (gint64)activity->now[SAFEGUARD_ACTIVITY_PLANS_OPEN].cells[cell]
+                  + activity->now[SAFEGUARD_ACTIVITY_PLANS_ENDED].cells[cell]
+                  - activity->now[SAFEGUARD_ACTIVITY_PLANS_BEGUN].cells[cell];
+
+  self->arrows[self->n_arrows++]
+      = (Arrow){{is_total ? NO_SUM : OPENING,
+                 is_total ? OPENING : TURNOVER + cell - SAFEGUARD_ACTIVITY_CATEGORIES},
+                number < 0 ? threshold : (guint32)number,
+                FALSE,
+                &self->unshown};
 }
 
 /* What it tells; -1 where there is no going. A total is the last to be given up. */
@@ -158,15 +194,20 @@ protect (const Graph *self, const Arrow *own)
 }
 
 void
-safeguard_activity_suppress (SafeguardActivity *self, guint threshold)
+safeguard_activity_suppress (SafeguardActivity *self, gboolean is_year, guint threshold)
 {
-  Graph graph = {.n_arrows = 0};
+  Graph graph = {.has_opening = has_opening (self, is_year), .unshown = TRUE};
 
   for (guint i = 0; i < N_COUNTS; i++)
     add_count (&graph, self, i);
+  for (guint cell = 0; graph.has_opening && cell < SAFEGUARD_ACTIVITY_N_CELLS; cell++)
+    if (cell == SAFEGUARD_ACTIVITY_TOTAL || cell >= SAFEGUARD_ACTIVITY_CATEGORIES)
+      add_opening (&graph, self, cell, threshold);
   for (guint i = 0; i < graph.n_arrows; i++)
     *graph.arrows[i].suppressed |= graph.arrows[i].number < threshold;
   for (guint i = 0; i < graph.n_arrows; i++)
-    if (*graph.arrows[i].suppressed)
+    if (graph.arrows[i].suppressed == &graph.unshown
+            ? graph.arrows[i].number > 0 && graph.arrows[i].number < threshold
+            : *graph.arrows[i].suppressed)
       protect (&graph, &graph.arrows[i]);
 }

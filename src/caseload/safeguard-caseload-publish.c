@@ -124,6 +124,7 @@ suppress (Publication *self, guint threshold)
 static void
 suppress_activity (Publication *self, guint threshold)
 {
+  const SafeguardCaseYear *days = &self->caseload->year;
   gboolean is_same[G_N_ELEMENTS (safeguard_measures_alike)] = {FALSE};
 
   for (guint i = 0; i < G_N_ELEMENTS (safeguard_measures_alike); i++)
@@ -141,7 +142,8 @@ suppress_activity (Publication *self, guint threshold)
       count->suppressed[SAFEGUARD_ACTIVITY_TOTAL]
           |= is_same[i] ? table->suppressed[all] : ABS (total - table->counts[all]) < threshold;
     }
-  safeguard_activity_suppress (&self->activity, threshold);
+  safeguard_activity_suppress (
+      &self->activity, days->from == safeguard_case_find_year_before (days->to + 1), threshold);
   for (guint i = 0; i < G_N_ELEMENTS (safeguard_measures_alike); i++)
     if (is_same[i]
         && self->activity.now[safeguard_measures_alike[i].count]

@@ -202,9 +202,36 @@ class Periods(unittest.TestCase):
                     self.assertEqual(row['change'] is None, None in (row['number'], row['last_year']))
             if seed < 4:
                 apart = [self.answer(*paths, '--publish', '--period', one) for one in periods]
+                self.assertEqual([found for one in apart for found in find_disclosed(true, [one])
+                                  if found[0][0] == 'plans-open'], [])
                 counted['disclosed apart'] += len(list(find_disclosed(true, apart)))
         self.assertGreater(counted['disclosed apart'], 20)
         self.assertLess(counted['hidden'], counted['shown'])
+
+    def test_the_plans_open_when_one_period_began(self):
+        """They are those open and ended, less those begun."""
+        def told(rows):
+            return {group: rows['plans-open', group] + rows['plans-ended', group] - rows['plans-begun', group]
+                    for group in (None, 'Neglect', 'Physical abuse')
+                    if None not in [rows[one, group] for one in ('plans-open', 'plans-ended', 'plans-begun')]}
+        path = self.folder / 'plans.csv'
+        for period, first, length in (('2023-24', '2023-04-01', 366), (QUARTERS[2], '2023-10-01', 92)):
+            day = [datetime.date.fromisoformat(first) + datetime.timedelta(n * length // 80) for n in range(80)]
+            for neglect, physical in ((3, 0), (1, 0), (2, 3), (30, 4), (30, 10), (0, 0)):
+                rows = [(name, '2019-06-03', '') for name, n in (('Neglect', neglect), ('Physical', physical))
+                        for _ in range(n)]
+                rows += [(name, day[n], day[n + 40] if n % 2 else '') for name in ('Neglect', 'Physical')
+                         for n in range(40)]
+                path.write_text('Child ID,Category of abuse,CP plan start,CP plan end\n' + ''.join(
+                    f'{n},{name},{began},{ended}\n' for n, (name, began, ended) in enumerate(rows)))
+                real, said = (told({(row['id'], row.get('group')): row['number'] for row in
+                                    self.answer(path, '--period', period, *more)['activity']['rows']})
+                              for more in ((), ('--publish',)))
+                with self.subTest(period=period, neglect=neglect, physical=physical):
+                    self.assertEqual(real, {None: neglect + physical, 'Neglect': neglect, 'Physical abuse': physical})
+                    small = [n for n in real.values() if 0 < n < 6]
+                    self.assertEqual(len(said) < 2, bool(small))
+                    self.assertFalse([n for n in said.values() if 0 < n < 6])
 
     def test_what_is_refused(self):
         path = self.referrals(1001)
