@@ -240,7 +240,7 @@ export interface CaseloadOptions {
   rows?: number;
   /** The id of a measure whose children are listed too, under `counted`. */
   measure?: string;
-  /** A quarter in place of the year: "2024-25 Q3". */
+  /** In place of the year: a quarter such as "2024-25 Q3", a year, a day, or "rolling". */
   period?: string;
   /** The twelve months up to the last day are counted. */
   rolling?: boolean;
@@ -257,6 +257,39 @@ export interface PublishOptions extends Omit<CaseloadOptions, 'measure'> {
   threshold?: number;
 }
 
+/** The options with up to 40 periods, which are suppressed together. */
+export type OfPeriods<T> = Omit<T, 'period' | 'year'> & {period: readonly string[]};
+
+/** The answer of each period, and what they share. */
+export interface Periods<T> {
+  periods: {[K in keyof T as Exclude<K, 'workbook' | 'last_year_left_out' | 'library_version'>]: T[K]}[];
+  workbook?: string;
+  last_year_left_out?: string;
+  library_version: string;
+}
+
+/** Referrals, assessments, plans and children; null stands for a number that is suppressed. */
+export interface Activity {
+  /** The children of the area, of whom the rates are. */
+  population?: number;
+  /** Where that is an estimate: for the middle of which year, and whose. */
+  population_year?: number;
+  population_by?: string;
+  rows: {
+    id: string;
+    name: string;
+    by?: 'age' | 'category';
+    group?: string;
+    number: number | null;
+    last_year?: number | null;
+    change?: number | null;
+    /** Per 10,000 children. */
+    rate?: number | null;
+    /** The files may have no more than a part of the period. */
+    in_part?: boolean;
+  }[];
+}
+
 /** Measures and activity that name no child; null stands for a number that is suppressed. */
 export interface Published {
   from: string;
@@ -264,6 +297,7 @@ export interface Published {
   threshold: number;
   unknown: string[];
   measures: {id: string; name: string; group?: string; numerator: number | null; denominator: number | null}[];
+  activity: Activity;
   /** A file of .xlsx in base64, if it was asked for. */
   workbook?: string;
   library_version: string;
@@ -357,6 +391,7 @@ export interface Caseload {
   /** How many are overdue, running, late or met, by duty. */
   duties: Record<string, Record<string, number>>;
   measures: Measure[];
+  activity: Activity;
   overdue: Deadlines;
   /** Within ten working days. */
   due_soon: Deadlines;
@@ -413,9 +448,17 @@ export class Door {
    */
   due(clock: string, from: Moment, options?: Options & {policy?: string; events?: Record<string, Moment>}): Clock;
   /** Who is overdue for what, from a council's own files of the same children. */
+  caseload(files: readonly CaseFile[],
+    options: OfPeriods<PublishOptions>): Periods<Published>;
+  caseload(files: readonly CaseFile[],
+    options: OfPeriods<CaseloadOptions>): Periods<Caseload>;
   caseload(files: readonly CaseFile[], options: PublishOptions): Published;
   caseload(files: readonly CaseFile[], options?: CaseloadOptions): Caseload;
   /** The same on another thread. Once `signal` aborts, it is refused as `stopped`. */
+  caseloadAsync(files: readonly CaseFile[],
+    options: OfPeriods<PublishOptions> & {signal?: Signal}): Promise<Periods<Published>>;
+  caseloadAsync(files: readonly CaseFile[],
+    options: OfPeriods<CaseloadOptions> & {signal?: Signal}): Promise<Periods<Caseload>>;
   caseloadAsync(files: readonly CaseFile[], options: PublishOptions & {signal?: Signal}): Promise<Published>;
   caseloadAsync(files: readonly CaseFile[], options?: CaseloadOptions & {signal?: Signal}): Promise<Caseload>;
   /** The day so many working days later in England, or earlier if below nothing. */

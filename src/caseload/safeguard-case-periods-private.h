@@ -9,14 +9,23 @@
  * months up to its end; or "rolling" alone, for those up to the day of the files. */
 gboolean safeguard_case_periods_understand (const char *period);
 
-/* Reads the files once, as safeguard_caseload_read_watched(). @periods end in NULL; if they are
- * NULL, there is the one of @said. (transfer full) */
-GPtrArray *safeguard_case_periods_read (const char *const *paths,
+/* Reads the files once: those of these @names, or with @files as
+ * safeguard_caseload_read_bytes_watched(). @periods end in NULL; if they are NULL, there is the one
+ * of @said. (transfer full) */
+GPtrArray *safeguard_case_periods_read (const char *const *names,
+                                        GBytes *const *files,
                                         const SafeguardCaseSaid *said,
                                         const char *const *periods,
                                         SafeguardCaseWatch watch,
                                         gpointer data,
                                         GError **error);
+
+/* For each period the same days a year before, by the rules of @said; NULL where the files have too
+ * little of them, or where they cannot be judged, of which @left_out has the first cause. (transfer
+ * full) */
+GPtrArray *safeguard_case_periods_look_back (const GPtrArray *self,
+                                             const SafeguardCaseSaid *said,
+                                             GError **left_out);
 
 /* From now on, whatever is published of any of them with this @threshold, from 2, is suppressed so
  * that they can stand beside each other. Before they are shared between threads. FALSE with

@@ -36,7 +36,8 @@ safeguard_case_periods_understand (const char *period)
 }
 
 GPtrArray *
-safeguard_case_periods_read (const char *const *paths,
+safeguard_case_periods_read (const char *const *names,
+                             GBytes *const *files,
                              const SafeguardCaseSaid *said,
                              const char *const *periods,
                              SafeguardCaseWatch watch,
@@ -63,8 +64,10 @@ safeguard_case_periods_read (const char *const *paths,
       one.rolling |= is_rolling;
 
       SafeguardCaseload *caseload
-          = i == 0 ? safeguard_caseload_read_watched (paths, &one, watch, data, error)
-                   : safeguard_caseload_look_again (self->pdata[0], &one, error);
+          = i > 0 ? safeguard_caseload_look_again (self->pdata[0], &one, error)
+            : files != NULL
+                ? safeguard_caseload_read_bytes_watched (files, names, &one, watch, data, error)
+                : safeguard_caseload_read_watched (names, &one, watch, data, error);
 
       if (caseload == NULL)
         return NULL;
@@ -72,6 +75,38 @@ safeguard_case_periods_read (const char *const *paths,
     }
 
   return g_steal_pointer (&self);
+}
+
+static void
+drop_before (gpointer caseload)
+{
+  if (caseload != NULL)
+    g_object_unref (caseload);
+}
+
+/* A return has only that of the year before which was still open: its figures take one of its own.
+ */
+GPtrArray *
+safeguard_case_periods_look_back (const GPtrArray *self,
+                                  const SafeguardCaseSaid *said,
+                                  GError **left_out)
+{
+  GPtrArray *befores = g_ptr_array_new_with_free_func (drop_before);
+
+  for (guint i = 0; i < self->len; i++)
+    {
+      SafeguardCaseload *period = self->pdata[i];
+      const SafeguardCaseSaid before = {.area = said->area,
+                                        .catalogue = said->catalogue,
+                                        .days = safeguard_case_year_find_before (&period->year)};
+      gboolean is_there = period->rows->since != 0 && period->rows->since <= before.days.from;
+
+      g_ptr_array_add (befores, is_there ? safeguard_caseload_look_again (
+                                    period, &before, *left_out == NULL ? left_out : NULL)
+                                         : NULL);
+    }
+
+  return befores;
 }
 
 char *

@@ -167,12 +167,11 @@ write_unknown (const SafeguardCaseload *self, SafeguardJson *builder)
 }
 
 void
-safeguard_caseload_write (SafeguardCaseload *self, SafeguardJson *builder)
+safeguard_caseload_write_totals (SafeguardCaseload *self, SafeguardJson *builder)
 {
   g_autoptr (GListModel) measures = safeguard_caseload_get_measures (self);
   g_autoptr (GArray) activity = safeguard_caseload_list_activity (self, 1);
 
-  safeguard_json_begin_object (builder);
   safeguard_json_add_integer (builder, "safeguard-caseload", 1);
   safeguard_json_add_day (builder, "from", self->year.from);
   safeguard_json_add_day (builder, "to", self->year.to);
@@ -188,6 +187,13 @@ safeguard_caseload_write (SafeguardCaseload *self, SafeguardJson *builder)
   if (self->published->len > 0)
     safeguard_json_add_text (builder, "published_by", SAFEGUARD_PUBLISHED_CREDIT);
   safeguard_caseload_write_activity (self, activity, builder);
+}
+
+void
+safeguard_caseload_write (SafeguardCaseload *self, SafeguardJson *builder)
+{
+  safeguard_json_begin_object (builder);
+  safeguard_caseload_write_totals (self, builder);
   safeguard_json_end_object (builder);
 }
 

@@ -27,7 +27,7 @@ turn_to (Writer *self, guint period)
   if (period >= self->periods->len)
     return FALSE;
   self->caseload = self->periods->pdata[period];
-  self->before = self->befores->pdata[period];
+  self->before = self->befores != NULL ? self->befores->pdata[period] : NULL;
 
   return TRUE;
 }
@@ -75,11 +75,14 @@ put_share (Writer *self, double numerator, double denominator)
 static char *
 name_sheet (SafeguardMeasureKind kind)
 {
-  char *name = g_strdelimit (g_strdup (safeguard_measure_entries[kind].id), "-", ' ');
+  GString *name = g_string_new (safeguard_measure_entries[kind].id);
 
-  name[0] = g_ascii_toupper (name[0]);
+  g_strdelimit (name->str, "-", ' ');
+  g_string_replace (name, "re referrals", "re-referrals", 1);
+  g_string_replace (name, "31 march", "31 March", 1);
+  name->str[0] = g_ascii_toupper (name->str[0]);
 
-  return name;
+  return g_string_free (name, FALSE);
 }
 
 static gboolean
@@ -501,24 +504,6 @@ write_notes (Writer *self, guint threshold)
 }
 
 /* --- the whole */
-
-/* A return has only that of the year before which was still open: its figures take one of its own.
- */
-char *
-safeguard_caseload_name_year_before (const SafeguardCaseload *self, const SafeguardCaseSaid *said)
-{
-  const char *quarter = said->year != NULL && !said->rolling ? strpbrk (said->year, "Qq") : NULL;
-  g_autofree char *whole = safeguard_financial_year_to_text (
-      safeguard_day_number_get_financial_year (self->year.to) - 1);
-
-  if (self->rows->since == 0
-      || self->rows->since > safeguard_case_find_year_before (self->year.from))
-    return NULL;
-
-  return quarter != NULL ? g_strconcat (whole, " ", quarter, NULL)
-                         : safeguard_day_number_to_iso (
-                             safeguard_case_find_year_before (self->year.to + 1) - 1);
-}
 
 GBytes *
 safeguard_case_periods_to_workbook (const GPtrArray *periods,

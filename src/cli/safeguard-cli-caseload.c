@@ -534,28 +534,11 @@ print_sheet (const SafeguardCommand *command, const GPtrArray *periods, Safeguar
   return print_csv (text);
 }
 
-/* The same files as they tell of the same days a year before, or of all that year; NULL, said
- * beside the answer, if nothing can be judged by them. */
-static SafeguardCaseload *
-read_year_before (SafeguardCommand *command,
-                  SafeguardCaseload *caseload,
-                  gboolean same_days,
-                  SafeguardCatalogue *catalogue)
+static void
+tell_left_out (const GError *cause)
 {
-  gint year = safeguard_day_number_get_financial_year (caseload->year.to) - 1;
-  const SafeguardCaseYear whole
-      = {safeguard_financial_year_begin (year), safeguard_financial_year_end (year)};
-  const SafeguardCaseSaid said
-      = {.area = command->policy,
-         .catalogue = catalogue,
-         .days = same_days ? safeguard_case_year_find_before (&caseload->year) : whole};
-  g_autoptr (GError) error = NULL;
-  SafeguardCaseload *earlier = safeguard_caseload_look_again (caseload, &said, &error);
-
-  if (earlier == NULL)
-    safeguard_cli_print_line (stderr, "safeguard: the year before is left out: %s", error->message);
-
-  return earlier;
+  if (cause != NULL)
+    safeguard_cli_print_line (stderr, "safeguard: the year before is left out: %s", cause->message);
 }
 
 static gboolean
@@ -564,40 +547,35 @@ write_picture (SafeguardCommand *command,
                SafeguardCatalogue *catalogue,
                GError **error)
 {
-  g_autoptr (SafeguardCaseload) before = read_year_before (command, caseload, FALSE, catalogue);
+  gint year = safeguard_day_number_get_financial_year (caseload->year.to) - 1;
+  const SafeguardCaseSaid said
+      = {.area = command->policy,
+         .catalogue = catalogue,
+         .days = {safeguard_financial_year_begin (year), safeguard_financial_year_end (year)}};
+  g_autoptr (GError) cause = NULL;
+  g_autoptr (SafeguardCaseload) before = safeguard_caseload_look_again (caseload, &said, &cause);
   g_autofree char *svg = safeguard_caseload_to_svg (caseload, before);
+
+  tell_left_out (cause);
 
   return safeguard_cli_write_picture (command->svg, svg, error);
 }
 
-/* A return has only that of the year before which was still open: its figures take one of its own.
- */
 static gboolean
 write_workbook (SafeguardCommand *command,
                 const GPtrArray *periods,
                 SafeguardCatalogue *catalogue,
                 GError **error)
 {
-  g_autoptr (GPtrArray) befores = g_ptr_array_new ();
+  const SafeguardCaseSaid said = {.area = command->policy, .catalogue = catalogue};
+  g_autoptr (GError) cause = NULL;
+  g_autoptr (GPtrArray) befores
+      = command->publish ? NULL : safeguard_case_periods_look_back (periods, &said, &cause);
 
-  for (guint i = 0; i < periods->len; i++)
-    {
-      SafeguardCaseload *caseload = periods->pdata[i];
-      gboolean has_before
-          = !command->publish && caseload->rows->since != 0
-            && caseload->rows->since <= safeguard_case_find_year_before (caseload->year.from);
+  tell_left_out (cause);
 
-      g_ptr_array_add (befores,
-                       has_before ? read_year_before (command, caseload, TRUE, catalogue) : NULL);
-    }
-
-  gboolean is_written = safeguard_cli_caseload_write_workbook (
+  return safeguard_cli_caseload_write_workbook (
       command->output, periods, befores, command->publish ? find_threshold (command) : 0, error);
-
-  for (guint i = 0; i < befores->len; i++)
-    g_clear_object (&befores->pdata[i]);
-
-  return is_written;
 }
 
 static gboolean
@@ -719,7 +697,7 @@ read_files (SafeguardCommand *command, SafeguardCatalogue *catalogue, GError **e
                                   read_population (command->population)};
   gsize read = 0;
   GPtrArray *periods = safeguard_case_periods_read (
-      (const char *const *)command->rest, &said, (const char *const *)command->periods,
+      (const char *const *)command->rest, NULL, &said, (const char *const *)command->periods,
       isatty (STDERR_FILENO) ? show_progress : NULL, &read, error);
 
   if (read >= TELL_EACH)
@@ -826,7 +804,7 @@ const SafeguardCliVerb safeguard_cli_caseload = {
       "  safeguard caseload census.xml --measures\n"
       "  safeguard caseload census.xml --measures --svg measures.svg\n"
       "  safeguard caseload census.xml --activity --period \"2023-24 Q3\" --population 62500\n"
-      "  safeguard caseload census.xml --publish --period 2023-24 --period \"2023-24 Q4\"\n"
+      "  safeguard caseload census.xml --publish --period 2023-24 --period rolling --json\n"
       "  safeguard caseload census.xml --list assessments\n"
       "  safeguard caseload census.xml --output caseload.xlsx\n"
       "  safeguard caseload census.xml --overdue\n"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-door-caseload-private.h"
 
-#include <string.h>
-
+#include "safeguard-case-periods-private.h"
+#include "safeguard-caseload-publish-private.h"
 #include "safeguard-caseload-workbook-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-request-keys-private.h"
@@ -16,12 +16,23 @@ typedef struct
 {
   SafeguardCaseSaid said;
   const char **names;           /* of the files; NULL: none were given */
+  const char **periods;         /* NULL: there is that of the year */
+  gboolean is_listed;           /* they were given as a list, and are answered as one */
   gint64 rows;                  /* of each list of children, at most */
   SafeguardMeasureKind measure; /* whose children are listed too; SAFEGUARD_MEASURE_N: none is */
   guint threshold; /* the least number that is published; 0: it is not for the public */
   gboolean workbook;
   gboolean deadlines;
 } Asked;
+
+static void
+asked_clear (Asked *self)
+{
+  g_free (self->names);
+  g_free (self->periods);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Asked, asked_clear)
 
 static void
 read_names (Asked *self, const SafeguardNode *node, guint n_files, SafeguardIssueLog *log)
@@ -45,20 +56,34 @@ read_measure (Asked *self, const SafeguardNode *node, SafeguardIssueLog *log)
 }
 
 static void
-read_period (Asked *self, const SafeguardNode *node, SafeguardIssueLog *log)
+check_period (const SafeguardNode *node, SafeguardIssueLog *log)
 {
-  const char *said = safeguard_node_as_text (node, log);
-  SafeguardCaseYear period;
+  if (!safeguard_case_periods_understand (safeguard_node_as_text (node, log)))
+    safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                             "expected a quarter such as \"2024-25 Q3\" (Q1 is April to June), a "
+                             "year, a day, or rolling");
+}
 
-  if (said == NULL)
+static void
+read_periods (Asked *self, const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  self->periods = safeguard_node_as_texts (node, log);
+  if (self->periods == NULL)
     return;
+  self->is_listed = node->kind == SAFEGUARD_NODE_LIST;
   if (self->said.year != NULL)
     safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
                              "found a period and a year, expected one of them");
-  else if (strpbrk (said, "Qq") == NULL || !safeguard_case_period_read (said, &period, NULL))
+  else if (self->periods[0] == NULL)
     safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "expected a quarter such as \"2024-25 Q3\"; Q1 is April to June");
-  self->said.year = said;
+                             "found an empty list, expected one period at least");
+  else if (!self->is_listed)
+    check_period (node, log);
+  else
+    SAFEGUARD_NODE_FOREACH (period, node)
+      {
+        check_period (period, log);
+      }
 }
 
 static void
@@ -66,7 +91,7 @@ read_counting (Asked *self, const SafeguardNode *root, SafeguardIssueLog *log)
 {
   gint64 population = 0;
 
-  read_period (self, safeguard_node_get (root, "period"), log);
+  read_periods (self, safeguard_node_get (root, "period"), log);
   safeguard_node_as_boolean (safeguard_node_get (root, "rolling"), log, &self->said.rolling);
   safeguard_node_as_integer (safeguard_node_get (root, "population"), 1, G_MAXINT, log,
                              &population);
@@ -143,66 +168,42 @@ check_day (const SafeguardCaseload *caseload,
   return FALSE;
 }
 
-static SafeguardCaseload *
+/* A caseload for each period; (transfer full) */
+static GPtrArray *
 read_files (const Asked *asked,
             const SafeguardNode *root,
             const SafeguardCaseFiles *files,
             GError **error)
 {
-  g_autoptr (SafeguardCaseload) caseload = safeguard_caseload_read_bytes_watched (
-      files->bytes, (const char *const *)asked->names, &asked->said, files->watch,
-      files->watch_data, error);
+  g_autoptr (GPtrArray) periods = safeguard_case_periods_read (
+      (const char *const *)asked->names, files->bytes, &asked->said,
+      (const char *const *)asked->periods, files->watch, files->watch_data, error);
 
-  return caseload != NULL && check_day (caseload, asked, root, error) ? g_steal_pointer (&caseload)
-                                                                      : NULL;
+  if (periods == NULL)
+    return NULL;
+  for (guint i = 0; i < periods->len; i++)
+    if (!check_day (periods->pdata[i], asked, root, error))
+      return NULL;
+  if (asked->threshold > 0 && !safeguard_case_periods_suppress (periods, asked->threshold, error))
+    return NULL;
+
+  return g_steal_pointer (&periods);
 }
 
-/* --- the workbook */
-
-/* All has been told as read by then; the second reading can be stopped all the same. */
-static gboolean
-watch_again (gsize read, gpointer data)
-{
-  const SafeguardCaseFiles *files = data;
-
-  return files->watch == NULL || files->watch (0, files->watch_data);
-}
-
-/* NULL without an error where the files have no year before. */
-static SafeguardCaseload *
-read_year_before (const SafeguardCaseload *caseload,
-                  const Asked *asked,
-                  const SafeguardCaseFiles *files,
-                  GError **error)
-{
-  g_autofree char *year = safeguard_caseload_name_year_before (caseload, &asked->said);
-  const SafeguardCaseSaid said = {year, asked->said.by, asked->said.area, asked->said.catalogue,
-                                  .rolling = asked->said.rolling};
-
-  return year != NULL ? safeguard_caseload_read_bytes_watched (files->bytes, NULL, &said,
-                                                               watch_again, (gpointer)files, error)
-                      : NULL;
-}
+/* --- the answer */
 
 static gboolean
-write_workbook (SafeguardCaseload *caseload,
+write_workbook (const GPtrArray *periods,
                 const Asked *asked,
-                const SafeguardCaseFiles *files,
                 SafeguardJson *builder,
                 GError **error)
 {
   g_autoptr (GError) cause = NULL;
-  g_autoptr (SafeguardCaseload) before
-      = asked->threshold == 0 ? read_year_before (caseload, asked, files, &cause) : NULL;
-
-  if (g_error_matches (cause, SAFEGUARD_ERROR, SAFEGUARD_ERROR_STOPPED))
-    {
-      g_propagate_error (error, g_steal_pointer (&cause));
-      return FALSE;
-    }
-
+  g_autoptr (GPtrArray) befores
+      = asked->threshold == 0 ? safeguard_case_periods_look_back (periods, &asked->said, &cause)
+                              : NULL;
   g_autoptr (GBytes) book
-      = safeguard_caseload_to_workbook (caseload, before, asked->threshold, error);
+      = safeguard_case_periods_to_workbook (periods, befores, asked->threshold, error);
 
   if (book == NULL)
     return FALSE;
@@ -216,53 +217,45 @@ write_workbook (SafeguardCaseload *caseload,
   return TRUE;
 }
 
-/* --- the answer */
-
 static void
-write_children (SafeguardCaseload *caseload, const Asked *asked, SafeguardJson *builder)
+write_period (SafeguardCaseload *caseload, const Asked *asked, SafeguardJson *builder)
 {
-  safeguard_caseload_write (caseload, builder);
+  if (asked->threshold > 0)
+    {
+      safeguard_caseload_write_published (caseload, asked->threshold, builder);
+      return;
+    }
+  safeguard_json_begin_object (builder);
+  safeguard_caseload_write_totals (caseload, builder);
   safeguard_caseload_write_deadlines (caseload, (guint)asked->rows, builder);
   if (asked->measure != SAFEGUARD_MEASURE_N)
     safeguard_caseload_write_counted (caseload, asked->measure, (guint)asked->rows, builder);
   if (asked->deadlines)
     safeguard_door_write_all_deadlines (caseload, builder);
-}
-
-/* One object with the members of two, none of which is empty; (transfer full). */
-static char *
-join_objects (char *one, const char *other)
-{
-  *strrchr (one, '}') = '\0';
-
-  return g_strconcat (g_strchomp (one), ",", other + 1, NULL);
+  safeguard_json_end_object (builder);
 }
 
 static char *
-write_answer (SafeguardCaseload *caseload,
-              const Asked *asked,
-              const SafeguardCaseFiles *files,
-              GError **error)
+write_answer (const GPtrArray *periods, const Asked *asked, GError **error)
 {
   g_autoptr (SafeguardJson) builder = safeguard_json_new ();
 
-  if (asked->threshold == 0)
-    write_children (caseload, asked, builder);
-  else
+  if (asked->is_listed)
     {
       safeguard_json_begin_object (builder);
+      safeguard_json_begin_list (builder, "periods");
+      for (guint i = 0; i < periods->len; i++)
+        write_period (periods->pdata[i], asked, builder);
+      safeguard_json_end_array (builder);
       safeguard_json_end_object (builder);
     }
-  if (asked->workbook && !write_workbook (caseload, asked, files, builder, error))
+  else
+    write_period (periods->pdata[0], asked, builder);
+  if (asked->workbook && !write_workbook (periods, asked, builder, error))
     return NULL;
   safeguard_door_add_version (builder);
-  if (asked->threshold == 0)
-    return safeguard_json_to_text (builder);
 
-  g_autofree char *published = safeguard_caseload_publish (caseload, asked->threshold);
-  g_autofree char *rest = safeguard_json_to_text (builder);
-
-  return join_objects (published, rest);
+  return safeguard_json_to_text (builder);
 }
 
 static char *
@@ -270,8 +263,8 @@ answer (SafeguardDoor *door, const char *request, const SafeguardCaseFiles *file
 {
   g_autoptr (SafeguardDocument) document = safeguard_document_read_request (request, error);
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
-  g_autoptr (SafeguardCaseload) caseload = NULL;
-  Asked asked = {.said = {.catalogue = safeguard_door_peek_catalogue (door)}};
+  g_autoptr (GPtrArray) periods = NULL;
+  g_auto (Asked) asked = {.said = {.catalogue = safeguard_door_peek_catalogue (door)}};
 
   if (document == NULL)
     return NULL;
@@ -280,10 +273,9 @@ answer (SafeguardDoor *door, const char *request, const SafeguardCaseFiles *file
 
   read_asked (&asked, root, files->n, log);
   if (safeguard_issue_log_check (log, error))
-    caseload = read_files (&asked, root, files, error);
-  g_clear_pointer (&asked.names, g_free);
+    periods = read_files (&asked, root, files, error);
 
-  return caseload != NULL ? write_answer (caseload, &asked, files, error) : NULL;
+  return periods != NULL ? write_answer (periods, &asked, error) : NULL;
 }
 
 char *

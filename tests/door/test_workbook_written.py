@@ -57,7 +57,8 @@ class WrittenTest(unittest.TestCase):
         return sheets
 
     def test_as_the_command(self):
-        for options in ({}, {'period': '2023-24 Q3', 'population': 62500}, {'year': '2024-01-31', 'rolling': True},
+        for options in ({}, {'period': '2023-24 Q3', 'population': 62500}, {'period': '2023-24'},
+                        {'period': 'rolling'}, {'year': '2024-01-31', 'rolling': True},
                         {'by': 'PrimaryNeedCode', 'policy': 'stockport'}):
             with self.subTest(options):
                 self.assertIn('Overdue and due soon', self.compare([CENSUS], **options))
@@ -79,10 +80,26 @@ class WrittenTest(unittest.TestCase):
             self.assertEqual(list(sheets), ['Measures', 'Activity', 'Notes'])
             self.assertIn('*', [row[2] for row in sheets['Measures']])
 
+    def test_several_periods(self):
+        periods = ['2023-24', '2023-24 Q4', '2023-12-31 rolling']
+        book = pathlib.Path(TEMPORARY.name, 'out.xlsx')
+        for publish in (False, True):
+            answer = ask([CENSUS], period=periods, publish=publish, workbook=True)
+            told = json.loads(subprocess.check_output(
+                [os.environ['SAFEGUARD'], 'caseload', CENSUS, *(f'--period={one}' for one in periods), '--json',
+                 '--output', book, *['--publish'] * publish]))['periods']
+            self.assertEqual([{member: one[member] for member in one if member not in ('overdue', 'due_soon')}
+                              for one in answer['periods']], told)
+            self.assertEqual(['overdue' in one for one in answer['periods']], [not publish] * 3)
+            self.assertEqual(cells(base64.b64decode(answer['workbook'])), cells(book.read_bytes()))
+        self.assertEqual(len(ask([CENSUS], period=periods[:1])['periods']), 1)
+        self.assertEqual(ask([CENSUS], period=periods * 14)['error']['code'], 'too-large')
+
     def test_refused(self):
         for path, options in (('threshold', {'threshold': 5}), ('threshold', {'publish': True, 'threshold': 1}),
                               ('measure', {'publish': True, 'measure': 'assessments-in-45-days'}),
-                              ('period', {'period': '2023-24'}), ('period', {'period': '2023-24 Q5'}),
+                              ('period', {'period': []}), ('period', {'period': '2023-24 Q5'}),
+                              ('period[1]', {'period': ['2023-24', 'Q3']}), ('period[0]', {'period': [None]}),
                               ('period', {'period': '2023-24 Q1', 'year': '2023-24'}),
                               ('population', {'population': 0}), ('workbook', {'workbook': 'out.xlsx'}),
                               ('publish', {'publish': []})):

@@ -229,6 +229,18 @@ class CaseloadTest(Case):
         self.assertEqual((caseload.first_day, caseload.last_day), (date(2023, 10, 1), date(2023, 12, 31)))
         self.assertEqual(safeguard.Caseload(CENSUS, population=20000).activity[0]['rate'], 5)
 
+    def test_several_periods(self):
+        periods = ['2023-24', '2023-24 Q4']
+        caseload = safeguard.Caseload(LIST, period=periods)
+        self.assertEqual(len(caseload.periods), 2)
+        for one, period in zip(caseload.periods, periods):
+            alone = safeguard.Caseload(LIST, period=period)
+            self.assertEqual((one.first_day, list(one.measures), list(one.deadlines()), alone.periods),
+                             (alone.first_day, list(alone.measures), list(alone.deadlines()), [alone]))
+        self.assertIn('from 2024-01-01', repr(caseload))
+        self.refused('wrong-value', lambda: caseload.measures)
+        self.refused('wrong-value', caseload.deadlines)
+
     def test_to_publish(self):
         caseload = safeguard.Caseload(LIST, publish=True)
         self.assertEqual([caseload.measures[0][name] for name in ('numerator', 'percentage')], [None, None])

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 import {
   Door as SharedDoor, type CaseFile, type Caseload, type CaseloadOptions, type Published, type PublishOptions, type Signal,
+  type OfPeriods, type Periods,
 } from './door.js';
 
 export * from './door.js';
@@ -13,8 +14,16 @@ export interface Watched {
 /** As in Node.js, but `open()` makes it. What ends in `Async` is answered in a worker. */
 export class Door extends SharedDoor {
   private constructor();
+  caseload(files: readonly CaseFile[],
+    options: OfPeriods<PublishOptions> & Watched): Periods<Published>;
+  caseload(files: readonly CaseFile[],
+    options: OfPeriods<CaseloadOptions> & Watched): Periods<Caseload>;
   caseload(files: readonly CaseFile[], options: PublishOptions & Watched): Published;
   caseload(files: readonly CaseFile[], options?: CaseloadOptions & Watched): Caseload;
+  caseloadAsync(files: readonly CaseFile[],
+    options: OfPeriods<PublishOptions> & Watched & {signal?: Signal}): Promise<Periods<Published>>;
+  caseloadAsync(files: readonly CaseFile[],
+    options: OfPeriods<CaseloadOptions> & Watched & {signal?: Signal}): Promise<Periods<Caseload>>;
   caseloadAsync(files: readonly CaseFile[], options: PublishOptions & Watched & {signal?: Signal}): Promise<Published>;
   caseloadAsync(files: readonly CaseFile[], options?: CaseloadOptions & Watched & {signal?: Signal}): Promise<Caseload>;
 }

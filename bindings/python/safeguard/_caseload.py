@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A council's own files."""
+import copy
 import datetime
 from typing import Any, Dict, List, Optional
 
@@ -34,6 +35,8 @@ def _measure(measure: Dict[str, Any]) -> Dict[str, Any]:
 
 def _member(answer: Answer, name: str) -> Any:
     """An empty table would say that there are none."""
+    if 'periods' in answer:
+        raise refusal('wrong-value', "a list of periods was read: take one of its 'periods'")
     if name not in answer:
         raise refusal('wrong-value', f"what is to be published has no '{name}': read the files without publish")
     return answer[name]
@@ -47,19 +50,35 @@ class Caseload(Subject):
     """
     __module__ = 'safeguard'
     _VERB = 'caseload'
+    _place: Optional[int] = None  # among the periods that were read together
 
     def __repr__(self) -> str:
         """It names no child: a notebook saves what it shows."""
-        return f'<safeguard.Caseload from {self.first_day} to {self.last_day}>'
+        days = ', '.join(f'from {one.first_day} to {one.last_day}' for one in self.periods)
+        return f'<safeguard.Caseload {days}>'
+
+    def _ask_of_period(self, name: str, **keys: Any) -> Any:
+        answer = self._ask(**keys)
+        return _member(answer if self._place is None else answer['periods'][self._place], name)
+
+    def _take_period(self, place: int) -> 'Caseload':
+        one = copy.copy(self)
+        one._place, one.answer = place, self.answer['periods'][place]
+        return one
+
+    @property
+    def periods(self) -> List['Caseload']:
+        """A caseload for each, where `period` is a list. They share one workbook, and are suppressed together."""
+        return [self._take_period(place) for place, _ in enumerate(self.answer.get('periods', ()))] or [self]
 
     @property
     def first_day(self) -> datetime.date:
-        return datetime.date.fromisoformat(self.answer['from'])
+        return datetime.date.fromisoformat(_member(self.answer, 'from'))
 
     @property
     def last_day(self) -> datetime.date:
         """As of which everything is judged."""
-        return datetime.date.fromisoformat(self.answer['to'])
+        return datetime.date.fromisoformat(_member(self.answer, 'to'))
 
     @property
     def n_children(self) -> int:
@@ -73,13 +92,14 @@ class Caseload(Subject):
     @property
     def measures(self) -> Table:
         """A row for each measure, and with `by` one more for each group. What publish=True suppresses is None."""
-        return Table(_SUPPRESSED if 'threshold' in self.answer else _MEASURES, map(_measure, self.answer['measures']))
+        return Table(_SUPPRESSED if 'threshold' in self.answer else _MEASURES,
+                     map(_measure, _member(self.answer, 'measures')))
 
     @property
     def published_figures(self) -> Table:
         """Those of England and of the authority, by the id of the measure."""
         return Table(_PUBLISHED, ({**figures, 'id': measure['id'], 'percentage': _percentage(figures)}
-                                  for measure in self.answer['measures'] if measure.get('group') is None
+                                  for measure in _member(self.answer, 'measures') if measure.get('group') is None
                                   for figures in measure.get('published_figures', ())))
 
     @property
@@ -109,15 +129,15 @@ class Caseload(Subject):
 
     def deadlines(self) -> Table:
         """Every deadline of every child, those that were met too."""
-        return table_of(self._ask(deadlines=True, rows=0)['deadlines'])
+        return table_of(self._ask_of_period('deadlines', deadlines=True, rows=0))
 
     def to_pandas(self) -> Any:
         """The same as a DataFrame."""
-        return frame_of(self._ask(deadlines=True, rows=0)['deadlines'])
+        return frame_of(self._ask_of_period('deadlines', deadlines=True, rows=0))
 
     def counted(self, measure: str) -> Table:
         """Every child behind the measure of this id, in its numerator or not, the latest first."""
         if not isinstance(measure, str):
             raise refusal('wrong-type', f'found {type(measure).__name__}, expected the id of a measure', 'measure')
-        rows = _member(self._ask(measure=measure), 'counted')['rows']
+        rows = self._ask_of_period('counted', measure=measure)['rows']
         return Table(_COUNTED, ({'days_late': 0 if 'due' in row else None, **row} for row in rows))
