@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-cell-place.c',
   'safeguard-cell.c',
   'safeguard-csv-writer.c',
   'safeguard-date-format.c',

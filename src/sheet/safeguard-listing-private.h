@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-json-private.h"
+
+/* A table that we write: made once, and shown as text, JSON, CSV, HTML or a sheet. Whatever a text
+ * holds, it becomes neither markup nor a formula. */
+
+typedef enum
+{
+  SAFEGUARD_COLUMN_TEXT,
+  SAFEGUARD_COLUMN_DAY,
+  SAFEGUARD_COLUMN_COUNT,
+  SAFEGUARD_COLUMN_NUMBER,
+  SAFEGUARD_COLUMN_PERCENT, /* runs to 100 */
+  SAFEGUARD_COLUMN_PENCE,   /* people read it in pounds */
+} SafeguardColumnType;
+
+typedef struct
+{
+  const char *id;      /* for programs: "days_late"; NULL: there is no further column */
+  const char *heading; /* for people: "Days late" */
+  SafeguardColumnType type;
+} SafeguardListingColumn;
+
+/* Neither: it is empty. A text in a column of numbers stands in place of one: "<5", "*". */
+typedef struct
+{
+  const char *text;
+  gboolean has_number;
+  double number; /* of a day its SafeguardDayNumber */
+} SafeguardListingCell;
+
+typedef struct
+{
+  const char *id, *title;
+  GArray *columns; /* of SafeguardListingColumn */
+  GArray *cells;   /* of SafeguardListingCell, row after row */
+  GStringChunk *texts;
+} SafeguardListing;
+
+/* Every text that it is given is copied. */
+SafeguardListing *
+safeguard_listing_new (const char *id, const char *title, const SafeguardListingColumn *columns);
+void safeguard_listing_free (SafeguardListing *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardListing, safeguard_listing_free)
+
+/* The next cell; a row ends with its last column. NULL, the day 0 and a count below nothing are
+ * empty. */
+void safeguard_listing_put_text (SafeguardListing *self, const char *text);
+void safeguard_listing_put_day (SafeguardListing *self, SafeguardDayNumber day);
+void safeguard_listing_put_count (SafeguardListing *self, gint64 count);
+void safeguard_listing_put_number (SafeguardListing *self, gboolean is_known, double number);
+
+guint safeguard_listing_get_n_rows (const SafeguardListing *self);
+SafeguardListingCell *
+safeguard_listing_get_cell (const SafeguardListing *self, guint row, guint column);
+/* As people read it: "31 Dec 2025", "£1,240.00", "82.1%"; "" if it is empty. (transfer full) */
+char *safeguard_listing_say_cell (const SafeguardListing *self, guint row, guint column);
+
+/* {"id", "title", "columns": [{"id", "heading", "type"}], "rows": [{COLUMN-ID: VALUE}]}; types are
+ * "text", "day", "count", "number", "percent" and "pence". */
+void safeguard_listing_write (const SafeguardListing *self, SafeguardJson *builder);
+/* With the headings for people, days as 2025-12-31 and pounds. (transfer full) */
+char *safeguard_listing_to_csv (const SafeguardListing *self);
+/* A <table> with its caption. */
+void safeguard_listing_append_html (const SafeguardListing *self, GString *html);
+/* A sheet for each SafeguardListing. (transfer full) */
+GBytes *safeguard_listings_to_workbook (const GPtrArray *listings, GError **error);

@@ -1,0 +1,280 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-cell-place-private.h"
+#include "safeguard-issue-private.h"
+#include "safeguard-moment-private.h"
+
+/* What a partnership's office keeps, as plain records. Readers fill them; answers see only these
+ * and the day. Texts belong to the whole. What no file says is NULL, the day 0 or NOT_COUNTED.
+ * Agencies and groups have their full names, the same in every record. */
+
+#define SAFEGUARD_NOT_COUNTED (-1)
+/* It happened, and no file says when: before any day that is asked for. */
+#define SAFEGUARD_SOME_DAY 1
+
+typedef struct
+{
+  SafeguardCellPlace at;
+  const char *name;
+  int limit;             /* the highest score of a risk that it keeps */
+  const char *passes_to; /* who takes risks above that */
+} SafeguardYearGroup;
+
+typedef struct
+{
+  SafeguardCellPlace at;
+  const char *name;
+  gboolean is_statutory;
+  gboolean has_last_year, has_agreed;
+  gint64 last_year, agreed; /* contributions, in pence */
+} SafeguardYearAgency;
+
+typedef enum
+{
+  SAFEGUARD_YEAR_PRESENCE_ABSENT,
+  SAFEGUARD_YEAR_PRESENCE_APOLOGIES,
+  SAFEGUARD_YEAR_PRESENCE_DEPUTY,
+  SAFEGUARD_YEAR_PRESENCE_CAME,
+} SafeguardYearPresence;
+
+/* An agency that was expected at a meeting. */
+typedef struct
+{
+  SafeguardCellPlace at;
+  const char *agency;
+  SafeguardYearPresence presence;
+} SafeguardYearSeat;
+
+typedef struct
+{
+  SafeguardCellPlace at;
+  const char *ref, *group;
+  SafeguardDayNumber day;
+  gboolean is_cancelled;
+  GArray *seats; /* of SafeguardYearSeat, each agency once; empty where nobody wrote who came */
+} SafeguardYearMeeting;
+
+/* A day as it was typed, where that can be read in two ways: "Dec 25". */
+typedef struct
+{
+  SafeguardCellPlace at;
+  const char *typed;
+  SafeguardDayNumber other; /* the reading that was not taken; 0: there is none */
+} SafeguardYearDoubt;
+
+typedef struct
+{
+  SafeguardCellPlace at;
+  const char *ref, *title, *group;
+  const char *source; /* "Meeting", "Review", "Audit", "Inspection", "Work plan", or as typed */
+  const char *source_said; /* which one: "Local review of 2024" */
+  const char *priority;    /* of the partnership's plan; not how urgent it is */
+  const char **owners;     /* ends in NULL; may be empty */
+  SafeguardDayNumber raised, due, ended;
+  gboolean is_dropped; /* it ended as no longer needed */
+  SafeguardYearDoubt due_doubt;
+} SafeguardYearAction;
+
+typedef struct
+{
+  SafeguardCellPlace at;
+  const char *ref, *title, *group, *owner, *mitigation;
+  int likelihood, impact, typed_score, score_before;
+  SafeguardDayNumber opened, reviewed, closed;
+} SafeguardYearRisk;
+
+/* Of the year from April: {2025, 4} is January to March 2026. */
+typedef struct
+{
+  guint year, number;
+} SafeguardQuarter;
+
+typedef enum
+{
+  SAFEGUARD_FIGURE_MISSING,
+  SAFEGUARD_FIGURE_NOT_COLLECTED,
+  SAFEGUARD_FIGURE_TOO_SMALL, /* "<5" */
+  SAFEGUARD_FIGURE_GIVEN,
+} SafeguardYearFigureState;
+
+typedef struct
+{
+  SafeguardCellPlace at;
+  SafeguardQuarter quarter;
+  SafeguardYearFigureState state;
+  double value; /* a percentage runs to 100 */
+} SafeguardYearFigure;
+
+typedef enum
+{
+  SAFEGUARD_INDICATOR_NUMBER,
+  SAFEGUARD_INDICATOR_ON_THE_DAY, /* counted at the end of the quarter */
+  SAFEGUARD_INDICATOR_PERCENT,
+} SafeguardYearIndicatorKind;
+
+typedef struct
+{
+  SafeguardCellPlace at;
+  const char *ref, *title, *agency;
+  SafeguardYearIndicatorKind kind;
+  int better;      /* 1: higher is; -1: lower is; 0: not said */
+  GArray *figures; /* of SafeguardYearFigure, the oldest first; a quarter without one is missing */
+} SafeguardYearIndicator;
+
+typedef struct
+{
+  SafeguardCellPlace at;
+  const char *ref, *theme, *kind, *lead;
+  const char *group; /* to which its report goes */
+  SafeguardDayNumber planned, done, report_due, reported;
+  int asked, received, good;
+} SafeguardYearAudit;
+
+typedef struct
+{
+  const char *agency;
+  int came;
+} SafeguardYearLearners;
+
+typedef struct
+{
+  SafeguardCellPlace at;
+  const char *ref, *title;
+  SafeguardDayNumber day;
+  gboolean is_cancelled;
+  int places, booked, came, stayed_away;
+  GArray *learners;                           /* of SafeguardYearLearners */
+  double confidence_before, confidence_after; /* or NOT_COUNTED */
+  int asked_later, answered, changed;         /* some months on */
+} SafeguardYearCourse;
+
+typedef struct
+{
+  SafeguardCellPlace at;
+  const char *ref, *by, *with, *about, *outcome;
+  int step;
+  SafeguardDayNumber raised, settled;
+} SafeguardYearDispute;
+
+typedef struct
+{
+  SafeguardCellPlace at;
+  const char *ref, *what;
+  const char *decision; /* "Local review", "No further review", or as typed */
+  gboolean has_local_review;
+  SafeguardDayNumber known, notified, rapid_review, review_due, published;
+} SafeguardYearIncident;
+
+typedef struct
+{
+  SafeguardCellPlace at;
+  const char *title, *group;
+  SafeguardDayNumber agreed, due;
+  SafeguardDayNumber reviewed; /* the review that was due; not the one before it */
+} SafeguardYearPolicy;
+
+typedef struct
+{
+  SafeguardCellPlace at;
+  const char *who, *how, *said, *changed;
+  SafeguardDayNumber day;
+} SafeguardYearFeedback;
+
+typedef struct
+{
+  SafeguardCellPlace at;
+  const char *ref, *title, *group;
+  const char *agreed_by; /* as typed: "All three partners" */
+  /* Agencies, where a vote was written down; each ends in NULL, or is NULL. */
+  const char **in_favour, **against, **abstained;
+  SafeguardDayNumber day, again;
+} SafeguardYearDecision;
+
+/* Of the forward plan. */
+typedef struct
+{
+  SafeguardCellPlace at;
+  const char *title, *group, *brought_by;
+  const char *purpose; /* "Decision", "Information", "Assurance", "Discussion", or as typed */
+  SafeguardDayNumber day;
+} SafeguardYearItem;
+
+typedef enum
+{
+  SAFEGUARD_ENTRY_BROUGHT_FORWARD,
+  SAFEGUARD_ENTRY_CONTRIBUTION,
+  SAFEGUARD_ENTRY_OTHER_INCOME,
+  SAFEGUARD_ENTRY_SPENDING,
+} SafeguardYearEntryKind;
+
+typedef struct
+{
+  SafeguardCellPlace at;
+  SafeguardYearEntryKind kind;
+  const char *party; /* the agency that contributes, or the supplier */
+  const char *purpose;
+  SafeguardDayNumber day;
+  gint64 pence; /* below nothing where it was paid back */
+} SafeguardYearEntry;
+
+typedef enum
+{
+  SAFEGUARD_YEAR_REMARK_FAULT,   /* to be mended in the file */
+  SAFEGUARD_YEAR_REMARK_READ_AS, /* it was unclear, and this is how it was read */
+  SAFEGUARD_YEAR_REMARK_MISSING, /* the office does not record it */
+} SafeguardYearRemarkKind;
+
+typedef struct
+{
+  SafeguardCellPlace at;
+  SafeguardYearRemarkKind kind;
+  const char *says;
+} SafeguardYearRemark;
+
+/* A table that was recognised. */
+typedef struct
+{
+  SafeguardCellPlace at; /* of its headings */
+  const char *kind;      /* "actions" */
+  guint n_records;
+} SafeguardYearSource;
+
+/* What could not be told from the files, and a person can say: what a table holds, or which column
+ * is meant. The answer is a line of the mapping beside the files. */
+typedef struct
+{
+  SafeguardCellPlace at;
+  const char *asks;
+  const char **choices; /* for people; ends in NULL */
+  const char **lines;   /* for the mapping, one for each choice */
+} SafeguardYearQuestion;
+
+/* Each list holds the struct of its name, in the order of the files; the first group is the one
+ * that the others report to. Immutable once it is read. */
+typedef struct
+{
+  GStringChunk *texts;
+  GPtrArray *owned; /* the lists of texts */
+  const char *partnership;
+  guint year; /* in which most of the records lie: 2025 for 2025-26 */
+  GArray *groups, *agencies, *meetings, *actions, *risks, *indicators, *audits, *courses;
+  GArray *disputes, *incidents, *policies, *feedback, *decisions, *items, *entries;
+  GArray *remarks, *sources, *questions;
+} SafeguardYearRecords;
+
+SafeguardYearRecords *safeguard_year_records_new (void);
+void safeguard_year_records_free (SafeguardYearRecords *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardYearRecords, safeguard_year_records_free)
+
+/* The file beside the others that says what columns mean. */
+#define SAFEGUARD_YEAR_MAPPING "safeguard-year.txt"
+
+/* Of workbooks, texts of rows and a mapping, which is known by its name. Both lists end in NULL. A
+ * file that cannot be read is a fault and stops no other; NULL if there are no records at all. */
+SafeguardYearRecords *
+safeguard_year_records_read (GBytes *const *files, const char *const *names, GError **error);
+/* The same of files and folders, with the mapping that stands beside them. */
+SafeguardYearRecords *safeguard_year_records_read_paths (const char *const *paths, GError **error);
+/* Where the mapping of these files is, or would be. (transfer full) */
+char *safeguard_year_find_mapping (const char *const *paths);

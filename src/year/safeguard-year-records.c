@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-year-records-private.h"
+
+#define LIST_OF(Type) g_array_new (FALSE, TRUE, sizeof (Type))
+
+static void
+clear_meeting (gpointer meeting)
+{
+  g_clear_pointer (&((SafeguardYearMeeting *)meeting)->seats, g_array_unref);
+}
+
+static void
+clear_indicator (gpointer indicator)
+{
+  g_clear_pointer (&((SafeguardYearIndicator *)indicator)->figures, g_array_unref);
+}
+
+static void
+clear_course (gpointer course)
+{
+  g_clear_pointer (&((SafeguardYearCourse *)course)->learners, g_array_unref);
+}
+
+SafeguardYearRecords *
+safeguard_year_records_new (void)
+{
+  SafeguardYearRecords *self = g_new (SafeguardYearRecords, 1);
+
+  *self = (SafeguardYearRecords){
+      .texts = g_string_chunk_new (4096),
+      .owned = g_ptr_array_new_with_free_func (g_free),
+      .groups = LIST_OF (SafeguardYearGroup),
+      .agencies = LIST_OF (SafeguardYearAgency),
+      .meetings = LIST_OF (SafeguardYearMeeting),
+      .actions = LIST_OF (SafeguardYearAction),
+      .risks = LIST_OF (SafeguardYearRisk),
+      .indicators = LIST_OF (SafeguardYearIndicator),
+      .audits = LIST_OF (SafeguardYearAudit),
+      .courses = LIST_OF (SafeguardYearCourse),
+      .disputes = LIST_OF (SafeguardYearDispute),
+      .incidents = LIST_OF (SafeguardYearIncident),
+      .policies = LIST_OF (SafeguardYearPolicy),
+      .feedback = LIST_OF (SafeguardYearFeedback),
+      .decisions = LIST_OF (SafeguardYearDecision),
+      .items = LIST_OF (SafeguardYearItem),
+      .entries = LIST_OF (SafeguardYearEntry),
+      .remarks = LIST_OF (SafeguardYearRemark),
+      .sources = LIST_OF (SafeguardYearSource),
+      .questions = LIST_OF (SafeguardYearQuestion),
+  };
+  g_array_set_clear_func (self->meetings, clear_meeting);
+  g_array_set_clear_func (self->indicators, clear_indicator);
+  g_array_set_clear_func (self->courses, clear_course);
+
+  return self;
+}
+
+void
+safeguard_year_records_free (SafeguardYearRecords *self)
+{
+  GArray *lists[]
+      = {self->groups,     self->agencies, self->meetings,  self->actions,  self->risks,
+         self->indicators, self->audits,   self->courses,   self->disputes, self->incidents,
+         self->policies,   self->feedback, self->decisions, self->items,    self->entries,
+         self->remarks,    self->sources,  self->questions};
+
+  for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
+    g_array_unref (lists[i]);
+  g_ptr_array_unref (self->owned);
+  g_string_chunk_free (self->texts);
+  g_free (self);
+}
