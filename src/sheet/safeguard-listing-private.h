@@ -57,6 +57,8 @@ SafeguardListingCell *
 safeguard_listing_get_cell (const SafeguardListing *self, guint row, guint column);
 /* As people read it: "31 Dec 2025", "£1,240.00", "82.1%"; "" if it is empty. (transfer full) */
 char *safeguard_listing_say_cell (const SafeguardListing *self, guint row, guint column);
+/* The same of a number that stands in a sentence. (transfer full) */
+char *safeguard_listing_say_number (double number, SafeguardColumnType type);
 
 /* {"id", "title", "columns": [{"id", "heading", "type"}], "rows": [{COLUMN-ID: VALUE}]}; types are
  * "text", "day", "count", "number", "percent" and "pence". */

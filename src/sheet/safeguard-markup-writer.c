@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-markup-writer-private.h"
+
+#include "safeguard-shown-private.h"
+
+void
+safeguard_markup_add_text (GString *markup, const char *text)
+{
+  g_autofree char *shown = safeguard_shown_text (text != NULL ? text : "");
+  g_autofree char *escaped = g_markup_escape_text (shown, -1);
+
+  g_string_append (markup, escaped);
+}
+
+void
+safeguard_markup_add_element (GString *markup, const char *tag, const char *text)
+{
+  g_string_append_printf (markup, "<%s>", tag);
+  safeguard_markup_add_text (markup, text);
+  g_string_append_printf (markup, "</%s>\n", tag);
+}
