@@ -1,0 +1,208 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-year-rules-private.h"
+
+#include "safeguard-attendance-private.h"
+#include "safeguard-ledger-private.h"
+#include "safeguard-governance-private.h"
+#include "safeguard-list-private.h"
+
+/* Each agency's attendance beside what the area's documents expect of it. */
+
+typedef struct
+{
+  const SafeguardYearAsked *asked;
+  SafeguardGovernance *governance;
+  const char *group, *body;
+  SafeguardDayNumber from, to;
+  GPtrArray *meetings; /* of the group in the year, held or planned */
+} Group;
+
+/* (transfer container): the agency's seats on the body; ends in NULL. */
+static GPtrArray *
+list_seats (const Group *group, const char *agency)
+{
+  const char *actor = safeguard_year_find_actor (group->governance, agency);
+  GPtrArray *ids = g_ptr_array_new ();
+
+  for (guint i = 0; actor != NULL && i < group->governance->seats->len; i++)
+    {
+      const SafeguardSeat *seat = g_ptr_array_index (group->governance->seats, i);
+
+      if (safeguard_seat_is_of (seat, group->body) && g_strcmp0 (seat->agency, actor) == 0)
+        g_ptr_array_add (ids, seat->id);
+    }
+  if (ids->len == 0 && actor != NULL)
+    g_ptr_array_add (ids, (gpointer)actor);
+  g_ptr_array_add (ids, NULL);
+
+  return ids;
+}
+
+static gboolean
+add_meeting (const Group *group,
+             SafeguardAttendance *record,
+             const SafeguardYearMeeting *meeting,
+             const char *agency,
+             const char *const *seats,
+             GError **error)
+{
+  static const char *const nobody[] = {NULL};
+
+  if (meeting->day > group->asked->on)
+    return safeguard_year_append_event (record, "planned", meeting->day, NULL, error);
+  for (guint i = 0; i < meeting->seats->len; i++)
+    {
+      const SafeguardYearSeat *seat = &g_array_index (meeting->seats, SafeguardYearSeat, i);
+
+      if (g_strcmp0 (seat->agency, agency) != 0)
+        continue;
+
+      g_autoptr (SafeguardJson) payload = safeguard_json_new_line ();
+
+      safeguard_json_begin_object (payload);
+      safeguard_json_add_texts (payload, "present",
+                                seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY ? seats : nobody);
+      return safeguard_year_append_event (record, "held", meeting->day, payload, error);
+    }
+
+  return TRUE;
+}
+
+/* Over the meetings at which it was expected. Which of its seats was filled is not recorded, so it
+ * is held to the one of which least is asked. (transfer full): NULL if nothing is asked of it. */
+static SafeguardSeatAttendance *
+judge (const Group *group, const char *agency, GError **error)
+{
+  g_autoptr (GPtrArray) ids = list_seats (group, agency);
+  const char *const *seats = (const char *const *)ids->pdata;
+  g_autoptr (GDate) from = safeguard_day_number_to_date (group->from);
+  g_autoptr (GDate) to = safeguard_day_number_to_date (group->to);
+  g_autoptr (GDateTime) at = safeguard_year_get_moment (group->asked);
+  g_autoptr (SafeguardAttendance) record
+      = safeguard_attendance_new (group->governance, group->body, from, to, error);
+
+  if (record == NULL)
+    return NULL;
+  for (guint i = 0; i < group->meetings->len; i++)
+    if (!add_meeting (group, record, g_ptr_array_index (group->meetings, i), agency, seats, error))
+      return NULL;
+
+  g_autoptr (SafeguardAttendanceRuling) ruling
+      = safeguard_governance_assess_attendance (group->governance, record, at, error);
+  g_autoptr (GListModel) all
+      = ruling != NULL ? safeguard_attendance_ruling_get_seats (ruling) : NULL;
+  SafeguardSeatAttendance *least = NULL;
+
+  for (guint i = 0; all != NULL && i < g_list_model_get_n_items (all); i++)
+    {
+      SafeguardSeatAttendance *one = safeguard_list_peek (all, i);
+
+      if (g_strv_contains (seats, safeguard_seat_attendance_get_seat (one))
+          && safeguard_seat_attendance_get_minimum (one) > 0
+          && (least == NULL
+              || safeguard_seat_attendance_get_minimum (one)
+                     < safeguard_seat_attendance_get_minimum (least)))
+        least = one;
+    }
+
+  return least != NULL ? g_object_ref (least) : NULL;
+}
+
+static void
+put_agency (SafeguardListing *listing, const Group *group, const char *agency)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardSeatAttendance) seat = judge (group, agency, &error);
+
+  if (seat == NULL && error == NULL)
+    return;
+
+  gint64 came = seat != NULL ? (gint64)safeguard_seat_attendance_get_attended (seat) : -1;
+  gint64 held = seat != NULL ? (gint64)safeguard_seat_attendance_get_held (seat) : -1;
+  int minimum = seat != NULL ? safeguard_seat_attendance_get_minimum (seat) : 0;
+
+  safeguard_listing_put_text (listing, group->group);
+  safeguard_listing_put_text (listing, agency);
+  safeguard_listing_put_count (listing, came);
+  safeguard_listing_put_count (listing, held);
+  safeguard_listing_put_number (listing, seat != NULL, minimum);
+  safeguard_listing_put_text (listing, seat == NULL                  ? NULL
+                                       : came * 100 < minimum * held ? "below"
+                                                                     : "met");
+  safeguard_listing_put_text (listing, seat == NULL ? error->message
+                                       : safeguard_seat_attendance_get_reachable (seat)
+                                               == SAFEGUARD_ANSWER_NO
+                                           ? "out of reach with the meetings that are planned"
+                                           : NULL);
+}
+
+static void
+put_group (SafeguardListing *listing, Group *group)
+{
+  const SafeguardYearAsked *asked = group->asked;
+  const GArray *all = asked->records->meetings;
+  g_autoptr (GPtrArray) meetings = g_ptr_array_new ();
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < all->len; i++)
+    {
+      SafeguardYearMeeting *meeting = &g_array_index (all, SafeguardYearMeeting, i);
+
+      if (!meeting->is_cancelled && meeting->day >= group->from && meeting->day <= group->to
+          && g_strcmp0 (meeting->group, group->group) == 0)
+        g_ptr_array_add (meetings, meeting);
+    }
+  group->meetings = meetings;
+  for (guint i = 0; i < meetings->len; i++)
+    {
+      const SafeguardYearMeeting *meeting = g_ptr_array_index (meetings, i);
+
+      for (guint k = 0; meeting->day <= asked->on && k < meeting->seats->len; k++)
+        {
+          const char *agency = g_array_index (meeting->seats, SafeguardYearSeat, k).agency;
+
+          if ((asked->owner == NULL || strcmp (asked->owner, agency) == 0)
+              && g_hash_table_add (seen, (gpointer)agency))
+            put_agency (listing, group, agency);
+        }
+    }
+  group->meetings = NULL;
+}
+
+SafeguardListing *
+safeguard_year_list_expected_attendance (const SafeguardYearAsked *asked)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"group", "Group", SAFEGUARD_COLUMN_TEXT},
+      {"agency", "Agency", SAFEGUARD_COLUMN_TEXT},
+      {"present", "Present", SAFEGUARD_COLUMN_COUNT},
+      {"expected", "Meetings", SAFEGUARD_COLUMN_COUNT},
+      {"minimum", "Expected of it", SAFEGUARD_COLUMN_PERCENT},
+      {"state", "State", SAFEGUARD_COLUMN_TEXT},
+      {"note", "Note", SAFEGUARD_COLUMN_TEXT},
+      {NULL},
+  };
+  SafeguardListing *listing = safeguard_listing_new (
+      "expected-attendance", "Attendance beside what the area's rules expect", columns);
+  g_autoptr (SafeguardPolicy) policy = safeguard_year_get_local_policy (asked, asked->on, NULL);
+  Group group = {asked, policy != NULL ? safeguard_policy_get_governance (policy, NULL) : NULL};
+  guint year = (guint)safeguard_day_number_get_financial_year (asked->on);
+  const GArray *groups = asked->records->groups;
+
+  /* Without rules of an area nothing is expected. */
+  if (group.governance == NULL || !safeguard_day_number_from_ymd (year, 4, 1, &group.from)
+      || !safeguard_day_number_from_ymd (year + 1, 3, 31, &group.to))
+    return listing;
+  for (guint i = 0; i < groups->len; i++)
+    {
+      const char *name = g_array_index (groups, SafeguardYearGroup, i).name;
+      g_autofree char *body = safeguard_year_find_body (group.governance, name, NULL);
+
+      group.group = name;
+      group.body = body;
+      if (body != NULL && (asked->group == NULL || g_strcmp0 (asked->group, name) == 0))
+        put_group (listing, &group);
+    }
+
+  return listing;
+}

@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-year-rules-private.h"
+
+#include "safeguard-assurance-rules-private.h"
+#include "safeguard-rights-private.h"
+
+/* Decisions: whether a vote was carried, and whose decision it was. */
+
+static gboolean
+cast_all (SafeguardVote *vote, const char *const *agencies, SafeguardBallot ballot, GError **error)
+{
+  for (guint i = 0; agencies != NULL && agencies[i] != NULL; i++)
+    if (!safeguard_vote_cast (vote, agencies[i], ballot, error))
+      return FALSE;
+
+  return TRUE;
+}
+
+static gboolean
+is_agreed_by_all_three (const SafeguardYearDecision *decision)
+{
+  g_autofree char *said
+      = g_ascii_strdown (decision->agreed_by != NULL ? decision->agreed_by : "", -1);
+
+  return g_str_has_prefix (said, "all three") || g_str_has_prefix (said, "all 3")
+         || strcmp (said, "all partners") == 0;
+}
+
+/* NULL without an error if the area's rules have no vote on it. */
+static const char *
+judge_vote (SafeguardGovernance *governance, const SafeguardYearDecision *decision, GError **error)
+{
+  static const char *const partners[] = {"local-authority", "health", "police", NULL};
+  static const char *const outcomes[] = {NULL, "carried", "not carried", "not known", "undecided"};
+  g_autoptr (SafeguardVote) vote = safeguard_vote_new (governance, decision->title, NULL);
+  gboolean is_counted
+      = decision->in_favour != NULL || decision->against != NULL || decision->abstained != NULL;
+
+  if (vote == NULL
+      || !cast_all (
+          vote, !is_counted && is_agreed_by_all_three (decision) ? partners : decision->in_favour,
+          SAFEGUARD_BALLOT_YES, error)
+      || !cast_all (vote, decision->against, SAFEGUARD_BALLOT_NO, error)
+      || !cast_all (vote, decision->abstained, SAFEGUARD_BALLOT_ABSTAIN, error))
+    return NULL;
+
+  g_autoptr (SafeguardVoteRuling) ruling
+      = safeguard_governance_assess_vote (governance, vote, error);
+
+  return ruling != NULL ? outcomes[safeguard_vote_ruling_get_outcome (ruling)] : NULL;
+}
+
+/* A decision is minuted as an act and its matter: "Approve the budget". (transfer full): NULL if no
+ * right is about that, or the rules do not have the group. */
+static SafeguardRightRuling *
+judge_right (SafeguardGovernance *governance, const SafeguardYearDecision *decision, GError **error)
+{
+  const GPtrArray *rights = governance->assurance->rights;
+  const char *title = decision->title;
+  g_auto (GStrv) words
+      = g_strsplit (title + (g_ascii_strncasecmp (title, "to ", 3) ? 0 : 3), " ", 2);
+  g_autofree char *body = safeguard_year_find_body (governance, decision->group, NULL);
+
+  if (body == NULL || g_strv_length (words) < 2)
+    return NULL;
+
+  g_autofree char *act = safeguard_rights_understand_act (governance, words[0]);
+  g_autofree char *matter = safeguard_rights_understand_matter (governance, act, words[1]);
+
+  for (guint i = 0; i < rights->len; i++)
+    {
+      const SafeguardRight *right = g_ptr_array_index (rights, i);
+
+      if (right->matter != NULL && safeguard_matter_means (matter, right->matter))
+        return safeguard_governance_may (governance, body, act, matter, error);
+    }
+
+  return NULL;
+}
+
+static void
+put_judgement (SafeguardListing *listing,
+               const SafeguardYearAsked *asked,
+               const SafeguardYearDecision *decision)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardPolicy) policy
+      = safeguard_year_get_local_policy (asked, decision->day, &error);
+  SafeguardGovernance *governance = policy != NULL && decision->title != NULL
+                                        ? safeguard_policy_get_governance (policy, &error)
+                                        : NULL;
+  const char *outcome = governance != NULL ? judge_vote (governance, decision, &error) : NULL;
+  g_autoptr (SafeguardRuling) right
+      = governance != NULL && error == NULL
+            ? (SafeguardRuling *)judge_right (governance, decision, &error)
+            : NULL;
+  g_autoptr (SafeguardSummary) summary
+      = right != NULL ? safeguard_ruling_get_summary (right) : NULL;
+  SafeguardAnswer may
+      = right != NULL ? safeguard_ruling_get_answer (right) : SAFEGUARD_ANSWER_UNDECIDED;
+
+  safeguard_listing_put_text (listing, outcome);
+  safeguard_listing_put_text (listing, right == NULL                 ? NULL
+                                       : may == SAFEGUARD_ANSWER_YES ? "yes"
+                                       : may == SAFEGUARD_ANSWER_NO  ? "no"
+                                                                     : "undecided");
+  safeguard_listing_put_text (listing, error != NULL     ? error->message
+                                       : summary != NULL ? safeguard_summary_get_headline (summary)
+                                       : outcome == NULL
+                                           ? "no rule of the area was found for this decision"
+                                           : NULL);
+}
+
+SafeguardListing *
+safeguard_year_list_decisions (const SafeguardYearAsked *asked)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"ref", "Ref", SAFEGUARD_COLUMN_TEXT},
+      {"day", "Date", SAFEGUARD_COLUMN_DAY},
+      {"group", "Group", SAFEGUARD_COLUMN_TEXT},
+      {"decision", "Decision", SAFEGUARD_COLUMN_TEXT},
+      {"again", "Look at again", SAFEGUARD_COLUMN_DAY},
+      {"vote", "Vote", SAFEGUARD_COLUMN_TEXT},
+      {"may", "The group's to decide", SAFEGUARD_COLUMN_TEXT},
+      {"note", "Note", SAFEGUARD_COLUMN_TEXT},
+      {NULL},
+  };
+  SafeguardListing *listing = safeguard_listing_new ("decisions", "Decisions and votes", columns);
+  const GArray *decisions = asked->records->decisions;
+
+  for (guint i = 0; i < decisions->len; i++)
+    {
+      const SafeguardYearDecision *decision = &g_array_index (decisions, SafeguardYearDecision, i);
+
+      if (decision->day > asked->on
+          || (asked->group != NULL && g_strcmp0 (asked->group, decision->group) != 0))
+        continue;
+      safeguard_listing_put_text (listing, decision->ref);
+      safeguard_listing_put_day (listing, decision->day > SAFEGUARD_SOME_DAY ? decision->day : 0);
+      safeguard_listing_put_text (listing, decision->group);
+      safeguard_listing_put_text (listing, decision->title);
+      safeguard_listing_put_day (listing, decision->again);
+      put_judgement (listing, asked, decision);
+    }
+
+  return listing;
+}

@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-year-rules-private.h"
+
+#include "safeguard-governance-private.h"
+#include "safeguard-list-private.h"
+
+/* The duties of a partnership that come back. No sheet says whether they were done, so each is
+ * told by its next day, and none is ever late. */
+
+/* Enough for a monthly duty of arrangements that are twenty years old. */
+#define MOST_OCCURRENCES 240
+
+typedef struct
+{
+  SafeguardClock *clock;
+  const char *holder;
+  SafeguardDayNumber next;
+  gboolean is_assumed;
+} Duty;
+
+typedef void (*TellDuty) (const Duty *duty, gpointer to);
+
+static SafeguardDayNumber
+find_next_day (SafeguardClock *clock, SafeguardDayNumber on)
+{
+  SafeguardDayNumber day = safeguard_year_step_of_clock (clock).due;
+
+  if (day == 0 || day >= on)
+    return day;
+
+  g_auto (GStrv) days = safeguard_clock_get_occurrences (clock, MOST_OCCURRENCES);
+
+  for (guint i = 0; days != NULL && days[i] != NULL; i++)
+    {
+      SafeguardMoment moment;
+
+      if (safeguard_moment_parse (days[i], NULL, &moment, NULL) && moment.day >= on)
+        return moment.day;
+    }
+
+  return 0;
+}
+
+static gboolean
+is_asked_for (const SafeguardYearAsked *asked, SafeguardGovernance *governance, const char *holder)
+{
+  g_autofree char *body = safeguard_year_find_body (governance, asked->group, NULL);
+
+  return (safeguard_year_asks_for_partnership (asked)
+          || (body != NULL && g_strcmp0 (body, holder) == 0))
+         && (asked->owner == NULL
+             || (holder != NULL
+                 && g_strcmp0 (safeguard_year_find_actor (governance, asked->owner), holder) == 0)
+             || (g_strcmp0 (holder, "safeguarding-partners") == 0
+                 && safeguard_year_is_statutory (asked->records, asked->owner)));
+}
+
+/* On a day that no rules cover there are none. */
+static void
+tell_duties (const SafeguardYearAsked *asked, TellDuty tell, gpointer to)
+{
+  g_autoptr (SafeguardPolicy) policy = safeguard_year_get_policy (asked, asked->on, NULL);
+  SafeguardGovernance *governance
+      = policy != NULL ? safeguard_policy_get_governance (policy, NULL) : NULL;
+
+  if (governance == NULL)
+    return;
+
+  g_autoptr (SafeguardChronology) nothing = safeguard_chronology_new ();
+  g_autoptr (GDateTime) at = safeguard_year_get_moment (asked);
+  g_autoptr (SafeguardDutiesRuling) ruling
+      = safeguard_policy_assess_duties (policy, SAFEGUARD_RECORD (nothing), at);
+  g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (SAFEGUARD_RULING (ruling));
+
+  for (guint i = 0; i < g_list_model_get_n_items (clocks); i++)
+    {
+      SafeguardClock *clock = safeguard_list_peek (clocks, i);
+      const char *holder = safeguard_clock_get_holder (clock);
+      const char *const *assumed = safeguard_clock_get_assumed (clock);
+      Duty duty
+          = {clock, holder != NULL ? safeguard_actors_name (governance->actors, holder) : NULL,
+             find_next_day (clock, asked->on), assumed != NULL && assumed[0] != NULL};
+      gboolean is_past = duty.next == 0 && safeguard_year_step_of_clock (clock).due != 0;
+
+      if (!is_past && is_asked_for (asked, governance, holder))
+        tell (&duty, to);
+    }
+}
+
+static void
+put_duty (const Duty *duty, gpointer listing)
+{
+  safeguard_listing_put_text (listing, safeguard_clock_get_name (duty->clock));
+  safeguard_listing_put_text (listing, duty->holder);
+  safeguard_listing_put_text (listing, safeguard_clock_get_limit (duty->clock));
+  safeguard_listing_put_day (listing, duty->next);
+  safeguard_listing_put_text (listing, duty->next == 0 ? "the documents set no day"
+                                       : duty->is_assumed
+                                           ? "the day is assumed: no document sets it"
+                                           : NULL);
+}
+
+SafeguardListing *
+safeguard_year_list_duties (const SafeguardYearAsked *asked)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"duty", "Duty", SAFEGUARD_COLUMN_TEXT},  {"owner", "Whose", SAFEGUARD_COLUMN_TEXT},
+      {"limit", "When", SAFEGUARD_COLUMN_TEXT}, {"due", "Next due", SAFEGUARD_COLUMN_DAY},
+      {"note", "Note", SAFEGUARD_COLUMN_TEXT},  {NULL},
+  };
+  SafeguardListing *listing = safeguard_listing_new ("duties", "Duties of the year", columns);
+
+  tell_duties (asked, put_duty, listing);
+
+  return listing;
+}
+
+static void
+owe_duty (const Duty *duty, gpointer owed)
+{
+  if (!duty->is_assumed)
+    safeguard_year_owe (owed, "duty", NULL, safeguard_clock_get_name (duty->clock), duty->holder,
+                        &(SafeguardYearStep){SAFEGUARD_YEAR_TIMING_DUE, duty->next});
+}
+
+void
+safeguard_year_owe_duties (const SafeguardYearAsked *asked, GArray *owed)
+{
+  tell_duties (asked, owe_duty, owed);
+}

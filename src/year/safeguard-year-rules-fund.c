@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-year-rules-private.h"
+
+#include "safeguard-funding-private.h"
+#include "safeguard-ledger-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-names-private.h"
+
+/* The statement of the funding room, under the headings of the area's documents. A ledger does not
+ * say who decided or signed, so the exceptions of an auditor are not drawn from it. */
+
+/* The heading that is called so; or the only one there is for spending; or @purpose. Borrowed. */
+static const char *
+find_heading (const SafeguardFunding *funding, SafeguardAccountKind kind, const char *purpose)
+{
+  g_autoptr (SafeguardNames) names = safeguard_names_new ();
+  const char *last = NULL, *found;
+  guint n = 0;
+
+  for (guint i = 0; i < funding->headings->len; i++)
+    {
+      const SafeguardHeading *heading = safeguard_funding_get_heading (funding, i);
+
+      if (heading->kind != kind || heading->is_group)
+        continue;
+      safeguard_names_add (names, heading->id, NULL);
+      safeguard_names_add (names, heading->id, heading->name);
+      last = heading->id;
+      n++;
+    }
+  found = safeguard_names_find_called (names, purpose, FALSE);
+
+  return found != NULL ? found : n == 1 && kind == SAFEGUARD_ACCOUNT_EXPENDITURE ? last : purpose;
+}
+
+static void
+put_line (
+    SafeguardListing *listing, const char *part, const char *name, gint64 pence, const char *note)
+{
+  safeguard_listing_put_text (listing, part);
+  safeguard_listing_put_text (listing, name);
+  safeguard_listing_put_number (listing, name != NULL || note == NULL, (double)pence);
+  safeguard_listing_put_text (listing, note);
+}
+
+/* What the rules have no place for is a line of its own, so that no money goes missing. */
+static void
+enter (SafeguardListing *listing,
+       SafeguardFunding *funding,
+       SafeguardFund *record,
+       const GArray *sums,
+       SafeguardYearEntryKind kind,
+       SafeguardDayNumber day)
+{
+  gboolean is_spent = kind == SAFEGUARD_ENTRY_SPENDING;
+
+  for (guint i = 0; i < sums->len; i++)
+    {
+      const SafeguardYearSum *sum = &g_array_index (sums, SafeguardYearSum, i);
+      g_autoptr (SafeguardJson) payload = safeguard_json_new_line ();
+      g_autoptr (GError) error = NULL;
+
+      safeguard_json_begin_object (payload);
+      safeguard_json_add_integer (payload, "pence", sum->pence);
+      if (kind == SAFEGUARD_ENTRY_CONTRIBUTION)
+        safeguard_json_add_text (payload, "from", sum->name);
+      else
+        safeguard_json_add_text (
+            payload, "heading",
+            find_heading (funding,
+                          is_spent ? SAFEGUARD_ACCOUNT_EXPENDITURE : SAFEGUARD_ACCOUNT_INCOME,
+                          sum->name));
+      if (sum->pence != 0
+          && !safeguard_year_append_event (record, is_spent ? "spent" : "received", day, payload,
+                                           &error))
+        put_line (listing, is_spent ? "Spending without a heading" : "Income without a heading",
+                  sum->name, sum->pence, error->message);
+    }
+}
+
+/* Takes @lines. */
+static void
+put_lines (SafeguardListing *listing, const char *part, GListModel *lines)
+{
+  for (guint i = 0; i < g_list_model_get_n_items (lines); i++)
+    {
+      SafeguardFundLine *line = safeguard_list_peek (lines, i);
+
+      put_line (listing, part, safeguard_fund_line_get_name (line),
+                safeguard_fund_line_get_pence (line), NULL);
+    }
+  g_object_unref (lines);
+}
+
+static gboolean
+put_statement (SafeguardListing *listing, const SafeguardYearAsked *asked, GError **error)
+{
+  guint year = safeguard_year_find_fund_year (asked);
+  SafeguardDayNumber first = 0;
+
+  safeguard_day_number_from_ymd (year, 4, 1, &first);
+
+  g_autoptr (SafeguardPolicy) policy = safeguard_year_get_policy (asked, first, error);
+  SafeguardFunding *funding = policy != NULL ? safeguard_policy_get_funding (policy, error) : NULL;
+  g_autoptr (SafeguardFund) record
+      = funding != NULL ? safeguard_fund_new (funding, "fund", error) : NULL;
+
+  if (record == NULL)
+    return FALSE;
+
+  g_autoptr (SafeguardYearFund) fund = safeguard_year_fund_new (asked->records, year, asked->on);
+  g_autofree char *name = safeguard_financial_year_to_text ((gint)year);
+
+  enter (listing, funding, record, fund->contributions, SAFEGUARD_ENTRY_CONTRIBUTION, first);
+  enter (listing, funding, record, fund->income, SAFEGUARD_ENTRY_OTHER_INCOME, first);
+  enter (listing, funding, record, fund->spending, SAFEGUARD_ENTRY_SPENDING, first);
+
+  g_autoptr (SafeguardFundRuling) ruling = safeguard_funding_assess (funding, record, name, error);
+
+  if (ruling == NULL)
+    return FALSE;
+  put_lines (listing, "Income", safeguard_fund_ruling_get_income (ruling));
+  put_lines (listing, "Expenditure", safeguard_fund_ruling_get_expenditure (ruling));
+
+  return TRUE;
+}
+
+SafeguardListing *
+safeguard_year_list_statement (const SafeguardYearAsked *asked)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"part", "Part", SAFEGUARD_COLUMN_TEXT},
+      {"name", "Heading", SAFEGUARD_COLUMN_TEXT},
+      {"pence", "Amount", SAFEGUARD_COLUMN_PENCE},
+      {"note", "Note", SAFEGUARD_COLUMN_TEXT},
+      {NULL},
+  };
+  SafeguardListing *listing
+      = safeguard_listing_new ("statement", "The fund under the area's headings", columns);
+  g_autoptr (GError) error = NULL;
+
+  if (asked->area != NULL && asked->records->entries->len > 0 && asked->owner == NULL
+      && safeguard_year_asks_for_partnership (asked) && !put_statement (listing, asked, &error))
+    put_line (listing, "No statement", NULL, 0, error->message);
+
+  return listing;
+}

@@ -1,0 +1,213 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-year-rules-private.h"
+
+#include "safeguard-governance-private.h"
+
+/* Whether meetings were quorate, as the governance room has it. */
+
+/* More people than any quorum asks of one agency. */
+#define CROWD 12
+
+static gboolean
+add_person (SafeguardMeeting *record,
+            guint *n_people,
+            SafeguardPresence as,
+            const char *agency,
+            const char *role,
+            GError **error)
+{
+  g_autofree char *person = g_strdup_printf ("person-%u", ++*n_people);
+
+  return safeguard_meeting_add_attendee (record, person, as, agency, role, error);
+}
+
+/* A sheet names agencies: not how many came of each, nor in which seats. This adds everybody who
+ * may have been there for all that it says. */
+static gboolean
+add_who_may_have_come (SafeguardMeeting *record,
+                       guint *n_people,
+                       SafeguardGovernance *governance,
+                       const SafeguardYearMeeting *meeting,
+                       GError **error)
+{
+  g_autoptr (GHashTable) away = g_hash_table_new (g_str_hash, g_str_equal);
+  const char *body = safeguard_meeting_get_body (record);
+
+  for (guint came = 0; came < 2; came++)
+    for (guint i = 0; i < meeting->seats->len; i++)
+      {
+        const SafeguardYearSeat *seat = &g_array_index (meeting->seats, SafeguardYearSeat, i);
+        const char *actor = safeguard_year_find_actor (governance, seat->agency);
+
+        if (actor == NULL || (guint)(seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY) != came)
+          continue;
+        if (came)
+          g_hash_table_remove (away, actor);
+        else
+          g_hash_table_add (away, (gpointer)actor);
+        for (guint k = 0; came && k < CROWD; k++)
+          if (!add_person (record, n_people, SAFEGUARD_PRESENCE_MEMBER, actor, NULL, error))
+            return FALSE;
+      }
+  for (guint i = 0; i < governance->seats->len; i++)
+    {
+      const SafeguardSeat *seat = g_ptr_array_index (governance->seats, i);
+
+      if (safeguard_seat_is_of (seat, body)
+          && (seat->agency == NULL || !g_hash_table_contains (away, seat->agency))
+          && !add_person (record, n_people, SAFEGUARD_PRESENCE_MEMBER, seat->agency, seat->id,
+                          error))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+/* 0 with an error. */
+static SafeguardQuorate
+assess (SafeguardGovernance *governance,
+        const char *body,
+        const SafeguardYearMeeting *meeting,
+        gboolean at_best,
+        GError **error)
+{
+  g_autofree char *day = safeguard_day_number_to_iso (meeting->day);
+  g_autoptr (SafeguardMeeting) record = safeguard_meeting_new (governance, body, day, error);
+  guint n_people = 0;
+
+  if (record == NULL)
+    return 0;
+  for (guint i = 0; i < meeting->seats->len; i++)
+    {
+      const SafeguardYearSeat *seat = &g_array_index (meeting->seats, SafeguardYearSeat, i);
+
+      if (seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY
+          && !add_person (record, &n_people,
+                          seat->presence == SAFEGUARD_YEAR_PRESENCE_CAME
+                              ? SAFEGUARD_PRESENCE_MEMBER
+                              : SAFEGUARD_PRESENCE_SUBSTITUTE,
+                          safeguard_year_find_actor (governance, seat->agency), NULL, error))
+        return 0;
+    }
+  if (at_best && !add_who_may_have_come (record, &n_people, governance, meeting, error))
+    return 0;
+
+  g_autoptr (SafeguardMeetingRuling) ruling
+      = safeguard_governance_assess_meeting (governance, record, error);
+
+  return ruling != NULL ? safeguard_meeting_ruling_get_quorate (ruling) : 0;
+}
+
+static gboolean
+has_unknown_partner (const SafeguardYearRecords *records,
+                     SafeguardGovernance *governance,
+                     const SafeguardYearMeeting *meeting)
+{
+  for (guint i = 0; i < meeting->seats->len; i++)
+    {
+      const SafeguardYearSeat *seat = &g_array_index (meeting->seats, SafeguardYearSeat, i);
+
+      if (seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY
+          && safeguard_year_find_actor (governance, seat->agency) == NULL
+          && safeguard_year_is_statutory (records, seat->agency))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* 0 with an error. */
+static SafeguardQuorate
+judge (const SafeguardYearAsked *asked, const SafeguardYearMeeting *meeting, GError **error)
+{
+  g_autoptr (SafeguardPolicy) policy = safeguard_year_get_local_policy (asked, meeting->day, error);
+  SafeguardGovernance *governance
+      = policy != NULL ? safeguard_policy_get_governance (policy, error) : NULL;
+  g_autofree char *body
+      = governance != NULL ? safeguard_year_find_body (governance, meeting->group, error) : NULL;
+
+  if (body == NULL)
+    return 0;
+  if (meeting->seats->len == 0)
+    return SAFEGUARD_QUORATE_UNDETERMINED;
+
+  SafeguardQuorate quorate = assess (governance, body, meeting, FALSE, error);
+
+  if (quorate != SAFEGUARD_QUORATE_NO && quorate != SAFEGUARD_QUORATE_CHAIR_DECIDES)
+    return quorate;
+  if (has_unknown_partner (asked->records, governance, meeting))
+    return SAFEGUARD_QUORATE_UNDETERMINED;
+
+  SafeguardQuorate at_best = assess (governance, body, meeting, TRUE, error);
+
+  return at_best == quorate || at_best == 0 ? at_best : SAFEGUARD_QUORATE_UNDETERMINED;
+}
+
+static void
+put_meeting (SafeguardListing *listing,
+             const SafeguardYearAsked *asked,
+             const SafeguardYearMeeting *meeting)
+{
+  static const struct
+  {
+    const char *word, *note;
+  } says[] = {
+      [SAFEGUARD_QUORATE_YES] = {"yes"},
+      [SAFEGUARD_QUORATE_NO] = {"no"},
+      [SAFEGUARD_QUORATE_CHAIR_DECIDES] = {"the chair decides"},
+      [SAFEGUARD_QUORATE_UNDETERMINED]
+      = {"not known", "it hangs on who came for each agency, which is not recorded"},
+      [SAFEGUARD_QUORATE_UNDECIDED] = {"undecided", "the area's documents leave it open"},
+  };
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GString) away = g_string_new (NULL);
+  SafeguardQuorate quorate = judge (asked, meeting, &error);
+  gint64 expected = meeting->seats->len, present = 0;
+
+  for (guint i = 0; i < meeting->seats->len; i++)
+    {
+      const SafeguardYearSeat *seat = &g_array_index (meeting->seats, SafeguardYearSeat, i);
+
+      if (seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY)
+        present++;
+      else if (safeguard_year_is_statutory (asked->records, seat->agency))
+        g_string_append_printf (away, "%s%s", away->len > 0 ? ", " : "", seat->agency);
+    }
+  safeguard_listing_put_text (listing, meeting->ref);
+  safeguard_listing_put_text (listing, meeting->group);
+  safeguard_listing_put_day (listing, meeting->day);
+  safeguard_listing_put_count (listing, expected > 0 ? present : SAFEGUARD_NOT_COUNTED);
+  safeguard_listing_put_count (listing, expected > 0 ? expected : SAFEGUARD_NOT_COUNTED);
+  safeguard_listing_put_text (listing, away->len > 0 ? away->str : NULL);
+  safeguard_listing_put_text (listing, says[quorate].word);
+  safeguard_listing_put_text (listing, error != NULL ? error->message : says[quorate].note);
+}
+
+SafeguardListing *
+safeguard_year_list_meetings (const SafeguardYearAsked *asked)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"ref", "Ref", SAFEGUARD_COLUMN_TEXT},
+      {"group", "Group", SAFEGUARD_COLUMN_TEXT},
+      {"day", "Date", SAFEGUARD_COLUMN_DAY},
+      {"present", "Present", SAFEGUARD_COLUMN_COUNT},
+      {"expected", "Expected", SAFEGUARD_COLUMN_COUNT},
+      {"partners_away", "Safeguarding partners away", SAFEGUARD_COLUMN_TEXT},
+      {"quorate", "Quorate", SAFEGUARD_COLUMN_TEXT},
+      {"note", "Note", SAFEGUARD_COLUMN_TEXT},
+      {NULL},
+  };
+  SafeguardListing *listing = safeguard_listing_new ("meetings", "Meetings held", columns);
+  const GArray *meetings = asked->records->meetings;
+
+  for (guint i = 0; i < meetings->len; i++)
+    {
+      const SafeguardYearMeeting *meeting = &g_array_index (meetings, SafeguardYearMeeting, i);
+
+      if (!meeting->is_cancelled && meeting->day > SAFEGUARD_SOME_DAY && meeting->day <= asked->on
+          && (asked->group == NULL || g_strcmp0 (asked->group, meeting->group) == 0))
+        put_meeting (listing, asked, meeting);
+    }
+
+  return listing;
+}

@@ -1,0 +1,144 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-year-answers-private.h"
+
+/* The records of an office before the rules of the mission rooms, each under the policy of its own
+ * day. A sheet says less than the record of a verb: what it leaves out is not known, and makes
+ * nobody late. What could not be judged is told, with the reason, in the column "note". */
+
+/* Of the area, or what stands in for it; the national one where none is named. (transfer full) */
+SafeguardPolicy *
+safeguard_year_get_policy (const SafeguardYearAsked *asked, SafeguardDayNumber day, GError **error);
+/* The same where only an area's own rules will do; NULL with an error that says so. */
+SafeguardPolicy *safeguard_year_get_local_policy (const SafeguardYearAsked *asked,
+                                                  SafeguardDayNumber day,
+                                                  GError **error);
+/* The end of the day that is asked for. (transfer full) */
+GDateTime *safeguard_year_get_moment (const SafeguardYearAsked *asked);
+/* The id of the area's body that an office calls so. (transfer full): NULL with UNKNOWN_BODY. */
+char *safeguard_year_find_body (SafeguardGovernance *governance, const char *group, GError **error);
+/* The id of an office's agency; NULL if the policy knows none so called. Borrowed. */
+const char *safeguard_year_find_actor (SafeguardGovernance *governance, const char *agency);
+/* Whether the list of agencies has it as a safeguarding partner. */
+gboolean safeguard_year_is_statutory (const SafeguardYearRecords *records, const char *agency);
+/* What belongs to no group is the first one's business. */
+gboolean safeguard_year_asks_for_partnership (const SafeguardYearAsked *asked);
+/* @payload, an object that is still open, may be NULL. */
+gboolean safeguard_year_append_event (gpointer record,
+                                      const char *type,
+                                      SafeguardDayNumber day,
+                                      SafeguardJson *payload,
+                                      GError **error);
+/* The first day is not counted. NOT_COUNTED if a day is not known, or outside the calendar. */
+int safeguard_year_count_working_days (SafeguardPolicy *policy,
+                                       SafeguardDayNumber from,
+                                       SafeguardDayNumber to);
+
+typedef enum
+{
+  SAFEGUARD_YEAR_TIMING_NONE, /* nothing is owed, or not yet */
+  SAFEGUARD_YEAR_TIMING_NOT_KNOWN,
+  SAFEGUARD_YEAR_TIMING_DUE,
+  SAFEGUARD_YEAR_TIMING_LATE,
+  SAFEGUARD_YEAR_TIMING_IN_TIME,
+  SAFEGUARD_YEAR_TIMING_DONE_LATE,
+} SafeguardYearTiming;
+
+/* Something that has a time limit. */
+typedef struct
+{
+  SafeguardYearTiming timing;
+  SafeguardDayNumber due, done;
+} SafeguardYearStep;
+
+/* "in time"; NULL where nothing is owed. */
+const char *safeguard_year_timing_to_text (SafeguardYearTiming timing);
+/* Without the day on which it was done. @clock may be NULL. */
+SafeguardYearStep safeguard_year_step_of_clock (SafeguardClock *clock);
+
+typedef struct
+{
+  SafeguardYearStep notification, rapid_review, local_review;
+  int days_to_notify, days_to_review; /* working days, or NOT_COUNTED */
+  char *note;
+} SafeguardYearIncidentJudged;
+
+/* FALSE if it was not known yet on the day. The note is the caller's. */
+gboolean safeguard_year_judge_incident (const SafeguardYearAsked *asked,
+                                        const SafeguardYearIncident *incident,
+                                        SafeguardYearIncidentJudged *out);
+
+typedef struct
+{
+  SafeguardYearStep settling;
+  int working_days; /* until it was settled, or until the day; or NOT_COUNTED */
+  char *stage, *note;
+} SafeguardYearDisputeJudged;
+
+/* FALSE if it was not raised yet on the day. The texts are the caller's. */
+gboolean safeguard_year_judge_dispute (const SafeguardYearAsked *asked,
+                                       const SafeguardYearDispute *dispute,
+                                       SafeguardYearDisputeJudged *out);
+
+/* What the rules ask for and is not done, whenever it is due. */
+typedef struct
+{
+  const char *kind; /* "incident", "dispute", "duty" */
+  const char *ref;
+  char *what, *owner;
+  SafeguardDayNumber due; /* before the day that is asked for: it is late */
+} SafeguardYearOwed;
+
+/* (transfer full): of SafeguardYearOwed */
+GArray *safeguard_year_find_owed (const SafeguardYearAsked *asked);
+/* Adds it if @step is due or late; the texts of @what and @owner are copied. */
+void safeguard_year_owe (GArray *owed,
+                         const char *kind,
+                         const char *ref,
+                         const char *what,
+                         const char *owner,
+                         const SafeguardYearStep *step);
+void safeguard_year_owe_incidents (const SafeguardYearAsked *asked, GArray *owed);
+void safeguard_year_owe_disputes (const SafeguardYearAsked *asked, GArray *owed);
+void safeguard_year_owe_duties (const SafeguardYearAsked *asked, GArray *owed);
+
+typedef struct
+{
+  const char *name;
+  gint64 pence;
+  const SafeguardYearAgency *agency; /* of a contribution, where the list has it */
+} SafeguardYearSum;
+
+typedef struct
+{
+  gint64 brought_forward, contributed, other_income, spent, balance;
+  /* Of SafeguardYearSum. Who agreed to pay or paid, in the order of the list of agencies; the
+   * others by purpose, in the order of the alphabet. */
+  GArray *contributions, *income, *spending;
+} SafeguardYearFund;
+
+/* The year from 1 April of @year, as far as @until. */
+SafeguardYearFund *
+safeguard_year_fund_new (const SafeguardYearRecords *records, guint year, SafeguardDayNumber until);
+void safeguard_year_fund_free (SafeguardYearFund *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardYearFund, safeguard_year_fund_free)
+/* That of the day if it has entries, or else the year of the records. */
+guint safeguard_year_find_fund_year (const SafeguardYearAsked *asked);
+
+/* The highest score that the area's rules do not send up from @group, which may be NULL, and to
+ * whom higher ones go (an interned text); NOT_COUNTED if they say nothing of it. */
+int safeguard_year_find_area_limit (const SafeguardYearAsked *asked,
+                                    const char *group,
+                                    const char **passes_to);
+
+/* Each (transfer full). */
+SafeguardListing *safeguard_year_list_incidents (const SafeguardYearAsked *asked);
+SafeguardListing *safeguard_year_list_disputes (const SafeguardYearAsked *asked);
+SafeguardListing *safeguard_year_list_meetings (const SafeguardYearAsked *asked);
+SafeguardListing *safeguard_year_list_expected_attendance (const SafeguardYearAsked *asked);
+SafeguardListing *safeguard_year_list_decisions (const SafeguardYearAsked *asked);
+SafeguardListing *safeguard_year_list_fund (const SafeguardYearAsked *asked);
+SafeguardListing *safeguard_year_list_statement (const SafeguardYearAsked *asked);
+SafeguardListing *safeguard_year_list_limits (const SafeguardYearAsked *asked);
+SafeguardListing *safeguard_year_list_duties (const SafeguardYearAsked *asked);

@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-year-rules-private.h"
+
+#include "safeguard-assurance-rules-private.h"
+#include "safeguard-governance-private.h"
+
+/* The limit of a risk that an area's documents set, beside the office's own. */
+
+/* Ten by ten. */
+#define HIGHEST_SCORE 100
+
+int
+safeguard_year_find_area_limit (const SafeguardYearAsked *asked,
+                                const char *group,
+                                const char **passes_to)
+{
+  g_autoptr (SafeguardPolicy) policy = safeguard_year_get_local_policy (asked, asked->on, NULL);
+  SafeguardGovernance *governance
+      = policy != NULL ? safeguard_policy_get_governance (policy, NULL) : NULL;
+
+  *passes_to = NULL;
+  if (governance == NULL || governance->assurance->risks.table == NULL)
+    return SAFEGUARD_NOT_COUNTED;
+
+  g_autofree char *body = safeguard_year_find_body (governance, group, NULL);
+
+  for (int score = 1; score <= HIGHEST_SCORE; score++)
+    {
+      g_autoptr (SafeguardRiskRuling) ruling
+          = safeguard_governance_assess_score (governance, score, NULL);
+
+      if (ruling == NULL
+          || safeguard_risk_ruling_get_handling (ruling) != SAFEGUARD_RISK_HANDLING_ESCALATED)
+        continue;
+
+      const char *to = safeguard_risk_ruling_get_to (ruling);
+
+      /* Those to whom risks go keep them all. */
+      if (to != NULL && g_strcmp0 (to, body) == 0)
+        break;
+      if (to != NULL)
+        *passes_to
+            = g_intern_string (safeguard_assurance_rules_body_name (governance->assurance, to));
+      return score - 1;
+    }
+
+  return SAFEGUARD_NOT_COUNTED;
+}
+
+SafeguardListing *
+safeguard_year_list_limits (const SafeguardYearAsked *asked)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"group", "Group", SAFEGUARD_COLUMN_TEXT},
+      {"limit", "Highest score it keeps", SAFEGUARD_COLUMN_COUNT},
+      {"passes_to", "Higher risks go to", SAFEGUARD_COLUMN_TEXT},
+      {"area_limit", "By the area's rules", SAFEGUARD_COLUMN_COUNT},
+      {"note", "Note", SAFEGUARD_COLUMN_TEXT},
+      {NULL},
+  };
+  SafeguardListing *listing = safeguard_listing_new ("limits", "Limits of risks", columns);
+  const GArray *groups = asked->records->groups;
+
+  for (guint i = 0; i < groups->len; i++)
+    {
+      const SafeguardYearGroup *group = &g_array_index (groups, SafeguardYearGroup, i);
+      const char *to;
+      int of_area = safeguard_year_find_area_limit (asked, group->name, &to);
+      gboolean has_own = group->limit != SAFEGUARD_NOT_COUNTED;
+
+      if ((asked->group != NULL && g_strcmp0 (asked->group, group->name) != 0)
+          || (!has_own && of_area == SAFEGUARD_NOT_COUNTED))
+        continue;
+      safeguard_listing_put_text (listing, group->name);
+      safeguard_listing_put_count (listing, has_own ? group->limit : of_area);
+      safeguard_listing_put_text (listing, group->passes_to != NULL ? group->passes_to : to);
+      safeguard_listing_put_count (listing, of_area);
+      safeguard_listing_put_text (listing, has_own && of_area != SAFEGUARD_NOT_COUNTED
+                                                   && of_area != group->limit
+                                               ? "the office's own limit differs, and stands"
+                                               : NULL);
+    }
+
+  return listing;
+}
