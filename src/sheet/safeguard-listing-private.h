@@ -55,6 +55,8 @@ void safeguard_listing_put_number (SafeguardListing *self, gboolean is_known, do
 guint safeguard_listing_get_n_rows (const SafeguardListing *self);
 SafeguardListingCell *
 safeguard_listing_get_cell (const SafeguardListing *self, guint row, guint column);
+/* Takes the column with that id away, if there is one. */
+void safeguard_listing_leave_out (SafeguardListing *self, const char *id);
 /* As people read it: "31 Dec 2025", "£1,240.00", "82.1%"; "" if it is empty. (transfer full) */
 char *safeguard_listing_say_cell (const SafeguardListing *self, guint row, guint column);
 /* The same of a number that stands in a sentence. (transfer full) */

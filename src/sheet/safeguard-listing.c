@@ -94,6 +94,23 @@ safeguard_listing_get_cell (const SafeguardListing *self, guint row, guint colum
   return &g_array_index (self->cells, SafeguardListingCell, row * self->columns->len + column);
 }
 
+void
+safeguard_listing_leave_out (SafeguardListing *self, const char *id)
+{
+  guint column = 0, kept = 0;
+
+  while (column < self->columns->len && strcmp (COLUMN (self, column)->id, id) != 0)
+    column++;
+  if (column == self->columns->len)
+    return;
+  for (guint i = 0; i < self->cells->len; i++)
+    if (i % self->columns->len != column)
+      g_array_index (self->cells, SafeguardListingCell, kept++)
+          = g_array_index (self->cells, SafeguardListingCell, i);
+  g_array_set_size (self->cells, kept);
+  g_array_remove_index (self->columns, column);
+}
+
 /* --- for people */
 
 /* With a point, in any locale. Pounds have their pence; other numbers two decimals at most. */
@@ -204,8 +221,12 @@ write_cell (const SafeguardListingCell *cell,
     safeguard_json_add_integer (builder, column->id, llround (cell->number));
   else
     {
+      char written[G_ASCII_DTOSTR_BUF_SIZE];
+
+      /* With the digits that were typed: 0.1, and not 0.10000000000000001. */
       safeguard_json_set_name (builder, column->id);
-      safeguard_json_put_number (builder, cell->number);
+      safeguard_json_put_plain (builder,
+                                g_ascii_formatd (written, sizeof written, "%.15g", cell->number));
     }
 }
 

@@ -13,3 +13,21 @@ safeguard_sources += files(
   'safeguard-year-rules-risks.c',
   'safeguard-year-rules.c',
 )
+
+# What the records say of a day.
+safeguard_sources += files(
+  'safeguard-year-actions.c',
+  'safeguard-year-agenda.c',
+  'safeguard-year-answers.c',
+  'safeguard-year-asked.c',
+  'safeguard-year-attendance.c',
+  'safeguard-year-faults.c',
+  'safeguard-year-figures.c',
+  'safeguard-year-late.c',
+  'safeguard-year-learning.c',
+  'safeguard-year-page.c',
+  'safeguard-year-risks.c',
+  'safeguard-year-standing.c',
+  'safeguard-year-subjects.c',
+  'safeguard-year-summary.c',
+)

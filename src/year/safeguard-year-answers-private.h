@@ -22,6 +22,9 @@ typedef struct
  * have no such one or the catalogue no such area. */
 gboolean safeguard_year_asked_settle (SafeguardYearAsked *self, GError **error);
 
+/* Every group that the records name, the first one first. (transfer container) */
+GPtrArray *safeguard_year_find_groups (const SafeguardYearRecords *records);
+
 /* The names of the tables: "late", "actions", "risks", "figures", ...; it ends in NULL. */
 const char *const *safeguard_year_get_table_names (void);
 /* NULL, with the nearest name, if there is no such table. (transfer full) */

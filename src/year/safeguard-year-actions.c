@@ -1,0 +1,247 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-year-subjects-private.h"
+
+#include <string.h>
+
+#define NOT_SAID "Not said"
+
+const char *const *
+safeguard_year_action_get_owners (const SafeguardYearAction *self)
+{
+  static const char *const nobody[] = {SAFEGUARD_YEAR_NO_OWNER, NULL};
+
+  return self->owners != NULL && self->owners[0] != NULL ? self->owners : nobody;
+}
+
+char *
+safeguard_year_action_say_owners (const SafeguardYearAction *self)
+{
+  return g_strjoinv ("; ", (char **)safeguard_year_action_get_owners (self));
+}
+
+static gboolean
+is_asked_for (const SafeguardYearAsked *asked, const SafeguardYearAction *action)
+{
+  return safeguard_year_asks_group (asked, action->group)
+         && (asked->owner == NULL
+             || g_strv_contains (safeguard_year_action_get_owners (action), asked->owner));
+}
+
+static const char *
+get_name (const SafeguardYearAction *action)
+{
+  return safeguard_year_name (action->ref, action->title);
+}
+
+static int
+compare_names (gconstpointer a, gconstpointer b)
+{
+  return strcmp (get_name (*(const SafeguardYearAction *const *)a),
+                 get_name (*(const SafeguardYearAction *const *)b));
+}
+
+/* What has no day comes last. */
+static int
+compare_due (gconstpointer a, gconstpointer b)
+{
+  guint32 one = (*(const SafeguardYearAction *const *)a)->due - 1;
+  guint32 other = (*(const SafeguardYearAction *const *)b)->due - 1;
+
+  return (one > other) - (one < other);
+}
+
+/* (transfer container) */
+static GPtrArray *
+select_actions (const SafeguardYearAsked *asked, gboolean only_open)
+{
+  GPtrArray *actions = g_ptr_array_new ();
+
+  for (guint i = 0; i < asked->records->actions->len; i++)
+    {
+      SafeguardYearAction *action
+          = &g_array_index (asked->records->actions, SafeguardYearAction, i);
+
+      if (is_asked_for (asked, action)
+          && (!only_open || safeguard_year_action_is_open (action, asked->on)))
+        g_ptr_array_add (actions, action);
+    }
+  g_ptr_array_sort (actions, compare_names);
+
+  return actions;
+}
+
+GPtrArray *
+safeguard_year_select_open_actions (const SafeguardYearAsked *asked)
+{
+  return select_actions (asked, TRUE);
+}
+
+SafeguardListing *
+safeguard_year_list_actions (const SafeguardYearAsked *asked)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"ref", "Ref"},
+      {"action", "Action"},
+      {"owner", "Owner"},
+      {"group", "Group"},
+      {"source", "From"},
+      {"priority", "Priority"},
+      {"raised", "Raised", SAFEGUARD_COLUMN_DAY},
+      {"due", "Due", SAFEGUARD_COLUMN_DAY},
+      {"days_late", "Days late", SAFEGUARD_COLUMN_COUNT},
+      SAFEGUARD_YEAR_PLACE,
+      {NULL},
+  };
+  SafeguardListing *listing = safeguard_listing_new ("actions", "Open actions", columns);
+  g_autoptr (GPtrArray) actions = select_actions (asked, TRUE);
+
+  g_ptr_array_sort (actions, compare_due);
+  for (guint i = 0; i < actions->len; i++)
+    {
+      const SafeguardYearAction *action = actions->pdata[i];
+      g_autofree char *owners = safeguard_year_action_say_owners (action);
+
+      safeguard_listing_put_text (listing, action->ref);
+      safeguard_listing_put_text (listing, action->title);
+      safeguard_listing_put_text (listing, owners);
+      safeguard_listing_put_text (listing, action->group);
+      safeguard_listing_put_text (listing, action->source);
+      safeguard_listing_put_text (listing, action->priority);
+      safeguard_year_put_past_day (listing, action->raised, asked->on);
+      safeguard_listing_put_day (listing, action->due);
+      safeguard_listing_put_number (listing, safeguard_year_action_is_late (action, asked->on),
+                                    (double)asked->on - action->due);
+      safeguard_year_put_place (listing, &action->at);
+    }
+
+  return listing;
+}
+
+/* --- for programs */
+
+typedef gboolean (*Test) (const SafeguardYearAction *action, SafeguardDayNumber on);
+
+static gboolean
+has_no_day (const SafeguardYearAction *action, SafeguardDayNumber on)
+{
+  return safeguard_year_action_is_open (action, on) && action->due == 0;
+}
+
+static gboolean
+is_due_on_the_day (const SafeguardYearAction *action, SafeguardDayNumber on)
+{
+  return safeguard_year_action_is_open (action, on) && action->due == on;
+}
+
+static gboolean
+is_due_soon (const SafeguardYearAction *action, SafeguardDayNumber on)
+{
+  return safeguard_year_action_is_open (action, on) && action->due >= on
+         && action->due <= on + SAFEGUARD_YEAR_SOON;
+}
+
+static gboolean
+is_finished_later (const SafeguardYearAction *action, SafeguardDayNumber on)
+{
+  return safeguard_year_action_is_open (action, on) && action->ended != 0;
+}
+
+static gboolean
+is_raised_later (const SafeguardYearAction *action, SafeguardDayNumber on)
+{
+  return action->raised > on;
+}
+
+typedef enum
+{
+  AS_NUMBER,
+  AS_REFS,
+  BY_OWNER,
+  BY_SOURCE,
+  BY_GROUP,
+} Shape;
+
+typedef struct
+{
+  const char *name;
+  Test test;
+  Shape shape;
+} Member;
+
+static const Member members[] = {
+    {"open", safeguard_year_action_is_open, AS_NUMBER},
+    {"late", safeguard_year_action_is_late, AS_NUMBER},
+    {"open_without_a_due_day", has_no_day, AS_REFS},
+    {"due_on_the_day", is_due_on_the_day, AS_REFS},
+    {"due_within_four_weeks", is_due_soon, AS_REFS},
+    {"open_refs", safeguard_year_action_is_open, AS_REFS},
+    {"late_refs", safeguard_year_action_is_late, AS_REFS},
+    {"open_by_owner", safeguard_year_action_is_open, BY_OWNER},
+    {"late_by_owner", safeguard_year_action_is_late, BY_OWNER},
+    {"open_by_source", safeguard_year_action_is_open, BY_SOURCE},
+    {"late_by_source", safeguard_year_action_is_late, BY_SOURCE},
+    {"late_by_group", safeguard_year_action_is_late, BY_GROUP},
+    {"finished_after_the_day_so_still_open_on_it", is_finished_later, AS_REFS},
+    {"raised_after_the_day", is_raised_later, AS_REFS},
+};
+
+static void
+group_action (SafeguardYearGrouped *grouped, const SafeguardYearAction *action, Shape shape)
+{
+  const char *name = shape == BY_SOURCE ? action->source : action->group;
+  const char *const one[] = {name != NULL ? name : NOT_SAID, NULL};
+  const char *const *names = shape == BY_OWNER ? safeguard_year_action_get_owners (action) : one;
+
+  for (; *names != NULL; names++)
+    safeguard_year_grouped_add (grouped, *names, get_name (action));
+}
+
+static void
+write_member (const Member *member,
+              const GPtrArray *actions,
+              SafeguardDayNumber on,
+              SafeguardJson *builder)
+{
+  g_autoptr (GPtrArray) refs = g_ptr_array_new ();
+  g_autoptr (GTree) grouped = safeguard_year_grouped_new ();
+
+  for (guint i = 0; i < actions->len; i++)
+    if (member->test (actions->pdata[i], on))
+      {
+        g_ptr_array_add (refs, (char *)get_name (actions->pdata[i]));
+        if (member->shape >= BY_OWNER)
+          group_action (grouped, actions->pdata[i], member->shape);
+      }
+  if (member->shape == AS_NUMBER)
+    safeguard_json_add_integer (builder, member->name, refs->len);
+  else if (member->shape == AS_REFS)
+    safeguard_year_add_refs (builder, member->name, refs);
+  else
+    safeguard_year_add_grouped (builder, member->name, grouped);
+}
+
+void
+safeguard_year_write_actions (const SafeguardYearAsked *asked, SafeguardJson *builder)
+{
+  g_autoptr (GPtrArray) actions = select_actions (asked, FALSE);
+  g_autoptr (GHashTable) named = g_hash_table_new (g_str_hash, g_str_equal);
+
+  safeguard_json_set_name (builder, "actions");
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_integer (builder, "all", actions->len);
+  for (guint i = 0; i < G_N_ELEMENTS (members); i++)
+    write_member (&members[i], actions, asked->on, builder);
+  g_ptr_array_sort (actions, compare_due);
+  safeguard_json_set_name (builder, "late_days");
+  safeguard_json_begin_object (builder);
+  for (guint i = 0; i < actions->len; i++)
+    {
+      const SafeguardYearAction *action = actions->pdata[i];
+
+      if (safeguard_year_action_is_late (action, asked->on)
+          && g_hash_table_add (named, (char *)get_name (action)))
+        safeguard_json_add_integer (builder, get_name (action), asked->on - action->due);
+    }
+  safeguard_json_end_object (builder);
+  safeguard_json_end_object (builder);
+}

@@ -1,0 +1,149 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-year-answers-private.h"
+
+#include "safeguard-catalogue-private.h"
+#include "safeguard-names-private.h"
+
+/* The owner and the group that somebody means. */
+
+typedef struct
+{
+  GPtrArray *all; /* in the order in which they were met */
+  GHashTable *seen;
+} Found;
+
+static void
+find (Found *self, const char *name)
+{
+  if (name != NULL && g_hash_table_add (self->seen, (char *)name))
+    g_ptr_array_add (self->all, (char *)name);
+}
+
+#define FIND_EACH(self, list, Type, member)                                                        \
+  for (guint each = 0; each < (list)->len; each++)                                                 \
+  find (self, g_array_index (list, Type, each).member)
+
+GPtrArray *
+safeguard_year_find_groups (const SafeguardYearRecords *records)
+{
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+  Found found = {g_ptr_array_new (), seen};
+
+  FIND_EACH (&found, records->groups, SafeguardYearGroup, name);
+  FIND_EACH (&found, records->meetings, SafeguardYearMeeting, group);
+  FIND_EACH (&found, records->actions, SafeguardYearAction, group);
+  FIND_EACH (&found, records->risks, SafeguardYearRisk, group);
+  FIND_EACH (&found, records->audits, SafeguardYearAudit, group);
+  FIND_EACH (&found, records->policies, SafeguardYearPolicy, group);
+  FIND_EACH (&found, records->items, SafeguardYearItem, group);
+
+  return found.all;
+}
+
+/* (transfer container) */
+static GPtrArray *
+find_owners (const SafeguardYearRecords *records)
+{
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+  Found found = {g_ptr_array_new (), seen};
+
+  FIND_EACH (&found, records->agencies, SafeguardYearAgency, name);
+  FIND_EACH (&found, records->risks, SafeguardYearRisk, owner);
+  FIND_EACH (&found, records->indicators, SafeguardYearIndicator, agency);
+  FIND_EACH (&found, records->audits, SafeguardYearAudit, lead);
+  FIND_EACH (&found, records->disputes, SafeguardYearDispute, by);
+  FIND_EACH (&found, records->disputes, SafeguardYearDispute, with);
+  for (guint i = 0; i < records->actions->len; i++)
+    {
+      const char **owners = g_array_index (records->actions, SafeguardYearAction, i).owners;
+
+      for (guint j = 0; owners != NULL && owners[j] != NULL; j++)
+        find (&found, owners[j]);
+    }
+  for (guint i = 0; i < records->meetings->len; i++)
+    {
+      const GArray *seats = g_array_index (records->meetings, SafeguardYearMeeting, i).seats;
+
+      for (guint j = 0; seats != NULL && j < seats->len; j++)
+        find (&found, g_array_index (seats, SafeguardYearSeat, j).agency);
+    }
+  for (guint i = 0; i < records->courses->len; i++)
+    {
+      const GArray *learners = g_array_index (records->courses, SafeguardYearCourse, i).learners;
+
+      for (guint j = 0; learners != NULL && j < learners->len; j++)
+        find (&found, g_array_index (learners, SafeguardYearLearners, j).agency);
+    }
+
+  return found.all;
+}
+
+/* The one name that has every word of @typed: "quality", "hospital". */
+static const char *
+find_by_words (const GPtrArray *all, const char *typed)
+{
+  const char *meant = NULL;
+
+  for (guint i = 0; i < all->len; i++)
+    if (safeguard_likeness (typed, all->pdata[i]) >= SAFEGUARD_LIKENESS_ALL_WORDS)
+      {
+        if (meant != NULL)
+          return NULL;
+        meant = all->pdata[i];
+      }
+
+  return meant;
+}
+
+static gboolean
+settle_name (const char **name,
+             const GPtrArray *all,
+             SafeguardError code,
+             const char *subject,
+             GError **error)
+{
+  g_autoptr (SafeguardNames) names = safeguard_names_new ();
+  g_autofree char *typed = g_utf8_make_valid (*name, -1);
+
+  for (guint i = 0; i < all->len; i++)
+    safeguard_names_add (names, all->pdata[i], all->pdata[i]);
+
+  const char *meant = safeguard_names_understand (names, typed);
+
+  if (meant == NULL)
+    meant = find_by_words (all, typed);
+  if (meant != NULL)
+    *name = meant;
+  else if (all->len == 0)
+    safeguard_error_set (error, code, NULL, NULL, "%s at all", subject);
+  else
+    safeguard_names_refuse (names, typed, code, subject, error);
+
+  return meant != NULL;
+}
+
+gboolean
+safeguard_year_asked_settle (SafeguardYearAsked *self, GError **error)
+{
+  g_autoptr (GPtrArray) owners = self->owner != NULL ? find_owners (self->records) : NULL;
+  g_autoptr (GPtrArray) groups
+      = self->group != NULL ? safeguard_year_find_groups (self->records) : NULL;
+
+  if (!safeguard_day_number_check (self->on, error))
+    return FALSE;
+  if (owners != NULL
+      && !settle_name (&self->owner, owners, SAFEGUARD_ERROR_UNKNOWN_ACTOR,
+                       "the records have no owner", error))
+    return FALSE;
+  if (groups != NULL
+      && !settle_name (&self->group, groups, SAFEGUARD_ERROR_UNKNOWN_BODY,
+                       "the records have no group", error))
+    return FALSE;
+  if (self->area == NULL)
+    return TRUE;
+
+  g_autoptr (SafeguardPolicy) policy
+      = safeguard_catalogue_get_lapsed_on (self->catalogue, self->area, self->on, error);
+
+  return policy != NULL;
+}

@@ -1,0 +1,137 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-year-subjects-private.h"
+
+/* How the files were read: remarks, the tables that were recognised, and what could not be told. */
+
+static const struct
+{
+  const char *id, *said;
+} kinds[] = {
+    [SAFEGUARD_YEAR_REMARK_FAULT] = {"fault", "fault"},
+    [SAFEGUARD_YEAR_REMARK_READ_AS] = {"read-as", "unclear"},
+    [SAFEGUARD_YEAR_REMARK_MISSING] = {"missing", "not recorded"},
+};
+
+SafeguardListing *
+safeguard_year_list_faults (const SafeguardYearAsked *asked)
+{
+  /* The place is no detail here, and so has another id. */
+  static const SafeguardListingColumn columns[]
+      = {{"kind", "Kind"}, {"says", "What"}, {"where", "Where"}, {NULL}};
+  SafeguardListing *listing
+      = safeguard_listing_new ("faults", "Faults, and how what is unclear was read", columns);
+  const GArray *remarks = asked->records->remarks;
+
+  for (guint kind = 0; kind < G_N_ELEMENTS (kinds); kind++)
+    for (guint i = 0; i < remarks->len; i++)
+      {
+        const SafeguardYearRemark *remark = &g_array_index (remarks, SafeguardYearRemark, i);
+
+        if (remark->kind != kind)
+          continue;
+        safeguard_listing_put_text (listing, kinds[kind].said);
+        safeguard_listing_put_text (listing, remark->says);
+        safeguard_year_put_place (listing, &remark->at);
+      }
+
+  return listing;
+}
+
+static void
+add_position (SafeguardJson *builder, const char *name, guint position)
+{
+  if (position > 0)
+    safeguard_json_add_integer (builder, name, position);
+  else
+    safeguard_json_add_text (builder, name, NULL);
+}
+
+/* Begins an object that has a place. */
+static void
+begin_placed (SafeguardJson *builder, const SafeguardCellPlace *at)
+{
+  g_autofree char *place = safeguard_cell_place_to_text (at);
+
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_text (builder, "place", place);
+  safeguard_json_add_text (builder, "file", at->file);
+  safeguard_json_add_text (builder, "sheet", at->sheet);
+  add_position (builder, "row", at->row);
+  add_position (builder, "column", at->column);
+}
+
+void
+safeguard_year_write_faults (const SafeguardYearAsked *asked, SafeguardJson *builder)
+{
+  const SafeguardYearRecords *records = asked->records;
+
+  safeguard_json_begin_list (builder, "remarks");
+  for (guint i = 0; i < records->remarks->len; i++)
+    {
+      const SafeguardYearRemark *remark = &g_array_index (records->remarks, SafeguardYearRemark, i);
+
+      begin_placed (builder, &remark->at);
+      safeguard_json_add_text (builder, "kind", kinds[remark->kind].id);
+      safeguard_json_add_text (builder, "says", remark->says);
+      safeguard_json_end_object (builder);
+    }
+  safeguard_json_end_array (builder);
+  safeguard_json_begin_list (builder, "sources");
+  for (guint i = 0; i < records->sources->len; i++)
+    {
+      const SafeguardYearSource *source = &g_array_index (records->sources, SafeguardYearSource, i);
+
+      begin_placed (builder, &source->at);
+      safeguard_json_add_text (builder, "kind", source->kind);
+      safeguard_json_add_integer (builder, "records", source->n_records);
+      safeguard_json_end_object (builder);
+    }
+  safeguard_json_end_array (builder);
+  safeguard_json_begin_list (builder, "questions");
+  for (guint i = 0; i < records->questions->len; i++)
+    {
+      const SafeguardYearQuestion *question
+          = &g_array_index (records->questions, SafeguardYearQuestion, i);
+
+      begin_placed (builder, &question->at);
+      safeguard_json_add_text (builder, "asks", question->asks);
+      safeguard_json_add_texts (builder, "choices", question->choices);
+      safeguard_json_add_texts (builder, "lines", question->lines);
+      safeguard_json_end_object (builder);
+    }
+  safeguard_json_end_array (builder);
+}
+
+static void
+count (GPtrArray *said, guint n, const char *one, const char *many)
+{
+  if (n > 0)
+    g_ptr_array_add (said, g_strdup_printf ("%u %s", n, n == 1 ? one : many));
+}
+
+void
+safeguard_year_tell_faults (const SafeguardYearAsked *asked, GPtrArray *lines)
+{
+  const SafeguardYearRecords *records = asked->records;
+  const struct
+  {
+    const GArray *list;
+    const char *name;
+  } looked_for[] = {
+      {records->indicators, "figures"}, {records->risks, "risks"}, {records->meetings, "meetings"}};
+  g_autoptr (GPtrArray) absent = g_ptr_array_new ();
+  g_autoptr (GPtrArray) said = g_ptr_array_new_with_free_func (g_free);
+  guint n[G_N_ELEMENTS (kinds)] = {0};
+
+  for (guint i = 0; i < G_N_ELEMENTS (looked_for); i++)
+    if (looked_for[i].list->len == 0)
+      g_ptr_array_add (absent, (char *)looked_for[i].name);
+  safeguard_year_tell_some (lines, "Not in the files, and so not judged", absent);
+  for (guint i = 0; i < records->remarks->len; i++)
+    n[g_array_index (records->remarks, SafeguardYearRemark, i).kind]++;
+  count (said, n[SAFEGUARD_YEAR_REMARK_FAULT], "fault", "faults");
+  count (said, n[SAFEGUARD_YEAR_REMARK_READ_AS], "thing unclear", "things unclear");
+  count (said, n[SAFEGUARD_YEAR_REMARK_MISSING], "thing not recorded", "things not recorded");
+  count (said, records->questions->len, "open question", "open questions");
+  safeguard_year_tell_some (lines, "In the files", said);
+}

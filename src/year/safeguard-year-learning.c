@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-year-subjects-private.h"
+
+/* How a partnership learns: its courses and its audits. */
+
+/* "Police 3; Health 7", of those who are asked for. (transfer full) (nullable) */
+static char *
+say_learners (const SafeguardYearAsked *asked, const SafeguardYearCourse *course, gint64 *came)
+{
+  GString *said = g_string_new (NULL);
+
+  *came = 0;
+  for (guint i = 0; course->learners != NULL && i < course->learners->len; i++)
+    {
+      const SafeguardYearLearners *learners
+          = &g_array_index (course->learners, SafeguardYearLearners, i);
+
+      if (learners->came <= 0 || !safeguard_year_asks_owner (asked, learners->agency))
+        continue;
+      g_string_append_printf (said, "%s%s %d", said->len > 0 ? "; " : "",
+                              safeguard_year_name (learners->agency, NULL), learners->came);
+      *came += learners->came;
+    }
+
+  return g_string_free (said, said->len == 0);
+}
+
+static void
+put_course (SafeguardListing *listing,
+            const SafeguardYearAsked *asked,
+            const SafeguardYearCourse *course)
+{
+  gboolean is_held = !course->is_cancelled && course->day <= asked->on;
+  gint64 theirs = 0;
+  g_autofree char *learners = is_held ? say_learners (asked, course, &theirs) : NULL;
+  const double outcome[] = {asked->owner != NULL ? (double)theirs : course->came,
+                            asked->owner != NULL ? SAFEGUARD_NOT_COUNTED : course->stayed_away,
+                            course->confidence_before,
+                            course->confidence_after,
+                            course->asked_later,
+                            course->answered,
+                            course->changed};
+
+  if (asked->owner != NULL && theirs == 0)
+    return;
+  safeguard_listing_put_text (listing, course->ref);
+  safeguard_listing_put_text (listing, course->title);
+  safeguard_listing_put_day (listing, course->day != SAFEGUARD_SOME_DAY ? course->day : 0);
+  safeguard_listing_put_text (listing, is_held                ? "held"
+                                       : course->is_cancelled ? "cancelled"
+                                                              : "planned");
+  safeguard_listing_put_count (listing, course->places);
+  safeguard_listing_put_count (listing, course->booked);
+  for (guint i = 0; i < G_N_ELEMENTS (outcome); i++)
+    safeguard_listing_put_number (listing, is_held && outcome[i] >= 0, outcome[i]);
+  safeguard_listing_put_text (listing, learners);
+  safeguard_year_put_place (listing, &course->at);
+}
+
+SafeguardListing *
+safeguard_year_list_training (const SafeguardYearAsked *asked)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"ref", "Ref"},
+      {"course", "Course"},
+      {"day", "Day", SAFEGUARD_COLUMN_DAY},
+      {"state", "State"},
+      {"places", "Places", SAFEGUARD_COLUMN_COUNT},
+      {"booked", "Booked", SAFEGUARD_COLUMN_COUNT},
+      {"came", "Came", SAFEGUARD_COLUMN_COUNT},
+      {"stayed_away", "Stayed away", SAFEGUARD_COLUMN_COUNT},
+      {"confidence_before", "Confidence before", SAFEGUARD_COLUMN_NUMBER},
+      {"confidence_after", "Confidence after", SAFEGUARD_COLUMN_NUMBER},
+      {"asked_later", "Asked later", SAFEGUARD_COLUMN_COUNT},
+      {"answered", "Answered", SAFEGUARD_COLUMN_COUNT},
+      {"changed", "Changed how they work", SAFEGUARD_COLUMN_COUNT},
+      {"learners", "Who came"},
+      SAFEGUARD_YEAR_PLACE,
+      {NULL},
+  };
+  SafeguardDayNumber start = safeguard_year_find_start (asked->records, asked->on);
+  g_autofree char *day = safeguard_year_say_day (start);
+  g_autofree char *title = g_strconcat ("Courses since ", day, NULL);
+  SafeguardListing *listing = safeguard_listing_new ("training", title, columns);
+
+  for (guint i = 0; i < asked->records->courses->len; i++)
+    {
+      const SafeguardYearCourse *course
+          = &g_array_index (asked->records->courses, SafeguardYearCourse, i);
+
+      if (course->day >= start || course->day <= SAFEGUARD_SOME_DAY)
+        put_course (listing, asked, course);
+    }
+
+  return listing;
+}
+
+static const char *
+find_state (const SafeguardYearAudit *audit, SafeguardDayNumber on)
+{
+  if (safeguard_year_has_come (audit->reported, on))
+    return "reported";
+  if (safeguard_year_has_come (audit->done, on))
+    return safeguard_year_has_come (audit->report_due, on - 1) ? "report late" : "to report";
+
+  return safeguard_year_has_come (audit->planned, on - 1) ? "late" : "planned";
+}
+
+SafeguardListing *
+safeguard_year_list_audits (const SafeguardYearAsked *asked)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"ref", "Ref"},
+      {"theme", "Theme"},
+      {"kind", "Kind"},
+      {"lead", "Lead"},
+      {"group", "Report goes to"},
+      {"planned", "Planned for", SAFEGUARD_COLUMN_DAY},
+      {"state", "State"},
+      {"done", "Done on", SAFEGUARD_COLUMN_DAY},
+      {"report_due", "Report due", SAFEGUARD_COLUMN_DAY},
+      {"reported", "Reported on", SAFEGUARD_COLUMN_DAY},
+      {"asked", "Asked", SAFEGUARD_COLUMN_COUNT},
+      {"received", "Received", SAFEGUARD_COLUMN_COUNT},
+      {"good", "Good", SAFEGUARD_COLUMN_COUNT},
+      SAFEGUARD_YEAR_PLACE,
+      {NULL},
+  };
+  SafeguardListing *listing = safeguard_listing_new ("audits", "Audits", columns);
+
+  for (guint i = 0; i < asked->records->audits->len; i++)
+    {
+      const SafeguardYearAudit *audit
+          = &g_array_index (asked->records->audits, SafeguardYearAudit, i);
+      gboolean is_done = safeguard_year_has_come (audit->done, asked->on)
+                         || safeguard_year_has_come (audit->reported, asked->on);
+
+      if (!safeguard_year_asks_owner (asked, audit->lead)
+          || !safeguard_year_asks_group (asked, audit->group))
+        continue;
+      safeguard_listing_put_text (listing, audit->ref);
+      safeguard_listing_put_text (listing, audit->theme);
+      safeguard_listing_put_text (listing, audit->kind);
+      safeguard_listing_put_text (listing, audit->lead);
+      safeguard_listing_put_text (listing, audit->group);
+      safeguard_listing_put_day (listing, audit->planned);
+      safeguard_listing_put_text (listing, find_state (audit, asked->on));
+      safeguard_year_put_past_day (listing, audit->done, asked->on);
+      safeguard_listing_put_day (listing, audit->report_due);
+      safeguard_year_put_past_day (listing, audit->reported, asked->on);
+      safeguard_listing_put_count (listing, audit->asked);
+      safeguard_listing_put_count (listing, is_done ? audit->received : SAFEGUARD_NOT_COUNTED);
+      safeguard_listing_put_count (listing, is_done ? audit->good : SAFEGUARD_NOT_COUNTED);
+      safeguard_year_put_place (listing, &audit->at);
+    }
+
+  return listing;
+}

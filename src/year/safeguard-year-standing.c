@@ -1,0 +1,295 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-year-standing-private.h"
+
+#include <math.h>
+
+#include "safeguard-ledger-private.h"
+
+gboolean
+safeguard_year_has_come (SafeguardDayNumber day, SafeguardDayNumber on)
+{
+  return day != 0 && day <= on;
+}
+
+gboolean
+safeguard_year_action_is_open (const SafeguardYearAction *self, SafeguardDayNumber on)
+{
+  return self->raised <= on && !safeguard_year_has_come (self->ended, on);
+}
+
+gboolean
+safeguard_year_action_is_late (const SafeguardYearAction *self, SafeguardDayNumber on)
+{
+  return safeguard_year_action_is_open (self, on) && self->due != 0 && self->due < on;
+}
+
+gboolean
+safeguard_year_risk_is_open (const SafeguardYearRisk *self, SafeguardDayNumber on)
+{
+  return self->opened <= on && !safeguard_year_has_come (self->closed, on);
+}
+
+int
+safeguard_year_risk_get_score (const SafeguardYearRisk *self)
+{
+  if (self->likelihood < 0 || self->impact < 0)
+    return self->typed_score;
+
+  return (int)MIN ((gint64)self->likelihood * self->impact, G_MAXINT);
+}
+
+int
+safeguard_year_find_percent (gint64 part, gint64 whole)
+{
+  if (part < 0 || whole <= 0)
+    return SAFEGUARD_NOT_COUNTED;
+
+  return (int)MIN ((200 * part + whole) / (2 * whole), G_MAXINT);
+}
+
+/* --- attendance */
+
+typedef struct
+{
+  GHashTable *agencies, *groups; /* the rank of each name, from 1 */
+  GHashTable *turnouts;          /* by the ranks of both */
+} Count;
+
+/* The total stands behind every name. */
+static guint
+find_rank (GHashTable *ranks, const char *name)
+{
+  if (name == NULL)
+    return G_MAXINT;
+  if (!g_hash_table_contains (ranks, name))
+    g_hash_table_insert (ranks, (char *)name, GUINT_TO_POINTER (g_hash_table_size (ranks) + 1));
+
+  return GPOINTER_TO_UINT (g_hash_table_lookup (ranks, name));
+}
+
+static guint
+hash_ranks (gconstpointer ranks)
+{
+  guint64 both = *(const guint64 *)ranks;
+
+  return (guint)(both >> 32) * 65599u + (guint)both;
+}
+
+static void
+count_seat (Count *self, const char *agency, const char *group, const SafeguardYearSeat *seat)
+{
+  guint64 key = (guint64)find_rank (self->agencies, agency) << 32 | find_rank (self->groups, group);
+  SafeguardYearTurnout *turnout = g_hash_table_lookup (self->turnouts, &key);
+
+  if (turnout == NULL)
+    {
+      turnout = g_new (SafeguardYearTurnout, 1);
+      *turnout = (SafeguardYearTurnout){.agency = agency, .group = group};
+      g_hash_table_insert (self->turnouts, g_memdup2 (&key, sizeof key), turnout);
+    }
+  turnout->expected++;
+  turnout->present += seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY;
+  turnout->deputies += seat->presence == SAFEGUARD_YEAR_PRESENCE_DEPUTY;
+  turnout->apologies += seat->presence == SAFEGUARD_YEAR_PRESENCE_APOLOGIES;
+  turnout->at = seat->at;
+}
+
+static void
+count_meeting (Count *self, const SafeguardYearMeeting *meeting)
+{
+  for (guint i = 0; meeting->seats != NULL && i < meeting->seats->len; i++)
+    {
+      const SafeguardYearSeat *seat = &g_array_index (meeting->seats, SafeguardYearSeat, i);
+
+      count_seat (self, NULL, NULL, seat);
+      if (seat->agency != NULL)
+        count_seat (self, seat->agency, NULL, seat);
+      if (meeting->group != NULL)
+        count_seat (self, NULL, meeting->group, seat);
+      if (seat->agency != NULL && meeting->group != NULL)
+        count_seat (self, seat->agency, meeting->group, seat);
+    }
+}
+
+static int
+compare_ranks (gconstpointer a, gconstpointer b)
+{
+  guint64 one = *(const guint64 *)a, other = *(const guint64 *)b;
+
+  return (one > other) - (one < other);
+}
+
+GArray *
+safeguard_year_count_attendance (const SafeguardYearRecords *records,
+                                 const char *group,
+                                 SafeguardDayNumber from,
+                                 SafeguardDayNumber to)
+{
+  g_autoptr (GHashTable) agencies = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) groups = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) turnouts
+      = g_hash_table_new_full (hash_ranks, g_int64_equal, g_free, g_free);
+  Count count = {agencies, groups, turnouts};
+  GArray *all = g_array_new (FALSE, FALSE, sizeof (SafeguardYearTurnout));
+
+  for (guint i = 0; i < records->agencies->len; i++)
+    find_rank (agencies, g_array_index (records->agencies, SafeguardYearAgency, i).name);
+  for (guint i = 0; i < records->groups->len; i++)
+    find_rank (groups, g_array_index (records->groups, SafeguardYearGroup, i).name);
+  for (guint i = 0; i < records->meetings->len; i++)
+    {
+      const SafeguardYearMeeting *meeting
+          = &g_array_index (records->meetings, SafeguardYearMeeting, i);
+
+      if (!meeting->is_cancelled && meeting->day >= from && meeting->day <= to
+          && (group == NULL || g_strcmp0 (group, meeting->group) == 0))
+        count_meeting (&count, meeting);
+    }
+
+  g_autoptr (GList) keys = g_list_sort (g_hash_table_get_keys (turnouts), compare_ranks);
+
+  for (const GList *key = keys; key != NULL; key = key->next)
+    g_array_append_vals (all, g_hash_table_lookup (turnouts, key->data), 1);
+
+  return all;
+}
+
+SafeguardDayNumber
+safeguard_year_find_start (const SafeguardYearRecords *records, SafeguardDayNumber on)
+{
+  gint year = safeguard_day_number_get_financial_year (on);
+  SafeguardDayNumber april = safeguard_financial_year_begin (year);
+
+  if (records->year == 0 || year <= (gint)records->year)
+    return april;
+  for (guint i = 0; i < records->meetings->len; i++)
+    {
+      const SafeguardYearMeeting *meeting
+          = &g_array_index (records->meetings, SafeguardYearMeeting, i);
+
+      if (meeting->day >= april && meeting->day <= on && meeting->seats != NULL
+          && meeting->seats->len > 0)
+        return april;
+    }
+
+  return safeguard_financial_year_begin ((gint)records->year);
+}
+
+/* --- figures */
+
+int
+safeguard_quarter_to_count (SafeguardQuarter self)
+{
+  return (int)(4 * self.year + self.number) - 1;
+}
+
+SafeguardQuarter
+safeguard_quarter_from_count (int count)
+{
+  return (SafeguardQuarter){(guint)count / 4, (guint)count % 4 + 1};
+}
+
+char *
+safeguard_quarter_to_text (SafeguardQuarter self)
+{
+  return g_strdup_printf ("%u-%02u Q%u", self.year, (self.year + 1) % 100, self.number);
+}
+
+static int
+find_count (const GArray *figures, guint position)
+{
+  return safeguard_quarter_to_count (
+      g_array_index (figures, SafeguardYearFigure, position).quarter);
+}
+
+gboolean
+safeguard_year_find_quarter (const SafeguardYearRecords *records,
+                             SafeguardDayNumber on,
+                             SafeguardQuarter *out)
+{
+  int first = G_MAXINT, last = safeguard_quarter_to_count ((SafeguardQuarter){records->year, 4});
+  guint year, month, day;
+
+  for (guint i = 0; i < records->indicators->len; i++)
+    {
+      const GArray *figures
+          = g_array_index (records->indicators, SafeguardYearIndicator, i).figures;
+
+      if (figures == NULL || figures->len == 0)
+        continue;
+      first = MIN (first, find_count (figures, 0));
+      last = MAX (last, find_count (figures, figures->len - 1));
+    }
+  /* Indicators of which nobody has sent anything are owed all the same. */
+  if (first == G_MAXINT && records->indicators->len > 0)
+    first = last - 3;
+
+  /* The one before that in which tomorrow lies; January is in the fourth of the year before. */
+  safeguard_day_number_to_ymd (on + 1, &year, &month, &day);
+  last = MIN (last, (int)(4 * year + (month - 1) / 3) - 2);
+  *out = safeguard_quarter_from_count (last);
+
+  return last >= first;
+}
+
+SafeguardYearFigure
+safeguard_year_indicator_get_figure (const SafeguardYearIndicator *self, SafeguardQuarter quarter)
+{
+  int count = safeguard_quarter_to_count (quarter);
+  guint low = 0, high = self->figures != NULL ? self->figures->len : 0;
+
+  while (low < high)
+    {
+      guint middle = low + (high - low) / 2;
+
+      if (find_count (self->figures, middle) == count)
+        return g_array_index (self->figures, SafeguardYearFigure, middle);
+      if (find_count (self->figures, middle) < count)
+        low = middle + 1;
+      else
+        high = middle;
+    }
+
+  return (SafeguardYearFigure){self->at, quarter, SAFEGUARD_FIGURE_MISSING, 0};
+}
+
+/* Figures are typed in decimals, which a double does not hold: 0.35 - 0.1 is to be 0.3. So they
+ * are reckoned in whole millionths. */
+#define MILLION 1e6
+
+static double
+divide_to_tenths (double dividend, double divisor)
+{
+  double tenths = floor ((20 * fabs (dividend) + fabs (divisor)) / (2 * fabs (divisor)));
+
+  return tenths > 0 && (dividend < 0) != (divisor < 0) ? -tenths / 10 : tenths / 10;
+}
+
+gboolean
+safeguard_year_indicator_find_change (const SafeguardYearIndicator *self,
+                                      SafeguardQuarter quarter,
+                                      int quarters_before,
+                                      SafeguardYearChange *out)
+{
+  SafeguardYearFigure now = safeguard_year_indicator_get_figure (self, quarter);
+  SafeguardYearFigure then = safeguard_year_indicator_get_figure (
+      self, safeguard_quarter_from_count (safeguard_quarter_to_count (quarter) - quarters_before));
+  double from = round (then.value * MILLION), difference = round (now.value * MILLION) - from;
+
+  if (now.state != SAFEGUARD_FIGURE_GIVEN || then.state != SAFEGUARD_FIGURE_GIVEN
+      || !isfinite (2000 * difference + 2 * from))
+    return FALSE;
+  *out = (SafeguardYearChange){
+      .from = then.value,
+      .to = now.value,
+      .change = divide_to_tenths (difference, MILLION),
+      .has_percent = self->kind != SAFEGUARD_INDICATOR_PERCENT && from != 0,
+  };
+  if (out->has_percent)
+    out->percent = divide_to_tenths (100 * difference, from);
+  out->direction = out->change > 0 ? "up" : out->change < 0 ? "down" : "same";
+  if (self->better != 0 && out->change != 0)
+    out->judged = (out->change > 0) == (self->better > 0) ? "better" : "worse";
+
+  return TRUE;
+}

@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-year-subjects-private.h"
+
+#include <string.h>
+
+#include "safeguard-shown-private.h"
+
+/* Two lines of a terminal, and some room for where they break. */
+#define SENTENCE 140
+
+void
+safeguard_year_put_place (SafeguardListing *listing, const SafeguardCellPlace *at)
+{
+  g_autofree char *place = safeguard_cell_place_to_text (at);
+
+  safeguard_listing_put_text (listing, place);
+}
+
+void
+safeguard_year_put_past_day (SafeguardListing *listing,
+                             SafeguardDayNumber day,
+                             SafeguardDayNumber on)
+{
+  safeguard_listing_put_day (listing, day != SAFEGUARD_SOME_DAY && day <= on ? day : 0);
+}
+
+gboolean
+safeguard_year_asks_owner (const SafeguardYearAsked *asked, const char *owner)
+{
+  return asked->owner == NULL || g_strcmp0 (asked->owner, owner) == 0;
+}
+
+gboolean
+safeguard_year_asks_group (const SafeguardYearAsked *asked, const char *group)
+{
+  return asked->group == NULL || g_strcmp0 (asked->group, group) == 0;
+}
+
+const char *
+safeguard_year_name (const char *ref, const char *title)
+{
+  if (ref != NULL)
+    return ref;
+
+  return title != NULL ? title : "unnamed";
+}
+
+char *
+safeguard_year_say_day (SafeguardDayNumber day)
+{
+  return safeguard_listing_say_number (day, SAFEGUARD_COLUMN_DAY);
+}
+
+char *
+safeguard_year_say_some (const GPtrArray *texts, gsize most)
+{
+  GString *said = g_string_new (NULL);
+
+  for (guint i = 0; i < texts->len; i++)
+    {
+      g_autofree char *text = safeguard_shown_text (texts->pdata[i]);
+      gsize behind = i + 1 < texts->len ? strlen (" and 99 more") : 0;
+
+      if (i > 0 && said->len + strlen (", ") + strlen (text) + behind > most)
+        {
+          g_string_append_printf (said, " and %u more", texts->len - i);
+          break;
+        }
+      g_string_append (said, i > 0 ? ", " : "");
+      if ((gsize)g_utf8_strlen (text, -1) <= most)
+        g_string_append (said, text);
+      else
+        g_string_append (
+            g_string_append_len (said, text, g_utf8_offset_to_pointer (text, (glong)most) - text),
+            "...");
+    }
+
+  return g_string_free (said, FALSE);
+}
+
+void
+safeguard_year_tell_some (GPtrArray *lines, const char *before, const GPtrArray *texts)
+{
+  g_autofree char *some
+      = safeguard_year_say_some (texts, SENTENCE - MIN (strlen (before), SENTENCE / 2));
+
+  if (texts->len > 0)
+    g_ptr_array_add (lines, g_strdup_printf ("%s: %s.", before, some));
+}
+
+static int
+compare_names (gconstpointer a, gconstpointer b, gpointer unused)
+{
+  return strcmp (a, b);
+}
+
+SafeguardYearGrouped *
+safeguard_year_grouped_new (void)
+{
+  return g_tree_new_full (compare_names, NULL, NULL, (GDestroyNotify)g_ptr_array_unref);
+}
+
+void
+safeguard_year_grouped_add (SafeguardYearGrouped *self, const char *name, const char *ref)
+{
+  GPtrArray *refs = g_tree_lookup (self, name);
+
+  if (refs == NULL)
+    {
+      refs = g_ptr_array_new ();
+      g_tree_insert (self, (char *)name, refs);
+    }
+  g_ptr_array_add (refs, (char *)ref);
+}
+
+void
+safeguard_year_add_refs (SafeguardJson *builder, const char *name, const GPtrArray *refs)
+{
+  safeguard_json_begin_list (builder, name);
+  for (guint i = 0; i < refs->len; i++)
+    safeguard_json_put_text (builder, refs->pdata[i]);
+  safeguard_json_end_array (builder);
+}
+
+static gboolean
+add_group (gpointer name, gpointer refs, gpointer builder)
+{
+  safeguard_year_add_refs (builder, name, refs);
+
+  return FALSE;
+}
+
+void
+safeguard_year_add_grouped (SafeguardJson *builder, const char *name, SafeguardYearGrouped *of)
+{
+  safeguard_json_set_name (builder, name);
+  safeguard_json_begin_object (builder);
+  g_tree_foreach (of, add_group, builder);
+  safeguard_json_end_object (builder);
+}
+
+static int
+compare_refs (gconstpointer a, gconstpointer b)
+{
+  return strcmp (*(const char *const *)a, *(const char *const *)b);
+}
+
+void
+safeguard_year_sort_refs (GPtrArray *refs)
+{
+  g_ptr_array_sort (refs, compare_refs);
+}
