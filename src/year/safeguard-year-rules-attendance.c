@@ -68,6 +68,23 @@ add_meeting (const Group *group,
   return TRUE;
 }
 
+/* In per cent. They differ where no document says which minimum is for the seat. */
+typedef struct
+{
+  int least, most;
+} Minimum;
+
+static Minimum
+minimum_of (const SafeguardSeatAttendance *seat)
+{
+  Minimum minimum = {0};
+
+  if (seat != NULL)
+    safeguard_seat_attendance_get_minimums (seat, &minimum.least, &minimum.most);
+
+  return minimum;
+}
+
 /* Over the meetings at which it was expected. Which of its seats was filled is not recorded, so it
  * is held to the one of which least is asked. (transfer full): NULL if nothing is asked of it. */
 static SafeguardSeatAttendance *
@@ -98,10 +115,8 @@ judge (const Group *group, const char *agency, GError **error)
       SafeguardSeatAttendance *one = safeguard_list_peek (all, i);
 
       if (g_strv_contains (seats, safeguard_seat_attendance_get_seat (one))
-          && safeguard_seat_attendance_get_minimum (one) > 0
-          && (least == NULL
-              || safeguard_seat_attendance_get_minimum (one)
-                     < safeguard_seat_attendance_get_minimum (least)))
+          && minimum_of (one).most > 0
+          && (least == NULL || minimum_of (one).least < minimum_of (least).least))
         least = one;
     }
 
@@ -119,21 +134,24 @@ put_agency (SafeguardListing *listing, const Group *group, const char *agency)
 
   gint64 came = seat != NULL ? (gint64)safeguard_seat_attendance_get_attended (seat) : -1;
   gint64 held = seat != NULL ? (gint64)safeguard_seat_attendance_get_held (seat) : -1;
-  int minimum = seat != NULL ? safeguard_seat_attendance_get_minimum (seat) : 0;
+  Minimum minimum = minimum_of (seat);
 
   safeguard_listing_put_text (listing, group->group);
   safeguard_listing_put_text (listing, agency);
   safeguard_listing_put_count (listing, came);
   safeguard_listing_put_count (listing, held);
-  safeguard_listing_put_number (listing, seat != NULL, minimum);
-  safeguard_listing_put_text (listing, seat == NULL                  ? NULL
-                                       : came * 100 < minimum * held ? "below"
-                                                                     : "met");
-  safeguard_listing_put_text (listing, seat == NULL ? error->message
-                                       : safeguard_seat_attendance_get_reachable (seat)
-                                               == SAFEGUARD_ANSWER_NO
-                                           ? "out of reach with the meetings that are planned"
-                                           : NULL);
+  safeguard_listing_put_number (listing, seat != NULL,
+                                minimum.least > 0 ? minimum.least : minimum.most);
+  safeguard_listing_put_text (listing, seat == NULL                        ? NULL
+                                       : came * 100 < minimum.least * held ? "below"
+                                       : came * 100 < minimum.most * held  ? "undecided"
+                                                                           : "met");
+  safeguard_listing_put_text (
+      listing, seat == NULL ? safeguard_year_say_why (error)
+               : safeguard_seat_attendance_get_reachable (seat) == SAFEGUARD_ANSWER_NO
+                   ? "out of reach with the meetings that are planned"
+               : minimum.least != minimum.most ? "no document says which minimum is for its seat"
+                                               : NULL);
 }
 
 static void

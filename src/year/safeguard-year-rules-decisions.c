@@ -96,15 +96,16 @@ put_judgement (SafeguardListing *listing,
             : NULL;
   g_autoptr (SafeguardSummary) summary
       = right != NULL ? safeguard_ruling_get_summary (right) : NULL;
-  SafeguardAnswer may
-      = right != NULL ? safeguard_ruling_get_answer (right) : SAFEGUARD_ANSWER_UNDECIDED;
+  SafeguardAnswer may = right != NULL
+                            ? safeguard_right_ruling_get_may (SAFEGUARD_RIGHT_RULING (right))
+                            : SAFEGUARD_ANSWER_UNDECIDED;
 
   safeguard_listing_put_text (listing, outcome);
   safeguard_listing_put_text (listing, right == NULL                 ? NULL
                                        : may == SAFEGUARD_ANSWER_YES ? "yes"
                                        : may == SAFEGUARD_ANSWER_NO  ? "no"
                                                                      : "undecided");
-  safeguard_listing_put_text (listing, error != NULL     ? error->message
+  safeguard_listing_put_text (listing, error != NULL     ? safeguard_year_say_why (error)
                                        : summary != NULL ? safeguard_summary_get_headline (summary)
                                        : outcome == NULL
                                            ? "no rule of the area was found for this decision"

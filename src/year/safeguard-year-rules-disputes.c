@@ -129,7 +129,7 @@ safeguard_year_judge_dispute (const SafeguardYearAsked *asked,
   if (ruling != NULL)
     read_ruling (ruling, dispute, out);
   else
-    out->note = g_strdup (error->message);
+    out->note = g_strdup (safeguard_year_say_why (error));
   if (settled == SAFEGUARD_SOME_DAY && out->settling.due != 0)
     out->settling.timing = SAFEGUARD_YEAR_TIMING_NOT_KNOWN;
   out->settling.done = dated;

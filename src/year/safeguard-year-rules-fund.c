@@ -74,7 +74,7 @@ enter (SafeguardListing *listing,
           && !safeguard_year_append_event (record, is_spent ? "spent" : "received", day, payload,
                                            &error))
         put_line (listing, is_spent ? "Spending without a heading" : "Income without a heading",
-                  sum->name, sum->pence, error->message);
+                  sum->name, sum->pence, safeguard_year_say_why (error));
     }
 }
 
@@ -141,7 +141,7 @@ safeguard_year_list_statement (const SafeguardYearAsked *asked)
 
   if (asked->area != NULL && asked->records->entries->len > 0 && asked->owner == NULL
       && safeguard_year_asks_for_partnership (asked) && !put_statement (listing, asked, &error))
-    put_line (listing, "No statement", NULL, 0, error->message);
+    put_line (listing, "No statement", NULL, 0, safeguard_year_say_why (error));
 
   return listing;
 }

@@ -11,6 +11,20 @@ day_by (SafeguardDayNumber day, SafeguardDayNumber on)
   return day > SAFEGUARD_SOME_DAY && day <= on ? day : 0;
 }
 
+/* The national duties hold where what is named, such as a region, has no rules of reviews. */
+static SafeguardPolicy *
+find_policy (const SafeguardYearAsked *asked, SafeguardDayNumber day, GError **error)
+{
+  g_autoptr (SafeguardPolicy) policy = safeguard_year_get_policy (asked, day, NULL);
+  SafeguardYearAsked national = *asked;
+
+  if (policy != NULL && safeguard_policy_get_reviews (policy, NULL) != NULL)
+    return g_steal_pointer (&policy);
+  national.area = NULL;
+
+  return safeguard_year_get_policy (&national, day, error);
+}
+
 /* A rapid review that is finished has been sent, and has decided on the local review. */
 static SafeguardRuling *
 follow (const SafeguardYearAsked *asked,
@@ -115,7 +129,7 @@ safeguard_year_judge_incident (const SafeguardYearAsked *asked,
     return FALSE;
 
   g_autoptr (GError) error = NULL;
-  g_autoptr (SafeguardPolicy) policy = safeguard_year_get_policy (asked, first, &error);
+  g_autoptr (SafeguardPolicy) policy = find_policy (asked, first, &error);
   g_autoptr (SafeguardRuling) ruling
       = policy != NULL ? follow (asked, policy, incident, &error) : NULL;
   gboolean has_review
@@ -140,7 +154,7 @@ safeguard_year_judge_incident (const SafeguardYearAsked *asked,
   if (error != NULL)
     {
       g_free (out->note);
-      out->note = g_strdup (error->message);
+      out->note = g_strdup (safeguard_year_say_why (error));
     }
 
   return TRUE;

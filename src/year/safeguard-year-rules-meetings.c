@@ -32,6 +32,8 @@ add_who_may_have_come (SafeguardMeeting *record,
 {
   g_autoptr (GHashTable) away = g_hash_table_new (g_str_hash, g_str_equal);
   const char *body = safeguard_meeting_get_body (record);
+  g_autofree const char **actors = safeguard_actors_list_ids (governance->actors);
+  gboolean has_stranger = FALSE;
 
   for (guint came = 0; came < 2; came++)
     for (guint i = 0; i < meeting->seats->len; i++)
@@ -39,6 +41,7 @@ add_who_may_have_come (SafeguardMeeting *record,
         const SafeguardYearSeat *seat = &g_array_index (meeting->seats, SafeguardYearSeat, i);
         const char *actor = safeguard_year_find_actor (governance, seat->agency);
 
+        has_stranger |= actor == NULL && seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY;
         if (actor == NULL || (guint)(seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY) != came)
           continue;
         if (came)
@@ -49,6 +52,12 @@ add_who_may_have_come (SafeguardMeeting *record,
           if (!add_person (record, n_people, SAFEGUARD_PRESENCE_MEMBER, actor, NULL, error))
             return FALSE;
       }
+  /* One whose name the rules do not know may be any but a safeguarding partner. */
+  for (guint i = 0; has_stranger && actors[i] != NULL; i++)
+    if (!safeguard_actors_is_partner (governance->actors, actors[i])
+        && !g_hash_table_contains (away, actors[i])
+        && !add_person (record, n_people, SAFEGUARD_PRESENCE_MEMBER, actors[i], NULL, error))
+      return FALSE;
   for (guint i = 0; i < governance->seats->len; i++)
     {
       const SafeguardSeat *seat = g_ptr_array_index (governance->seats, i);
@@ -180,7 +189,8 @@ put_meeting (SafeguardListing *listing,
   safeguard_listing_put_count (listing, expected > 0 ? expected : SAFEGUARD_NOT_COUNTED);
   safeguard_listing_put_text (listing, away->len > 0 ? away->str : NULL);
   safeguard_listing_put_text (listing, says[quorate].word);
-  safeguard_listing_put_text (listing, error != NULL ? error->message : says[quorate].note);
+  safeguard_listing_put_text (listing,
+                              error != NULL ? safeguard_year_say_why (error) : says[quorate].note);
 }
 
 SafeguardListing *

@@ -14,6 +14,8 @@ safeguard_year_get_policy (const SafeguardYearAsked *asked, SafeguardDayNumber d
 SafeguardPolicy *safeguard_year_get_local_policy (const SafeguardYearAsked *asked,
                                                   SafeguardDayNumber day,
                                                   GError **error);
+/* For a note: without the place in a record that the office never saw. Borrowed. */
+const char *safeguard_year_say_why (const GError *error);
 /* The end of the day that is asked for. (transfer full) */
 GDateTime *safeguard_year_get_moment (const SafeguardYearAsked *asked);
 /* The id of the area's body that an office calls so. (transfer full): NULL with UNKNOWN_BODY. */

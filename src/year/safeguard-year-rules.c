@@ -22,10 +22,18 @@ safeguard_year_get_local_policy (const SafeguardYearAsked *asked,
 {
   if (asked->area != NULL)
     return safeguard_year_get_policy (asked, day, error);
-  g_set_error_literal (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_AREA,
+  safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_AREA, NULL, NULL,
                        "only an area's own rules say, and no area is named");
 
   return NULL;
+}
+
+const char *
+safeguard_year_say_why (const GError *error)
+{
+  SafeguardIssue *issue = safeguard_error_peek_issue (error);
+
+  return issue != NULL ? safeguard_issue_get_message (issue) : error->message;
 }
 
 GDateTime *
@@ -46,7 +54,7 @@ safeguard_year_find_body (SafeguardGovernance *governance, const char *group, GE
   if (id != NULL && strcmp (id, "panel") != 0
       && safeguard_governance_find_body (governance, id, NULL) != NULL)
     return g_steal_pointer (&id);
-  g_set_error_literal (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_BODY,
+  safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, NULL,
                        "the area's rules have no group of this name");
 
   return NULL;
