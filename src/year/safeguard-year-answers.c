@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-year-subjects-private.h"
+#include "safeguard-year-rules-private.h"
 
 #include <string.h>
 
@@ -27,6 +27,26 @@ static const SafeguardYearSubject subjects[] = {
      FALSE},
     {"audits", "the audits, and how far each is", safeguard_year_list_audits, NULL, NULL,
      "kind group done report_due reported asked", TRUE},
+    {"incidents", "serious incidents: notification, rapid review and local review",
+     safeguard_year_list_incidents, NULL, NULL,
+     "known notified rapid_review_finished published note", TRUE},
+    {"disputes", "the disputes, and their time limits", safeguard_year_list_disputes, NULL, NULL,
+     "stage settled note", TRUE},
+    {"meetings", "the meetings that were held, and whether they were quorate",
+     safeguard_year_list_meetings, NULL, NULL, "ref present expected", FALSE},
+    {"decisions", "the decisions: whose they were, and whether votes were carried",
+     safeguard_year_list_decisions, NULL, NULL, "group again", FALSE},
+    {"fund", "contributions, spending and the balance", safeguard_year_list_fund, NULL, NULL, NULL,
+     TRUE},
+    {"statement", "the fund under the headings of the area's documents",
+     safeguard_year_list_statement, NULL, NULL, "note", FALSE},
+    {"limits", "each group's limit of risks, beside the area's", safeguard_year_list_limits, NULL,
+     safeguard_year_tell_limits, NULL, FALSE},
+    {"expected-attendance", "attendance beside what the area's documents expect",
+     safeguard_year_list_expected_attendance, NULL, safeguard_year_tell_expected_attendance, NULL,
+     TRUE},
+    {"duties", "the duties of the year, and when each is next due", safeguard_year_list_duties,
+     NULL, NULL, NULL, FALSE},
     {"faults", "what is wrong or unclear in the files, and where", safeguard_year_list_faults,
      safeguard_year_write_faults, safeguard_year_tell_faults, NULL, FALSE},
     {NULL},

@@ -159,6 +159,10 @@ put_line (SafeguardListing *listing,
   safeguard_listing_put_number (listing, has_agreed, (double)agreed);
   safeguard_listing_put_number (listing, is_kept && has_agreed && agreed > sum->pence,
                                 (double)(agreed - sum->pence));
+  if (sum->agency != NULL)
+    safeguard_year_put_place (listing, &sum->agency->at);
+  else
+    safeguard_listing_put_text (listing, NULL);
 }
 
 SafeguardListing *
@@ -170,6 +174,7 @@ safeguard_year_list_fund (const SafeguardYearAsked *asked)
       {"pence", "Amount", SAFEGUARD_COLUMN_PENCE},
       {"agreed", "Agreed", SAFEGUARD_COLUMN_PENCE},
       {"unpaid", "Not yet paid", SAFEGUARD_COLUMN_PENCE},
+      SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
   SafeguardListing *listing = safeguard_listing_new ("fund", "The fund", columns);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-year-subjects-private.h"
+#include "safeguard-year-rules-private.h"
 
 /* Whatever has a day that is past or near: actions, audits and their reports, and policies. */
 
@@ -18,6 +18,22 @@ add_owed (const SafeguardYearAsked *asked, GArray *all, Owed owed)
       && safeguard_year_asks_group (asked, owed.group)
       && (owed.action != NULL || safeguard_year_asks_owner (asked, owed.owner)))
     g_array_append_val (all, owed);
+}
+
+/* The rules have chosen by owner and group. */
+static void
+add_what_rules_ask (const SafeguardYearAsked *asked, GArray *all)
+{
+  g_autoptr (GArray) ruled = safeguard_year_find_owed (asked);
+
+  for (guint i = 0; i < ruled->len; i++)
+    {
+      const SafeguardYearOwed *one = &g_array_index (ruled, SafeguardYearOwed, i);
+      Owed owed = {one->kind, one->ref, one->what, one->owner, NULL, NULL, one->due, one->at};
+
+      if (one->due <= asked->on + SAFEGUARD_YEAR_SOON)
+        g_array_append_val (all, owed);
+    }
 }
 
 static int
@@ -66,6 +82,7 @@ find_owed (const SafeguardYearAsked *asked)
                   (Owed){"review of policy", NULL, policy->title, policy->group, policy->group,
                          NULL, policy->due, &policy->at});
     }
+  add_what_rules_ask (asked, all);
   g_array_sort (all, compare_due);
 
   return all;
@@ -107,7 +124,10 @@ safeguard_year_list_late (const SafeguardYearAsked *asked)
       safeguard_listing_put_text (listing, owed->group);
       safeguard_listing_put_day (listing, owed->due);
       safeguard_listing_put_number (listing, owed->due < asked->on, (double)asked->on - owed->due);
-      safeguard_year_put_place (listing, owed->at);
+      if (owed->at != NULL)
+        safeguard_year_put_place (listing, owed->at);
+      else
+        safeguard_listing_put_text (listing, NULL);
     }
 
   return listing;
@@ -155,12 +175,13 @@ safeguard_year_tell_late (const SafeguardYearAsked *asked, GPtrArray *lines)
   g_autoptr (GPtrArray) late = g_ptr_array_new_with_free_func (g_free);
   g_autoptr (GPtrArray) soon = g_ptr_array_new_with_free_func (g_free);
 
+  safeguard_year_tell_incidents (asked, lines);
   tell_doubts (asked, lines);
   for (guint i = 0; i < all->len; i++)
     {
       const Owed *owed = &g_array_index (all, Owed, i);
 
-      if (owed->action == NULL)
+      if (owed->action == NULL && strcmp (owed->kind, "incident") != 0)
         g_ptr_array_add (
             owed->due < asked->on ? late : soon,
             g_strconcat (owed->kind, " ", safeguard_year_name (owed->ref, owed->title), NULL));

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-year-subjects-private.h"
+#include "safeguard-year-rules-private.h"
 
 #include <string.h>
 
@@ -15,14 +15,14 @@ safeguard_year_find_limit (const SafeguardYearAsked *asked,
     {
       const SafeguardYearGroup *listed = &g_array_index (groups, SafeguardYearGroup, i);
 
-      if (g_strcmp0 (listed->name, group) == 0)
+      if (g_strcmp0 (listed->name, group) == 0 && listed->limit != SAFEGUARD_NOT_COUNTED)
         {
           *passes_to = listed->passes_to;
           return listed->limit;
         }
     }
 
-  return SAFEGUARD_NOT_COUNTED;
+  return safeguard_year_find_area_limit (asked, group, passes_to);
 }
 
 static const char *

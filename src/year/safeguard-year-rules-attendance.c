@@ -152,6 +152,7 @@ put_agency (SafeguardListing *listing, const Group *group, const char *agency)
                    ? "out of reach with the meetings that are planned"
                : minimum.least != minimum.most ? "no document says which minimum is for its seat"
                                                : NULL);
+  safeguard_listing_put_text (listing, NULL);
 }
 
 static void
@@ -198,13 +199,15 @@ safeguard_year_list_expected_attendance (const SafeguardYearAsked *asked)
       {"minimum", "Expected of it", SAFEGUARD_COLUMN_PERCENT},
       {"state", "State", SAFEGUARD_COLUMN_TEXT},
       {"note", "Note", SAFEGUARD_COLUMN_TEXT},
+      SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
   SafeguardListing *listing = safeguard_listing_new (
       "expected-attendance", "Attendance beside what the area's rules expect", columns);
   g_autoptr (SafeguardPolicy) policy = safeguard_year_get_local_policy (asked, asked->on, NULL);
   Group group = {asked, policy != NULL ? safeguard_policy_get_governance (policy, NULL) : NULL};
-  guint year = (guint)safeguard_day_number_get_financial_year (asked->on);
+  guint year = (guint)safeguard_day_number_get_financial_year (
+      safeguard_year_find_start (asked->records, asked->on));
   const GArray *groups = asked->records->groups;
 
   /* Without rules of an area nothing is expected. */
@@ -223,4 +226,25 @@ safeguard_year_list_expected_attendance (const SafeguardYearAsked *asked)
     }
 
   return listing;
+}
+
+void
+safeguard_year_tell_expected_attendance (const SafeguardYearAsked *asked, GPtrArray *lines)
+{
+  enum
+  {
+    GROUP,
+    AGENCY,
+    STATE = 5
+  };
+  g_autoptr (SafeguardListing) listing = safeguard_year_list_expected_attendance (asked);
+  g_autoptr (GPtrArray) below = g_ptr_array_new_with_free_func (g_free);
+
+  for (guint row = 0; row < safeguard_listing_get_n_rows (listing); row++)
+    if (g_strcmp0 (safeguard_listing_get_cell (listing, row, STATE)->text, "below") == 0)
+      g_ptr_array_add (below,
+                       g_strdup_printf ("%s at %s",
+                                        safeguard_listing_get_cell (listing, row, AGENCY)->text,
+                                        safeguard_listing_get_cell (listing, row, GROUP)->text));
+  safeguard_year_tell_some (lines, "Below the expected attendance", below);
 }

@@ -124,6 +124,7 @@ safeguard_year_list_decisions (const SafeguardYearAsked *asked)
       {"vote", "Vote", SAFEGUARD_COLUMN_TEXT},
       {"may", "The group's to decide", SAFEGUARD_COLUMN_TEXT},
       {"note", "Note", SAFEGUARD_COLUMN_TEXT},
+      SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
   SafeguardListing *listing = safeguard_listing_new ("decisions", "Decisions and votes", columns);
@@ -142,6 +143,7 @@ safeguard_year_list_decisions (const SafeguardYearAsked *asked)
       safeguard_listing_put_text (listing, decision->title);
       safeguard_listing_put_day (listing, decision->again);
       put_judgement (listing, asked, decision);
+      safeguard_year_put_place (listing, &decision->at);
     }
 
   return listing;

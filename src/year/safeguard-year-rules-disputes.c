@@ -161,6 +161,7 @@ safeguard_year_list_disputes (const SafeguardYearAsked *asked)
       {"due", "Settle by", SAFEGUARD_COLUMN_DAY},
       {"timing", "Time limit", SAFEGUARD_COLUMN_TEXT},
       {"note", "Note", SAFEGUARD_COLUMN_TEXT},
+      SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
   SafeguardListing *listing = safeguard_listing_new ("disputes", "Disputes", columns);
@@ -187,6 +188,7 @@ safeguard_year_list_disputes (const SafeguardYearAsked *asked)
       safeguard_listing_put_day (listing, judged.settling.due);
       safeguard_listing_put_text (listing, safeguard_year_timing_to_text (judged.settling.timing));
       safeguard_listing_put_text (listing, judged.note);
+      safeguard_year_put_place (listing, &dispute->at);
       g_free (judged.stage);
       g_free (judged.note);
     }
@@ -206,8 +208,11 @@ safeguard_year_owe_disputes (const SafeguardYearAsked *asked, GArray *owed)
 
       if (!is_asked_for (asked, dispute) || !safeguard_year_judge_dispute (asked, dispute, &judged))
         continue;
-      safeguard_year_owe (owed, "dispute", dispute->ref, "Settle the dispute or take it up a step",
-                          asked->owner != NULL ? asked->owner : dispute->by, &judged.settling);
+      safeguard_year_owe (
+          owed,
+          (SafeguardYearOwed){"dispute", dispute->ref, "Settle it or take it up a step",
+                              asked->owner != NULL ? asked->owner : dispute->by, &dispute->at},
+          &judged.settling);
       g_free (judged.stage);
       g_free (judged.note);
     }

@@ -98,15 +98,20 @@ put_duty (const Duty *duty, gpointer listing)
                                        : duty->is_assumed
                                            ? "the day is assumed: no document sets it"
                                            : NULL);
+  safeguard_listing_put_text (listing, NULL);
 }
 
 SafeguardListing *
 safeguard_year_list_duties (const SafeguardYearAsked *asked)
 {
   static const SafeguardListingColumn columns[] = {
-      {"duty", "Duty", SAFEGUARD_COLUMN_TEXT},  {"owner", "Whose", SAFEGUARD_COLUMN_TEXT},
-      {"limit", "When", SAFEGUARD_COLUMN_TEXT}, {"due", "Next due", SAFEGUARD_COLUMN_DAY},
-      {"note", "Note", SAFEGUARD_COLUMN_TEXT},  {NULL},
+      {"duty", "Duty", SAFEGUARD_COLUMN_TEXT},
+      {"owner", "Whose", SAFEGUARD_COLUMN_TEXT},
+      {"limit", "When", SAFEGUARD_COLUMN_TEXT},
+      {"due", "Next due", SAFEGUARD_COLUMN_DAY},
+      {"note", "Note", SAFEGUARD_COLUMN_TEXT},
+      SAFEGUARD_YEAR_PLACE,
+      {NULL},
   };
   SafeguardListing *listing = safeguard_listing_new ("duties", "Duties of the year", columns);
 
@@ -119,8 +124,11 @@ static void
 owe_duty (const Duty *duty, gpointer owed)
 {
   if (!duty->is_assumed)
-    safeguard_year_owe (owed, "duty", NULL, safeguard_clock_get_name (duty->clock), duty->holder,
-                        &(SafeguardYearStep){SAFEGUARD_YEAR_TIMING_DUE, duty->next});
+    safeguard_year_owe (
+        owed,
+        (SafeguardYearOwed){"duty", NULL, g_intern_string (safeguard_clock_get_name (duty->clock)),
+                            g_intern_string (duty->holder)},
+        &(SafeguardYearStep){SAFEGUARD_YEAR_TIMING_DUE, duty->next});
 }
 
 void

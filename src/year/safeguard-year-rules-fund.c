@@ -41,6 +41,7 @@ put_line (
   safeguard_listing_put_text (listing, name);
   safeguard_listing_put_number (listing, name != NULL || note == NULL, (double)pence);
   safeguard_listing_put_text (listing, note);
+  safeguard_listing_put_text (listing, NULL);
 }
 
 /* What the rules have no place for is a line of its own, so that no money goes missing. */
@@ -133,6 +134,7 @@ safeguard_year_list_statement (const SafeguardYearAsked *asked)
       {"name", "Heading", SAFEGUARD_COLUMN_TEXT},
       {"pence", "Amount", SAFEGUARD_COLUMN_PENCE},
       {"note", "Note", SAFEGUARD_COLUMN_TEXT},
+      SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
   SafeguardListing *listing

@@ -5,6 +5,8 @@
 
 /* Serious incidents, as the reviews room follows them. */
 
+#define PUBLISH "Publish the local review"
+
 static SafeguardDayNumber
 day_by (SafeguardDayNumber day, SafeguardDayNumber on)
 {
@@ -192,6 +194,7 @@ safeguard_year_list_incidents (const SafeguardYearAsked *asked)
       {"published", "Published", SAFEGUARD_COLUMN_DAY},
       {"local_review", "Local review", SAFEGUARD_COLUMN_TEXT},
       {"note", "Note", SAFEGUARD_COLUMN_TEXT},
+      SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
   SafeguardListing *listing = safeguard_listing_new ("incidents", "Serious incidents", columns);
@@ -211,6 +214,7 @@ safeguard_year_list_incidents (const SafeguardYearAsked *asked)
       put_step (listing, &judged.rapid_review);
       put_step (listing, &judged.local_review);
       safeguard_listing_put_text (listing, judged.note);
+      safeguard_year_put_place (listing, &incident->at);
       g_free (judged.note);
     }
 
@@ -230,12 +234,47 @@ safeguard_year_owe_incidents (const SafeguardYearAsked *asked, GArray *owed)
 
       if (!safeguard_year_judge_incident (asked, incident, &judged))
         continue;
-      safeguard_year_owe (owed, "incident", incident->ref, "Notify the national panel",
-                          "Local authority", &judged.notification);
-      safeguard_year_owe (owed, "incident", incident->ref, "Send the rapid review",
-                          "Safeguarding partners", &judged.rapid_review);
-      safeguard_year_owe (owed, "incident", incident->ref, "Publish the local review",
-                          "Safeguarding partners", &judged.local_review);
+      safeguard_year_owe (owed,
+                          (SafeguardYearOwed){"incident", incident->ref,
+                                              "Notify the national panel", "Local authority",
+                                              &incident->at},
+                          &judged.notification);
+      safeguard_year_owe (owed,
+                          (SafeguardYearOwed){"incident", incident->ref, "Send the rapid review",
+                                              "Safeguarding partners", &incident->at},
+                          &judged.rapid_review);
+      safeguard_year_owe (owed,
+                          (SafeguardYearOwed){"incident", incident->ref, PUBLISH,
+                                              "Safeguarding partners", &incident->at},
+                          &judged.local_review);
       g_free (judged.note);
     }
+}
+
+/* A line of their own, so that no list of other things hides them. */
+void
+safeguard_year_tell_incidents (const SafeguardYearAsked *asked, GPtrArray *lines)
+{
+  g_autoptr (GArray) all = g_array_new (FALSE, FALSE, sizeof (SafeguardYearOwed));
+  g_autoptr (GPtrArray) texts = g_ptr_array_new_with_free_func (g_free);
+
+  safeguard_year_owe_incidents (asked, all);
+  /* What comes before the local review is a matter of days, and is told first. */
+  for (guint of_months = 0; of_months < 2; of_months++)
+    for (guint i = 0; i < all->len; i++)
+      {
+        const SafeguardYearOwed *owed = &g_array_index (all, SafeguardYearOwed, i);
+
+        if ((strcmp (owed->what, PUBLISH) == 0) != (of_months == 1)
+            || owed->due > asked->on + SAFEGUARD_YEAR_SOON)
+          continue;
+
+        g_autofree char *day = safeguard_year_say_day (owed->due);
+
+        g_ptr_array_add (texts,
+                         g_strdup_printf ("%c%s of %s (%s %s)", g_ascii_tolower (*owed->what),
+                                          owed->what + 1, safeguard_year_name (owed->ref, NULL),
+                                          owed->due < asked->on ? "late, was due" : "by", day));
+      }
+  safeguard_year_tell_some (lines, "Serious incidents", texts);
 }

@@ -191,6 +191,7 @@ put_meeting (SafeguardListing *listing,
   safeguard_listing_put_text (listing, says[quorate].word);
   safeguard_listing_put_text (listing,
                               error != NULL ? safeguard_year_say_why (error) : says[quorate].note);
+  safeguard_year_put_place (listing, &meeting->at);
 }
 
 SafeguardListing *
@@ -205,6 +206,7 @@ safeguard_year_list_meetings (const SafeguardYearAsked *asked)
       {"partners_away", "Safeguarding partners away", SAFEGUARD_COLUMN_TEXT},
       {"quorate", "Quorate", SAFEGUARD_COLUMN_TEXT},
       {"note", "Note", SAFEGUARD_COLUMN_TEXT},
+      SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
   SafeguardListing *listing = safeguard_listing_new ("meetings", "Meetings held", columns);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-year-answers-private.h"
+#include "safeguard-year-subjects-private.h"
 
 /* The records of an office before the rules of the mission rooms, each under the policy of its own
  * day. A sheet says less than the record of a verb: what it leaves out is not known, and makes
@@ -86,21 +86,16 @@ gboolean safeguard_year_judge_dispute (const SafeguardYearAsked *asked,
 /* What the rules ask for and is not done, whenever it is due. */
 typedef struct
 {
-  const char *kind; /* "incident", "dispute", "duty" */
-  const char *ref;
-  char *what, *owner;
-  SafeguardDayNumber due; /* before the day that is asked for: it is late */
+  const char *kind;               /* "incident", "dispute", "duty" */
+  const char *ref, *what, *owner; /* they live as long as the records */
+  const SafeguardCellPlace *at;   /* NULL of a duty */
+  SafeguardDayNumber due;         /* before the day that is asked for: it is late */
 } SafeguardYearOwed;
 
 /* (transfer full): of SafeguardYearOwed */
 GArray *safeguard_year_find_owed (const SafeguardYearAsked *asked);
-/* Adds it if @step is due or late; the texts of @what and @owner are copied. */
-void safeguard_year_owe (GArray *owed,
-                         const char *kind,
-                         const char *ref,
-                         const char *what,
-                         const char *owner,
-                         const SafeguardYearStep *step);
+/* Adds @one, with the day of @step, if that is due or late. */
+void safeguard_year_owe (GArray *owed, SafeguardYearOwed one, const SafeguardYearStep *step);
 void safeguard_year_owe_incidents (const SafeguardYearAsked *asked, GArray *owed);
 void safeguard_year_owe_disputes (const SafeguardYearAsked *asked, GArray *owed);
 void safeguard_year_owe_duties (const SafeguardYearAsked *asked, GArray *owed);
@@ -133,6 +128,11 @@ guint safeguard_year_find_fund_year (const SafeguardYearAsked *asked);
 int safeguard_year_find_area_limit (const SafeguardYearAsked *asked,
                                     const char *group,
                                     const char **passes_to);
+
+/* Their lines of the first screen. */
+void safeguard_year_tell_limits (const SafeguardYearAsked *asked, GPtrArray *lines);
+void safeguard_year_tell_expected_attendance (const SafeguardYearAsked *asked, GPtrArray *lines);
+void safeguard_year_tell_incidents (const SafeguardYearAsked *asked, GPtrArray *lines);
 
 /* Each (transfer full). */
 SafeguardListing *safeguard_year_list_incidents (const SafeguardYearAsked *asked);

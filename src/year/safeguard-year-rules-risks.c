@@ -56,6 +56,7 @@ safeguard_year_list_limits (const SafeguardYearAsked *asked)
       {"passes_to", "Higher risks go to", SAFEGUARD_COLUMN_TEXT},
       {"area_limit", "By the area's rules", SAFEGUARD_COLUMN_COUNT},
       {"note", "Note", SAFEGUARD_COLUMN_TEXT},
+      SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
   SafeguardListing *listing = safeguard_listing_new ("limits", "Limits of risks", columns);
@@ -79,7 +80,28 @@ safeguard_year_list_limits (const SafeguardYearAsked *asked)
                                                    && of_area != group->limit
                                                ? "the office's own limit differs, and stands"
                                                : NULL);
+      safeguard_year_put_place (listing, &group->at);
     }
 
   return listing;
+}
+
+void
+safeguard_year_tell_limits (const SafeguardYearAsked *asked, GPtrArray *lines)
+{
+  g_autoptr (GPtrArray) texts = g_ptr_array_new_with_free_func (g_free);
+  const GArray *groups = asked->records->groups;
+
+  for (guint i = 0; asked->owner == NULL && i < groups->len; i++)
+    {
+      const SafeguardYearGroup *group = &g_array_index (groups, SafeguardYearGroup, i);
+      const char *to;
+      int of_area = safeguard_year_find_area_limit (asked, group->name, &to);
+
+      if (safeguard_year_asks_group (asked, group->name) && of_area != SAFEGUARD_NOT_COUNTED
+          && group->limit > of_area)
+        g_ptr_array_add (texts,
+                         g_strdup_printf ("%s (%d, not %d)", group->name, group->limit, of_area));
+    }
+  safeguard_year_tell_some (lines, "Limits of risks above the area's", texts);
 }

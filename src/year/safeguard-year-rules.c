@@ -172,27 +172,13 @@ safeguard_year_step_of_clock (SafeguardClock *clock)
 }
 
 void
-safeguard_year_owe (GArray *owed,
-                    const char *kind,
-                    const char *ref,
-                    const char *what,
-                    const char *owner,
-                    const SafeguardYearStep *step)
+safeguard_year_owe (GArray *owed, SafeguardYearOwed one, const SafeguardYearStep *step)
 {
   if (step->due == 0
       || (step->timing != SAFEGUARD_YEAR_TIMING_DUE && step->timing != SAFEGUARD_YEAR_TIMING_LATE))
     return;
-
-  SafeguardYearOwed one = {kind, ref, g_strdup (what), g_strdup (owner), step->due};
-
+  one.due = step->due;
   g_array_append_val (owed, one);
-}
-
-static void
-clear_owed (gpointer owed)
-{
-  g_free (((SafeguardYearOwed *)owed)->what);
-  g_free (((SafeguardYearOwed *)owed)->owner);
 }
 
 GArray *
@@ -200,7 +186,6 @@ safeguard_year_find_owed (const SafeguardYearAsked *asked)
 {
   GArray *owed = g_array_new (FALSE, FALSE, sizeof (SafeguardYearOwed));
 
-  g_array_set_clear_func (owed, clear_owed);
   safeguard_year_owe_incidents (asked, owed);
   safeguard_year_owe_disputes (asked, owed);
   safeguard_year_owe_duties (asked, owed);

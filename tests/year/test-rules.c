@@ -377,6 +377,30 @@ test_duties (void)
   g_assert_cmpuint (n_reports, ==, 1);
 }
 
+static void
+test_first_screen (void)
+{
+  g_autoptr (SafeguardYearRecords) records = office (2017);
+  SafeguardYearAsked asked = {records, day ("2020-09-10"), catalogue, "stockport"};
+  const char *to;
+
+  ADD (groups, SafeguardYearGroup, .name = "Executive", .limit = SAFEGUARD_NOT_COUNTED);
+  ADD (groups, SafeguardYearGroup, .name = "Quality Group", .limit = 15);
+  ADD (incidents, SafeguardYearIncident, .ref = "SI1", .known = day ("2020-09-01"));
+
+  g_autoptr (GPtrArray) lines = safeguard_year_summarise (&asked);
+  g_autoptr (SafeguardListing) late = safeguard_year_list (&asked, "late", NULL);
+
+  IS (lines->pdata[2],
+      "Serious incidents: notify the national panel of SI1 (late, was due 8 Sep 2020).");
+  g_assert_true (g_ptr_array_find_with_equal_func (
+      lines, "Limits of risks above the area's: Quality Group (15, not 12).", g_str_equal, NULL));
+  IS (cell (late, 0, "ref"), "SI1");
+  IS (cell (late, 0, "days_late"), "2");
+  g_assert_cmpint (safeguard_year_find_limit (&asked, "Quality Group", &to), ==, 15);
+  g_assert_cmpint (safeguard_year_find_limit (&asked, "Training Group", &to), ==, 12);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -392,6 +416,7 @@ main (int argc, char **argv)
   g_test_add_func ("/year/rules/limits", test_limits);
   g_test_add_func ("/year/rules/attendance", test_attendance);
   g_test_add_func ("/year/rules/duties", test_duties);
+  g_test_add_func ("/year/rules/first-screen", test_first_screen);
 
   int status = g_test_run ();
 
