@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "safeguard-case-periods-private.h"
 #include "safeguard-cli-caseload-private.h"
 #include "safeguard-cli-day-private.h"
+#include "safeguard-cli-output-private.h"
 #include "safeguard-cli-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-issue-private.h"
@@ -375,22 +375,6 @@ print_page (SafeguardCommand *command, SafeguardCaseload *caseload, SafeguardPag
 }
 
 static int
-refuse (SafeguardCommand *command, const GError *error)
-{
-  if (command->json)
-    {
-      g_autoptr (JsonNode) node = safeguard_json_read_error (error);
-      g_autofree char *text = safeguard_json_node_to_text (node);
-
-      puts (text);
-    }
-  else
-    safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
-
-  return SAFEGUARD_EXIT_REFUSED;
-}
-
-static int
 print_children (SafeguardCaseload *caseload)
 {
   for (guint i = 0; i < caseload->rows->ids->len; i++)
@@ -410,21 +394,6 @@ static int
 print_text (const char *text)
 {
   return fputs (text, stdout) != EOF ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
-}
-
-/* Excel takes a file for UTF-8 by its mark of byte order alone. Another program that reads it from
- * here knows its encoding, and text in ASCII needs none. */
-static int
-print_csv (const char *text)
-{
-  struct stat file;
-  gboolean is_new_file
-      = fstat (STDOUT_FILENO, &file) == 0 && S_ISREG (file.st_mode) && file.st_size == 0;
-
-  if (is_new_file && !g_str_is_ascii (text) && fputs ("\357\273\277", stdout) == EOF)
-    return SAFEGUARD_EXIT_REFUSED;
-
-  return print_text (text);
 }
 
 /* --- to be published */
@@ -527,11 +496,11 @@ print_sheet (const SafeguardCommand *command, const GPtrArray *periods, Safeguar
   for (guint i = 0; i < periods->len; i++)
     g_ptr_array_add (tables, to_csv (command, periods->pdata[i], listed));
   if (periods->len == 1)
-    return print_csv (tables->pdata[0]);
+    return safeguard_cli_print_csv (tables->pdata[0]);
 
   g_autofree char *text = safeguard_case_periods_join_csv (periods, tables);
 
-  return print_csv (text);
+  return safeguard_cli_print_csv (text);
 }
 
 static void
@@ -578,14 +547,6 @@ write_workbook (SafeguardCommand *command,
       command->output, periods, befores, command->publish ? find_threshold (command) : 0, error);
 }
 
-static gboolean
-is_named_as_workbook (const char *path)
-{
-  const char *ending = strrchr (path, '.');
-
-  return ending != NULL && g_ascii_strcasecmp (ending, ".xlsx") == 0;
-}
-
 /* What names children is not to be published, and one answer has one form. */
 static gboolean
 check_forms (SafeguardCommand *command)
@@ -606,7 +567,7 @@ check_forms (SafeguardCommand *command)
           || command->measures || command->activity))
     return safeguard_command_misuse (command, "--list is a table by itself, or with --csv")
            == SAFEGUARD_EXIT_ANSWERED;
-  if (command->output != NULL && !is_named_as_workbook (command->output))
+  if (command->output != NULL && !safeguard_cli_has_ending (command->output, ".xlsx"))
     return safeguard_command_misuse (command,
                                      "--output writes a workbook, whose name ends in .xlsx")
            == SAFEGUARD_EXIT_ANSWERED;
@@ -776,7 +737,7 @@ run_caseload (SafeguardCommand *command)
   if (periods == NULL
       || (command->publish
           && !safeguard_case_periods_suppress (periods, find_threshold (command), &error)))
-    return refuse (command, error);
+    return safeguard_command_refuse (command, error);
 
   int status = print_answer (command, periods, listed);
 

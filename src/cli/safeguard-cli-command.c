@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-nearest-private.h"
+#include "safeguard-year-subjects-private.h"
 
 /* One option of the command line: which verbs take it, and where in the command its value goes. */
 typedef struct
@@ -173,6 +174,27 @@ static const Option options[] = {
     {SAFEGUARD_TAKES_CASELOAD,
      {"by", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, by),
       "the measures for each team, ethnicity or whatever the column holds", "COLUMN"}},
+    {SAFEGUARD_TAKES_OFFICE,
+     {"on", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, on),
+      "as things stood at the end of this day (default: today)", "DAY"}},
+    {SAFEGUARD_TAKES_OFFICE,
+     {"owner", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, owner),
+      "only what is this agency's", "AGENCY"}},
+    {SAFEGUARD_TAKES_OFFICE,
+     {"group", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, group),
+      "only what is this group's", "GROUP"}},
+    {SAFEGUARD_TAKES_OFFICE,
+     {"agenda", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, agenda),
+      "what waits for the next meeting of this group", "GROUP"}},
+    {SAFEGUARD_TAKES_OFFICE,
+     {"csv", 0, G_OPTION_ARG_NONE, G_STRUCT_OFFSET (SafeguardCommand, csv),
+      "one table for a spreadsheet (default: --late)", NULL}},
+    {SAFEGUARD_TAKES_OFFICE,
+     {"output", 'o', G_OPTION_ARG_FILENAME, G_STRUCT_OFFSET (SafeguardCommand, output),
+      "a page (.html), a workbook (.xlsx), or a folder with a page for each group", "PATH"}},
+    {SAFEGUARD_TAKES_OFFICE,
+     {"new", 0, G_OPTION_ARG_FILENAME, G_STRUCT_OFFSET (SafeguardCommand, new_workbook),
+      "write an empty workbook to keep the records in", "FILE.xlsx"}},
     {SAFEGUARD_TAKES_CHILD,
      {"child", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, child),
       "one child of a council's own files", "ID"}},
@@ -211,6 +233,26 @@ is_beside_keys (SafeguardCommand *self, const GOptionEntry *entry)
          && (entry->arg_data == &self->packs || entry->arg_data == &self->require_signed);
 }
 
+/* Each table of a year is asked for by its name; an agenda takes its group. */
+static void
+add_tables (SafeguardCommand *self, GArray *entries)
+{
+  const SafeguardYearSubject *subjects = safeguard_year_get_subjects ();
+
+  for (guint i = 0; subjects[i].name != NULL; i++)
+    {
+      g_assert (i < SAFEGUARD_CLI_MOST_TABLES);
+
+      GOptionEntry entry = {.long_name = subjects[i].name,
+                            .arg = G_OPTION_ARG_NONE,
+                            .arg_data = &self->tables[i],
+                            .description = subjects[i].help};
+
+      if (strcmp (subjects[i].name, "agenda") != 0)
+        g_array_append_val (entries, entry);
+    }
+}
+
 /* The options of all verbs that @takes some of; (transfer full), ends in an empty one. */
 static GArray *
 options_of (SafeguardCommand *self, guint takes)
@@ -229,6 +271,8 @@ options_of (SafeguardCommand *self, guint takes)
       if ((options[i].takes & ~takes) == 0 && !is_beside_keys (self, &entry))
         g_array_append_val (entries, entry);
     }
+  if ((takes & SAFEGUARD_TAKES_OFFICE) != 0)
+    add_tables (self, entries);
 
   return entries;
 }
@@ -381,13 +425,13 @@ void
 safeguard_command_clear (SafeguardCommand *self)
 {
   char **texts[]
-      = {&self->policy,   &self->on,        &self->at,      &self->known_on, &self->to,
-         &self->holidays, &self->year,      &self->format,  &self->score,    &self->clock,
-         &self->from,     &self->negative,  &self->mapping, &self->fund,     &self->meeting,
-         &self->section,  &self->facts,     &self->as,      &self->group,    &self->name,
-         &self->profile,  &self->output,    &self->code,    &self->of,       &self->append,
-         &self->by,       &self->child,     &self->decides, &self->svg,      &self->against,
-         &self->list,     &self->population};
+      = {&self->policy,   &self->on,         &self->at,      &self->known_on, &self->to,
+         &self->holidays, &self->year,       &self->format,  &self->score,    &self->clock,
+         &self->from,     &self->negative,   &self->mapping, &self->fund,     &self->meeting,
+         &self->section,  &self->facts,      &self->as,      &self->group,    &self->name,
+         &self->profile,  &self->output,     &self->code,    &self->of,       &self->append,
+         &self->by,       &self->child,      &self->decides, &self->svg,      &self->against,
+         &self->list,     &self->population, &self->owner,   &self->agenda,   &self->new_workbook};
   char ***lists[] = {&self->packs,   &self->keys,    &self->events, &self->recipes,
                      &self->answers, &self->periods, &self->rest};
 

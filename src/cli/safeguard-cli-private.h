@@ -15,6 +15,9 @@
 /* No number that --threshold could mean. */
 #define SAFEGUARD_NO_THRESHOLD G_MININT
 
+/* For so many tables of a year a command has room. */
+#define SAFEGUARD_CLI_MOST_TABLES 32
+
 typedef struct _SafeguardCommand SafeguardCommand;
 
 /* What a verb takes beside --packs and --json: an option that it would not heed, it refuses. */
@@ -47,6 +50,7 @@ typedef enum
   SAFEGUARD_TAKES_STARTER = 1 << 17, /* --name, --from, --output, --recipe and --answer */
   SAFEGUARD_TAKES_AGAINST = 1 << 19, /* --against, a year */
   SAFEGUARD_TAKES_DECIDES = 1 << 24, /* --decides, and --format of a page */
+  SAFEGUARD_TAKES_OFFICE = 1 << 27,  /* --owner, --agenda, --new, and an option for each table */
   SAFEGUARD_TAKES_CASE = SAFEGUARD_TAKES_POLICY | SAFEGUARD_TAKES_ON | SAFEGUARD_TAKES_AT
                          | SAFEGUARD_TAKES_KNOWN_ON | SAFEGUARD_TAKES_EXPLAIN,
 } SafeguardTakes;
@@ -124,6 +128,10 @@ struct _SafeguardCommand
   char *by;
   char *list; /* the measure whose children are */
   char *child;
+  char *owner;
+  char *agenda;
+  char *new_workbook;
+  gboolean tables[SAFEGUARD_CLI_MOST_TABLES]; /* in the order of the subjects of a year */
   gboolean require_signed;
   GString *guesses; /* which days were guessed, or NULL */
 };
@@ -168,6 +176,7 @@ extern const SafeguardCliVerb safeguard_cli_statistics;
 extern const SafeguardCliVerb safeguard_cli_vote;
 extern const SafeguardCliVerb safeguard_cli_who;
 extern const SafeguardCliVerb safeguard_cli_working_days;
+extern const SafeguardCliVerb safeguard_cli_year;
 extern const SafeguardCliVerb safeguard_cli_serve;
 
 /* Lays an answer out. */

@@ -121,5 +121,7 @@ SafeguardListing *safeguard_year_list_faults (const SafeguardYearAsked *asked);
 void safeguard_year_write_faults (const SafeguardYearAsked *asked, SafeguardJson *builder);
 void safeguard_year_tell_faults (const SafeguardYearAsked *asked, GPtrArray *lines);
 
+/* Whose records, and of which day: the second line of the first screen. (transfer full) */
+char *safeguard_year_say_scope (const SafeguardYearAsked *asked);
 /* The first screen: the headline, and then its lines. (transfer full) */
 GPtrArray *safeguard_year_summarise (const SafeguardYearAsked *asked);

@@ -123,9 +123,8 @@ say_headline (const SafeguardYearAsked *asked, guint n_late, guint n_soon)
                           n_late > 0 ? "more " : "", n_soon == 1 ? "is" : "are");
 }
 
-/* (transfer full) */
-static char *
-say_scope (const SafeguardYearAsked *asked)
+char *
+safeguard_year_say_scope (const SafeguardYearAsked *asked)
 {
   const char *const names[] = {asked->records->partnership, asked->group, asked->owner};
   g_autofree char *day = safeguard_day_number_to_text (asked->on);
@@ -198,7 +197,7 @@ safeguard_year_summarise (const SafeguardYearAsked *asked)
   GPtrArray *lines = g_ptr_array_new_with_free_func (g_free);
 
   g_ptr_array_add (lines, say_headline (asked, n_late, n_soon));
-  g_ptr_array_add (lines, say_scope (asked));
+  g_ptr_array_add (lines, safeguard_year_say_scope (asked));
   for (guint i = 0; i < owners->len; i++)
     g_ptr_array_add (of_owners, say_owner (owners->pdata[i]));
   for (const SafeguardYearSubject *subject = safeguard_year_get_subjects (); subject->name != NULL;

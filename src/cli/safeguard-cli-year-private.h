@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-cli-private.h"
+#include "safeguard-year-subjects-private.h"
+
+/* The records of @paths. With @may_ask, somebody at a terminal is asked what cannot be told from
+ * them, and the answers are kept in their mapping. (transfer full) */
+SafeguardYearRecords *
+safeguard_cli_year_read (const char *const *paths, gboolean may_ask, GError **error);
+/* What is still open, @most of it, each with the lines that would answer it. */
+void safeguard_cli_year_print_questions (SafeguardPage *page,
+                                         const SafeguardYearRecords *records,
+                                         const char *const *paths,
+                                         guint most);
+
+/* Whether the table of that subject was asked for, and how many were. */
+gboolean safeguard_cli_year_asks_for (const SafeguardCommand *command, guint subject);
+guint safeguard_cli_year_count_tables (const SafeguardCommand *command);
+
+/* Whether --output names a folder: one that is there, or a name without an ending. */
+gboolean safeguard_cli_year_is_folder (const char *path);
+/* Writes what --output names. */
+gboolean safeguard_cli_year_save (const SafeguardCommand *command,
+                                  const SafeguardYearAsked *asked,
+                                  GError **error);
+/* Writes the empty workbook of the year of @on, where there is no file yet. */
+gboolean safeguard_cli_year_save_new (const char *path, SafeguardDayNumber on, GError **error);

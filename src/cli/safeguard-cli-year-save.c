@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-cli-year-private.h"
+
+#include <errno.h>
+#include <glib/gstdio.h>
+#include <string.h>
+
+#include "safeguard-cli-append-private.h"
+#include "safeguard-cli-output-private.h"
+#include "safeguard-cli-system-private.h"
+#include "safeguard-ledger-private.h"
+
+/* The pages and workbooks of a year, saved: never over a file of the office. */
+
+/* Of the name of a page, in bytes. */
+#define LONGEST_NAME 80
+
+gboolean
+safeguard_cli_year_is_folder (const char *path)
+{
+  g_autofree char *name = g_path_get_basename (path);
+
+  return path[0] != '\0'
+         && (g_file_test (path, G_FILE_TEST_IS_DIR) || strchr (name, '.') == NULL
+             || strchr (SAFEGUARD_SLASHES, path[strlen (path) - 1]) != NULL);
+}
+
+/* Windows gives no number of a file: there the names tell. */
+static gboolean
+is_same_file (const char *one, const char *other)
+{
+  g_autofree char *first = g_canonicalize_filename (one, NULL);
+  g_autofree char *second = g_canonicalize_filename (other, NULL);
+  GStatBuf a, b;
+
+  return strcmp (first, second) == 0
+         || (g_stat (one, &a) == 0 && g_stat (other, &b) == 0 && a.st_ino != 0
+             && a.st_ino == b.st_ino && a.st_dev == b.st_dev);
+}
+
+static gboolean
+check_apart (const char *path, char **inputs, GError **error)
+{
+  g_autofree char *folder = g_path_get_dirname (path);
+
+  for (; *inputs != NULL; inputs++)
+    {
+      if (is_same_file (path, *inputs))
+        return safeguard_held_file_refuse (path, "it holds the records: name another file", error);
+      if (is_same_file (folder, *inputs))
+        return safeguard_held_file_refuse (
+            path, "in this folder it would be read as records next time: name another", error);
+    }
+
+  return TRUE;
+}
+
+static gboolean
+save_workbook (const SafeguardCommand *command, const SafeguardYearAsked *asked, GError **error)
+{
+  const SafeguardYearSubject *subjects = safeguard_year_get_subjects ();
+  g_autoptr (GPtrArray) listings
+      = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_listing_free);
+  gboolean all = safeguard_cli_year_count_tables (command) == 0;
+
+  if (!check_apart (command->output, command->rest, error)
+      || !safeguard_cli_check_workbook_place (command->output, error))
+    return FALSE;
+  for (guint i = 0; subjects[i].name != NULL; i++)
+    if (all || safeguard_cli_year_asks_for (command, i))
+      {
+        g_autoptr (SafeguardListing) listing = subjects[i].list (asked);
+
+        if (!all || i == 0 || safeguard_listing_get_n_rows (listing) > 0)
+          g_ptr_array_add (listings, g_steal_pointer (&listing));
+      }
+
+  g_autoptr (GBytes) book = safeguard_listings_to_workbook (listings, error);
+
+  return book != NULL && safeguard_cli_save (command->output, book, 0666, error);
+}
+
+/* "quality-and-performance-group.html": letters and digits alone, whatever a cell holds, and
+ * unlike those in @taken, which gets it. */
+static const char *
+name_page (const char *group, GHashTable *taken)
+{
+  g_autofree char *plain = g_str_to_ascii (group, "C");
+  g_autoptr (GString) stem = g_string_new (NULL);
+  g_autoptr (GRegex) device = g_regex_new ("^(|con|prn|aux|nul|com\\d|lpt\\d)$", 0, 0, NULL);
+
+  for (const char *letter = plain; *letter != '\0' && stem->len < LONGEST_NAME; letter++)
+    if (g_ascii_isalnum (*letter))
+      {
+        if (stem->len > 0 && !g_ascii_isalnum (letter[-1]))
+          g_string_append_c (stem, '-');
+        g_string_append_c (stem, g_ascii_tolower (*letter));
+      }
+  /* Windows keeps these names for itself. */
+  if (g_regex_match (device, stem->str, 0, NULL))
+    g_string_append (stem, stem->len > 0 ? "-group" : "group");
+
+  char *name = g_strconcat (stem->str, ".html", NULL);
+
+  if (g_hash_table_contains (taken, name))
+    {
+      g_free (name);
+      name = g_strdup_printf ("%s_%u.html", stem->str, g_hash_table_size (taken) + 1);
+    }
+  g_hash_table_add (taken, name);
+
+  return name;
+}
+
+static gboolean
+save_page (const char *path, const SafeguardYearAsked *asked, GError **error)
+{
+  g_autofree char *html = safeguard_year_write_page (asked);
+
+  return safeguard_cli_save_page (path, html, error);
+}
+
+static gboolean
+save_pages (const char *folder, const SafeguardYearAsked *asked, GError **error)
+{
+  g_autoptr (GPtrArray) groups = safeguard_year_find_groups (asked->records);
+  g_autoptr (GHashTable) taken = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  if (groups->len == 0)
+    return safeguard_held_file_refuse (
+        folder, "the records name no group; a name that ends in .html gives one page", error);
+  if (g_mkdir_with_parents (folder, 0777) != 0)
+    return safeguard_held_file_refuse (folder, g_strerror (errno), error);
+  for (guint i = 0; i < groups->len; i++)
+    {
+      SafeguardYearAsked its = *asked;
+      g_autofree char *path = g_build_filename (folder, name_page (groups->pdata[i], taken), NULL);
+
+      its.group = groups->pdata[i];
+      if (safeguard_year_asks_group (asked, its.group) && !save_page (path, &its, error))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+gboolean
+safeguard_cli_year_save (const SafeguardCommand *command,
+                         const SafeguardYearAsked *asked,
+                         GError **error)
+{
+  if (safeguard_cli_year_is_folder (command->output))
+    return save_pages (command->output, asked, error);
+  if (safeguard_cli_has_ending (command->output, ".xlsx"))
+    return save_workbook (command, asked, error);
+
+  return save_page (command->output, asked, error);
+}
+
+gboolean
+safeguard_cli_year_save_new (const char *path, SafeguardDayNumber on, GError **error)
+{
+  if (g_file_test (path, G_FILE_TEST_EXISTS))
+    return safeguard_held_file_refuse (path, "it is there already: name another file", error);
+
+  g_autoptr (GBytes) book = safeguard_year_write_new_workbook (
+      (guint)safeguard_day_number_get_financial_year (on), error);
+
+  return book != NULL && safeguard_cli_save (path, book, 0666, error);
+}
