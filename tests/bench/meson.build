@@ -38,6 +38,9 @@ benchmark('beside-ledgers', find_program('beside-ledgers.py'),
 benchmark('beside-pandas', python, args: [files('beside-pandas.py'), safeguard_cli,
     meson.project_source_root() / 'examples' / 'files' / 'census.xml'],
   timeout: 900)
+benchmark('beside-office', python, args: [files('beside-office.py'), safeguard_cli,
+    meson.project_source_root() / 'examples' / 'files' / 'office'],
+  timeout: 300)
 benchmark('beside-ids', python, args: [files('beside-ids.py'), safeguard_cli,
     meson.project_source_root() / 'src' / 'words' / 'lists' / 'phrases.txt'],
   timeout: 300)

@@ -3,3 +3,9 @@ year_rules_env = fatal_env
 year_rules_env.set('SAFEGUARD_TEST_PACK', meson.project_source_root() / 'tests' / 'partnerships' / 'mereshire-2024.yaml')
 test('year-rules', executable('test-rules', 'test-rules.c', dependencies: internal_dep),
   env: year_rules_env, suite: ['unit', 'year'], protocol: 'tap', timeout: 120)
+test('year-answers',
+  executable('test-answers', 'test-answers.c', dependencies: [internal_dep, json_dep]),
+  env: fatal_env, suite: ['unit', 'year'], protocol: 'tap')
+verb_env = cli_env
+verb_env.set('WRITES_WORKBOOKS', xlsx_dep.found().to_string())
+test('year-verb', python, args: files('test_verb.py'), depends: safeguard_cli, env: verb_env, suite: 'year', timeout: 120)

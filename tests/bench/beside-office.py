@@ -1,0 +1,95 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The year of an office beside the same reckoned by hand with pandas, as a ratio.
+
+beside-office.py SAFEGUARD OFFICE: the records of the folder OFFICE are written again under new references, so many
+times that there are about 1,000, 10,000 and 100,000 rows. Both say which actions are late, which risks are above
+their limit, who came and which figures are missing, and have to agree; pandas is told what each column means.
+What is compared is time on the processor, the least of three runs."""
+import csv
+import json
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+
+ON = '2025-12-31'
+
+
+def by_hand(folder):
+    import pandas
+
+    def table(name, *days):
+        made = pandas.read_csv(pathlib.Path(folder, name + '.csv'))
+        for column in days:
+            made[column] = pandas.to_datetime(made[column], format='%d/%m/%Y', errors='coerce')
+        return made
+
+    actions = table('actions', 'Raised', 'Due', 'Finished')
+    risks = table('risks', 'Opened', 'Closed').merge(table('groups'), on='Group')
+    seats = table('attendance', 'Date')
+    late = actions[(actions.Raised <= ON) & ~(actions.Finished <= ON) & (actions.Due < ON)]
+    above = risks[(risks.Opened <= ON) & ~(risks.Closed <= ON)
+                  & (risks.Likelihood * risks.Impact > risks['Highest risk score it keeps'])]
+    came = seats[seats.Date <= ON].Present.isin(['Yes', 'Deputy'])
+    print(json.dumps([sorted(late.Ref), len(above), int(came.sum()), int(table('figures')['2025-26 Q3'].isna().sum())]))
+
+
+def of_answer(answer):
+    return [answer['actions']['late_refs'], sum(map(len, answer['risks']['above_the_limit'].values())),
+            answer['attendance']['all']['all']['present'], sum(map(len, answer['figures']['missing_from'].values()))]
+
+
+def write_copy(office, folder, times):
+    """Each copy has groups of its own, up to a hundred, and from there on agencies of its own too."""
+    count = 0
+    for path in office.glob('*.csv'):
+        with path.open(newline='') as file:
+            rows = list(csv.DictReader(file))
+        with (folder / path.name).open('w', newline='') as file:
+            writer = csv.DictWriter(file, rows[0].keys())
+            writer.writeheader()
+            for copy in range(min(times, 100) if path.stem in ('groups', 'meetings') else times):
+                marks = {'Ref': f'{copy:05}', 'Meeting': f'{copy % 100:03}', 'Group': f' {copy % 100}',
+                         'Agency': f' {copy // 100}', 'Action': f' {copy}', 'Risk': f' {copy}',
+                         'Indicator': f' {copy}', 'Theme': f' {copy}', 'Course': f' {copy}'}
+                writer.writerows({name: text + marks.get(name, '') for name, text in row.items()} for row in rows)
+                count += len(rows)
+    return count
+
+
+def measure(command):
+    """What it printed, its least time and its most memory in MB."""
+    runs = []
+    for _ in range(3):
+        with tempfile.TemporaryFile() as output:
+            process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=output)
+            _pid, status, used = os.wait4(process.pid, 0)
+            process.returncode = os.waitstatus_to_exitcode(status)
+            if process.returncode != 0:
+                sys.exit(f'{command[0]} ended with {process.returncode}')
+            output.seek(0)
+            runs.append((used.ru_utime + used.ru_stime, used.ru_maxrss // 1024))
+            if len(runs) == 3:
+                return output.read(), min(runs)[0], runs[0][1]
+
+
+def main(command, office):
+    for times in (30, 300, 3000):
+        with tempfile.TemporaryDirectory() as folder:
+            rows = write_copy(pathlib.Path(office), pathlib.Path(folder), times)
+            _screen, first, memory = measure([command, 'year', folder, '--on', ON])
+            theirs, peer, _memory = measure([sys.executable, __file__, '--by-hand', folder])
+            ours, whole, most = measure([command, 'year', folder, '--on', ON, '--json'])
+        if of_answer(json.loads(ours)) != json.loads(theirs):
+            sys.exit(f'{rows} rows: the two do not agree')
+        print(f'{rows:7} rows: first screen {first:.3f} s, {memory} MB, {first / peer:.2f} of pandas; '
+              f'--json {whole:.3f} s, {most} MB, {whole / peer:.2f} of pandas')
+
+
+if __name__ == '__main__':
+    if sys.argv[1] == '--by-hand':
+        by_hand(sys.argv[2])
+    else:
+        main(*sys.argv[1:])

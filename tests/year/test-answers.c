@@ -1,0 +1,312 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include <json-glib/json-glib.h>
+#include <string.h>
+
+#include "safeguard-year-subjects-private.h"
+
+/* What records that are built here say of a day, by the arithmetic. */
+
+#define ADD(list, Type, ...) g_array_append_vals (list, &(Type){__VA_ARGS__}, 1)
+
+static const char *police[] = {"Police", NULL}, *both[] = {"Health", "Police", NULL};
+
+static SafeguardDayNumber
+day (const char *text)
+{
+  SafeguardDayNumber number = 0;
+
+  g_assert_true (safeguard_day_number_parse (text, NULL, &number, NULL));
+
+  return number;
+}
+
+static SafeguardYearRecords *
+new_records (void)
+{
+  SafeguardYearRecords *records = safeguard_year_records_new ();
+
+  records->year = 2025;
+  ADD (records->groups, SafeguardYearGroup, .name = "Board", .limit = 15);
+  ADD (records->groups, SafeguardYearGroup, .name = "Audit Group", .limit = 9,
+       .passes_to = "Board");
+
+  return records;
+}
+
+static SafeguardYearAsked
+ask (const SafeguardYearRecords *records, const char *on)
+{
+  static SafeguardCatalogue *catalogue = NULL;
+
+  if (catalogue == NULL)
+    catalogue = safeguard_catalogue_new (NULL, NULL);
+
+  return (SafeguardYearAsked){.records = records, .on = day (on), .catalogue = catalogue};
+}
+
+/* @path has dots between its names; @expected has apostrophes for quotes. */
+static void
+assert_member (SafeguardYearAsked asked, const char *path, const char *expected)
+{
+  g_autoptr (SafeguardJson) builder = safeguard_json_new_line ();
+  g_auto (GStrv) names = g_strsplit (path, ".", -1);
+
+  safeguard_json_begin_object (builder);
+  safeguard_year_write (&asked, builder);
+  safeguard_json_end_object (builder);
+
+  g_autofree char *text = safeguard_json_to_text (builder);
+  g_autoptr (JsonNode) root = json_from_string (text, NULL);
+  JsonNode *node = root;
+
+  for (guint i = 0; names[i] != NULL; i++)
+    node = json_object_get_member (json_node_get_object (node), names[i]);
+
+  g_autofree char *found = g_strdelimit (json_to_string (node, FALSE), "\"", '\'');
+
+  g_assert_cmpstr (found, ==, expected);
+}
+
+static char *
+summarise (SafeguardYearAsked asked)
+{
+  g_autoptr (GPtrArray) lines = safeguard_year_summarise (&asked);
+
+  g_ptr_array_add (lines, NULL);
+
+  return g_strjoinv ("\n", (char **)lines->pdata);
+}
+
+static void
+test_actions (void)
+{
+  g_autoptr (SafeguardYearRecords) records = new_records ();
+  SafeguardYearAsked asked = ask (records, "2025-12-31");
+  SafeguardDayNumber on = asked.on;
+
+  ADD (records->actions, SafeguardYearAction, .ref = "two", .owners = both, .due = on - 1);
+  ADD (records->actions, SafeguardYearAction, .ref = "today", .owners = police, .due = on);
+  ADD (records->actions, SafeguardYearAction, .ref = "no day");
+  ADD (records->actions, SafeguardYearAction, .ref = "ended", .due = on - 9, .ended = on);
+  ADD (records->actions, SafeguardYearAction, .ref = "ends", .due = on - 9, .ended = on + 1);
+  ADD (records->actions, SafeguardYearAction, .ref = "to come", .raised = on + 1, .due = on - 1);
+  ADD (records->actions, SafeguardYearAction, .ref = "day 28", .due = on + 28);
+  ADD (records->actions, SafeguardYearAction, .ref = "day 29", .due = on + 29);
+  assert_member (asked, "actions.open", "6");
+  assert_member (asked, "actions.late_days", "{'ends':9,'two':1}");
+  assert_member (asked, "actions.late_by_owner",
+                 "{'Health':['two'],'No owner':['ends'],'Police':['two']}");
+  assert_member (asked, "actions.due_within_four_weeks", "['day 28','today']");
+  assert_member (asked, "summary.headline",
+                 "'2 actions are late; 2 more are due within four weeks.'");
+  asked.owner = "police";
+  g_assert_true (safeguard_year_asked_settle (&asked, NULL));
+  assert_member (asked, "actions.open_refs", "['today','two']");
+}
+
+static void
+test_unclear_day (void)
+{
+  static const struct
+  {
+    const char *on;
+    gboolean is_told;
+  } cases[]
+      = {{"2025-12-25", FALSE}, {"2025-12-26", TRUE}, {"2025-12-31", TRUE}, {"2026-01-01", FALSE}};
+  g_autoptr (SafeguardYearRecords) records = new_records ();
+
+  ADD (records->actions, SafeguardYearAction, .ref = "A1", .due = day ("2025-12-31"),
+       .due_doubt = {.typed = "Dec 25", .other = day ("2025-12-25")});
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *screen = summarise (ask (records, cases[i].on));
+
+      g_assert_cmpint (strstr (screen, "\"Dec 25\"") != NULL, ==, cases[i].is_told);
+    }
+}
+
+static void
+add_risk (
+    SafeguardYearRecords *records, const char *ref, const char *group, int l, int i, int typed)
+{
+  ADD (records->risks, SafeguardYearRisk, .ref = ref, .group = group, .likelihood = l, .impact = i,
+       .typed_score = typed);
+}
+
+static void
+test_risks (void)
+{
+  g_autoptr (SafeguardYearRecords) records = new_records ();
+  SafeguardYearAsked asked = ask (records, "2025-12-31");
+
+  add_risk (records, "at", "Audit Group", 3, 3, 9);
+  add_risk (records, "typed alone", "Audit Group", -1, -1, 10);
+  add_risk (records, "mistyped", "Audit Group", 4, 3, 7);
+  add_risk (records, "no limit", NULL, 5, 5, -1);
+  add_risk (records, "no score", "Board", -1, 5, -1);
+  assert_member (asked, "risks.above_the_limit",
+                 "{'Board':[],'Audit Group':[{'ref':'mistyped','score':12,'limit':9},"
+                 "{'ref':'typed alone','score':10,'limit':9}]}");
+  assert_member (asked, "risks.exactly_at_the_limit", "['at']");
+  assert_member (asked, "risks.typed_score_differs",
+                 "[{'ref':'mistyped','typed':7,'worked_out':12}]");
+  assert_member (asked, "risks.without_a_score_or_limit", "['no limit','no score']");
+}
+
+static void
+add_meeting (SafeguardYearRecords *records, const char *on, gboolean is_cancelled, int presence)
+{
+  GArray *seats = g_array_new (FALSE, FALSE, sizeof (SafeguardYearSeat));
+
+  ADD (seats, SafeguardYearSeat, .agency = "Police", .presence = presence);
+  ADD (records->meetings, SafeguardYearMeeting, .group = "Board", .day = day (on),
+       .is_cancelled = is_cancelled, .seats = seats);
+}
+
+static void
+test_meetings (void)
+{
+  g_autoptr (SafeguardYearRecords) records = new_records ();
+
+  add_meeting (records, "2025-03-31", FALSE, SAFEGUARD_YEAR_PRESENCE_CAME);
+  add_meeting (records, "2025-04-01", FALSE, SAFEGUARD_YEAR_PRESENCE_DEPUTY);
+  add_meeting (records, "2025-06-02", TRUE, SAFEGUARD_YEAR_PRESENCE_ABSENT);
+  add_meeting (records, "2025-09-01", FALSE, SAFEGUARD_YEAR_PRESENCE_APOLOGIES);
+  add_meeting (records, "2026-01-05", TRUE, SAFEGUARD_YEAR_PRESENCE_ABSENT);
+  add_meeting (records, "2026-02-02", FALSE, SAFEGUARD_YEAR_PRESENCE_CAME);
+  ADD (records->decisions, SafeguardYearDecision, .ref = "seen", .again = day ("2025-09-01"));
+  ADD (records->decisions, SafeguardYearDecision, .ref = "now", .again = day ("2026-02-02"));
+  ADD (records->decisions, SafeguardYearDecision, .ref = "later", .again = day ("2026-02-03"));
+  assert_member (ask (records, "2025-09-01"), "attendance.Police.all",
+                 "{'present':1,'expected':2,'percent':50}");
+  /* In April the year that has ended is still the one that is counted. */
+  assert_member (ask (records, "2026-04-14"), "attendance.all.Board",
+                 "{'present':2,'expected':3,'percent':67}");
+  assert_member (ask (records, "2025-09-01"), "agenda.meeting", "'2026-02-02'");
+  assert_member (ask (records, "2025-09-01"), "agenda.items.decisions_to_look_at_again", "['now']");
+  assert_member (ask (records, "2026-02-02"), "agenda", "null");
+  g_assert_cmpint (safeguard_year_find_percent (1, 8), ==, 13);
+}
+
+static const SafeguardYearIndicator *
+add_indicator (SafeguardYearRecords *records, double from, double to)
+{
+  GArray *figures = g_array_new (FALSE, FALSE, sizeof (SafeguardYearFigure));
+
+  ADD (figures, SafeguardYearFigure, .quarter = {2024, 4}, .state = SAFEGUARD_FIGURE_GIVEN,
+       .value = from);
+  ADD (figures, SafeguardYearFigure, .quarter = {2025, 1}, .state = SAFEGUARD_FIGURE_GIVEN,
+       .value = to);
+  ADD (records->indicators, SafeguardYearIndicator, .ref = "F1", .agency = "Police", .better = -1,
+       .figures = figures);
+
+  return &g_array_index (records->indicators, SafeguardYearIndicator, records->indicators->len - 1);
+}
+
+static void
+test_changes (void)
+{
+  static const struct
+  {
+    double from, to, change, percent;
+    const char *judged;
+  } cases[] = {{0.1, 0.35, 0.3, 250, "worse"},
+               {0.35, 0.1, -0.3, -71.4, "better"},
+               {400, 399, -1, -0.3, "better"},
+               {10, 10.04, 0, 0.4, NULL},
+               {0, 3, 3, 0, "worse"}};
+  g_autoptr (SafeguardYearRecords) records = new_records ();
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      const SafeguardYearIndicator *indicator = add_indicator (records, cases[i].from, cases[i].to);
+      SafeguardQuarter quarter = {2025, 1};
+      SafeguardYearChange change;
+
+      g_assert_false (safeguard_year_indicator_find_change (indicator, quarter, 4, &change));
+      g_assert_true (safeguard_year_indicator_find_change (indicator, quarter, 1, &change));
+      g_assert_cmpfloat_with_epsilon (change.change, cases[i].change, 1e-9);
+      g_assert_cmpfloat_with_epsilon (change.percent, cases[i].percent, 1e-9);
+      g_assert_cmpint (change.has_percent, ==, cases[i].from != 0);
+      g_assert_cmpstr (change.judged, ==, cases[i].judged);
+    }
+}
+
+static void
+test_quarters (void)
+{
+  g_autoptr (SafeguardYearRecords) records = new_records ();
+
+  add_indicator (records, 1, 2);
+  assert_member (ask (records, "2025-03-30"), "figures.quarter", "null");
+  assert_member (ask (records, "2025-03-31"), "figures.quarter", "'2024-25 Q4'");
+  assert_member (ask (records, "2025-09-29"), "figures.missing_from", "{}");
+  assert_member (ask (records, "2025-09-30"), "figures.missing_from", "{'Police':['F1']}");
+  assert_member (ask (records, "2025-12-31"), "figures.quarter", "'2025-26 Q3'");
+  assert_member (ask (records, "2030-01-01"), "figures.quarter", "'2025-26 Q4'");
+}
+
+static void
+test_many_owners (void)
+{
+  g_autoptr (SafeguardYearRecords) records = new_records ();
+
+  for (guint i = 0; i < 200; i++)
+    {
+      const char **owners = g_new0 (const char *, 2);
+      g_autofree char *name = g_strdup_printf ("Agency %u", i);
+
+      g_ptr_array_add (records->owned, owners);
+      owners[0] = g_string_chunk_insert (records->texts, name);
+      ADD (records->actions, SafeguardYearAction, .ref = "A", .owners = owners,
+           .due = day ("2025-05-01"));
+    }
+  add_risk (records, "R1", "Board", 5, 5, 25);
+
+  g_autofree char *screen = summarise (ask (records, "2025-12-31"));
+  g_auto (GStrv) lines = g_strsplit (screen, "\n", -1);
+
+  g_assert_cmpuint (g_strv_length (lines), <=, 22);
+  g_assert_nonnull (strstr (screen, "more owners"));
+  g_assert_nonnull (strstr (screen, "R1 (25, limit 15)"));
+}
+
+static void
+test_listing (void)
+{
+  static const SafeguardListingColumn columns[] = {{"t", "Text"},
+                                                   {"d", "Day", SAFEGUARD_COLUMN_DAY},
+                                                   {"p", "Paid", SAFEGUARD_COLUMN_PENCE},
+                                                   {NULL}};
+  g_autoptr (SafeguardListing) listing = safeguard_listing_new ("l", "<i>", columns);
+  g_autoptr (GString) html = g_string_new (NULL);
+
+  safeguard_listing_put_text (listing, " =1+<b>\033");
+  safeguard_listing_put_day (listing, day ("2025-12-31"));
+  safeguard_listing_put_number (listing, TRUE, -123456780);
+  safeguard_listing_append_html (listing, html);
+
+  g_autofree char *csv = safeguard_listing_to_csv (listing);
+
+  g_assert_cmpstr (csv, ==, "\"Text\",\"Day\",\"Paid\"\n\"'=1+<b>?\",2025-12-31,-1234567.80\n");
+  g_assert_nonnull (strstr (html->str, "<caption>&lt;i&gt;</caption>"));
+  g_assert_nonnull (strstr (html->str, "=1+&lt;b&gt;?</th>"));
+  g_assert_nonnull (strstr (html->str, ">31 Dec 2025<"));
+  g_assert_nonnull (strstr (html->str, ">-£1,234,567.80<"));
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+  g_test_add_func ("/year/answers/actions", test_actions);
+  g_test_add_func ("/year/answers/unclear-day", test_unclear_day);
+  g_test_add_func ("/year/answers/risks", test_risks);
+  g_test_add_func ("/year/answers/meetings", test_meetings);
+  g_test_add_func ("/year/answers/changes", test_changes);
+  g_test_add_func ("/year/answers/quarters", test_quarters);
+  g_test_add_func ("/year/answers/many-owners", test_many_owners);
+  g_test_add_func ("/year/answers/listing", test_listing);
+
+  return g_test_run ();
+}
