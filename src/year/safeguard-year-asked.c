@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-year-answers-private.h"
 
+#include <string.h>
+
 #include "safeguard-catalogue-private.h"
 #include "safeguard-names-private.h"
 
@@ -78,14 +80,15 @@ find_owners (const SafeguardYearRecords *records)
   return found.all;
 }
 
-/* The one name that has every word of @typed: "quality", "hospital". */
+/* The one name that has every word of @typed, or begins with it: "hospital", "exec". */
 static const char *
 find_by_words (const GPtrArray *all, const char *typed)
 {
   const char *meant = NULL;
 
   for (guint i = 0; i < all->len; i++)
-    if (safeguard_likeness (typed, all->pdata[i]) >= SAFEGUARD_LIKENESS_ALL_WORDS)
+    if (safeguard_likeness (typed, all->pdata[i]) >= SAFEGUARD_LIKENESS_ALL_WORDS
+        || (typed[0] != '\0' && g_ascii_strncasecmp (typed, all->pdata[i], strlen (typed)) == 0))
       {
         if (meant != NULL)
           return NULL;

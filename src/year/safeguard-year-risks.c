@@ -260,5 +260,7 @@ safeguard_year_tell_risks (const SafeguardYearAsked *asked, GPtrArray *lines)
   safeguard_year_tell_some (lines, "Risks above their group's limit", above);
   safeguard_year_tell_some (lines, "Risks not judged, for want of a score or a limit", unjudged);
   if (all->len > 0 && above->len + unjudged->len == 0)
-    g_ptr_array_add (lines, g_strdup ("No risk is above its group's limit."));
+    g_ptr_array_add (lines, g_strdup (asked->group != NULL || asked->owner != NULL
+                                          ? "None of its own risks is above the limit."
+                                          : "No risk is above its group's limit."));
 }
