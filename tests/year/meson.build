@@ -9,3 +9,6 @@ test('year-answers',
 verb_env = cli_env
 verb_env.set('WRITES_WORKBOOKS', xlsx_dep.found().to_string())
 test('year-verb', python, args: files('test_verb.py'), depends: safeguard_cli, env: verb_env, suite: 'year', timeout: 120)
+if xlsx_dep.found()
+  test('year-new', python, args: [files('test_new.py')], depends: safeguard_cli, env: cli_env, suite: 'year', timeout: 120)
+endif
