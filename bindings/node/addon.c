@@ -93,7 +93,7 @@ take_array (napi_env env, napi_value arrays, uint32_t place, const void **data)
   return length;
 }
 
-/* The arguments of a question: the door, the request, and for a caseload [data, sizes, stopped]. */
+/* The arguments of a question: the door, the request, and for files [data, sizes, stopped]. */
 static void
 take_question (napi_env env, const napi_value *arguments, Question *question)
 {
@@ -128,8 +128,9 @@ find_answer (Question *question)
   if (!question->has_files)
     return safeguard_plain_answer (question->door, question->request);
 
-  return safeguard_plain_caseload (question->door, question->request, question->data,
-                                   question->sizes, (int32_t)question->n_files, watch, question);
+  return safeguard_plain_answer_files (question->door, question->request, question->data,
+                                       question->sizes, (int32_t)question->n_files, watch,
+                                       question);
 }
 
 /* answer (door, request, files): the answer, or the error, as JSON. */

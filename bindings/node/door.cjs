@@ -169,6 +169,8 @@ function checkOptions(options, known) {
 /** @type {FinalizationRegistry<number>} */
 const forgotten = new FinalizationRegistry(number => addon.close(number));
 
+// The linter takes all private methods for one.
+/* eslint-disable no-dupe-class-members */
 class Door {
   /** Which door is asked: 0, which none has, once this was closed. */
   #number;
@@ -272,19 +274,53 @@ class Door {
    * @param {object} options
    */
   caseload(files, options = {}) {
-    const request = caseloadRequest(files, options);
+    return this.#answerFiles('caseload', files, options);
+  }
+
+  /**
+   * @param {readonly {name: string, data: Uint8Array}[]} files
+   * @param {{signal?: import('./index').Signal}} options
+   */
+  caseloadAsync(files, options = {}) {
+    return this.#answerFilesLater('caseload', files, options);
+  }
+
+  /**
+   * @param {readonly {name: string, data: Uint8Array}[]} files
+   * @param {object} options
+   */
+  year(files, options = {}) {
+    return this.#answerFiles('year', files, options);
+  }
+
+  /**
+   * @param {readonly {name: string, data: Uint8Array}[]} files
+   * @param {{signal?: import('./index').Signal}} options
+   */
+  yearAsync(files, options = {}) {
+    return this.#answerFilesLater('year', files, options);
+  }
+
+  /**
+   * @param {keyof typeof FILE_OPTIONS} verb
+   * @param {readonly {name: string, data: Uint8Array}[]} files
+   * @param {object} options
+   */
+  #answerFiles(verb, files, options) {
+    const request = filesRequest(verb, files, options);
     const data = files.length === 1 ? files[0].data : joinFiles(files);
     return readAnswer(addon.answer(this.#number, request, [data, sizesOf(files), new Uint8Array(1)]));
   }
 
   /**
    * The bytes are copied: the caller may change them while another thread reads.
+   * @param {keyof typeof FILE_OPTIONS} verb
    * @param {readonly {name: string, data: Uint8Array}[]} files
    * @param {{signal?: import('./index').Signal}} options
    */
-  async caseloadAsync(files, options = {}) {
-    const {signal, ...others} = checkOptions(options, [...CASELOAD_OPTIONS, 'signal']);
-    const request = caseloadRequest(files, others);
+  async #answerFilesLater(verb, files, options) {
+    const {signal, ...others} = checkOptions(options, [...FILE_OPTIONS[verb], 'signal']);
+    const request = filesRequest(verb, files, others);
     const stopped = new Uint8Array([Number(signal?.aborted ?? false)]);
     const stop = () => stopped.fill(1);
 
@@ -312,19 +348,23 @@ class Door {
   }
 }
 
-const CASELOAD_OPTIONS = ['year', 'by', 'policy', 'on', 'rows', 'measure', 'period', 'rolling', 'population', 'publish', 'threshold',
-  'workbook'];
+/** Of each verb that reads files. */
+const FILE_OPTIONS = {
+  caseload: ['year', 'by', 'policy', 'on', 'rows', 'measure', 'period', 'rolling', 'population', 'publish', 'threshold', 'workbook'],
+  year: ['on', 'policy', 'owner', 'group', 'csv', 'html', 'workbook', 'new'],
+};
 
 /**
+ * @param {keyof typeof FILE_OPTIONS} verb
  * @param {readonly {name: string, data: Uint8Array}[]} files
  * @param {object} options
  */
-function caseloadRequest(files, options) {
+function filesRequest(verb, files, options) {
   if (!Array.isArray(files) || files.some(file => typeof file?.name !== 'string' || !(file.data instanceof Uint8Array)))
     refuse('wrong-type', 'expected a list of files, each with its name and, as data, a Uint8Array');
   return write({
-    'safeguard-request': 1, verb: 'caseload', files: files.map(file => file.name), on: today(),
-    ...checkOptions(options, CASELOAD_OPTIONS),
+    'safeguard-request': 1, verb, files: files.map(file => file.name), on: today(),
+    ...checkOptions(options, FILE_OPTIONS[verb]),
   });
 }
 

@@ -369,6 +369,42 @@ export interface Measure {
   [member: string]: unknown;
 }
 
+export interface YearOptions {
+  /** The day at whose end things are looked at; today in England if left out. */
+  on?: string;
+  /** The area whose arrangements add their rules. */
+  policy?: string;
+  owner?: string;
+  group?: string;
+  /** The name of a table that the answer has as CSV too. */
+  csv?: string;
+  html?: boolean;
+  workbook?: boolean;
+}
+
+export interface YearTable {
+  id: string;
+  title: string;
+  columns: {id: string; heading: string; type: 'text' | 'day' | 'count' | 'number' | 'percent' | 'pence'}[];
+  /** A text in a column of numbers stands in place of one: "<5". */
+  rows: Record<string, string | number | null>[];
+}
+
+/** A partnership's year on one day. */
+export interface Year {
+  summary: {headline: string; lines: string[]};
+  tables: Record<string, YearTable>;
+  /** The names to narrow by. */
+  choices: {owners: string[]; groups: string[]};
+  /** What only a person can say of the files, with a line of the mapping for each choice. */
+  questions: {place: string | null; asks: string; choices: string[]; lines: string[]}[];
+  csv?: string;
+  html?: string;
+  /** In base64. */
+  workbook?: string;
+  [member: string]: unknown;
+}
+
 /** Who is overdue for what, and the published measures. */
 export interface Caseload {
   'safeguard-caseload': 1;
@@ -461,6 +497,10 @@ export class Door {
     options: OfPeriods<CaseloadOptions> & {signal?: Signal}): Promise<Periods<Caseload>>;
   caseloadAsync(files: readonly CaseFile[], options: PublishOptions & {signal?: Signal}): Promise<Published>;
   caseloadAsync(files: readonly CaseFile[], options?: CaseloadOptions & {signal?: Signal}): Promise<Caseload>;
+  /** What is late and due in a partnership, from the files that its office keeps. */
+  year(files: readonly [], options: {new: true; on?: string}): {workbook: string};
+  year(files: readonly CaseFile[], options?: YearOptions): Year;
+  yearAsync(files: readonly CaseFile[], options?: YearOptions & {signal?: Signal}): Promise<Year>;
   /** The day so many working days later in England, or earlier if below nothing. */
   workingDays(date: string, days: number): string;
   close(): void;

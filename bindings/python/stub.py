@@ -189,6 +189,9 @@ class Stub:
             return
         if 'get_categories' in names:
             yield '    def to_pandas(self) -> Any: ...'
+        if 'table_to_json' in names:
+            yield ('    def to_pandas(self, table: str, on: Union[str, datetime.date, None] = None, '
+                   'area: Optional[str] = None, owner: Optional[str] = None, group: Optional[str] = None) -> Any: ...')
         yield '    def keys(self) -> Tuple[str, ...]: ...'
         yield '    def __getitem__(self, name: str) -> Any: ...'
 

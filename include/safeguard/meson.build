@@ -65,6 +65,7 @@ safeguard_headers = files(
   'safeguard-version-macros.h',
   'safeguard-version.h',
   'safeguard-workstream.h',
+  'safeguard-year.h',
   'safeguard.h',
 )
 if not python_wheel

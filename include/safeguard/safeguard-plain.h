@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The JSON door in seven functions of plain C, without GLib in sight: for every language that can
+/* The JSON door in a few functions of plain C, without GLib in sight: for every language that can
  * call a C function. What is asked and answered is in the manual of the JSON door.
  *
  *     int64_t door = safeguard_plain_open (NULL);
@@ -38,11 +38,21 @@ extern "C"
    * and then safeguard_plain_last_error() says so. */
   SAFEGUARD_PLAIN char *safeguard_plain_answer (int64_t door, const char *request);
 
-  /* Answers a request whose verb is "caseload", of a council's own files: @data has the bytes of
+  /* Answers a request whose verb reads files, "caseload" or "year": @data has the bytes of
    * @n_files of them, one after the other, and @sizes how many each has. They are read where they
    * are and no longer than this call. @watch is told how many of all bytes have been read, on this
    * thread, and stops the reading by returning anything but 0; it may be NULL. Else as
    * safeguard_plain_answer(). Since 1.2. */
+  SAFEGUARD_PLAIN char *
+  safeguard_plain_answer_files (int64_t door,
+                                const char *request,
+                                const void *data,
+                                const int64_t *sizes,
+                                int32_t n_files,
+                                int (*watch) (int64_t read, int64_t all, void *user),
+                                void *user);
+
+  /* Another name of safeguard_plain_answer_files(). Since 1.2. */
   SAFEGUARD_PLAIN char *
   safeguard_plain_caseload (int64_t door,
                             const char *request,

@@ -50,6 +50,7 @@
 #include <safeguard/safeguard-attendance.h>
 #include <safeguard/safeguard-information.h>
 #include <safeguard/safeguard-workstream.h>
+#include <safeguard/safeguard-year.h>
 #include <safeguard/safeguard-assurance.h>
 #include <safeguard/safeguard-attendance.h>
 #include <safeguard/safeguard-calendar.h>

@@ -5,7 +5,6 @@
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-caseload-workbook-private.h"
 #include "safeguard-json-private.h"
-#include "safeguard-request-keys-private.h"
 
 /* A caseload through the door: the files stand beside the request, as the bytes that they are. */
 
@@ -33,16 +32,6 @@ asked_clear (Asked *self)
 }
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Asked, asked_clear)
-
-static void
-read_names (Asked *self, const SafeguardNode *node, guint n_files, SafeguardIssueLog *log)
-{
-  self->names = safeguard_node_as_texts (node, log);
-  if (self->names != NULL && g_strv_length ((char **)self->names) != n_files)
-    safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "found %u names, expected one for each file, of which there are %u",
-                             g_strv_length ((char **)self->names), n_files);
-}
 
 static void
 read_measure (Asked *self, const SafeguardNode *node, SafeguardIssueLog *log)
@@ -121,23 +110,9 @@ read_publishing (Asked *self, const SafeguardNode *root, SafeguardIssueLog *log)
 }
 
 static void
-read_asked (Asked *self, const SafeguardNode *root, guint n_files, SafeguardIssueLog *log)
+read_asked (Asked *self, const SafeguardNode *root, SafeguardIssueLog *log)
 {
-  const SafeguardNode *verb = safeguard_node_get (root, "verb");
-  const char *name = safeguard_node_as_text (verb, log);
-
   self->rows = G_MAXINT;
-  if (name != NULL && !g_str_equal (name, "caseload"))
-    {
-      safeguard_node_complain (verb, log, SAFEGUARD_ERROR_UNKNOWN_VERB, "caseload",
-                               "files are only read for a caseload");
-      return;
-    }
-  if (!safeguard_node_check_keys (root, safeguard_request_caseload_keys, log))
-    return;
-  safeguard_request_check_format (root, log);
-  safeguard_node_require (root, "verb", log);
-  read_names (self, safeguard_node_get (root, "files"), n_files, log);
   self->said.year = safeguard_node_as_text (safeguard_node_get (root, "year"), log);
   self->said.by = safeguard_node_as_text (safeguard_node_get (root, "by"), log);
   self->said.area = safeguard_node_as_text (safeguard_node_get (root, "policy"), log);
@@ -258,40 +233,20 @@ write_answer (const GPtrArray *periods, const Asked *asked, GError **error)
   return safeguard_json_to_text (builder);
 }
 
-static char *
-answer (SafeguardDoor *door, const char *request, const SafeguardCaseFiles *files, GError **error)
+char *
+safeguard_door_answer_caseload (SafeguardDoor *door,
+                                const SafeguardNode *root,
+                                const SafeguardCaseFiles *files,
+                                GError **error)
 {
-  g_autoptr (SafeguardDocument) document = safeguard_document_read_request (request, error);
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
   g_autoptr (GPtrArray) periods = NULL;
   g_auto (Asked) asked = {.said = {.catalogue = safeguard_door_peek_catalogue (door)}};
 
-  if (document == NULL)
-    return NULL;
-
-  const SafeguardNode *root = safeguard_document_get_root (document);
-
-  read_asked (&asked, root, files->n, log);
-  if (safeguard_issue_log_check (log, error))
+  asked.names = safeguard_case_files_read_names (files, root, log);
+  read_asked (&asked, root, log);
+  if (safeguard_case_files_require (files, error) && safeguard_issue_log_check (log, error))
     periods = read_files (&asked, root, files, error);
 
   return periods != NULL ? write_answer (periods, &asked, error) : NULL;
-}
-
-char *
-safeguard_door_answer_caseload (SafeguardDoor *door,
-                                const char *request,
-                                const SafeguardCaseFiles *files)
-{
-  g_autoptr (GError) error = NULL;
-  char *text = answer (door, request, files, &error);
-
-  if (text != NULL)
-    return text;
-
-  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
-
-  safeguard_refusal_begin (builder, error);
-
-  return safeguard_json_to_text (builder);
 }

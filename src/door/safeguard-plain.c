@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-door-caseload-private.h"
+#include "safeguard-door-files-private.h"
 #include "safeguard-json-private.h"
 
 #include <safeguard/safeguard-plain.h>
@@ -132,7 +132,7 @@ static gboolean
 add_up (const void *data, const int64_t *sizes, int32_t n_files, gint64 *all, GError **error)
 {
   *all = 0;
-  if (n_files <= 0 || sizes == NULL)
+  if (n_files < 0 || (n_files > 0 && sizes == NULL))
     return refuse_files (error, n_files < 0 ? "the number of files is below nothing"
                                             : "there is no file to read");
   for (int32_t i = 0; i < n_files; i++)
@@ -164,13 +164,13 @@ borrow_files (const char *data, const int64_t *sizes, int32_t n_files)
 }
 
 char *
-safeguard_plain_caseload (int64_t number,
-                          const char *request,
-                          const void *data,
-                          const int64_t *sizes,
-                          int32_t n_files,
-                          int (*watch) (int64_t read, int64_t all, void *user),
-                          void *user)
+safeguard_plain_answer_files (int64_t number,
+                              const char *request,
+                              const void *data,
+                              const int64_t *sizes,
+                              int32_t n_files,
+                              int (*watch) (int64_t read, int64_t all, void *user),
+                              void *user)
 {
   g_autoptr (SafeguardDoor) door = begin_answer (number, request);
   g_autoptr (GError) error = NULL;
@@ -185,7 +185,19 @@ safeguard_plain_caseload (int64_t number,
   const SafeguardCaseFiles files
       = {(GBytes *const *)bytes->pdata, (guint)n_files, watch != NULL ? tell : NULL, &watched};
 
-  return safeguard_door_answer_caseload (door, request, &files);
+  return safeguard_door_answer_files (door, request, &files);
+}
+
+char *
+safeguard_plain_caseload (int64_t number,
+                          const char *request,
+                          const void *data,
+                          const int64_t *sizes,
+                          int32_t n_files,
+                          int (*watch) (int64_t read, int64_t all, void *user),
+                          void *user)
+{
+  return safeguard_plain_answer_files (number, request, data, sizes, n_files, watch, user);
 }
 
 void

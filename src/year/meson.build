@@ -31,3 +31,9 @@ safeguard_sources += files(
   'safeguard-year-subjects.c',
   'safeguard-year-summary.c',
 )
+
+# What programs hold of a year.
+safeguard_sources += files(
+  'safeguard-year-named.c',
+  'safeguard-year.c',
+)

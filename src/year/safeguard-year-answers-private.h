@@ -24,6 +24,8 @@ gboolean safeguard_year_asked_settle (SafeguardYearAsked *self, GError **error);
 
 /* Every group that the records name, the first one first. (transfer container) */
 GPtrArray *safeguard_year_find_groups (const SafeguardYearRecords *records);
+/* Every agency that they name. (transfer container) */
+GPtrArray *safeguard_year_find_owners (const SafeguardYearRecords *records);
 
 /* The names of the tables: "late", "actions", "risks", "figures", ...; it ends in NULL. */
 const char *const *safeguard_year_get_table_names (void);

@@ -42,9 +42,8 @@ safeguard_year_find_groups (const SafeguardYearRecords *records)
   return found.all;
 }
 
-/* (transfer container) */
-static GPtrArray *
-find_owners (const SafeguardYearRecords *records)
+GPtrArray *
+safeguard_year_find_owners (const SafeguardYearRecords *records)
 {
   g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
   Found found = {g_ptr_array_new (), seen};
@@ -128,7 +127,8 @@ settle_name (const char **name,
 gboolean
 safeguard_year_asked_settle (SafeguardYearAsked *self, GError **error)
 {
-  g_autoptr (GPtrArray) owners = self->owner != NULL ? find_owners (self->records) : NULL;
+  g_autoptr (GPtrArray) owners
+      = self->owner != NULL ? safeguard_year_find_owners (self->records) : NULL;
   g_autoptr (GPtrArray) groups
       = self->group != NULL ? safeguard_year_find_groups (self->records) : NULL;
 

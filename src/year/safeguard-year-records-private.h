@@ -274,6 +274,9 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardYearRecords, safeguard_year_records_free
  * file that cannot be read is a fault and stops no other; NULL if there are no records at all. */
 SafeguardYearRecords *
 safeguard_year_records_read (GBytes *const *files, const char *const *names, GError **error);
+/* The same where @names may be NULL, or not as many as the files, which is refused. */
+SafeguardYearRecords *
+safeguard_year_records_read_named (GBytes *const *files, const char *const *names, GError **error);
 /* The same of files and folders, with the mapping that stands beside them. */
 SafeguardYearRecords *safeguard_year_records_read_paths (const char *const *paths, GError **error);
 /* Where the mapping of these files is, or would be. (transfer full) */

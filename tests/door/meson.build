@@ -14,6 +14,9 @@ foreach name : ['danger', 'headline']
     executable('test-door-' + name, 'test-' + name + '.c', dependencies: [internal_dep, json_dep]),
     env: door_env, suite: ['unit', 'door'], protocol: 'tap', timeout: 120)
 endforeach
+test('door-year',
+  executable('test-door-year', 'test-year.c', dependencies: [safeguard_dep, json_dep]),
+  env: door_env, suite: ['unit', 'door'], protocol: 'tap', timeout: 120)
 test('door-caseload',
   executable('test-door-caseload', 'test-caseload.c', dependencies: [safeguard_dep, json_dep]),
   depends: safeguard_cli,

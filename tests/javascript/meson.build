@@ -23,6 +23,7 @@ javascript_tests = [
   'statistics',
   'thresholds',
   'values',
+  'year',
 ]
 
 gjs = find_program('gjs')

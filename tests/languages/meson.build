@@ -17,6 +17,8 @@ language_pages = []
 
 test('python', python, args: files('test_python.py'), depends: libsafeguard, env: language_env, suite: 'languages',
   timeout: 120)
+test('python-plain-year', python, args: files('test_python_year.py'), depends: libsafeguard, env: language_env,
+  suite: 'languages', timeout: 120)
 language_doors += '"python": ["@0@", "@1@"]'.format(python.full_path(), meson.current_source_dir() / 'serve.py')
 
 mcs = find_program('mcs', required: false)

@@ -28,6 +28,7 @@ python_tests = [
   'threads',
   'thresholds',
   'values',
+  'year',
 ]
 
 typelib_folder = meson.project_build_root() / 'src'

@@ -143,7 +143,7 @@ function giveBytes(data) {
  * @param {number} request
  * @param {import('../../node/safeguard.node.js').Files} files
  */
-function answerCaseload(door, request, [data, sizes, stopped]) {
+function answerFiles(door, request, [data, sizes, stopped]) {
   const told = progress;
   const bytes = giveBytes(data);
   const lengths = giveBytes(new Uint8Array(sizes.buffer, sizes.byteOffset, sizes.byteLength));
@@ -151,7 +151,7 @@ function answerCaseload(door, request, [data, sizes, stopped]) {
     told?.(read, all);
     return stopped[0];
   };
-  const given = module._safeguard_web_caseload(door, request, bytes, lengths, sizes.length);
+  const given = module._safeguard_web_answer_files(door, request, bytes, lengths, sizes.length);
   module._free(bytes);
   module._free(lengths);
   return given;
@@ -164,7 +164,7 @@ function answerCaseload(door, request, [data, sizes, stopped]) {
  */
 export function answer(door, request, files) {
   const text = give(request);
-  const given = files ? answerCaseload(BigInt(door), text, files) : module._safeguard_plain_answer(BigInt(door), text);
+  const given = files ? answerFiles(BigInt(door), text, files) : module._safeguard_plain_answer(BigInt(door), text);
   module._free(text);
   return take(given);
 }

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # The library for a browser. ./run web makes the package of npm with it.
-web_functions = ['safeguard_plain_answer', 'safeguard_plain_caseload', 'safeguard_plain_close', 'safeguard_plain_free',
+web_functions = ['safeguard_plain_answer', 'safeguard_plain_answer_files', 'safeguard_plain_caseload',
+                 'safeguard_plain_close', 'safeguard_plain_free',
                  'safeguard_plain_last_error', 'safeguard_plain_open', 'safeguard_plain_version', 'malloc', 'free']
 # What starts GLib runs first if it is linked first: the packs register themselves with it.
 glib_start = custom_target('glib-start',

@@ -15,14 +15,14 @@ watch (int64_t read, int64_t all, void *user)
 }
 
 /* Watched by JavaScript, which no pointer can call. */
-char *safeguard_web_caseload (
+char *safeguard_web_answer_files (
     int64_t door, const char *request, const void *data, const int64_t *sizes, int32_t n_files);
 
 EMSCRIPTEN_KEEPALIVE char *
-safeguard_web_caseload (
+safeguard_web_answer_files (
     int64_t door, const char *request, const void *data, const int64_t *sizes, int32_t n_files)
 {
-  return safeguard_plain_caseload (door, request, data, sizes, n_files, watch, NULL);
+  return safeguard_plain_answer_files (door, request, data, sizes, n_files, watch, NULL);
 }
 
 /* GLib names it, and a page starts no program. */

@@ -8,8 +8,8 @@ export interface Module {
   _safeguard_plain_last_error(): number;
   _safeguard_plain_close(door: bigint): void;
   _safeguard_plain_version(): number;
-  /** safeguard_plain_caseload(), watched by `watch`. */
-  _safeguard_web_caseload(door: bigint, request: number, data: number, sizes: number, files: number): number;
+  /** safeguard_plain_answer_files(), watched by `watch`. */
+  _safeguard_web_answer_files(door: bigint, request: number, data: number, sizes: number, files: number): number;
   watch(read: number, all: number): number;
   _malloc(size: number): number;
   _free(data: number): void;

@@ -12,6 +12,7 @@ from ._door import SHARED as _SHARED, Door
 from ._error import Error
 from ._library import version
 from ._table import Table
+from ._year import Year
 
 answer = _SHARED.answer
 ask = _SHARED.ask
@@ -21,5 +22,5 @@ form = _SHARED.form
 incident = _SHARED.incident
 working_days = _SHARED.working_days
 
-__all__ = ['Caseload', 'Door', 'Error', 'Table', 'answer', 'ask', 'assess', 'due', 'form', 'incident', 'version',
-           'working_days']
+__all__ = ['Caseload', 'Door', 'Error', 'Table', 'Year', 'answer', 'ask', 'assess', 'due', 'form', 'incident',
+           'version', 'working_days']

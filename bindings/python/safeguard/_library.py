@@ -20,7 +20,7 @@ _TEXT, _NUMBER, _POINTER = ctypes.c_char_p, ctypes.c_int64, ctypes.c_void_p
 _FUNCTIONS: Dict[str, Sequence[Any]] = {
     'open': (_NUMBER, _TEXT),
     'answer': (_POINTER, _NUMBER, _TEXT),
-    'caseload': (_POINTER, _NUMBER, _TEXT, _TEXT, ctypes.POINTER(_NUMBER), ctypes.c_int32, _WATCH, _POINTER),
+    'answer_files': (_POINTER, _NUMBER, _TEXT, _TEXT, ctypes.POINTER(_NUMBER), ctypes.c_int32, _WATCH, _POINTER),
     'free': (None, _POINTER),
     'last_error': (_TEXT,),
     'close': (None, _NUMBER),
@@ -95,8 +95,8 @@ def answer_of_files(door: int, request: bytes, data: bytes, sizes: Sequence[int]
 
     def read() -> Dict[str, Any]:
         watch = _WATCH(lambda _read, _all, _user: stopped.is_set())
-        return _take(_load().safeguard_plain_caseload(door, request, data, (_NUMBER * len(sizes))(*sizes), len(sizes),
-                                                      watch, None))
+        return _take(_load().safeguard_plain_answer_files(door, request, data, (_NUMBER * len(sizes))(*sizes),
+                                                          len(sizes), watch, None))
 
     if threading.current_thread() is not threading.main_thread():
         return read()

@@ -29,6 +29,7 @@ when the module is imported, so that a new type needs no line here.
   and comes back as what it said: the same attributes, `to_json()` and `why()`. A ruling shows itself in a notebook,
   and a caseload its totals.
 * A caseload is read from paths, tables of pandas or bytes, and `caseload.to_pandas()` has every deadline.
+  So is a partnership's year, and `year.to_pandas('actions', on='2026-03-31')` is one of its tables.
 * Whole numbers are whole: a float is refused where the library counts, and so is a Decimal with
   decimal places. Money is in pence.
 """
@@ -207,6 +208,9 @@ def _add_row(klass):
         klass.read = staticmethod(frames.reader(klass.read, klass.read_bytes))
         klass.to_pandas = frames.to_pandas
         klass._repr_svg_ = lambda self: self.to_svg(None)
+    elif hasattr(klass, 'table_to_json'):
+        klass.read = staticmethod(frames.year_reader(klass.read, klass.read_bytes))
+        klass.to_pandas = frames.year_to_pandas
     # Of rulings only those that say nothing of a child: what a notebook shows is saved with it.
     if klass.__name__ in ('AttendanceRuling', 'FundRuling'):
         klass._repr_svg_ = lambda self: self.to_svg()

@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""A caseload out of tables of pandas, and as one. pandas is looked for when it is needed."""
+"""A caseload or a year out of tables of pandas, and as one. pandas is looked for when it is needed."""
 import datetime
+import json
 import os
 import pathlib
-from typing import Any, Callable, Iterable, Union
+from typing import Any, Callable, Iterable, List, Optional, Union
 
 
 def _is_path(part: Any) -> bool:
@@ -17,11 +18,14 @@ def _content(part: Any) -> Any:
     return pathlib.Path(part).read_bytes() if _is_path(part) else part
 
 
+def _parts(given: Any) -> List[Any]:
+    return [given] if _is_path(given) or isinstance(given, bytes) or hasattr(given, 'to_csv') else list(given)
+
+
 def reader(read: Callable[..., Any], read_bytes: Callable[..., Any]) -> Callable[..., Any]:
     """`read` for paths, tables of pandas and bytes alike, one or several."""
     def call(paths: Union[Any, Iterable[Any]], *arguments: Any, **named: Any) -> Any:
-        alone = _is_path(paths) or isinstance(paths, bytes) or hasattr(paths, 'to_csv')
-        parts = [paths] if alone else list(paths)
+        parts = _parts(paths)
         from_paths = all(map(_is_path, parts))
         content = parts if from_paths else [_content(part) for part in parts]
         one = read if from_paths else read_bytes
@@ -64,3 +68,25 @@ def to_pandas(caseload: Any) -> Any:
                'referral': numbers, 'working-days': numbers, 'began': days, 'days-late': numbers,
                'team': categories, 'worker': categories}
     return pandas.DataFrame({name.replace('-', '_'): read(name) for name, read in columns.items()})
+
+
+def year_reader(read: Callable[..., Any], read_bytes: Callable[..., Any]) -> Callable[..., Any]:
+    """As `reader`. The name of a file may tell what it holds, and is kept."""
+    def call(paths: Union[Any, Iterable[Any]], catalogue: Any = None) -> Any:
+        parts = _parts(paths)
+        if all(map(_is_path, parts)):
+            return read(parts, catalogue)
+        names = [os.fsdecode(part) if _is_path(part) else f'file {number}' for number, part in enumerate(parts, 1)]
+        return read_bytes([_content(part) for part in parts], names, catalogue)
+
+    call.__doc__ = read.__doc__
+    return call
+
+
+def year_to_pandas(year: Any, table: str, on: Any = None, area: Optional[str] = None, owner: Optional[str] = None,
+                   group: Optional[str] = None) -> Any:
+    """One of `tables` as a DataFrame, as it stood at the end of a day: today in England, if none is named."""
+    from safeguard._request import today
+    from safeguard._year import Listing
+
+    return Listing(json.loads(year.table_to_json(table, today() if on is None else on, area, owner, group))).to_pandas()
