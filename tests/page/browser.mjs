@@ -142,5 +142,7 @@ function setEngine() {
     ask: window.nativeAsk,
     caseload: async (files, options) => window.nativeCaseload(await Promise.all(files.map(encoded)), options),
     stop() {},
+    year: async (files, options) => window.nativeCaseload(await Promise.all(files.map(encoded)), {verb: 'year', ...options}),
+    closeYear() {},
   };
 }

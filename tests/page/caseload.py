@@ -10,8 +10,8 @@ def answer(library, request, files):
     """What the plain function says to files in memory."""
     plain = ctypes.CDLL(library)
     plain.safeguard_plain_open.restype = ctypes.c_int64
-    plain.safeguard_plain_caseload.restype = ctypes.c_void_p
-    plain.safeguard_plain_caseload.argtypes = [
+    plain.safeguard_plain_answer_files.restype = ctypes.c_void_p
+    plain.safeguard_plain_answer_files.argtypes = [
         ctypes.c_int64, ctypes.c_char_p, ctypes.c_char_p, ctypes.POINTER(ctypes.c_int64), ctypes.c_int32,
         ctypes.c_void_p, ctypes.c_void_p]
     contents = [pathlib.Path(file).read_bytes() for file in files]
@@ -19,7 +19,7 @@ def answer(library, request, files):
     asked = {'safeguard-request': 1, 'verb': 'caseload', 'files': [pathlib.Path(file).name for file in files],
              **json.loads(request)}
     door = plain.safeguard_plain_open(None)
-    return ctypes.string_at(plain.safeguard_plain_caseload(
+    return ctypes.string_at(plain.safeguard_plain_answer_files(
         door, json.dumps(asked).encode(), b''.join(contents), sizes, len(files), None, None))
 
 

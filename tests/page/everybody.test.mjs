@@ -14,6 +14,7 @@ after(() => pages.close());
 const SCREENS = {
   '': async () => {},
   '#about': async () => {},
+  '#year': async () => {},
   '#concern/leeds': async page => {
     await page.fill('#q-known', 'marks on his arm\nflibbertigibbet\nno longer hits him');
     await page.locator('#q-known').blur();

@@ -1,15 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 import {button, element} from './elements.js';
-import {saveFile} from './record.js';
-
-const XLSX = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
-
-/** @param {string} text in base64 */
-function bytesOf(text) {
-  const plain = atob(text);
-  return new Uint8Array(plain.length).map((_, at) => plain.charCodeAt(at));
-}
+import {saveWorkbook} from './files.js';
 
 /**
  * The button that saves the workbook of the command, and the place that says how far it is.
@@ -29,7 +21,7 @@ export function workbookSaver(ask) {
       said.textContent = 'The workbook was not saved.';
       return;
     }
-    saveFile(`caseload-${answer.to}.xlsx`, bytesOf(answer.workbook), XLSX);
+    saveWorkbook(`caseload-${answer.to}.xlsx`, answer.workbook);
     said.textContent = `The workbook has records of children. Keep it safe, and do not publish it.${
       answer.last_year_left_out ? ` Last year’s figures are left out: ${answer.last_year_left_out}` : ''}`;
   };

@@ -59,6 +59,11 @@ export function startEngine() {
   let answering = null;
   /** @type {ReturnType<typeof startWorker> | null} */
   let reading = null;
+  /**
+   * A year is asked again at every choice, so its worker stays until the files are closed.
+   * @type {ReturnType<typeof startWorker> | null}
+   */
+  let office = null;
 
   const stop = () => {
     reading?.end('stopped');
@@ -77,12 +82,22 @@ export function startEngine() {
         reading = null;
       });
       try {
-        return await mine.send({files, options}, progress);
+        return await mine.send({verb: 'caseload', files, options}, progress);
       } finally {
         if (reading === mine)
           stop();
       }
     },
     stop,
+    async year(files, options) {
+      office ??= startWorker(() => {
+        office = null;
+      });
+      return office.send({verb: 'year', files, options});
+    },
+    closeYear() {
+      office?.end('stopped');
+      office = null;
+    },
   };
 }

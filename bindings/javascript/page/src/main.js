@@ -14,6 +14,7 @@ import {groups, guides} from './screens.js';
 import {about} from './screens/about.js';
 import {caseload} from './screens/caseload.js';
 import {first} from './screens/first.js';
+import {MAPPING, year} from './screens/year.js';
 
 /** @typedef {import('./types').Summary} Summary */
 /** @typedef {{node: HTMLElement, title: string, ready: Promise<void>, close(): void}} Open */
@@ -47,6 +48,8 @@ const inDanger = new Map();
  * @type {ReturnType<typeof caseload> | null}
  */
 let files = null;
+/** @type {ReturnType<typeof year> | null} */
+let office = null;
 
 function showDanger() {
   const summary = danger.answered ?? danger.typed;
@@ -87,6 +90,8 @@ const tools = {
   ask: request => engine.ask({'safeguard-request': 1, ...request}),
   caseload: engine.caseload,
   stop: engine.stop,
+  year: engine.year,
+  closeYear: engine.closeYear,
   now,
   areas: AREAS,
   version: VERSION,
@@ -156,6 +161,8 @@ function make(address, earlier) {
   }
   if (address === 'caseload')
     return files ??= caseload(tools);
+  if (address === 'year')
+    return office ??= year(tools);
   return address === 'about' ? about() : first(groups, file => {
     openFiles([file]).catch(fail);
   });
@@ -194,6 +201,14 @@ function go(address) {
     location.hash = address;
 }
 
+/** @param {string} address is shown at once, unless it is already */
+function turnTo(address) {
+  if (shown === address)
+    return;
+  history.pushState(null, '', `#${address}`);
+  show();
+}
+
 /**
  * A file opens the screen that it belongs to.
  * @param {File[]} given
@@ -203,11 +218,18 @@ async function openFiles(given) {
     await openSaved(given[0]);
     return;
   }
-  if (location.hash !== '#caseload') {
-    history.pushState(null, '', '#caseload');
-    show();
+  if (shown !== 'year' && !given.some(file => file.name === MAPPING)) {
+    turnTo('caseload');
+    // What names no child may be the records of an office.
+    const isOffice = await files?.open(given) === 'unknown-column' && !(await tools.year(given, {on: now().slice(0, 10)})).error;
+    if (!isOffice || shown !== 'caseload') {
+      if (!office)
+        tools.closeYear();
+      return;
+    }
   }
-  await files?.open(given);
+  turnTo('year');
+  await office?.open(given);
 }
 
 /** @param {File} file */

@@ -6,6 +6,8 @@ export interface Engine {
   ask(request: object): Promise<any>;
   caseload(files: File[], options: object, progress: (read: number, all: number) => void): Promise<any>;
   stop(): void;
+  year(files: File[], options: object): Promise<any>;
+  closeYear(): void;
 }
 
 /** The first screen of a ruling, as the library words it. */
@@ -74,6 +76,8 @@ export interface Guide {
 export interface Tools {
   ask(request: object): Promise<any>;
   caseload: Engine['caseload'];
+  year: Engine['year'];
+  closeYear(): void;
   stop(): void;
   /** London's time of day, as a request has it. */
   now(): string;

@@ -19,7 +19,7 @@ function answerOf(call) {
   }
 }
 
-self.onmessage = async ({data: {number, request, files, options}}) => {
+self.onmessage = async ({data: {number, request, verb, files, options}}) => {
   try {
     const door = await opened;
     if (request) {
@@ -29,7 +29,8 @@ self.onmessage = async ({data: {number, request, files, options}}) => {
     const read = await Promise.all(files.map(async (/** @type {File} */ file) =>
       ({name: file.name, data: new Uint8Array(await file.arrayBuffer())})));
     const progress = (/** @type {number} */ done, /** @type {number} */ all) => self.postMessage({number, read: done, all});
-    self.postMessage({number, answer: answerOf(() => door.caseload(read, {...options, progress}))});
+    self.postMessage({number, answer: answerOf(() =>
+      verb === 'year' ? door.year(read, options) : door.caseload(read, {...options, progress}))});
   } catch (error) {
     self.postMessage({number, failed: String(error)});
   }

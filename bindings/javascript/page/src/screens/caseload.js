@@ -2,6 +2,7 @@
 /* eslint-env browser */
 import {element, paragraph} from '../elements.js';
 import {result} from '../caseload-result.js';
+import {MB, ending, refusal} from '../files.js';
 
 const FILES = ['the children in need census', 'the looked-after children return (SSDA903)', 'lists 3 to 8 of Ofsted’s Annex A',
   'your own table, if one column has the child’s ID'];
@@ -15,36 +16,11 @@ EXAMPLE-04,02/10/2023,03/10/2023,28/12/2023,South,Worker 3
 EXAMPLE-05,31/02/2024,,,South,Worker 2
 `;
 
-const MB = 1024 * 1024;
-// The library reads no longer list, and a browser has no room for more returns at once.
-const MOST_OF_LIST = 256 * MB;
+// A browser has no room for more returns at once.
 const MOST = 1024 * MB;
 // Behind one figure: more than any council has.
 const MOST_CHILDREN = 100000;
 const TOO_LARGE = 'These files are too large for this browser. Open fewer at once.';
-
-/** @param {string} name */
-const ending = name => name.toLowerCase().split('.').pop() ?? '';
-
-/**
- * What is wrong with a file before anybody reads it.
- * @param {File} file
- */
-async function refusal(file) {
-  const first = new Uint8Array(await file.slice(0, 8).arrayBuffer());
-  const isOld = first[0] === 0xd0 && first[1] === 0xcf;
-  if (file.size === 0)
-    return `There is nothing in “${file.name}”.`;
-  if (isOld && ending(file.name) === 'xlsx')
-    return `“${file.name}” has a password. Open it in Excel, save a copy without one, open that here, then delete the copy.`;
-  if (isOld || ending(file.name) === 'xls')
-    return `“${file.name}” is an old kind of Excel file. Save it as .xlsx, then open it here.`;
-  if (!['xlsx', 'ods', 'csv', 'xml', 'tsv', 'txt'].includes(ending(file.name)))
-    return `We do not know what “${file.name}” is. We read Excel, CSV and XML.`;
-  if (file.size > MOST_OF_LIST && ending(file.name) !== 'xml')
-    return `“${file.name}” is too large for this browser: ${MOST_OF_LIST / MB} MB can be read. Save fewer rows in each of several files.`;
-  return null;
-}
 
 /** @param {any} error @param {File[]} files */
 function inWords(error, files) {
@@ -129,10 +105,11 @@ export function caseload(tools) {
   /**
    * @param {File[]} files
    * @param {string} [day] as they stood on it; else the library chooses
+   * @returns {Promise<string | undefined>} the code with which the library refused them
    */
   async function read(files, day) {
     const mine = ++reading;
-    const refusals = (await Promise.all(files.map(refusal))).flatMap(error => error ?? []);
+    const refusals = (await Promise.all(files.map(file => refusal(file)))).flatMap(error => error ?? []);
     if (refusals.length === 0 && files.reduce((all, file) => all + file.size, 0) > MOST)
       refusals.push(TOO_LARGE);
     if (mine !== reading || files.length === 0)
@@ -158,7 +135,7 @@ export function caseload(tools) {
       return;
     if (answer.error) {
       start([inWords(answer.error, files)]);
-      return;
+      return answer.error.code;
     }
     opened = files;
     const children = (/** @type {string} */ measure) => again({year: answer.to, measure, rows: MOST_CHILDREN});

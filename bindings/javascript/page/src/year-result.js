@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+import {button, element, paragraph} from './elements.js';
+import {yearTable} from './year-table.js';
+
+/**
+ * @typedef {import('../../../node/index').Year} Year
+ * @typedef {{on: string, policy: string, owner: string, group: string, table: string}} Chosen
+ * @typedef {{change(name: keyof Chosen, value: string): void, map(lines: string[]): void, close(): void,
+ *   save(what: 'csv' | 'html' | 'workbook' | 'mapping'): void}} Acts
+ */
+
+// Always in sight, below the table that was chosen.
+const BELOW = ['agenda', 'faults'];
+
+/**
+ * @param {string} id
+ * @param {string} label
+ * @param {HTMLElement} control
+ */
+const labelled = (id, label, control) => element('div', {class: 'govuk-form-group'},
+  element('label', {class: 'govuk-label', for: id}, label), control);
+
+/** @param {import('./types').Option[]} options */
+const offered = options => options.map(({value, label}) => element('option', {value}, label));
+
+/** @param {string} all @param {string[]} names */
+const orAll = (all, names) => [{value: '', label: all}, ...names.map(name => ({value: name, label: name}))];
+
+/**
+ * The day, and what the answer is narrowed to. They stay where they are while the answer changes.
+ * @param {Year} answer
+ * @param {Chosen} chosen
+ * @param {import('./types').Option[]} areas
+ * @param {Acts} acts
+ */
+function choosers(answer, chosen, areas, acts) {
+  /** @param {keyof Chosen} name @param {string} label @param {import('./types').Option[]} options */
+  const list = (name, label, options) => {
+    /** @type {HTMLSelectElement} */
+    const select = element('select', {class: 'govuk-select', id: name, change: () => acts.change(name, select.value)}, ...offered(options));
+    select.value = chosen[name];
+    return labelled(name, label, select);
+  };
+  const day = element('input', {class: 'govuk-input', id: 'on', type: 'date', value: chosen.on, max: '9999-12-31', change: () => {
+    // A year that is being typed is 0002 and 0020 on its way.
+    if (day.value >= '1900')
+      acts.change('on', day.value);
+  }});
+  return element('div', {class: 'sg-filter sg-screen'},
+    labelled('on', 'Day', day),
+    list('owner', 'Owner', orAll('Everybody', answer.choices.owners)),
+    list('group', 'Group', orAll('All groups', answer.choices.groups)),
+    list('policy', 'Whose rules', [{value: '', label: 'The national ones alone'}, ...areas]),
+    list('table', 'Table', Object.entries(answer.tables).filter(([value]) => !BELOW.includes(value))
+      .map(([value, {title}]) => ({value, label: title}))));
+}
+
+/**
+ * What only a person can say of the files. Each answer is a line of the mapping.
+ * @param {Year['questions']} asked
+ * @param {Acts} acts
+ */
+function questions(asked, acts) {
+  const lists = asked.map(({choices, lines}, at) => element('select', {class: 'govuk-select', id: `question-${at}`},
+    ...offered([{value: '', label: 'Not known'}, ...choices.map((label, choice) => ({value: lines[choice], label}))])));
+  return element('div', {class: 'sg-screen'},
+    element('h2', {class: 'govuk-heading-m'}, `We have ${asked.length === 1 ? '1 question' : `${asked.length} questions`} about your files`),
+    paragraph('Until you answer, what we ask about is not counted.'),
+    ...asked.map(({place, asks}, at) => labelled(`question-${at}`, place ? `${place}: ${asks}` : asks, lists[at])),
+    button('Read them this way', () => acts.map(lists.map(list => list.value).filter(Boolean))));
+}
+
+/**
+ * What the records say of a day.
+ * @param {Year} first
+ * @param {Chosen} chosen
+ * @param {{areas: import('./types').Option[], isMapped: boolean}} context
+ * @param {Acts} acts
+ */
+export function yearResult(first, chosen, {areas, isMapped}, acts) {
+  const heading = element('h1', {class: 'govuk-heading-l', tabindex: -1});
+  const summary = element('div', {});
+  const trouble = element('div', {role: 'alert'});
+  const tables = element('div', {});
+  const node = element('div', {}, heading, summary,
+    first.questions.length > 0 ? questions(first.questions, acts) : null,
+    isMapped ? element('div', {class: 'sg-screen'},
+      paragraph('Save your answers beside the files, and open them together next time: we will not ask again.', 'sg-note'),
+      button('Save my answers', () => acts.save('mapping'))) : null,
+    choosers(first, chosen, areas, acts), trouble,
+    element('div', {class: 'sg-buttons sg-screen'}, button('Save this table as a spreadsheet', () => acts.save('csv'), true),
+      button('Save the page to print or mail', () => acts.save('html')), button('Save all tables', () => acts.save('workbook')),
+      button('Close these files', acts.close)),
+    tables);
+  return {
+    node,
+    /** @param {Year} answer @param {Chosen} of */
+    show(answer, of) {
+      heading.textContent = answer.summary.headline;
+      summary.replaceChildren(element('ul', {class: 'govuk-list'}, ...answer.summary.lines.map(line => element('li', {}, line))));
+      trouble.replaceChildren();
+      tables.replaceChildren(yearTable(answer.tables[of.table], 'chosen'),
+        ...BELOW.filter(name => answer.tables[name]?.rows.length > 0).map(name => yearTable(answer.tables[name], name)));
+    },
+    /** @param {HTMLElement} error */
+    refuse: error => trouble.replaceChildren(error),
+  };
+}

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node, browser */
+// A business manager opens the office's files.
+import assert from 'node:assert/strict';
+import {readFileSync, readdirSync} from 'node:fs';
+import {fileURLToPath} from 'node:url';
+import {after, before, test} from 'node:test';
+import {AXE, answered, saved, start} from './browser.mjs';
+
+const OFFICE = fileURLToPath(new URL('../door/office/', import.meta.url));
+const FILES = readdirSync(OFFICE).map(name => OFFICE + name);
+const UNCLEAR = 'Ref,Action,Owner,Zebra,Yak\nB1,Write the plan,Police,01/09/2025,31/10/2025\nB2,Send it,Police,02/09/2025,30/11/2025\n';
+const NOW = new Date('2025-12-31T10:00:00Z');
+let pages;
+before(async () => {
+  pages = await start();
+});
+after(() => pages.close());
+
+async function opened(files, options = {}) {
+  const page = await pages.open('#year', {now: NOW, ...options});
+  await page.setInputFiles('#files', files);
+  await page.locator('#chosen, #files-error p').first().waitFor();
+  return page;
+}
+
+async function choose(page, field, value) {
+  await page.selectOption(field, value);
+  await answered(page);
+}
+
+const refs = async page => (await page.locator('[aria-labelledby=chosen]').innerText()).match(/\bA0\d\b/g).sort();
+const press = (page, name) => saved(page, page.getByRole('button', {name}));
+
+test('what is late, for an owner, on another day, and saved', async () => {
+  const page = await opened(FILES);
+  assert.match(await page.innerText('h1'), /^2 actions/);
+  assert.match(await page.innerText('main'), /Risks\.csv.*I3/);
+  assert.equal(await page.locator('#agenda').count(), 1);
+  await choose(page, '#table', 'actions');
+  assert.match(await page.innerText('main'), /<img src=x/);
+  await choose(page, '#owner', 'Probation');
+  assert.deepEqual(await refs(page), ['A02', 'A04']);
+  const sheet = await press(page, 'Save this table');
+  assert.equal(sheet.name, 'actions-Probation-2025-12-31.csv');
+  assert.ok(sheet.text.includes('\'=1+1') && !sheet.text.includes('A01'));
+  await choose(page, '#owner', '');
+  await choose(page, '#group', 'Executive');
+  assert.match((await press(page, 'Save the page')).text, /&lt;img/);
+  assert.match((await press(page, 'Save all tables')).text, /^PK/);
+  await page.fill('#on', '2026-02-01');
+  await answered(page);
+  assert.match(await page.innerText('h1'), /^2 actions/);
+  await page.click('text=Close these files');
+  assert.match((await press(page, 'Save an empty one')).text, /^PK/);
+  assert.deepEqual([page.requests, page.troubles], [[], []]);
+});
+
+test('a column is asked about once', async () => {
+  const file = await pages.file('tracker.csv', UNCLEAR);
+  const page = await opened([file]);
+  await page.selectOption('#question-0', {label: await page.locator('#question-0 option', {hasText: 'Yak'}).innerText()});
+  await page.click('text=Read them this way');
+  const mapping = await press(page, 'Save my answers');
+  assert.match(await page.innerText('h1'), /^2 actions/);
+  const again = await opened([file, await pages.file(mapping.name, mapping.text)]);
+  assert.match(await again.innerText('h1'), /^2 actions/);
+});
+
+test('files that are dropped on the first page find their screen', async () => {
+  const page = await pages.open('', {now: NOW});
+  await page.evaluate(text => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], 'Actions.csv'));
+    document.dispatchEvent(new DragEvent('drop', {dataTransfer}));
+  }, readFileSync(`${OFFICE}Actions.csv`, 'utf8'));
+  await page.locator('#chosen').waitFor();
+  assert.match(await page.innerText('h1'), /^2 actions/);
+});
+
+test('files that have no records are told', async () => {
+  let page = await opened([await pages.file('minutes.docx', 'x')]);
+  assert.match(await page.innerText('#files-error'), /We do not know what “minutes.docx” is. We read Excel and CSV./);
+  page = await opened([await pages.file('notes.csv', '\n\n')]);
+  assert.match(await page.innerText('#files-error'), /We cannot read/);
+});
+
+test('axe finds nothing in an answer', async () => {
+  const page = await opened([...FILES, await pages.file('tracker.csv', UNCLEAR)], {bypassCSP: true});
+  await page.addScriptTag({path: AXE});
+  for (const [width, colorScheme] of [[1280, 'light'], [320, 'dark']]) {
+    await page.setViewportSize({width, height: 900});
+    await page.emulateMedia({colorScheme});
+    assert.deepEqual(await page.evaluate(async () => (await window.axe.run(document)).violations
+      .map(one => `${one.id}: ${one.nodes[0].html}`)), []);
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${width}: scrolls sideways`);
+  }
+});
