@@ -1,0 +1,248 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The names of agencies: the office's own short ones, and several in one cell. */
+#include "safeguard-office-private.h"
+
+#include <string.h>
+
+#define ALL_PARTNERS "All partners"
+#define LONGEST_NAME 120
+
+static const char *
+look_up (SafeguardOffice *self, const char *text)
+{
+  return g_hash_table_lookup (self->agencies, safeguard_office_key (self, text));
+}
+
+static void
+add_name (SafeguardOffice *self, const char *text, const char *full)
+{
+  const char *key = safeguard_office_key (self, text);
+
+  if (*key != '\0' && full != NULL && !g_hash_table_contains (self->agencies, key))
+    g_hash_table_insert (self->agencies, (gpointer)key, (gpointer)full);
+}
+
+const char *
+safeguard_office_find_agency (SafeguardOffice *self, const char *text)
+{
+  if (safeguard_office_says ("all-partners", text))
+    return ALL_PARTNERS;
+
+  const char *known = look_up (self, text), *open = strchr (text, '(');
+
+  if (known != NULL || open == NULL || strlen (text) > LONGEST_NAME)
+    return known;
+
+  /* "Chair (Police)", "Police (deputy)" */
+  g_autofree char *inside = g_strndup (open + 1, strcspn (open + 1, ")"));
+  g_autofree char *before = g_strndup (text, (gsize)(open - text));
+
+  known = look_up (self, inside);
+
+  return known != NULL ? known : look_up (self, before);
+}
+
+const char *
+safeguard_office_name_agency (SafeguardOffice *self, const char *text)
+{
+  const char *known = safeguard_office_find_agency (self, text);
+
+  if (known != NULL || *safeguard_office_key (self, text) == '\0'
+      || safeguard_office_says ("nobody", text))
+    return known;
+
+  g_autofree char *name = g_strstrip (g_strdelimit (g_strdup (text), "\r\n", ' '));
+
+  known = safeguard_office_keep (self, name);
+  add_name (self, text, known);
+
+  return known;
+}
+
+/* "Police and CSC" are two, "Schools and Education" is one. */
+static gboolean
+split_at_word (SafeguardOffice *self, const char *text, GPtrArray *out)
+{
+  static const char *const joins[] = {"&", " and ", " with ", " v ", " vs ", " v. "};
+
+  for (guint i = 0; i < G_N_ELEMENTS (joins) && strlen (text) <= LONGEST_NAME; i++)
+    for (const char *at = strstr (text, joins[i]); at != NULL; at = strstr (at + 1, joins[i]))
+      {
+        g_autofree char *left = g_strstrip (g_strndup (text, (gsize)(at - text)));
+        g_autofree char *right = g_strstrip (g_strdup (at + strlen (joins[i])));
+        guint n_known = (safeguard_office_find_agency (self, left) != NULL)
+                        + (safeguard_office_find_agency (self, right) != NULL);
+
+        if (*left == '\0' || *right == '\0' || (joins[i][1] != 'v' && n_known < (i == 0 ? 1 : 2)))
+          continue;
+        g_ptr_array_add (out, (gpointer)safeguard_office_print (self, "%s", left));
+        if (safeguard_office_find_agency (self, right) != NULL || !split_at_word (self, right, out))
+          g_ptr_array_add (out, (gpointer)safeguard_office_print (self, "%s", right));
+        return TRUE;
+      }
+
+  return FALSE;
+}
+
+/* By the strongest of @dividers first, so that "Children, Families; Police" may be two. */
+static void
+split (SafeguardOffice *self, const char *text, const char *const *dividers, GPtrArray *out)
+{
+  if (*safeguard_office_key (self, text) == '\0' || safeguard_office_says ("nobody", text))
+    return;
+  if (look_up (self, text) != NULL || (*dividers == NULL && !split_at_word (self, text, out)))
+    g_ptr_array_add (out, (gpointer)safeguard_office_print (self, "%s", text));
+  else if (*dividers != NULL)
+    {
+      g_auto (GStrv) parts = g_strsplit_set (text, *dividers, -1);
+
+      for (char **part = parts; *part != NULL; part++)
+        split (self, g_strstrip (*part), dividers + 1, out);
+    }
+}
+
+GPtrArray *
+safeguard_office_split_agencies (SafeguardOffice *self, const char *text)
+{
+  static const char *const dividers[] = {";\n|", "/+", ",", NULL};
+  GPtrArray *names = g_ptr_array_new ();
+
+  split (self, text, dividers, names);
+
+  return names;
+}
+
+const char **
+safeguard_office_name_agencies (SafeguardOffice *self, const char *text)
+{
+  g_autoptr (GPtrArray) typed = safeguard_office_split_agencies (self, text);
+  g_autoptr (GPtrArray) names = g_ptr_array_new ();
+  g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
+
+  for (guint i = 0; i < typed->len; i++)
+    {
+      const char *name = safeguard_office_name_agency (self, typed->pdata[i]);
+
+      if (name != NULL && g_hash_table_add (seen, (gpointer)name))
+        g_ptr_array_add (names, (gpointer)name);
+    }
+
+  return safeguard_office_keep_list (self, names);
+}
+
+static void
+add_short_name (SafeguardOffice *self, const char *brief, const char *full)
+{
+  add_name (self, brief, safeguard_office_name_agency (self, full));
+}
+
+static gboolean
+read_short_name (SafeguardOfficeLine *line, gpointer data)
+{
+  const char *brief = safeguard_office_get (line, "short"),
+             *full = safeguard_office_get (line, "full");
+
+  if (*brief == '\0' || *full == '\0')
+    return FALSE;
+  if (safeguard_office_says ("colour", brief)
+      || safeguard_office_read_mark (full) != SAFEGUARD_MARK_UNKNOWN)
+    for (guint i = 0; i < line->office->sheets->len; i++)
+      safeguard_office_add_note (line->office, line->office->sheets->pdata[i],
+                                 safeguard_office_print (line->office, "%s = %s", brief, full));
+  else if (strlen (brief) > strlen (full) + 2)
+    add_short_name (line->office, full, brief);
+  else
+    add_short_name (line->office, brief, full);
+
+  return TRUE;
+}
+
+/* The column of a contribution: by its field, or below that year. */
+static const SafeguardOfficeColumn *
+find_contribution (const SafeguardOfficeLine *line, const char *field, guint year)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+    if (column->is_series && safeguard_office_find_year (column->heading) == year)
+      return column;
+
+  return safeguard_office_find_column (line->table, field);
+}
+
+static gboolean
+read_agency (SafeguardOfficeLine *line, gpointer places)
+{
+  SafeguardOffice *self = line->office;
+  GArray *agencies = self->records->agencies;
+  const char *name = safeguard_office_get_agency (line, "name"),
+             *statutory = safeguard_office_get (line, "statutory");
+
+  if (name == NULL)
+    return safeguard_office_lacks (line, "name", "agency");
+  add_name (self, safeguard_office_get (line, "short"), name);
+  if (!g_hash_table_contains (places, name))
+    {
+      g_hash_table_insert (places, (gpointer)name, GUINT_TO_POINTER (agencies->len));
+      g_array_append_vals (agencies,
+                           &(SafeguardYearAgency){safeguard_office_place (line, NULL), name}, 1);
+    }
+
+  SafeguardYearAgency *agency = &g_array_index (
+      agencies, SafeguardYearAgency, GPOINTER_TO_UINT (g_hash_table_lookup (places, name)));
+
+  agency->is_statutory |= safeguard_office_says ("yes", statutory)
+                          || safeguard_office_begins ("statutory", statutory);
+  agency->has_last_year |= safeguard_office_get_pence (
+      line, find_contribution (line, "before", self->records->year - 1), &agency->last_year);
+  agency->has_agreed |= safeguard_office_get_pence (
+      line, find_contribution (line, "agreed", self->records->year), &agency->agreed);
+
+  return TRUE;
+}
+
+/* "CSC = Children's Services" beside a table. */
+static void
+read_legend (SafeguardOffice *self, const SafeguardOfficeSheet *sheet)
+{
+  GHashTableIter each;
+  gpointer word, meaning;
+
+  g_hash_table_iter_init (&each, sheet->legend);
+  while (g_hash_table_iter_next (&each, &word, &meaning))
+    if (strlen (word) > 1 && g_ascii_isalpha (*(char *)word) && g_ascii_isupper (*(char *)meaning)
+        && strlen (meaning) > strlen (word) && !safeguard_office_says ("colour", word)
+        && safeguard_office_read_mark (meaning) == SAFEGUARD_MARK_UNKNOWN)
+      add_short_name (self, word, meaning);
+}
+
+void
+safeguard_office_read_agencies (SafeguardOffice *self)
+{
+  g_autoptr (GPtrArray) mapped = safeguard_office_list_mapped (self, "name");
+  g_autoptr (GHashTable) places = g_hash_table_new (NULL, NULL);
+
+  for (guint i = 0; i < mapped->len; i += 2)
+    add_short_name (self, mapped->pdata[i], mapped->pdata[i + 1]);
+  safeguard_office_each (self, "names", read_short_name, NULL);
+  for (guint i = 0; i < self->sheets->len; i++)
+    read_legend (self, self->sheets->pdata[i]);
+  safeguard_office_each (self, "agencies", read_agency, places);
+}
+
+/* Who attends or sends figures is one agency, whatever its name holds. */
+static gboolean
+learn_agency (SafeguardOfficeLine *line, gpointer data)
+{
+  const char *text = safeguard_office_get (line, "agency");
+
+  if (strpbrk (text, ";/\n") == NULL)
+    safeguard_office_name_agency (line->office, text);
+
+  return FALSE;
+}
+
+void
+safeguard_office_learn_agencies (SafeguardOffice *self)
+{
+  safeguard_office_each (self, "attendance", learn_agency, NULL);
+  safeguard_office_each (self, "figures", learn_agency, NULL);
+}

@@ -1,0 +1,479 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A row of a table, by its fields. */
+#include "safeguard-office-private.h"
+
+#include "safeguard-sum-private.h"
+
+#include <string.h>
+
+/* A longer cell is free text, which no remark repeats. */
+#define LONGEST_REPEATED 24
+
+gboolean
+safeguard_office_table_is (const SafeguardOfficeTable *table, const char *kind)
+{
+  return table->kind != NULL && !table->is_left_out && strcmp (table->kind->name, kind) == 0;
+}
+
+gboolean
+safeguard_office_column_is (const SafeguardOfficeColumn *column, const char *field)
+{
+  return column->field != NULL && strcmp (column->field->name, field) == 0;
+}
+
+SafeguardOfficeColumn *
+safeguard_office_find_column (const SafeguardOfficeTable *table, const char *field)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    if (safeguard_office_column_is (column, field))
+      return column;
+
+  return NULL;
+}
+
+SafeguardCellPlace
+safeguard_office_table_place (const SafeguardOfficeTable *table,
+                              const SafeguardOfficeColumn *column)
+{
+  return (SafeguardCellPlace){table->sheet->file, table->sheet->sheet, table->row,
+                              column != NULL ? column->index + 1 : 0};
+}
+
+const char *
+safeguard_office_table_name (const SafeguardOfficeTable *table, guint i)
+{
+  if (i < table->titles->len)
+    return table->titles->pdata[i];
+  if (i == table->titles->len)
+    return table->sheet->sheet != NULL ? table->sheet->sheet : "";
+
+  return i == table->titles->len + 1 ? table->sheet->stem : NULL;
+}
+
+guint
+safeguard_office_table_year (SafeguardOffice *self, const SafeguardOfficeTable *table)
+{
+  const char *name;
+  guint year = 0;
+
+  for (guint i = 0; year == 0 && (name = safeguard_office_table_name (table, i)) != NULL; i++)
+    year = safeguard_office_find_year (name);
+
+  return year != 0 ? year : self->records->year;
+}
+
+void
+safeguard_office_each (SafeguardOffice *self,
+                       const char *kind,
+                       SafeguardOfficeRead read,
+                       gpointer data)
+{
+  for (guint i = 0; i < self->tables->len; i++)
+    {
+      SafeguardOfficeTable *table = self->tables->pdata[i];
+
+      if (!safeguard_office_table_is (table, kind))
+        continue;
+
+      guint year = safeguard_office_table_year (self, table), n = 0;
+
+      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+        {
+          SafeguardOfficeLine line = {
+              self,
+              table,
+              row,
+              {table->sheet->month_first, year, 0, g_hash_table_lookup (self->meeting_days, "")}};
+
+          n += read (&line, data) ? 1 : 0;
+        }
+      table->n_records = MAX (table->n_records, n);
+    }
+}
+
+SafeguardCellPlace
+safeguard_office_place_in (const SafeguardOfficeLine *line, const SafeguardOfficeColumn *column)
+{
+  SafeguardCellPlace at = safeguard_office_table_place (line->table, column);
+
+  at.row = line->row->number;
+
+  return at;
+}
+
+SafeguardCellPlace
+safeguard_office_place (const SafeguardOfficeLine *line, const char *field)
+{
+  return safeguard_office_place_in (
+      line, field != NULL ? safeguard_office_find_column (line->table, field) : NULL);
+}
+
+gboolean
+safeguard_office_has (const SafeguardOfficeLine *line, const char *field)
+{
+  return safeguard_office_find_column (line->table, field) != NULL;
+}
+
+const char *
+safeguard_office_get (const SafeguardOfficeLine *line, const char *field)
+{
+  const SafeguardOfficeColumn *column = safeguard_office_find_column (line->table, field);
+
+  return column != NULL ? safeguard_office_cell (line->row, column->index) : "";
+}
+
+/* A dash says that there is nothing. */
+static gboolean
+is_nothing (const SafeguardOfficeLine *line, const char *text)
+{
+  return *safeguard_office_key (line->office, text) == '\0';
+}
+
+const char *
+safeguard_office_get_text (const SafeguardOfficeLine *line, const char *field)
+{
+  const char *text = safeguard_office_get (line, field);
+
+  return is_nothing (line, text) ? NULL : safeguard_office_keep (line->office, text);
+}
+
+/* The reference with which the title begins, and how long it is; NULL if it has none. */
+static const char *
+find_ref_in_title (const SafeguardOfficeLine *line, gsize *length)
+{
+  const char *text = safeguard_office_get (line, "title");
+
+  text += strspn (text, "[(");
+  *length = line->table->titles_have_refs ? safeguard_office_measure_ref (text) : 0;
+
+  return *length > 0 && text[*length] != '\0' ? text : NULL;
+}
+
+const char *
+safeguard_office_get_ref (const SafeguardOfficeLine *line)
+{
+  gsize n;
+  const char *ref = find_ref_in_title (line, &n);
+
+  /* Beside it may stand the id that a program gave. */
+  if (ref != NULL)
+    return safeguard_office_keep (line->office,
+                                  safeguard_office_print (line->office, "%.*s", (int)n, ref));
+
+  return safeguard_office_get_text (line, "ref");
+}
+
+const char *
+safeguard_office_get_title (const SafeguardOfficeLine *line)
+{
+  gsize n;
+  const char *ref = find_ref_in_title (line, &n);
+
+  if (ref == NULL)
+    return safeguard_office_get_text (line, "title");
+
+  const char *title = ref + n + strspn (ref + n, "]):.- ");
+
+  return safeguard_office_keep (line->office,
+                                g_str_has_prefix (title, "– ") ? title + strlen ("– ") : title);
+}
+
+const char *
+safeguard_office_get_agency (const SafeguardOfficeLine *line, const char *field)
+{
+  return safeguard_office_name_agency (line->office, safeguard_office_get (line, field));
+}
+
+void
+safeguard_office_use_meetings (SafeguardOfficeLine *line, const char *group)
+{
+  if (group != NULL)
+    line->days.meetings = g_hash_table_lookup (line->office->meeting_days, group);
+}
+
+const char *
+safeguard_office_get_group (SafeguardOfficeLine *line)
+{
+  const char *group
+      = safeguard_office_name_group (line->office, safeguard_office_get (line, "group"));
+
+  if (group == NULL)
+    group = safeguard_office_find_group (line->office, line->row->section);
+  if (group == NULL)
+    group = line->table->group;
+  safeguard_office_use_meetings (line, group);
+
+  return group;
+}
+
+void
+safeguard_office_tell_unread (const SafeguardOfficeLine *line,
+                              const SafeguardOfficeColumn *column,
+                              const char *what)
+{
+  const char *text = safeguard_office_cell (line->row, column->index);
+
+  safeguard_office_remark (line->office, SAFEGUARD_YEAR_REMARK_FAULT,
+                           safeguard_office_place_in (line, column),
+                           "%s is not understood as %s, and is read as empty",
+                           strlen (text) <= LONGEST_REPEATED && strpbrk (text, "0123456789") != NULL
+                               ? safeguard_office_print (line->office, "\"%s\"", text)
+                               : "what stands here",
+                           what);
+}
+
+/* Whether a cell that has no value says that there is none. */
+static gboolean
+says_none (const SafeguardOfficeLine *line, const char *text)
+{
+  return is_nothing (line, text) || safeguard_office_mentions ("no-day", text)
+         || safeguard_office_begins ("open", text) || safeguard_office_begins ("no", text)
+         || safeguard_office_mentions ("cancelled", text) || safeguard_office_says ("begun", text);
+}
+
+int
+safeguard_office_get_count (const SafeguardOfficeLine *line, const char *field)
+{
+  const char *text = safeguard_office_get (line, field);
+  int count = safeguard_office_read_count (text);
+
+  if (count == SAFEGUARD_NOT_COUNTED && !says_none (line, text))
+    safeguard_office_tell_unread (line, safeguard_office_find_column (line->table, field),
+                                  "a whole number");
+
+  return count;
+}
+
+gboolean
+safeguard_office_get_pence (const SafeguardOfficeLine *line,
+                            const SafeguardOfficeColumn *column,
+                            gint64 *pence)
+{
+  const char *text = column != NULL ? safeguard_office_cell (line->row, column->index) : "";
+  SafeguardPounds pounds;
+  double number;
+
+  if (strpbrk (text, "0123456789") == NULL)
+    return FALSE;
+  if (safeguard_pounds_parse (text, &pounds, NULL))
+    *pence = pounds.pence;
+  /* A workbook holds 9279.14 as 9279.139999999999. */
+  else if (safeguard_office_is_number (text)
+           && safeguard_office_read_numbers (text, &number, 1) == 1 && ABS (number) < 1e12)
+    *pence = (gint64)(number * 100 + (number < 0 ? -0.5 : 0.5));
+  else
+    {
+      safeguard_office_tell_unread (line, column, "a sum of money");
+      return FALSE;
+    }
+
+  return TRUE;
+}
+
+SafeguardDayNumber
+safeguard_office_get_day (const SafeguardOfficeLine *line,
+                          const char *field,
+                          SafeguardYearDoubt *doubt)
+{
+  const char *text = safeguard_office_get (line, field);
+
+  if (*text == '\0')
+    return 0;
+
+  const SafeguardYearMeeting *meeting = safeguard_office_find_meeting (line->office, text);
+  SafeguardDayNumber other = 0;
+  SafeguardDayNumber day = meeting != NULL && !safeguard_office_is_day (text)
+                               ? meeting->day
+                               : safeguard_office_read_day (text, &line->days, &other);
+
+  if (day == 0 && !says_none (line, text)
+      && safeguard_office_read_ending (text, NULL, &line->days, &other) == SAFEGUARD_ENDING_NONE)
+    safeguard_office_tell_unread (line, safeguard_office_find_column (line->table, field), "a day");
+  if (doubt != NULL && day != 0 && other != 0)
+    *doubt = (SafeguardYearDoubt){safeguard_office_place (line, field),
+                                  safeguard_office_keep (line->office, text), other};
+
+  return day;
+}
+
+SafeguardDayNumber
+safeguard_office_get_day_above (const SafeguardOfficeLine *line)
+{
+  SafeguardDayNumber day = safeguard_office_find_day (line->row->section, NULL, &line->days);
+  const char *name;
+
+  for (guint i = 0; day == 0 && i <= line->table->titles->len; i++)
+    if (!safeguard_office_mentions ("saved", name = safeguard_office_table_name (line->table, i))
+        && safeguard_office_find_year (name) == 0)
+      day = safeguard_office_find_day (name, NULL, &line->days);
+
+  return day;
+}
+
+SafeguardDayNumber
+safeguard_office_get_end (const SafeguardOfficeLine *line, const char *field)
+{
+  const char *text = safeguard_office_get (line, field);
+  SafeguardDayNumber day;
+
+  if (*text == '\0')
+    return 0;
+  if (safeguard_office_read_ending (text, "removed", &line->days, &day) != SAFEGUARD_ENDING_NONE)
+    return day != 0 ? day : SAFEGUARD_SOME_DAY;
+  if (safeguard_office_begins ("yes", text))
+    return MAX (safeguard_office_read_day (text, &line->days, NULL), SAFEGUARD_SOME_DAY);
+
+  /* "Not yet, due 3/3/26" */
+  return safeguard_office_begins ("no", text) || safeguard_office_begins ("open", text)
+                 || safeguard_office_begins ("not-yet", text)
+             ? 0
+             : safeguard_office_get_day (line, field, NULL);
+}
+
+gboolean
+safeguard_office_holds_notes (const SafeguardOfficeColumn *column)
+{
+  return column->field == NULL ? !column->is_mapped && !column->is_series
+                                     && !safeguard_office_says ("unused", column->heading)
+                               : safeguard_office_column_is (column, "status")
+                                     || safeguard_office_column_is (column, "notes")
+                                     || safeguard_office_column_is (column, "reviewed");
+}
+
+/* "Completed actions" */
+static gboolean
+stands_among_ended (const SafeguardOfficeLine *line)
+{
+  const SafeguardOfficeSheet *sheet = line->table->sheet;
+  const char *names[]
+      = {line->row->section, line->table->titles->len > 0 ? line->table->titles->pdata[0] : "",
+         sheet->sheet != NULL ? sheet->sheet : "", sheet->is_alone ? sheet->stem : ""};
+
+  for (guint i = 0; i < G_N_ELEMENTS (names); i++)
+    if (strlen (names[i]) < 40 && strchr (names[i], '=') == NULL
+        && safeguard_office_mentions ("ended-list", names[i])
+        && !safeguard_office_mentions ("open", names[i])
+        && !safeguard_office_mentions ("not-yet", names[i]))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* @day is left unless it is not known yet. */
+static SafeguardEnding
+read_notes (const SafeguardOfficeLine *line, const char *also, SafeguardDayNumber *day)
+{
+  SafeguardEnding ending = SAFEGUARD_ENDING_NONE;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+    {
+      const char *text = safeguard_office_cell (line->row, column->index);
+      SafeguardDayNumber its;
+
+      if (*text == '\0'
+          || !(safeguard_office_holds_notes (column)
+               || safeguard_office_column_is (column, "labels")
+               || safeguard_office_column_is (column, "finished")
+               || safeguard_office_column_is (column, "due")))
+        continue;
+
+      /* A colour means what the sheet's key says. */
+      SafeguardEnding said = safeguard_office_read_ending (
+          safeguard_office_explain (line->office, line->table->sheet, text), also, &line->days,
+          &its);
+
+      /* Of a column that nobody explained, only what comes with its day counts. */
+      if (column->field == NULL && its == 0)
+        continue;
+      ending = MAX (ending, said);
+      if (*day <= SAFEGUARD_SOME_DAY && its != 0)
+        *day = its;
+    }
+
+  return ending == SAFEGUARD_ENDING_NONE && (*day != 0 || stands_among_ended (line))
+             ? SAFEGUARD_ENDING_DONE
+             : ending;
+}
+
+SafeguardDayNumber
+safeguard_office_get_noted_day (const SafeguardOfficeLine *line, const char *list)
+{
+  SafeguardDayNumber day = 0;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+    if (day == 0 && safeguard_office_holds_notes (column))
+      day = safeguard_office_find_day (safeguard_office_cell (line->row, column->index), list,
+                                       &line->days);
+
+  return day;
+}
+
+SafeguardDayNumber
+safeguard_office_settle_end (const SafeguardOfficeLine *line,
+                             const char *field,
+                             const char *also,
+                             SafeguardEnding *ending)
+{
+  SafeguardDayNumber day = safeguard_office_get_end (line, field);
+  SafeguardEnding said = read_notes (line, also, &day);
+
+  if (ending != NULL)
+    *ending = said;
+  if (said == SAFEGUARD_ENDING_NONE || day > SAFEGUARD_SOME_DAY)
+    return day;
+  safeguard_office_remark (
+      line->office, SAFEGUARD_YEAR_REMARK_READ_AS, safeguard_office_place (line, field),
+      "it has ended, and no day says when: read as ended before any day that is asked for");
+
+  return SAFEGUARD_SOME_DAY;
+}
+
+gboolean
+safeguard_office_lacks (const SafeguardOfficeLine *line, const char *field, const char *what)
+{
+  safeguard_office_remark (line->office, SAFEGUARD_YEAR_REMARK_FAULT,
+                           safeguard_office_place (line, field),
+                           "the row is left out, as it has no %s", what);
+
+  return FALSE;
+}
+
+/* Whether one of two titles is the other, with at most some words behind it. */
+static gboolean
+is_same_title (const char *one, const char *other)
+{
+  return g_str_has_prefix (one, other) || g_str_has_prefix (other, one);
+}
+
+gboolean
+safeguard_office_is_new (const SafeguardOfficeLine *line, const char *ref, const char *title)
+{
+  SafeguardOffice *self = line->office;
+  const char *kind = line->table->kind->name;
+  const char *words = safeguard_office_key (self, title != NULL ? title : "");
+  /* Without a reference, the same words may be asked of another owner, or at another meeting. */
+  const char *by_words = safeguard_office_print (
+      self, "%s|%s|%s|%s|%s|%s|%s", kind, words, safeguard_office_get (line, "owner"),
+      safeguard_office_get (line, "raised"), safeguard_office_get (line, "due"),
+      safeguard_office_get (line, "day"), safeguard_office_get (line, "planned"));
+  const char *by_ref
+      = ref != NULL ? safeguard_office_print (self, "%s %s", kind, safeguard_office_key (self, ref))
+                    : by_words;
+  const char *before = g_hash_table_lookup (self->entered, by_ref);
+
+  if (before != NULL && is_same_title (before, words) && (ref != NULL || *words != '\0'))
+    {
+      safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT,
+                               safeguard_office_place (line, "ref"),
+                               "%s is entered twice, and counted once", ref != NULL ? ref : "this");
+      return FALSE;
+    }
+  if (before != NULL && ref != NULL && !safeguard_office_is_number (ref))
+    safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT,
+                             safeguard_office_place (line, "ref"),
+                             "%s stands for two different things; both are counted", ref);
+  g_hash_table_insert (self->entered, (gpointer)by_ref, (gpointer)words);
+  g_hash_table_insert (self->entered, (gpointer)by_words, (gpointer)words);
+
+  return TRUE;
+}

@@ -1,0 +1,406 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Columns that no heading explains: they are placed by their cells, or a person is asked. */
+#include "safeguard-office-private.h"
+
+#include <string.h>
+
+#define SAMPLE_ROWS 200
+#define MOST 0.6
+
+/* The days of each kind of record, in the order in which they pass. */
+static const struct
+{
+  const char *kind;
+  const char *fields[6];
+} day_orders[] = {
+    {"actions", {"raised", "due", "finished"}},
+    {"risks", {"opened", "reviewed", "closed"}},
+    {"disputes", {"raised", "settled"}},
+    {"decisions", {"day", "again"}},
+    {"policies", {"agreed", "due", "reviewed"}},
+    {"incidents", {"known", "notified", "rapid", "due", "published"}},
+    {"audits", {"planned", "done", "due", "reported"}},
+};
+
+static gboolean
+is_free (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
+{
+  return column->field == NULL && !column->is_series && !column->is_mapped
+         && !(safeguard_office_table_is (table, "actions")
+              && safeguard_office_says ("unused", column->heading));
+}
+
+static const char *
+say_column (SafeguardOffice *self, const SafeguardOfficeColumn *column)
+{
+  return *column->heading != '\0'
+             ? safeguard_office_print (self, "the column \"%s\"", column->heading)
+             : "the column without a heading";
+}
+
+static void
+place (SafeguardOffice *self,
+       const SafeguardOfficeTable *table,
+       SafeguardOfficeColumn *column,
+       const SafeguardOfficeField *field)
+{
+  column->field = field;
+  if (table->shape == SAFEGUARD_SHAPE_LIST)
+    safeguard_office_remark (
+        self, SAFEGUARD_YEAR_REMARK_READ_AS, safeguard_office_table_place (table, column),
+        "%s is read as \"%s\", by what stands in it", say_column (self, column), field->usual);
+}
+
+static void
+add_answer (SafeguardOffice *self,
+            GPtrArray *answers,
+            const char *choice,
+            const char *verb,
+            const char *subject,
+            const char *value)
+{
+  g_ptr_array_add (answers, (gpointer)choice);
+  g_ptr_array_add (answers,
+                   (gpointer)safeguard_office_print (self, "%s %s = %s", verb, subject, value));
+}
+
+/* What it has been taken for, if anything, comes first. */
+static void
+ask_column (SafeguardOffice *self,
+            const SafeguardOfficeTable *table,
+            const SafeguardOfficeColumn *column,
+            const GPtrArray *fields)
+{
+  g_autoptr (GPtrArray) answers = g_ptr_array_new ();
+  const char *subject = safeguard_office_name_column (self, table->kind, column);
+
+  if (column->field != NULL)
+    add_answer (self, answers, column->field->usual, "column", subject, column->field->name);
+  for (guint i = 0; i < fields->len; i++)
+    {
+      const SafeguardOfficeField *field = fields->pdata[i];
+
+      if (field != column->field)
+        add_answer (self, answers, field->usual, "column", subject, field->name);
+    }
+  add_answer (self, answers, "none of these", "column", subject, "nothing");
+  safeguard_office_ask (self, safeguard_office_table_place (table, column),
+                        safeguard_office_print (self, "What does %s of the %s hold?",
+                                                say_column (self, column), table->kind->name),
+                        answers);
+}
+
+/* --- by what a cell is */
+
+static gboolean
+holds_agencies (SafeguardOffice *self, const char *text)
+{
+  g_autoptr (GPtrArray) names = safeguard_office_split_agencies (self, text);
+
+  for (guint i = 0; i < names->len; i++)
+    if (safeguard_office_find_agency (self, names->pdata[i]) == NULL)
+      return FALSE;
+
+  return names->len > 0 && safeguard_office_find_group (self, text) == NULL;
+}
+
+static gboolean
+fits_cell (SafeguardOffice *self,
+           const SafeguardOfficeTable *table,
+           const SafeguardOfficeField *field,
+           const char *text)
+{
+  int a, b;
+
+  if (strcmp (field->name, "ref") == 0)
+    return safeguard_office_measure_ref (text) == strlen (text) && !safeguard_office_is_day (text)
+           && strlen (text) < 10;
+  if (field->type == SAFEGUARD_FIELD_GROUP)
+    return strlen (text) < 60 && safeguard_office_find_group (self, text) != NULL;
+  if (field->type == SAFEGUARD_FIELD_AGENCY)
+    return holds_agencies (self, text);
+  if (strcmp (field->name, "came") == 0 || field->type == SAFEGUARD_FIELD_MARK)
+    return table->shape == SAFEGUARD_SHAPE_LIST && field->type != SAFEGUARD_FIELD_NUMBER
+           && safeguard_office_read_mark (text) >= 0;
+  if (strcmp (field->name, "purpose") == 0 && field->type == SAFEGUARD_FIELD_ANY)
+    return safeguard_office_read_purpose (text) != NULL;
+  if (strcmp (field->name, "score") == 0)
+    return safeguard_office_read_product (text, &a, &b);
+  if (strcmp (field->name, "likelihood") == 0 || strcmp (field->name, "impact") == 0)
+    return !safeguard_office_read_product (text, &a, &b) && strlen (text) < 24
+           && !safeguard_office_is_day (text)
+           && (guint)safeguard_office_read_scale (field->name, text) <= 5;
+  if (strcmp (field->name, "limit") == 0)
+    return safeguard_office_table_is (table, "groups") && safeguard_office_is_number (text);
+  if (strcmp (field->name, "decision") == 0)
+    return safeguard_office_mentions ("local-review", text)
+           || safeguard_office_says ("no-review", text);
+
+  return field->is_needed && field->type == SAFEGUARD_FIELD_TEXT && strlen (text) > 7
+         && !safeguard_office_is_day (text) && !safeguard_office_is_number (text);
+}
+
+/* The share of its cells that fit; where most are empty, 0. */
+static double
+measure_share (SafeguardOffice *self,
+               const SafeguardOfficeTable *table,
+               const SafeguardOfficeColumn *column,
+               const SafeguardOfficeField *field)
+{
+  guint n = MIN (table->rows->len, SAMPLE_ROWS), n_filled = 0, n_fit = 0;
+
+  for (guint i = 0; i < n; i++)
+    {
+      const char *text = safeguard_office_cell (&g_array_index (table->rows, SafeguardOfficeRow, i),
+                                                column->index);
+
+      n_filled += *text != '\0' ? 1 : 0;
+      n_fit += *text != '\0' && fits_cell (self, table, field, text) ? 1 : 0;
+    }
+
+  return n_filled * 2 > n ? (double)n_fit / n_filled : 0;
+}
+
+static void
+place_field (SafeguardOffice *self, SafeguardOfficeTable *table, const SafeguardOfficeField *field)
+{
+  SafeguardOfficeColumn *best = NULL;
+  double most = MOST;
+
+  if (safeguard_office_find_column (table, field->name) != NULL)
+    return;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    {
+      double share = is_free (table, column) ? measure_share (self, table, column, field) : 0;
+
+      /* Of two texts the title is the first. */
+      if (share > most + (best != NULL ? 0.15 : 0))
+        {
+          best = column;
+          most = share;
+        }
+    }
+  if (best != NULL)
+    place (self, table, best, field);
+}
+
+/* A list of who came has its agencies in the first column of words, whatever stands above them. */
+static void
+place_attending (SafeguardOffice *self, SafeguardOfficeTable *table)
+{
+  const SafeguardOfficeField *agency = safeguard_office_find_field (table->kind, "agency");
+
+  if (table->shape != SAFEGUARD_SHAPE_DAYS_ACROSS
+      || safeguard_office_find_column (table, "agency") != NULL)
+    return;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    if (!column->is_series && !column->is_mapped && column->look.count > 0
+        && column->look.number < 0.5
+        && !(safeguard_office_column_is (column, "group")
+             && safeguard_office_is_usual_heading (column->heading)))
+      {
+        place (self, table, column, agency);
+        return;
+      }
+}
+
+/* --- days, by their order */
+
+typedef struct
+{
+  SafeguardOfficeColumn *column;
+  double filled; /* the share of the rows */
+  double mean;
+} Days;
+
+static Days
+survey_days (SafeguardOffice *self,
+             const SafeguardOfficeTable *table,
+             SafeguardOfficeColumn *column)
+{
+  SafeguardDayContext context = {table->sheet->month_first, self->records->year};
+  guint n = MIN (table->rows->len, SAMPLE_ROWS), n_filled = 0, n_days = 0;
+  double sum = 0;
+
+  for (guint i = 0; i < n; i++)
+    {
+      const char *text = safeguard_office_cell (&g_array_index (table->rows, SafeguardOfficeRow, i),
+                                                column->index);
+      SafeguardDayNumber end, day = safeguard_office_is_day (text)
+                                        ? safeguard_office_read_day (text, &context, NULL)
+                                        : 0;
+
+      /* "Done 3/3/26" among other notes is read as a note. */
+      if (day != 0 && safeguard_office_table_is (table, "actions")
+          && safeguard_office_read_ending (text, NULL, &context, &end) != SAFEGUARD_ENDING_NONE)
+        day = 0;
+      n_filled
+          += *safeguard_office_key (self, text) != '\0' && !safeguard_office_says ("no-day", text)
+                 ? 1
+                 : 0;
+      n_days += day != 0 ? 1 : 0;
+      sum += day;
+    }
+
+  return n_days > n_filled * MOST ? (Days){column, (double)n_days / n, sum / n_days} : (Days){NULL};
+}
+
+/* What every record has comes before what only some have reached. */
+static int
+compare_days (gconstpointer one, gconstpointer other)
+{
+  const Days *a = one, *b = other;
+  int a_filled = (int)(a->filled * 5 + 0.5), b_filled = (int)(b->filled * 5 + 0.5);
+
+  return a_filled != b_filled ? b_filled - a_filled : (a->mean > b->mean) - (a->mean < b->mean);
+}
+
+static GPtrArray *
+list_missing_days (const SafeguardOfficeTable *table)
+{
+  static const char *const only[] = {"day", NULL};
+  const char *const *names = only;
+  GPtrArray *missing = g_ptr_array_new ();
+
+  for (guint i = 0; i < G_N_ELEMENTS (day_orders); i++)
+    if (safeguard_office_table_is (table, day_orders[i].kind))
+      names = day_orders[i].fields;
+  for (; *names != NULL; names++)
+    if (safeguard_office_find_field (table->kind, *names) != NULL
+        && safeguard_office_find_column (table, *names) == NULL)
+      g_ptr_array_add (missing, (gpointer)safeguard_office_find_field (table->kind, *names));
+
+  return missing;
+}
+
+static gboolean
+is_one_of (const SafeguardOfficeField *field, const char *const *names)
+{
+  return g_strv_contains (names, field->name);
+}
+
+static void
+place_days (SafeguardOffice *self, SafeguardOfficeTable *table)
+{
+  static const char *const starts[]
+      = {"raised", "opened", "known", "agreed", "planned", "day", NULL};
+  static const char *const ends[] = {"finished", "closed", NULL};
+  g_autoptr (GPtrArray) missing = list_missing_days (table);
+  g_autoptr (GArray) found = g_array_new (FALSE, FALSE, sizeof (Days));
+  guint next = 0;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    {
+      Days days = missing->len > 0 && is_free (table, column) ? survey_days (self, table, column)
+                                                              : (Days){NULL};
+
+      if (days.column != NULL)
+        g_array_append_val (found, days);
+    }
+  g_array_sort (found, compare_days);
+  SAFEGUARD_OFFICE_FOREACH (Days, days, found)
+    {
+      /* One column alone, of actions that have none for their deadline, is that. */
+      gboolean skips_start = found->len == 1 && safeguard_office_table_is (table, "actions")
+                             && safeguard_office_find_column (table, "due") == NULL;
+
+      while (next < missing->len
+             && (is_one_of (missing->pdata[next], starts) ? days->filled < 0.7 || skips_start
+                 : is_one_of (missing->pdata[next], ends)
+                     ? days->filled == 1 && table->rows->len > 5
+                     : days->filled < 0.35 && next + 1 < missing->len))
+        next++;
+      if (next < missing->len)
+        place (self, table, days->column, missing->pdata[next++]);
+      /* Their order is a guess, and whether something is late hangs on it. */
+      if (missing->len > 1
+          || (days->column->field == NULL && ((SafeguardOfficeField *)missing->pdata[0])->is_asked))
+        ask_column (self, table, days->column, missing);
+    }
+}
+
+/* --- what is still open */
+
+static void
+ask_about_rest (SafeguardOffice *self, const SafeguardOfficeTable *table)
+{
+  gboolean has_lists = safeguard_office_table_is (table, "attendance")
+                       && safeguard_office_find_column (table, "agency") == NULL;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    {
+      g_autoptr (GPtrArray) fields = g_ptr_array_new ();
+
+      if (!is_free (table, column) || column->look.count == 0
+          || table->shape != SAFEGUARD_SHAPE_LIST)
+        continue;
+      for (guint i = 0; i < table->kind->fields->len; i++)
+        {
+          const SafeguardOfficeField *field = table->kind->fields->pdata[i];
+          gboolean is_wanted
+              = has_lists
+                    ? field->weight >= 1.5 && field->type == SAFEGUARD_FIELD_ANY
+                    : field->is_asked && field->weight >= 1.2 && field->type != SAFEGUARD_FIELD_DAY;
+
+          if (is_wanted && safeguard_office_find_column (table, field->name) == NULL
+              && safeguard_office_suits (&column->look, field->type) > 0.9)
+            g_ptr_array_add (fields, (gpointer)field);
+        }
+      if (fields->len > 0)
+        ask_column (self, table, column, fields);
+    }
+}
+
+void
+safeguard_office_place_names (SafeguardOffice *self, SafeguardOfficeTable *table)
+{
+  if (safeguard_office_table_is (table, "attendance"))
+    place_attending (self, table);
+  else if (safeguard_office_table_is (table, "groups") || safeguard_office_table_is (table, "names")
+           || safeguard_office_table_is (table, "agencies"))
+    for (guint i = 0; i < table->kind->fields->len; i++)
+      place_field (self, table, table->kind->fields->pdata[i]);
+}
+
+void
+safeguard_office_place_columns (SafeguardOffice *self, SafeguardOfficeTable *table)
+{
+  const GPtrArray *fields = table->kind->fields;
+  /* Names under an unknown heading may be of those who stayed away. */
+  gboolean has_lists = safeguard_office_table_is (table, "attendance")
+                       && table->shape == SAFEGUARD_SHAPE_LIST
+                       && (safeguard_office_find_column (table, "apologies") != NULL
+                           || safeguard_office_find_column (table, "absent") != NULL);
+
+  place_days (self, table);
+  /* Any words may be a title, so that comes last. */
+  for (guint round = 0; round < 2; round++)
+    for (guint i = 0; i < fields->len; i++)
+      {
+        const SafeguardOfficeField *field = fields->pdata[i];
+
+        if ((field->type == SAFEGUARD_FIELD_TEXT && field->is_needed) == (round == 1)
+            && !(has_lists && field->type == SAFEGUARD_FIELD_AGENCY))
+          place_field (self, table, field);
+      }
+  ask_about_rest (self, table);
+}
+
+void
+safeguard_office_ask_kind (SafeguardOffice *self, const SafeguardOfficeTable *table)
+{
+  const GPtrArray *kinds = safeguard_office_get_kinds ();
+  g_autoptr (GPtrArray) answers = g_ptr_array_new ();
+  const char *subject = safeguard_office_name_table (self, table);
+
+  for (guint i = 0; i < kinds->len; i++)
+    {
+      const SafeguardOfficeKind *kind = kinds->pdata[i];
+
+      if (table->kind == NULL || kind == table->kind || kind == table->rival)
+        add_answer (self, answers, kind->name, "table", subject, kind->name);
+    }
+  add_answer (self, answers, "none of these", "table", subject, "nothing");
+  safeguard_office_ask (self, safeguard_office_table_place (table, NULL),
+                        "What does this table hold?", answers);
+}

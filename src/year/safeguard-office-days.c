@@ -1,0 +1,497 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Days as people type them: "24.4.25", "14th Nov", "end of June", "Q2", "Jul mtg". */
+#include "safeguard-office-words-private.h"
+
+#include "safeguard-cell-private.h"
+
+#include <string.h>
+
+#define APRIL 4
+#define FIRST_YEAR 1990
+#define LAST_YEAR 2099
+/* "Nov 14" is a day, not a month of 2014, in records that lie further from it. */
+#define NEAR_YEARS 4
+#define LONGEST_DAY 48
+
+static gboolean
+is (const SafeguardToken *token, const char *word)
+{
+  return strcmp (token->word, word) == 0;
+}
+
+static gboolean
+is_glued (const SafeguardToken *token)
+{
+  return token->word[0] != '\0' && token->mark == '\0' && !token->is_spaced;
+}
+
+static guint
+read_month (const SafeguardToken *token)
+{
+  static const char *const months[]
+      = {"january", "february", "march",     "april",   "may",      "june",
+         "july",    "august",   "september", "october", "november", "december"};
+  gsize length = strlen (token->word);
+
+  for (guint i = 0; length >= 3 && i < G_N_ELEMENTS (months); i++)
+    if (strncmp (months[i], token->word, length) == 0)
+      return i + 1;
+
+  return 0;
+}
+
+static gboolean
+is_ordinal (const SafeguardToken *token)
+{
+  return is_glued (token)
+         && (is (token, "st") || is (token, "nd") || is (token, "rd") || is (token, "th"));
+}
+
+static gboolean
+is_small (const SafeguardToken *token)
+{
+  return token->digits == 1 || token->digits == 2;
+}
+
+/* Whether it is a number that goes on from the one before it, as in 24/4. */
+static gboolean
+goes_on (const SafeguardToken *token)
+{
+  return token->digits > 0 && !token->is_spaced && token->mark != '\0'
+         && strchr ("/.-", token->mark);
+}
+
+static guint
+read_year (const SafeguardToken *token)
+{
+  if (token->digits == 0 || (token[1].mark == ':' && token[1].digits > 0 && !token[1].is_spaced))
+    return 0;
+  if (token->digits == 2)
+    return 2000 + token->number;
+
+  return token->digits == 4 && token->number >= FIRST_YEAR && token->number <= LAST_YEAR
+             ? token->number
+             : 0;
+}
+
+/* "2025-26" */
+static guint
+read_two_years (const SafeguardToken *t)
+{
+  guint year = read_year (t);
+
+  return year != 0 && (t[1].mark == '-' || t[1].mark == '/' || t[1].mark == '_')
+                 && read_year (t + 1) == year + 1 && !goes_on (t + 2)
+             ? year
+             : 0;
+}
+
+static gboolean
+spot_numbers (const SafeguardToken *t, gboolean month_first, SafeguardTypedDay *out)
+{
+  if (!goes_on (t + 1))
+    return FALSE;
+
+  gboolean has_three = goes_on (t + 2) && t[2].mark == t[1].mark;
+
+  if (has_three && t->digits == 4 && read_year (t) != 0 && is_small (t + 1) && is_small (t + 2))
+    {
+      *out = (SafeguardTypedDay){3, t->number, t[1].number, t[2].number};
+      return out->month >= 1 && out->month <= 12 && out->day >= 1;
+    }
+  if (is_small (t) && !has_three && t[1].digits == 4 && t[1].mark == '/')
+    {
+      *out = (SafeguardTypedDay){2, read_year (t + 1), t->number};
+      return out->year != 0 && out->month >= 1 && out->month <= 12;
+    }
+  if (!is_small (t) || !is_small (t + 1) || (has_three ? read_year (t + 2) == 0 : t[1].mark != '/'))
+    return FALSE;
+
+  guint a = t->number, b = t[1].number;
+
+  if (a == 0 || b == 0 || MIN (a, b) > 12 || MAX (a, b) > 31)
+    return FALSE;
+
+  gboolean swaps = b > 12 || (month_first && a <= 12);
+
+  *out = (SafeguardTypedDay){has_three ? 3 : 2, has_three ? read_year (t + 2) : 0, swaps ? a : b,
+                             swaps ? b : a,
+                             .proves = !has_three ? 0
+                                       : a > 12   ? 1
+                                       : b > 12   ? 2
+                                                  : 0};
+
+  return TRUE;
+}
+
+static gboolean
+spot_day_of_month (const SafeguardToken *t, SafeguardTypedDay *out)
+{
+  guint n = 1;
+
+  if (!is_small (t) || t->number < 1 || t->number > 31)
+    return FALSE;
+  n += is_ordinal (t + n) ? 1 : 0;
+  n += is (t + n, "of") ? 1 : 0;
+  if (read_month (t + n) == 0)
+    return FALSE;
+
+  guint year = read_year (t + n + 1);
+
+  *out = (SafeguardTypedDay){n + (year != 0 ? 2 : 1), year, read_month (t + n), t->number};
+
+  return TRUE;
+}
+
+static gboolean
+spot_month (const SafeguardToken *t, SafeguardTypedDay *out)
+{
+  *out = (SafeguardTypedDay){1, .month = read_month (t)};
+  if (out->month == 0)
+    return FALSE;
+  if (is_small (t + 1) && t[1].number >= 1 && t[1].number <= 31)
+    {
+      guint n = is_ordinal (t + 2) ? 3 : 2;
+      guint year = t[n].digits == 4 ? read_year (t + n) : 0;
+
+      if (n == 3 || year != 0 || t[1].digits == 1)
+        {
+          *out = (SafeguardTypedDay){n + (year != 0 ? 1 : 0), year, out->month, t[1].number};
+          return TRUE;
+        }
+      out->two_digits = t[1].mark == '\'' ? 0 : t[1].number;
+    }
+  out->year = read_year (t + 1);
+  out->n_tokens += out->year != 0 ? 1 : 0;
+
+  return TRUE;
+}
+
+static gboolean
+spot_quarter (const SafeguardToken *t, SafeguardTypedDay *out)
+{
+  gboolean is_behind = (is (t, "q") || is (t, "qtr") || is (t, "quarter")) && t[1].digits == 1;
+  gboolean is_before
+      = t->digits == 1 && is_ordinal (t + 1) && (is (t + 2, "quarter") || is (t + 2, "qtr"));
+
+  if (!is_behind && !is_before)
+    return FALSE;
+  *out = (SafeguardTypedDay){is_behind ? 2 : 3, .quarter = t[is_behind ? 1 : 0].number};
+
+  return out->quarter >= 1 && out->quarter <= 4;
+}
+
+gboolean
+safeguard_office_spot_day (const SafeguardToken *tokens,
+                           guint i,
+                           gboolean month_first,
+                           SafeguardTypedDay *out)
+{
+  const SafeguardToken *t = tokens + i;
+
+  if (spot_quarter (t, out))
+    {
+      const SafeguardToken *behind = t + out->n_tokens;
+
+      out->year = i >= 2 ? read_two_years (t - 2) : 0;
+      if (out->year == 0 && (read_two_years (behind) != 0 || behind->digits == 4))
+        {
+          out->year = read_year (behind);
+          out->n_tokens += read_two_years (behind) != 0 ? 2 : 1;
+        }
+      else if (out->year == 0 && i >= 1 && t[-1].digits == 4)
+        out->year = read_year (t - 1);
+      return TRUE;
+    }
+  if (t->digits == 0)
+    return spot_month (t, out);
+  /* The 11 of "M11" is no day. */
+  if (i > 0 && (is_glued (t) || (goes_on (t) && t[-1].digits > 0 && t->mark != '-')))
+    return FALSE;
+
+  return spot_numbers (t, month_first, out) || spot_day_of_month (t, out);
+}
+
+/* Without a @day the last of the month. */
+static SafeguardDayNumber
+make_day (guint year, guint month, guint day)
+{
+  SafeguardDayNumber made = 0;
+
+  if (year < FIRST_YEAR || year > LAST_YEAR)
+    return 0;
+  if (day == 0)
+    day = g_date_get_days_in_month ((GDateMonth)month, (GDateYear)year);
+
+  return safeguard_day_number_from_ymd (year, month, day, &made) ? made : 0;
+}
+
+/* The first such day since the matter was raised, or that of the year of the records. */
+static SafeguardDayNumber
+find_first (guint month, guint day, const SafeguardDayContext *context)
+{
+  guint year, its_month, its_day;
+
+  if (context->after <= SAFEGUARD_SOME_DAY)
+    return make_day (context->year + (month < APRIL ? 1 : 0), month, day);
+  safeguard_day_number_to_ymd (context->after, &year, &its_month, &its_day);
+
+  SafeguardDayNumber made = make_day (year, month, day);
+
+  return made >= context->after ? made : make_day (year + 1, month, day);
+}
+
+SafeguardDayNumber
+safeguard_office_settle_day (const SafeguardTypedDay *typed,
+                             const SafeguardDayContext *context,
+                             SafeguardDayNumber *other)
+{
+  SafeguardDayNumber unused;
+
+  other = other != NULL ? other : &unused;
+  *other = 0;
+  if (typed->quarter != 0)
+    {
+      guint month = typed->quarter % 4 * 3 + 3;
+
+      if (typed->year != 0)
+        return make_day (typed->year + (month < APRIL ? 1 : 0), month, 0);
+      *other = find_first (typed->quarter * 3, 0, context);
+      return find_first (month, 0, context);
+    }
+  if (typed->year == 0)
+    return find_first (typed->month, typed->day, context);
+  if (typed->two_digits != 0)
+    {
+      SafeguardDayNumber as_day = find_first (typed->month, typed->two_digits, context);
+      SafeguardDayNumber as_month = make_day (typed->year, typed->month, 0);
+
+      if (ABS ((int)typed->year - (int)context->year) > NEAR_YEARS || as_month < context->after)
+        return as_day;
+      *other = as_day != as_month ? as_day : 0;
+    }
+
+  return make_day (typed->year, typed->month, typed->day);
+}
+
+/* The first meeting from @from to @to; 0: there is none. */
+static SafeguardDayNumber
+find_meeting (const SafeguardDayContext *context, SafeguardDayNumber from, SafeguardDayNumber to)
+{
+  guint low = 0, n = context->meetings != NULL ? context->meetings->len : 0;
+
+  for (guint high = n; low < high;)
+    {
+      guint middle = (low + high) / 2;
+
+      if (g_array_index (context->meetings, SafeguardDayNumber, middle) < from)
+        low = middle + 1;
+      else
+        high = middle;
+    }
+
+  SafeguardDayNumber found
+      = low < n ? g_array_index (context->meetings, SafeguardDayNumber, low) : 0;
+
+  return found <= to ? found : 0;
+}
+
+/* "Jul mtg", "mid June", "end of Dec 25": what the words beside a month make of its last day. */
+static SafeguardDayNumber
+move_in_month (const char *text,
+               const SafeguardToken *tokens,
+               SafeguardDayNumber last,
+               const SafeguardDayContext *context,
+               SafeguardDayNumber *other)
+{
+  guint year, month, day;
+
+  safeguard_day_number_to_ymd (last, &year, &month, &day);
+
+  SafeguardDayNumber first = last - day + 1;
+
+  if (safeguard_office_mentions ("meeting", text))
+    {
+      SafeguardDayNumber met = find_meeting (context, MAX (first, context->after + 1), last);
+
+      /* Raised at the July meeting, "Jul mtg" is that of the next year. */
+      if (met == 0 && context->after >= first && find_meeting (context, first, last) != 0)
+        {
+          last = make_day (year + 1, month, 0);
+          met = find_meeting (context, make_day (year + 1, month, 1), last);
+        }
+      *other = met != 0 ? 0 : first;
+      return met != 0 ? met : last;
+    }
+  for (const SafeguardToken *t = tokens; t->word[0] != '\0'; t++)
+    if (is (t, "end") || is (t, "mid") || is (t, "start") || is (t, "beginning"))
+      {
+        *other = 0;
+        return is (t, "end") ? last : is (t, "mid") ? first + 14 : first;
+      }
+
+  return last;
+}
+
+/* "next meeting", "year end", "3 months", or the number that a spreadsheet has for a day. */
+static SafeguardDayNumber
+read_without_month (const char *text, const SafeguardToken *t, const SafeguardDayContext *context)
+{
+  SafeguardDayNumber day = 0;
+
+  if (safeguard_cell_read_number_of_day (text, strlen (text), safeguard_cell_find_day_0 (FALSE),
+                                         &day))
+    return day >= make_day (2000, 1, 1) && day <= make_day (2060, 1, 1) ? day : 0;
+  if (t->digits == 8 && t[1].word[0] == '\0' && t->number / 100 % 100 - 1 < 12
+      && t->number % 100 > 0)
+    return make_day (t->number / 10000, t->number / 100 % 100, t->number % 100);
+  if (safeguard_office_mentions ("year-end", text))
+    return find_first (3, 0, context);
+  for (; context->after > SAFEGUARD_SOME_DAY && t->word[0] != '\0'; t++)
+    {
+      if (is (t, "next") && safeguard_office_match ("meeting", t + 1) > 0)
+        return find_meeting (context, context->after + 1, G_MAXUINT32);
+      if (is_small (t) && g_str_has_prefix (t[1].word, "week"))
+        return context->after + 7 * t->number;
+      if (is_small (t) && g_str_has_prefix (t[1].word, "month"))
+        {
+          g_autoptr (GDate) date = safeguard_day_number_to_date (context->after);
+
+          g_date_add_months (date, t->number);
+          return safeguard_day_number_from_date (date);
+        }
+    }
+
+  return 0;
+}
+
+SafeguardDayNumber
+safeguard_office_read_day (const char *text,
+                           const SafeguardDayContext *context,
+                           SafeguardDayNumber *other)
+{
+  g_autoptr (GArray) split = safeguard_office_split (text);
+  const SafeguardToken *tokens = &g_array_index (split, SafeguardToken, 0);
+  SafeguardTypedDay best = {0}, typed;
+  SafeguardDayNumber unused;
+  int best_rank = 0;
+
+  other = other != NULL ? other : &unused;
+  *other = 0;
+  /* Of several the last holds, as a deadline is moved; but not "was 3/3/26". */
+  for (guint i = 0; i < split->len; i++)
+    if (safeguard_office_spot_day (tokens, i, context->month_first, &typed))
+      {
+        gboolean is_former = i > 0 && safeguard_office_match ("former", tokens + i - 1) > 0;
+        int rank = is_former ? 1 : typed.day != 0 ? 3 : 2;
+
+        if (rank >= best_rank)
+          {
+            best = typed;
+            best_rank = rank;
+          }
+        i += typed.n_tokens - 1;
+      }
+  if (best_rank == 0)
+    return read_without_month (text, tokens, context);
+
+  SafeguardDayNumber day = safeguard_office_settle_day (&best, context, other);
+  gboolean is_month = best.day == 0 && best.quarter == 0 && (best.two_digits == 0 || *other != 0);
+
+  /* An export may give midnight in London as 23:00 of the day before, in UTC. */
+  if (split->len > 5 && tokens->digits == 4 && is (tokens + 3, "t"))
+    {
+      SafeguardDayNumber in_london;
+
+      if (day != 0 && safeguard_cell_read_day (text, strlen (text), FALSE, &in_london))
+        return in_london;
+    }
+
+  return day != 0 && is_month ? move_in_month (text, tokens, day, context, other) : day;
+}
+
+SafeguardDayNumber
+safeguard_office_find_day (const char *text, const char *list, const SafeguardDayContext *context)
+{
+  g_autoptr (GArray) split = safeguard_office_split (text);
+  const SafeguardToken *tokens = &g_array_index (split, SafeguardToken, 0);
+  guint until = list == NULL ? G_MAXUINT : 0;
+  SafeguardTypedDay typed;
+
+  for (guint i = 0; i < split->len; i++)
+    {
+      guint n = list != NULL ? safeguard_office_match (list, tokens + i) : 0;
+
+      if (n > 0)
+        until = i + n + 3;
+      if (i < until && safeguard_office_spot_day (tokens, i, context->month_first, &typed)
+          && (typed.day != 0 || (list != NULL && typed.year != 0)))
+        return safeguard_office_settle_day (&typed, context, NULL);
+    }
+
+  return 0;
+}
+
+gboolean
+safeguard_office_is_day (const char *text)
+{
+  if (*text == '\0' || strlen (text) > LONGEST_DAY)
+    return FALSE;
+
+  g_autoptr (GArray) split = safeguard_office_split (text);
+  SafeguardTypedDay typed;
+
+  for (guint i = 0; i < split->len; i++)
+    if (safeguard_office_spot_day (&g_array_index (split, SafeguardToken, 0), i, FALSE, &typed))
+      return split->len - typed.n_tokens <= (typed.day == 0 ? 3 : i == 0 ? 8 : 4);
+
+  return FALSE;
+}
+
+guint
+safeguard_office_find_year (const char *text)
+{
+  g_autoptr (GArray) split = safeguard_office_split (text);
+
+  for (guint i = 0; i < split->len; i++)
+    {
+      const SafeguardToken *t = &g_array_index (split, SafeguardToken, i);
+
+      if (read_two_years (t) != 0 && !(i > 0 && goes_on (t) && t[-1].digits > 1))
+        return read_two_years (t);
+    }
+
+  return 0;
+}
+
+gboolean
+safeguard_office_read_quarter (const char *text, gboolean month_first, SafeguardQuarter *out)
+{
+  if (strlen (text) > LONGEST_DAY)
+    return FALSE;
+
+  g_autoptr (GArray) split = safeguard_office_split (text);
+  guint year = safeguard_office_find_year (text);
+  SafeguardTypedDay typed, last = {0};
+
+  for (guint i = 0; i < split->len; i++)
+    if (safeguard_office_spot_day (&g_array_index (split, SafeguardToken, 0), i, month_first,
+                                   &typed))
+      {
+        if (typed.quarter != 0)
+          {
+            *out = (SafeguardQuarter){year != 0 ? year : typed.year, typed.quarter};
+            if (out->year != 0)
+              return TRUE;
+          }
+        last = typed;
+        i += typed.n_tokens - 1;
+      }
+  if (last.month == 0)
+    return last.quarter != 0;
+  if (year == 0 && last.year != 0)
+    year = last.year - (last.month < APRIL ? 1 : 0);
+  *out = (SafeguardQuarter){year, (last.month + 12 - APRIL) % 12 / 3 + 1};
+
+  return TRUE;
+}

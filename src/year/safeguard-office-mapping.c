@@ -1,0 +1,231 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The lines of safeguard-year.txt: VERB SUBJECT = VALUE. Tables are named by their headings and
+ * never by their file, which is called otherwise next month. */
+#include "safeguard-office-private.h"
+
+#include "safeguard-extract-private.h"
+
+#include <string.h>
+
+#define FORMAT "1"
+
+struct _SafeguardOfficeMapping
+{
+  GHashTable *values; /* verb and key of the subject: value */
+  GPtrArray *lines;   /* verb, subject and value of each */
+};
+
+SafeguardOfficeMapping *
+safeguard_office_mapping_new (void)
+{
+  SafeguardOfficeMapping *mapping = g_new (SafeguardOfficeMapping, 1);
+
+  *mapping = (SafeguardOfficeMapping){g_hash_table_new (NULL, NULL), g_ptr_array_new ()};
+
+  return mapping;
+}
+
+void
+safeguard_office_mapping_free (SafeguardOfficeMapping *mapping)
+{
+  g_hash_table_unref (mapping->values);
+  g_ptr_array_unref (mapping->lines);
+  g_free (mapping);
+}
+
+static int
+compare_texts (gconstpointer a, gconstpointer b)
+{
+  return strcmp (*(const char *const *)a, *(const char *const *)b);
+}
+
+static const char *
+join_sorted (SafeguardOffice *self, GPtrArray *keys)
+{
+  g_ptr_array_sort (keys, compare_texts);
+  g_ptr_array_add (keys, NULL);
+
+  g_autofree char *joined = g_strjoinv (", ", (char **)keys->pdata);
+
+  return safeguard_office_print (self, "%s", joined);
+}
+
+const char *
+safeguard_office_name_table (SafeguardOffice *self, const SafeguardOfficeTable *table)
+{
+  g_autoptr (GPtrArray) keys = g_ptr_array_new ();
+
+  /* Next quarter there is a column more. */
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    if (*safeguard_office_key (self, column->heading) != '\0'
+        && !safeguard_office_is_day (column->heading))
+      g_ptr_array_add (keys, (gpointer)safeguard_office_key (self, column->heading));
+
+  return join_sorted (self, keys);
+}
+
+const char *
+safeguard_office_name_column (SafeguardOffice *self,
+                              const SafeguardOfficeKind *kind,
+                              const SafeguardOfficeColumn *column)
+{
+  const char *key = safeguard_office_key (self, column->heading);
+
+  return *key != '\0'
+             ? safeguard_office_print (self, "%s: %s", kind->name, key)
+             : safeguard_office_print (self, "%s: column %u", kind->name, column->index + 1);
+}
+
+static gpointer
+make_key (SafeguardOffice *self, const char *verb, const char *subject)
+{
+  return (gpointer)safeguard_office_print (self, "%s %s", verb,
+                                           safeguard_office_key (self, subject));
+}
+
+const char *
+safeguard_office_get_mapped (SafeguardOffice *self, const char *verb, const char *subject)
+{
+  return self->mapping->lines->len > 0
+             ? g_hash_table_lookup (self->mapping->values, make_key (self, verb, subject))
+             : NULL;
+}
+
+GPtrArray *
+safeguard_office_list_mapped (SafeguardOffice *self, const char *verb)
+{
+  const GPtrArray *lines = self->mapping->lines;
+  GPtrArray *list = g_ptr_array_new ();
+
+  for (guint i = 0; i < lines->len; i += 3)
+    if (strcmp (lines->pdata[i], verb) == 0)
+      {
+        g_ptr_array_add (list, lines->pdata[i + 1]);
+        g_ptr_array_add (list, lines->pdata[i + 2]);
+      }
+
+  return list;
+}
+
+/* Kinds and fields both begin with their name. */
+static const char *
+expect_one_of (SafeguardOffice *self, const char *what, const GPtrArray *named)
+{
+  g_autoptr (GPtrArray) names = g_ptr_array_new ();
+
+  for (guint i = 0; i < named->len; i++)
+    g_ptr_array_add (names, *(gpointer *)named->pdata[i]);
+
+  return safeguard_office_print (self, "%s is one of %s", what, join_sorted (self, names));
+}
+
+/* What is wrong with a line; NULL if nothing is. */
+static const char *
+check_line (SafeguardOffice *self, const char *verb, const char *subject, const char *value)
+{
+  gboolean is_nothing = strcmp (value, "nothing") == 0;
+
+  if (strcmp (verb, "table") == 0)
+    return is_nothing || safeguard_office_find_kind (value) != NULL
+               ? NULL
+               : expect_one_of (self, "a table", safeguard_office_get_kinds ());
+  if (strcmp (verb, "column") == 0)
+    {
+      g_autofree char *name = g_ascii_strdown (subject, (gssize)strcspn (subject, ":"));
+      const SafeguardOfficeKind *kind = safeguard_office_find_kind (g_strstrip (name));
+
+      if (kind == NULL)
+        return expect_one_of (self, "what stands before the colon", safeguard_office_get_kinds ());
+      return is_nothing || safeguard_office_find_field (kind, value) != NULL
+                 ? NULL
+                 : expect_one_of (self, "such a column", kind->fields);
+    }
+  if (strcmp (verb, "limit") == 0)
+    return safeguard_office_is_number (value) && safeguard_office_read_count (value) >= 0
+               ? NULL
+               : "a limit is a whole number";
+  if (strcmp (verb, "name") == 0 || (strcmp (verb, "first") == 0 && strcmp (subject, "group") == 0))
+    return NULL;
+
+  return "a line begins with format, table, column, name, limit or first group";
+}
+
+static const char *
+read_line (SafeguardOffice *self, const char *line)
+{
+  const char *sign = strrchr (line, '=');
+  gsize n_verb = strcspn (line, " \t=");
+
+  if (sign == NULL || sign[1] == '\0')
+    return "a line has a sign = and something behind it, as in \"column actions: wanted for = "
+           "due\"";
+
+  g_autofree char *verb = g_ascii_strdown (line, (gssize)n_verb);
+  g_autofree char *subject = g_strstrip (g_strndup (line + n_verb, (gsize)(sign - line) - n_verb));
+  g_autofree char *typed = g_strstrip (g_strdup (sign + 1));
+  gboolean is_of_tables = strcmp (verb, "table") == 0 || strcmp (verb, "column") == 0;
+  const char *value = is_of_tables ? safeguard_office_key (self, typed)
+                                   : safeguard_office_print (self, "%s", typed);
+  const char *wrong = check_line (self, verb, subject, value);
+  const char *named = safeguard_office_print (self, "%s", subject);
+
+  if (wrong != NULL)
+    return wrong;
+  if (strcmp (verb, "table") == 0)
+    {
+      g_auto (GStrv) headings = g_strsplit (subject, ",", -1);
+      g_autoptr (GPtrArray) keys = g_ptr_array_new ();
+
+      for (char **heading = headings; *heading != NULL; heading++)
+        g_ptr_array_add (keys, (gpointer)safeguard_office_key (self, *heading));
+      named = join_sorted (self, keys);
+    }
+  g_hash_table_insert (self->mapping->values, make_key (self, verb, named), (gpointer)value);
+  g_ptr_array_add (self->mapping->lines, (gpointer)safeguard_office_print (self, "%s", verb));
+  g_ptr_array_add (self->mapping->lines, (gpointer)named);
+  g_ptr_array_add (self->mapping->lines, (gpointer)value);
+
+  return NULL;
+}
+
+void
+safeguard_office_read_mapping (SafeguardOffice *self, const char *name, GBytes *bytes)
+{
+  g_autoptr (GBytes) decoded = safeguard_extract_decode (name, bytes, "UTF-8", NULL);
+  SafeguardCellPlace at = {name};
+
+  if (decoded == NULL)
+    {
+      safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, at,
+                               "it is no plain text, and is left out");
+      return;
+    }
+
+  gsize length;
+  const char *raw = g_bytes_get_data (decoded, &length);
+  g_autofree char *text = safeguard_extract_mend (raw != NULL ? raw : "", length);
+  g_auto (GStrv) lines
+      = g_strsplit (g_str_has_prefix (text, "\xef\xbb\xbf") ? text + 3 : text, "\n", -1);
+
+  for (at.row = 1; lines[at.row - 1] != NULL; at.row++)
+    {
+      const char *line = g_strstrip (lines[at.row - 1]);
+      const char *key = safeguard_office_key (self, line);
+
+      if (*line == '\0' || *line == '#' || strcmp (key, "format " FORMAT) == 0)
+        continue;
+      if (g_str_has_prefix (key, "format "))
+        {
+          safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, at,
+                                   "this release reads format " FORMAT
+                                   "; the lines below are left out");
+          return;
+        }
+
+      const char *wrong = read_line (self, line);
+
+      if (wrong != NULL)
+        safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, at, "line %u is left out: %s",
+                                 at.row, wrong);
+    }
+}

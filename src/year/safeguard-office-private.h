@@ -1,0 +1,342 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-office-words-private.h"
+
+/* An office's files while they are read: sheets, the tables on them, what their columns mean, and
+ * the names of agencies and groups. No text of a cell is NULL. */
+
+/* Above ten years of the largest partnership. */
+#define SAFEGUARD_OFFICE_MAX_FILES 1000
+#define SAFEGUARD_OFFICE_MAX_BYTES (256 * 1024 * 1024)
+#define SAFEGUARD_OFFICE_MAX_CELLS 5000000
+#define SAFEGUARD_OFFICE_MAX_COLUMNS 500
+#define SAFEGUARD_OFFICE_MAX_HEADINGS 20000
+#define SAFEGUARD_OFFICE_MAX_GROUPS 200
+
+/* --- the usual headings, of lists/headings.txt */
+
+typedef enum
+{
+  SAFEGUARD_FIELD_ANY,
+  SAFEGUARD_FIELD_CODE,
+  SAFEGUARD_FIELD_TEXT,
+  SAFEGUARD_FIELD_AGENCY,
+  SAFEGUARD_FIELD_GROUP,
+  SAFEGUARD_FIELD_DAY,
+  SAFEGUARD_FIELD_NUMBER,
+  SAFEGUARD_FIELD_MARK,
+} SafeguardOfficeFieldType;
+
+typedef struct
+{
+  const char *name;
+  const char *usual; /* its most usual heading */
+  guint index;       /* among the fits of a heading */
+  double weight;
+  SafeguardOfficeFieldType type;
+  gboolean is_needed, is_asked, has_many, runs_down;
+} SafeguardOfficeField;
+
+typedef struct
+{
+  const char *name;
+  guint index;       /* of the names of its sheet, among the fits of a heading */
+  GPtrArray *fields; /* of SafeguardOfficeField */
+} SafeguardOfficeKind;
+
+/* Of SafeguardOfficeKind. */
+const GPtrArray *safeguard_office_get_kinds (void);
+const SafeguardOfficeKind *safeguard_office_find_kind (const char *name);
+const SafeguardOfficeField *safeguard_office_find_field (const SafeguardOfficeKind *kind,
+                                                         const char *name);
+/* Whether a field of any kind is called just so. */
+gboolean safeguard_office_is_usual_heading (const char *text);
+/* How well a text fits each field and kind, from 0 to 100, by their index. (transfer full) */
+guint8 *safeguard_office_fit_heading (const char *text);
+
+/* --- sheets and tables */
+
+typedef struct
+{
+  guint number; /* from 1 */
+  guint n_cells;
+  const char **cells;
+  const char *section; /* in a table: what stands alone in a row above it; or "" */
+} SafeguardOfficeRow;
+
+typedef struct
+{
+  const char *file, *sheet; /* they belong to the records */
+  const char *stem;         /* the name of the file without folder and ending */
+  gboolean is_alone;        /* in its file */
+  gboolean month_first;
+  GArray *rows;       /* of SafeguardOfficeRow; none is empty */
+  GPtrArray *notes;   /* the texts that stand beside its tables */
+  GHashTable *legend; /* "Y = attended": what they say of a folded word */
+} SafeguardOfficeSheet;
+
+/* The shares of a column's first cells that look like something. */
+typedef struct
+{
+  guint count;
+  double day, number, code, mark, scale, product, length;
+} SafeguardOfficeLook;
+
+typedef struct
+{
+  guint index; /* in the rows, from 0 */
+  const char *heading;
+  const char *top; /* what stands above the heading, perhaps of several columns; or "" */
+  SafeguardOfficeLook look;
+  const SafeguardOfficeField *field; /* NULL: it has none */
+  double fit;
+  gboolean is_mapped; /* a person has said what it is */
+  gboolean
+      is_series; /* its heading is itself a quarter, a year, a meeting, an agency or an indicator */
+} SafeguardOfficeColumn;
+
+typedef enum
+{
+  SAFEGUARD_SHAPE_LIST,
+  SAFEGUARD_SHAPE_DAYS_ACROSS,  /* of meetings, quarters or years */
+  SAFEGUARD_SHAPE_NAMES_ACROSS, /* of agencies or indicators */
+} SafeguardOfficeShape;
+
+typedef struct
+{
+  SafeguardOfficeSheet *sheet;
+  guint row;                        /* of its headings */
+  const SafeguardOfficeKind *kind;  /* NULL: it is not known */
+  const SafeguardOfficeKind *rival; /* one that fits as well */
+  SafeguardOfficeShape shape;
+  double score;
+  gboolean is_mapped, is_left_out;
+  gboolean titles_have_refs; /* "A01 Ask families ..." */
+  GArray *columns;           /* of SafeguardOfficeColumn */
+  GArray *rows;              /* of SafeguardOfficeRow */
+  GPtrArray *titles;         /* above it, the nearest first */
+  const char *group;         /* that its title, sheet or file names */
+  guint n_records;
+} SafeguardOfficeTable;
+
+typedef struct _SafeguardOfficeMapping SafeguardOfficeMapping;
+
+typedef struct
+{
+  SafeguardYearRecords *records;
+  GError *refusal; /* a limit was passed */
+  GStringChunk *texts;
+  GPtrArray *sheets, *tables;
+  GPtrArray *widened; /* the cells of rows that were given more */
+  gsize n_cells;
+  guint n_headings;
+  SafeguardOfficeMapping *mapping;
+  GHashTable *keys, *fits;  /* what was worked out of a text */
+  GHashTable *told;         /* remarks and questions that are made once */
+  GHashTable *agencies;     /* key: full name */
+  GHashTable *groups;       /* key: full name, or NULL where it is known to be none */
+  GHashTable *meetings;     /* group and day: place among the meetings, from 1 */
+  GHashTable *meeting_refs; /* key of a reference: the same */
+  GHashTable *meeting_days; /* group, or "" for all: GArray of days in order */
+  GHashTable *entered;      /* by which a record that comes twice is known */
+  gboolean has_list_of_groups;
+} SafeguardOffice;
+
+#define SAFEGUARD_OFFICE_FOREACH(Type, item, array)                                                \
+  for (Type *item = (Type *)(gpointer)(array)->data;                                               \
+       item != NULL && item < (Type *)(gpointer)(array)->data + (array)->len; item++)
+
+static inline const char *
+safeguard_office_cell (const SafeguardOfficeRow *row, guint column)
+{
+  return column < row->n_cells ? row->cells[column] : "";
+}
+
+/* safeguard-office.c */
+SafeguardOffice *safeguard_office_new (void);
+void safeguard_office_free (SafeguardOffice *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardOffice, safeguard_office_free)
+/* Folded, and the same pointer for the same words. */
+const char *safeguard_office_key (SafeguardOffice *self, const char *text);
+const guint8 *safeguard_office_fits (SafeguardOffice *self, const char *text);
+/* A text that lasts while the files are read; the same pointer for the same text. */
+const char *safeguard_office_print (SafeguardOffice *self, const char *format, ...)
+    G_GNUC_PRINTF (2, 3);
+/* A copy that belongs to the records; NULL of "" and of NULL. */
+const char *safeguard_office_keep (SafeguardOffice *self, const char *text);
+const char **safeguard_office_keep_list (SafeguardOffice *self, const GPtrArray *texts);
+void safeguard_office_remark (SafeguardOffice *self,
+                              SafeguardYearRemarkKind kind,
+                              SafeguardCellPlace at,
+                              const char *format,
+                              ...) G_GNUC_PRINTF (4, 5);
+/* @answers has each choice, and behind it its line of the mapping. */
+void safeguard_office_ask (SafeguardOffice *self,
+                           SafeguardCellPlace at,
+                           const char *asks,
+                           const GPtrArray *answers);
+void
+safeguard_office_refuse (SafeguardOffice *self, const char *file, const char *what, guint most);
+
+/* safeguard-office-sheets.c */
+void safeguard_office_add_file (SafeguardOffice *self, const char *name, GBytes *bytes);
+void safeguard_office_sheet_free (SafeguardOfficeSheet *sheet);
+/* The year of the records, and in which sheets the month comes first. */
+void safeguard_office_survey_days (SafeguardOffice *self);
+void
+safeguard_office_add_note (SafeguardOffice *self, SafeguardOfficeSheet *sheet, const char *text);
+/* What the sheet's key says of a word; the word itself if it says nothing. */
+const char *safeguard_office_explain (SafeguardOffice *self,
+                                      const SafeguardOfficeSheet *sheet,
+                                      const char *text);
+
+/* safeguard-office-mapping.c */
+SafeguardOfficeMapping *safeguard_office_mapping_new (void);
+void safeguard_office_mapping_free (SafeguardOfficeMapping *mapping);
+void safeguard_office_read_mapping (SafeguardOffice *self, const char *name, GBytes *bytes);
+/* What the line "@verb @subject = ..." says; NULL if there is none. */
+const char *
+safeguard_office_get_mapped (SafeguardOffice *self, const char *verb, const char *subject);
+/* Subject and value of each line with @verb, one behind the other. (transfer container) */
+GPtrArray *safeguard_office_list_mapped (SafeguardOffice *self, const char *verb);
+/* By which a line names a table: its headings, in whatever order. */
+const char *safeguard_office_name_table (SafeguardOffice *self, const SafeguardOfficeTable *table);
+/* By which a line names a column of a kind of table. */
+const char *safeguard_office_name_column (SafeguardOffice *self,
+                                          const SafeguardOfficeKind *kind,
+                                          const SafeguardOfficeColumn *column);
+
+/* safeguard-office-tables.c */
+void safeguard_office_find_tables (SafeguardOffice *self, SafeguardOfficeSheet *sheet);
+void safeguard_office_table_free (SafeguardOfficeTable *table);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardOfficeTable, safeguard_office_table_free)
+
+/* safeguard-office-kinds.c: kind, shape and fields, from the headings and the first rows. */
+void safeguard_office_recognise (SafeguardOffice *self,
+                                 SafeguardOfficeTable *table,
+                                 const GPtrArray *sample);
+/* How well the cells go with the type, from 0 to 1. */
+double safeguard_office_suits (const SafeguardOfficeLook *look, SafeguardOfficeFieldType type);
+
+/* safeguard-office-rows.c */
+/* Leaves the rows that are records: without sections, totals and keys. */
+void safeguard_office_tidy_rows (SafeguardOffice *self, SafeguardOfficeTable *table);
+/* Fills what was merged downwards, and finds references in titles. */
+void safeguard_office_fill_rows (SafeguardOffice *self, SafeguardOfficeTable *table);
+void safeguard_office_leave_out_copies (SafeguardOffice *self);
+
+/* safeguard-office-columns.c: those that no heading explains are placed by their cells, or asked.
+ */
+/* Those of the tables from which the names of agencies and groups are learned, ... */
+void safeguard_office_place_names (SafeguardOffice *self, SafeguardOfficeTable *table);
+/* ... and, with those names, all. */
+void safeguard_office_place_columns (SafeguardOffice *self, SafeguardOfficeTable *table);
+void safeguard_office_ask_kind (SafeguardOffice *self, const SafeguardOfficeTable *table);
+
+/* safeguard-office-cells.c: a row of a table, by its fields. */
+typedef struct
+{
+  SafeguardOffice *office;
+  SafeguardOfficeTable *table;
+  const SafeguardOfficeRow *row;
+  SafeguardDayContext days;
+} SafeguardOfficeLine;
+
+gboolean safeguard_office_table_is (const SafeguardOfficeTable *table, const char *kind);
+SafeguardOfficeColumn *safeguard_office_find_column (const SafeguardOfficeTable *table,
+                                                     const char *field);
+gboolean safeguard_office_column_is (const SafeguardOfficeColumn *column, const char *field);
+SafeguardCellPlace safeguard_office_table_place (const SafeguardOfficeTable *table,
+                                                 const SafeguardOfficeColumn *column);
+/* What it is called: its titles, the nearest first, its sheet, its file; then NULL. */
+const char *safeguard_office_table_name (const SafeguardOfficeTable *table, guint i);
+/* The year that its titles, sheet or file name, or that of the records. */
+guint safeguard_office_table_year (SafeguardOffice *self, const SafeguardOfficeTable *table);
+/* Whether the row made a record. */
+typedef gboolean (*SafeguardOfficeRead) (SafeguardOfficeLine *line, gpointer data);
+/* Each row of each table of a kind. */
+void safeguard_office_each (SafeguardOffice *self,
+                            const char *kind,
+                            SafeguardOfficeRead read,
+                            gpointer data);
+/* Of the field's cell; of the row if @field is NULL or has no column. */
+SafeguardCellPlace safeguard_office_place (const SafeguardOfficeLine *line, const char *field);
+SafeguardCellPlace safeguard_office_place_in (const SafeguardOfficeLine *line,
+                                              const SafeguardOfficeColumn *column);
+gboolean safeguard_office_has (const SafeguardOfficeLine *line, const char *field);
+const char *safeguard_office_get (const SafeguardOfficeLine *line, const char *field);
+/* What these give belongs to the records, or is NULL. */
+const char *safeguard_office_get_text (const SafeguardOfficeLine *line, const char *field);
+const char *safeguard_office_get_ref (const SafeguardOfficeLine *line);
+const char *safeguard_office_get_title (const SafeguardOfficeLine *line);
+const char *safeguard_office_get_agency (const SafeguardOfficeLine *line, const char *field);
+/* Of its column, its section or its table; days are read by the meetings of that group from now. */
+const char *safeguard_office_get_group (SafeguardOfficeLine *line);
+void safeguard_office_use_meetings (SafeguardOfficeLine *line, const char *group);
+void safeguard_office_tell_unread (const SafeguardOfficeLine *line,
+                                   const SafeguardOfficeColumn *column,
+                                   const char *what);
+/* What is neither empty nor understood is told as a fault. */
+int safeguard_office_get_count (const SafeguardOfficeLine *line, const char *field);
+SafeguardDayNumber safeguard_office_get_day (const SafeguardOfficeLine *line,
+                                             const char *field,
+                                             SafeguardYearDoubt *doubt);
+/* FALSE if there is no sum; @column may be NULL. */
+gboolean safeguard_office_get_pence (const SafeguardOfficeLine *line,
+                                     const SafeguardOfficeColumn *column,
+                                     gint64 *pence);
+/* The day in its section or in a title, if that does not say when the file was saved. */
+SafeguardDayNumber safeguard_office_get_day_above (const SafeguardOfficeLine *line);
+/* When it ended by the cell of @field: SOME_DAY for a bare "Yes". */
+SafeguardDayNumber safeguard_office_get_end (const SafeguardOfficeLine *line, const char *field);
+/* The same, and by its status, notes and section. @also is a list of more words that end it; that
+ * and @ending may be NULL. */
+SafeguardDayNumber safeguard_office_settle_end (const SafeguardOfficeLine *line,
+                                                const char *field,
+                                                const char *also,
+                                                SafeguardEnding *ending);
+gboolean safeguard_office_holds_notes (const SafeguardOfficeColumn *column);
+/* The day behind a word of @list in its notes. */
+SafeguardDayNumber safeguard_office_get_noted_day (const SafeguardOfficeLine *line,
+                                                   const char *list);
+/* Tells that the row is left out for want of @what. FALSE. */
+gboolean
+safeguard_office_lacks (const SafeguardOfficeLine *line, const char *field, const char *what);
+/* Whether no row before had this reference and title; one that had is told. */
+gboolean
+safeguard_office_is_new (const SafeguardOfficeLine *line, const char *ref, const char *title);
+
+/* safeguard-office-agencies.c */
+void safeguard_office_read_agencies (SafeguardOffice *self);
+void safeguard_office_learn_agencies (SafeguardOffice *self);
+/* NULL if it is none that is known, ... */
+const char *safeguard_office_find_agency (SafeguardOffice *self, const char *text);
+/* ... or as it was first typed. */
+const char *safeguard_office_name_agency (SafeguardOffice *self, const char *text);
+/* Those of one cell, as they are typed. (transfer container) */
+GPtrArray *safeguard_office_split_agencies (SafeguardOffice *self, const char *text);
+/* The same with their full names, each once; it ends in NULL. */
+const char **safeguard_office_name_agencies (SafeguardOffice *self, const char *text);
+
+/* safeguard-office-groups.c */
+void safeguard_office_read_groups (SafeguardOffice *self);
+/* The group that a name, its short form or a title means; or NULL. */
+const char *safeguard_office_find_group (SafeguardOffice *self, const char *text);
+/* The same, but that one which is not known yet is added. */
+const char *safeguard_office_name_group (SafeguardOffice *self, const char *text);
+SafeguardYearGroup *safeguard_office_get_group_record (SafeguardOffice *self, const char *name);
+void safeguard_office_find_group_of (SafeguardOffice *self, SafeguardOfficeTable *table);
+/* Their limits from notes, and which is the first. */
+void safeguard_office_finish_groups (SafeguardOffice *self);
+
+/* safeguard-office-read-KIND.c */
+void safeguard_office_read_meetings (SafeguardOffice *self);
+/* By its reference; NULL if there is none. */
+const SafeguardYearMeeting *safeguard_office_find_meeting (SafeguardOffice *self, const char *ref);
+void safeguard_office_read_logs (SafeguardOffice *self);
+void safeguard_office_read_actions (SafeguardOffice *self);
+void safeguard_office_read_risks (SafeguardOffice *self);
+void safeguard_office_read_figures (SafeguardOffice *self);
+void safeguard_office_read_training (SafeguardOffice *self);
+void safeguard_office_read_fund (SafeguardOffice *self);

@@ -1,0 +1,277 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Figures by quarter: a column for each quarter or each indicator, or a row for each figure. */
+#include "safeguard-office-private.h"
+
+#include <string.h>
+
+/* Without what stands in brackets behind it: "(%)", "(snapshot)". */
+static const char *
+shorten (SafeguardOffice *self, const char *title)
+{
+  const char *open = strrchr (title, '(');
+
+  if (open == NULL || open == title
+      || !(safeguard_office_mentions ("percent", open)
+           || safeguard_office_mentions ("on-the-day", open)))
+    return title;
+
+  g_autofree char *bare = g_strchomp (g_strndup (title, (gsize)(open - title)));
+
+  return safeguard_office_keep (self, bare);
+}
+
+static const char *
+find_agency (SafeguardOfficeLine *line)
+{
+  const char *agency = safeguard_office_get_agency (line, "agency"), *name;
+
+  if (agency == NULL)
+    agency = safeguard_office_find_agency (line->office, line->row->section);
+  for (guint i = 0; agency == NULL && (name = safeguard_office_table_name (line->table, i)) != NULL;
+       i++)
+    {
+      g_auto (GStrv) parts = g_strsplit_set (name, "-_:", 4);
+
+      agency = safeguard_office_find_agency (line->office, name);
+      for (char **part = parts; agency == NULL && *part != NULL; part++)
+        agency = safeguard_office_find_agency (line->office, *part);
+    }
+
+  return agency;
+}
+
+/* The same indicator may stand in several tables, by its reference or by its name. */
+static SafeguardYearIndicator *
+add_indicator (SafeguardOfficeLine *line, GHashTable *places, const char *ref, const char *title)
+{
+  SafeguardOffice *self = line->office;
+  GArray *indicators = self->records->indicators;
+  const char *name = title != NULL ? shorten (self, title) : NULL, *agency = find_agency (line);
+  const char *keys[]
+      = {ref != NULL && !safeguard_office_is_number (ref)
+             ? safeguard_office_print (self, "ref %s", safeguard_office_key (self, ref))
+             : NULL,
+         safeguard_office_key (self, name != NULL ? name : ref)};
+  gpointer place = keys[0] != NULL ? g_hash_table_lookup (places, keys[0]) : NULL;
+  const SafeguardYearIndicator *named = NULL;
+
+  if (place == NULL && (place = g_hash_table_lookup (places, keys[1])) != NULL)
+    named = &g_array_index (indicators, SafeguardYearIndicator, GPOINTER_TO_UINT (place) - 1);
+  /* Two agencies may each count "Referrals". */
+  if (named != NULL
+      && ((ref != NULL && named->ref != NULL && ref != named->ref)
+          || (agency != NULL && named->agency != NULL && agency != named->agency)))
+    place = g_hash_table_lookup (
+        places, keys[1] = safeguard_office_print (self, "%s of %p %p", keys[1],
+                                                  (gconstpointer)agency, (gconstpointer)ref));
+  if (place == NULL)
+    {
+      SafeguardYearIndicator made
+          = {safeguard_office_place (line, NULL),
+             .figures = g_array_new (FALSE, FALSE, sizeof (SafeguardYearFigure))};
+
+      g_array_append_val (indicators, made);
+      place = GUINT_TO_POINTER (indicators->len);
+    }
+  for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
+    if (keys[i] != NULL)
+      g_hash_table_insert (places, (gpointer)keys[i], place);
+
+  SafeguardYearIndicator *indicator
+      = &g_array_index (indicators, SafeguardYearIndicator, GPOINTER_TO_UINT (place) - 1);
+  const char *better = safeguard_office_get (line, "better"),
+             *kind = safeguard_office_get (line, "kind");
+
+  indicator->ref = indicator->ref != NULL ? indicator->ref : ref;
+  indicator->title = indicator->title != NULL ? indicator->title : name;
+  indicator->agency = indicator->agency != NULL ? indicator->agency : agency;
+  if (indicator->better == 0)
+    indicator->better = safeguard_office_mentions ("higher", better)
+                        - safeguard_office_mentions ("lower", better);
+  kind = *kind == '\0' && title != NULL ? title : kind;
+  if (indicator->kind == SAFEGUARD_INDICATOR_NUMBER)
+    indicator->kind = safeguard_office_mentions ("percent", kind) ? SAFEGUARD_INDICATOR_PERCENT
+                      : safeguard_office_mentions ("on-the-day", kind)
+                          ? SAFEGUARD_INDICATOR_ON_THE_DAY
+                          : SAFEGUARD_INDICATOR_NUMBER;
+
+  return indicator;
+}
+
+static SafeguardYearFigureState
+read_value (const SafeguardOfficeLine *line, const SafeguardOfficeColumn *column, double *value)
+{
+  const char *text = safeguard_office_cell (line->row, column->index);
+
+  if (safeguard_office_begins ("not-collected", text)
+      || (*text == '\0' && !column->is_series
+          && safeguard_office_begins ("not-collected", safeguard_office_get (line, "notes"))))
+    return SAFEGUARD_FIGURE_NOT_COLLECTED;
+  if (*text == '<' || strcmp (text, "*") == 0 || safeguard_office_begins ("too-small", text))
+    return SAFEGUARD_FIGURE_TOO_SMALL;
+  if (*safeguard_office_key (line->office, text) == '\0'
+      || safeguard_office_mentions ("not-sent", text))
+    return SAFEGUARD_FIGURE_MISSING;
+  if (safeguard_office_says ("nought", text)
+      || (!safeguard_office_is_day (text) && safeguard_office_read_numbers (text, value, 1) == 1
+          && ABS (*value) < 1e12))
+    return SAFEGUARD_FIGURE_GIVEN;
+  safeguard_office_tell_unread (line, column, "a figure");
+
+  return SAFEGUARD_FIGURE_MISSING;
+}
+
+static void
+add_figure (const SafeguardOfficeLine *line,
+            const SafeguardOfficeColumn *column,
+            SafeguardQuarter quarter,
+            SafeguardYearIndicator *indicator)
+{
+  SafeguardYearFigure figure = {safeguard_office_place_in (line, column), quarter};
+
+  figure.state = read_value (line, column, &figure.value);
+  if (figure.state == SAFEGUARD_FIGURE_GIVEN
+      && strchr (safeguard_office_cell (line->row, column->index), '%') != NULL)
+    indicator->kind = SAFEGUARD_INDICATOR_PERCENT;
+  g_array_append_val (indicator->figures, figure);
+}
+
+/* @beside may name the year, where @text does not. */
+static gboolean
+read_quarter (const SafeguardOfficeLine *line,
+              const char *text,
+              const char *beside,
+              SafeguardQuarter *quarter)
+{
+  if (!safeguard_office_read_quarter (text, line->days.month_first, quarter))
+    return FALSE;
+  if (quarter->year == 0)
+    quarter->year = safeguard_office_find_year (beside);
+  if (quarter->year == 0)
+    quarter->year = safeguard_office_find_year (line->row->section);
+  if (quarter->year == 0)
+    quarter->year = line->days.year;
+
+  return TRUE;
+}
+
+static gboolean
+find_quarter_of_row (const SafeguardOfficeLine *line, SafeguardQuarter *quarter)
+{
+  const char *year = safeguard_office_get (line, "year"),
+             *period = safeguard_office_get (line, "period"), *name;
+  gboolean is_found
+      = read_quarter (line,
+                      strlen (period) == 1 ? safeguard_office_print (line->office, "Q%s", period)
+                                           : period,
+                      year, quarter)
+        || read_quarter (line, safeguard_office_get (line, "start"), year, quarter)
+        || read_quarter (line, line->row->section, year, quarter);
+
+  for (guint i = 0; !is_found && (name = safeguard_office_table_name (line->table, i)) != NULL; i++)
+    is_found = read_quarter (line, name, year, quarter);
+
+  return is_found || safeguard_office_lacks (line, "period", "quarter");
+}
+
+static gboolean
+read_quarter_row (SafeguardOfficeLine *line, GHashTable *places)
+{
+  SafeguardQuarter quarter;
+
+  if (!find_quarter_of_row (line, &quarter))
+    return FALSE;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+    if (column->is_series)
+      {
+        int n = (int)safeguard_office_measure_ref (column->heading);
+        const char *ref = safeguard_office_keep (
+            line->office, safeguard_office_print (line->office, "%.*s", n, column->heading));
+        const char *title = safeguard_office_keep (
+            line->office, column->heading + n + strspn (column->heading + n, ":.- "));
+
+        add_figure (line, column, quarter, add_indicator (line, places, ref, title));
+      }
+
+  return TRUE;
+}
+
+static gboolean
+read_row (SafeguardOfficeLine *line, gpointer places)
+{
+  if (line->table->shape == SAFEGUARD_SHAPE_NAMES_ACROSS)
+    return read_quarter_row (line, places);
+
+  const char *ref = safeguard_office_get_ref (line), *title = safeguard_office_get_title (line);
+  const SafeguardOfficeColumn *value = safeguard_office_find_column (line->table, "value");
+  SafeguardQuarter quarter;
+
+  if (ref == NULL && title == NULL)
+    return safeguard_office_lacks (line, "title", "indicator");
+
+  SafeguardYearIndicator *indicator = add_indicator (line, places, ref, title);
+
+  if (line->table->shape == SAFEGUARD_SHAPE_LIST && value != NULL
+      && find_quarter_of_row (line, &quarter))
+    add_figure (line, value, quarter, indicator);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+    if (column->is_series
+        && (read_quarter (line, column->heading,
+                          *column->top != '\0' ? column->top : safeguard_office_get (line, "year"),
+                          &quarter)
+            || read_quarter (line, column->top, column->heading, &quarter)))
+      add_figure (line, column, quarter, indicator);
+
+  return TRUE;
+}
+
+static int
+compare_figures (gconstpointer one, gconstpointer other)
+{
+  const SafeguardQuarter *a = &((const SafeguardYearFigure *)one)->quarter,
+                         *b = &((const SafeguardYearFigure *)other)->quarter;
+
+  return (int)(a->year * 4 + a->number) - (int)(b->year * 4 + b->number);
+}
+
+/* Each quarter once, the later entry holding; a workbook has 83.6 % as 0.836. */
+static void
+settle (SafeguardOffice *self, SafeguardYearIndicator *indicator)
+{
+  GArray *figures = indicator->figures;
+  gboolean is_share = indicator->kind == SAFEGUARD_INDICATOR_PERCENT;
+  guint n = 0;
+
+  g_array_sort (figures, compare_figures);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearFigure, figure, figures)
+    {
+      SafeguardYearFigure *last
+          = n > 0 ? &g_array_index (figures, SafeguardYearFigure, n - 1) : NULL;
+
+      is_share &= figure->value <= 1;
+      if (last == NULL || compare_figures (last, figure) != 0)
+        g_array_index (figures, SafeguardYearFigure, n++) = *figure;
+      else if (figure->state >= last->state)
+        {
+          if (last->state == SAFEGUARD_FIGURE_GIVEN && ABS (last->value - figure->value) > 1e-9)
+            safeguard_office_remark (
+                self, SAFEGUARD_YEAR_REMARK_FAULT, figure->at,
+                "the quarter has another figure further up; this one is taken");
+          *last = *figure;
+        }
+    }
+  g_array_set_size (figures, n);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearFigure, figure, figures)
+    if (is_share)
+      figure->value = (double)(gint64)(figure->value * 1e6 + 0.5) / 1e4;
+}
+
+void
+safeguard_office_read_figures (SafeguardOffice *self)
+{
+  g_autoptr (GHashTable) places = g_hash_table_new (NULL, NULL);
+
+  safeguard_office_each (self, "figures", read_row, places);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearIndicator, indicator, self->records->indicators)
+    settle (self, indicator);
+}

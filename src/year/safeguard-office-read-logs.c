@@ -1,0 +1,233 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Logs with a row for each record: audits, disputes, incidents, policies, feedback, decisions and
+ * the forward plan. */
+#include "safeguard-office-private.h"
+
+#include <string.h>
+
+/* A policy that was reviewed longer before it is due is due again. */
+#define DAYS_OF_ONE_REVIEW 270
+
+static gboolean
+read_audit (SafeguardOfficeLine *line, gpointer data)
+{
+  SafeguardYearAudit audit
+      = {safeguard_office_place (line, NULL),        safeguard_office_get_ref (line),
+         safeguard_office_get_title (line),          safeguard_office_get_text (line, "kind"),
+         safeguard_office_get_agency (line, "lead"), safeguard_office_get_group (line)};
+  const char *both
+      = safeguard_office_get (line, safeguard_office_has (line, "received") ? "received" : "asked");
+  double numbers[2];
+
+  if (audit.theme == NULL && audit.ref == NULL)
+    return safeguard_office_lacks (line, "title", "theme");
+  if (!safeguard_office_is_new (line, audit.ref, audit.theme))
+    return FALSE;
+  audit.planned = safeguard_office_get_day (line, "planned", NULL);
+  audit.done = safeguard_office_get_end (line, "done");
+  audit.report_due = safeguard_office_get_day (line, "due", NULL);
+  audit.reported = safeguard_office_get_end (line, "reported");
+  audit.asked = safeguard_office_get_count (line, "asked");
+  audit.received = safeguard_office_get_count (line, "received");
+  audit.good = safeguard_office_get_count (line, "good");
+  /* "14 of 15" */
+  if (safeguard_office_read_numbers (both, numbers, 2) == 2 && numbers[0] >= 0
+      && numbers[0] <= numbers[1] && numbers[1] < 1e6)
+    {
+      audit.received = (int)numbers[0];
+      audit.asked = (int)numbers[1];
+    }
+  g_array_append_val (line->office->records->audits, audit);
+
+  return TRUE;
+}
+
+static gboolean
+read_dispute (SafeguardOfficeLine *line, gpointer data)
+{
+  SafeguardYearDispute dispute = {
+      safeguard_office_place (line, NULL),       safeguard_office_get_ref (line),
+      safeguard_office_get_agency (line, "by"),  safeguard_office_get_agency (line, "with"),
+      safeguard_office_get_title (line),         safeguard_office_get_text (line, "outcome"),
+      safeguard_office_get_count (line, "step"), safeguard_office_get_day (line, "raised", NULL)};
+  const char **between
+      = safeguard_office_name_agencies (line->office, safeguard_office_get (line, "between"));
+
+  if (dispute.ref == NULL && dispute.about == NULL && dispute.raised == 0)
+    return safeguard_office_lacks (line, "title", "dispute");
+  if (!safeguard_office_is_new (line, dispute.ref, dispute.about))
+    return FALSE;
+  if (dispute.by == NULL && between[0] != NULL)
+    {
+      dispute.by = between[0];
+      dispute.with = between[1];
+    }
+  line->days.after = dispute.raised;
+  dispute.settled = safeguard_office_settle_end (line, "settled", NULL, NULL);
+  g_array_append_val (line->office->records->disputes, dispute);
+
+  return TRUE;
+}
+
+static gboolean
+read_incident (SafeguardOfficeLine *line, gpointer data)
+{
+  SafeguardYearIncident incident
+      = {safeguard_office_place (line, NULL), safeguard_office_get_ref (line),
+         safeguard_office_get_title (line), safeguard_office_get_text (line, "decision"),
+         .known = safeguard_office_get_day (line, "known", NULL)};
+  const char *decision = safeguard_office_get (line, "decision");
+
+  line->days.after = incident.known;
+  incident.notified = safeguard_office_get_end (line, "notified");
+  incident.rapid_review = safeguard_office_get_end (line, "rapid");
+  incident.review_due = safeguard_office_get_day (line, "due", NULL);
+  incident.published = safeguard_office_get_end (line, "published");
+  if (incident.ref == NULL && incident.known == 0 && incident.notified == 0)
+    return safeguard_office_lacks (line, "known", "day on which it became known");
+  /* Two children may be harmed alike on one day. */
+  if (incident.ref != NULL && !safeguard_office_is_new (line, incident.ref, incident.what))
+    return FALSE;
+  if (safeguard_office_begins ("no-review", decision)
+      && !safeguard_office_mentions ("undecided", decision))
+    incident.decision = "No further review";
+  else if (safeguard_office_mentions ("local-review", decision))
+    {
+      incident.decision = "Local review";
+      incident.has_local_review = TRUE;
+      if (incident.review_due == 0)
+        incident.review_due = safeguard_office_find_day (decision, NULL, &line->days);
+    }
+  g_array_append_val (line->office->records->incidents, incident);
+
+  return TRUE;
+}
+
+static gboolean
+read_policy (SafeguardOfficeLine *line, gpointer data)
+{
+  SafeguardYearPolicy policy = {safeguard_office_place (line, NULL),
+                                safeguard_office_get_text (line, "title"),
+                                safeguard_office_get_group (line),
+                                safeguard_office_get_day (line, "agreed", NULL),
+                                safeguard_office_get_day (line, "due", NULL),
+                                safeguard_office_get_end (line, "reviewed")};
+
+  if (policy.title == NULL)
+    return safeguard_office_lacks (line, "title", "policy");
+  if (policy.reviewed > SAFEGUARD_SOME_DAY && policy.reviewed + DAYS_OF_ONE_REVIEW < policy.due)
+    policy.reviewed = 0;
+  g_array_append_val (line->office->records->policies, policy);
+
+  return TRUE;
+}
+
+static gboolean
+read_feedback (SafeguardOfficeLine *line, gpointer data)
+{
+  SafeguardYearFeedback feedback
+      = {safeguard_office_place (line, NULL),         safeguard_office_get_text (line, "who"),
+         safeguard_office_get_text (line, "how"),     safeguard_office_get_text (line, "said"),
+         safeguard_office_get_text (line, "changed"), safeguard_office_get_day (line, "day", NULL)};
+
+  g_array_append_val (line->office->records->feedback, feedback);
+
+  return TRUE;
+}
+
+static const char **
+read_voters (const SafeguardOfficeLine *line, const char *field)
+{
+  const char *text = safeguard_office_get (line, field);
+
+  /* A number says how many, and not who. */
+  return *text != '\0' && !safeguard_office_is_number (text)
+             ? safeguard_office_name_agencies (line->office, text)
+             : NULL;
+}
+
+static gboolean
+read_decision (SafeguardOfficeLine *line, gpointer data)
+{
+  SafeguardOffice *self = line->office;
+  SafeguardYearDecision decision = {safeguard_office_place (line, NULL),
+                                    safeguard_office_get_ref (line),
+                                    safeguard_office_get_title (line),
+                                    safeguard_office_get_group (line),
+                                    safeguard_office_get_text (line, "by"),
+                                    read_voters (line, "for"),
+                                    read_voters (line, "against"),
+                                    read_voters (line, "abstained"),
+                                    safeguard_office_get_day (line, "day", NULL)};
+  const SafeguardYearMeeting *meeting
+      = safeguard_office_find_meeting (self, safeguard_office_get (line, "meeting"));
+
+  if (decision.title == NULL && decision.ref == NULL)
+    return safeguard_office_lacks (line, "title", "decision");
+  if (!safeguard_office_is_new (line, decision.ref, decision.title))
+    return FALSE;
+  if (decision.day == 0)
+    decision.day = meeting != NULL ? meeting->day : safeguard_office_get_day_above (line);
+  if (decision.group == NULL && meeting != NULL)
+    decision.group = meeting->group;
+  safeguard_office_use_meetings (line, decision.group);
+  line->days.after = decision.day;
+  decision.again = safeguard_office_get_day (line, "again", NULL);
+  g_array_append_val (self->records->decisions, decision);
+
+  return TRUE;
+}
+
+static gboolean
+read_item (SafeguardOfficeLine *line, gpointer data)
+{
+  SafeguardYearItem item
+      = {safeguard_office_place (line, NULL), safeguard_office_get_text (line, "title"),
+         safeguard_office_get_group (line), safeguard_office_get_agency (line, "by"),
+         safeguard_office_read_purpose (safeguard_office_get (line, "purpose"))};
+  const char *when = safeguard_office_get (line, "day");
+  const SafeguardYearMeeting *meeting = safeguard_office_find_meeting (line->office, when);
+
+  if (item.title == NULL)
+    return safeguard_office_lacks (line, "title", "item");
+  if (item.purpose == NULL)
+    item.purpose = safeguard_office_get_text (line, "purpose");
+  if (item.group == NULL)
+    item.group
+        = meeting != NULL ? meeting->group : safeguard_office_find_group (line->office, when);
+  safeguard_office_use_meetings (line, item.group);
+  /* A month, in a forward plan, is the meeting of that month. */
+  item.day = meeting != NULL || !safeguard_office_is_day (when)
+                 ? safeguard_office_get_day (line, "day", NULL)
+                 : safeguard_office_read_day (
+                     safeguard_office_print (line->office, "%s meeting", when), &line->days, NULL);
+  if (item.day == 0)
+    item.day = safeguard_office_get_day_above (line);
+  g_array_append_val (line->office->records->items, item);
+
+  return TRUE;
+}
+
+static gboolean
+read_about (SafeguardOfficeLine *line, gpointer data)
+{
+  if (safeguard_office_says ("partnership", safeguard_office_get (line, "item")))
+    line->office->records->partnership = safeguard_office_get_text (line, "value");
+
+  return TRUE;
+}
+
+void
+safeguard_office_read_logs (SafeguardOffice *self)
+{
+  static const struct
+  {
+    const char *kind;
+    SafeguardOfficeRead read;
+  } logs[] = {{"about", read_about},        {"audits", read_audit},    {"disputes", read_dispute},
+              {"incidents", read_incident}, {"policies", read_policy}, {"feedback", read_feedback},
+              {"decisions", read_decision}, {"forward", read_item}};
+
+  for (guint i = 0; i < G_N_ELEMENTS (logs); i++)
+    safeguard_office_each (self, logs[i].kind, logs[i].read, NULL);
+}

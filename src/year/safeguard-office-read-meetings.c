@@ -1,0 +1,319 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Meetings, and who came: as a list of days, rows of agencies, lists of names or a grid. */
+#include "safeguard-office-private.h"
+
+#include <string.h>
+
+static SafeguardYearMeeting *
+get_meeting (SafeguardOffice *self, gpointer place)
+{
+  return place != NULL ? &g_array_index (self->records->meetings, SafeguardYearMeeting,
+                                         GPOINTER_TO_UINT (place) - 1)
+                       : NULL;
+}
+
+const SafeguardYearMeeting *
+safeguard_office_find_meeting (SafeguardOffice *self, const char *ref)
+{
+  if (g_hash_table_size (self->meeting_refs) == 0 || safeguard_office_is_number (ref))
+    return NULL;
+
+  g_auto (GStrv) words = g_strsplit (safeguard_office_key (self, ref), " ", 5);
+  gpointer place = g_hash_table_lookup (self->meeting_refs, safeguard_office_key (self, ref));
+
+  /* "Source: M02" */
+  for (char **word = words; place == NULL && *word != NULL; word++)
+    if (g_ascii_isalpha (**word))
+      place = g_hash_table_lookup (self->meeting_refs, safeguard_office_key (self, *word));
+
+  return get_meeting (self, place);
+}
+
+/* It stays where it is until the next one is added. @ref may be "". */
+static SafeguardYearMeeting *
+add_meeting (SafeguardOffice *self,
+             SafeguardCellPlace at,
+             const char *group,
+             SafeguardDayNumber day,
+             const char *ref)
+{
+  GArray *meetings = self->records->meetings;
+  gpointer key = (gpointer)safeguard_office_print (self, "%u %s", day, group != NULL ? group : "");
+  gpointer place = g_hash_table_lookup (self->meetings, key);
+
+  if (place == NULL)
+    {
+      SafeguardYearMeeting meeting
+          = {at, .group = group, .day = day,
+             .seats = g_array_new (FALSE, FALSE, sizeof (SafeguardYearSeat))};
+
+      g_array_append_val (meetings, meeting);
+      place = GUINT_TO_POINTER (meetings->len);
+      g_hash_table_insert (self->meetings, key, place);
+    }
+  if (*ref != '\0' && safeguard_office_measure_ref (ref) == strlen (ref))
+    {
+      get_meeting (self, place)->ref = safeguard_office_keep (self, ref);
+      g_hash_table_insert (self->meeting_refs, (gpointer)safeguard_office_key (self, ref), place);
+    }
+
+  return get_meeting (self, place);
+}
+
+/* An agency of which several people are listed was there if one of them was. */
+static void
+add_seat (SafeguardOffice *self,
+          SafeguardYearMeeting *meeting,
+          SafeguardCellPlace at,
+          const char *agency,
+          int mark)
+{
+  if (agency == NULL || mark < 0)
+    return;
+
+  gpointer key = (gpointer)safeguard_office_print (
+      self, "seat %u %p %p", meeting->day, (gconstpointer)meeting->group, (gconstpointer)agency);
+  guint place = GPOINTER_TO_UINT (g_hash_table_lookup (self->entered, key));
+  SafeguardYearSeat seat = {at, agency, (SafeguardYearPresence)mark};
+
+  if (place == 0)
+    {
+      g_array_append_val (meeting->seats, seat);
+      g_hash_table_insert (self->entered, key, GUINT_TO_POINTER (meeting->seats->len));
+    }
+  else if (g_array_index (meeting->seats, SafeguardYearSeat, place - 1).presence < seat.presence)
+    g_array_index (meeting->seats, SafeguardYearSeat, place - 1) = seat;
+}
+
+static gboolean
+says_cancelled (const char *text)
+{
+  return strlen (text) > 3 && strlen (text) < 120 && safeguard_office_mentions ("cancelled", text);
+}
+
+static gboolean
+is_cancelled (const SafeguardOfficeLine *line)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+    if (says_cancelled (safeguard_office_cell (line->row, column->index)))
+      return TRUE;
+
+  return FALSE;
+}
+
+static int
+read_mark (const SafeguardOfficeLine *line, const SafeguardOfficeColumn *column)
+{
+  const char *text = safeguard_office_cell (line->row, column->index);
+  int mark = safeguard_office_read_mark (
+      safeguard_office_explain (line->office, line->table->sheet, text));
+
+  if (mark == SAFEGUARD_MARK_UNKNOWN)
+    mark = safeguard_office_read_mark (text);
+  if (mark == SAFEGUARD_MARK_UNKNOWN && !says_cancelled (text))
+    safeguard_office_tell_unread (line, column, "who came");
+
+  return mark;
+}
+
+/* The meeting of a row, by its day or its reference; NULL, and told, if it has neither. */
+static SafeguardYearMeeting *
+read_meeting_of (SafeguardOfficeLine *line, const char *ref_field)
+{
+  SafeguardOffice *self = line->office;
+  const char *ref = safeguard_office_get (line, ref_field),
+             *group = safeguard_office_get_group (line);
+  const SafeguardYearMeeting *known = safeguard_office_find_meeting (self, ref);
+  SafeguardDayNumber day = safeguard_office_get_day (line, "day", NULL);
+
+  if (day == 0)
+    day = known != NULL ? known->day : safeguard_office_get_day_above (line);
+  if (day == 0)
+    {
+      safeguard_office_lacks (line, "day", "day of a meeting");
+      return NULL;
+    }
+  if (group == NULL)
+    group = known != NULL ? known->group
+                          : safeguard_office_find_group (self, safeguard_office_get (line, "day"));
+
+  SafeguardYearMeeting *meeting
+      = add_meeting (self, safeguard_office_place (line, NULL), group, day, ref);
+
+  meeting->is_cancelled |= is_cancelled (line);
+
+  return meeting;
+}
+
+static gboolean
+read_listed (SafeguardOfficeLine *line, gpointer data)
+{
+  SafeguardYearMeeting *meeting = read_meeting_of (line, "ref");
+
+  if (meeting != NULL)
+    meeting->is_cancelled
+        |= safeguard_office_says ("no", safeguard_office_get (line, "state"))
+           || safeguard_office_says ("yes", safeguard_office_get (line, "cancelled"));
+
+  return meeting != NULL;
+}
+
+/* A row for each agency, a column for each meeting. */
+static gboolean
+read_agency_row (SafeguardOfficeLine *line)
+{
+  SafeguardOffice *self = line->office;
+  const char *agency = safeguard_office_get_agency (line, "agency"),
+             *group = safeguard_office_get_group (line);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+    {
+      if (!column->is_series)
+        continue;
+
+      const char *cell = safeguard_office_cell (line->row, column->index);
+      const char *dated = safeguard_office_is_day (column->heading) ? column->heading : column->top;
+      const char *ref = safeguard_office_print (
+          self, "%.*s",
+          g_ascii_isalpha (*column->heading) ? (int)safeguard_office_measure_ref (column->heading)
+                                             : 0,
+          column->heading);
+      const SafeguardYearMeeting *known = safeguard_office_find_meeting (self, ref);
+      const char *own = safeguard_office_find_group (self, column->top);
+      SafeguardDayNumber day
+          = known != NULL ? known->day : safeguard_office_read_day (dated, &line->days, NULL);
+      gboolean is_off = says_cancelled (column->heading) || says_cancelled (cell);
+      int mark = read_mark (line, column);
+
+      if (own == NULL)
+        own = known != NULL   ? known->group
+              : group != NULL ? group
+                              : safeguard_office_find_group (self, column->heading);
+      if (day == 0)
+        safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT,
+                                 safeguard_office_table_place (line->table, column),
+                                 "the column is left out, as the day of its meeting is not known");
+      /* Where groups share the columns, one that a group has nothing in is not its meeting. */
+      if (day == 0
+          || (mark < 0 && !says_cancelled (cell) && own != line->table->group
+              && *column->top == '\0'))
+        continue;
+
+      SafeguardYearMeeting *meeting
+          = add_meeting (self, safeguard_office_table_place (line->table, column), own, day, ref);
+
+      meeting->is_cancelled |= is_off;
+      add_seat (self, meeting, safeguard_office_place_in (line, column), agency, mark);
+    }
+
+  return agency != NULL;
+}
+
+/* Columns for those who came, sent a deputy, sent apologies or did not: each a list of names, or a
+ * tick beside the agency of the row. */
+static void
+read_by_presence (SafeguardOfficeLine *line, SafeguardYearMeeting *meeting, const char *agency)
+{
+  static const char *const fields[] = {[SAFEGUARD_YEAR_PRESENCE_ABSENT] = "absent",
+                                       [SAFEGUARD_YEAR_PRESENCE_APOLOGIES] = "apologies",
+                                       [SAFEGUARD_YEAR_PRESENCE_DEPUTY] = "deputy",
+                                       [SAFEGUARD_YEAR_PRESENCE_CAME] = "came"};
+
+  for (int mark = 0; mark < (int)G_N_ELEMENTS (fields); mark++)
+    {
+      const char *text = safeguard_office_get (line, fields[mark]);
+      SafeguardCellPlace at = safeguard_office_place (line, fields[mark]);
+
+      if (*text == '\0')
+        continue;
+      if (agency != NULL && mark == SAFEGUARD_YEAR_PRESENCE_CAME)
+        add_seat (line->office, meeting, at, agency,
+                  read_mark (line, safeguard_office_find_column (line->table, "came")));
+      else if (agency != NULL)
+        add_seat (line->office, meeting, at, agency,
+                  safeguard_office_says ("yes", text) ? mark : SAFEGUARD_MARK_NO_MEMBER);
+      else
+        for (const char **name = safeguard_office_name_agencies (line->office, text); *name != NULL;
+             name++)
+          add_seat (line->office, meeting, at, *name, mark);
+    }
+}
+
+static gboolean
+read_attendance (SafeguardOfficeLine *line, gpointer data)
+{
+  if (line->table->shape == SAFEGUARD_SHAPE_DAYS_ACROSS)
+    return read_agency_row (line);
+
+  SafeguardYearMeeting *meeting = read_meeting_of (line, "meeting");
+
+  if (meeting == NULL || is_cancelled (line))
+    return meeting != NULL;
+  if (line->table->shape == SAFEGUARD_SHAPE_NAMES_ACROSS)
+    {
+      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+        if (column->is_series)
+          add_seat (line->office, meeting, safeguard_office_place_in (line, column),
+                    safeguard_office_name_agency (line->office, column->heading),
+                    read_mark (line, column));
+    }
+  else if (!safeguard_office_has (line, "agency"))
+    read_by_presence (line, meeting, NULL);
+  else if (safeguard_office_get_agency (line, "agency") != NULL)
+    read_by_presence (line, meeting, safeguard_office_get_agency (line, "agency"));
+
+  return TRUE;
+}
+
+/* "Representing" heads the agency of a person, or, beside lists of names, the deputies. */
+static void
+mend_lists (SafeguardOfficeTable *table)
+{
+  SafeguardOfficeColumn *agency = safeguard_office_find_column (table, "agency");
+  const SafeguardOfficeColumn *came = safeguard_office_find_column (table, "came");
+
+  if (table->shape == SAFEGUARD_SHAPE_LIST && agency != NULL && came != NULL && !agency->is_mapped
+      && came->look.count > 0 && came->look.mark < 0.5 && came->look.length > 16
+      && safeguard_office_find_column (table, "deputy") == NULL)
+    agency->field = safeguard_office_find_field (table->kind, "deputy");
+}
+
+static int
+compare_days (gconstpointer a, gconstpointer b)
+{
+  SafeguardDayNumber one = *(const SafeguardDayNumber *)a, other = *(const SafeguardDayNumber *)b;
+
+  return (one > other) - (one < other);
+}
+
+static void
+add_day (SafeguardOffice *self, const char *group, SafeguardDayNumber day)
+{
+  if (!g_hash_table_contains (self->meeting_days, group))
+    g_hash_table_insert (self->meeting_days, (gpointer)group,
+                         g_array_new (FALSE, FALSE, sizeof day));
+  g_array_append_val (g_hash_table_lookup (self->meeting_days, group), day);
+}
+
+static void
+sort_days (gpointer group, gpointer days, gpointer data)
+{
+  g_array_sort (days, compare_days);
+}
+
+void
+safeguard_office_read_meetings (SafeguardOffice *self)
+{
+  for (guint i = 0; i < self->tables->len; i++)
+    if (safeguard_office_table_is (self->tables->pdata[i], "attendance"))
+      mend_lists (self->tables->pdata[i]);
+  safeguard_office_each (self, "meetings", read_listed, NULL);
+  safeguard_office_each (self, "attendance", read_attendance, NULL);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, self->records->meetings)
+    {
+      add_day (self, "", meeting->day);
+      if (meeting->group != NULL)
+        add_day (self, meeting->group, meeting->day);
+    }
+  g_hash_table_foreach (self->meeting_days, sort_days, NULL);
+}

@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The register of risks. */
+#include "safeguard-office-private.h"
+
+static int
+read_scale (const SafeguardOfficeLine *line, const char *field)
+{
+  const char *text = safeguard_office_get (line, field);
+  int value = safeguard_office_read_scale (field, text);
+
+  if (value == SAFEGUARD_NOT_COUNTED && *safeguard_office_key (line->office, text) != '\0')
+    safeguard_office_tell_unread (line, safeguard_office_find_column (line->table, field),
+                                  "a point of the scale");
+
+  return value;
+}
+
+static void
+read_score (const SafeguardOfficeLine *line, SafeguardYearRisk *risk)
+{
+  static const char *const fields[] = {"likelihood", "impact", "score"};
+  double numbers[3];
+
+  risk->typed_score = safeguard_office_read_count (safeguard_office_get (line, "score"));
+  /* "4 x 3 = 12" in one cell */
+  for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
+    {
+      const char *text = safeguard_office_get (line, fields[i]);
+
+      if (!safeguard_office_read_product (text, &risk->likelihood, &risk->impact))
+        continue;
+      if (text == safeguard_office_get (line, "score"))
+        {
+          gboolean has_score = safeguard_office_read_numbers (text, numbers, 3) == 3;
+          double score = has_score ? numbers[(int)MIN (numbers[0], 10) == risk->likelihood
+                                                     && (int)MIN (numbers[1], 10) == risk->impact
+                                                 ? 2
+                                                 : 0]
+                                   : 0;
+
+          risk->typed_score = score >= 1 && score <= 100 ? (int)score : SAFEGUARD_NOT_COUNTED;
+        }
+      return;
+    }
+  risk->likelihood = read_scale (line, "likelihood");
+  risk->impact = read_scale (line, "impact");
+}
+
+static gboolean
+read_risk (SafeguardOfficeLine *line, gpointer data)
+{
+  SafeguardYearRisk risk = {
+      safeguard_office_place (line, NULL),         safeguard_office_get_ref (line),
+      safeguard_office_get_title (line),           safeguard_office_get_group (line),
+      safeguard_office_get_agency (line, "owner"), safeguard_office_get_text (line, "mitigation")};
+  SafeguardYearGroup *group = safeguard_office_get_group_record (line->office, risk.group);
+
+  if (risk.title == NULL && (risk.ref == NULL || safeguard_office_has (line, "title")))
+    return safeguard_office_lacks (line, "title", "risk");
+  if (!safeguard_office_is_new (line, risk.ref, risk.title))
+    return FALSE;
+  if (group != NULL && group->limit == SAFEGUARD_NOT_COUNTED)
+    group->limit = safeguard_office_read_count (safeguard_office_get (line, "limit"));
+  read_score (line, &risk);
+  if (risk.typed_score == SAFEGUARD_NOT_COUNTED && (risk.likelihood < 0 || risk.impact < 0))
+    safeguard_office_remark (
+        line->office, SAFEGUARD_YEAR_REMARK_FAULT, risk.at,
+        "the risk has no score, so that nobody can tell whether it is above its limit");
+  risk.score_before = safeguard_office_read_count (safeguard_office_get (line, "before"));
+  risk.opened = safeguard_office_get_day (line, "opened", NULL);
+  if (risk.opened == 0)
+    risk.opened = safeguard_office_get_noted_day (line, "begun");
+  line->days.after = risk.opened;
+  risk.reviewed
+      = safeguard_office_read_day (safeguard_office_get (line, "reviewed"), &line->days, NULL);
+  if (risk.reviewed == 0)
+    risk.reviewed = safeguard_office_get_noted_day (line, "looked-at");
+  /* It was new when it was last looked at. */
+  if (risk.opened == 0 && safeguard_office_says ("begun", safeguard_office_get (line, "before")))
+    risk.opened = risk.reviewed;
+  risk.closed = safeguard_office_settle_end (line, "closed", "removed", NULL);
+  g_array_append_val (line->office->records->risks, risk);
+
+  return TRUE;
+}
+
+void
+safeguard_office_read_risks (SafeguardOffice *self)
+{
+  safeguard_office_each (self, "risks", read_risk, NULL);
+}

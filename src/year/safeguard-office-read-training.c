@@ -1,0 +1,181 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Courses: from a log, or added up from the bookings of a learning system. */
+#include "safeguard-office-private.h"
+
+/* It stays where it is until the next one is added; NULL, and told, if the row names none. */
+static SafeguardYearCourse *
+add_course (SafeguardOfficeLine *line, GHashTable *places)
+{
+  SafeguardOffice *self = line->office;
+  GArray *courses = self->records->courses;
+  const int none = SAFEGUARD_NOT_COUNTED;
+  const char *title = safeguard_office_get_text (line, "title");
+  SafeguardDayNumber day = safeguard_office_get_day (line, "day", NULL);
+
+  if (title == NULL)
+    {
+      safeguard_office_lacks (line, "title", "course");
+      return NULL;
+    }
+
+  gpointer key
+      = (gpointer)safeguard_office_print (self, "%u %s", day, safeguard_office_key (self, title));
+
+  if (!g_hash_table_contains (places, key))
+    {
+      SafeguardYearCourse course = {safeguard_office_place (line, NULL),
+                                    NULL,
+                                    title,
+                                    day,
+                                    FALSE,
+                                    none,
+                                    none,
+                                    none,
+                                    none,
+                                    g_array_new (FALSE, FALSE, sizeof (SafeguardYearLearners)),
+                                    none,
+                                    none,
+                                    none,
+                                    none,
+                                    none};
+
+      g_hash_table_insert (places, key, GUINT_TO_POINTER (courses->len));
+      g_array_append_val (courses, course);
+    }
+
+  return &g_array_index (courses, SafeguardYearCourse,
+                         GPOINTER_TO_UINT (g_hash_table_lookup (places, key)));
+}
+
+static SafeguardYearLearners *
+add_learners (SafeguardOffice *self, SafeguardYearCourse *course, const char *agency)
+{
+  gpointer key = (gpointer)safeguard_office_print (
+      self, "learners %p %p", (gpointer)course->learners, (gconstpointer)agency);
+
+  if (!g_hash_table_contains (self->entered, key))
+    {
+      g_hash_table_insert (self->entered, key, GUINT_TO_POINTER (course->learners->len));
+      g_array_append_vals (course->learners, &(SafeguardYearLearners){agency, 0}, 1);
+    }
+
+  return &g_array_index (course->learners, SafeguardYearLearners,
+                         GPOINTER_TO_UINT (g_hash_table_lookup (self->entered, key)));
+}
+
+static gboolean
+read_booking (SafeguardOfficeLine *line, gpointer places)
+{
+  SafeguardYearCourse *course = add_course (line, places);
+  const char *text = safeguard_office_get (line, "mark"),
+             *agency = safeguard_office_get_agency (line, "agency");
+  int mark = safeguard_office_read_mark (text);
+
+  if (course == NULL)
+    return FALSE;
+  course->is_cancelled |= safeguard_office_mentions ("course-cancelled", text);
+  if (course->is_cancelled || safeguard_office_mentions ("booking-withdrawn", text))
+    return TRUE;
+  course->booked = MAX (course->booked, 0) + 1;
+  if (mark == SAFEGUARD_MARK_UNKNOWN && !safeguard_office_says ("booking-open", text))
+    safeguard_office_tell_unread (line, safeguard_office_find_column (line->table, "mark"),
+                                  "who came");
+  if (mark < 0)
+    return TRUE;
+
+  gboolean came = mark >= SAFEGUARD_YEAR_PRESENCE_DEPUTY;
+
+  course->came = MAX (course->came, 0) + (came ? 1 : 0);
+  course->stayed_away = MAX (course->stayed_away, 0) + (came ? 0 : 1);
+  if (came && agency != NULL)
+    add_learners (line->office, course, agency)->came++;
+
+  return TRUE;
+}
+
+static void
+take_count (const SafeguardOfficeLine *line, const char *field, int *count)
+{
+  int typed = safeguard_office_get_count (line, field);
+
+  *count = typed != SAFEGUARD_NOT_COUNTED ? typed : *count;
+}
+
+/* "20 / 6 / 4" in one cell: asked, answered, changed how they work. */
+static void
+read_later (const SafeguardOfficeLine *line, SafeguardYearCourse *course)
+{
+  static const char *const fields[] = {"asked", "answered", "changed", "later"};
+  int *counts[] = {&course->asked_later, &course->answered, &course->changed};
+  double numbers[G_N_ELEMENTS (counts)];
+
+  for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
+    if (safeguard_office_read_numbers (safeguard_office_get (line, fields[i]), numbers,
+                                       G_N_ELEMENTS (numbers))
+        == G_N_ELEMENTS (numbers))
+      {
+        for (guint k = 0; k < G_N_ELEMENTS (counts); k++)
+          *counts[k]
+              = numbers[k] >= 0 && numbers[k] < 1e6 ? (int)numbers[k] : SAFEGUARD_NOT_COUNTED;
+        return;
+      }
+  for (guint i = 0; i < G_N_ELEMENTS (counts); i++)
+    take_count (line, fields[i], counts[i]);
+}
+
+static void
+take_score (const SafeguardOfficeLine *line, const char *field, double *score)
+{
+  double typed;
+
+  if (safeguard_office_read_numbers (safeguard_office_get (line, field), &typed, 1) == 1
+      && typed >= 0 && typed <= 100)
+    *score = typed;
+}
+
+static gboolean
+read_course (SafeguardOfficeLine *line, gpointer places)
+{
+  SafeguardYearCourse *course = add_course (line, places);
+  const char *state = safeguard_office_get (line, "state");
+
+  if (course == NULL)
+    return FALSE;
+  course->ref = safeguard_office_get_ref (line);
+  course->is_cancelled
+      |= safeguard_office_says ("no", state) || safeguard_office_mentions ("cancelled", state)
+         || safeguard_office_mentions ("cancelled", safeguard_office_get (line, "day"))
+         || safeguard_office_mentions ("cancelled", safeguard_office_get (line, "came"));
+  take_count (line, "places", &course->places);
+  take_count (line, "booked", &course->booked);
+  take_count (line, "came", &course->came);
+  take_count (line, "away", &course->stayed_away);
+  take_score (line, "before", &course->confidence_before);
+  take_score (line, "after", &course->confidence_after);
+  read_later (line, course);
+  /* Other columns of whole numbers are those who came, by agency. */
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+    {
+      const char *text = safeguard_office_cell (line->row, column->index);
+      int came = safeguard_office_is_number (text) ? safeguard_office_read_count (text)
+                                                   : SAFEGUARD_NOT_COUNTED;
+      const char *agency
+          = column->field == NULL && !column->is_mapped && came >= 0 && came <= course->came
+                ? safeguard_office_name_agency (line->office, column->heading)
+                : NULL;
+
+      if (agency != NULL)
+        add_learners (line->office, course, agency)->came = came;
+    }
+
+  return TRUE;
+}
+
+void
+safeguard_office_read_training (SafeguardOffice *self)
+{
+  g_autoptr (GHashTable) places = g_hash_table_new (NULL, NULL);
+
+  safeguard_office_each (self, "bookings", read_booking, places);
+  safeguard_office_each (self, "training", read_course, places);
+}

@@ -1,0 +1,381 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Which rows of a table are records, and what they take from the rows above them. */
+#include "safeguard-office-private.h"
+
+#include <string.h>
+
+static guint
+count_cells (const SafeguardOfficeTable *table,
+             const SafeguardOfficeRow *row,
+             const SafeguardOfficeColumn **first)
+{
+  guint n = 0;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    if (*safeguard_office_cell (row, column->index) != '\0' && n++ == 0)
+      *first = column;
+
+  return n;
+}
+
+/* The cells of a row that a table has changed belong to the office. */
+static void
+set_cell (SafeguardOffice *self, SafeguardOfficeRow *row, guint column, const char *text)
+{
+  if (column >= row->n_cells)
+    {
+      const char **cells = g_new (const char *, column + 1);
+
+      for (guint i = 0; i <= column; i++)
+        cells[i] = safeguard_office_cell (row, i);
+      g_ptr_array_add (self->widened, cells);
+      row->cells = cells;
+      row->n_cells = column + 1;
+    }
+  row->cells[column] = text;
+}
+
+static gboolean
+is_ditto (const char *text)
+{
+  return strcmp (text, "\"") == 0 || strcmp (text, "''") == 0 || strcmp (text, "”") == 0
+         || strcmp (text, "″") == 0
+         || (strlen (text) < 16 && safeguard_office_says ("ditto", text));
+}
+
+/* A row with nothing but a note or an owner goes on with the one above it. */
+static gboolean
+go_on (SafeguardOffice *self,
+       const SafeguardOfficeTable *table,
+       const SafeguardOfficeRow *row,
+       SafeguardOfficeRow *above)
+{
+  const gsize longest = 4000;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    if (*safeguard_office_cell (row, column->index) != '\0'
+        && ((gpointer)column == table->columns->data
+            || strlen (safeguard_office_cell (above, column->index)) > longest
+            || !(safeguard_office_column_is (column, "notes")
+                 || safeguard_office_column_is (column, "owner")
+                 || safeguard_office_column_is (column, "mitigation"))))
+      return FALSE;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    if (*safeguard_office_cell (row, column->index) != '\0')
+      set_cell (self, above, column->index,
+                safeguard_office_print (self, "%s\n%s",
+                                        safeguard_office_cell (above, column->index),
+                                        row->cells[column->index]));
+
+  return TRUE;
+}
+
+/* Whether a cell that stands alone is a record, not the name of a section or a title. */
+static gboolean
+is_record_alone (const SafeguardOfficeTable *table,
+                 const SafeguardOfficeColumn *column,
+                 const char *text,
+                 gboolean follows_directly)
+{
+  if (strchr (text, '=') != NULL)
+    return FALSE;
+  if (safeguard_office_table_is (table, "meetings")
+      || safeguard_office_table_is (table, "attendance"))
+    return safeguard_office_column_is (column, "day") && safeguard_office_is_day (text)
+           && (table->shape != SAFEGUARD_SHAPE_LIST
+               || safeguard_office_find_column (table, "agency") == NULL);
+  if (safeguard_office_column_is (column, "name"))
+    return follows_directly;
+
+  return safeguard_office_column_is (column, "title") && (gpointer)column != table->columns->data;
+}
+
+static gboolean
+is_total (const SafeguardOfficeTable *table, const char *first, guint n_cells)
+{
+  return strlen (first) < 40
+         && (safeguard_office_says ("total", first)
+             || (g_ascii_strncasecmp (first, "total ", 6) == 0
+                 && !safeguard_office_table_is (table, "figures")));
+}
+
+/* "Green | Complete" below a register: it stands apart, is short, and has no day. */
+static gboolean
+is_key (const SafeguardOfficeTable *table,
+        const SafeguardOfficeRow *row,
+        guint n_cells,
+        guint usual)
+{
+  const SafeguardOfficeColumn *ref = safeguard_office_find_column (table, "ref");
+
+  if (n_cells > 3 || n_cells >= usual || table->shape != SAFEGUARD_SHAPE_LIST)
+    return table->shape == SAFEGUARD_SHAPE_DAYS_ACROSS && n_cells == 2
+           && safeguard_office_table_is (table, "attendance")
+           && strlen (safeguard_office_cell (
+                  row, g_array_index (table->columns, SafeguardOfficeColumn, 0).index))
+                  == 1;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    {
+      const char *text = safeguard_office_cell (row, column->index);
+
+      if ((column == ref && g_ascii_isalpha (*text) && safeguard_office_measure_ref (text) > 0)
+          || safeguard_office_is_day (text))
+        return FALSE;
+    }
+
+  return (ref != NULL && ref->look.code > 0.7) || n_cells * 2 <= usual;
+}
+
+static void
+note_key (SafeguardOffice *self, const SafeguardOfficeTable *table, const SafeguardOfficeRow *row)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    if (*safeguard_office_cell (row, column->index) != '\0')
+      g_string_append_printf (text, "%s%s", text->len > 0 ? " = " : "", row->cells[column->index]);
+  safeguard_office_add_note (self, table->sheet, safeguard_office_print (self, "%s", text->str));
+}
+
+void
+safeguard_office_tidy_rows (SafeguardOffice *self, SafeguardOfficeTable *table)
+{
+  g_autoptr (GArray) all = g_steal_pointer (&table->rows);
+  const SafeguardOfficeColumn *first = NULL;
+  const char *section = "";
+  guint usual = 0, last = table->row, last_record = table->row;
+  gboolean was_key = FALSE, was_section = FALSE;
+
+  table->rows = g_array_new (FALSE, FALSE, sizeof (SafeguardOfficeRow));
+  for (guint i = 0; i < MIN (all->len, 5); i++)
+    usual = MAX (usual, count_cells (table, &g_array_index (all, SafeguardOfficeRow, i), &first));
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, all)
+    {
+      guint n = count_cells (table, row, &first);
+      SafeguardOfficeRow *above
+          = table->rows->len > 0
+                ? &g_array_index (table->rows, SafeguardOfficeRow, table->rows->len - 1)
+                : NULL;
+      gboolean is_apart = row->number > last_record + 1;
+
+      if (n == 0)
+        continue;
+
+      const char *text = row->cells[first->index];
+
+      if (table->kind == NULL && n > 1)
+        note_key (self, table, row);
+      if (above != NULL && !is_apart && go_on (self, table, row, above))
+        last_record = row->number;
+      else if (n == 1 && !is_record_alone (table, first, text, !is_apart))
+        {
+          /* A group's name, and below it the day of its meeting. */
+          if (strchr (text, '=') == NULL && strlen (text) < 120)
+            section = was_section && row->number == last + 1 && strlen (section) < 120
+                          ? safeguard_office_print (self, "%s - %s", section, text)
+                          : text;
+          was_section = TRUE;
+        }
+      else if (above != NULL && table->kind != NULL && is_apart && is_key (table, row, n, usual))
+        {
+          if (!was_key)
+            safeguard_office_remark (
+                self, SAFEGUARD_YEAR_REMARK_READ_AS,
+                (SafeguardCellPlace){table->sheet->file, table->sheet->sheet, row->number},
+                "what stands here below the table is read as its key, not as records");
+          note_key (self, table, row);
+          was_key = TRUE;
+        }
+      else if (!is_total (table, text, n))
+        {
+          SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+            if (above != NULL && is_ditto (safeguard_office_cell (row, column->index)))
+              row->cells[column->index] = safeguard_office_cell (above, column->index);
+          row->section = section;
+          g_array_append_vals (table->rows, row, 1);
+          last_record = row->number;
+          was_key = was_section = FALSE;
+        }
+      last = row->number;
+    }
+}
+
+/* Cells that are merged downwards are empty below their value, which is then never repeated. */
+static void
+fill_down (SafeguardOffice *self, SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
+{
+  const char *above = "";
+  guint n_empty = 0, n_filled = 0, n_repeated = 0;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+    {
+      const char *text = safeguard_office_cell (row, column->index);
+
+      if (*text == '\0' && n_filled == 0)
+        return;
+      n_repeated += *text != '\0' && strcmp (text, above) == 0 ? 1 : 0;
+      n_empty += *text == '\0' ? 1 : 0;
+      n_filled += *text != '\0' ? 1 : 0;
+      above = text;
+    }
+  if (n_empty * 4 < n_filled || n_empty == 0 || n_repeated * 3 > n_filled)
+    return;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+    if (*safeguard_office_cell (row, column->index) != '\0')
+      above = row->cells[column->index];
+    else
+      set_cell (self, row, column->index, above);
+  safeguard_office_remark (
+      self, SAFEGUARD_YEAR_REMARK_READ_AS, safeguard_office_table_place (table, column),
+      "empty cells below \"%s\" are read as merged with the one above them", column->heading);
+}
+
+void
+safeguard_office_fill_rows (SafeguardOffice *self, SafeguardOfficeTable *table)
+{
+  const SafeguardOfficeColumn *title = safeguard_office_find_column (table, "title");
+  guint n_refs = 0;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    if (column->field != NULL && column->field->runs_down
+        && !(safeguard_office_column_is (column, "ref") && table->shape != SAFEGUARD_SHAPE_LIST))
+      fill_down (self, table, column);
+  if (title == NULL)
+    return;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+    {
+      const char *text = safeguard_office_cell (row, title->index);
+
+      text += strspn (text, "[(");
+
+      gsize n = safeguard_office_measure_ref (text);
+
+      n_refs += n > 0 && text[n] != '\0' && (g_ascii_isalpha (*text) || text[n] != ' ') ? 1 : 0;
+    }
+  table->titles_have_refs = n_refs * 10 > table->rows->len * 7;
+}
+
+/* --- older copies */
+
+typedef struct
+{
+  SafeguardOfficeTable *table;
+  gboolean is_called_old;
+  SafeguardDayNumber latest;
+  guint n_cells;
+} Copy;
+
+static Copy
+describe_copy (SafeguardOffice *self, SafeguardOfficeTable *table)
+{
+  const SafeguardOfficeSheet *sheet = table->sheet;
+  SafeguardDayContext context = {sheet->month_first, self->records->year};
+  Copy copy = {table, safeguard_office_mentions ("older", sheet->sheet != NULL && !sheet->is_alone
+                                                              ? sheet->sheet
+                                                              : sheet->stem)};
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    {
+      gboolean lies_ahead = safeguard_office_column_is (column, "due")
+                            || safeguard_office_column_is (column, "again");
+
+      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+        {
+          const char *text = safeguard_office_cell (row, column->index);
+          SafeguardDayNumber day = lies_ahead || strpbrk (text, "0123456789") == NULL
+                                       ? 0
+                                       : safeguard_office_find_day (text, NULL, &context);
+
+          copy.n_cells += *text != '\0' ? 1 : 0;
+          copy.latest = MAX (copy.latest, day);
+        }
+    }
+
+  return copy;
+}
+
+static int
+compare_copies (gconstpointer one, gconstpointer other)
+{
+  const Copy *a = one, *b = other;
+
+  if (a->is_called_old != b->is_called_old)
+    return a->is_called_old ? 1 : -1;
+  if (a->latest != b->latest)
+    return a->latest > b->latest ? -1 : 1;
+
+  return (a->n_cells < b->n_cells) - (a->n_cells > b->n_cells);
+}
+
+/* What stays the same of a record when it is brought up to date. */
+static gpointer
+identify (SafeguardOffice *self, SafeguardOfficeTable *table, const SafeguardOfficeRow *row)
+{
+  static const char *const fields[]
+      = {"ref", "title", "day", "said", "party", "amount", "in", "out", "known"};
+  SafeguardOfficeLine line = {self, table, row};
+  g_autoptr (GString) key = g_string_new (NULL);
+
+  for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
+    g_string_append_printf (key, "%s|",
+                            safeguard_office_key (self, safeguard_office_get (&line, fields[i])));
+
+  return (gpointer)safeguard_office_print (self, "%s", key->str);
+}
+
+static void
+leave_out_copies_of (SafeguardOffice *self, const char *kind)
+{
+  g_autoptr (GArray) copies = g_array_new (FALSE, FALSE, sizeof (Copy));
+  g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
+
+  for (guint i = 0; i < self->tables->len; i++)
+    if (safeguard_office_table_is (self->tables->pdata[i], kind))
+      g_array_append_vals (copies, &(Copy){self->tables->pdata[i]}, 1);
+  if (copies->len < 2)
+    return;
+  SAFEGUARD_OFFICE_FOREACH (Copy, copy, copies)
+    *copy = describe_copy (self, copy->table);
+  g_array_sort (copies, compare_copies);
+  SAFEGUARD_OFFICE_FOREACH (Copy, copy, copies)
+    {
+      SafeguardOfficeTable *table = copy->table;
+      const SafeguardOfficeTable *newer = NULL;
+      guint n_seen = 0;
+
+      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+        {
+          const SafeguardOfficeTable *other
+              = g_hash_table_lookup (seen, identify (self, table, row));
+
+          newer = other != NULL ? other : newer;
+          n_seen += other != NULL ? 1 : 0;
+        }
+      if (newer != NULL && n_seen * 10 >= table->rows->len * (copy->is_called_old ? 5 : 8))
+        {
+          SafeguardCellPlace at = safeguard_office_table_place (newer, NULL);
+          g_autofree char *where = safeguard_cell_place_to_text (&at);
+
+          table->is_left_out = TRUE;
+          safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_READ_AS,
+                                   safeguard_office_table_place (table, NULL),
+                                   "left out as an older copy: %u of its %u rows stand in %s too",
+                                   n_seen, table->rows->len, where);
+          continue;
+        }
+      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+        g_hash_table_insert (seen, identify (self, table, row), table);
+    }
+}
+
+void
+safeguard_office_leave_out_copies (SafeguardOffice *self)
+{
+  /* Meetings, figures and courses are put together from all tables that have them. */
+  static const char *const kinds[]
+      = {"actions",  "risks",     "audits",  "disputes", "incidents", "policies",
+         "feedback", "decisions", "forward", "fund",     "bookings"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
+    leave_out_copies_of (self, kinds[i]);
+}

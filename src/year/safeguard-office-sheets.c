@@ -1,0 +1,321 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Files to sheets of texts, and what stands on a sheet beside its tables. */
+#include "safeguard-office-private.h"
+
+#include "safeguard-cell-private.h"
+#include "safeguard-heading-private.h"
+#include "safeguard-workbook-private.h"
+
+#include <string.h>
+
+/* Of a text so much is looked at to find how it is divided. */
+#define START_BYTES 65536
+#define N_YEARS 128
+
+void
+safeguard_office_sheet_free (SafeguardOfficeSheet *sheet)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, sheet->rows)
+    g_free (row->cells);
+  g_array_unref (sheet->rows);
+  g_ptr_array_unref (sheet->notes);
+  g_hash_table_unref (sheet->legend);
+  g_free (sheet);
+}
+
+static const char *
+read_cell (SafeguardOffice *self,
+           const SafeguardExtractRow *row,
+           guint column,
+           SafeguardCellPlace at)
+{
+  const char *field = safeguard_extract_field (row, column);
+
+  if (*field == '\0')
+    return "";
+
+  SafeguardCellValue value = safeguard_extract_value (row, column);
+  SafeguardCell cell = safeguard_cell_read (field);
+
+  if (value.day != 0)
+    {
+      guint year, month, day;
+
+      safeguard_day_number_to_ymd (value.day, &year, &month, &day);
+      /* A 4 in a cell that is formatted as a day comes as 4 January 1900. */
+      if (year == 1900 && month <= 2)
+        return safeguard_office_print (self, "%u", (month - 1) * 31 + day);
+      return safeguard_office_print (self, "%04u-%02u-%02u", year, month, day);
+    }
+  if (cell.kind != SAFEGUARD_CELL_SAYS)
+    {
+      safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, at,
+                               "a formula has no value here; the cell is read as empty");
+      return "";
+    }
+  /* Among figures "n/a" is not the same as nothing. */
+  if (cell.length == 0 && strchr (field, '#') == NULL
+      && safeguard_office_says ("not-collected", field))
+    return "n/a";
+
+  return cell.length > 0 ? g_string_chunk_insert_len (self->texts, cell.text, (gssize)cell.length)
+                         : "";
+}
+
+static void
+add_sheet (SafeguardOffice *self,
+           SafeguardCellPlace at,
+           const SafeguardExtract *extract,
+           gboolean is_alone)
+{
+  SafeguardOfficeSheet *sheet = g_new (SafeguardOfficeSheet, 1);
+  g_autofree char *stem = g_path_get_basename (at.file);
+  char *ending = strrchr (stem, '.');
+  guint next_line = 1;
+
+  if (ending != NULL)
+    *ending = '\0';
+  *sheet = (SafeguardOfficeSheet){at.file,
+                                  at.sheet,
+                                  safeguard_office_print (self, "%s", stem),
+                                  is_alone,
+                                  FALSE,
+                                  g_array_new (FALSE, FALSE, sizeof (SafeguardOfficeRow)),
+                                  g_ptr_array_new (),
+                                  g_hash_table_new (NULL, NULL)};
+  g_ptr_array_add (self->sheets, sheet);
+  for (guint i = 0; i < safeguard_extract_get_n_rows (extract) && self->refusal == NULL; i++)
+    {
+      const SafeguardExtractRow *from = safeguard_extract_get_row (extract, i);
+      guint n_held = MIN (from->n_held, SAFEGUARD_OFFICE_MAX_COLUMNS);
+
+      /* Rows are counted as a spreadsheet shows them, however many lines a cell has. */
+      at.row += 1 + (from->line > next_line ? from->line - next_line : 0);
+      at.column = 0;
+      next_line = from->line + MAX (from->n_lines, 1);
+      if (from->fault != NULL)
+        {
+          safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, at, "the row is left out: %s",
+                                   from->fault);
+          continue;
+        }
+      if (n_held < from->n_held)
+        safeguard_office_remark (
+            self, SAFEGUARD_YEAR_REMARK_FAULT, (SafeguardCellPlace){at.file, at.sheet},
+            "only the first %d columns are read", SAFEGUARD_OFFICE_MAX_COLUMNS);
+      self->n_cells += n_held;
+      if (self->n_cells > SAFEGUARD_OFFICE_MAX_CELLS)
+        safeguard_office_refuse (self, at.file, "cells", SAFEGUARD_OFFICE_MAX_CELLS);
+
+      SafeguardOfficeRow row = {at.row, 0, g_new (const char *, n_held), ""};
+
+      for (at.column = 1; at.column <= n_held; at.column++)
+        {
+          row.cells[at.column - 1] = read_cell (self, from, at.column - 1, at);
+          if (*row.cells[at.column - 1] != '\0')
+            row.n_cells = at.column;
+        }
+      if (row.n_cells > 0)
+        g_array_append_val (sheet->rows, row);
+      else
+        g_free (row.cells);
+    }
+}
+
+static void
+tell_failure (SafeguardOffice *self, SafeguardCellPlace at, const GError *error)
+{
+  SafeguardIssue *issue = safeguard_error_peek_issue (error);
+
+  if (g_error_matches (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_TOO_LARGE) && self->refusal == NULL)
+    self->refusal = g_error_copy (error);
+  safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, at, "it cannot be read: %s",
+                           issue != NULL ? safeguard_issue_get_message (issue) : error->message);
+}
+
+static gboolean
+add_workbook (SafeguardOffice *self, const char *name, GBytes *bytes, GError **error)
+{
+  g_autoptr (SafeguardWorkbook) workbook = safeguard_workbook_open (name, bytes, NULL, NULL, error);
+
+  if (workbook == NULL)
+    return FALSE;
+
+  const GPtrArray *sheets = safeguard_workbook_get_sheets (workbook);
+
+  for (guint i = 0; i < sheets->len && self->refusal == NULL; i++)
+    {
+      const SafeguardSheet *sheet = sheets->pdata[i];
+      SafeguardCellPlace at = {name, safeguard_office_keep (self, sheet->name)};
+      g_autoptr (GError) cause = NULL;
+      g_autoptr (GBytes) cells = safeguard_workbook_read_sheet (workbook, sheet, &cause);
+      g_autoptr (SafeguardExtract) extract
+          = cells != NULL ? safeguard_extract_read_sheet (name, cells, FALSE, &cause) : NULL;
+
+      if (extract != NULL)
+        add_sheet (self, at, extract, sheets->len == 1);
+      else
+        tell_failure (self, at, cause);
+    }
+
+  return TRUE;
+}
+
+/* Lists of names in cells have semicolons too: headings tell more than the number of fields. */
+static guint
+fit_delimiter (const SafeguardExtract *extract, gpointer data)
+{
+  guint fit = 0;
+
+  for (guint i = 0; i < MIN (safeguard_extract_get_n_rows (extract), SAFEGUARD_HEADING_MAX_ABOVE);
+       i++)
+    {
+      const SafeguardExtractRow *row = safeguard_extract_get_row (extract, i);
+
+      if (row->fault != NULL || row->n_fields < 2)
+        continue;
+      fit += 2;
+      if (i > 0 && row->n_fields == safeguard_extract_get_row (extract, i - 1)->n_fields)
+        fit += MIN (row->n_fields, 8);
+      for (guint k = 0; i < 10 && k < MIN (row->n_held, 20); k++)
+        fit += safeguard_office_is_usual_heading (row->held[k]) ? 10 : 0;
+    }
+
+  return fit;
+}
+
+static gboolean
+add_text (SafeguardOffice *self, const char *name, GBytes *bytes, GError **error)
+{
+  g_autoptr (GBytes) decoded = safeguard_extract_decode (name, bytes, "UTF-8", error);
+
+  if (decoded == NULL)
+    return FALSE;
+
+  gsize length;
+  const char *text = g_bytes_get_data (decoded, &length);
+
+  text = text != NULL ? text : "";
+
+  char delimiter = safeguard_delimiter_find (text, MIN (length, START_BYTES), fit_delimiter, NULL);
+  g_autoptr (SafeguardExtract) extract = safeguard_extract_read (
+      name, text, length, "UTF-8", delimiter != '\0' ? delimiter : ',', error);
+
+  if (extract != NULL)
+    add_sheet (self, (SafeguardCellPlace){name}, extract, TRUE);
+
+  return extract != NULL;
+}
+
+void
+safeguard_office_add_file (SafeguardOffice *self, const char *name, GBytes *bytes)
+{
+  g_autoptr (GError) error = NULL;
+
+  if (!(safeguard_workbook_may_be (bytes) ? add_workbook : add_text) (self, name, bytes, &error))
+    tell_failure (self, (SafeguardCellPlace){name}, error);
+}
+
+static void
+survey_cell (const char *text, guint *proofs, guint *years)
+{
+  if (strpbrk (text, "0123456789") == NULL)
+    return;
+
+  g_autoptr (GArray) tokens = safeguard_office_split (text);
+  SafeguardTypedDay typed;
+
+  for (guint i = 0; i < tokens->len; i++)
+    if (safeguard_office_spot_day (&g_array_index (tokens, SafeguardToken, 0), i, FALSE, &typed))
+      {
+        guint year = typed.year - (typed.month != 0 && typed.month < 4 ? 1 : 0);
+
+        proofs[typed.proves]++;
+        if (typed.year != 0 && typed.two_digits == 0 && year >= 2000 && year < 2000 + N_YEARS)
+          years[year - 2000]++;
+        i += typed.n_tokens - 1;
+      }
+}
+
+void
+safeguard_office_survey_days (SafeguardOffice *self)
+{
+  guint years[N_YEARS] = {0};
+  guint most = 0;
+
+  for (guint i = 0; i < self->sheets->len; i++)
+    {
+      SafeguardOfficeSheet *sheet = self->sheets->pdata[i];
+      guint proofs[3] = {0};
+      guint named = MAX (safeguard_office_find_year (sheet->stem),
+                         safeguard_office_find_year (sheet->sheet != NULL ? sheet->sheet : ""));
+
+      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, sheet->rows)
+        for (guint k = 0; k < row->n_cells; k++)
+          {
+            survey_cell (row->cells[k], proofs, years);
+            if (named == 0 && row->number <= 3)
+              named = safeguard_office_find_year (row->cells[k]);
+          }
+      if (named >= 2000)
+        years[named - 2000]++;
+      sheet->month_first = proofs[2] > proofs[1];
+      if (proofs[2] > 0)
+        safeguard_office_remark (
+            self, proofs[1] > 0 ? SAFEGUARD_YEAR_REMARK_FAULT : SAFEGUARD_YEAR_REMARK_READ_AS,
+            (SafeguardCellPlace){sheet->file, sheet->sheet}, "%sdays are read with the %s first",
+            proofs[1] > 0
+                ? "some days have the day first and some the month; where both would fit, "
+                : "",
+            sheet->month_first ? "month" : "day");
+    }
+  for (guint i = 0; i < N_YEARS; i++)
+    if (years[i] > 0 && years[i] >= most)
+      {
+        most = years[i];
+        self->records->year = 2000 + i;
+      }
+}
+
+void
+safeguard_office_add_note (SafeguardOffice *self, SafeguardOfficeSheet *sheet, const char *text)
+{
+  g_ptr_array_add (sheet->notes, (gpointer)text);
+  if (strchr (text, '=') == NULL)
+    return;
+
+  /* "Y = attended  D = deputy": the last word before a sign is explained by what follows it. */
+  g_auto (GStrv) parts = g_strsplit (text, "=", 64);
+  const char *word = NULL;
+
+  for (guint i = 0; parts[i] != NULL; i++)
+    {
+      char *part = g_strstrip (parts[i]);
+      char *last = part + strlen (part);
+
+      while (parts[i + 1] != NULL && last > part && strchr (" ,;\n(", last[-1]) == NULL)
+        last--;
+
+      const char *next = safeguard_office_key (self, last);
+
+      while (last > part && strchr (" ,;.\n", last[-1]) != NULL)
+        last--;
+      *last = '\0';
+      if (word != NULL && *word != '\0' && *part != '\0')
+        g_hash_table_insert (sheet->legend, (gpointer)word,
+                             (gpointer)safeguard_office_print (self, "%s", part));
+      word = next;
+    }
+}
+
+const char *
+safeguard_office_explain (SafeguardOffice *self,
+                          const SafeguardOfficeSheet *sheet,
+                          const char *text)
+{
+  const char *meaning = g_hash_table_size (sheet->legend) > 0
+                            ? g_hash_table_lookup (sheet->legend, safeguard_office_key (self, text))
+                            : NULL;
+
+  return meaning != NULL ? meaning : text;
+}

@@ -1,0 +1,289 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Endings, numbers, references and marks as people type them. */
+#include "safeguard-office-words-private.h"
+
+#include <string.h>
+
+#define DIGITS "0123456789"
+#define HIGHEST_ON_A_SCALE 5
+#define MOST_COUNTED 1000000
+
+/* Whether the word of "done" at @i, of @n tokens, says that the whole matter is. */
+static gboolean
+ends_it (const SafeguardToken *tokens, guint i, guint n)
+{
+  const SafeguardToken *next = tokens + i + n;
+  SafeguardTypedDay typed;
+
+  for (guint k = i; k > 0 && k + 3 > i && tokens[k - 1].sentence == tokens[i].sentence; k--)
+    {
+      if (strcmp (tokens[k - 1].word, "%") == 0)
+        return k >= 2 && tokens[k - 2].number == 100;
+      if (tokens[k].is_spaced && tokens[k].mark != '\0')
+        break;
+      if (safeguard_office_match ("not-yet", tokens + k - 1) > 0)
+        return FALSE;
+    }
+  if (next->mark == '?'
+      || (strcmp (next->word, "by") == 0
+          && (strcmp (next[1].word, "end") == 0
+              || safeguard_office_spot_day (tokens, i + n + 1, FALSE, &typed))))
+    return FALSE;
+
+  return next->word[0] == '\0' || next->mark != '\0' || next->digits > 0
+         || next->sentence != tokens[i].sentence || safeguard_office_match ("after-done", next) > 0
+         || safeguard_office_spot_day (tokens, i + n, FALSE, &typed)
+         || (next[1].digits > 0 && safeguard_office_spot_day (tokens, i + n + 1, FALSE, &typed));
+}
+
+/* The day behind the word at @i in its sentence, or else the last one before it. */
+static SafeguardDayNumber
+find_day_of (const SafeguardToken *tokens, guint i, const SafeguardDayContext *context)
+{
+  const guint reach = 16;
+  SafeguardDayNumber day = 0;
+  SafeguardTypedDay typed;
+
+  for (guint k = i > reach ? i - reach : 0; tokens[k].word[0] != '\0' && k < i + reach; k++)
+    if (tokens[k].sentence == tokens[i].sentence
+        && safeguard_office_spot_day (tokens, k, context->month_first, &typed)
+        && (typed.n_tokens > 1 || (k > i && k < i + 4)))
+      {
+        day = safeguard_office_settle_day (&typed, context, NULL);
+        if (k > i)
+          break;
+        k += typed.n_tokens - 1;
+      }
+
+  return day;
+}
+
+SafeguardEnding
+safeguard_office_read_ending (const char *text,
+                              const char *also,
+                              const SafeguardDayContext *context,
+                              SafeguardDayNumber *day)
+{
+  g_autoptr (GArray) split = safeguard_office_split (text);
+  const SafeguardToken *tokens = &g_array_index (split, SafeguardToken, 0);
+  SafeguardEnding ending = SAFEGUARD_ENDING_NONE;
+
+  *day = 0;
+  for (guint i = 0; i < split->len; i++)
+    {
+      guint n_dropped = safeguard_office_match ("dropped", tokens + i);
+      guint n_done = MAX (safeguard_office_match ("done", tokens + i),
+                          also != NULL ? safeguard_office_match (also, tokens + i) : 0);
+      /* "Meeting cancelled" drops no action. */
+      gboolean stands_first = i == 0 || tokens[i].mark != '\0' || tokens[i - 1].digits > 0
+                              || tokens[i].sentence != tokens[i - 1].sentence
+                              || strcmp (tokens[i - 1].word, "action") == 0
+                              || safeguard_office_match ("done", tokens + i - 1) > 0;
+
+      if (safeguard_office_match ("reopened", tokens + i) > 0)
+        {
+          ending = SAFEGUARD_ENDING_NONE;
+          *day = 0;
+          continue;
+        }
+      if (n_dropped > 1 || (n_dropped == 1 && stands_first))
+        ending = SAFEGUARD_ENDING_DROPPED;
+      else if (n_done > 0 && ends_it (tokens, i, n_done))
+        ending = MAX (ending, SAFEGUARD_ENDING_DONE);
+      else
+        continue;
+
+      SafeguardDayNumber its = find_day_of (tokens, i, context);
+
+      *day = its != 0 ? its : *day;
+    }
+
+  return ending;
+}
+
+/* "1,234.5", "19,5": a comma before three digits divides thousands. Returns where it ends. */
+static const char *
+read_number (const char *at, double *number)
+{
+  char plain[32];
+  gsize n = 0;
+  gboolean has_point = FALSE;
+
+  for (;; at++)
+    {
+      gsize behind = *at == ',' || *at == '.' ? strspn (at + 1, DIGITS) : 0;
+
+      if (*at == ',' && behind == 3 && !has_point)
+        continue;
+      if (!g_ascii_isdigit (*at) && (behind == 0 || has_point))
+        break;
+      has_point |= behind > 0;
+      if (n < sizeof plain - 8)
+        plain[n++] = behind > 0 ? '.' : *at;
+    }
+  if ((*at == 'E' || *at == 'e') && (at[1] == '-' || at[1] == '+') && g_ascii_isdigit (at[2]))
+    {
+      gsize length = 2 + MIN (strspn (at + 2, DIGITS), 2);
+
+      memcpy (plain + n, at, length);
+      n += length;
+      at += length;
+    }
+  plain[n] = '\0';
+  *number = g_ascii_strtod (plain, NULL);
+
+  return at;
+}
+
+guint
+safeguard_office_read_numbers (const char *text, double *numbers, guint most)
+{
+  guint n = 0;
+
+  for (const char *at = strpbrk (text, DIGITS); at != NULL && n < most; at = strpbrk (at, DIGITS))
+    {
+      gboolean is_negative = at == text + 1 && *text == '-';
+
+      at = read_number (at, numbers + n);
+      numbers[n++] *= is_negative ? -1 : 1;
+    }
+
+  return n;
+}
+
+gboolean
+safeguard_office_is_number (const char *text)
+{
+  const char *at = text + strspn (text, "£(<>-+ ");
+  double number;
+
+  if (!g_ascii_isdigit (*at))
+    return FALSE;
+  at = read_number (at, &number);
+
+  return at[strspn (at, "%)* ")] == '\0';
+}
+
+int
+safeguard_office_read_count (const char *text)
+{
+  double number;
+
+  return safeguard_office_read_numbers (text, &number, 1) == 1 && number >= 0
+                 && number <= MOST_COUNTED && number - (int)number < 1e-9
+             ? (int)number
+             : SAFEGUARD_NOT_COUNTED;
+}
+
+gsize
+safeguard_office_measure_ref (const char *text)
+{
+  const gsize longest = 20;
+  gsize n = 0, letters = 0;
+  gboolean has_digit = FALSE;
+
+  for (;
+       g_ascii_isalnum (text[n])
+       || (n > 0 && text[n] != '\0' && strchr ("-/._&", text[n]) && g_ascii_isalnum (text[n + 1]));
+       n++)
+    {
+      has_digit |= g_ascii_isdigit (text[n]);
+      letters += g_ascii_isalpha (text[n]) ? 1 : 0;
+    }
+
+  return has_digit && n <= longest && letters <= 8 ? n : 0;
+}
+
+int
+safeguard_office_read_scale (const char *scale, const char *text)
+{
+  int count = safeguard_office_read_count (text);
+
+  for (int i = 1; count == SAFEGUARD_NOT_COUNTED && i <= HIGHEST_ON_A_SCALE; i++)
+    {
+      char list[32];
+
+      g_snprintf (list, sizeof list, "%s-%d", scale, i);
+      if (safeguard_office_says (list, text))
+        return i;
+    }
+
+  return count >= 1 && count <= 10 ? count : SAFEGUARD_NOT_COUNTED;
+}
+
+gboolean
+safeguard_office_read_product (const char *text, int *first, int *second)
+{
+  g_autoptr (GArray) split = safeguard_office_split (text);
+
+  for (guint i = 0; i + 1 < split->len; i++)
+    {
+      const SafeguardToken *t = &g_array_index (split, SafeguardToken, i);
+      const SafeguardToken *next = t + 1;
+
+      if (t->digits != 1)
+        continue;
+      if (strcmp (next->word, "x") == 0 || strcmp (next->word, "×") == 0)
+        next += next[1].digits == 0 && strlen (next[1].word) == 1 ? 2 : 1;
+      else if (next->mark != '*')
+        continue;
+      *first = (int)t->number;
+      *second = (int)next->number;
+      return next->digits == 1;
+    }
+
+  return FALSE;
+}
+
+int
+safeguard_office_read_mark (const char *text)
+{
+  /* "No apologies" is absent and "deputy attended" a deputy, so the order counts. */
+  static const struct
+  {
+    const char *list;
+    int mark;
+  } marks[] = {
+      {"no-member", SAFEGUARD_MARK_NO_MEMBER},    {"deputy", SAFEGUARD_YEAR_PRESENCE_DEPUTY},
+      {"absent", SAFEGUARD_YEAR_PRESENCE_ABSENT}, {"apologies", SAFEGUARD_YEAR_PRESENCE_APOLOGIES},
+      {"came", SAFEGUARD_YEAR_PRESENCE_CAME},
+  };
+  g_autoptr (GArray) split = safeguard_office_split (text);
+  const SafeguardToken *tokens = &g_array_index (split, SafeguardToken, 0);
+
+  if (split->len == 0)
+    return strchr (text, '?') != NULL ? SAFEGUARD_MARK_UNKNOWN : SAFEGUARD_MARK_NO_MEMBER;
+  for (guint k = 0; k < G_N_ELEMENTS (marks); k++)
+    if (safeguard_office_match (marks[k].list, tokens) == split->len)
+      return marks[k].mark;
+  for (guint k = 0; k < G_N_ELEMENTS (marks) && split->len <= 6; k++)
+    for (guint i = 0; i < split->len; i++)
+      {
+        guint n = tokens[i].digits == 0 ? safeguard_office_match (marks[k].list, tokens + i) : 0;
+        gboolean stands_apart
+            = (i == 0 || tokens[i].mark == '(')
+              && (i + n == split->len || (tokens[i + n].mark == '(' && tokens[i + n].digits == 0));
+
+        if (n > 0
+            && (stands_apart
+                || (tokens[i + n - 1].end - tokens[i].start > 4 && split->len - n <= 3)))
+          return marks[k].mark;
+      }
+
+  return SAFEGUARD_MARK_UNKNOWN;
+}
+
+const char *
+safeguard_office_read_purpose (const char *text)
+{
+  static const char *const purposes[][2] = {{"for-decision", "Decision"},
+                                            {"for-assurance", "Assurance"},
+                                            {"for-discussion", "Discussion"},
+                                            {"for-information", "Information"}};
+
+  for (guint i = 0; i < G_N_ELEMENTS (purposes) && strlen (text) < 32; i++)
+    if (safeguard_office_mentions (purposes[i][0], text))
+      return purposes[i][1];
+
+  return NULL;
+}

@@ -1,0 +1,169 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What all readers of an office's files share: texts, remarks and questions. */
+#include "safeguard-office-private.h"
+
+SafeguardOffice *
+safeguard_office_new (void)
+{
+  SafeguardOffice *self = g_new (SafeguardOffice, 1);
+
+  *self = (SafeguardOffice){
+      .records = safeguard_year_records_new (),
+      .texts = g_string_chunk_new (16384),
+      .sheets = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_office_sheet_free),
+      .tables = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_office_table_free),
+      .widened = g_ptr_array_new_with_free_func (g_free),
+      .mapping = safeguard_office_mapping_new (),
+      .keys = g_hash_table_new (g_str_hash, g_str_equal),
+      .fits = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free),
+      .told = g_hash_table_new (NULL, NULL),
+      .agencies = g_hash_table_new (NULL, NULL),
+      .groups = g_hash_table_new (NULL, NULL),
+      .meetings = g_hash_table_new (NULL, NULL),
+      .meeting_refs = g_hash_table_new (NULL, NULL),
+      .entered = g_hash_table_new (NULL, NULL),
+      .meeting_days
+      = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify)g_array_unref),
+  };
+
+  return self;
+}
+
+void
+safeguard_office_free (SafeguardOffice *self)
+{
+  GHashTable *tables[]
+      = {self->keys,     self->fits,         self->told,         self->agencies, self->groups,
+         self->meetings, self->meeting_refs, self->meeting_days, self->entered};
+
+  for (guint i = 0; i < G_N_ELEMENTS (tables); i++)
+    g_hash_table_unref (tables[i]);
+  safeguard_office_mapping_free (self->mapping);
+  g_ptr_array_unref (self->tables);
+  g_ptr_array_unref (self->sheets);
+  g_ptr_array_unref (self->widened);
+  g_string_chunk_free (self->texts);
+  g_clear_error (&self->refusal);
+  g_clear_pointer (&self->records, safeguard_year_records_free);
+  g_free (self);
+}
+
+const char *
+safeguard_office_key (SafeguardOffice *self, const char *text)
+{
+  char *key = g_hash_table_lookup (self->keys, text);
+
+  if (key == NULL)
+    {
+      g_autofree char *folded = safeguard_office_fold (text);
+
+      key = g_string_chunk_insert_const (self->texts, folded);
+      g_hash_table_insert (self->keys, g_string_chunk_insert_const (self->texts, text), key);
+    }
+
+  return key;
+}
+
+const guint8 *
+safeguard_office_fits (SafeguardOffice *self, const char *text)
+{
+  guint8 *fits = g_hash_table_lookup (self->fits, text);
+
+  if (fits == NULL)
+    {
+      fits = safeguard_office_fit_heading (text);
+      g_hash_table_insert (self->fits, g_strdup (text), fits);
+    }
+
+  return fits;
+}
+
+const char *
+safeguard_office_print (SafeguardOffice *self, const char *format, ...)
+{
+  va_list arguments;
+
+  va_start (arguments, format);
+
+  g_autofree char *text = g_strdup_vprintf (format, arguments);
+
+  va_end (arguments);
+
+  return g_string_chunk_insert_const (self->texts, text);
+}
+
+const char *
+safeguard_office_keep (SafeguardOffice *self, const char *text)
+{
+  return text != NULL && *text != '\0' ? g_string_chunk_insert_const (self->records->texts, text)
+                                       : NULL;
+}
+
+const char **
+safeguard_office_keep_list (SafeguardOffice *self, const GPtrArray *texts)
+{
+  const char **list = g_new0 (const char *, texts->len + 1);
+
+  for (guint i = 0; i < texts->len; i++)
+    list[i] = safeguard_office_keep (self, texts->pdata[i]);
+  g_ptr_array_add (self->records->owned, list);
+
+  return list;
+}
+
+void
+safeguard_office_remark (SafeguardOffice *self,
+                         SafeguardYearRemarkKind kind,
+                         SafeguardCellPlace at,
+                         const char *format,
+                         ...)
+{
+  va_list arguments;
+
+  va_start (arguments, format);
+
+  g_autofree char *says = g_strdup_vprintf (format, arguments);
+
+  va_end (arguments);
+
+  SafeguardYearRemark remark = {at, kind, safeguard_office_keep (self, says)};
+  const char *key = safeguard_office_print (self, "%p %p %u %u %p", (gconstpointer)at.file,
+                                            (gconstpointer)at.sheet, at.row, at.column,
+                                            (gconstpointer)remark.says);
+
+  if (g_hash_table_add (self->told, (gpointer)key))
+    g_array_append_val (self->records->remarks, remark);
+}
+
+void
+safeguard_office_ask (SafeguardOffice *self,
+                      SafeguardCellPlace at,
+                      const char *asks,
+                      const GPtrArray *answers)
+{
+  g_autoptr (GPtrArray) choices = g_ptr_array_new ();
+  g_autoptr (GPtrArray) lines = g_ptr_array_new ();
+
+  /* Tables with the same headings have the same answer. */
+  if (!g_hash_table_add (self->told, (gpointer)safeguard_office_print (
+                                         self, "%s %s", asks, (const char *)answers->pdata[1])))
+    return;
+  for (guint i = 0; i < answers->len; i++)
+    g_ptr_array_add (i % 2 == 0 ? choices : lines, answers->pdata[i]);
+
+  SafeguardYearQuestion question
+      = {at, safeguard_office_keep (self, asks), safeguard_office_keep_list (self, choices),
+         safeguard_office_keep_list (self, lines)};
+
+  g_array_append_val (self->records->questions, question);
+}
+
+void
+safeguard_office_refuse (SafeguardOffice *self, const char *file, const char *what, guint most)
+{
+  if (self->refusal == NULL)
+    safeguard_error_set (
+        &self->refusal, SAFEGUARD_ERROR_TOO_LARGE, &(SafeguardPlace){.source = file}, NULL,
+        "the files have more than %u %s; name those of one partnership, and of fewer years", most,
+        what);
+}
