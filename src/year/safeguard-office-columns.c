@@ -171,7 +171,11 @@ place_field (SafeguardOffice *self, SafeguardOfficeTable *table, const Safeguard
     return;
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
-      double share = is_free (table, column) ? measure_share (self, table, column, field) : 0;
+      /* Plain numbers are references only at the left edge. */
+      gboolean counts = field->type == SAFEGUARD_FIELD_CODE && column->look.number > 0.5
+                        && (gpointer)column != table->columns->data;
+      double share
+          = is_free (table, column) && !counts ? measure_share (self, table, column, field) : 0;
 
       /* Of two texts the title is the first. */
       if (share > most + (best != NULL ? 0.15 : 0))

@@ -334,8 +334,13 @@ void safeguard_office_finish_groups (SafeguardOffice *self);
 void safeguard_office_read_meetings (SafeguardOffice *self);
 /* By its reference; NULL if there is none. */
 const SafeguardYearMeeting *safeguard_office_find_meeting (SafeguardOffice *self, const char *ref);
+/* NULL unless there is just one on that day. */
+const SafeguardYearMeeting *safeguard_office_find_meeting_on (SafeguardOffice *self,
+                                                              SafeguardDayNumber day);
 void safeguard_office_read_logs (SafeguardOffice *self);
 void safeguard_office_read_actions (SafeguardOffice *self);
+/* What explains likelihood and impact point by point is no register. */
+void safeguard_office_leave_out_scale (SafeguardOffice *self, SafeguardOfficeTable *table);
 void safeguard_office_read_risks (SafeguardOffice *self);
 void safeguard_office_read_figures (SafeguardOffice *self);
 void safeguard_office_read_training (SafeguardOffice *self);

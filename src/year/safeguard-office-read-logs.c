@@ -168,6 +168,8 @@ read_decision (SafeguardOfficeLine *line, gpointer data)
     return FALSE;
   if (decision.day == 0)
     decision.day = meeting != NULL ? meeting->day : safeguard_office_get_day_above (line);
+  if (meeting == NULL)
+    meeting = safeguard_office_find_meeting_on (self, decision.day);
   if (decision.group == NULL && meeting != NULL)
     decision.group = meeting->group;
   safeguard_office_use_meetings (line, decision.group);

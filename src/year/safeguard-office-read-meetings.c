@@ -29,6 +29,13 @@ safeguard_office_find_meeting (SafeguardOffice *self, const char *ref)
   return get_meeting (self, place);
 }
 
+const SafeguardYearMeeting *
+safeguard_office_find_meeting_on (SafeguardOffice *self, SafeguardDayNumber day)
+{
+  return get_meeting (
+      self, g_hash_table_lookup (self->meetings, safeguard_office_print (self, "only %u", day)));
+}
+
 /* It stays where it is until the next one is added. @ref may be "". */
 static SafeguardYearMeeting *
 add_meeting (SafeguardOffice *self,
@@ -50,6 +57,9 @@ add_meeting (SafeguardOffice *self,
       g_array_append_val (meetings, meeting);
       place = GUINT_TO_POINTER (meetings->len);
       g_hash_table_insert (self->meetings, key, place);
+      key = (gpointer)safeguard_office_print (self, "only %u", day);
+      g_hash_table_insert (self->meetings, key,
+                           g_hash_table_contains (self->meetings, key) ? NULL : place);
     }
   if (*ref != '\0' && safeguard_office_measure_ref (ref) == strlen (ref))
     {

@@ -85,6 +85,37 @@ read_risk (SafeguardOfficeLine *line, gpointer data)
 }
 
 void
+safeguard_office_leave_out_scale (SafeguardOffice *self, SafeguardOfficeTable *table)
+{
+  const int n_points = 3;
+  int before = 0, n_steps = 0;
+
+  if (!safeguard_office_table_is (table, "risks") || table->is_mapped
+      || table->rows->len < (guint)n_points || safeguard_office_find_column (table, "owner") != NULL
+      || safeguard_office_find_column (table, "group") != NULL
+      || safeguard_office_find_column (table, "ref") != NULL)
+    return;
+  for (int i = 0; i < n_points; i++)
+    {
+      SafeguardOfficeLine line = {self, table, &g_array_index (table->rows, SafeguardOfficeRow, i)};
+      const char *likelihood = safeguard_office_get (&line, "likelihood");
+      int point = safeguard_office_read_scale ("likelihood", likelihood);
+
+      if (safeguard_office_is_number (likelihood)
+          || point
+                 != safeguard_office_read_scale ("impact", safeguard_office_get (&line, "impact")))
+        return;
+      n_steps += i > 0 ? point - before : 0;
+      before = point;
+    }
+  table->is_left_out = ABS (n_steps) == n_points - 1;
+  if (table->is_left_out)
+    safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_READ_AS,
+                             safeguard_office_table_place (table, NULL),
+                             "the table is read as the scale of risks, not as risks");
+}
+
+void
 safeguard_office_read_risks (SafeguardOffice *self)
 {
   safeguard_office_each (self, "risks", read_risk, NULL);

@@ -39,6 +39,18 @@ find_tables (SafeguardOffice *self)
     safeguard_office_tidy_rows (self, self->tables->pdata[i]);
 }
 
+/* "Plan name | ...", "Date of export | ...": what an export says of itself above its table. */
+static gboolean
+is_preamble (const GPtrArray *tables, guint i)
+{
+  const SafeguardOfficeTable *table = tables->pdata[i],
+                             *next = i + 1 < tables->len ? tables->pdata[i + 1] : NULL;
+
+  return table->kind == NULL && table->columns->len == 2 && table->rows->len < 8 && next != NULL
+         && next->sheet == table->sheet && next->kind != NULL
+         && (i == 0 || ((SafeguardOfficeTable *)tables->pdata[i - 1])->sheet != table->sheet);
+}
+
 static void
 tell_tables (SafeguardOffice *self)
 {
@@ -47,7 +59,7 @@ tell_tables (SafeguardOffice *self)
       const SafeguardOfficeTable *table = self->tables->pdata[i];
       SafeguardCellPlace at = safeguard_office_table_place (table, NULL);
 
-      if (table->is_left_out)
+      if (table->is_left_out || is_preamble (self->tables, i))
         continue;
       if (table->kind != NULL)
         g_array_append_vals (self->records->sources,
@@ -63,6 +75,7 @@ tell_tables (SafeguardOffice *self)
 static void
 read_records (SafeguardOffice *self)
 {
+  for_known_tables (self, safeguard_office_leave_out_scale);
   for_known_tables (self, safeguard_office_place_names);
   safeguard_office_read_agencies (self);
   safeguard_office_read_groups (self);

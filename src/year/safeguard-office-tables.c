@@ -68,6 +68,21 @@ follows_directly (const Area *area, guint r)
          && count_cells (area, r - 1, NULL) > 0;
 }
 
+/* "Prob | Apologies | Present" in a list of who came is an agency's row. */
+static gboolean
+goes_on_with_marks (const Area *area, guint r)
+{
+  guint n_marks = 0;
+
+  for (guint c = area->left; follows_directly (area, r) && c < get_end (area, r); c++)
+    n_marks += safeguard_office_read_mark (get_cell (area, r, c)) >= 0
+               && (safeguard_office_read_mark (get_cell (area, r - 1, c)) >= 0
+                   || safeguard_office_is_day (get_cell (area, r - 1, c)));
+
+  return n_marks > 0 && n_marks + 1 >= count_cells (area, r, NULL) - 1
+         && count_cells (area, r, NULL) > 2;
+}
+
 /* Most of its cells are usual headings, or days above marks. */
 static gboolean
 is_clearly_headings (const Area *area, guint r)
@@ -97,7 +112,7 @@ is_clearly_headings (const Area *area, guint r)
     }
 
   return n_numbers == 0
-         && ((n_usual >= 2 && n_usual * 2 > n && n_days == 0)
+         && ((n_usual >= 2 && n_usual * 2 > n && n_days == 0 && !goes_on_with_marks (area, r))
              || (n_above_marks * 2 >= n_days && n_days > 0 && n_days + n_usual + 1 >= n));
 }
 
