@@ -12,3 +12,4 @@ test('year-verb', python, args: files('test_verb.py'), depends: safeguard_cli, e
 if xlsx_dep.found()
   test('year-new', python, args: [files('test_new.py')], depends: safeguard_cli, env: cli_env, suite: 'year', timeout: 120)
 endif
+test('year-offices', python, args: files('test_offices.py'), depends: safeguard_cli, env: cli_env, suite: 'year', timeout: 120)
