@@ -13,3 +13,6 @@ if xlsx_dep.found()
   test('year-new', python, args: [files('test_new.py')], depends: safeguard_cli, env: cli_env, suite: 'year', timeout: 120)
 endif
 test('year-offices', python, args: files('test_offices.py'), depends: safeguard_cli, env: cli_env, suite: 'year', timeout: 120)
+test('year-mapping', python, args: files('test_mapping.py'), depends: safeguard_cli, env: cli_env, suite: 'year', timeout: 120)
+test('year-typed', executable('test-typed', 'test-typed.c', dependencies: internal_dep),
+  env: fatal_env, suite: ['unit', 'year'], protocol: 'tap')

@@ -1,0 +1,100 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""What the files do not tell is asked, and the answer is kept beside them."""
+import json
+import os
+import pathlib
+import pty
+import select
+import subprocess
+import tempfile
+import unittest
+
+COMMAND = os.environ['SAFEGUARD']
+ACTIONS = ('Ref,Action,Owner,Raised,Due,Status\n'
+           'A1,Write the neglect guide,Police,01/05/2025,30/06/2025,Open\n'
+           'A2,Ask schools for their figures,Probation,02/05/2025,30/03/2026,Open\n')
+ODD_COLUMNS = ACTIONS.replace('Raised,Due', 'Alpha,Omega')
+ODD_TABLE = ACTIONS.replace('Ref,Action,Owner,Raised,Due,Status', 'Ant,Bee,Cat,Dog,Eel,Fox')
+
+
+class MappingTest(unittest.TestCase):
+    def setUp(self):
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.mapping = self.folder / 'safeguard-year.txt'
+        self.file = self.folder / 'may.csv'
+        self.command = [COMMAND, 'year', str(self.folder), '--on', '2025-12-31']
+
+    def answer(self, *more):
+        done = subprocess.run([*self.command, '--json', *more], stdin=subprocess.DEVNULL, capture_output=True,
+                              encoding='utf-8', check=False)
+        self.assertTrue(done.stdout, done.stderr)
+        return json.loads(done.stdout)
+
+    def offered(self):
+        return [line for question in self.answer()['questions'] for line in question['lines']]
+
+    def settle(self, text, begins, ends):
+        self.file.write_text(text)
+        lines = [line for line in self.offered() if line.startswith(begins) and line.endswith(ends)]
+        self.assertEqual(len(lines), 1, self.offered())
+        self.mapping.write_text(lines[0] + '\n')
+        self.assertNotIn(lines[0], self.offered())
+        self.file.rename(self.folder / 'june.csv')
+        self.assertNotIn(lines[0], self.offered())
+
+    def test_unknown_column(self):
+        self.settle(ODD_COLUMNS, 'column actions: alpha', '= due')
+        self.assertEqual(self.answer()['actions']['late_refs'], ['A1', 'A2'])
+
+    def test_unknown_table(self):
+        (self.folder / 'groups.csv').write_text('Meeting,Body,Date,State\nM1,Executive,24/04/2025,Held\n')
+        self.settle(ODD_TABLE, 'table ', '= actions')
+        self.assertIn('actions', [source['kind'] for source in self.answer()['sources']])
+
+    def test_wrong_line(self):
+        self.file.write_text(ACTIONS)
+        self.mapping.write_text('# ours\n\nlimit Executive = high\n')
+        answer = self.answer()
+        self.assertIn('line 3 is left out', ' '.join(remark['says'] for remark in answer['remarks']))
+        self.assertEqual(answer['actions']['late_refs'], ['A1'])
+
+    def test_terminal_appends(self):
+        self.file.write_text(ODD_COLUMNS)
+        self.mapping.write_text('# ours\n')
+        line = self.offered()[0]
+        process, terminal = pty.fork()
+        if process == 0:
+            os.execv(COMMAND, self.command)
+        os.write(terminal, b'1\nq\n')
+        shown = b''
+        while select.select([terminal], [], [], 30)[0]:
+            try:
+                more = os.read(terminal, 65536)
+            except OSError:  # the other end is closed
+                break
+            if not more:
+                break
+            shown += more
+        os.close(terminal)
+        os.waitpid(process, 0)
+        kept = self.mapping.read_text().splitlines()
+        self.assertEqual((kept[0], kept[-1]), ('# ours', line), shown)
+        self.assertEqual(self.file.read_text(), ODD_COLUMNS)
+
+    def test_stacked_tables(self):
+        self.file.write_text(f'Executive\n{ACTIONS}\nTraining Subgroup\n' + ACTIONS.replace('\nA', '\nT'))
+        self.assertEqual(self.answer()['actions']['late_refs'], ['A1', 'T1'])
+        self.assertEqual(self.answer('--group', 'Training Subgroup')['actions']['late_refs'], ['T1'])
+
+    def test_damaged_file_stops_no_other_and_none_is_changed(self):
+        self.file.write_text(ACTIONS)
+        (self.folder / 'broken.xlsx').write_bytes(b'PK\x03\x04' + bytes(40))
+        before = {path: path.read_bytes() for path in self.folder.iterdir()}
+        answer = self.answer()
+        self.assertEqual(answer['actions']['late_refs'], ['A1'])
+        self.assertIn('broken.xlsx', json.dumps(answer['remarks']))
+        self.assertEqual({path: path.read_bytes() for path in self.folder.iterdir()}, before)
+
+
+if __name__ == '__main__':
+    unittest.main()
