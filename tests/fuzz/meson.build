@@ -12,6 +12,7 @@ fuzz_targets = {
   'extract': {'runs': 20000, 'dictionary': 'extract.dict'},
   'caseload': {'runs': 5000, 'dictionary': 'caseload.dict'},
   'holidays': {'runs': 20000, 'dictionary': 'holidays.dict'},
+  'year': {'runs': 3000, 'dictionary': 'year.dict'},
 }
 
 smoke = find_program('smoke.sh')

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Any bytes at all, as a file of an office and as the mapping beside one. */
+#include "fuzz.h"
+
+#include "safeguard-year-answers-private.h"
+
+static void
+read_and_write (GBytes *const *files, const char *const *names)
+{
+  static SafeguardCatalogue *catalogue = NULL;
+  g_autoptr (GError) error = NULL;
+
+  if (catalogue == NULL)
+    catalogue = safeguard_catalogue_new (NULL, &error);
+  g_assert_no_error (error);
+
+  g_autoptr (SafeguardYearRecords) records = safeguard_year_records_read (files, names, &error);
+
+  if (records == NULL)
+    {
+      g_assert_true (error->domain == SAFEGUARD_ERROR);
+      return;
+    }
+
+  /* 31 December 2025 */
+  SafeguardYearAsked asked = {.records = records, .on = 739616, .catalogue = catalogue};
+  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+
+  safeguard_json_begin_object (builder);
+  safeguard_year_write (&asked, builder);
+  safeguard_json_end_object (builder);
+
+  g_autofree char *json = safeguard_json_to_text (builder);
+  g_autofree char *page = safeguard_year_write_page (&asked);
+
+  g_assert_true (g_utf8_validate (json, -1, NULL));
+  g_assert_true (g_utf8_validate (page, -1, NULL));
+}
+
+int
+LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
+{
+  static const char actions[] = "Ref,Action,Owner,Alpha\nA1,Write the guide,CSC,30/06/2025\n";
+  g_autoptr (GBytes) given = g_bytes_new (data, size);
+  g_autoptr (GBytes) known = g_bytes_new_static (actions, sizeof actions - 1);
+
+  read_and_write ((GBytes *[]){given, NULL}, (const char *[]){"records.csv", NULL});
+  read_and_write ((GBytes *[]){known, given, NULL},
+                  (const char *[]){"actions.csv", SAFEGUARD_YEAR_MAPPING, NULL});
+
+  return 0;
+}
