@@ -44,7 +44,7 @@ class MappingTest(unittest.TestCase):
 
     def test_unknown_column(self):
         self.settle(ODD_COLUMNS, 'column actions: alpha', '= due')
-        self.assertEqual(self.answer()['actions']['late_refs'], ['A1', 'A2'])
+        self.assertEqual(self.answer()['actions']['late_days']['A1'], 244)  # from 1 May, not from 30 June
 
     def test_unknown_table(self):
         (self.folder / 'groups.csv').write_text('Meeting,Body,Date,State\nM1,Executive,24/04/2025,Held\n')
