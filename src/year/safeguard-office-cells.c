@@ -227,7 +227,7 @@ static gboolean
 says_none (const SafeguardOfficeLine *line, const char *text)
 {
   return is_nothing (line, text) || safeguard_office_mentions ("no-day", text)
-         || safeguard_office_begins ("open", text) || safeguard_office_begins ("no", text)
+         || safeguard_office_mentions ("open", text)
          || safeguard_office_mentions ("cancelled", text) || safeguard_office_says ("begun", text);
 }
 

@@ -132,6 +132,8 @@ fits_cell (SafeguardOffice *self,
            && (guint)safeguard_office_read_scale (field->name, text) <= 5;
   if (strcmp (field->name, "limit") == 0)
     return safeguard_office_table_is (table, "groups") && safeguard_office_is_number (text);
+  if (strcmp (field->name, "short") == 0)
+    return field->is_needed && strlen (text) <= 12;
   if (strcmp (field->name, "decision") == 0)
     return safeguard_office_mentions ("local-review", text)
            || safeguard_office_says ("no-review", text);

@@ -322,6 +322,13 @@ heads_an_indicator (const SafeguardOfficeColumn *column)
          && !safeguard_office_says ("total", column->heading);
 }
 
+static gboolean
+heads_a_question (const SafeguardOfficeColumn *column)
+{
+  return (column->look.number > 0 || column->look.count == 0) && column->look.length < 10
+         && strlen (column->heading) > 8 && !safeguard_office_is_usual_heading (column->heading);
+}
+
 static guint
 mark_series (SafeguardOfficeTable *table, gboolean (*heads) (const SafeguardOfficeColumn *))
 {
@@ -385,7 +392,16 @@ find_series (SafeguardOffice *self, SafeguardOfficeTable *table, const GPtrArray
       return "figures";
     }
 
-  return NULL;
+  /* The responses to a form: who answers, for which quarter, and a column for each question. */
+  gboolean has_period = FALSE;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    has_period |= column->look.day > 0.8
+                  && safeguard_office_fits (self, column->heading)[period->index] >= 50;
+
+  guint n_questions = mark_series (table, heads_a_question);
+
+  return has_period && n_questions >= 4 && n_questions * 2 > n_columns ? "figures" : NULL;
 }
 
 static void

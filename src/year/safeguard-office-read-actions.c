@@ -104,6 +104,9 @@ read_labels (SafeguardOfficeLine *line, SafeguardYearAction *action)
 
   for (char **label = labels; *label != NULL; label++)
     {
+      /* "Neglect (purple)" */
+      (*label)[strcspn (*label, "(")] = '\0';
+
       const char *source = name_source (g_strstrip (*label));
       SafeguardDayNumber day;
 

@@ -42,11 +42,15 @@ find_agency (SafeguardOfficeLine *line)
 
 /* The same indicator may stand in several tables, by its reference or by its name. */
 static SafeguardYearIndicator *
-add_indicator (SafeguardOfficeLine *line, GHashTable *places, const char *ref, const char *title)
+add_indicator (SafeguardOfficeLine *line,
+               GHashTable *places,
+               const char *ref,
+               const char *title,
+               const char *agency)
 {
   SafeguardOffice *self = line->office;
   GArray *indicators = self->records->indicators;
-  const char *name = title != NULL ? shorten (self, title) : NULL, *agency = find_agency (line);
+  const char *name = title != NULL ? shorten (self, title) : NULL;
   const char *keys[]
       = {ref != NULL && !safeguard_office_is_number (ref)
              ? safeguard_office_print (self, "ref %s", safeguard_office_key (self, ref))
@@ -190,7 +194,11 @@ read_quarter_row (SafeguardOfficeLine *line, GHashTable *places)
         const char *title = safeguard_office_keep (
             line->office, column->heading + n + strspn (column->heading + n, ":.- "));
 
-        add_figure (line, column, quarter, add_indicator (line, places, ref, title));
+        /* An agency leaves the questions of the others empty. */
+        const char *agency
+            = *safeguard_office_cell (line->row, column->index) != '\0' ? find_agency (line) : NULL;
+
+        add_figure (line, column, quarter, add_indicator (line, places, ref, title, agency));
       }
 
   return TRUE;
@@ -209,7 +217,7 @@ read_row (SafeguardOfficeLine *line, gpointer places)
   if (ref == NULL && title == NULL)
     return safeguard_office_lacks (line, "title", "indicator");
 
-  SafeguardYearIndicator *indicator = add_indicator (line, places, ref, title);
+  SafeguardYearIndicator *indicator = add_indicator (line, places, ref, title, find_agency (line));
 
   if (line->table->shape == SAFEGUARD_SHAPE_LIST && value != NULL
       && find_quarter_of_row (line, &quarter))

@@ -115,6 +115,8 @@ read_policy (SafeguardOfficeLine *line, gpointer data)
 
   if (policy.title == NULL)
     return safeguard_office_lacks (line, "title", "policy");
+  if (policy.reviewed == 0)
+    policy.reviewed = safeguard_office_get_noted_day (line, "looked-at");
   if (policy.reviewed > SAFEGUARD_SOME_DAY && policy.reviewed + DAYS_OF_ONE_REVIEW < policy.due)
     policy.reviewed = 0;
   g_array_append_val (line->office->records->policies, policy);

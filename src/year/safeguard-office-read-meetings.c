@@ -168,6 +168,19 @@ read_listed (SafeguardOfficeLine *line, gpointer data)
   return meeting != NULL;
 }
 
+/* How many came. */
+static gboolean
+is_sum (const SafeguardOfficeLine *line)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+    if (column->is_series && column->look.number < 0.5
+        && safeguard_office_is_number (safeguard_office_cell (line->row, column->index))
+        && safeguard_office_read_count (safeguard_office_cell (line->row, column->index)) > 1)
+      return TRUE;
+
+  return FALSE;
+}
+
 /* A row for each agency, a column for each meeting. */
 static gboolean
 read_agency_row (SafeguardOfficeLine *line)
@@ -253,7 +266,7 @@ static gboolean
 read_attendance (SafeguardOfficeLine *line, gpointer data)
 {
   if (line->table->shape == SAFEGUARD_SHAPE_DAYS_ACROSS)
-    return read_agency_row (line);
+    return !is_sum (line) && read_agency_row (line);
 
   SafeguardYearMeeting *meeting = read_meeting_of (line, "meeting");
 

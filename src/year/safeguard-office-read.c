@@ -51,6 +51,19 @@ is_preamble (const GPtrArray *tables, guint i)
          && (i == 0 || ((SafeguardOfficeTable *)tables->pdata[i - 1])->sheet != table->sheet);
 }
 
+static gboolean
+explains_colours (const SafeguardOfficeTable *table)
+{
+  guint n = 0;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+    SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+      n += safeguard_office_says ("colour", safeguard_office_cell (row, column->index)) ? 1 : 0;
+
+  return table->kind == NULL && table->columns->len <= 3 && table->rows->len <= 6
+         && n >= MAX (table->rows->len, 2);
+}
+
 static void
 tell_tables (SafeguardOffice *self)
 {
@@ -59,7 +72,7 @@ tell_tables (SafeguardOffice *self)
       const SafeguardOfficeTable *table = self->tables->pdata[i];
       SafeguardCellPlace at = safeguard_office_table_place (table, NULL);
 
-      if (table->is_left_out || is_preamble (self->tables, i))
+      if (table->is_left_out || is_preamble (self->tables, i) || explains_colours (table))
         continue;
       if (table->kind != NULL)
         g_array_append_vals (self->records->sources,

@@ -91,11 +91,11 @@ is_record_alone (const SafeguardOfficeTable *table,
 }
 
 static gboolean
-is_total (const SafeguardOfficeTable *table, const char *first, guint n_cells)
+is_total (const SafeguardOfficeTable *table, const char *first)
 {
   return strlen (first) < 40
          && (safeguard_office_says ("total", first)
-             || (g_ascii_strncasecmp (first, "total ", 6) == 0
+             || (safeguard_office_begins ("sum-of", first)
                  && !safeguard_office_table_is (table, "figures")));
 }
 
@@ -186,7 +186,7 @@ safeguard_office_tidy_rows (SafeguardOffice *self, SafeguardOfficeTable *table)
           note_key (self, table, row);
           was_key = TRUE;
         }
-      else if (!is_total (table, text, n))
+      else if (!is_total (table, text))
         {
           SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
             if (above != NULL && is_ditto (safeguard_office_cell (row, column->index)))
