@@ -246,7 +246,7 @@ safeguard_office_settle_day (const SafeguardTypedDay *typed,
                              const SafeguardDayContext *context,
                              SafeguardDayNumber *other)
 {
-  SafeguardDayNumber unused;
+  SafeguardDayNumber unused = 0;
 
   other = other != NULL ? other : &unused;
   *other = 0;
@@ -373,7 +373,7 @@ safeguard_office_read_day (const char *text,
   g_autoptr (GArray) split = safeguard_office_split (text);
   const SafeguardToken *tokens = &g_array_index (split, SafeguardToken, 0);
   SafeguardTypedDay best = {0}, typed;
-  SafeguardDayNumber unused;
+  SafeguardDayNumber unused = 0;
   int best_rank = 0;
 
   other = other != NULL ? other : &unused;

@@ -161,8 +161,8 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardOffice, safeguard_office_free)
 const char *safeguard_office_key (SafeguardOffice *self, const char *text);
 const guint8 *safeguard_office_fits (SafeguardOffice *self, const char *text);
 /* A text that lasts while the files are read; the same pointer for the same text. */
-const char *safeguard_office_print (SafeguardOffice *self, const char *format, ...)
-    G_GNUC_PRINTF (2, 3);
+__attribute__ ((format (printf, 2, 3))) const char *
+safeguard_office_print (SafeguardOffice *self, const char *format, ...);
 /* A copy that belongs to the records; NULL of "" and of NULL. */
 const char *safeguard_office_keep (SafeguardOffice *self, const char *text);
 const char **safeguard_office_keep_list (SafeguardOffice *self, const GPtrArray *texts);

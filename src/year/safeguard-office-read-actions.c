@@ -161,7 +161,10 @@ read_action (SafeguardOfficeLine *line, gpointer origins)
          safeguard_office_get_title (line), safeguard_office_get_group (line)};
   SafeguardEnding ending;
 
-  if (action.title == NULL && (action.ref == NULL || safeguard_office_has (line, "title")))
+  if (action.title == NULL
+      && (action.ref == NULL
+          || (safeguard_office_get_text (line, "owner") == NULL
+              && safeguard_office_get_text (line, "due") == NULL)))
     return safeguard_office_lacks (line, "title", "action");
   if (!safeguard_office_is_new (line, action.ref, action.title))
     return FALSE;

@@ -71,8 +71,9 @@ read_risk (SafeguardOfficeLine *line, gpointer data)
   if (risk.opened == 0)
     risk.opened = safeguard_office_get_noted_day (line, "begun");
   line->days.after = risk.opened;
-  risk.reviewed
-      = safeguard_office_read_day (safeguard_office_get (line, "reviewed"), &line->days, NULL);
+  /* Its column may hold notes too. */
+  if (safeguard_office_is_day (safeguard_office_get (line, "reviewed")))
+    risk.reviewed = safeguard_office_get_day (line, "reviewed", NULL);
   if (risk.reviewed == 0)
     risk.reviewed = safeguard_office_get_noted_day (line, "looked-at");
   /* It was new when it was last looked at. */

@@ -91,8 +91,21 @@ is_record_alone (const SafeguardOfficeTable *table,
 }
 
 static gboolean
-is_total (const SafeguardOfficeTable *table, const char *first)
+is_total (const SafeguardOfficeTable *table, const SafeguardOfficeRow *row, const char *first)
 {
+  /* "%" may be a unit, and "Attendance" an item of an agenda: a sum has no day, and no other title.
+   */
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    {
+      const char *text = safeguard_office_cell (row, column->index);
+
+      if (!safeguard_office_table_is (table, "fund") && text != first && strlen (first) < 40
+          && (safeguard_office_is_day (text)
+              || (safeguard_office_column_is (column, "title") && *text != '\0'
+                  && !safeguard_office_is_number (text))))
+        return FALSE;
+    }
+
   return strlen (first) < 40
          && (safeguard_office_says ("total", first)
              || (safeguard_office_begins ("sum-of", first)
@@ -186,7 +199,7 @@ safeguard_office_tidy_rows (SafeguardOffice *self, SafeguardOfficeTable *table)
           note_key (self, table, row);
           was_key = TRUE;
         }
-      else if (!is_total (table, text))
+      else if (!is_total (table, row, text))
         {
           SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
             if (above != NULL && is_ditto (safeguard_office_cell (row, column->index)))

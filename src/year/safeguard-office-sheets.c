@@ -47,6 +47,9 @@ read_cell (SafeguardOffice *self,
         return safeguard_office_print (self, "%u", (month - 1) * 31 + day);
       return safeguard_office_print (self, "%04u-%02u-%02u", year, month, day);
     }
+  /* A text of rows has no formulas: what begins with a sign was typed so. */
+  if (cell.kind == SAFEGUARD_CELL_NOT_CALCULATED && !row->has_types)
+    return g_string_chunk_insert (self->texts, field);
   if (cell.kind != SAFEGUARD_CELL_SAYS)
     {
       safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, at,

@@ -44,7 +44,7 @@ find_day_of (const SafeguardToken *tokens, guint i, const SafeguardDayContext *c
   SafeguardDayNumber day = 0;
   SafeguardTypedDay typed;
 
-  for (guint k = i > reach ? i - reach : 0; tokens[k].word[0] != '\0' && k < i + reach; k++)
+  for (guint k = i > reach ? i - reach : 0; k < i + reach && tokens[k].word[0] != '\0'; k++)
     if (tokens[k].sentence == tokens[i].sentence
         && safeguard_office_spot_day (tokens, k, context->month_first, &typed)
         && (typed.n_tokens > 1 || (k > i && k < i + 4)))

@@ -161,7 +161,7 @@ safeguard_year_read_bytes (GBytes *const *files,
  * Gets the partnership, where the files name it, and the year from April in which most records lie:
  * "2025-26".
  *
- * Returns: (nullable): the name; %NULL if the files tell neither
+ * Returns: (transfer none) (nullable): the name; %NULL if the files tell neither
  *
  * Since: 1.2
  */
