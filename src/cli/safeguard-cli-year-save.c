@@ -160,8 +160,8 @@ safeguard_cli_year_save (const SafeguardCommand *command,
 gboolean
 safeguard_cli_year_save_new (const char *path, SafeguardDayNumber on, GError **error)
 {
-  if (g_file_test (path, G_FILE_TEST_EXISTS))
-    return safeguard_held_file_refuse (path, "it is there already: name another file", error);
+  if (!safeguard_cli_check_workbook_place (path, error))
+    return FALSE;
 
   g_autoptr (GBytes) book = safeguard_year_write_new_workbook (
       (guint)safeguard_day_number_get_financial_year (on), error);

@@ -42,7 +42,7 @@ def of_answer(answer):
 
 
 def write_copy(office, folder, times):
-    """Each copy has groups of its own, up to a hundred, and from there on agencies of its own too."""
+    """Each copy has groups of its own, up to fifty, and from there on agencies of its own too."""
     count = 0
     for path in office.glob('*.csv'):
         with path.open(newline='') as file:
@@ -50,9 +50,9 @@ def write_copy(office, folder, times):
         with (folder / path.name).open('w', newline='') as file:
             writer = csv.DictWriter(file, rows[0].keys())
             writer.writeheader()
-            for copy in range(min(times, 100) if path.stem in ('groups', 'meetings') else times):
-                marks = {'Ref': f'{copy:05}', 'Meeting': f'{copy % 100:03}', 'Group': f' {copy % 100}',
-                         'Agency': f' {copy // 100}', 'Action': f' {copy}', 'Risk': f' {copy}',
+            for copy in range(min(times, 50) if path.stem in ('groups', 'meetings') else times):
+                marks = {'Ref': f'{copy:05}', 'Meeting': f'{copy % 50:03}', 'Group': f' {copy % 50}',
+                         'Agency': f' {copy // 50}', 'Action': f' {copy}', 'Risk': f' {copy}',
                          'Indicator': f' {copy}', 'Theme': f' {copy}', 'Course': f' {copy}'}
                 writer.writerows({name: text + marks.get(name, '') for name, text in row.items()} for row in rows)
                 count += len(rows)

@@ -63,7 +63,8 @@ class VerbTest(unittest.TestCase):
         self.assertRegex(self.year('--actions', '--owner', 'health', '--explain').stdout, r'actions\.csv, row 4')
 
     def test_refusals(self):
-        self.assertIn('Police', self.year('--owner', 'Polcie', status=1).stderr)
+        self.assertIn('Police, on', self.year('--owner', 'Polcie').stdout)
+        self.year('--owner', 'Probation', status=1)
         self.assertIn('Executive', self.year('--agenda', 'nobody', status=1).stderr)
         self.assertIn('error', json.loads(self.year('--policy', 'nowhere', '--json', status=1).stdout))
         self.run_year('office', '--on', '31/2/2025', status=1)
