@@ -213,13 +213,19 @@ safeguard_office_tell_unread (const SafeguardOfficeLine *line,
 {
   const char *text = safeguard_office_cell (line->row, column->index);
 
-  safeguard_office_remark (line->office, SAFEGUARD_YEAR_REMARK_FAULT,
-                           safeguard_office_place_in (line, column),
-                           "%s is not understood as %s, and is read as empty",
-                           strlen (text) <= LONGEST_REPEATED && strpbrk (text, "0123456789") != NULL
-                               ? safeguard_office_print (line->office, "\"%s\"", text)
-                               : "what stands here",
-                           what);
+  const char *says = safeguard_office_print (
+      line->office, "%s is not understood as %s, and is read as empty",
+      strlen (text) <= LONGEST_REPEATED && strpbrk (text, "0123456789") != NULL
+          ? safeguard_office_print (line->office, "\"%s\"", text)
+          : "what stands here",
+      what);
+
+  if (safeguard_office_table_is (line->table, "actions")
+      && safeguard_office_column_is (column, "due"))
+    safeguard_office_warn (line->office, safeguard_office_place_in (line, column), says);
+  else
+    safeguard_office_remark (line->office, SAFEGUARD_YEAR_REMARK_FAULT,
+                             safeguard_office_place_in (line, column), "%s", says);
 }
 
 /* Whether a cell that has no value says that there is none. */
@@ -340,20 +346,58 @@ safeguard_office_holds_notes (const SafeguardOfficeColumn *column)
                                      || safeguard_office_column_is (column, "reviewed");
 }
 
-/* "Completed actions" */
+/* "Completed actions", and not "Closed cases audit". */
+static gboolean
+names_ended (const char *name)
+{
+  g_autoptr (GArray) tokens = safeguard_office_split (strlen (name) < 60 ? name : "");
+  gboolean is_named = FALSE;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardToken, token, tokens)
+    if (safeguard_office_match ("ended-list", token) > 0)
+      is_named = TRUE;
+    else if (token->digits == 0
+             && (safeguard_office_match ("filler", token) == 0
+                 || safeguard_office_match ("open", token) > 0))
+      return FALSE;
+
+  return is_named;
+}
+
 static gboolean
 stands_among_ended (const SafeguardOfficeLine *line)
 {
-  const SafeguardOfficeSheet *sheet = line->table->sheet;
-  const char *names[]
-      = {line->row->section, line->table->titles->len > 0 ? line->table->titles->pdata[0] : "",
-         sheet->sheet != NULL ? sheet->sheet : "", sheet->is_alone ? sheet->stem : ""};
+  const SafeguardOfficeTable *table = line->table;
 
-  for (guint i = 0; i < G_N_ELEMENTS (names); i++)
-    if (strlen (names[i]) < 40 && strchr (names[i], '=') == NULL
-        && safeguard_office_mentions ("ended-list", names[i])
-        && !safeguard_office_mentions ("open", names[i])
-        && !safeguard_office_mentions ("not-yet", names[i]))
+  return names_ended (line->row->section)
+         || (table->titles->len > 0 && names_ended (table->titles->pdata[0]))
+         || (table->sheet->sheet != NULL && names_ended (table->sheet->sheet))
+         || (table->sheet->is_alone && names_ended (table->sheet->stem));
+}
+
+gboolean
+safeguard_office_is_said_open (const SafeguardOfficeLine *line)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+    if (column->field != NULL && safeguard_office_holds_notes (column)
+        && safeguard_office_says ("open", safeguard_office_cell (line->row, column->index)))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* "Done 3/3/26" speaks of the matter itself; "Letter delivered 3/3/26" may be one step of it. */
+static gboolean
+speaks_of_whole (const char *text)
+{
+  g_autoptr (GArray) tokens = safeguard_office_split (text);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardToken, token, tokens)
+    if (((gpointer)token == tokens->data || token->mark != '\0'
+         || token->sentence != token[-1].sentence)
+        && (safeguard_office_match ("done", token) > 0
+            || safeguard_office_match ("dropped", token) > 0
+            || safeguard_office_match ("removed", token) > 0))
       return TRUE;
 
   return FALSE;
@@ -363,36 +407,40 @@ stands_among_ended (const SafeguardOfficeLine *line)
 static SafeguardEnding
 read_notes (const SafeguardOfficeLine *line, const char *also, SafeguardDayNumber *day)
 {
+  gboolean is_open = safeguard_office_is_said_open (line);
   SafeguardEnding ending = SAFEGUARD_ENDING_NONE;
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     {
-      const char *text = safeguard_office_cell (line->row, column->index);
+      /* A colour means what the sheet's key says. */
+      const char *text = safeguard_office_explain (
+          line->office, line->table->sheet, safeguard_office_cell (line->row, column->index));
       SafeguardDayNumber its;
 
-      if (*text == '\0'
+      if (*text == '\0' || g_str_has_suffix (text, "?")
           || !(safeguard_office_holds_notes (column)
                || safeguard_office_column_is (column, "labels")
                || safeguard_office_column_is (column, "finished")
                || safeguard_office_column_is (column, "due")))
         continue;
 
-      /* A colour means what the sheet's key says. */
-      SafeguardEnding said = safeguard_office_read_ending (
-          safeguard_office_explain (line->office, line->table->sheet, text), also, &line->days,
-          &its);
+      SafeguardEnding said = safeguard_office_read_ending (text, also, &line->days, &its);
 
       /* Of a column that nobody explained, only what comes with its day counts. */
-      if (column->field == NULL && its == 0)
+      if ((column->field == NULL && its == 0) || (is_open && !speaks_of_whole (text)))
         continue;
       ending = MAX (ending, said);
       if (*day <= SAFEGUARD_SOME_DAY && its != 0)
         *day = its;
     }
+  if (ending == SAFEGUARD_ENDING_NONE && (*day != 0 || (!is_open && stands_among_ended (line))))
+    ending = SAFEGUARD_ENDING_DONE;
+  if (is_open && ending != SAFEGUARD_ENDING_NONE)
+    safeguard_office_warn (
+        line->office, safeguard_office_place (line, NULL),
+        "one cell says that it has ended and another that it is open; it is read as ended");
 
-  return ending == SAFEGUARD_ENDING_NONE && (*day != 0 || stands_among_ended (line))
-             ? SAFEGUARD_ENDING_DONE
-             : ending;
+  return ending;
 }
 
 SafeguardDayNumber
@@ -445,21 +493,41 @@ is_same_title (const char *one, const char *other)
   return g_str_has_prefix (one, other) || g_str_has_prefix (other, one);
 }
 
+/* What decides whose it is, and whether it is late or high. */
+static const char *
+describe_record (const SafeguardOfficeLine *line)
+{
+  static const char *const fields[]
+      = {"owner", "group", "due", "day", "planned", "likelihood", "impact", "score"};
+  g_autoptr (GString) text = g_string_new (line->table->group);
+
+  for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
+    {
+      const char *cell = safeguard_office_get (line, fields[i]);
+      SafeguardDayNumber day = safeguard_office_is_day (cell)
+                                   ? safeguard_office_read_day (cell, &line->days, NULL)
+                                   : 0;
+
+      g_string_append_printf (text, "|%u%s", day,
+                              day != 0 ? "" : safeguard_office_key (line->office, cell));
+    }
+
+  return safeguard_office_print (line->office, "%s", text->str);
+}
+
 gboolean
 safeguard_office_is_new (const SafeguardOfficeLine *line, const char *ref, const char *title)
 {
   SafeguardOffice *self = line->office;
-  const char *kind = line->table->kind->name;
+  const char *kind = line->table->kind->name, *record = describe_record (line);
   const char *words = safeguard_office_key (self, title != NULL ? title : "");
-  /* Without a reference, the same words may be asked of another owner, or at another meeting. */
-  const char *by_words = safeguard_office_print (
-      self, "%s|%s|%s|%s|%s|%s|%s", kind, words, safeguard_office_get (line, "owner"),
-      safeguard_office_get (line, "raised"), safeguard_office_get (line, "due"),
-      safeguard_office_get (line, "day"), safeguard_office_get (line, "planned"));
-  const char *by_ref
-      = ref != NULL ? safeguard_office_print (self, "%s %s", kind, safeguard_office_key (self, ref))
-                    : by_words;
-  const char *before = g_hash_table_lookup (self->entered, by_ref);
+  const char *by_words = safeguard_office_print (self, "%s|%s|%s|%s", kind, words,
+                                                 safeguard_office_get (line, "raised"), record);
+  const char *by_ref = safeguard_office_print (self, "%s %s", kind,
+                                               safeguard_office_key (self, ref != NULL ? ref : ""));
+  const char *by_both
+      = ref != NULL ? safeguard_office_print (self, "%s %s", by_ref, record) : by_words;
+  const char *before = g_hash_table_lookup (self->entered, by_both);
 
   if (before != NULL && is_same_title (before, words) && (ref != NULL || *words != '\0'))
     {
@@ -468,11 +536,13 @@ safeguard_office_is_new (const SafeguardOfficeLine *line, const char *ref, const
                                "%s is entered twice, and counted once", ref != NULL ? ref : "this");
       return FALSE;
     }
-  if (before != NULL && ref != NULL && !safeguard_office_is_number (ref))
+  /* Each group's list may begin with 1. */
+  if (!g_hash_table_add (self->entered, (gpointer)by_ref) && ref != NULL
+      && !safeguard_office_is_number (ref))
     safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT,
                              safeguard_office_place (line, "ref"),
-                             "%s stands for two different things; both are counted", ref);
-  g_hash_table_insert (self->entered, (gpointer)by_ref, (gpointer)words);
+                             "%s stands in two rows that differ; both are counted", ref);
+  g_hash_table_insert (self->entered, (gpointer)by_both, (gpointer)words);
   g_hash_table_insert (self->entered, (gpointer)by_words, (gpointer)words);
 
   return TRUE;

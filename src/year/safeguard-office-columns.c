@@ -325,6 +325,24 @@ place_days (SafeguardOffice *self, SafeguardOfficeTable *table)
     }
 }
 
+/* "Completion date" is a deadline where no other column is one, and open actions have it. */
+static void
+place_deadline (SafeguardOffice *self, SafeguardOfficeTable *table)
+{
+  SafeguardOfficeColumn *finished = safeguard_office_find_column (table, "finished");
+
+  if (!safeguard_office_table_is (table, "actions") || finished == NULL || finished->is_mapped
+      || safeguard_office_find_column (table, "due") != NULL)
+    return;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+    if (safeguard_office_is_day (safeguard_office_cell (row, finished->index))
+        && safeguard_office_is_said_open (&(SafeguardOfficeLine){self, table, row}))
+      {
+        place (self, table, finished, safeguard_office_find_field (table->kind, "due"));
+        return;
+      }
+}
+
 /* --- what is still open */
 
 static void
@@ -379,6 +397,7 @@ safeguard_office_place_columns (SafeguardOffice *self, SafeguardOfficeTable *tab
                            || safeguard_office_find_column (table, "absent") != NULL);
 
   place_days (self, table);
+  place_deadline (self, table);
   /* Any words may be a title, so that comes last. */
   for (guint round = 0; round < 2; round++)
     for (guint i = 0; i < fields->len; i++)

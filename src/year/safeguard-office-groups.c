@@ -29,6 +29,7 @@ list_words (const char *key, gboolean is_title)
         && strcmp (*word, "the") != 0
         && !(is_title
              && (safeguard_office_says ("filler", *word)
+                 || safeguard_office_says ("cancelled", *word)
                  || (strlen (*word) > 2 && safeguard_office_is_day (*word)))))
       g_strv_builder_add (kept, *word);
 
@@ -74,7 +75,7 @@ is_short_for (char **words, const char *key)
 }
 
 static const char *
-search (SafeguardOffice *self, const char *key)
+search (SafeguardOffice *self, const char *key, gboolean is_title)
 {
   g_autofree char *padded = g_strconcat (" ", key, " ", NULL);
   g_auto (GStrv) words = list_words (key, TRUE);
@@ -86,7 +87,7 @@ search (SafeguardOffice *self, const char *key)
       const char *own = safeguard_office_key (self, group->name);
       g_autofree char *sought = g_strconcat (" ", own, " ", NULL);
 
-      if (strstr (padded, sought) != NULL
+      if (is_title && strstr (padded, sought) != NULL
           && (inside == NULL || strlen (group->name) > strlen (inside)))
         inside = group->name;
       if (is_short_for (words, own) && n_shortened++ == 0)
@@ -96,25 +97,35 @@ search (SafeguardOffice *self, const char *key)
   return inside != NULL ? inside : n_shortened == 1 ? shortened : NULL;
 }
 
-const char *
-safeguard_office_find_group (SafeguardOffice *self, const char *text)
+/* A title may hold a group's name among other words. A cell may not: the "Executive Finance
+ * Subgroup" is not the Executive, and has not its limit. */
+static const char *
+find_group (SafeguardOffice *self, const char *text, gboolean is_title)
 {
   if (*text == '\0' || strlen (text) > LONGEST_NAME)
     return NULL;
 
   const char *key = safeguard_office_key (self, text);
-  gpointer found;
+  const char *kept = is_title ? safeguard_office_print (self, "title: %s", key) : key;
+  gpointer found = g_hash_table_lookup (self->groups, key);
 
-  if (!g_hash_table_lookup_extended (self->groups, key, NULL, &found))
+  if (found == NULL && !g_hash_table_lookup_extended (self->groups, kept, NULL, &found))
     {
       /* The office's list of short names has groups too. */
       const char *full = g_hash_table_lookup (self->agencies, key);
 
-      found = (gpointer)search (self, full != NULL ? safeguard_office_key (self, full) : key);
-      g_hash_table_insert (self->groups, (gpointer)key, found);
+      found = (gpointer)search (self, full != NULL ? safeguard_office_key (self, full) : key,
+                                is_title);
+      g_hash_table_insert (self->groups, (gpointer)kept, found);
     }
 
   return found;
+}
+
+const char *
+safeguard_office_find_group (SafeguardOffice *self, const char *text)
+{
+  return find_group (self, text, TRUE);
 }
 
 static gboolean
@@ -150,7 +161,7 @@ add_group (SafeguardOffice *self, const char *text, SafeguardCellPlace at)
 const char *
 safeguard_office_name_group (SafeguardOffice *self, const char *text)
 {
-  const char *known = safeguard_office_find_group (self, text);
+  const char *known = find_group (self, text, FALSE);
 
   return known != NULL ? known : add_group (self, text, (SafeguardCellPlace){NULL});
 }
@@ -294,7 +305,7 @@ safeguard_office_read_groups (SafeguardOffice *self)
   for (guint round = 0; round < 2; round++)
     SAFEGUARD_OFFICE_FOREACH (Mention, one, mentions)
       if (self->refusal == NULL && (round == 1 || !has_filler (one->text))
-          && safeguard_office_find_group (self, one->text) == NULL)
+          && find_group (self, one->text, FALSE) == NULL)
         add_group (self, one->text, one->at);
 }
 

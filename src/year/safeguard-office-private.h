@@ -171,6 +171,8 @@ void safeguard_office_remark (SafeguardOffice *self,
                               SafeguardCellPlace at,
                               const char *format,
                               ...) G_GNUC_PRINTF (4, 5);
+/* A fault that may hide a late action or a high risk, and so stands on the first screen. */
+void safeguard_office_warn (SafeguardOffice *self, SafeguardCellPlace at, const char *says);
 /* @answers has each choice, and behind it its line of the mapping. */
 void safeguard_office_ask (SafeguardOffice *self,
                            SafeguardCellPlace at,
@@ -296,6 +298,8 @@ SafeguardDayNumber safeguard_office_settle_end (const SafeguardOfficeLine *line,
                                                 const char *field,
                                                 const char *also,
                                                 SafeguardEnding *ending);
+/* Whether its status is "Open", "Overdue" or the like. */
+gboolean safeguard_office_is_said_open (const SafeguardOfficeLine *line);
 gboolean safeguard_office_holds_notes (const SafeguardOfficeColumn *column);
 /* The day behind a word of @list in its notes. */
 SafeguardDayNumber safeguard_office_get_noted_day (const SafeguardOfficeLine *line,

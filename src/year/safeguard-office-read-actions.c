@@ -135,7 +135,7 @@ find_raised (SafeguardOfficeLine *line, SafeguardDayNumber of_source)
 }
 
 static void
-check_days (const SafeguardOfficeLine *line, const SafeguardYearAction *action)
+check_days (const SafeguardOfficeLine *line, SafeguardYearAction *action)
 {
   if (action->raised == 0)
     safeguard_office_remark (
@@ -143,10 +143,18 @@ check_days (const SafeguardOfficeLine *line, const SafeguardYearAction *action)
         safeguard_office_has (line, "raised") ? safeguard_office_place (line, "raised")
                                               : safeguard_office_table_place (line->table, NULL),
         "where no day says when an action was raised, it is read as there from the start");
+  if (action->due == 0 && action->ended == 0
+      && (safeguard_office_says ("overdue", safeguard_office_get (line, "due"))
+          || safeguard_office_says ("overdue", safeguard_office_get (line, "status"))))
+    safeguard_office_warn (line->office, safeguard_office_place (line, "due"),
+                           "the action is called overdue, and has no due day");
   if (action->due != 0 && action->due < action->raised)
-    safeguard_office_remark (line->office, SAFEGUARD_YEAR_REMARK_FAULT,
-                             safeguard_office_place (line, "due"),
-                             "it is due before it was raised");
+    {
+      safeguard_office_remark (line->office, SAFEGUARD_YEAR_REMARK_FAULT,
+                               safeguard_office_place (line, "due"),
+                               "it is due before it was raised, and is counted from its due day");
+      action->raised = action->due;
+    }
   if (action->ended > SAFEGUARD_SOME_DAY && action->ended < action->raised)
     safeguard_office_remark (line->office, SAFEGUARD_YEAR_REMARK_FAULT,
                              safeguard_office_place (line, "finished"),

@@ -105,8 +105,19 @@ static gboolean
 is_cancelled (const SafeguardOfficeLine *line)
 {
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
-    if (says_cancelled (safeguard_office_cell (line->row, column->index)))
-      return TRUE;
+    {
+      const char *text
+          = safeguard_office_key (line->office, safeguard_office_cell (line->row, column->index));
+
+      /* "Train cancelled" and "Replaces the cancelled meeting" say nothing of this one. */
+      if (says_cancelled (text)
+          && (safeguard_office_column_is (column, "day")
+              || safeguard_office_column_is (column, "group")
+              || safeguard_office_begins ("cancelled", g_str_has_prefix (text, "meeting ")
+                                                           ? text + strlen ("meeting ")
+                                                           : text)))
+        return TRUE;
+    }
 
   return FALSE;
 }

@@ -6,7 +6,9 @@ static int
 read_scale (const SafeguardOfficeLine *line, const char *field)
 {
   const char *text = safeguard_office_get (line, field);
-  int value = safeguard_office_read_scale (field, text);
+  /* "2 > 4": it has moved. */
+  const char *now = strrchr (text, '>');
+  int value = safeguard_office_read_scale (field, now != NULL ? now + 1 : text);
 
   if (value == SAFEGUARD_NOT_COUNTED && *safeguard_office_key (line->office, text) != '\0')
     safeguard_office_tell_unread (line, safeguard_office_find_column (line->table, field),
@@ -80,6 +82,13 @@ read_risk (SafeguardOfficeLine *line, gpointer data)
   if (risk.opened == 0 && safeguard_office_says ("begun", safeguard_office_get (line, "before")))
     risk.opened = risk.reviewed;
   risk.closed = safeguard_office_settle_end (line, "closed", "removed", NULL);
+  if (risk.likelihood > 0 && risk.impact > 0 && risk.typed_score > risk.likelihood * risk.impact
+      && risk.closed == 0)
+    safeguard_office_warn (
+        line->office, safeguard_office_place (line, "score"),
+        safeguard_office_print (
+            line->office, "the score typed is %d, and %d is taken, which is %d x %d",
+            risk.typed_score, risk.likelihood * risk.impact, risk.likelihood, risk.impact));
   g_array_append_val (line->office->records->risks, risk);
 
   return TRUE;
@@ -102,7 +111,12 @@ safeguard_office_leave_out_scale (SafeguardOffice *self, SafeguardOfficeTable *t
       const char *likelihood = safeguard_office_get (&line, "likelihood");
       int point = safeguard_office_read_scale ("likelihood", likelihood);
 
-      if (safeguard_office_is_number (likelihood)
+      gboolean is_numbered = FALSE;
+
+      for (guint c = 0; c < line.row->n_cells; c++)
+        is_numbered |= safeguard_office_is_number (line.row->cells[c])
+                       && safeguard_office_read_count (line.row->cells[c]) == point;
+      if (!is_numbered || safeguard_office_is_number (likelihood)
           || point
                  != safeguard_office_read_scale ("impact", safeguard_office_get (&line, "impact")))
         return;

@@ -78,8 +78,8 @@ tell_tables (SafeguardOffice *self)
         g_array_append_vals (self->records->sources,
                              &(SafeguardYearSource){at, table->kind->name, table->n_records}, 1);
       else
-        safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, at,
-                                 "the table is not recognised by its headings, and is left out");
+        safeguard_office_warn (self, at,
+                               "the table is not recognised by its headings, and is left out");
       if (table->kind == NULL || table->rival != NULL)
         safeguard_office_ask_kind (self, table);
     }
@@ -138,9 +138,9 @@ read_office (GBytes *const *files,
   gsize n_bytes = 0;
 
   for (guint i = 0; unread != NULL && i < unread->len; i += 2)
-    safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT,
-                             (SafeguardCellPlace){safeguard_office_keep (self, unread->pdata[i])},
-                             "%s", (const char *)unread->pdata[i + 1]);
+    safeguard_office_warn (self,
+                           (SafeguardCellPlace){safeguard_office_keep (self, unread->pdata[i])},
+                           unread->pdata[i + 1]);
   for (guint i = 0; files[i] != NULL && self->refusal == NULL; i++)
     {
       g_autofree char *valid = g_utf8_make_valid (*names[i] != '\0' ? names[i] : "file", -1);

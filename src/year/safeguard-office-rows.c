@@ -231,7 +231,7 @@ fill_down (SafeguardOffice *self, SafeguardOfficeTable *table, const SafeguardOf
       n_filled += *text != '\0' ? 1 : 0;
       above = text;
     }
-  if (n_empty * 4 < n_filled || n_empty == 0 || n_repeated * 3 > n_filled)
+  if (n_empty * 2 < n_filled || n_empty < 2 || n_repeated * 3 > n_filled)
     return;
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
     if (*safeguard_office_cell (row, column->index) != '\0')

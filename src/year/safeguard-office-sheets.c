@@ -98,8 +98,8 @@ add_sheet (SafeguardOffice *self,
       next_line = from->line + MAX (from->n_lines, 1);
       if (from->fault != NULL)
         {
-          safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, at, "the row is left out: %s",
-                                   from->fault);
+          safeguard_office_warn (
+              self, at, safeguard_office_print (self, "the row is left out: %s", from->fault));
           continue;
         }
       if (n_held < from->n_held)
@@ -132,8 +132,10 @@ tell_failure (SafeguardOffice *self, SafeguardCellPlace at, const GError *error)
 
   if (g_error_matches (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_TOO_LARGE) && self->refusal == NULL)
     self->refusal = g_error_copy (error);
-  safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, at, "it cannot be read: %s",
-                           issue != NULL ? safeguard_issue_get_message (issue) : error->message);
+  safeguard_office_warn (self, at,
+                         safeguard_office_print (self, "it cannot be read: %s",
+                                                 issue != NULL ? safeguard_issue_get_message (issue)
+                                                               : error->message));
 }
 
 static gboolean

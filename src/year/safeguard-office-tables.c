@@ -456,8 +456,12 @@ safeguard_office_find_tables (SafeguardOffice *self, SafeguardOfficeSheet *sheet
   guint before = self->tables->len;
 
   scan (&area, 0, NULL);
-  if (self->tables->len == before && sheet->rows->len > 0
-      && (sheet->sheet == NULL || !safeguard_office_says ("choices", sheet->sheet)))
+  if (self->tables->len == before && sheet->rows->len > 0 && sheet->sheet == NULL
+      && !g_str_has_suffix (sheet->file, ".txt"))
+    safeguard_office_warn (self, (SafeguardCellPlace){sheet->file},
+                           "no table with headings was found");
+  else if (self->tables->len == before && sheet->rows->len > 0
+           && (sheet->sheet == NULL || !safeguard_office_says ("choices", sheet->sheet)))
     safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_READ_AS,
                              (SafeguardCellPlace){sheet->file, sheet->sheet},
                              "no table with headings was found; it is read as notes");

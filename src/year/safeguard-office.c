@@ -136,6 +136,16 @@ safeguard_office_remark (SafeguardOffice *self,
 }
 
 void
+safeguard_office_warn (SafeguardOffice *self, SafeguardCellPlace at, const char *says)
+{
+  guint n = self->records->remarks->len;
+
+  safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, at, "%s", says);
+  if (self->records->remarks->len > n)
+    g_array_index (self->records->remarks, SafeguardYearRemark, n).may_hide = TRUE;
+}
+
+void
 safeguard_office_ask (SafeguardOffice *self,
                       SafeguardCellPlace at,
                       const char *asks,

@@ -230,6 +230,7 @@ typedef struct
   SafeguardCellPlace at;
   SafeguardYearRemarkKind kind;
   const char *says;
+  gboolean may_hide; /* a late action or a high risk */
 } SafeguardYearRemark;
 
 /* A table that was recognised. */

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-year-subjects-private.h"
 
+#include "safeguard-catalogue-private.h"
+
 #include <string.h>
 
 /* The first screen: what is late and due, owner by owner, and then what each subject tells. */
@@ -187,6 +189,33 @@ move_fitting (GPtrArray *lines, const GPtrArray *from, guint rows, const char *w
   return used;
 }
 
+/* What makes the lines above less than they seem: old rules, and what could not be read. */
+static void
+tell_doubts (const SafeguardYearAsked *asked, GPtrArray *told)
+{
+  g_autoptr (SafeguardPolicy) policy
+      = asked->area != NULL
+            ? safeguard_catalogue_get_lapsed_on (asked->catalogue, asked->area, asked->on, NULL)
+            : NULL;
+  const SafeguardYearRemark *first = NULL;
+  guint n = 0;
+
+  if (policy != NULL && safeguard_policy_get_notice (policy) != NULL)
+    g_ptr_array_add (told, g_strdup (safeguard_policy_get_notice (policy)));
+  for (guint i = 0; i < asked->records->remarks->len; i++)
+    if (g_array_index (asked->records->remarks, SafeguardYearRemark, i).may_hide && n++ == 0)
+      first = &g_array_index (asked->records->remarks, SafeguardYearRemark, i);
+  if (first == NULL)
+    return;
+
+  g_autofree char *place = safeguard_cell_place_to_text (&first->at);
+  g_autofree char *more
+      = n > 1 ? g_strdup_printf (" (and %u more among the faults)", n - 1) : g_strdup ("");
+
+  g_ptr_array_add (told, g_strdup_printf ("More may be late or above its limit. See %s: %s%s.",
+                                          place, first->says, more));
+}
+
 GPtrArray *
 safeguard_year_summarise (const SafeguardYearAsked *asked)
 {
@@ -200,6 +229,7 @@ safeguard_year_summarise (const SafeguardYearAsked *asked)
   g_ptr_array_add (lines, safeguard_year_say_scope (asked));
   for (guint i = 0; i < owners->len; i++)
     g_ptr_array_add (of_owners, say_owner (owners->pdata[i]));
+  tell_doubts (asked, told);
   for (const SafeguardYearSubject *subject = safeguard_year_get_subjects (); subject->name != NULL;
        subject++)
     if (subject->tell != NULL)

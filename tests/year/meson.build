@@ -16,3 +16,4 @@ test('year-offices', python, args: files('test_offices.py'), depends: safeguard_
 test('year-mapping', python, args: files('test_mapping.py'), depends: safeguard_cli, env: cli_env, suite: 'year', timeout: 120)
 test('year-typed', executable('test-typed', 'test-typed.c', dependencies: internal_dep),
   env: fatal_env, suite: ['unit', 'year'], protocol: 'tap')
+test('year-nothing-lost', python, args: files('test_nothing_lost.py'), depends: safeguard_cli, env: cli_env, suite: 'year')
