@@ -59,7 +59,7 @@ test('what is late, for an owner, on another day, and saved', async () => {
 test('a column is asked about once', async () => {
   const file = await pages.file('tracker.csv', UNCLEAR);
   const page = await opened([file]);
-  await page.selectOption('#question-0', {label: await page.locator('#question-0 option', {hasText: 'Yak'}).innerText()});
+  await page.selectOption('#question-0', {label: 'due'});
   await page.click('text=Read them this way');
   const mapping = await press(page, 'Save my answers');
   assert.match(await page.innerText('h1'), /^2 actions/);

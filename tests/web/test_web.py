@@ -88,7 +88,8 @@ class PageTest(unittest.TestCase):
     def open(self, module):
         """What the page tells once it has asked all."""
         address = f'http://127.0.0.1:{self.server.server_port}/page.html?module=/{module}'
-        with tempfile.TemporaryDirectory() as profile:
+        # Chromium's children may still write to it when it has ended.
+        with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as profile:
             browser = subprocess.Popen([CHROMIUM, *QUIET, f'--user-data-dir={profile}', address],
                                        stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
             try:
