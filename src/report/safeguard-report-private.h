@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-year-answers-private.h"
+
+/* A partnership's yearly report, made from its records: sections of tables, and what people wrote.
+ */
+
+/* A table of the report. It is the office's own: small numbers and single incidents stand in it. */
+typedef struct
+{
+  SafeguardListing *listing;
+  gboolean is_internal; /* its rows are single incidents, disputes or records: not for the public */
+  gboolean counts_children; /* small numbers in it are suppressed for the public */
+  gboolean ends_in_total;   /* its last row adds up the others */
+} SafeguardReportTable;
+
+typedef struct
+{
+  const char *id; /* "foreword", "priorities", "reviews", "money", ... */
+  const char *title;
+  const char
+      *asked_by; /* the law or the edition of the guidance that asks for it; NULL: none does */
+  const char *written; /* what people wrote for it, as plain text; NULL: nothing */
+  const char *missing; /* what it lacks; NULL: it is filled */
+  const char *owed_by; /* who owes that */
+  GArray *tables;      /* of SafeguardReportTable */
+} SafeguardReportSection;
+
+/* Texts belong to it. Immutable once it is made. */
+typedef struct
+{
+  SafeguardYearRecords *records;
+  guint year; /* 2025 for 2025-26 */
+  SafeguardDayNumber due;
+  GStringChunk *texts;
+  GArray *sections; /* of SafeguardReportSection, in the order of the page */
+  GArray *faults;   /* of SafeguardYearRemark: figures that disagree */
+} SafeguardReport;
+
+typedef struct
+{
+  SafeguardCatalogue *catalogue;
+  const char *area; /* may be NULL */
+  const char *year; /* "2025-26"; NULL: that of the records */
+  SafeguardDayNumber today;
+} SafeguardReportAsked;
+
+/* Of an office's files, the text files beside them, last year's report.json and the council's
+ * returns, each known by its name or its content. Both lists end in NULL. */
+SafeguardReport *safeguard_report_read (GBytes *const *files,
+                                        const char *const *names,
+                                        const SafeguardReportAsked *asked,
+                                        GError **error);
+/* The same of files and folders. */
+SafeguardReport *safeguard_report_read_paths (const char *const *paths,
+                                              const SafeguardReportAsked *asked,
+                                              GError **error);
+void safeguard_report_free (SafeguardReport *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardReport, safeguard_report_free)
+
+/* For the office: every number, into the object that @builder is in. Beside the numbers stand
+ * "summary": {"headline", "lines"}, "contents", "missing", "faults" and "tables". */
+void safeguard_report_write (const SafeguardReport *self, SafeguardJson *builder);
+/* For the office too. (transfer full) */
+GBytes *safeguard_report_write_workbook (const SafeguardReport *self, GError **error);
+
+/* For the public: of SafeguardListing, without what is internal, and small numbers suppressed
+ * across all of them together. (transfer full) */
+GPtrArray *safeguard_report_list_public (const SafeguardReport *self);
+/* One HTML file of those tables. (transfer full) */
+char *safeguard_report_write_page (const SafeguardReport *self);
+
+/* Adds a SafeguardYearRemark for each figure of these SafeguardListing that disagrees with others:
+ * parts and totals, percentages and changes, one figure with two values. @texts keeps what they
+ * say.
+ */
+void
+safeguard_report_check_listings (const GPtrArray *listings, GStringChunk *texts, GArray *faults);
