@@ -65,6 +65,9 @@ void safeguard_report_write (const SafeguardReport *self, SafeguardJson *builder
 /* For the office too. (transfer full) */
 GBytes *safeguard_report_write_workbook (const SafeguardReport *self, GError **error);
 
+/* What stands in place of a suppressed number, whether it is small or guards one that is. */
+#define SAFEGUARD_REPORT_SUPPRESSED "*"
+
 /* For the public: of SafeguardListing, without what is internal, and small numbers suppressed
  * across all of them together. (transfer full) */
 GPtrArray *safeguard_report_list_public (const SafeguardReport *self);

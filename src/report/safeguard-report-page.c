@@ -1,0 +1,218 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include <math.h>
+#include <string.h>
+
+#include "safeguard-markup-writer-private.h"
+#include "safeguard-printed-page-private.h"
+#include "safeguard-report-private.h"
+
+/* The report as the public reads it. Every number on it comes from the public tables. */
+
+#define MOST_BARS 24
+#define BAR_LENGTH 480 /* of 600 */
+#define BAR_STEP 38
+#define LONGEST_LABEL 70
+
+/* The column that a table's picture shows: the first of these ids that it has. */
+static const char *const drawn[] = {"percent", "paid", "spent", "came", "done", NULL};
+
+static int
+find_drawn_column (const SafeguardListing *listing)
+{
+  for (const char *const *id = drawn; *id != NULL; id++)
+    for (guint i = 1; i < listing->columns->len; i++)
+      if (g_str_equal (g_array_index (listing->columns, SafeguardListingColumn, i).id, *id))
+        return (int)i;
+
+  return -1;
+}
+
+static void
+add_bar (GString *page, const SafeguardListing *listing, guint row, guint column, double largest)
+{
+  const SafeguardListingCell *cell = safeguard_listing_get_cell (listing, row, column);
+  g_autofree char *label = safeguard_listing_say_cell (listing, row, 0);
+  g_autofree char *short_label
+      = g_utf8_substring (label, 0, MIN (g_utf8_strlen (label, -1), LONGEST_LABEL));
+  g_autofree char *said = safeguard_listing_say_cell (listing, row, column);
+  long length = cell->has_number ? lround (MAX (cell->number, 0) / largest * BAR_LENGTH) : 0;
+  guint top = row * BAR_STEP;
+
+  g_string_append_printf (page, "<text y=\"%u\">", top + 13);
+  safeguard_markup_add_text (page, short_label);
+  g_string_append_printf (page,
+                          "%s</text><rect y=\"%u\" width=\"%ld\" height=\"14\" fill=\"#1d70b8\"/>"
+                          "<text x=\"%ld\" y=\"%u\">",
+                          strlen (short_label) < strlen (label) ? "…" : "", top + 18, length,
+                          length + 6, top + 30);
+  safeguard_markup_add_text (page, said);
+  g_string_append (page, "</text>\n");
+}
+
+static void
+add_chart (GString *page, const SafeguardListing *listing, gboolean ends_in_total)
+{
+  int column = find_drawn_column (listing);
+  guint n = safeguard_listing_get_n_rows (listing);
+  double largest = 0;
+
+  n -= ends_in_total && n > 0 ? 1 : 0;
+  if (column < 0 || n < 2 || n > MOST_BARS)
+    return;
+  for (guint row = 0; row < n; row++)
+    largest = MAX (largest, safeguard_listing_get_cell (listing, row, column)->number);
+  if (largest <= 0)
+    return;
+
+  const SafeguardListingColumn *shown
+      = &g_array_index (listing->columns, SafeguardListingColumn, column);
+  g_autofree char *title = g_strdup_printf ("%s: %s", listing->title, shown->heading);
+
+  g_string_append (page, "<figure style=\"margin:1em 0\">\n");
+  safeguard_markup_add_element (page, "figcaption", title);
+  g_string_append_printf (page,
+                          "<svg role=\"img\" width=\"600\" viewBox=\"0 0 600 %u\" font-size=\"13\" "
+                          "aria-label=\"Bar chart of the table above. ",
+                          n * BAR_STEP);
+  safeguard_markup_add_text (page, title);
+  g_string_append (page, "\">\n");
+  for (guint row = 0; row < n; row++)
+    add_bar (page, listing, row, column,
+             shown->type == SAFEGUARD_COLUMN_PERCENT ? MAX (largest, 100) : largest);
+  g_string_append (page, "</svg>\n</figure>\n");
+}
+
+/* An empty line ends a paragraph; other lines stay lines. */
+static void
+add_written (GString *page, const char *written)
+{
+  g_auto (GStrv) lines = g_strsplit (written, "\n", -1);
+  gboolean is_open = FALSE;
+
+  for (char **line = lines; *line != NULL; line++)
+    {
+      gboolean is_empty = g_strstrip (*line)[0] == '\0';
+
+      if (!is_empty)
+        g_string_append (page, is_open ? "<br>\n" : "<p>");
+      else if (is_open)
+        g_string_append (page, "</p>\n");
+      safeguard_markup_add_text (page, *line);
+      is_open = !is_empty;
+    }
+  if (is_open)
+    g_string_append (page, "</p>\n");
+}
+
+static gboolean
+is_shown (const SafeguardReportSection *section)
+{
+  for (guint i = 0; section->tables != NULL && i < section->tables->len; i++)
+    if (!g_array_index (section->tables, SafeguardReportTable, i).is_internal)
+      return TRUE;
+
+  return section->written != NULL || section->missing != NULL || section->asked_by != NULL;
+}
+
+static void
+add_contents (GString *page, const GArray *sections)
+{
+  g_string_append (page, "<nav class=\"table\" aria-label=\"Contents\">\n<table>\n"
+                         "<caption>Contents</caption>\n<thead><tr><th scope=\"col\">Part</th>"
+                         "<th scope=\"col\">State</th><th scope=\"col\">Asked for by</th></tr>"
+                         "</thead>\n<tbody>\n");
+  for (guint i = 0; i < sections->len; i++)
+    {
+      const SafeguardReportSection *section = &g_array_index (sections, SafeguardReportSection, i);
+
+      if (!is_shown (section))
+        continue;
+      g_string_append (page, "<tr><th scope=\"row\"><a href=\"#");
+      safeguard_markup_add_text (page, section->id);
+      g_string_append (page, "\">");
+      safeguard_markup_add_text (page, section->title);
+      g_string_append_printf (page, "</a></th><td>%s</td><td>",
+                              section->missing != NULL ? "<strong>missing</strong>" : "filled");
+      safeguard_markup_add_text (page, section->asked_by);
+      g_string_append (page, "</td></tr>\n");
+    }
+  g_string_append (page, "</tbody>\n</table>\n</nav>\n");
+}
+
+static gboolean
+has_suppressed (const SafeguardListing *listing)
+{
+  for (guint i = 0; i < listing->cells->len; i++)
+    if (g_strcmp0 (g_array_index (listing->cells, SafeguardListingCell, i).text,
+                   SAFEGUARD_REPORT_SUPPRESSED)
+        == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* @next: the place in @listings of its first public table, and then of the next section's. */
+static void
+add_section (GString *page,
+             const SafeguardReportSection *section,
+             const GPtrArray *listings,
+             guint *next)
+{
+  g_string_append (page, "<h2 style=\"font-size:1.45em;border-top:1px solid #333;"
+                         "padding-top:.5em\" id=\"");
+  safeguard_markup_add_text (page, section->id);
+  g_string_append (page, "\">");
+  safeguard_markup_add_text (page, section->title);
+  g_string_append (page, "</h2>\n");
+  if (section->missing != NULL)
+    {
+      g_string_append (page, "<p><strong>Missing:</strong> ");
+      safeguard_markup_add_text (page, section->missing);
+      if (section->owed_by != NULL)
+        g_string_append (page, "<br>\n<strong>Owed by:</strong> ");
+      safeguard_markup_add_text (page, section->owed_by);
+      g_string_append (page, "</p>\n");
+    }
+  if (section->written != NULL)
+    add_written (page, section->written);
+  for (guint i = 0; section->tables != NULL && i < section->tables->len; i++)
+    {
+      const SafeguardReportTable *table = &g_array_index (section->tables, SafeguardReportTable, i);
+
+      if (table->is_internal)
+        continue;
+
+      const SafeguardListing *listing = g_ptr_array_index (listings, (*next)++);
+
+      if (safeguard_listing_get_n_rows (listing) == 0)
+        continue;
+      safeguard_printed_page_add_listing (page, listing);
+      if (has_suppressed (listing))
+        safeguard_markup_add_element (page, "p",
+                                      SAFEGUARD_REPORT_SUPPRESSED
+                                      " Not shown: a number from 1 to 5, or a figure from "
+                                      "which one could be worked out.");
+      add_chart (page, listing, table->ends_in_total);
+    }
+}
+
+char *
+safeguard_report_write_page (const SafeguardReport *self)
+{
+  g_autoptr (GPtrArray) listings = safeguard_report_list_public (self);
+  const char *name = self->records != NULL ? self->records->partnership : NULL;
+  g_autofree char *title = g_strdup_printf ("%s%s %u-%02u", name != NULL ? name : "",
+                                            name != NULL ? ": yearly report" : "Yearly report",
+                                            self->year, (self->year + 1) % 100);
+  GString *page = safeguard_printed_page_begin (title);
+  guint next = 0;
+
+  g_string_append_printf (page, "<p>1 April %u to 31 March %u</p>\n", self->year, self->year + 1);
+  add_contents (page, self->sections);
+  for (guint i = 0; i < self->sections->len; i++)
+    if (is_shown (&g_array_index (self->sections, SafeguardReportSection, i)))
+      add_section (page, &g_array_index (self->sections, SafeguardReportSection, i), listings,
+                   &next);
+
+  return safeguard_printed_page_end (page, NULL);
+}
