@@ -1,3 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 test('report-public', executable('test-public', 'test-public.c', dependencies: internal_dep),
   env: fatal_env, suite: ['unit', 'report'], protocol: 'tap')
+test('report-check', executable('test-check', 'test-check.c', dependencies: internal_dep),
+  env: fatal_env, suite: ['unit', 'report'], protocol: 'tap')
