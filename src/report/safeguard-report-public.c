@@ -16,7 +16,7 @@
 
 typedef struct
 {
-  SafeguardListingCell *cell;
+  SafeguardListingCell *cell; /* NULL: it stands in no table, and follows from two that do */
   const SafeguardListing *listing;
   const char *label, *heading;
   double value;
@@ -62,7 +62,7 @@ get_column (const SafeguardListing *listing, guint column)
 static gboolean
 is_change (const SafeguardListingColumn *column)
 {
-  return strstr (column->id, "change") != NULL || strstr (column->id, "difference") != NULL;
+  return g_str_has_suffix (column->id, "change") || g_str_has_prefix (column->id, "change_");
 }
 
 static gboolean
@@ -143,6 +143,33 @@ add_runs (Web *self, Count *const *at, gssize step, guint n, gboolean is_all)
     }
 }
 
+/* "Of these" tells the others too, who may be few. */
+static void
+add_rest (Web *self, Count *whole, Count *part)
+{
+  if (whole == NULL || part == NULL || whole->value <= part->value
+      || whole->value - part->value > LARGEST_SMALL)
+    return;
+
+  g_autoptr (GPtrArray) parts = g_ptr_array_new ();
+  Count *rest = g_new (Count, 1);
+
+  *rest
+      = (Count){.value = whole->value - part->value, .is_hidden = TRUE, .sums = g_ptr_array_new ()};
+  g_ptr_array_add (self->counts, rest);
+  g_ptr_array_add (parts, part);
+  g_ptr_array_add (parts, rest);
+  add_sum (self, whole, parts);
+}
+
+static gboolean
+is_part_of_row_above (const SafeguardListing *listing, guint row)
+{
+  const char *label = safeguard_listing_get_cell (listing, row, 0)->text;
+
+  return row > 0 && label != NULL && g_str_has_prefix (label, "Of these");
+}
+
 static void
 add_table (Web *self, const SafeguardListing *listing, gboolean ends_in_total)
 {
@@ -159,6 +186,10 @@ add_table (Web *self, const SafeguardListing *listing, gboolean ends_in_total)
       add_runs (self, &grid[i], width, height - 1 - row, FALSE);
       add_runs (self, &grid[i], -1, column, FALSE);
       add_runs (self, &grid[i], 1, width - 1 - column, FALSE);
+      if (is_part_of_row_above (listing, row))
+        add_rest (self, grid[i - width], grid[i]);
+      if (column > 0 && g_str_equal (get_column (listing, column)->id, "good_or_better"))
+        add_rest (self, grid[i - 1], grid[i]);
     }
 }
 
@@ -180,6 +211,10 @@ add_repeats (Web *self)
       {
         Count *a = self->counts->pdata[i];
         const Count *b = one->pdata[0] = self->counts->pdata[j];
+
+        if (a->cell == NULL || b->cell == NULL)
+          continue;
+
         gboolean is_named_alike = is_same (a->label, b->label) || is_same (a->label, b->heading)
                                   || is_same (a->heading, b->label);
         gboolean are_known = a->cell->has_number && b->cell->has_number;
@@ -432,7 +467,7 @@ safeguard_report_list_public (const SafeguardReport *self)
     {
       const Count *count = counts->pdata[i];
 
-      if (count->is_hidden)
+      if (count->is_hidden && count->cell != NULL)
         hide (count->cell);
       if (count->is_hidden && count->label != NULL)
         g_hash_table_add (labels, (gpointer)count->label);

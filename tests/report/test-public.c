@@ -160,6 +160,37 @@ test_large_numbers_stand (void)
 }
 
 static void
+test_few_others (void)
+{
+  static const SafeguardListingColumn columns[]
+      = {{"what", "What", SAFEGUARD_COLUMN_TEXT},
+         {"received", "Received", SAFEGUARD_COLUMN_COUNT},
+         {"good_or_better", "Good", SAFEGUARD_COLUMN_COUNT},
+         {0}};
+  static const struct
+  {
+    const char *label;
+    int received, good;
+  } rows[]
+      = {{"Reviews", 9, 0}, {"Of these, in time", 8, 0}, {"Neglect", 40, 38}, {"Babies", 30, 24}};
+  g_autoptr (SafeguardListing) listing = safeguard_listing_new ("parts", "Parts", columns);
+  SafeguardReportTable table = {.listing = listing, .counts_children = TRUE};
+
+  for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
+    {
+      safeguard_listing_put_text (listing, rows[i].label);
+      safeguard_listing_put_count (listing, rows[i].received);
+      safeguard_listing_put_count (listing, rows[i].good);
+    }
+
+  g_autoptr (GPtrArray) shown = publish (&table, 1, NULL, NULL);
+
+  for (guint i = 0; i < 2 * G_N_ELEMENTS (rows); i++)
+    g_assert_cmpint (safeguard_listing_get_cell (shown->pdata[0], i / 2, i % 2 + 1)->has_number, ==,
+                     i != 2 && i != 5);
+}
+
+static void
 test_page (void)
 {
   static const SafeguardListingColumn columns[]
@@ -199,6 +230,7 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/report/public/no-small-number-follows", test_no_small_number_follows);
   g_test_add_func ("/report/public/large-numbers-stand", test_large_numbers_stand);
+  g_test_add_func ("/report/public/few-others", test_few_others);
   g_test_add_func ("/report/public/page", test_page);
 
   return g_test_run ();
