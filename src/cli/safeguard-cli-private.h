@@ -51,6 +51,7 @@ typedef enum
   SAFEGUARD_TAKES_AGAINST = 1 << 19, /* --against, a year */
   SAFEGUARD_TAKES_DECIDES = 1 << 24, /* --decides, and --format of a page */
   SAFEGUARD_TAKES_OFFICE = 1 << 27,  /* --owner, --agenda, --new, and an option for each table */
+  SAFEGUARD_TAKES_REPORT = 1 << 28,  /* --missing, and --on and --output of a yearly report */
   SAFEGUARD_TAKES_CASE = SAFEGUARD_TAKES_POLICY | SAFEGUARD_TAKES_ON | SAFEGUARD_TAKES_AT
                          | SAFEGUARD_TAKES_KNOWN_ON | SAFEGUARD_TAKES_EXPLAIN,
 } SafeguardTakes;
@@ -132,6 +133,7 @@ struct _SafeguardCommand
   char *agenda;
   char *new_workbook;
   gboolean tables[SAFEGUARD_CLI_MOST_TABLES]; /* in the order of the subjects of a year */
+  gboolean missing;
   gboolean require_signed;
   GString *guesses; /* which days were guessed, or NULL */
 };
@@ -177,6 +179,7 @@ extern const SafeguardCliVerb safeguard_cli_vote;
 extern const SafeguardCliVerb safeguard_cli_who;
 extern const SafeguardCliVerb safeguard_cli_working_days;
 extern const SafeguardCliVerb safeguard_cli_year;
+extern const SafeguardCliVerb safeguard_cli_report;
 extern const SafeguardCliVerb safeguard_cli_serve;
 
 /* Lays an answer out. */

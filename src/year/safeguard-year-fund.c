@@ -29,9 +29,8 @@ compare_sums (gconstpointer a, gconstpointer b)
   return strcmp (((const SafeguardYearSum *)a)->name, ((const SafeguardYearSum *)b)->name);
 }
 
-/* One that has no day is of the year of the records. */
-static guint
-year_of (const SafeguardYearRecords *records, const SafeguardYearEntry *entry)
+guint
+safeguard_year_entry_get_year (const SafeguardYearRecords *records, const SafeguardYearEntry *entry)
 {
   return entry->day > SAFEGUARD_SOME_DAY
              ? (guint)safeguard_day_number_get_financial_year (entry->day)
@@ -50,13 +49,13 @@ bring_forward (const SafeguardYearRecords *records, guint year)
     {
       const SafeguardYearEntry *entry = &g_array_index (entries, SafeguardYearEntry, i);
 
-      if (entry->kind == SAFEGUARD_ENTRY_BROUGHT_FORWARD && year_of (records, entry) <= year)
-        since = MAX (since, year_of (records, entry));
+      if (entry->kind == SAFEGUARD_ENTRY_BROUGHT_FORWARD && safeguard_year_entry_get_year (records, entry) <= year)
+        since = MAX (since, safeguard_year_entry_get_year (records, entry));
     }
   for (guint i = 0; i < entries->len; i++)
     {
       const SafeguardYearEntry *entry = &g_array_index (entries, SafeguardYearEntry, i);
-      guint of = year_of (records, entry);
+      guint of = safeguard_year_entry_get_year (records, entry);
 
       if (entry->kind == SAFEGUARD_ENTRY_BROUGHT_FORWARD ? of == since : of >= since && of < year)
         pence += entry->kind == SAFEGUARD_ENTRY_SPENDING ? -entry->pence : entry->pence;
@@ -89,7 +88,7 @@ safeguard_year_fund_new (const SafeguardYearRecords *records, guint year, Safegu
     {
       const SafeguardYearEntry *entry = &g_array_index (records->entries, SafeguardYearEntry, i);
 
-      if (entry->day > until || year_of (records, entry) != year)
+      if (entry->day > until || safeguard_year_entry_get_year (records, entry) != year)
         continue;
       if (entry->kind == SAFEGUARD_ENTRY_CONTRIBUTION)
         {
@@ -138,7 +137,7 @@ safeguard_year_find_fund_year (const SafeguardYearAsked *asked)
   guint year = (guint)safeguard_day_number_get_financial_year (asked->on);
 
   for (guint i = 0; i < records->entries->len; i++)
-    if (year_of (records, &g_array_index (records->entries, SafeguardYearEntry, i)) == year)
+    if (safeguard_year_entry_get_year (records, &g_array_index (records->entries, SafeguardYearEntry, i)) == year)
       return year;
 
   return MIN (year, records->year);

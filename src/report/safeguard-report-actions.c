@@ -1,0 +1,187 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What became of the year's actions: by priority, and by where they came from. */
+#include "safeguard-report-making-private.h"
+
+enum
+{
+  OPEN_AT_THE_START,
+  RAISED,
+  DONE,
+  NO_LONGER_NEEDED,
+  OPEN_AT_THE_END,
+  LATE_AT_THE_END,
+  DONE_IN_TIME,
+  DONE_WITH_A_DUE_DAY,
+  N_COUNTS
+};
+
+/* clang-format off */
+#define FLOW_COLUMNS \
+  SAFEGUARD_REPORT_COUNT ("open_at_the_start", "Open at the start"), \
+  SAFEGUARD_REPORT_COUNT ("raised", "Raised"), \
+  SAFEGUARD_REPORT_COUNT ("done", "Done"), \
+  SAFEGUARD_REPORT_COUNT ("no_longer_needed", "No longer needed"), \
+  SAFEGUARD_REPORT_COUNT ("open_at_the_end", "Open at the end"), \
+  SAFEGUARD_REPORT_COUNT ("late_at_the_end", "Late at the end"), \
+  SAFEGUARD_REPORT_COUNT ("done_in_time", "Done in time"), \
+  SAFEGUARD_REPORT_COUNT ("done_with_a_due_day", "Done, with a due day")
+/* clang-format on */
+
+typedef struct
+{
+  guint n[N_COUNTS];
+} Flow;
+
+/* FALSE if the action is none of this year. One that ended on a day that nobody wrote down is of no
+ * year; one that was raised on such a day was open at the start. */
+static gboolean
+count_action (const SafeguardReportMaking *self, const SafeguardYearAction *action, Flow *flow)
+{
+  gboolean has_ended = safeguard_report_is_in_year (self, action->ended);
+  gboolean is_done = has_ended && !action->is_dropped;
+
+  if (action->raised > self->last || safeguard_year_has_come (action->ended, self->first - 1))
+    return FALSE;
+  flow->n[action->raised < self->first ? OPEN_AT_THE_START : RAISED]++;
+  flow->n[is_done ? DONE : has_ended ? NO_LONGER_NEEDED : OPEN_AT_THE_END]++;
+  flow->n[LATE_AT_THE_END] += safeguard_year_action_is_late (action, self->last);
+  flow->n[DONE_WITH_A_DUE_DAY] += is_done && action->due != 0;
+  flow->n[DONE_IN_TIME] += is_done && action->ended <= action->due;
+
+  return TRUE;
+}
+
+static const char *
+get_priority (const SafeguardYearAction *action)
+{
+  return action->priority != NULL ? action->priority : SAFEGUARD_REPORT_NO_PRIORITY;
+}
+
+static const char *
+get_source (const SafeguardYearAction *action)
+{
+  return action->source != NULL ? action->source : "No source";
+}
+
+static int
+compare_names (gconstpointer a, gconstpointer b, gpointer unused)
+{
+  return g_strcmp0 (a, b);
+}
+
+/* (transfer full): a Flow for each name */
+static GTree *
+count_flows (const SafeguardReportMaking *self, const char *(*name) (const SafeguardYearAction *))
+{
+  GTree *flows = g_tree_new_full (compare_names, NULL, NULL, g_free);
+
+  for (guint i = 0; i < self->records->actions->len; i++)
+    {
+      const SafeguardYearAction *action
+          = &g_array_index (self->records->actions, SafeguardYearAction, i);
+      Flow *flow = g_tree_lookup (flows, name (action)), first = {{0}};
+
+      if (count_action (self, action, flow != NULL ? flow : &first) && flow == NULL)
+        g_tree_insert (flows, (char *)name (action), g_memdup2 (&first, sizeof first));
+    }
+
+  return flows;
+}
+
+static gboolean
+put_flow (gpointer name, gpointer flow, gpointer listing)
+{
+  safeguard_listing_put_text (listing, name);
+  for (guint i = 0; i < N_COUNTS; i++)
+    safeguard_listing_put_count (listing, ((Flow *)flow)->n[i]);
+
+  return FALSE;
+}
+
+static gboolean
+put_little (gpointer name, gpointer counted, gpointer listing)
+{
+  const Flow *flow = counted;
+
+  if (g_strcmp0 (name, SAFEGUARD_REPORT_NO_PRIORITY) == 0
+      || (flow->n[DONE] > flow->n[LATE_AT_THE_END] && flow->n[DONE] >= flow->n[OPEN_AT_THE_END]))
+    return FALSE;
+  safeguard_listing_put_text (listing, name);
+  safeguard_listing_put_count (listing, flow->n[DONE]);
+  safeguard_listing_put_count (listing, flow->n[OPEN_AT_THE_END]);
+  safeguard_listing_put_count (listing, flow->n[LATE_AT_THE_END]);
+
+  return FALSE;
+}
+
+static void
+list_actions (const SafeguardReportMaking *self)
+{
+  static const SafeguardListingColumn columns[]
+      = {{"ref", "Ref"}, {"priority", "Priority"}, {"source", "From"},
+         FLOW_COLUMNS,   SAFEGUARD_YEAR_PLACE,     {NULL}};
+  SafeguardListing *listing = safeguard_report_begin_table (
+      self->report, "action_rows", "Actions, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
+
+  for (guint i = 0; i < self->records->actions->len; i++)
+    {
+      const SafeguardYearAction *action
+          = &g_array_index (self->records->actions, SafeguardYearAction, i);
+      Flow flow = {{0}};
+
+      if (!count_action (self, action, &flow))
+        continue;
+      safeguard_listing_put_text (listing, safeguard_year_name (action->ref, action->title));
+      safeguard_listing_put_text (listing, get_priority (action));
+      put_flow ((char *)get_source (action), &flow, listing);
+      safeguard_year_put_place (listing, &action->at);
+    }
+}
+
+void
+safeguard_report_add_priorities (const SafeguardReportMaking *self)
+{
+  static const SafeguardListingColumn columns[] = {{"priority", "Priority"}, FLOW_COLUMNS, {NULL}};
+  static const SafeguardListingColumn little[] = {
+      {"priority", "Priority"},
+      SAFEGUARD_REPORT_COUNT ("done", "Done"),
+      SAFEGUARD_REPORT_COUNT ("open_at_the_end", "Open at the end"),
+      SAFEGUARD_REPORT_COUNT ("late_at_the_end", "Late at the end"),
+      {NULL},
+  };
+  g_autoptr (GTree) flows = count_flows (self, get_priority);
+
+  safeguard_report_begin_section (self->report, "priorities", "Progress by priority");
+  g_tree_foreach (flows, put_flow,
+                  safeguard_report_begin_table (self->report, "actions_by_priority",
+                                                "Actions by priority", columns,
+                                                SAFEGUARD_REPORT_PUBLIC));
+  safeguard_report_add_total (self->report);
+  g_tree_foreach (flows, put_little,
+                  safeguard_report_begin_table (
+                      self->report, "little_progress",
+                      "Priorities with more actions open than done, or as many late as done",
+                      little, SAFEGUARD_REPORT_PUBLIC));
+  list_actions (self);
+  if (g_tree_nnodes (flows) == (g_tree_lookup (flows, SAFEGUARD_REPORT_NO_PRIORITY) != NULL))
+    safeguard_report_miss (self->report, "no action of the year names a priority",
+                           SAFEGUARD_REPORT_OFFICE);
+}
+
+void
+safeguard_report_add_recommendations (const SafeguardReportMaking *self)
+{
+  static const SafeguardListingColumn columns[] = {{"source", "From"}, FLOW_COLUMNS, {NULL}};
+  g_autoptr (GTree) flows = count_flows (self, get_source);
+
+  safeguard_report_begin_section (self->report, "recommendations",
+                                  "What followed from reviews, audits and inspections");
+  g_tree_foreach (flows, put_flow,
+                  safeguard_report_begin_table (self->report, "actions_by_source",
+                                                "Actions by where they came from", columns,
+                                                SAFEGUARD_REPORT_PUBLIC));
+  safeguard_report_add_total (self->report);
+  if (g_tree_lookup (flows, "Review") == NULL)
+    safeguard_report_miss (self->report, "no action of the year comes from a review",
+                           SAFEGUARD_REPORT_OFFICE);
+}

@@ -1,0 +1,226 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The year's activity and its money, each beside last year. */
+#include "safeguard-report-making-private.h"
+
+#include <math.h>
+
+#include "safeguard-ledger-private.h"
+
+/* Percentages of quarters make none of a year. FALSE then, and if a quarter is not given. */
+static gboolean
+find_whole (const SafeguardYearIndicator *indicator, guint year, double *out)
+{
+  *out = 0;
+  for (guint i = indicator->kind == SAFEGUARD_INDICATOR_ON_THE_DAY ? 4 : 1; i <= 4; i++)
+    {
+      SafeguardYearFigure figure
+          = safeguard_year_indicator_get_figure (indicator, (SafeguardQuarter){year, i});
+
+      if (figure.state != SAFEGUARD_FIGURE_GIVEN)
+        return FALSE;
+      *out += figure.value;
+    }
+  *out = round (*out * 1e6) / 1e6;
+
+  return indicator->kind != SAFEGUARD_INDICATOR_PERCENT && isfinite (*out);
+}
+
+static void
+put_years (SafeguardListing *listing, const SafeguardYearIndicator *indicator, guint year)
+{
+  for (guint i = year - 1; i <= year; i++)
+    {
+      double whole;
+      gboolean is_known = find_whole (indicator, i, &whole);
+
+      safeguard_listing_put_number (listing, is_known, whole);
+    }
+}
+
+static void
+put_quarters (SafeguardListing *listing, const SafeguardYearIndicator *indicator, guint year)
+{
+  safeguard_listing_put_text (listing, safeguard_year_name (indicator->title, indicator->ref));
+  for (guint i = 0; i <= 4; i++)
+    {
+      SafeguardYearFigure figure = safeguard_year_indicator_get_figure (
+          indicator, i == 0 ? (SafeguardQuarter){year - 1, 4} : (SafeguardQuarter){year, i});
+
+      safeguard_listing_put_number (listing, figure.state == SAFEGUARD_FIGURE_GIVEN, figure.value);
+    }
+}
+
+static guint
+count_missing (const SafeguardYearIndicator *indicator, guint year)
+{
+  guint n = 0;
+
+  for (guint i = 1; i <= 4; i++)
+    n += safeguard_year_indicator_get_figure (indicator, (SafeguardQuarter){year, i}).state
+         == SAFEGUARD_FIGURE_MISSING;
+
+  return n;
+}
+
+void
+safeguard_report_add_activity (const SafeguardReportMaking *self)
+{
+  SafeguardReport *report = self->report;
+  g_autofree char *before = safeguard_financial_year_to_text ((gint)report->year - 1);
+  g_autofree char *now = safeguard_financial_year_to_text ((gint)report->year);
+  const SafeguardListingColumn shown[] = {
+      {"indicator", "Indicator"},
+      {"last_year", before, SAFEGUARD_COLUMN_NUMBER},
+      {"this_year", now, SAFEGUARD_COLUMN_NUMBER},
+      {NULL},
+  };
+  static const SafeguardListingColumn quarters[] = {
+      {"indicator", "Indicator"},
+      {"last_q4", "January to March, last year", SAFEGUARD_COLUMN_PERCENT},
+      {"q1", "April to June", SAFEGUARD_COLUMN_PERCENT},
+      {"q2", "July to September", SAFEGUARD_COLUMN_PERCENT},
+      {"q3", "October to December", SAFEGUARD_COLUMN_PERCENT},
+      {"q4", "January to March", SAFEGUARD_COLUMN_PERCENT},
+      {NULL},
+  };
+  const SafeguardListingColumn columns[] = {
+      {"ref", "Ref"}, shown[0], {"agency", "Agency"}, shown[1], shown[2],
+      SAFEGUARD_REPORT_COUNT ("quarters_missing", "Quarters missing"), SAFEGUARD_YEAR_PLACE, {NULL},
+  };
+  g_autoptr (GHashTable) owing = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GString) owed_by = g_string_new (NULL);
+  guint n_missing = 0;
+
+  safeguard_report_begin_section (report, "activity", "Activity beside last year");
+
+  SafeguardListing *numbers = safeguard_report_begin_table (
+      report, "activity", "Activity beside last year", shown, SAFEGUARD_REPORT_CHILDREN);
+  SafeguardListing *shares = safeguard_report_begin_table (
+      report, "activity_by_quarter", "Percentages, by quarter", quarters, SAFEGUARD_REPORT_PUBLIC);
+  SafeguardListing *rows = safeguard_report_begin_table (
+      report, "figures", "Indicators, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
+
+  for (guint i = 0; i < self->records->indicators->len; i++)
+    {
+      const SafeguardYearIndicator *one
+          = &g_array_index (self->records->indicators, SafeguardYearIndicator, i);
+      const char *agency = safeguard_year_name (one->agency, SAFEGUARD_REPORT_OFFICE);
+      guint missing = count_missing (one, report->year);
+
+      if (one->kind == SAFEGUARD_INDICATOR_PERCENT)
+        put_quarters (shares, one, report->year);
+      else
+        {
+          safeguard_listing_put_text (numbers, safeguard_year_name (one->title, one->ref));
+          put_years (numbers, one, report->year);
+        }
+      safeguard_listing_put_text (rows, safeguard_year_name (one->ref, one->title));
+      safeguard_listing_put_text (rows, one->title);
+      safeguard_listing_put_text (rows, one->agency);
+      put_years (rows, one, report->year);
+      safeguard_listing_put_count (rows, missing);
+      safeguard_year_put_place (rows, &one->at);
+      n_missing += missing;
+      if (missing > 0 && g_hash_table_add (owing, (char *)agency))
+        g_string_append_printf (owed_by, "%s%s", owed_by->len > 0 ? "; " : "", agency);
+    }
+  if (self->records->indicators->len == 0)
+    safeguard_report_miss (report, "the records have no quarterly figures", SAFEGUARD_REPORT_OFFICE);
+  if (n_missing > 0)
+    safeguard_report_miss (
+        report,
+        safeguard_report_print (report, "%u quarterly figure%s", n_missing, n_missing > 1 ? "s" : ""),
+        safeguard_report_print (report, "%s", owed_by->str));
+}
+
+static void
+put_amount (SafeguardListing *listing, const char *name, gint64 pence)
+{
+  safeguard_listing_put_text (listing, name);
+  safeguard_listing_put_number (listing, TRUE, (double)pence);
+}
+
+static void
+list_contributions (SafeguardReport *report, const SafeguardYearFund *fund)
+{
+  static const SafeguardListingColumn columns[]
+      = {{"agency", "Partner"}, SAFEGUARD_REPORT_PENCE ("last_year", "Last year"),
+         SAFEGUARD_REPORT_PENCE ("agreed", "Agreed"), SAFEGUARD_REPORT_PENCE ("paid", "Paid"), {NULL}};
+  SafeguardListing *listing = safeguard_report_begin_table (
+      report, "contributions", "Contributions by partner", columns, SAFEGUARD_REPORT_PUBLIC);
+
+  for (guint i = 0; i < fund->contributions->len; i++)
+    {
+      static const SafeguardYearAgency unlisted;
+      const SafeguardYearSum *sum = &g_array_index (fund->contributions, SafeguardYearSum, i);
+      const SafeguardYearAgency *agency = sum->agency != NULL ? sum->agency : &unlisted;
+
+      safeguard_listing_put_text (listing, sum->name);
+      safeguard_listing_put_number (listing, agency->has_last_year, (double)agency->last_year);
+      safeguard_listing_put_number (listing, agency->has_agreed, (double)agency->agreed);
+      safeguard_listing_put_number (listing, TRUE, (double)sum->pence);
+    }
+  safeguard_report_add_total (report);
+}
+
+/* FALSE if there are none. */
+static gboolean
+list_entries (const SafeguardReportMaking *self)
+{
+  static const char *const kinds[] = {"Brought forward", "Contribution", "Other income", "Spending"};
+  static const SafeguardListingColumn columns[]
+      = {{"kind", "Kind"}, SAFEGUARD_REPORT_DAY ("day", "Day"), {"party", "Agency or supplier"},
+         {"purpose", "For"}, SAFEGUARD_REPORT_PENCE ("amount", "Amount"), SAFEGUARD_YEAR_PLACE, {NULL}};
+  SafeguardListing *listing = safeguard_report_begin_table (
+      self->report, "entry_rows", "The fund, entry by entry", columns, SAFEGUARD_REPORT_INTERNAL);
+
+  for (guint i = 0; i < self->records->entries->len; i++)
+    {
+      const SafeguardYearEntry *one = &g_array_index (self->records->entries, SafeguardYearEntry, i);
+
+      if (one->day > self->last || safeguard_year_entry_get_year (self->records, one) != self->report->year)
+        continue;
+      safeguard_listing_put_text (listing, kinds[one->kind]);
+      safeguard_year_put_past_day (listing, one->day, self->last);
+      safeguard_listing_put_text (listing, one->party);
+      put_amount (listing, one->purpose, one->pence);
+      safeguard_year_put_place (listing, &one->at);
+    }
+
+  return safeguard_listing_get_n_rows (listing) > 0;
+}
+
+void
+safeguard_report_add_money (const SafeguardReportMaking *self)
+{
+  static const SafeguardListingColumn purposes[]
+      = {{"purpose", "For"}, SAFEGUARD_REPORT_PENCE ("spent", "Spent"), {NULL}};
+  static const SafeguardListingColumn items[]
+      = {{"item", "Item"}, SAFEGUARD_REPORT_PENCE ("amount", "Amount"), {NULL}};
+  g_autoptr (SafeguardYearFund) fund
+      = safeguard_year_fund_new (self->records, self->report->year, self->last);
+
+  safeguard_report_begin_section (self->report, "money", "Money by partner");
+  list_contributions (self->report, fund);
+
+  SafeguardListing *listing = safeguard_report_begin_table (
+      self->report, "spending", "Spending by purpose", purposes, SAFEGUARD_REPORT_PUBLIC);
+
+  for (guint i = 0; i < fund->spending->len; i++)
+    put_amount (listing, g_array_index (fund->spending, SafeguardYearSum, i).name,
+                g_array_index (fund->spending, SafeguardYearSum, i).pence);
+  safeguard_report_add_total (self->report);
+  listing = safeguard_report_begin_table (self->report, "statement", "The fund", items,
+                                          SAFEGUARD_REPORT_PUBLIC);
+  if (!list_entries (self))
+    {
+      safeguard_report_miss (self->report, "the records have no entry of the fund in the year",
+                             SAFEGUARD_REPORT_OFFICE);
+      return;
+    }
+  put_amount (listing, "Brought forward", fund->brought_forward);
+  put_amount (listing, "Contributions paid", fund->contributed);
+  put_amount (listing, "Other income", fund->other_income);
+  put_amount (listing, "Spending", fund->spent);
+  put_amount (listing, "Carried forward", fund->balance);
+}

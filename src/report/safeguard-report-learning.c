@@ -1,0 +1,359 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What the partnership learnt from: reviews, audits, training and feedback. */
+#include "safeguard-report-making-private.h"
+
+/* In working days. */
+#define DAYS_TO_NOTIFY 5
+#define DAYS_TO_REVIEW 15
+
+static void
+put_days (SafeguardListing *listing, int days, int most)
+{
+  safeguard_listing_put_count (listing, days);
+  if (days < 0)
+    safeguard_listing_put_text (listing, NULL);
+  else
+    safeguard_report_put_yes (listing, days <= most);
+}
+
+static SafeguardDayNumber
+get_first_day (const SafeguardYearIncident *incident)
+{
+  return incident->known > SAFEGUARD_SOME_DAY      ? incident->known
+         : incident->notified > SAFEGUARD_SOME_DAY ? incident->notified
+                                                   : incident->rapid_review;
+}
+
+void
+safeguard_report_add_reviews (const SafeguardReportMaking *self)
+{
+  static const SafeguardListingColumn sums[] = {
+      {"what", "Serious incidents and reviews"}, SAFEGUARD_REPORT_COUNT ("number", "Number"), {NULL}};
+  static const SafeguardListingColumn columns[] = {
+      {"ref", "Ref"},
+      {"what", "What"},
+      SAFEGUARD_REPORT_DAY ("known", "Became known"),
+      SAFEGUARD_REPORT_COUNT ("working_days_known_to_notified", "Working days until notified"),
+      {"notified_in_five", "Notified in five"},
+      SAFEGUARD_REPORT_COUNT ("working_days_notified_to_rapid_review",
+                              "Working days until the rapid review"),
+      {"rapid_review_in_fifteen", "Rapid review in fifteen"},
+      {"decision", "Decision"},
+      SAFEGUARD_REPORT_DAY ("published", "Published"),
+      SAFEGUARD_YEAR_PLACE,
+      {NULL},
+  };
+  static const char *const counted[] = {
+      "Serious incidents that became known",     "Of these, notified within 5 working days",
+      "Rapid reviews finished",                  "Of these, finished within 15 working days",
+      "Local reviews published",                 "Local reviews under way at the end"};
+  guint n[G_N_ELEMENTS (counted)] = {0};
+  SafeguardYearAsked later = self->asked;
+
+  /* An incident of March is notified and reviewed in April. */
+  later.on = MAX (self->last, self->report->today);
+  safeguard_report_begin_section (self->report, "reviews", "Serious incidents and reviews");
+
+  SafeguardListing *summed = safeguard_report_begin_table (
+      self->report, "reviews", "Reviews of the year", sums, SAFEGUARD_REPORT_CHILDREN);
+  SafeguardListing *listing = safeguard_report_begin_table (
+      self->report, "incidents", "Incidents, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
+
+  for (guint i = 0; i < self->records->incidents->len; i++)
+    {
+      const SafeguardYearIncident *one
+          = &g_array_index (self->records->incidents, SafeguardYearIncident, i);
+      SafeguardDayNumber first = get_first_day (one);
+      SafeguardDayNumber ended = one->has_local_review ? one->published : one->rapid_review;
+      gboolean is_new = safeguard_report_is_in_year (self, first);
+      gboolean is_reviewed = safeguard_report_is_in_year (self, one->rapid_review);
+      SafeguardYearIncidentJudged judged;
+
+      if (first > self->last
+          || (!is_new && !is_reviewed && safeguard_year_has_come (ended, self->first - 1))
+          || !safeguard_year_judge_incident (&later, one, &judged))
+        continue;
+      g_free (judged.note);
+      n[0] += is_new;
+      n[1] += is_new && judged.days_to_notify >= 0 && judged.days_to_notify <= DAYS_TO_NOTIFY;
+      n[2] += is_reviewed;
+      n[3] += is_reviewed && judged.days_to_review >= 0 && judged.days_to_review <= DAYS_TO_REVIEW;
+      n[4] += safeguard_report_is_in_year (self, one->published);
+      n[5] += one->has_local_review && one->rapid_review <= self->last
+              && !safeguard_year_has_come (one->published, self->last);
+      safeguard_listing_put_text (listing, safeguard_year_name (one->ref, one->what));
+      safeguard_listing_put_text (listing, one->what);
+      safeguard_year_put_past_day (listing, first, self->last);
+      put_days (listing, judged.days_to_notify, DAYS_TO_NOTIFY);
+      put_days (listing, judged.days_to_review, DAYS_TO_REVIEW);
+      safeguard_listing_put_text (listing, one->decision);
+      safeguard_year_put_past_day (listing, one->published, later.on);
+      safeguard_year_put_place (listing, &one->at);
+    }
+  for (guint i = 0; self->records->incidents->len > 0 && i < G_N_ELEMENTS (counted); i++)
+    {
+      safeguard_listing_put_text (summed, counted[i]);
+      safeguard_listing_put_count (summed, n[i]);
+    }
+  if (self->records->incidents->len == 0)
+    safeguard_report_miss (self->report, "the records have no serious incidents or reviews",
+                           SAFEGUARD_REPORT_OFFICE);
+}
+
+static gboolean
+is_audit_of_year (const SafeguardReportMaking *self, const SafeguardYearAudit *audit)
+{
+  if (safeguard_report_is_in_year (self, audit->done)
+      || safeguard_report_is_in_year (self, audit->reported)
+      || safeguard_report_is_in_year (self, audit->planned))
+    return TRUE;
+
+  return audit->planned <= self->last
+         && (audit->done == SAFEGUARD_SOME_DAY ? audit->planned <= SAFEGUARD_SOME_DAY
+                                               : !safeguard_year_has_come (audit->done, self->last));
+}
+
+void
+safeguard_report_add_audits (const SafeguardReportMaking *self)
+{
+  static const SafeguardListingColumn shown[] = {
+      {"theme", "Audit"},
+      {"state", "State"},
+      SAFEGUARD_REPORT_COUNT ("asked", "Cases or returns asked"),
+      SAFEGUARD_REPORT_COUNT ("received", "Received"),
+      SAFEGUARD_REPORT_COUNT ("good_or_better", "Good or better"),
+      {NULL},
+  };
+  static const SafeguardListingColumn columns[] = {
+      {"ref", "Ref"},
+      {"theme", "Audit"},
+      {"done", "Done in the year"},
+      {"reported", "Reported in the year"},
+      {"done_by_the_end", "Done by the end"},
+      SAFEGUARD_REPORT_COUNT ("asked", "Cases or returns asked"),
+      SAFEGUARD_REPORT_COUNT ("received", "Received"),
+      SAFEGUARD_REPORT_COUNT ("good_or_better", "Good or better"),
+      SAFEGUARD_YEAR_PLACE,
+      {NULL},
+  };
+
+  safeguard_report_begin_section (self->report, "audits", "Audits");
+
+  SafeguardListing *both[] = {
+      safeguard_report_begin_table (self->report, "audits", "Audits of the year", shown,
+                                    SAFEGUARD_REPORT_CHILDREN),
+      safeguard_report_begin_table (self->report, "audit_rows", "Audits, one by one", columns,
+                                    SAFEGUARD_REPORT_INTERNAL),
+  };
+
+  for (guint i = 0; i < self->records->audits->len; i++)
+    {
+      const SafeguardYearAudit *one = &g_array_index (self->records->audits, SafeguardYearAudit, i);
+      gboolean is_done = safeguard_year_has_come (one->done, self->last);
+
+      if (!is_audit_of_year (self, one))
+        continue;
+      safeguard_listing_put_text (both[0], safeguard_year_name (one->theme, one->ref));
+      safeguard_listing_put_text (both[0], safeguard_year_has_come (one->reported, self->last)
+                                               ? "reported"
+                                           : is_done ? "done"
+                                                     : "not done");
+      safeguard_listing_put_text (both[1], safeguard_year_name (one->ref, one->theme));
+      safeguard_listing_put_text (both[1], one->theme);
+      safeguard_report_put_yes (both[1], safeguard_report_is_in_year (self, one->done));
+      safeguard_report_put_yes (both[1], safeguard_report_is_in_year (self, one->reported));
+      safeguard_report_put_yes (both[1], is_done);
+      for (guint j = 0; j < G_N_ELEMENTS (both); j++)
+        {
+          safeguard_listing_put_count (both[j], is_done ? one->asked : SAFEGUARD_NOT_COUNTED);
+          safeguard_listing_put_count (both[j], is_done ? one->received : SAFEGUARD_NOT_COUNTED);
+          safeguard_listing_put_count (both[j], is_done ? one->good : SAFEGUARD_NOT_COUNTED);
+        }
+      safeguard_year_put_place (both[1], &one->at);
+    }
+  if (safeguard_listing_get_n_rows (both[0]) == 0)
+    safeguard_report_miss (self->report, "the records have no audit of the year",
+                           SAFEGUARD_REPORT_OFFICE);
+}
+
+/* Those of the year, the cancelled ones too. (transfer container) */
+static GPtrArray *
+select_courses (const SafeguardReportMaking *self)
+{
+  GPtrArray *courses = g_ptr_array_new ();
+
+  for (guint i = 0; i < self->records->courses->len; i++)
+    {
+      SafeguardYearCourse *one = &g_array_index (self->records->courses, SafeguardYearCourse, i);
+
+      if (safeguard_report_is_in_year (self, one->day))
+        g_ptr_array_add (courses, one);
+    }
+
+  return courses;
+}
+
+static void
+list_learners (const SafeguardReportMaking *self, const GPtrArray *courses)
+{
+  static const SafeguardListingColumn columns[]
+      = {{"agency", "Agency"}, SAFEGUARD_REPORT_COUNT ("came", "Came"), {NULL}};
+  SafeguardListing *listing = safeguard_report_begin_table (
+      self->report, "training_by_agency", "Who came to training", columns, SAFEGUARD_REPORT_PUBLIC);
+  g_autoptr (GHashTable) rows = g_hash_table_new (g_str_hash, g_str_equal); /* from 1 */
+
+  for (guint i = 0; i < courses->len; i++)
+    {
+      const SafeguardYearCourse *one = courses->pdata[i];
+
+      for (guint j = 0; !one->is_cancelled && one->learners != NULL && j < one->learners->len; j++)
+        {
+          const SafeguardYearLearners *of = &g_array_index (one->learners, SafeguardYearLearners, j);
+          const char *name = safeguard_year_name (of->agency, "Others");
+          guint row = GPOINTER_TO_UINT (g_hash_table_lookup (rows, name));
+
+          if (row == 0)
+            {
+              row = g_hash_table_size (rows) + 1;
+              g_hash_table_insert (rows, (char *)name, GUINT_TO_POINTER (row));
+              safeguard_listing_put_text (listing, name);
+              safeguard_listing_put_count (listing, 0);
+            }
+          safeguard_listing_get_cell (listing, row - 1, 1)->number += MAX (of->came, 0);
+        }
+    }
+  safeguard_report_add_total (self->report);
+}
+
+/* FALSE if nobody was asked. */
+static gboolean
+list_later_effect (const SafeguardReportMaking *self, const GPtrArray *courses)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"course", "Course"},
+      SAFEGUARD_REPORT_DAY ("day", "Day"),
+      SAFEGUARD_REPORT_COUNT ("asked", "Asked"),
+      SAFEGUARD_REPORT_COUNT ("answered", "Answered"),
+      SAFEGUARD_REPORT_COUNT ("changed_how_they_work", "Changed how they work"),
+      {NULL},
+  };
+  SafeguardListing *listing
+      = safeguard_report_begin_table (self->report, "training_later", "Training, three months later",
+                                      columns, SAFEGUARD_REPORT_PUBLIC);
+
+  for (guint i = 0; i < courses->len; i++)
+    {
+      const SafeguardYearCourse *one = courses->pdata[i];
+
+      if (one->is_cancelled || one->asked_later < 0)
+        continue;
+      safeguard_listing_put_text (listing, safeguard_year_name (one->title, one->ref));
+      safeguard_listing_put_day (listing, one->day);
+      safeguard_listing_put_count (listing, one->asked_later);
+      safeguard_listing_put_count (listing, one->answered);
+      safeguard_listing_put_count (listing, one->changed);
+    }
+  safeguard_report_add_total (self->report);
+
+  return safeguard_listing_get_n_rows (listing) > 0;
+}
+
+static void
+list_courses (const SafeguardReportMaking *self, const GPtrArray *courses)
+{
+  static const SafeguardListingColumn columns[]
+      = {{"ref", "Ref"}, {"course", "Course"}, SAFEGUARD_REPORT_DAY ("day", "Day"),
+         {"held", "Held"}, SAFEGUARD_YEAR_PLACE, {NULL}};
+  SafeguardListing *listing = safeguard_report_begin_table (
+      self->report, "course_rows", "Courses, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
+
+  for (guint i = 0; i < courses->len; i++)
+    {
+      const SafeguardYearCourse *one = courses->pdata[i];
+
+      safeguard_listing_put_text (listing, safeguard_year_name (one->ref, one->title));
+      safeguard_listing_put_text (listing, one->title);
+      safeguard_listing_put_day (listing, one->day);
+      safeguard_report_put_yes (listing, !one->is_cancelled);
+      safeguard_year_put_place (listing, &one->at);
+    }
+}
+
+void
+safeguard_report_add_training (const SafeguardReportMaking *self)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"course", "Course"},
+      SAFEGUARD_REPORT_DAY ("day", "Day"),
+      SAFEGUARD_REPORT_COUNT ("places", "Places"),
+      SAFEGUARD_REPORT_COUNT ("booked", "Booked"),
+      SAFEGUARD_REPORT_COUNT ("came", "Came"),
+      SAFEGUARD_REPORT_COUNT ("stayed_away", "Stayed away"),
+      {NULL},
+  };
+  g_autoptr (GPtrArray) courses = select_courses (self);
+
+  safeguard_report_begin_section (self->report, "training", "Training and its later effect");
+
+  SafeguardListing *listing = safeguard_report_begin_table (
+      self->report, "training", "Courses held", columns, SAFEGUARD_REPORT_PUBLIC);
+
+  for (guint i = 0; i < courses->len; i++)
+    {
+      const SafeguardYearCourse *one = courses->pdata[i];
+
+      if (one->is_cancelled)
+        continue;
+      safeguard_listing_put_text (listing, safeguard_year_name (one->title, one->ref));
+      safeguard_listing_put_day (listing, one->day);
+      safeguard_listing_put_count (listing, one->places);
+      safeguard_listing_put_count (listing, one->booked);
+      safeguard_listing_put_count (listing, one->came);
+      safeguard_listing_put_count (listing, one->stayed_away);
+    }
+  safeguard_report_add_total (self->report);
+  list_learners (self, courses);
+  if (!list_later_effect (self, courses))
+    safeguard_report_miss (self->report,
+                           courses->len == 0 ? "the records have no course of the year"
+                                             : "what learners said three months later",
+                           SAFEGUARD_REPORT_OFFICE);
+  list_courses (self, courses);
+}
+
+void
+safeguard_report_add_feedback (const SafeguardReportMaking *self)
+{
+  /* Who was heard may be two children of one home: that stays in the office. */
+  static const SafeguardListingColumn shown[]
+      = {{"said", "What they said"}, {"how", "How"}, {"changed", "What changed"}, {NULL}};
+  static const SafeguardListingColumn columns[]
+      = {{"who", "Who was heard"}, SAFEGUARD_REPORT_DAY ("day", "Day"),
+         {"changed", "Something changed"}, SAFEGUARD_YEAR_PLACE, {NULL}};
+
+  safeguard_report_begin_section (self->report, "feedback", "Feedback and what changed");
+
+  SafeguardListing *listing = safeguard_report_begin_table (
+      self->report, "feedback", "What children and families said", shown, SAFEGUARD_REPORT_PUBLIC);
+  SafeguardListing *rows = safeguard_report_begin_table (
+      self->report, "feedback_rows", "Feedback, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
+
+  for (guint i = 0; i < self->records->feedback->len; i++)
+    {
+      const SafeguardYearFeedback *one
+          = &g_array_index (self->records->feedback, SafeguardYearFeedback, i);
+
+      if (!safeguard_report_is_in_year (self, one->day))
+        continue;
+      safeguard_listing_put_text (listing, one->said);
+      safeguard_listing_put_text (listing, one->how);
+      safeguard_listing_put_text (listing, safeguard_year_name (one->changed, "Nothing recorded"));
+      safeguard_listing_put_text (rows, safeguard_year_name (one->who, one->how));
+      safeguard_listing_put_day (rows, one->day);
+      safeguard_report_put_yes (rows, one->changed != NULL);
+      safeguard_year_put_place (rows, &one->at);
+    }
+  if (safeguard_listing_get_n_rows (rows) == 0)
+    safeguard_report_miss (self->report, "the records have no feedback of the year",
+                           SAFEGUARD_REPORT_OFFICE);
+}

@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-report-private.h"
+#include "safeguard-year-rules-private.h"
+
+/* A report that is being made. Every number is worked out into a cell of a table, and the members
+ * of its JSON are read from there. */
+
+typedef struct
+{
+  SafeguardReport *report;
+  const SafeguardYearRecords *records;
+  SafeguardYearAsked asked; /* on the last day of the year */
+  SafeguardDayNumber first, last;
+} SafeguardReportMaking;
+
+typedef enum
+{
+  SAFEGUARD_REPORT_PUBLIC = 0,
+  SAFEGUARD_REPORT_INTERNAL = 1 << 0,
+  SAFEGUARD_REPORT_CHILDREN = 1 << 1,
+} SafeguardReportTableFlags;
+
+#define SAFEGUARD_REPORT_TOTAL "Total"
+#define SAFEGUARD_REPORT_OFFICE "The partnership's office"
+#define SAFEGUARD_REPORT_NO_PRIORITY "No priority"
+#define SAFEGUARD_REPORT_YES "yes"
+#define SAFEGUARD_REPORT_NO "no"
+
+/* clang-format off */
+#define SAFEGUARD_REPORT_COUNT(id, heading) {id, heading, SAFEGUARD_COLUMN_COUNT}
+#define SAFEGUARD_REPORT_DAY(id, heading) {id, heading, SAFEGUARD_COLUMN_DAY}
+#define SAFEGUARD_REPORT_PENCE(id, heading) {id, heading, SAFEGUARD_COLUMN_PENCE}
+/* clang-format on */
+
+/* The report keeps the text. */
+const char *safeguard_report_print (SafeguardReport *self, const char *format, ...)
+    G_GNUC_PRINTF (2, 3);
+/* Tables go into the section that was begun last. It is borrowed until the next is begun. */
+SafeguardReportSection *
+safeguard_report_begin_section (SafeguardReport *self, const char *id, const char *title);
+/* Says of that section what it lacks, unless something is said already. */
+void safeguard_report_miss (SafeguardReport *self, const char *what, const char *owed_by);
+/* Borrowed. */
+SafeguardListing *safeguard_report_begin_table (SafeguardReport *self,
+                                                const char *id,
+                                                const char *title,
+                                                const SafeguardListingColumn *columns,
+                                                SafeguardReportTableFlags flags);
+/* Ends the table that was begun last with the sums of its counts and amounts, if it has rows. */
+void safeguard_report_add_total (SafeguardReport *self);
+/* NULL if there is none. Borrowed. */
+const SafeguardReportTable *safeguard_report_find_table (const SafeguardReport *self,
+                                                         const char *id);
+void safeguard_report_put_yes (SafeguardListing *listing, gboolean is_so);
+gboolean safeguard_report_is_in_year (const SafeguardReportMaking *self, SafeguardDayNumber day);
+
+/* Each adds the sections of its name. */
+void safeguard_report_add_priorities (const SafeguardReportMaking *self);
+void safeguard_report_add_recommendations (const SafeguardReportMaking *self);
+void safeguard_report_add_reviews (const SafeguardReportMaking *self);
+void safeguard_report_add_audits (const SafeguardReportMaking *self);
+void safeguard_report_add_training (const SafeguardReportMaking *self);
+void safeguard_report_add_feedback (const SafeguardReportMaking *self);
+void safeguard_report_add_activity (const SafeguardReportMaking *self);
+void safeguard_report_add_money (const SafeguardReportMaking *self);
+void safeguard_report_add_meetings (const SafeguardReportMaking *self);
+void safeguard_report_add_attendance (const SafeguardReportMaking *self);
+void safeguard_report_add_oversight (const SafeguardReportMaking *self);
+
+/* The numbers of the year, into the object that @builder is in. */
+void safeguard_report_write_numbers (const SafeguardReport *self, SafeguardJson *builder);

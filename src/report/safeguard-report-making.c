@@ -1,0 +1,128 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What all sections of a report are built with. */
+#include "safeguard-report-making-private.h"
+
+#include <string.h>
+
+const char *
+safeguard_report_print (SafeguardReport *self, const char *format, ...)
+{
+  va_list arguments;
+
+  va_start (arguments, format);
+
+  g_autofree char *text = g_strdup_vprintf (format, arguments);
+
+  va_end (arguments);
+
+  return g_string_chunk_insert (self->texts, text);
+}
+
+static SafeguardReportSection *
+get_last_section (SafeguardReport *self)
+{
+  return &g_array_index (self->sections, SafeguardReportSection, self->sections->len - 1);
+}
+
+static void
+clear_table (gpointer table)
+{
+  safeguard_listing_free (((SafeguardReportTable *)table)->listing);
+}
+
+SafeguardReportSection *
+safeguard_report_begin_section (SafeguardReport *self, const char *id, const char *title)
+{
+  SafeguardReportSection section = {
+      .id = id, .title = title, .tables = g_array_new (FALSE, FALSE, sizeof (SafeguardReportTable))};
+
+  g_array_set_clear_func (section.tables, clear_table);
+  g_array_append_val (self->sections, section);
+
+  return get_last_section (self);
+}
+
+void
+safeguard_report_miss (SafeguardReport *self, const char *what, const char *owed_by)
+{
+  SafeguardReportSection *section = get_last_section (self);
+
+  if (section->missing != NULL)
+    return;
+  section->missing = what;
+  section->owed_by = owed_by;
+}
+
+SafeguardListing *
+safeguard_report_begin_table (SafeguardReport *self,
+                              const char *id,
+                              const char *title,
+                              const SafeguardListingColumn *columns,
+                              SafeguardReportTableFlags flags)
+{
+  SafeguardReportTable table = {.listing = safeguard_listing_new (id, title, columns),
+                                .is_internal = (flags & SAFEGUARD_REPORT_INTERNAL) != 0,
+                                .counts_children = (flags & SAFEGUARD_REPORT_CHILDREN) != 0};
+
+  g_array_append_val (get_last_section (self)->tables, table);
+
+  return table.listing;
+}
+
+void
+safeguard_report_add_total (SafeguardReport *self)
+{
+  GArray *tables = get_last_section (self)->tables;
+  SafeguardReportTable *table = &g_array_index (tables, SafeguardReportTable, tables->len - 1);
+  SafeguardListing *listing = table->listing;
+  guint n_rows = safeguard_listing_get_n_rows (listing);
+
+  if (n_rows == 0)
+    return;
+  table->ends_in_total = TRUE;
+  safeguard_listing_put_text (listing, SAFEGUARD_REPORT_TOTAL);
+  for (guint i = 1; i < listing->columns->len; i++)
+    {
+      SafeguardColumnType type = g_array_index (listing->columns, SafeguardListingColumn, i).type;
+      gboolean is_known = FALSE;
+      double sum = 0;
+
+      for (guint row = 0; row < n_rows; row++)
+        {
+          const SafeguardListingCell *cell = safeguard_listing_get_cell (listing, row, i);
+
+          is_known |= cell->has_number;
+          sum += cell->has_number ? cell->number : 0;
+        }
+      safeguard_listing_put_number (
+          listing, is_known && (type == SAFEGUARD_COLUMN_COUNT || type == SAFEGUARD_COLUMN_PENCE),
+          sum);
+    }
+}
+
+const SafeguardReportTable *
+safeguard_report_find_table (const SafeguardReport *self, const char *id)
+{
+  for (guint i = 0; i < self->sections->len; i++)
+    {
+      const GArray *tables = g_array_index (self->sections, SafeguardReportSection, i).tables;
+
+      for (guint j = 0; j < tables->len; j++)
+        if (strcmp (g_array_index (tables, SafeguardReportTable, j).listing->id, id) == 0)
+          return &g_array_index (tables, SafeguardReportTable, j);
+    }
+
+  return NULL;
+}
+
+void
+safeguard_report_put_yes (SafeguardListing *listing, gboolean is_so)
+{
+  safeguard_listing_put_text (listing, is_so ? SAFEGUARD_REPORT_YES : SAFEGUARD_REPORT_NO);
+}
+
+gboolean
+safeguard_report_is_in_year (const SafeguardReportMaking *self, SafeguardDayNumber day)
+{
+  return day >= self->first && day <= self->last;
+}
