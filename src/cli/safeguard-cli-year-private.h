@@ -20,6 +20,8 @@ guint safeguard_cli_year_count_tables (const SafeguardCommand *command);
 
 /* Whether --output names a folder: one that is there, or a name without an ending. */
 gboolean safeguard_cli_year_is_folder (const char *path);
+/* FALSE if @path is one of @inputs, or would be read with them next time. */
+gboolean safeguard_cli_year_check_apart (const char *path, char **inputs, GError **error);
 /* Writes what --output names. */
 gboolean safeguard_cli_year_save (const SafeguardCommand *command,
                                   const SafeguardYearAsked *asked,

@@ -38,8 +38,8 @@ is_same_file (const char *one, const char *other)
              && a.st_ino == b.st_ino && a.st_dev == b.st_dev);
 }
 
-static gboolean
-check_apart (const char *path, char **inputs, GError **error)
+gboolean
+safeguard_cli_year_check_apart (const char *path, char **inputs, GError **error)
 {
   g_autofree char *folder = g_path_get_dirname (path);
 
@@ -63,7 +63,7 @@ save_workbook (const SafeguardCommand *command, const SafeguardYearAsked *asked,
       = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_listing_free);
   gboolean all = safeguard_cli_year_count_tables (command) == 0;
 
-  if (!check_apart (command->output, command->rest, error)
+  if (!safeguard_cli_year_check_apart (command->output, command->rest, error)
       || !safeguard_cli_check_workbook_place (command->output, error))
     return FALSE;
   for (guint i = 0; subjects[i].name != NULL; i++)

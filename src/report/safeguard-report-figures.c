@@ -84,8 +84,14 @@ safeguard_report_add_activity (const SafeguardReportMaking *self)
       {NULL},
   };
   const SafeguardListingColumn columns[] = {
-      {"ref", "Ref"}, shown[0], {"agency", "Agency"}, shown[1], shown[2],
-      SAFEGUARD_REPORT_COUNT ("quarters_missing", "Quarters missing"), SAFEGUARD_YEAR_PLACE, {NULL},
+      {"ref", "Ref"},
+      shown[0],
+      {"agency", "Agency"},
+      shown[1],
+      shown[2],
+      SAFEGUARD_REPORT_COUNT ("quarters_missing", "Quarters missing"),
+      SAFEGUARD_YEAR_PLACE,
+      {NULL},
   };
   g_autoptr (GHashTable) owing = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GString) owed_by = g_string_new (NULL);
@@ -125,12 +131,13 @@ safeguard_report_add_activity (const SafeguardReportMaking *self)
         g_string_append_printf (owed_by, "%s%s", owed_by->len > 0 ? "; " : "", agency);
     }
   if (self->records->indicators->len == 0)
-    safeguard_report_miss (report, "the records have no quarterly figures", SAFEGUARD_REPORT_OFFICE);
+    safeguard_report_miss (report, "the records have no quarterly figures",
+                           SAFEGUARD_REPORT_OFFICE);
   if (n_missing > 0)
-    safeguard_report_miss (
-        report,
-        safeguard_report_print (report, "%u quarterly figure%s", n_missing, n_missing > 1 ? "s" : ""),
-        safeguard_report_print (report, "%s", owed_by->str));
+    safeguard_report_miss (report,
+                           safeguard_report_print (report, "%u quarterly figure%s", n_missing,
+                                                   n_missing > 1 ? "s" : ""),
+                           safeguard_report_print (report, "%s", owed_by->str));
 }
 
 static void
@@ -144,8 +151,11 @@ static void
 list_contributions (SafeguardReport *report, const SafeguardYearFund *fund)
 {
   static const SafeguardListingColumn columns[]
-      = {{"agency", "Partner"}, SAFEGUARD_REPORT_PENCE ("last_year", "Last year"),
-         SAFEGUARD_REPORT_PENCE ("agreed", "Agreed"), SAFEGUARD_REPORT_PENCE ("paid", "Paid"), {NULL}};
+      = {{"agency", "Partner"},
+         SAFEGUARD_REPORT_PENCE ("last_year", "Last year"),
+         SAFEGUARD_REPORT_PENCE ("agreed", "Agreed"),
+         SAFEGUARD_REPORT_PENCE ("paid", "Paid"),
+         {NULL}};
   SafeguardListing *listing = safeguard_report_begin_table (
       report, "contributions", "Contributions by partner", columns, SAFEGUARD_REPORT_PUBLIC);
 
@@ -167,18 +177,25 @@ list_contributions (SafeguardReport *report, const SafeguardYearFund *fund)
 static gboolean
 list_entries (const SafeguardReportMaking *self)
 {
-  static const char *const kinds[] = {"Brought forward", "Contribution", "Other income", "Spending"};
-  static const SafeguardListingColumn columns[]
-      = {{"kind", "Kind"}, SAFEGUARD_REPORT_DAY ("day", "Day"), {"party", "Agency or supplier"},
-         {"purpose", "For"}, SAFEGUARD_REPORT_PENCE ("amount", "Amount"), SAFEGUARD_YEAR_PLACE, {NULL}};
+  static const char *const kinds[]
+      = {"Brought forward", "Contribution", "Other income", "Spending"};
+  static const SafeguardListingColumn columns[] = {{"kind", "Kind"},
+                                                   SAFEGUARD_REPORT_DAY ("day", "Day"),
+                                                   {"party", "Agency or supplier"},
+                                                   {"purpose", "For"},
+                                                   SAFEGUARD_REPORT_PENCE ("amount", "Amount"),
+                                                   SAFEGUARD_YEAR_PLACE,
+                                                   {NULL}};
   SafeguardListing *listing = safeguard_report_begin_table (
       self->report, "entry_rows", "The fund, entry by entry", columns, SAFEGUARD_REPORT_INTERNAL);
 
   for (guint i = 0; i < self->records->entries->len; i++)
     {
-      const SafeguardYearEntry *one = &g_array_index (self->records->entries, SafeguardYearEntry, i);
+      const SafeguardYearEntry *one
+          = &g_array_index (self->records->entries, SafeguardYearEntry, i);
 
-      if (one->day > self->last || safeguard_year_entry_get_year (self->records, one) != self->report->year)
+      if (one->day > self->last
+          || safeguard_year_entry_get_year (self->records, one) != self->report->year)
         continue;
       safeguard_listing_put_text (listing, kinds[one->kind]);
       safeguard_year_put_past_day (listing, one->day, self->last);

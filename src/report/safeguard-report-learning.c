@@ -27,8 +27,9 @@ get_first_day (const SafeguardYearIncident *incident)
 void
 safeguard_report_add_reviews (const SafeguardReportMaking *self)
 {
-  static const SafeguardListingColumn sums[] = {
-      {"what", "Serious incidents and reviews"}, SAFEGUARD_REPORT_COUNT ("number", "Number"), {NULL}};
+  static const SafeguardListingColumn sums[] = {{"what", "Serious incidents and reviews"},
+                                                SAFEGUARD_REPORT_COUNT ("number", "Number"),
+                                                {NULL}};
   static const SafeguardListingColumn columns[] = {
       {"ref", "Ref"},
       {"what", "What"},
@@ -43,10 +44,12 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
       SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
-  static const char *const counted[] = {
-      "Serious incidents that became known",     "Of these, notified within 5 working days",
-      "Rapid reviews finished",                  "Of these, finished within 15 working days",
-      "Local reviews published",                 "Local reviews under way at the end"};
+  static const char *const counted[] = {"Serious incidents that became known",
+                                        "Of these, notified within 5 working days",
+                                        "Rapid reviews finished",
+                                        "Of these, finished within 15 working days",
+                                        "Local reviews published",
+                                        "Local reviews under way at the end"};
   guint n[G_N_ELEMENTS (counted)] = {0};
   SafeguardYearAsked later = self->asked;
 
@@ -109,8 +112,9 @@ is_audit_of_year (const SafeguardReportMaking *self, const SafeguardYearAudit *a
     return TRUE;
 
   return audit->planned <= self->last
-         && (audit->done == SAFEGUARD_SOME_DAY ? audit->planned <= SAFEGUARD_SOME_DAY
-                                               : !safeguard_year_has_come (audit->done, self->last));
+         && (audit->done == SAFEGUARD_SOME_DAY
+                 ? audit->planned <= SAFEGUARD_SOME_DAY
+                 : !safeguard_year_has_come (audit->done, self->last));
 }
 
 void
@@ -208,7 +212,8 @@ list_learners (const SafeguardReportMaking *self, const GPtrArray *courses)
 
       for (guint j = 0; !one->is_cancelled && one->learners != NULL && j < one->learners->len; j++)
         {
-          const SafeguardYearLearners *of = &g_array_index (one->learners, SafeguardYearLearners, j);
+          const SafeguardYearLearners *of
+              = &g_array_index (one->learners, SafeguardYearLearners, j);
           const char *name = safeguard_year_name (of->agency, "Others");
           guint row = GPOINTER_TO_UINT (g_hash_table_lookup (rows, name));
 
@@ -237,9 +242,9 @@ list_later_effect (const SafeguardReportMaking *self, const GPtrArray *courses)
       SAFEGUARD_REPORT_COUNT ("changed_how_they_work", "Changed how they work"),
       {NULL},
   };
-  SafeguardListing *listing
-      = safeguard_report_begin_table (self->report, "training_later", "Training, three months later",
-                                      columns, SAFEGUARD_REPORT_PUBLIC);
+  SafeguardListing *listing = safeguard_report_begin_table (self->report, "training_later",
+                                                            "Training, three months later", columns,
+                                                            SAFEGUARD_REPORT_PUBLIC);
 
   for (guint i = 0; i < courses->len; i++)
     {
@@ -262,7 +267,7 @@ static void
 list_courses (const SafeguardReportMaking *self, const GPtrArray *courses)
 {
   static const SafeguardListingColumn columns[]
-      = {{"ref", "Ref"}, {"course", "Course"}, SAFEGUARD_REPORT_DAY ("day", "Day"),
+      = {{"ref", "Ref"},   {"course", "Course"}, SAFEGUARD_REPORT_DAY ("day", "Day"),
          {"held", "Held"}, SAFEGUARD_YEAR_PLACE, {NULL}};
   SafeguardListing *listing = safeguard_report_begin_table (
       self->report, "course_rows", "Courses, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
@@ -327,9 +332,11 @@ safeguard_report_add_feedback (const SafeguardReportMaking *self)
   /* Who was heard may be two children of one home: that stays in the office. */
   static const SafeguardListingColumn shown[]
       = {{"said", "What they said"}, {"how", "How"}, {"changed", "What changed"}, {NULL}};
-  static const SafeguardListingColumn columns[]
-      = {{"who", "Who was heard"}, SAFEGUARD_REPORT_DAY ("day", "Day"),
-         {"changed", "Something changed"}, SAFEGUARD_YEAR_PLACE, {NULL}};
+  static const SafeguardListingColumn columns[] = {{"who", "Who was heard"},
+                                                   SAFEGUARD_REPORT_DAY ("day", "Day"),
+                                                   {"changed", "Something changed"},
+                                                   SAFEGUARD_YEAR_PLACE,
+                                                   {NULL}};
 
   safeguard_report_begin_section (self->report, "feedback", "Feedback and what changed");
 

@@ -53,6 +53,10 @@ void safeguard_report_add_total (SafeguardReport *self);
 /* NULL if there is none. Borrowed. */
 const SafeguardReportTable *safeguard_report_find_table (const SafeguardReport *self,
                                                          const char *id);
+/* Without the total; those alone that say yes in @column, unless that is NULL. */
+guint safeguard_report_count_rows (const SafeguardReport *self, const char *id, const char *column);
+/* The listings that have rows. (transfer container) */
+GPtrArray *safeguard_report_select_tables (const SafeguardReport *self, gboolean with_internal);
 void safeguard_report_put_yes (SafeguardListing *listing, gboolean is_so);
 gboolean safeguard_report_is_in_year (const SafeguardReportMaking *self, SafeguardDayNumber day);
 

@@ -33,8 +33,10 @@ clear_table (gpointer table)
 SafeguardReportSection *
 safeguard_report_begin_section (SafeguardReport *self, const char *id, const char *title)
 {
-  SafeguardReportSection section = {
-      .id = id, .title = title, .tables = g_array_new (FALSE, FALSE, sizeof (SafeguardReportTable))};
+  SafeguardReportSection section
+      = {.id = id,
+         .title = title,
+         .tables = g_array_new (FALSE, FALSE, sizeof (SafeguardReportTable))};
 
   g_array_set_clear_func (section.tables, clear_table);
   g_array_append_val (self->sections, section);

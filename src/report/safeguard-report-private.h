@@ -31,8 +31,9 @@ typedef struct
 typedef struct
 {
   SafeguardYearRecords *records;
-  guint year; /* 2025 for 2025-26 */
-  SafeguardDayNumber due;
+  guint year;               /* 2025 for 2025-26 */
+  SafeguardDayNumber due;   /* 0: the rules set no day */
+  SafeguardDayNumber today; /* on which it is made */
   GStringChunk *texts;
   GArray *sections; /* of SafeguardReportSection, in the order of the page */
   GArray *faults;   /* of SafeguardYearRemark: figures that disagree */
@@ -62,6 +63,8 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardReport, safeguard_report_free)
 /* For the office: every number, into the object that @builder is in. Beside the numbers stand
  * "summary": {"headline", "lines"}, "contents", "missing", "faults" and "tables". */
 void safeguard_report_write (const SafeguardReport *self, SafeguardJson *builder);
+/* The first screen: the headline, the due day, and then other lines. (transfer full) */
+GPtrArray *safeguard_report_summarise (const SafeguardReport *self);
 /* For the office too. (transfer full) */
 GBytes *safeguard_report_write_workbook (const SafeguardReport *self, GError **error);
 

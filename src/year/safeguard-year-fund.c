@@ -49,7 +49,8 @@ bring_forward (const SafeguardYearRecords *records, guint year)
     {
       const SafeguardYearEntry *entry = &g_array_index (entries, SafeguardYearEntry, i);
 
-      if (entry->kind == SAFEGUARD_ENTRY_BROUGHT_FORWARD && safeguard_year_entry_get_year (records, entry) <= year)
+      if (entry->kind == SAFEGUARD_ENTRY_BROUGHT_FORWARD
+          && safeguard_year_entry_get_year (records, entry) <= year)
         since = MAX (since, safeguard_year_entry_get_year (records, entry));
     }
   for (guint i = 0; i < entries->len; i++)
@@ -137,7 +138,9 @@ safeguard_year_find_fund_year (const SafeguardYearAsked *asked)
   guint year = (guint)safeguard_day_number_get_financial_year (asked->on);
 
   for (guint i = 0; i < records->entries->len; i++)
-    if (safeguard_year_entry_get_year (records, &g_array_index (records->entries, SafeguardYearEntry, i)) == year)
+    if (safeguard_year_entry_get_year (records,
+                                       &g_array_index (records->entries, SafeguardYearEntry, i))
+        == year)
       return year;
 
   return MIN (year, records->year);

@@ -116,7 +116,8 @@ typedef struct
 } SafeguardYearFund;
 
 /* One that has no day is of the year of the records. */
-guint safeguard_year_entry_get_year (const SafeguardYearRecords *records, const SafeguardYearEntry *entry);
+guint safeguard_year_entry_get_year (const SafeguardYearRecords *records,
+                                     const SafeguardYearEntry *entry);
 /* The year from 1 April of @year, as far as @until. */
 SafeguardYearFund *
 safeguard_year_fund_new (const SafeguardYearRecords *records, guint year, SafeguardDayNumber until);

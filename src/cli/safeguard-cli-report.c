@@ -1,0 +1,216 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-cli-year-private.h"
+
+#include <errno.h>
+#include <glib/gstdio.h>
+#include <string.h>
+
+#include "safeguard-cli-append-private.h"
+#include "safeguard-cli-day-private.h"
+#include "safeguard-cli-output-private.h"
+#include "safeguard-report-private.h"
+
+/* The yearly report: what it still lacks, and its page, workbook and tables. */
+
+/* (transfer full) */
+static char *
+to_json (const SafeguardReport *report)
+{
+  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+
+  safeguard_json_begin_object (builder);
+  safeguard_report_write (report, builder);
+  safeguard_json_end_object (builder);
+
+  g_autofree char *text = safeguard_json_to_text (builder);
+
+  return g_strconcat (text, "\n", NULL);
+}
+
+static void
+print_missing (SafeguardPage *page, const SafeguardReport *report)
+{
+  for (guint i = 0; i < report->sections->len; i++)
+    {
+      const SafeguardReportSection *section
+          = &g_array_index (report->sections, SafeguardReportSection, i);
+
+      if (section->missing == NULL)
+        continue;
+
+      g_autofree char *said
+          = g_strconcat (section->title, ": ", section->missing, ". Owed by: ", section->owed_by,
+                         section->asked_by != NULL ? ". Asked for by: " : "",
+                         section->asked_by != NULL ? section->asked_by : "", ".", NULL);
+
+      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "- ", said);
+    }
+}
+
+static int
+print_text (const SafeguardCommand *command, const SafeguardReport *report)
+{
+  g_autoptr (GPtrArray) lines = safeguard_report_summarise (report);
+  SafeguardPage page;
+
+  safeguard_page_open (&page, stdout);
+  /* The headline and the due day are enough above the list. */
+  for (guint i = 0; i < (command->missing ? 2 : lines->len); i++)
+    safeguard_page_paragraph (&page, i == 0 ? SAFEGUARD_TONE_STRONG : SAFEGUARD_TONE_PLAIN, "",
+                              lines->pdata[i]);
+  if (command->missing)
+    print_missing (&page, report);
+  else if (command->output == NULL)
+    safeguard_page_paragraph (
+        &page, SAFEGUARD_TONE_FAINT, "",
+        "More: --missing says who owes what; --output report.html writes it.");
+
+  return safeguard_page_close (&page, stdout) ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
+}
+
+static gboolean
+save_text (
+    const SafeguardCommand *command, const char *name, const char *text, int mode, GError **error)
+{
+  g_autofree char *path = g_build_filename (command->output, name, NULL);
+  g_autoptr (GBytes) bytes = g_bytes_new (text, strlen (text));
+
+  return safeguard_cli_year_check_apart (path, command->rest, error)
+         && safeguard_cli_save (path, bytes, mode, error);
+}
+
+static gboolean
+save_tables (const SafeguardCommand *command, const SafeguardReport *report, GError **error)
+{
+  g_autoptr (GPtrArray) listings = safeguard_report_list_public (report);
+  g_autofree char *json = to_json (report);
+  g_autofree char *mark = g_build_filename (command->output, "report.json", NULL);
+  gboolean is_ours = g_file_test (mark, G_FILE_TEST_EXISTS);
+
+  /* An office's own attendance.csv has the name of one of ours. */
+  for (guint i = 0; !is_ours && i < listings->len; i++)
+    {
+      g_autofree char *path
+          = g_strconcat (command->output, G_DIR_SEPARATOR_S,
+                         ((SafeguardListing *)listings->pdata[i])->id, ".csv", NULL);
+
+      if (g_file_test (path, G_FILE_TEST_EXISTS))
+        return safeguard_held_file_refuse (path, "it is there already: name another folder", error);
+    }
+  if (!safeguard_cli_year_check_apart (mark, command->rest, error))
+    return FALSE;
+  if (g_mkdir_with_parents (command->output, 0777) != 0)
+    return safeguard_held_file_refuse (command->output, g_strerror (errno), error);
+  if (!save_text (command, "report.json", json, 0600, error))
+    return FALSE;
+  for (guint i = 0; i < listings->len; i++)
+    {
+      const SafeguardListing *listing = listings->pdata[i];
+      g_autofree char *name = g_strconcat (listing->id, ".csv", NULL);
+      g_autofree char *rows = safeguard_listing_to_csv (listing);
+      /* Without the mark a spreadsheet misreads what is not ASCII. */
+      g_autofree char *text = g_strconcat ("\xef\xbb\xbf", rows, NULL);
+
+      if (!save_text (command, name, text, 0666, error))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+static gboolean
+save (const SafeguardCommand *command, const SafeguardReport *report, GError **error)
+{
+  if (safeguard_cli_year_is_folder (command->output))
+    return save_tables (command, report, error);
+  if (!safeguard_cli_has_ending (command->output, ".xlsx"))
+    {
+      g_autofree char *html = safeguard_report_write_page (report);
+
+      return safeguard_cli_save_page (command->output, html, error);
+    }
+  if (!safeguard_cli_year_check_apart (command->output, command->rest, error)
+      || !safeguard_cli_check_workbook_place (command->output, error))
+    return FALSE;
+
+  g_autoptr (GBytes) book = safeguard_report_write_workbook (report, error);
+
+  return book != NULL && safeguard_cli_save (command->output, book, 0600, error);
+}
+
+static gboolean
+is_output (const char *output)
+{
+  return strcmp (output, "-") != 0
+         && (safeguard_cli_year_is_folder (output) || safeguard_cli_has_ending (output, ".xlsx")
+             || safeguard_cli_has_ending (output, ".html")
+             || safeguard_cli_has_ending (output, ".htm"));
+}
+
+static int
+run_report (SafeguardCommand *command)
+{
+  g_autoptr (GError) error = NULL;
+  SafeguardReportAsked asked
+      = {.area = command->policy, .year = command->year, .today = safeguard_cli_today_number ()};
+
+  if (command->output != NULL && !is_output (command->output))
+    return safeguard_command_misuse (command,
+                                     "--output is a page (.html), a workbook (.xlsx) or a folder");
+  if (!safeguard_command_check_arguments (command, 1, G_MAXUINT))
+    return SAFEGUARD_EXIT_MISUSED;
+  if (command->on != NULL && !safeguard_day_number_parse (command->on, NULL, &asked.today, &error))
+    return safeguard_command_refuse (command, error);
+
+  g_autoptr (SafeguardCatalogue) catalogue = safeguard_command_load (command, &error);
+
+  asked.catalogue = catalogue;
+
+  g_autoptr (SafeguardReport) report
+      = catalogue != NULL
+            ? safeguard_report_read_paths ((const char *const *)command->rest, &asked, &error)
+            : NULL;
+
+  if (report == NULL)
+    return safeguard_command_refuse (command, error);
+
+  g_autofree char *json = command->json ? to_json (report) : NULL;
+  int status = json == NULL                  ? print_text (command, report)
+               : fputs (json, stdout) != EOF ? SAFEGUARD_EXIT_ANSWERED
+                                             : SAFEGUARD_EXIT_REFUSED;
+
+  fflush (stdout);
+  if (command->guesses != NULL)
+    safeguard_cli_print_line (stderr, "%s.", command->guesses->str);
+  if (command->output == NULL)
+    return status;
+  if (!save (command, report, &error))
+    {
+      safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
+      return SAFEGUARD_EXIT_REFUSED;
+    }
+  if (!command->json)
+    safeguard_cli_print_line (
+        stdout, "Wrote %s%s.", command->output,
+        safeguard_cli_year_is_folder (command->output) ? "; its report.json is not for the public"
+        : safeguard_cli_has_ending (command->output, ".xlsx") ? ", which is not for the public"
+                                                              : "");
+
+  return status;
+}
+
+const SafeguardCliVerb safeguard_cli_report = {
+    .name = "report",
+    .arguments = "FILE-OR-FOLDER...",
+    .summary = "the draft of the yearly report, from an office's own records",
+    .details
+    = "The files are those of safeguard year. What people write stands beside them: foreword.txt,\n"
+      "effect.txt, scrutineer.txt, and one for each agency, such as police.txt. The page and the\n"
+      "CSV files are for the public; --json, report.json and the workbook are for the office.\n\n"
+      "Examples:\n"
+      "  safeguard report office --year 2025-26\n"
+      "  safeguard report office --year 2025-26 --missing\n"
+      "  safeguard report office --year 2025-26 --output yearly-report.html",
+    .takes = SAFEGUARD_TAKES_POLICY | SAFEGUARD_TAKES_YEAR | SAFEGUARD_TAKES_REPORT,
+    .run = run_report,
+};

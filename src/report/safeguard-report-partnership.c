@@ -1,0 +1,302 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* How the partnership worked: meetings, attendance, risks, disputes and policies. */
+#include "safeguard-report-making-private.h"
+
+/* The row of a group, which is added with noughts if there is none; @rows has them from 1. */
+static guint
+find_row (SafeguardListing *listing, GHashTable *rows, const char *group)
+{
+  const char *name = safeguard_year_name (group, "No group");
+
+  if (!g_hash_table_contains (rows, name))
+    {
+      g_hash_table_insert (rows, (char *)name, GUINT_TO_POINTER (g_hash_table_size (rows) + 1));
+      safeguard_listing_put_text (listing, name);
+      for (guint i = 1; i < listing->columns->len; i++)
+        safeguard_listing_put_count (listing, 0);
+    }
+
+  return GPOINTER_TO_UINT (g_hash_table_lookup (rows, name)) - 1;
+}
+
+static void
+list_decisions (const SafeguardReportMaking *self)
+{
+  static const SafeguardListingColumn columns[]
+      = {{"ref", "Ref"},       {"decision", "Decision"},
+         {"group", "Group"},   SAFEGUARD_REPORT_DAY ("day", "Day"),
+         SAFEGUARD_YEAR_PLACE, {NULL}};
+  SafeguardListing *listing = safeguard_report_begin_table (
+      self->report, "decision_rows", "Decisions, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
+
+  for (guint i = 0; i < self->records->decisions->len; i++)
+    {
+      const SafeguardYearDecision *one
+          = &g_array_index (self->records->decisions, SafeguardYearDecision, i);
+
+      if (!safeguard_report_is_in_year (self, one->day))
+        continue;
+      safeguard_listing_put_text (listing, one->ref);
+      safeguard_listing_put_text (listing, one->title);
+      safeguard_listing_put_text (listing, one->group);
+      safeguard_listing_put_day (listing, one->day);
+      safeguard_year_put_place (listing, &one->at);
+    }
+}
+
+void
+safeguard_report_add_meetings (const SafeguardReportMaking *self)
+{
+  enum
+  {
+    PLANNED = 1,
+    HELD,
+    CANCELLED
+  };
+  static const SafeguardListingColumn shown[] = {{"group", "Group"},
+                                                 SAFEGUARD_REPORT_COUNT ("planned", "Planned"),
+                                                 SAFEGUARD_REPORT_COUNT ("held", "Held"),
+                                                 SAFEGUARD_REPORT_COUNT ("cancelled", "Cancelled"),
+                                                 {NULL}};
+  static const SafeguardListingColumn columns[] = {{"ref", "Ref"},
+                                                   {"group", "Group"},
+                                                   SAFEGUARD_REPORT_DAY ("day", "Day"),
+                                                   {"cancelled", "Cancelled"},
+                                                   SAFEGUARD_YEAR_PLACE,
+                                                   {NULL}};
+  g_autoptr (GHashTable) rows = g_hash_table_new (g_str_hash, g_str_equal);
+
+  safeguard_report_begin_section (self->report, "meetings", "Meetings and decisions");
+
+  SafeguardListing *each = safeguard_report_begin_table (
+      self->report, "meeting_rows", "Meetings, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
+  SafeguardListing *listing = safeguard_report_begin_table (self->report, "meetings", "Meetings",
+                                                            shown, SAFEGUARD_REPORT_PUBLIC);
+
+  for (guint i = 0; i < self->records->groups->len; i++)
+    find_row (listing, rows, g_array_index (self->records->groups, SafeguardYearGroup, i).name);
+  for (guint i = 0; i < self->records->meetings->len; i++)
+    {
+      const SafeguardYearMeeting *one
+          = &g_array_index (self->records->meetings, SafeguardYearMeeting, i);
+
+      if (!safeguard_report_is_in_year (self, one->day))
+        continue;
+
+      guint row = find_row (listing, rows, one->group);
+
+      safeguard_listing_get_cell (listing, row, PLANNED)->number++;
+      /* One that is still to come was held only if somebody has written down who came. */
+      if (one->is_cancelled || one->day <= self->report->today
+          || (one->seats != NULL && one->seats->len > 0))
+        safeguard_listing_get_cell (listing, row, one->is_cancelled ? CANCELLED : HELD)->number++;
+      safeguard_listing_put_text (each, one->ref);
+      safeguard_listing_put_text (each, one->group);
+      safeguard_listing_put_day (each, one->day);
+      safeguard_report_put_yes (each, one->is_cancelled);
+      safeguard_year_put_place (each, &one->at);
+    }
+  safeguard_report_add_total (self->report);
+  list_decisions (self);
+  if (safeguard_listing_get_n_rows (each) == 0)
+    safeguard_report_miss (self->report, "the records have no meeting of the year",
+                           SAFEGUARD_REPORT_OFFICE);
+}
+
+static void
+put_turnout (SafeguardListing *listing, const SafeguardYearTurnout *turnout)
+{
+  safeguard_listing_put_count (listing, turnout->present);
+  safeguard_listing_put_count (listing, turnout->expected);
+  safeguard_listing_put_count (listing,
+                               safeguard_year_find_percent (turnout->present, turnout->expected));
+}
+
+void
+safeguard_report_add_attendance (const SafeguardReportMaking *self)
+{
+  static const SafeguardListingColumn shown[] = {
+      {"agency", "Agency"},
+      SAFEGUARD_REPORT_COUNT ("present", "Present"),
+      SAFEGUARD_REPORT_COUNT ("expected", "Expected"),
+      {"percent", "Attendance", SAFEGUARD_COLUMN_PERCENT},
+      {NULL},
+  };
+  const SafeguardListingColumn columns[]
+      = {shown[0], {"group", "Group"}, shown[1], shown[2], shown[3], SAFEGUARD_YEAR_PLACE, {NULL}};
+  g_autoptr (GArray) all
+      = safeguard_year_count_attendance (self->records, NULL, self->first, self->last);
+  GArray *tables
+      = safeguard_report_begin_section (self->report, "attendance", "Attendance")->tables;
+  SafeguardListing *listing = safeguard_report_begin_table (
+      self->report, "attendance", "Attendance by agency", shown, SAFEGUARD_REPORT_PUBLIC);
+  SafeguardListing *rows = safeguard_report_begin_table (self->report, "attendance_rows",
+                                                         "Attendance by agency and group", columns,
+                                                         SAFEGUARD_REPORT_INTERNAL);
+
+  g_array_index (tables, SafeguardReportTable, 0).ends_in_total = all->len > 0;
+  for (guint i = 0; i < all->len; i++)
+    {
+      const SafeguardYearTurnout *one = &g_array_index (all, SafeguardYearTurnout, i);
+
+      if (one->group == NULL)
+        {
+          safeguard_listing_put_text (listing,
+                                      safeguard_year_name (one->agency, SAFEGUARD_REPORT_TOTAL));
+          put_turnout (listing, one);
+        }
+      safeguard_listing_put_text (rows, one->agency);
+      safeguard_listing_put_text (rows, one->group);
+      put_turnout (rows, one);
+      safeguard_year_put_place (rows, &one->at);
+    }
+  if (all->len == 0)
+    safeguard_report_miss (self->report, "the records do not say who came to meetings",
+                           SAFEGUARD_REPORT_OFFICE);
+}
+
+static void
+list_risks (const SafeguardReportMaking *self)
+{
+  static const SafeguardListingColumn columns[] = {{"ref", "Ref"},
+                                                   {"opened", "Opened in the year"},
+                                                   {"closed", "Closed in the year"},
+                                                   {"open_at_the_end", "Open at the end"},
+                                                   SAFEGUARD_YEAR_PLACE,
+                                                   {NULL}};
+  static const SafeguardListingColumn high[] = {{"ref", "Ref"},
+                                                {"group", "Group"},
+                                                SAFEGUARD_REPORT_COUNT ("score", "Score"),
+                                                SAFEGUARD_REPORT_COUNT ("limit", "Limit"),
+                                                SAFEGUARD_YEAR_PLACE,
+                                                {NULL}};
+  g_autoptr (GArray) scored = safeguard_year_score_risks (&self->asked);
+  SafeguardListing *listing = safeguard_report_begin_table (
+      self->report, "risk_rows", "Risks, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
+
+  for (guint i = 0; i < self->records->risks->len; i++)
+    {
+      const SafeguardYearRisk *one = &g_array_index (self->records->risks, SafeguardYearRisk, i);
+
+      if (one->opened > self->last || safeguard_year_has_come (one->closed, self->first - 1))
+        continue;
+      safeguard_listing_put_text (listing, safeguard_year_name (one->ref, one->title));
+      safeguard_report_put_yes (listing, safeguard_report_is_in_year (self, one->opened));
+      safeguard_report_put_yes (listing, safeguard_report_is_in_year (self, one->closed));
+      safeguard_report_put_yes (listing, safeguard_year_risk_is_open (one, self->last));
+      safeguard_year_put_place (listing, &one->at);
+    }
+  listing = safeguard_report_begin_table (self->report, "risks_above", "Risks above the limit",
+                                          high, SAFEGUARD_REPORT_INTERNAL);
+  for (guint i = 0; i < scored->len; i++)
+    {
+      const SafeguardYearScored *one = &g_array_index (scored, SafeguardYearScored, i);
+
+      if (!one->is_above)
+        continue;
+      safeguard_listing_put_text (listing, safeguard_year_name (one->risk->ref, one->risk->title));
+      safeguard_listing_put_text (listing, safeguard_year_name (one->risk->group, "No group"));
+      safeguard_listing_put_count (listing, one->score);
+      safeguard_listing_put_count (listing, one->limit);
+      safeguard_year_put_place (listing, &one->risk->at);
+    }
+}
+
+static void
+list_disputes (const SafeguardReportMaking *self)
+{
+  static const SafeguardListingColumn columns[]
+      = {{"ref", "Ref"},
+         {"settled", "Settled by the end"},
+         SAFEGUARD_REPORT_COUNT ("working_days", "Working days to settle"),
+         SAFEGUARD_YEAR_PLACE,
+         {NULL}};
+  SafeguardListing *listing = safeguard_report_begin_table (
+      self->report, "dispute_rows", "Disputes, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
+
+  for (guint i = 0; i < self->records->disputes->len; i++)
+    {
+      const SafeguardYearDispute *one
+          = &g_array_index (self->records->disputes, SafeguardYearDispute, i);
+      gboolean is_settled = safeguard_year_has_come (one->settled, self->last);
+      SafeguardYearDisputeJudged judged;
+
+      if (!safeguard_report_is_in_year (self, one->raised)
+          || !safeguard_year_judge_dispute (&self->asked, one, &judged))
+        continue;
+      g_free (judged.stage);
+      g_free (judged.note);
+      safeguard_listing_put_text (listing, safeguard_year_name (one->ref, one->about));
+      safeguard_report_put_yes (listing, is_settled);
+      safeguard_listing_put_count (listing,
+                                   is_settled ? judged.working_days : SAFEGUARD_NOT_COUNTED);
+      safeguard_year_put_place (listing, &one->at);
+    }
+}
+
+static void
+list_policies (const SafeguardReportMaking *self)
+{
+  static const SafeguardListingColumn columns[] = {{"policy", "Policy"},
+                                                   {"reviewed", "Reviewed in the year"},
+                                                   {"overdue", "Overdue at the end"},
+                                                   SAFEGUARD_YEAR_PLACE,
+                                                   {NULL}};
+  SafeguardListing *listing = safeguard_report_begin_table (
+      self->report, "policy_rows", "Policies, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
+
+  for (guint i = 0; i < self->records->policies->len; i++)
+    {
+      const SafeguardYearPolicy *one
+          = &g_array_index (self->records->policies, SafeguardYearPolicy, i);
+
+      safeguard_listing_put_text (listing, one->title);
+      safeguard_report_put_yes (listing, safeguard_report_is_in_year (self, one->reviewed));
+      safeguard_report_put_yes (listing,
+                                safeguard_year_has_come (one->due, self->last - 1)
+                                    && !safeguard_year_has_come (one->reviewed, self->last));
+      safeguard_year_put_place (listing, &one->at);
+    }
+}
+
+void
+safeguard_report_add_oversight (const SafeguardReportMaking *self)
+{
+  static const SafeguardListingColumn columns[]
+      = {{"what", "What"}, SAFEGUARD_REPORT_COUNT ("number", "Number"), {NULL}};
+  const struct
+  {
+    const GArray *records;
+    const char *what, *table, *column;
+  } counted[] = {
+      {self->records->decisions, "Decisions taken", "decision_rows", NULL},
+      {self->records->risks, "Risks opened", "risk_rows", "opened"},
+      {self->records->risks, "Risks closed", "risk_rows", "closed"},
+      {self->records->risks, "Risks open at the end", "risk_rows", "open_at_the_end"},
+      {self->records->policies, "Policies reviewed", "policy_rows", "reviewed"},
+      {self->records->policies, "Policies overdue at the end", "policy_rows", "overdue"},
+      {self->records->disputes, "Disputes raised", "dispute_rows", NULL},
+      {self->records->disputes, "Of these, settled by the end", "dispute_rows", "settled"},
+  };
+
+  safeguard_report_begin_section (self->report, "oversight", "Risks, policies and disputes");
+  list_risks (self);
+  list_policies (self);
+  list_disputes (self);
+
+  SafeguardListing *office = safeguard_report_begin_table (
+      self->report, "oversight", "Decisions, risks and policies", columns, SAFEGUARD_REPORT_PUBLIC);
+  SafeguardListing *disputes = safeguard_report_begin_table (
+      self->report, "disputes", "Disputes between agencies", columns, SAFEGUARD_REPORT_CHILDREN);
+
+  for (guint i = 0; i < G_N_ELEMENTS (counted); i++)
+    {
+      SafeguardListing *listing = counted[i].records == self->records->disputes ? disputes : office;
+
+      if (counted[i].records->len == 0)
+        continue;
+      safeguard_listing_put_text (listing, counted[i].what);
+      safeguard_listing_put_count (
+          listing, safeguard_report_count_rows (self->report, counted[i].table, counted[i].column));
+    }
+}

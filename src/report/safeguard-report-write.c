@@ -1,0 +1,200 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A report for the office: its first screen, its JSON and its workbook. */
+#include "safeguard-report-making-private.h"
+
+#include "safeguard-ledger-private.h"
+
+static const SafeguardReportSection *
+get_section (const SafeguardReport *self, guint i)
+{
+  return &g_array_index (self->sections, SafeguardReportSection, i);
+}
+
+GPtrArray *
+safeguard_report_select_tables (const SafeguardReport *self, gboolean with_internal)
+{
+  GPtrArray *listings = g_ptr_array_new ();
+
+  for (guint i = 0; i < self->sections->len; i++)
+    for (guint j = 0; j < get_section (self, i)->tables->len; j++)
+      {
+        const SafeguardReportTable *table
+            = &g_array_index (get_section (self, i)->tables, SafeguardReportTable, j);
+
+        if ((with_internal || !table->is_internal)
+            && safeguard_listing_get_n_rows (table->listing) > 0)
+          g_ptr_array_add (listings, table->listing);
+      }
+
+  return listings;
+}
+
+/* (transfer full) */
+static char *
+say_due (const SafeguardReport *self)
+{
+  if (self->due == 0)
+    return g_strdup ("The rules of that year set no day by which the report is due.");
+
+  g_autofree char *day = safeguard_year_say_day (self->due);
+
+  return g_strdup_printf ("The report %s due by %s.", self->due < self->today ? "was" : "is", day);
+}
+
+static void
+tell_faults (const SafeguardReport *self, GPtrArray *lines)
+{
+  guint n_in_files = 0;
+
+  for (guint i = 0; i < self->faults->len && i < 3; i++)
+    g_ptr_array_add (lines,
+                     g_strconcat ("Figures disagree: ",
+                                  g_array_index (self->faults, SafeguardYearRemark, i).says, NULL));
+  if (self->faults->len > 3)
+    g_ptr_array_add (
+        lines, g_strdup_printf ("Figures disagree in %u more places.", self->faults->len - 3));
+  for (guint i = 0; i < self->records->remarks->len; i++)
+    n_in_files += g_array_index (self->records->remarks, SafeguardYearRemark, i).kind
+                  == SAFEGUARD_YEAR_REMARK_FAULT;
+  if (n_in_files > 0)
+    g_ptr_array_add (lines, g_strdup_printf ("Faults in the records, which may change numbers: %u. "
+                                             "safeguard year --faults lists them.",
+                                             n_in_files));
+}
+
+GPtrArray *
+safeguard_report_summarise (const SafeguardReport *self)
+{
+  GPtrArray *lines = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) asked = g_ptr_array_new (), others = g_ptr_array_new ();
+  g_autofree char *year = safeguard_financial_year_to_text ((gint)self->year);
+
+  for (guint i = 0; i < self->sections->len; i++)
+    if (get_section (self, i)->missing != NULL)
+      g_ptr_array_add (get_section (self, i)->asked_by != NULL ? asked : others,
+                       (char *)get_section (self, i)->title);
+  g_ptr_array_add (lines, g_strdup_printf ("Yearly report %s: %u of %u parts are filled.", year,
+                                           self->sections->len - asked->len - others->len,
+                                           self->sections->len));
+  g_ptr_array_add (lines, say_due (self));
+  if (self->today <= safeguard_financial_year_end ((gint)self->year))
+    g_ptr_array_add (lines, g_strdup ("The year has not ended: its end is counted as if nothing "
+                                      "more were recorded."));
+  if (self->records->year != 0 && self->records->year != self->year)
+    {
+      g_autofree char *theirs = safeguard_financial_year_to_text ((gint)self->records->year);
+
+      g_ptr_array_add (lines, g_strdup_printf ("Most of the records are of %s.", theirs));
+    }
+  safeguard_year_tell_some (lines, "Missing, and asked for by law or guidance", asked);
+  safeguard_year_tell_some (lines, asked->len > 0 ? "Also missing" : "Missing", others);
+  tell_faults (self, lines);
+
+  return lines;
+}
+
+/* (transfer full) */
+static SafeguardListing *
+list_contents (const SafeguardReport *self)
+{
+  static const SafeguardListingColumn columns[]
+      = {{"part", "Part"},       {"state", "State"},     {"asked_by", "Asked for by"},
+         {"missing", "Missing"}, {"owed_by", "Owed by"}, {NULL}};
+  SafeguardListing *listing = safeguard_listing_new ("contents", "Contents", columns);
+
+  for (guint i = 0; i < self->sections->len; i++)
+    {
+      const SafeguardReportSection *section = get_section (self, i);
+
+      safeguard_listing_put_text (listing, section->title);
+      safeguard_listing_put_text (listing, section->missing != NULL ? "missing" : "filled");
+      safeguard_listing_put_text (listing, section->asked_by);
+      safeguard_listing_put_text (listing, section->missing);
+      safeguard_listing_put_text (listing, section->owed_by);
+    }
+
+  return listing;
+}
+
+static void
+write_sections (const SafeguardReport *self, gboolean missing_alone, SafeguardJson *builder)
+{
+  safeguard_json_begin_list (builder, missing_alone ? "missing" : "contents");
+  for (guint i = 0; i < self->sections->len; i++)
+    {
+      const SafeguardReportSection *section = get_section (self, i);
+
+      if (missing_alone && section->missing == NULL)
+        continue;
+      safeguard_json_begin_object (builder);
+      safeguard_json_add_text (builder, "id", section->id);
+      safeguard_json_add_text (builder, "title", section->title);
+      safeguard_json_add_text (builder, "asked_by", section->asked_by);
+      safeguard_json_add_text (builder, "missing", section->missing);
+      safeguard_json_add_text (builder, "owed_by", section->owed_by);
+      if (!missing_alone)
+        safeguard_json_add_text (builder, "written", section->written);
+      safeguard_json_end_object (builder);
+    }
+  safeguard_json_end_array (builder);
+}
+
+static void
+write_faults (const SafeguardReport *self, SafeguardJson *builder)
+{
+  safeguard_json_begin_list (builder, "faults");
+  for (guint i = 0; i < self->faults->len; i++)
+    {
+      const SafeguardYearRemark *fault = &g_array_index (self->faults, SafeguardYearRemark, i);
+      g_autofree char *place = safeguard_cell_place_to_text (&fault->at);
+
+      safeguard_json_begin_object (builder);
+      safeguard_json_add_text (builder, "says", fault->says);
+      safeguard_json_add_text (builder, "place", place);
+      safeguard_json_end_object (builder);
+    }
+  safeguard_json_end_array (builder);
+}
+
+void
+safeguard_report_write (const SafeguardReport *self, SafeguardJson *builder)
+{
+  g_autoptr (GPtrArray) lines = safeguard_report_summarise (self);
+  g_autoptr (GPtrArray) listings = safeguard_report_select_tables (self, TRUE);
+  g_autofree char *year = safeguard_financial_year_to_text ((gint)self->year);
+
+  safeguard_json_add_text (builder, "partnership", self->records->partnership);
+  safeguard_json_add_text (builder, "year", year);
+  safeguard_json_add_day (builder, "due", self->due);
+  safeguard_json_set_name (builder, "summary");
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_text (builder, "headline", lines->pdata[0]);
+  g_ptr_array_add (lines, NULL);
+  safeguard_json_add_texts (builder, "lines", (const char *const *)lines->pdata + 1);
+  safeguard_json_end_object (builder);
+  write_sections (self, FALSE, builder);
+  write_sections (self, TRUE, builder);
+  write_faults (self, builder);
+  safeguard_report_write_numbers (self, builder);
+  safeguard_json_set_name (builder, "tables");
+  safeguard_json_begin_object (builder);
+  for (guint i = 0; i < listings->len; i++)
+    {
+      const SafeguardListing *listing = listings->pdata[i];
+
+      safeguard_json_set_name (builder, listing->id);
+      safeguard_listing_write (listing, builder);
+    }
+  safeguard_json_end_object (builder);
+}
+
+GBytes *
+safeguard_report_write_workbook (const SafeguardReport *self, GError **error)
+{
+  g_autoptr (SafeguardListing) contents = list_contents (self);
+  g_autoptr (GPtrArray) listings = safeguard_report_select_tables (self, TRUE);
+
+  g_ptr_array_insert (listings, 0, contents);
+
+  return safeguard_listings_to_workbook (listings, error);
+}
