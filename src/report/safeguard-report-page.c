@@ -68,8 +68,10 @@ add_chart (GString *page, const SafeguardListing *listing, gboolean ends_in_tota
       = &g_array_index (listing->columns, SafeguardListingColumn, column);
   g_autofree char *title = g_strdup_printf ("%s: %s", listing->title, shown->heading);
 
-  g_string_append (page, "<figure style=\"margin:1em 0\">\n");
-  safeguard_markup_add_element (page, "figcaption", title);
+  g_string_append (page,
+                   "<figure style=\"margin:1.2em 0\">\n<figcaption style=\"margin-bottom:.5em\">");
+  safeguard_markup_add_element (page, "strong", title);
+  g_string_append (page, "</figcaption>\n");
   g_string_append_printf (page,
                           "<svg role=\"img\" width=\"600\" viewBox=\"0 0 600 %u\" font-size=\"13\" "
                           "aria-label=\"Bar chart of the table above. ",
@@ -151,6 +153,46 @@ has_suppressed (const SafeguardListing *listing)
   return FALSE;
 }
 
+static gboolean
+lacks_number (const SafeguardListing *listing, guint n_rows)
+{
+  for (guint i = 0; i < n_rows * listing->columns->len; i++)
+    {
+      const SafeguardListingCell *cell = &g_array_index (listing->cells, SafeguardListingCell, i);
+      SafeguardColumnType type
+          = g_array_index (listing->columns, SafeguardListingColumn, i % listing->columns->len)
+                .type;
+
+      if (type != SAFEGUARD_COLUMN_TEXT && type != SAFEGUARD_COLUMN_DAY && !cell->has_number
+          && cell->text == NULL)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* On paper it stays together with its notes. */
+static void
+add_table (GString *page, const SafeguardListing *listing, gboolean ends_in_total)
+{
+  guint n_rows = safeguard_listing_get_n_rows (listing);
+
+  if (n_rows == 0)
+    return;
+  g_string_append (page, "<div style=\"break-inside:avoid\">\n");
+  safeguard_printed_page_add_listing (page, listing);
+  if (has_suppressed (listing))
+    safeguard_markup_add_element (
+        page, "p",
+        SAFEGUARD_REPORT_SUPPRESSED
+        " Not shown: a number from 1 to 5, or a figure from which one could be worked out.");
+  if (lacks_number (listing, n_rows - ends_in_total))
+    safeguard_markup_add_element (page, "p",
+                                  "Empty: the records give no such figure. It is not 0.");
+  g_string_append (page, "</div>\n");
+  add_chart (page, listing, ends_in_total);
+}
+
 /* @next: the place in @listings of its first public table, and then of the next section's. */
 static void
 add_section (GString *page,
@@ -179,20 +221,8 @@ add_section (GString *page,
     {
       const SafeguardReportTable *table = &g_array_index (section->tables, SafeguardReportTable, i);
 
-      if (table->is_internal)
-        continue;
-
-      const SafeguardListing *listing = g_ptr_array_index (listings, (*next)++);
-
-      if (safeguard_listing_get_n_rows (listing) == 0)
-        continue;
-      safeguard_printed_page_add_listing (page, listing);
-      if (has_suppressed (listing))
-        safeguard_markup_add_element (page, "p",
-                                      SAFEGUARD_REPORT_SUPPRESSED
-                                      " Not shown: a number from 1 to 5, or a figure from "
-                                      "which one could be worked out.");
-      add_chart (page, listing, table->ends_in_total);
+      if (!table->is_internal)
+        add_table (page, g_ptr_array_index (listings, (*next)++), table->ends_in_total);
     }
 }
 
