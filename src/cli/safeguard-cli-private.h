@@ -173,6 +173,7 @@ extern const SafeguardCliVerb safeguard_cli_policy_show;
 extern const SafeguardCliVerb safeguard_cli_policy_sign;
 extern const SafeguardCliVerb safeguard_cli_policy_verify;
 extern const SafeguardCliVerb safeguard_cli_redate;
+extern const SafeguardCliVerb safeguard_cli_report_check;
 extern const SafeguardCliVerb safeguard_cli_review;
 extern const SafeguardCliVerb safeguard_cli_statistics;
 extern const SafeguardCliVerb safeguard_cli_vote;

@@ -14,6 +14,7 @@ static const SafeguardCliVerb *const verbs[] = {
     &safeguard_cli_review,
     &safeguard_cli_dispute,
     &safeguard_cli_year,
+    &safeguard_cli_report_check,
     &safeguard_cli_report,
     &safeguard_cli_partnership,
     &safeguard_cli_meeting,

@@ -19,6 +19,7 @@ SafeguardGrid *safeguard_grid_new (SafeguardCellPlace at, const char *title);
 void safeguard_grid_free (gpointer self);
 /* (transfer none) */
 GPtrArray *safeguard_grid_add_row (SafeguardGrid *self);
+gboolean safeguard_text_is_figure (const char *text);
 /* Behind its first cell, and other than years. */
 gboolean safeguard_grid_row_has_figures (const GPtrArray *row);
 
@@ -36,6 +37,7 @@ typedef struct
   gboolean is_known, is_percent, is_money, is_whole;
   int direction; /* 1 or -1 where a sign or a word says that it rose or fell */
   gboolean is_told;
+  double parts; /* of a total that was told: what they come to */
 } SafeguardCellFigure;
 
 /* A row or a column. */

@@ -76,6 +76,10 @@ try_reading (const Shares *self, Reading reading, guint lane, double *part, doub
       || *whole <= 0 || across->is_mean || across->is_change || across->is_percent)
     return 0;
 
+  /* One wrong total is one fault. */
+  if (b->parts > 0 && shows (share, 100 * a->value / b->parts, 0))
+    return 1;
+
   return shows (share, 100 * *part / *whole, spread (a, *whole, get_slack (b))) ? 1 : -1;
 }
 

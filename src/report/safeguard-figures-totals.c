@@ -148,15 +148,17 @@ safeguard_figures_check_totals (SafeguardFigures *self, guint way)
   for (guint i = 0; i < doubts->len; i++)
     {
       const Doubt *doubt = &g_array_index (doubts, Doubt, i);
-      const SafeguardCellFigure *total
-          = safeguard_figures_get (self, way, doubt->line, doubt->lane);
+      SafeguardCellFigure *total = safeguard_figures_get (self, way, doubt->line, doubt->lane);
       guint right = n_right[doubt->line], wrong = n_wrong[doubt->line];
 
       /* What adds up nowhere is the total of something else. */
       if (right >= wrong
           || ((right > 0 || wrong < 3)
               && (doubt->is_near || is_plain (&self->lines[way][doubt->line]))))
-        safeguard_figures_tell (self, way, doubt->line, doubt->lane, "its parts come to %s",
-                                safeguard_figures_say (self, doubt->parts.value, total));
+        {
+          total->parts = doubt->parts.value;
+          safeguard_figures_tell (self, way, doubt->line, doubt->lane, "its parts come to %s",
+                                  safeguard_figures_say (self, total->parts, total));
+        }
     }
 }

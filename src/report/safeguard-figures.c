@@ -142,6 +142,12 @@ read_figure (const char *text)
   return *at == '\0' ? self : none;
 }
 
+gboolean
+safeguard_text_is_figure (const char *text)
+{
+  return read_figure (text).is_known;
+}
+
 /* --- a label */
 
 /* "2018", "2017/18", "2017-2018"; 0 if none stands there. */

@@ -156,8 +156,9 @@ safeguard_grids_check (const GPtrArray *grids, GStringChunk *texts, GArray *faul
 
         g_ptr_array_add (tables, table);
         for (guint way = 0; way < 2 && is_draft; way++)
+          safeguard_figures_check_totals (table, way);
+        for (guint way = 0; way < 2 && is_draft; way++)
           {
-            safeguard_figures_check_totals (table, way);
             safeguard_figures_check_shares (table, way);
             safeguard_figures_check_changes (table, way);
           }

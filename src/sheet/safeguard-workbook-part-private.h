@@ -23,3 +23,5 @@ typedef struct
  * damaged. */
 GInputStream *
 safeguard_workbook_part_new (const char *name, zip_file_t *file, SafeguardUnpacking *unpacking);
+/* NULL if it is damaged. @bytes have to outlive it; zip_discard() ends it. */
+zip_t *safeguard_zip_open (GBytes *bytes);

@@ -78,3 +78,17 @@ safeguard_workbook_part_new (const char *name, zip_file_t *file, SafeguardUnpack
 
   return G_INPUT_STREAM (self);
 }
+
+zip_t *
+safeguard_zip_open (GBytes *bytes)
+{
+  gsize length;
+  const char *text = g_bytes_get_data (bytes, &length);
+  zip_source_t *source = zip_source_buffer_create (text, length, 0, NULL);
+  zip_t *zip = source != NULL ? zip_open_from_source (source, ZIP_RDONLY, NULL) : NULL;
+
+  if (zip == NULL && source != NULL)
+    zip_source_free (source);
+
+  return zip;
+}

@@ -447,20 +447,6 @@ check_size (SafeguardWorkbook *self, GError **error)
   return FALSE;
 }
 
-static zip_t *
-open_zip (GBytes *bytes)
-{
-  gsize length;
-  const char *text = g_bytes_get_data (bytes, &length);
-  zip_source_t *source = zip_source_buffer_create (text, length, 0, NULL);
-  zip_t *zip = source != NULL ? zip_open_from_source (source, ZIP_RDONLY, NULL) : NULL;
-
-  if (zip == NULL && source != NULL)
-    zip_source_free (source);
-
-  return zip;
-}
-
 gboolean
 safeguard_workbook_may_be (GBytes *bytes)
 {
@@ -486,7 +472,7 @@ safeguard_workbook_open (
   self->chunk = g_string_chunk_new (64 * 1024);
   self->texts = g_ptr_array_new ();
   self->day_styles = g_byte_array_new ();
-  self->zip = open_zip (bytes);
+  self->zip = safeguard_zip_open (bytes);
   if (self->zip == NULL)
     {
       refuse_damaged (name, error);

@@ -5,3 +5,4 @@ test('report-check', executable('test-check', 'test-check.c', dependencies: inte
   env: fatal_env, suite: ['unit', 'report'], protocol: 'tap')
 test('report-numbers', python, args: files('test_numbers.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
 test('report-page', python, args: files('test_page.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
+test('report-drafts', python, args: files('test_drafts.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)

@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-figures-private.h"
+#include "safeguard-json-private.h"
+
+/* The tables of a report that somebody drafted: in Word, a workbook, CSV or HTML. */
+
+/* With its pictures. */
+#define SAFEGUARD_DRAFT_MAX_BYTES (256 * 1024 * 1024)
+/* Each table counts as its rows times its longest row. */
+#define SAFEGUARD_DRAFT_MAX_CELLS 500000
+#define SAFEGUARD_DRAFT_MAX_COLUMNS 500
+/* A longer paragraph above a table is not its title. */
+#define SAFEGUARD_DRAFT_TITLE_LENGTH 200
+
+typedef struct
+{
+  GStringChunk *texts;
+  GPtrArray *grids;   /* of SafeguardGrid; the file of one in a document is "draft.docx, table 3" */
+  GHashTable *tables; /* that 3, by that very text */
+  GArray *faults;     /* of SafeguardYearRemark */
+  guint n_tables, n_figures;
+} SafeguardDraft;
+
+/* Reads and checks it. The kind of a file is known by its content. @last_year may be NULL. NULL
+ * with TOO_LARGE, MALFORMED_TEXT, NOT_UTF8, or WRONG_VALUE for a file without a table of figures.
+ */
+SafeguardDraft *safeguard_draft_check (
+    const char *name, GBytes *draft, const char *last_name, GBytes *last_year, GError **error);
+void safeguard_draft_free (SafeguardDraft *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardDraft, safeguard_draft_free)
+/* (transfer full) */
+char *safeguard_draft_say_headline (const SafeguardDraft *self);
+/* {"summary", "tables", "figures", "faults": [{"place", "table", "sheet", "row", "column",
+ * "says"}]} */
+void safeguard_draft_write (const SafeguardDraft *self, SafeguardJson *builder);
+
+/* --- for the readers */
+
+/* One file, while it is read. What does not belong where it comes is passed over. */
+typedef struct
+{
+  SafeguardDraft *draft;
+  const char *name;
+  GArray *open;  /* the tables that have begun, one within the other */
+  GString *text; /* of the paragraph outside them */
+  const char *title;
+  guint n_tables;
+  gsize n_cells;
+  gboolean is_too_large;
+} SafeguardDrafting;
+
+/* As it is shown, without blanks at its ends or in a row. */
+const char *safeguard_drafting_keep (SafeguardDrafting *self, const char *text);
+/* FALSE if there are too many by now. */
+gboolean safeguard_drafting_count (SafeguardDrafting *self, gsize n_cells, guint width);
+void safeguard_drafting_begin_table (SafeguardDrafting *self);
+void safeguard_drafting_begin_row (SafeguardDrafting *self);
+void safeguard_drafting_drop_row (SafeguardDrafting *self);
+void safeguard_drafting_begin_cell (SafeguardDrafting *self);
+/* Of the cell that has begun. */
+void safeguard_drafting_span (SafeguardDrafting *self, guint64 columns, guint64 rows);
+void safeguard_drafting_add_text (SafeguardDrafting *self, const char *text, gsize length);
+void safeguard_drafting_end_paragraph (SafeguardDrafting *self);
+void safeguard_drafting_end_table (SafeguardDrafting *self);
+
+/* @is_word: the zip is a document of Word, and no workbook. */
+gboolean safeguard_drafting_read_word (SafeguardDrafting *self,
+                                       GBytes *bytes,
+                                       gboolean *is_word,
+                                       GError **error);
+/* Of valid UTF-8. */
+void safeguard_drafting_read_html (SafeguardDrafting *self, const char *html);
+gboolean safeguard_drafting_read_workbook (SafeguardDrafting *self, GBytes *bytes, GError **error);
+gboolean safeguard_drafting_read_csv (SafeguardDrafting *self,
+                                      const char *text,
+                                      gsize length,
+                                      GError **error);

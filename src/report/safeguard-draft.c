@@ -1,0 +1,381 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-draft-private.h"
+
+#include <string.h>
+
+#include "safeguard-error-private.h"
+#include "safeguard-extract-private.h"
+#include "safeguard-shown-private.h"
+#include "safeguard-workbook-private.h"
+
+/* So many bytes of a cell are kept. */
+#define CELL_LENGTH 400
+/* Tables within each other. */
+#define MOST_OPEN 64
+
+typedef struct
+{
+  SafeguardGrid *grid;
+  GPtrArray *row; /* NULL: none has begun */
+  GString *text;  /* of the cell, or else of the caption */
+  gboolean in_cell;
+  guint columns, rows, width;
+  guint taken[SAFEGUARD_DRAFT_MAX_COLUMNS]; /* up to which row by a cell from above */
+} Open;
+
+const char *
+safeguard_drafting_keep (SafeguardDrafting *self, const char *text)
+{
+  g_autoptr (GString) kept = g_string_new (NULL);
+
+  for (const char *at = text; *at != '\0' && kept->len < CELL_LENGTH; at = g_utf8_next_char (at))
+    {
+      gunichar letter = g_utf8_get_char (at);
+
+      letter = g_unichar_isspace (letter) ? ' ' : safeguard_shown_letter (letter);
+      if (letter != 0 && (letter != ' ' || (kept->len > 0 && kept->str[kept->len - 1] != ' ')))
+        g_string_append_unichar (kept, letter);
+    }
+
+  return g_string_chunk_insert_const (self->draft->texts, g_strchomp (kept->str));
+}
+
+gboolean
+safeguard_drafting_count (SafeguardDrafting *self, gsize n_cells, guint width)
+{
+  self->n_cells += MIN (n_cells, SAFEGUARD_DRAFT_MAX_CELLS + 1);
+  self->is_too_large
+      |= self->n_cells > SAFEGUARD_DRAFT_MAX_CELLS || width > SAFEGUARD_DRAFT_MAX_COLUMNS;
+
+  return !self->is_too_large;
+}
+
+/* --- the tables of a document */
+
+static Open *
+get_open (const SafeguardDrafting *self)
+{
+  return self->open->len > 0 && !self->is_too_large
+             ? &g_array_index (self->open, Open, self->open->len - 1)
+             : NULL;
+}
+
+static void
+clear_open (gpointer data)
+{
+  g_string_free (((Open *)data)->text, TRUE);
+}
+
+static void
+put (SafeguardDrafting *self, Open *open, const char *text, guint rows)
+{
+  guint n_rows = open->grid->rows->len, column = open->row->len;
+
+  if (!safeguard_drafting_count (self, column < open->width ? 0 : n_rows, column + 1))
+    return;
+  open->width = MAX (open->width, column + 1);
+  if (rows > 1)
+    open->taken[column] = n_rows + rows - 1;
+  g_ptr_array_add (open->row, (gpointer)text);
+}
+
+static void
+end_cell (SafeguardDrafting *self, Open *open)
+{
+  const char *text = safeguard_drafting_keep (self, open->text->str);
+
+  if (open->row == NULL && *text != '\0' && strlen (text) <= SAFEGUARD_DRAFT_TITLE_LENGTH)
+    open->grid->title = text;
+  while (open->in_cell && !self->is_too_large && open->row->len < open->width
+         && open->taken[open->row->len] >= open->grid->rows->len)
+    put (self, open, "", 1);
+  for (guint i = 0; open->in_cell && i < open->columns; i++)
+    put (self, open, i == 0 ? text : "", open->rows);
+  open->in_cell = FALSE;
+  g_string_truncate (open->text, 0);
+}
+
+void
+safeguard_drafting_begin_table (SafeguardDrafting *self)
+{
+  self->is_too_large |= self->open->len == MOST_OPEN;
+  if (!safeguard_drafting_count (self, 1, 0))
+    return;
+  safeguard_drafting_end_paragraph (self);
+
+  g_autofree char *name = g_strdup_printf ("%s, table %u", self->name, ++self->n_tables);
+  SafeguardCellPlace at = {g_string_chunk_insert (self->draft->texts, name), NULL, 1, 1};
+  Open open
+      = {safeguard_grid_new (at, g_steal_pointer (&self->title)), .text = g_string_new (NULL)};
+
+  g_hash_table_insert (self->draft->tables, (gpointer)at.file, GUINT_TO_POINTER (self->n_tables));
+  g_ptr_array_add (self->draft->grids, open.grid);
+  g_array_append_val (self->open, open);
+}
+
+void
+safeguard_drafting_begin_row (SafeguardDrafting *self)
+{
+  Open *open = get_open (self);
+
+  if (open == NULL)
+    return;
+  end_cell (self, open);
+  open->row = safeguard_grid_add_row (open->grid);
+  safeguard_drafting_count (self, MAX (open->width, 1), 0);
+}
+
+void
+safeguard_drafting_drop_row (SafeguardDrafting *self)
+{
+  Open *open = get_open (self);
+
+  if (open == NULL || open->row == NULL)
+    return;
+  g_ptr_array_set_size (open->grid->rows, (int)open->grid->rows->len - 1);
+  open->row = NULL;
+  open->in_cell = FALSE;
+  g_string_truncate (open->text, 0);
+}
+
+void
+safeguard_drafting_begin_cell (SafeguardDrafting *self)
+{
+  Open *open = get_open (self);
+
+  if (open == NULL)
+    return;
+  if (open->row == NULL)
+    safeguard_drafting_begin_row (self);
+  end_cell (self, open);
+  open->in_cell = TRUE;
+  open->columns = open->rows = 1;
+}
+
+void
+safeguard_drafting_span (SafeguardDrafting *self, guint64 columns, guint64 rows)
+{
+  Open *open = get_open (self);
+
+  if (open == NULL)
+    return;
+  open->columns = (guint)CLAMP (columns, 1, SAFEGUARD_DRAFT_MAX_COLUMNS);
+  open->rows = (guint)CLAMP (rows, 1, SAFEGUARD_DRAFT_MAX_CELLS);
+}
+
+void
+safeguard_drafting_add_text (SafeguardDrafting *self, const char *text, gsize length)
+{
+  const Open *open = get_open (self);
+
+  g_string_append_len (open != NULL ? open->text : self->text, text, (gssize)length);
+}
+
+void
+safeguard_drafting_end_paragraph (SafeguardDrafting *self)
+{
+  if (self->open->len > 0)
+    {
+      safeguard_drafting_add_text (self, " ", 1);
+      return;
+    }
+
+  const char *text = safeguard_drafting_keep (self, self->text->str);
+
+  if (*text != '\0')
+    self->title = strlen (text) <= SAFEGUARD_DRAFT_TITLE_LENGTH ? text : NULL;
+  g_string_truncate (self->text, 0);
+}
+
+void
+safeguard_drafting_end_table (SafeguardDrafting *self)
+{
+  Open *open = get_open (self);
+
+  if (open == NULL)
+    return;
+  end_cell (self, open);
+  g_array_set_size (self->open, self->open->len - 1);
+}
+
+/* --- a file */
+
+/* In UTF-8; NULL if it does not begin with a tag. (transfer full) */
+static char *
+decode_page (const char *text, gsize length)
+{
+  gboolean is_wide
+      = length > 2 && (memcmp (text, "\xff\xfe", 2) == 0 || memcmp (text, "\xfe\xff", 2) == 0);
+  g_autofree char *page
+      = is_wide ? g_convert (text, (gssize)length, "UTF-8", "UTF-16", NULL, NULL, NULL)
+                : safeguard_extract_mend (text, length);
+  const char *first = page != NULL ? page + strspn (page, " \t\r\n\xef\xbb\xbf") : "";
+
+  return first[0] == '<' && (g_ascii_isalpha (first[1]) || first[1] == '!' || first[1] == '?')
+             ? g_strdup (first)
+             : NULL;
+}
+
+static gboolean
+read_any (SafeguardDrafting *self, GBytes *bytes, GError **error)
+{
+  SafeguardPlace place = {self->name, 0, 0, NULL};
+  gsize length;
+  const char *text = g_bytes_get_data (bytes, &length);
+  gboolean is_word = FALSE;
+
+  if (length == 0)
+    return TRUE;
+  if (safeguard_workbook_may_be (bytes))
+    return safeguard_drafting_read_word (self, bytes, &is_word, error)
+           && (is_word || safeguard_drafting_read_workbook (self, bytes, error));
+  if (length > 4
+      && (memcmp (text, "%PDF", 4) == 0 || memcmp (text, "{\\rt", 4) == 0
+          || memcmp (text, "\xd0\xcf\x11\xe0", 4) == 0))
+    {
+      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, &place, NULL,
+                           "it is a PDF, RTF, .doc or .xls file, or has a password: save it as "
+                           ".docx or .xlsx, without one");
+      return FALSE;
+    }
+
+  g_autofree char *page = decode_page (text, length);
+
+  if (page != NULL)
+    {
+      safeguard_drafting_read_html (self, page);
+      return TRUE;
+    }
+
+  g_autoptr (GBytes) decoded = safeguard_extract_decode (self->name, bytes, "UTF-8", error);
+
+  if (decoded == NULL)
+    return FALSE;
+  text = g_bytes_get_data (decoded, &length);
+
+  return safeguard_drafting_read_csv (self, text != NULL ? text : "", length, error);
+}
+
+static gboolean
+read_file (SafeguardDraft *draft, const char *name, GBytes *bytes, gboolean is_last, GError **error)
+{
+  g_autoptr (GArray) open = g_array_new (FALSE, FALSE, sizeof (Open));
+  g_autoptr (GString) text = g_string_new (NULL);
+  g_autofree char *shown = safeguard_shown_text (name);
+  SafeguardDrafting self = {draft, g_string_chunk_insert (draft->texts, shown), open, text};
+  SafeguardPlace place = {self.name, 0, 0, NULL};
+  guint first = draft->grids->len, n_tables = 0;
+
+  g_array_set_clear_func (open, clear_open);
+  self.is_too_large = g_bytes_get_size (bytes) > SAFEGUARD_DRAFT_MAX_BYTES;
+  if (!self.is_too_large && !read_any (&self, bytes, error))
+    return FALSE;
+  while (get_open (&self) != NULL)
+    safeguard_drafting_end_table (&self);
+  if (self.is_too_large)
+    {
+      safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, &place, NULL,
+                           "a draft has at most %d MiB, %d cells in all its tables, %d columns in "
+                           "one, and %d tables within each other",
+                           SAFEGUARD_DRAFT_MAX_BYTES >> 20, SAFEGUARD_DRAFT_MAX_CELLS,
+                           SAFEGUARD_DRAFT_MAX_COLUMNS, MOST_OPEN);
+      return FALSE;
+    }
+  for (guint i = first; i < draft->grids->len; i++)
+    {
+      SafeguardGrid *grid = draft->grids->pdata[i];
+      gboolean has_figures = FALSE;
+
+      grid->is_last_year = is_last;
+      for (guint j = 0; j < grid->rows->len && !has_figures; j++)
+        has_figures = safeguard_grid_row_has_figures (grid->rows->pdata[j]);
+      n_tables += has_figures;
+    }
+  if (!is_last)
+    draft->n_tables = n_tables;
+  if (n_tables == 0)
+    safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, &place, NULL,
+                         "it has no table with figures; sentences and pictures are not read");
+
+  return n_tables > 0;
+}
+
+SafeguardDraft *
+safeguard_draft_check (
+    const char *name, GBytes *draft, const char *last_name, GBytes *last_year, GError **error)
+{
+  g_autoptr (SafeguardDraft) self = g_new0 (SafeguardDraft, 1);
+
+  self->texts = g_string_chunk_new (64 * 1024);
+  self->grids = g_ptr_array_new_with_free_func (safeguard_grid_free);
+  self->tables = g_hash_table_new (NULL, NULL);
+  self->faults = g_array_new (FALSE, FALSE, sizeof (SafeguardYearRemark));
+  if (!read_file (self, name, draft, FALSE, error)
+      || (last_year != NULL && !read_file (self, last_name, last_year, TRUE, error)))
+    return NULL;
+  self->n_figures = safeguard_grids_check (self->grids, self->texts, self->faults);
+
+  return g_steal_pointer (&self);
+}
+
+void
+safeguard_draft_free (SafeguardDraft *self)
+{
+  if (self == NULL)
+    return;
+  g_array_unref (self->faults);
+  g_hash_table_unref (self->tables);
+  g_ptr_array_unref (self->grids);
+  g_string_chunk_free (self->texts);
+  g_free (self);
+}
+
+/* --- the answer */
+
+char *
+safeguard_draft_say_headline (const SafeguardDraft *self)
+{
+  guint n = self->faults->len;
+  g_autofree char *found = n == 0   ? g_strdup ("No figure was found to disagree")
+                           : n == 1 ? g_strdup ("1 figure disagrees")
+                                    : g_strdup_printf ("%u figures disagree", n);
+
+  return g_strdup_printf ("%s, of %u in %u table%s.", found, self->n_figures, self->n_tables,
+                          self->n_tables == 1 ? "" : "s");
+}
+
+void
+safeguard_draft_write (const SafeguardDraft *self, SafeguardJson *builder)
+{
+  g_autofree char *headline = safeguard_draft_say_headline (self);
+
+  safeguard_json_begin_object (builder);
+  safeguard_json_set_name (builder, "summary");
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_text (builder, "headline", headline);
+  safeguard_json_end_object (builder);
+  safeguard_json_add_integer (builder, "tables", self->n_tables);
+  safeguard_json_add_integer (builder, "figures", self->n_figures);
+  safeguard_json_begin_list (builder, "faults");
+  for (guint i = 0; i < self->faults->len; i++)
+    {
+      const SafeguardYearRemark *fault = &g_array_index (self->faults, SafeguardYearRemark, i);
+      guint table = GPOINTER_TO_UINT (g_hash_table_lookup (self->tables, fault->at.file));
+      g_autofree char *place = safeguard_cell_place_to_text (&fault->at);
+
+      safeguard_json_begin_object (builder);
+      safeguard_json_add_text (builder, "place", place);
+      safeguard_json_set_name (builder, "table");
+      if (table > 0)
+        safeguard_json_put_integer (builder, table);
+      else
+        safeguard_json_put_null (builder);
+      safeguard_json_add_text (builder, "sheet", fault->at.sheet);
+      safeguard_json_add_integer (builder, "row", fault->at.row);
+      safeguard_json_add_integer (builder, "column", fault->at.column);
+      safeguard_json_add_text (builder, "says", fault->says);
+      safeguard_json_end_object (builder);
+    }
+  safeguard_json_end_array (builder);
+  safeguard_json_end_object (builder);
+}
