@@ -1,7 +1,10 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
   'safeguard-report-actions.c',
+  'safeguard-report-asked.c',
   'safeguard-report-figures.c',
+  'safeguard-report-last-year.c',
+  'safeguard-report-written.c',
   'safeguard-report-learning.c',
   'safeguard-report-making.c',
   'safeguard-report-numbers.c',

@@ -221,7 +221,7 @@ list_learners (const SafeguardReportMaking *self, const GPtrArray *courses)
             {
               row = g_hash_table_size (rows) + 1;
               g_hash_table_insert (rows, (char *)name, GUINT_TO_POINTER (row));
-              safeguard_listing_put_text (listing, name);
+              safeguard_listing_put_text (listing, safeguard_year_name (of->heading, name));
               safeguard_listing_put_count (listing, 0);
             }
           safeguard_listing_get_cell (listing, row - 1, 1)->number += MAX (of->came, 0);

@@ -40,7 +40,17 @@ const char *safeguard_report_print (SafeguardReport *self, const char *format, .
 /* Tables go into the section that was begun last. It is borrowed until the next is begun. */
 SafeguardReportSection *
 safeguard_report_begin_section (SafeguardReport *self, const char *id, const char *title);
-/* Says of that section what it lacks, unless something is said already. */
+/* Begins one that somebody has to write, in the file ID.txt. */
+void safeguard_report_add_written (SafeguardReport *self,
+                                   const char *id,
+                                   const char *title,
+                                   const char *owed_by);
+/* NULL if there is none. Borrowed likewise. */
+SafeguardReportSection *safeguard_report_find_section (SafeguardReport *self, const char *id);
+gboolean safeguard_report_section_has_rows (const SafeguardReportSection *self);
+/* Tells the office that a file was left out. */
+void safeguard_report_note (SafeguardReport *self, const char *file, const char *why);
+/* Says of the last section what it lacks, unless something is said already. */
 void safeguard_report_miss (SafeguardReport *self, const char *what, const char *owed_by);
 /* Borrowed. */
 SafeguardListing *safeguard_report_begin_table (SafeguardReport *self,
@@ -72,6 +82,15 @@ void safeguard_report_add_money (const SafeguardReportMaking *self);
 void safeguard_report_add_meetings (const SafeguardReportMaking *self);
 void safeguard_report_add_attendance (const SafeguardReportMaking *self);
 void safeguard_report_add_oversight (const SafeguardReportMaking *self);
+void safeguard_report_add_agencies (const SafeguardReportMaking *self);
+/* Says of the sections who asks for them, adds those that are asked for and not there, and finds
+ * the due day. */
+void safeguard_report_add_asked (const SafeguardReportMaking *self);
+
+/* Of a file beside the records, by its name without a folder, once all sections are there. */
+void
+safeguard_report_take_writing (const SafeguardReportMaking *self, const char *name, GBytes *bytes);
+void safeguard_report_take_last_year (SafeguardReport *self, const char *name, GBytes *bytes);
 
 /* The numbers of the year, into the object that @builder is in. */
 void safeguard_report_write_numbers (const SafeguardReport *self, SafeguardJson *builder);

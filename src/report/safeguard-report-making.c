@@ -128,3 +128,31 @@ safeguard_report_is_in_year (const SafeguardReportMaking *self, SafeguardDayNumb
 {
   return day >= self->first && day <= self->last;
 }
+
+SafeguardReportSection *
+safeguard_report_find_section (SafeguardReport *self, const char *id)
+{
+  for (guint i = 0; i < self->sections->len; i++)
+    if (strcmp (g_array_index (self->sections, SafeguardReportSection, i).id, id) == 0)
+      return &g_array_index (self->sections, SafeguardReportSection, i);
+
+  return NULL;
+}
+
+gboolean
+safeguard_report_section_has_rows (const SafeguardReportSection *self)
+{
+  for (guint i = 0; i < self->tables->len; i++)
+    if (safeguard_listing_get_n_rows (g_array_index (self->tables, SafeguardReportTable, i).listing)
+        > 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+void
+safeguard_report_note (SafeguardReport *self, const char *file, const char *why)
+{
+  g_ptr_array_add (self->notes,
+                   (char *)safeguard_report_print (self, "%s is left out: %s.", file, why));
+}

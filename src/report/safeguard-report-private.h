@@ -25,6 +25,7 @@ typedef struct
   const char *missing; /* what it lacks; NULL: it is filled */
   const char *owed_by; /* who owes that */
   GArray *tables;      /* of SafeguardReportTable */
+  gboolean is_written; /* it is people's words alone */
 } SafeguardReportSection;
 
 /* Texts belong to it. Immutable once it is made. */
@@ -37,6 +38,7 @@ typedef struct
   GStringChunk *texts;
   GArray *sections; /* of SafeguardReportSection, in the order of the page */
   GArray *faults;   /* of SafeguardYearRemark: figures that disagree */
+  GPtrArray *notes; /* for the office: which files were left out, and why */
 } SafeguardReport;
 
 typedef struct

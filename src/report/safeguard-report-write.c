@@ -89,6 +89,8 @@ safeguard_report_summarise (const SafeguardReport *self)
   safeguard_year_tell_some (lines, "Missing, and asked for by law or guidance", asked);
   safeguard_year_tell_some (lines, asked->len > 0 ? "Also missing" : "Missing", others);
   tell_faults (self, lines);
+  for (guint i = 0; i < self->notes->len; i++)
+    g_ptr_array_add (lines, g_strdup (self->notes->pdata[i]));
 
   return lines;
 }

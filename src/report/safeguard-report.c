@@ -3,6 +3,9 @@
 #include "safeguard-report-making-private.h"
 
 #include "safeguard-ledger-private.h"
+#include "safeguard-office-beside-private.h"
+
+#define PARTNERS "The safeguarding partners"
 
 static void
 clear_section (gpointer section)
@@ -15,6 +18,7 @@ safeguard_report_free (SafeguardReport *self)
 {
   g_array_unref (self->sections);
   g_array_unref (self->faults);
+  g_ptr_array_unref (self->notes);
   g_string_chunk_free (self->texts);
   g_clear_pointer (&self->records, safeguard_year_records_free);
   g_free (self);
@@ -28,6 +32,7 @@ report_new (void)
   self->texts = g_string_chunk_new (4096);
   self->sections = g_array_new (FALSE, FALSE, sizeof (SafeguardReportSection));
   self->faults = g_array_new (FALSE, FALSE, sizeof (SafeguardYearRemark));
+  self->notes = g_ptr_array_new ();
   g_array_set_clear_func (self->sections, clear_section);
 
   return self;
@@ -52,36 +57,76 @@ settle_year (SafeguardReport *self, const SafeguardReportAsked *asked, GError **
   return TRUE;
 }
 
-static gboolean
-make (SafeguardReport *self, const SafeguardReportAsked *asked, GError **error)
+static void
+add_sections (const SafeguardReportMaking *making)
 {
-  if (self->records == NULL || !settle_year (self, asked, error))
-    return FALSE;
+  safeguard_report_add_written (making->report, "foreword", "Foreword", PARTNERS);
+  safeguard_report_add_written (making->report, "effect", "The effect on children and families",
+                                PARTNERS);
+  safeguard_report_add_priorities (making);
+  safeguard_report_add_reviews (making);
+  safeguard_report_add_recommendations (making);
+  safeguard_report_add_audits (making);
+  safeguard_report_add_training (making);
+  safeguard_report_add_activity (making);
+  safeguard_report_add_meetings (making);
+  safeguard_report_add_attendance (making);
+  safeguard_report_add_oversight (making);
+  safeguard_report_add_money (making);
+  safeguard_report_add_feedback (making);
+  safeguard_report_add_written (making->report, "scrutineer", "The scrutineer's view",
+                                "The independent scrutineer");
+  safeguard_report_add_asked (making);
+  safeguard_report_add_agencies (making);
+}
+
+static void
+take_beside (const SafeguardReportMaking *making, GBytes *const *files, const char *const *names)
+{
+  for (guint i = 0; names != NULL && files[i] != NULL; i++)
+    {
+      g_autofree char *base = g_path_get_basename (names[i]), *name = g_utf8_make_valid (base, -1);
+
+      if (safeguard_office_is_report (name))
+        safeguard_report_take_last_year (making->report, name, files[i]);
+      else if (safeguard_office_is_writing (name, files[i]))
+        safeguard_report_take_writing (making, name, files[i]);
+    }
+}
+
+/* Takes @records, which are NULL where they could not be read. */
+static SafeguardReport *
+make (SafeguardYearRecords *records,
+      GBytes *const *files,
+      const char *const *names,
+      const SafeguardReportAsked *asked,
+      GError **error)
+{
+  g_autoptr (SafeguardReport) self = report_new ();
+
+  self->records = records;
+  if (records == NULL || !settle_year (self, asked, error))
+    return NULL;
 
   SafeguardDayNumber last = safeguard_financial_year_end ((gint)self->year);
   SafeguardReportMaking making = {
       .report = self,
-      .records = self->records,
-      .asked = {self->records, last, asked->catalogue, asked->area},
+      .records = records,
+      .asked = {records, last, asked->catalogue, asked->area},
       .first = safeguard_financial_year_begin ((gint)self->year),
       .last = last,
   };
 
   if (!safeguard_year_asked_settle (&making.asked, error))
-    return FALSE;
-  safeguard_report_add_priorities (&making);
-  safeguard_report_add_reviews (&making);
-  safeguard_report_add_recommendations (&making);
-  safeguard_report_add_audits (&making);
-  safeguard_report_add_training (&making);
-  safeguard_report_add_activity (&making);
-  safeguard_report_add_meetings (&making);
-  safeguard_report_add_attendance (&making);
-  safeguard_report_add_oversight (&making);
-  safeguard_report_add_money (&making);
-  safeguard_report_add_feedback (&making);
+    return NULL;
+  add_sections (&making);
+  take_beside (&making, files, names);
 
-  return TRUE;
+  g_autoptr (GPtrArray) listings = safeguard_report_select_tables (self, FALSE);
+
+  safeguard_report_check_listings (listings, self->texts, self->faults);
+
+  return g_steal_pointer (&self);
 }
 
 SafeguardReport *
@@ -90,11 +135,7 @@ safeguard_report_read (GBytes *const *files,
                        const SafeguardReportAsked *asked,
                        GError **error)
 {
-  g_autoptr (SafeguardReport) self = report_new ();
-
-  self->records = safeguard_year_records_read_named (files, names, error);
-
-  return make (self, asked, error) ? g_steal_pointer (&self) : NULL;
+  return make (safeguard_year_records_read_named (files, names, error), files, names, asked, error);
 }
 
 SafeguardReport *
@@ -102,9 +143,12 @@ safeguard_report_read_paths (const char *const *paths,
                              const SafeguardReportAsked *asked,
                              GError **error)
 {
-  g_autoptr (SafeguardReport) self = report_new ();
+  g_autoptr (GPtrArray) files = g_ptr_array_new_with_free_func ((GDestroyNotify)g_bytes_unref);
+  g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
+  SafeguardYearRecords *records = safeguard_year_records_read_beside (paths, files, names, error);
 
-  self->records = safeguard_year_records_read_paths (paths, error);
+  g_ptr_array_add (files, NULL);
 
-  return make (self, asked, error) ? g_steal_pointer (&self) : NULL;
+  return make (records, (GBytes *const *)files->pdata, (const char *const *)names->pdata, asked,
+               error);
 }

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
   'safeguard-office-agencies.c',
+  'safeguard-office-beside.c',
   'safeguard-office-cells.c',
   'safeguard-office-columns.c',
   'safeguard-office-days.c',

@@ -165,7 +165,8 @@ read_course (SafeguardOfficeLine *line, gpointer places)
                 : NULL;
 
       if (agency != NULL)
-        add_learners (line->office, course, agency)->came = came;
+        *add_learners (line->office, course, agency) = (SafeguardYearLearners){
+            agency, came, safeguard_office_keep (line->office, column->heading)};
     }
 
   return TRUE;

@@ -3,6 +3,7 @@
 #include "safeguard-office-private.h"
 
 #include "safeguard-file-private.h"
+#include "safeguard-office-beside-private.h"
 
 #include <string.h>
 
@@ -15,6 +16,12 @@ is_mapping (const char *name)
   g_autofree char *base = g_path_get_basename (name);
 
   return g_ascii_strcasecmp (base, SAFEGUARD_YEAR_MAPPING) == 0;
+}
+
+static gboolean
+is_beside (const char *name, GBytes *bytes)
+{
+  return safeguard_office_is_report (name) || safeguard_office_is_writing (name, bytes);
 }
 
 static void
@@ -151,7 +158,7 @@ read_office (GBytes *const *files,
         safeguard_office_refuse (self, name, "files among them", SAFEGUARD_OFFICE_MAX_FILES);
       else if (n_bytes > SAFEGUARD_OFFICE_MAX_BYTES)
         safeguard_office_refuse (self, name, "bytes", SAFEGUARD_OFFICE_MAX_BYTES);
-      else
+      else if (!is_beside (name, files[i]))
         (is_mapping (name) ? safeguard_office_read_mapping : safeguard_office_add_file) (self, name,
                                                                                          files[i]);
     }
@@ -252,7 +259,7 @@ add_folder (Gathered *self, const char *folder, guint depth)
       if (g_file_test (path, G_FILE_TEST_IS_DIR) && depth < DEEPEST
           && !g_file_test (path, G_FILE_TEST_IS_SYMLINK))
         add_folder (self, path, depth + 1);
-      else if (has_tables (names->pdata[i])
+      else if ((has_tables (names->pdata[i]) || safeguard_office_is_report (names->pdata[i]))
                && (!g_file_test (path, G_FILE_TEST_IS_REGULAR)
                    || !add_file (self, path, names->pdata[i], NULL)))
         {
@@ -286,8 +293,65 @@ safeguard_year_find_mapping (const char *const *paths)
   return first != NULL ? g_steal_pointer (&first) : g_strdup (SAFEGUARD_YEAR_MAPPING);
 }
 
+/* Of the files in the folder of @path, the texts and reports that were not read yet. @seen has the
+ * folders, and the names of the files. */
+static void
+add_neighbours (Gathered *self, const char *path, GHashTable *seen)
+{
+  g_autofree char *folder = g_path_get_dirname (path);
+  g_autoptr (GDir) dir = g_hash_table_add (seen, g_strconcat (folder, "/", NULL))
+                             ? g_dir_open (folder, 0, NULL)
+                             : NULL;
+  g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
+  const char *found;
+
+  while (dir != NULL && (found = g_dir_read_name (dir)) != NULL)
+    if (*found != '.' && *found != '~' && !g_hash_table_contains (seen, found)
+        && (g_str_has_suffix (found, ".txt") || g_str_has_suffix (found, ".TXT")
+            || safeguard_office_is_report (found)))
+      g_ptr_array_add (names, g_strdup (found));
+  g_ptr_array_sort (names, compare_names);
+  for (guint i = 0; i < names->len; i++)
+    {
+      g_autofree char *its = g_build_filename (folder, names->pdata[i], NULL);
+
+      /* One that cannot be opened leaves its part of the report missing. */
+      if (g_file_test (its, G_FILE_TEST_IS_REGULAR))
+        add_file (self, its, names->pdata[i], NULL);
+    }
+}
+
+static void
+find_beside (Gathered *self, const char *const *paths, GPtrArray *beside, GPtrArray *names)
+{
+  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  guint n_named = self->files->len;
+
+  for (guint i = 0; i < n_named; i++)
+    g_hash_table_add (seen, g_strdup (self->names->pdata[i]));
+  for (; *paths != NULL; paths++)
+    if (!g_file_test (*paths, G_FILE_TEST_IS_DIR) && !safeguard_office_is_report (*paths))
+      add_neighbours (self, *paths, seen);
+  for (guint i = 0; i < self->files->len; i++)
+    if (is_beside (self->names->pdata[i], self->files->pdata[i]))
+      {
+        g_ptr_array_add (beside, g_bytes_ref (self->files->pdata[i]));
+        g_ptr_array_add (names, g_strdup (self->names->pdata[i]));
+      }
+  g_ptr_array_set_size (self->files, (int)n_named);
+}
+
 SafeguardYearRecords *
 safeguard_year_records_read_paths (const char *const *paths, GError **error)
+{
+  return safeguard_year_records_read_beside (paths, NULL, NULL, error);
+}
+
+SafeguardYearRecords *
+safeguard_year_records_read_beside (const char *const *paths,
+                                    GPtrArray *beside,
+                                    GPtrArray *beside_names,
+                                    GError **error)
 {
   g_autoptr (GPtrArray) files = g_ptr_array_new_with_free_func ((GDestroyNotify)g_bytes_unref);
   g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
@@ -295,18 +359,20 @@ safeguard_year_records_read_paths (const char *const *paths, GError **error)
   g_autofree char *mapping = safeguard_year_find_mapping (paths);
   Gathered gathered = {files, names, unread};
 
-  for (; *paths != NULL; paths++)
+  for (const char *const *path = paths; *path != NULL; path++)
     {
-      g_autofree char *name = g_path_get_basename (*paths);
+      g_autofree char *name = g_path_get_basename (*path);
 
-      if (g_file_test (*paths, G_FILE_TEST_IS_DIR))
-        add_folder (&gathered, *paths, 1);
-      else if (!add_file (&gathered, *paths, name, error))
+      if (g_file_test (*path, G_FILE_TEST_IS_DIR))
+        add_folder (&gathered, *path, 1);
+      else if (!add_file (&gathered, *path, name, error))
         return NULL;
     }
   if (g_file_test (mapping, G_FILE_TEST_IS_REGULAR)
       && !add_file (&gathered, mapping, SAFEGUARD_YEAR_MAPPING, error))
     return NULL;
+  if (beside != NULL)
+    find_beside (&gathered, paths, beside, beside_names);
   g_ptr_array_add (files, NULL);
 
   return read_office ((GBytes *const *)files->pdata, (const char *const *)names->pdata, unread,

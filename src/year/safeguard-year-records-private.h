@@ -135,6 +135,7 @@ typedef struct
 {
   const char *agency;
   int came;
+  const char *heading; /* of its column, as typed; NULL where bookings were counted */
 } SafeguardYearLearners;
 
 typedef struct

@@ -1,0 +1,149 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Last year's report.json, beside what this year's records say of last year. */
+#include "safeguard-report-making-private.h"
+
+#include <math.h>
+
+#include "safeguard-ledger-private.h"
+#include "safeguard-node-private.h"
+
+/* @map may be NULL, or no map. */
+static const SafeguardNode *
+get (const SafeguardNode *map, const char *key)
+{
+  return map != NULL && map->kind == SAFEGUARD_NODE_MAP ? safeguard_node_get (map, key) : NULL;
+}
+
+static const char *
+get_text (const SafeguardNode *map, const char *key)
+{
+  const SafeguardNode *node = get (map, key);
+
+  return node != NULL && node->kind == SAFEGUARD_NODE_SCALAR ? node->text : NULL;
+}
+
+/* An empty cell takes the number that was reported, and TRUE is returned; in another one a
+ * difference is a fault, if @what names it. */
+static gboolean
+settle_cell (SafeguardReport *report,
+             const char *file,
+             const char *what,
+             const char *reported,
+             SafeguardListing *listing,
+             guint row,
+             guint column)
+{
+  SafeguardColumnType type = g_array_index (listing->columns, SafeguardListingColumn, column).type;
+  SafeguardListingCell *cell = safeguard_listing_get_cell (listing, row, column);
+  char *end = NULL;
+  double number = reported != NULL ? g_ascii_strtod (reported, &end) : 0;
+
+  if (reported == NULL || end == reported || *end != '\0' || !(fabs (number) < 1e13))
+    return FALSE;
+  if (type == SAFEGUARD_COLUMN_PENCE)
+    number = round (100 * number);
+  if (!cell->has_number)
+    {
+      *cell = (SafeguardListingCell){NULL, TRUE, number};
+      return TRUE;
+    }
+  if (what == NULL || fabs (cell->number - number) < 1e-6)
+    return FALSE;
+
+  g_autofree char *ours = safeguard_listing_say_cell (listing, row, column);
+  g_autofree char *theirs = safeguard_listing_say_number (number, type);
+  SafeguardYearRemark fault
+      = {{safeguard_report_print (report, "%s", file)},
+         SAFEGUARD_YEAR_REMARK_FAULT,
+         safeguard_report_print (
+             report, "%s: the records have %s of last year, and last year's report has %s", what,
+             ours, theirs)};
+
+  g_array_append_val (report->faults, fault);
+
+  return FALSE;
+}
+
+/* Indicators are known by their titles: references are given anew from year to year. */
+static void
+settle_figures (SafeguardReport *report, const char *file, const SafeguardNode *figures)
+{
+  g_autoptr (GHashTable) reported = g_hash_table_new (g_str_hash, g_str_equal);
+  SafeguardListing *shown = safeguard_report_find_table (report, "activity")->listing;
+  SafeguardListing *rows = safeguard_report_find_table (report, "figures")->listing;
+
+  if (figures == NULL)
+    return;
+  SAFEGUARD_NODE_FOREACH (figure, figures)
+    {
+      const char *title = get_text (figure, "indicator");
+
+      /* Two of one title cannot be told apart. */
+      if (title != NULL)
+        g_hash_table_insert (reported, (char *)title,
+                             g_hash_table_contains (reported, title)
+                                 ? NULL
+                                 : (char *)get_text (figure, "this_year"));
+    }
+  for (guint row = 0; row < safeguard_listing_get_n_rows (shown); row++)
+    {
+      const char *title
+          = safeguard_year_name (safeguard_listing_get_cell (shown, row, 0)->text, NULL);
+
+      settle_cell (report, file, title, g_hash_table_lookup (reported, title), shown, row, 1);
+    }
+  for (guint row = 0; row < safeguard_listing_get_n_rows (rows); row++)
+    {
+      const char *title
+          = safeguard_year_name (safeguard_listing_get_cell (rows, row, 1)->text, NULL);
+
+      settle_cell (report, file, NULL, g_hash_table_lookup (reported, title), rows, row, 3);
+    }
+}
+
+static void
+settle_fund (SafeguardReport *report, const char *file, const SafeguardNode *fund)
+{
+  SafeguardListing *listing = safeguard_report_find_table (report, "contributions")->listing;
+  SafeguardListing *statement = safeguard_report_find_table (report, "statement")->listing;
+  guint n_rows = safeguard_report_count_rows (report, "contributions", NULL);
+
+  for (guint row = 0; row < n_rows; row++)
+    {
+      const char *agency
+          = safeguard_year_name (safeguard_listing_get_cell (listing, row, 0)->text, NULL);
+      SafeguardListingCell *total = safeguard_listing_get_cell (listing, n_rows, 1);
+
+      if (settle_cell (report, file, agency,
+                       get_text (get (get (fund, "contributions"), agency), "paid"), listing, row,
+                       1))
+        *total = (SafeguardListingCell){NULL, TRUE,
+                                        (total->has_number ? total->number : 0)
+                                            + safeguard_listing_get_cell (listing, row, 1)->number};
+    }
+  if (safeguard_listing_get_n_rows (statement) > 0)
+    settle_cell (report, file, "The balance", get_text (fund, "carried_forward"), statement, 0, 1);
+}
+
+void
+safeguard_report_take_last_year (SafeguardReport *self, const char *name, GBytes *bytes)
+{
+  g_autoptr (GError) error = NULL;
+  gsize length;
+  const char *text = g_bytes_get_data (bytes, &length);
+  g_autoptr (SafeguardDocument) document
+      = safeguard_document_read_record (name, length > 0 ? text : "", length, &error);
+  const SafeguardNode *root = document != NULL ? safeguard_document_get_root (document) : NULL;
+  g_autofree char *before = safeguard_financial_year_to_text ((gint)self->year - 1);
+
+  if (document == NULL)
+    safeguard_report_note (self, name, safeguard_year_say_why (error));
+  else if (g_strcmp0 (get_text (root, "year"), before) != 0)
+    safeguard_report_note (self, name,
+                           safeguard_report_print (self, "it is no report of %s", before));
+  else
+    {
+      settle_figures (self, name, get (root, "figures"));
+      settle_fund (self, name, get (root, "fund"));
+    }
+}

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-year-records-private.h"
+
+/* Files that stand among an office's records and hold no tables. */
+
+/* A text file in sentences, such as foreword.txt. */
+gboolean safeguard_office_is_writing (const char *name, GBytes *bytes);
+/* JSON under a name such as report.json or report-2024-25.json. */
+gboolean safeguard_office_is_report (const char *name);
+
+/* As safeguard_year_records_read_paths(). Such files are added to @beside, a GBytes each, and their
+ * names to @beside_names: those among @paths, in their folders, or beside their files. */
+SafeguardYearRecords *safeguard_year_records_read_beside (const char *const *paths,
+                                                          GPtrArray *beside,
+                                                          GPtrArray *beside_names,
+                                                          GError **error);
