@@ -43,7 +43,7 @@ find_place (SafeguardReport *report, const char *content)
 static void
 ask_for (SafeguardReport *report, SafeguardReportSection *section, SafeguardProvision *provision)
 {
-  g_autoptr (GListModel) citations = safeguard_provision_get_citations (provision);
+  GListModel *citations = safeguard_provision_get_citations (provision);
 
   for (guint i = 0; i < g_list_model_get_n_items (citations); i++)
     {

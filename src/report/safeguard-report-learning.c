@@ -93,13 +93,20 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
       safeguard_year_put_past_day (listing, one->published, later.on);
       safeguard_year_put_place (listing, &one->at);
     }
-  for (guint i = 0; self->records->incidents->len > 0 && i < G_N_ELEMENTS (counted); i++)
+
+  /* Records of another year do not tell that there were none in this one. */
+  gboolean is_known
+      = safeguard_listing_get_n_rows (listing) > 0
+        || (self->records->incidents->len > 0 && self->records->year == self->report->year);
+
+  for (guint i = 0; is_known && i < G_N_ELEMENTS (counted); i++)
     {
       safeguard_listing_put_text (summed, counted[i]);
       safeguard_listing_put_count (summed, n[i]);
     }
-  if (self->records->incidents->len == 0)
-    safeguard_report_miss (self->report, "the records have no serious incidents or reviews",
+  if (!is_known)
+    safeguard_report_miss (self->report,
+                           "the records have no serious incident or review of the year",
                            SAFEGUARD_REPORT_OFFICE);
 }
 

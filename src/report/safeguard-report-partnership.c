@@ -299,4 +299,7 @@ safeguard_report_add_oversight (const SafeguardReportMaking *self)
       safeguard_listing_put_count (
           listing, safeguard_report_count_rows (self->report, counted[i].table, counted[i].column));
     }
+  if (safeguard_listing_get_n_rows (office) + safeguard_listing_get_n_rows (disputes) == 0)
+    safeguard_report_miss (self->report, "the records have no risks, policies or disputes",
+                           SAFEGUARD_REPORT_OFFICE);
 }

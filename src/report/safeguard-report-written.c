@@ -74,7 +74,7 @@ add_agency (SafeguardReport *report, const char *agency)
 
   if (safeguard_report_find_section (report, stem) == NULL)
     safeguard_report_add_written (report, safeguard_report_print (report, "%s", stem),
-                                  safeguard_report_print (report, "%s: its part", agency), agency);
+                                  safeguard_report_print (report, "From %s", agency), agency);
 
   return safeguard_report_find_section (report, stem);
 }

@@ -4,5 +4,6 @@ test('report-public', executable('test-public', 'test-public.c', dependencies: i
 test('report-check', executable('test-check', 'test-check.c', dependencies: internal_dep),
   env: fatal_env, suite: ['unit', 'report'], protocol: 'tap')
 test('report-numbers', python, args: files('test_numbers.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
+test('report-verb', python, args: files('test_verb.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
 test('report-page', python, args: files('test_page.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
 test('report-drafts', python, args: files('test_drafts.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)

@@ -118,7 +118,7 @@ class PageTest(unittest.TestCase):
             self.assertEqual([number(row[heading]) for row in self.page.tables['Courses held']],
                              [int(one[heading]) for one in held] + [sum(int(one[heading]) for one in held)])
         self.assertEqual(self.column('Who came to training', 'Came'),
-                         add_up((agency.replace(' sector', ' Sector'), int(one[agency]))
+                         add_up((agency, int(one[agency]))
                                 for one in held for agency in list(one)[8:15]))
 
     def test_activity(self):

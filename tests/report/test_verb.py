@@ -1,0 +1,134 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""safeguard report: what people wrote, what is missing, last year's report, and the files that it writes."""
+import json
+import os
+import pathlib
+import subprocess
+import tempfile
+import unittest
+
+COMMAND = os.environ['SAFEGUARD']
+FILES = {
+    'about.csv': 'Item,Value\nPartnership,Our Town\nYear,2025-26\n',
+    'agencies.csv': 'Agency,Statutory partner,Contribution agreed\nPolice,Yes,100\n'
+                    "Children's Services,Yes,200\nProbation,No,0\n",
+    'actions.csv': 'Ref,Action,Owner,From,Priority,Raised,Due,Finished,Status\n'
+                   'A1,Write a leaflet,Police,Review,Neglect,01/03/2025,01/06/2025,01/06/2025,Done\n'
+                   'A2,Run a survey,Probation,Audit,Babies,01/04/2025,30/03/2026,01/04/2026,Done\n'
+                   'A3,Ask schools,Police,Audit,Neglect,01/01/2025,01/02/2025,31/03/2025,Done\n',
+    'figures.csv': 'Ref,Indicator,Agency,Kind,2024-25 Q1,2024-25 Q2,2024-25 Q3,2024-25 Q4,'
+                   '2025-26 Q1,2025-26 Q2,2025-26 Q3,2025-26 Q4\n'
+                   'I1,Referrals,Police,Number,10,20,30,40,11,21,31,41\n'
+                   'I2,Contacts,Probation,Number,,,,,50,50,50,\n',
+}
+
+
+class VerbTest(unittest.TestCase):
+    def setUp(self):
+        self.home = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.office = self.home / 'office'
+        self.office.mkdir()
+        for name, text in FILES.items():
+            self.write(name, text)
+
+    def write(self, name, text, encoding='utf-8'):
+        (self.office / name).write_bytes(text.encode(encoding))
+
+    def call(self, *words, verb='report'):
+        return subprocess.run([COMMAND, verb, *words, '--on', '2026-04-01'], cwd=self.home, check=False,
+                              stdin=subprocess.DEVNULL, capture_output=True, encoding='utf-8')
+
+    def answer(self, *paths):
+        done = self.call(*(paths or ['office']), '--year', '2025-26', '--json')
+        self.assertEqual(done.returncode, 0, done.stderr)
+        answer = json.loads(done.stdout)
+        return answer, {part['id']: part for part in answer['contents']}
+
+    def test_the_edges_of_the_year(self):
+        answer, _ = self.answer()
+        self.assertEqual(answer['actions_by_source']['all'], {
+            'open_at_the_start': 1, 'raised': 1, 'done': 1, 'no_longer_needed': 0, 'open_at_the_end': 1,
+            'late_at_the_end': 1, 'done_in_time': 1, 'done_with_a_due_day': 1})
+        self.assertEqual([row['priority'] for row in answer['tables']['little_progress']['rows']], ['Babies'])
+        self.assertIn('actions.csv', answer['tables']['action_rows']['rows'][0]['place'])
+        self.assertIsNone(answer['fund']['spending'])
+        self.assertEqual(answer['faults'], [])
+
+    def test_who_owes_what_and_by_when(self):
+        answer, parts = self.answer()
+        self.assertEqual(answer['due'], '2026-09-30')
+        self.assertIn('Working Together to Safeguard Children 2023', parts['effect']['asked_by'])
+        self.assertIsNone(parts['foreword']['asked_by'])
+        self.assertIsNone(parts['priorities']['missing'])
+        self.assertEqual(parts['activity']['owed_by'], 'Probation')
+        self.assertEqual(parts['childrens-services']['owed_by'], "Children's Services")
+        self.assertNotIn('probation', parts)
+        said = ' '.join(self.call('office', '--missing').stdout.split())
+        self.assertIn('due by 30 Sep 2026', said)
+        self.assertIn('police.txt. Owed by: Police', said)
+
+    def test_what_people_wrote(self):
+        before = self.call('office', '--faults', verb='year').stdout
+        self.write('Foreword.txt', 'Action,Owner,Due\r\n\r\nThank you.\r\n', 'utf-16')
+        self.write('Police.txt', 'We saw 1,200 children, and spent £5.\nThat was more, by far.', 'cp1252')
+        self.write('probation.txt', 'We came.')
+        self.write('reviews.txt', 'There were none.')
+        self.write('effect.txt', ' \n')
+        self.write('polise.txt', 'Mistyped.')
+        for paths in (['office'], [f'office/{name}' for name in FILES]):
+            answer, parts = self.answer(*paths)
+            self.assertEqual(parts['foreword']['written'], 'Action,Owner,Due\n\nThank you.')
+            self.assertIn('£5', parts['police']['written'])
+            for name in ('foreword', 'police', 'probation', 'reviews'):
+                self.assertIsNone(parts[name]['missing'], name)
+            self.assertIsNotNone(parts['effect']['missing'])
+            self.assertIn('polise.txt is left out', ' '.join(answer['summary']['lines']))
+        self.assertEqual(self.call('office', '--faults', verb='year').stdout, before)
+
+    def test_a_table_in_a_text_file_stays_one(self):
+        (self.office / 'actions.csv').unlink()
+        for separator in (',', '\t', ', '):
+            self.write('actions.txt', FILES['actions.csv'].replace(',', separator))
+            self.assertEqual(self.answer()[0]['actions_by_source']['all']['done'], 1)
+
+    def test_last_years_report(self):
+        last = {'year': '2024-25', 'fund': {'contributions': {'Police': {'paid': 90.5}}},
+                'figures': {'X': {'indicator': 'Referrals', 'this_year': 101},
+                            'Y': {'indicator': 'Contacts', 'this_year': 180}}}
+        self.write('report.json', json.dumps(last))
+        answer, _ = self.answer()
+        self.assertEqual([one['last_year'] for one in answer['figures'].values()], [100, 180])
+        self.assertEqual(answer['fund']['contributions']['Police']['last_year'], 90.5)
+        self.assertEqual(len(answer['faults']), 1)
+        self.assertRegex(answer['faults'][0]['says'], 'Referrals.*100.*101')
+        for text in (json.dumps({**last, 'year': '2023-24'}), '{"year": ', '[]', ''):
+            self.write('report.json', text)
+            answer, _ = self.answer()
+            self.assertIsNone(answer['figures']['I2']['last_year'])
+            self.assertIn('report.json is left out', ' '.join(answer['summary']['lines']))
+
+    def test_the_folder_serves_next_year(self):
+        for _ in range(2):
+            self.assertEqual(self.call('office', '--year', '2025-26', '--output', 'out').returncode, 0)
+        self.assertEqual(json.loads((self.home / 'out' / 'report.json').read_text('utf-8')), self.answer()[0])
+        self.assertIn('"Referrals",100,104', (self.home / 'out' / 'activity.csv').read_text('utf-8-sig'))
+        self.assertFalse((self.home / 'out' / 'action_rows.csv').exists())
+        self.write('figures.csv', 'Ref,Indicator,Agency,Kind,2026-27 Q1,2026-27 Q2\nI1,Referrals,Police,Number,7,8\n')
+        done = self.call('office', 'out/report.json', '--year', '2026-27', '--json')
+        self.assertEqual(json.loads(done.stdout)['figures']['I1']['last_year'], 104)
+
+    def test_refusals(self):
+        (self.home / 'other').mkdir()
+        (self.home / 'other' / 'activity.csv').write_text('ours')
+        for options in (['--output', 'office'], ['--output', 'other'], ['--output', 'a.pdf'], ['--year', 'soon'],
+                        ['--policy', 'nowhere']):
+            with self.subTest(options):
+                done = self.call('office', *options)
+                self.assertIn(done.returncode, (1, 2))
+                self.assertTrue(done.stderr)
+        self.assertEqual(sorted(path.name for path in self.office.iterdir()), sorted(FILES))
+        self.assertEqual((self.home / 'other' / 'activity.csv').read_text(), 'ours')
+
+
+if __name__ == '__main__':
+    unittest.main()
