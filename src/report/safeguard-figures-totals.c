@@ -87,6 +87,8 @@ add_up (const SafeguardFigures *self, guint way, guint lane, guint *n_right, GAr
   const SafeguardFigureLine *across = &self->lines[1 - way][lane];
   /* Since the last total of any kind, the last subheading, and the last that was no subtotal. */
   Sum parts = {0}, headed = {0}, subtotals = {0}, leaves = {0}, totals = {0}, all = {0};
+  /* Last year's figure may stand before this year's quarters. */
+  Sum undated = {0};
 
   for (guint i = 0; i < self->n[way]; i++)
     {
@@ -104,15 +106,20 @@ add_up (const SafeguardFigures *self, guint way, guint lane, guint *n_right, GAr
           parts = join (parts, own);
           leaves = join (leaves, own);
           all = join (all, own);
-          headed = line->is_blank ? (Sum){0} : join (headed, own);
+          if (line->year == 0)
+            undated = join (undated, own);
+          headed = join (headed, own);
+          if (line->is_blank)
+            headed = (Sum){0};
           continue;
         }
 
       Sum within = join (subtotals, parts), whole = join (totals, within);
       Sum meant = is_subtotal (line) ? parts : within.n > 0 ? within : whole;
-      gboolean is_right = figure->is_known
-                          && (fits (parts, own) || fits (headed, own) || fits (within, own)
-                              || fits (leaves, own) || fits (whole, own) || fits (all, own));
+      gboolean is_right
+          = figure->is_known
+            && (fits (parts, own) || fits (headed, own) || fits (within, own) || fits (leaves, own)
+                || fits (whole, own) || fits (all, own) || fits (undated, own));
 
       if (is_right)
         n_right[i]++;
@@ -130,7 +137,7 @@ add_up (const SafeguardFigures *self, guint way, guint lane, guint *n_right, GAr
           totals = within.n > 0 ? join (totals, own) : own;
           subtotals = leaves = (Sum){0};
         }
-      parts = headed = (Sum){0};
+      parts = headed = undated = (Sum){0};
     }
 }
 

@@ -20,6 +20,7 @@ static const struct
     {":|n;Contacts|5,908;Referrals|3,442;Total children in care|363", ""},
     {":|Boys|Girls|Total;A|1|2|3;B|4|5|10;C|1|1|2", "D3"},
     {":|Target|Q1|Q2|Total;A|9|1|2|3", ""},
+    {":|2024-25|Q1|Q2|Total;A|400|100|110|210", ""},
     {":|Days;A|10;B|20;Total|14", ""},
     {":|Mean days;A|10;B|20;Total|21", ""},
     {":A|£1;B|£20;Sub-total|£21;C|£30;D|£40;Sub-total|£70;Total income|£91", ""},

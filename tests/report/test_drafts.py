@@ -18,6 +18,7 @@ import unittest
 import zipfile
 
 OLD = (pathlib.Path(__file__).parent / 'stockport-2017-18.csv').read_text('utf-8')
+WORD = 'http://schemas.openxmlformats.org/wordprocessingml/2006/main'
 FAULTS = [
     'Activity: Children placed by other authorities, 2017/2018 is 455, but 445',
     'Residents: Borough, Share is 21.6%, but 62,900 of 285,000 is 22.1%',
@@ -52,8 +53,7 @@ def zipped(parts):
 
 
 def word(body):
-    return zipped({'word/document.xml': '<w:document xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main">'
-                                        f'<w:body>{body}</w:body></w:document>'})
+    return zipped({'word/document.xml': f'<w:document xmlns:w="{WORD}"><w:body>{body}</w:body></w:document>'})
 
 
 def run(text, look=''):
@@ -76,8 +76,8 @@ def as_word(text):
 
 def as_html(text):
     return ''.join(f'<table><caption>{title}</caption>'
-                   + ''.join('<tr>' + ''.join(f'<td>{html.escape(c)}</td>' for c in r) + '</tr>' for r in rows) + '</table>'
-                   for title, rows in tables_of(text)).replace('£', '&pound;').encode()
+                   + ''.join('<tr>' + ''.join(f'<td>{html.escape(c)}</td>' for c in r) + '</tr>' for r in rows)
+                   + '</table>' for title, rows in tables_of(text)).replace('£', '&pound;').encode()
 
 
 def as_workbook(text):
@@ -88,10 +88,12 @@ def as_workbook(text):
             return f'<c><v>{number:.17g}</v></c>'
         return f'<c t="inlineStr"><is><t>{html.escape(text)}</t></is></c>'
 
-    rows = ''.join(f'<row r="{n}">{"".join(map(put, r))}</row>' for n, r in enumerate(csv.reader(io.StringIO(text)), 1) if r)
+    rows = ''.join(f'<row r="{n}">{"".join(map(put, r))}</row>'
+                   for n, r in enumerate(csv.reader(io.StringIO(text)), 1) if r)
     return zipped({
         'xl/workbook.xml': '<workbook xmlns:r="r"><sheets><sheet name="Draft" r:id="a"/></sheets></workbook>',
-        'xl/_rels/workbook.xml.rels': '<Relationships><Relationship Id="a" Type="t/worksheet" Target="s.xml"/></Relationships>',
+        'xl/_rels/workbook.xml.rels':
+            '<Relationships><Relationship Id="a" Type="t/worksheet" Target="s.xml"/></Relationships>',
         'xl/s.xml': f'<worksheet><sheetData>{rows}</sheetData></worksheet>'})
 
 
@@ -99,8 +101,9 @@ def as_semicolons(text):
     return '\r\n'.join(';'.join(r) for r in csv.reader(io.StringIO(text))).encode('cp1252')
 
 
-KINDS = {'d.docx': as_word, 'd.html': as_html, 'd.xlsx': as_workbook, 'd.csv': str.encode, 'semicolons.csv': as_semicolons,
-         'wide.csv': lambda text: text.encode('utf-16'), 'wide.html': lambda text: as_html(text).decode().encode('utf-16'),
+KINDS = {'d.docx': as_word, 'd.html': as_html, 'd.xlsx': as_workbook, 'd.csv': str.encode,
+         'semicolons.csv': as_semicolons, 'wide.csv': lambda text: text.encode('utf-16'),
+         'wide.html': lambda text: as_html(text).decode().encode('utf-16'),
          'marked.html': lambda text: b'\xef\xbb\xbf' + as_html(text)}
 
 
@@ -144,13 +147,16 @@ class DraftTest(unittest.TestCase):
 
     def test_merged_cells(self):
         span, note = '<w:gridSpan w:val="2"/>', run('2', '<w:vertAlign w:val="superscript"/>')
-        document = word('<w:tbl>' + row(cell('Kind', '<w:vMerge w:val="restart"/>'), cell('2024-25', span), cell('2025-26', span))
+        down, gone = '<w:vMerge w:val="restart"/>', '<w:del><w:r><w:delText>9</w:delText></w:r></w:del>'
+        document = word('<w:tbl>' + row(cell('Kind', down), cell('2024-25', span), cell('2025-26', span))
                         + row(cell('', '<w:vMerge/>'), 'Number', '%', 'Number', '%')
-                        + row('A', cell('1', more=note), '25', cell('3', more='<w:del><w:r><w:delText>9</w:delText></w:r></w:del>'), '30')
+                        + row('A', cell('1', more=note), '25', cell('3', more=gone), '30')
                         + row('<w:trPr><w:del/></w:trPr>', 'Gone', '50', '1', '50', '1')
                         + row('B', '3', '75', '7', '70') + row('Total', '4', '100', '11', '') + '</w:tbl>')
-        page = (b'<!-- <table> --><script>"<table>"</script><TABLE><tr><th rowspan=2>Kind<th title="a>b" colspan="2">2024-25'
-                b"<th colspan='2'>2025&#8211;26<tr><th>Number<th>%<th>Number<th>%<tr><td>A<td>1<sup>2</sup><td>25<td>&nbsp;3<td>30"
+        page = (b'<!-- <table> --><script>"<table>"</script><TABLE>'
+                b'<tr><th rowspan=2>Kind<th title="a>b" colspan="2">2024-25'
+                b"<th colspan='2'>2025&#8211;26<tr><th>Number<th>%<th>Number<th>%"
+                b"<tr><td>A<td>1<sup>2</sup><td>25<td>&nbsp;3<td>30"
                 b'<tr><td>B<td>3<td>75<td>7<td>70<tr><td>Total<td>4<td>100<td>11<td>')
         sheet = b'Kind,2024-25,,2025-26,\n,Number,%,Number,%\nA,1,25,3,30\nB,3,75,7,70\nTotal,4,100,11,\n'
         for name, content in (('d.docx', document), ('d.html', page), ('d.csv', sheet)):
@@ -170,9 +176,11 @@ class DraftTest(unittest.TestCase):
 
     def test_refusals(self):
         for content, cause in ((b'', 'no table'), (word(f'<w:p>{run("Only 3 words")}</w:p>'), 'no table'),
-                               (b'%PDF-1.7\n', 'save it as .docx'), (as_word(OLD)[:300], 'damaged'), (word('<w:tbl>'), 'damaged'),
+                               (b'%PDF-1.7\n', 'save it as .docx'),
+                               (as_word(OLD)[:300], 'damaged'), (word('<w:tbl>'), 'damaged'),
                                (b'<table>' * 100, 'at most'), (b'<table><tr>' + b'<td>1' * 501, 'at most'),
-                               (b'<table>' + b'<tr><td colspan=500>1' * 1001, 'at most'), (b'a,1\n' * 250_001, 'at most')):
+                               (b'<table>' + b'<tr><td colspan=500>1' * 1001, 'at most'),
+                               (b'a,1\n' * 250_001, 'at most')):
             with self.subTest(content[:20]):
                 self.assertIn(cause, ' '.join(self.check({'d': content}, status=1).split()))
         self.assertIn('none.docx', self.check({}, 'none.docx', status=1))
