@@ -302,6 +302,14 @@ class Door {
   }
 
   /**
+   * @param {readonly {name: string, data: Uint8Array}[]} files
+   * @param {object} options
+   */
+  report(files, options = {}) {
+    return this.#answerFiles('report', files, options);
+  }
+
+  /**
    * @param {keyof typeof FILE_OPTIONS} verb
    * @param {readonly {name: string, data: Uint8Array}[]} files
    * @param {object} options
@@ -352,6 +360,7 @@ class Door {
 const FILE_OPTIONS = {
   caseload: ['year', 'by', 'policy', 'on', 'rows', 'measure', 'period', 'rolling', 'population', 'publish', 'threshold', 'workbook'],
   year: ['on', 'policy', 'owner', 'group', 'csv', 'html', 'workbook', 'new'],
+  report: ['on', 'year', 'policy', 'csv', 'html', 'workbook'],
 };
 
 /**

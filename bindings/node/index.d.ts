@@ -405,6 +405,27 @@ export interface Year {
   [member: string]: unknown;
 }
 
+export interface ReportOptions {
+  /** Today in England if left out. */
+  on?: string;
+  /** "2025-26"; that of the records if left out. */
+  year?: string;
+  policy?: string;
+  csv?: boolean;
+  html?: boolean;
+  workbook?: boolean;
+}
+
+/** A partnership's yearly report. Only `html` and `csv` are for the public. */
+export interface Report {
+  summary: {headline: string; lines: string[]};
+  csv?: {id: string; title: string; text: string}[];
+  html?: string;
+  /** In base64. */
+  workbook?: string;
+  [member: string]: unknown;
+}
+
 /** Who is overdue for what, and the published measures. */
 export interface Caseload {
   'safeguard-caseload': 1;
@@ -501,6 +522,8 @@ export class Door {
   year(files: readonly [], options: {new: true; on?: string}): {workbook: string};
   year(files: readonly CaseFile[], options?: YearOptions): Year;
   yearAsync(files: readonly CaseFile[], options?: YearOptions & {signal?: Signal}): Promise<Year>;
+  /** The yearly report, from those files and what people wrote. */
+  report(files: readonly CaseFile[], options?: ReportOptions): Report;
   /** The day so many working days later in England, or earlier if below nothing. */
   workingDays(date: string, days: number): string;
   close(): void;

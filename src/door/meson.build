@@ -24,6 +24,7 @@ safeguard_sources += files(
   'safeguard-door-policy.c',
   'safeguard-door-proceeding.c',
   'safeguard-door-redate.c',
+  'safeguard-door-report.c',
   'safeguard-door-who.c',
   'safeguard-door-working-days.c',
   'safeguard-door-year.c',

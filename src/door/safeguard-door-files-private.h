@@ -28,6 +28,10 @@ char *safeguard_door_answer_year (SafeguardDoor *door,
                                   const SafeguardNode *root,
                                   const SafeguardCaseFiles *files,
                                   GError **error);
+char *safeguard_door_answer_report (SafeguardDoor *door,
+                                    const SafeguardNode *root,
+                                    const SafeguardCaseFiles *files,
+                                    GError **error);
 
 /* The names under "files", one for each; NULL if none were given. (transfer container) */
 const char **safeguard_case_files_read_names (const SafeguardCaseFiles *self,
@@ -35,3 +39,7 @@ const char **safeguard_case_files_read_names (const SafeguardCaseFiles *self,
                                               SafeguardIssueLog *log);
 /* FALSE if there is none. */
 gboolean safeguard_case_files_require (const SafeguardCaseFiles *self, GError **error);
+/* Of files that are small: the watcher is told of each before any is read. */
+gboolean safeguard_case_files_tell_watcher (const SafeguardCaseFiles *files, GError **error);
+/* Takes @book, which is NULL where it could not be made. */
+gboolean safeguard_door_add_workbook (GBytes *book, SafeguardJson *builder);

@@ -20,6 +20,7 @@ typedef struct
 static const Verb verbs[] = {
     {"caseload", safeguard_request_caseload_keys, safeguard_door_answer_caseload},
     {"year", safeguard_request_year_keys, safeguard_door_answer_year},
+    {"report", safeguard_request_report_keys, safeguard_door_answer_report},
 };
 
 const char **
@@ -46,6 +47,33 @@ safeguard_case_files_require (const SafeguardCaseFiles *self, GError **error)
                          "there is no file to read");
 
   return self->n > 0;
+}
+
+gboolean
+safeguard_case_files_tell_watcher (const SafeguardCaseFiles *files, GError **error)
+{
+  for (guint i = 0; files->watch != NULL && i < files->n; i++)
+    if (!files->watch (g_bytes_get_size (files->bytes[i]), files->watch_data))
+      {
+        safeguard_error_set (error, SAFEGUARD_ERROR_STOPPED, NULL, NULL, "the reading was stopped");
+        return FALSE;
+      }
+
+  return TRUE;
+}
+
+gboolean
+safeguard_door_add_workbook (GBytes *book, SafeguardJson *builder)
+{
+  if (book == NULL)
+    return FALSE;
+
+  g_autofree char *text = g_base64_encode (g_bytes_get_data (book, NULL), g_bytes_get_size (book));
+
+  safeguard_json_add_text (builder, "workbook", text);
+  g_bytes_unref (book);
+
+  return TRUE;
 }
 
 /* Of a request without a verb the keys are told against the first. */

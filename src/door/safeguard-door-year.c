@@ -26,35 +26,6 @@ read_asked (Asked *self, const SafeguardNode *root, SafeguardIssueLog *log)
   safeguard_node_as_boolean (safeguard_node_get (root, "new"), log, &self->is_new);
 }
 
-/* An office's files are small: the watcher is told of each before any is read. */
-static gboolean
-tell_watcher (const SafeguardCaseFiles *files, GError **error)
-{
-  for (guint i = 0; files->watch != NULL && i < files->n; i++)
-    if (!files->watch (g_bytes_get_size (files->bytes[i]), files->watch_data))
-      {
-        safeguard_error_set (error, SAFEGUARD_ERROR_STOPPED, NULL, NULL, "the reading was stopped");
-        return FALSE;
-      }
-
-  return TRUE;
-}
-
-/* Takes @book, which is NULL where it could not be made. */
-static gboolean
-add_workbook (GBytes *book, SafeguardJson *builder)
-{
-  if (book == NULL)
-    return FALSE;
-
-  g_autofree char *text = g_base64_encode (g_bytes_get_data (book, NULL), g_bytes_get_size (book));
-
-  safeguard_json_add_text (builder, "workbook", text);
-  g_bytes_unref (book);
-
-  return TRUE;
-}
-
 static GBytes *
 make_workbook (const SafeguardYearAsked *asked, GError **error)
 {
@@ -125,7 +96,8 @@ write_year (Asked *asked,
             SafeguardJson *builder,
             GError **error)
 {
-  if (!safeguard_case_files_require (files, error) || !tell_watcher (files, error))
+  if (!safeguard_case_files_require (files, error)
+      || !safeguard_case_files_tell_watcher (files, error))
     return FALSE;
 
   g_autoptr (SafeguardYearRecords) records
@@ -144,7 +116,8 @@ write_year (Asked *asked,
     }
 
   return (asked->csv == NULL || add_csv (asked, builder, error))
-         && (!asked->workbook || add_workbook (make_workbook (&asked->year, error), builder));
+         && (!asked->workbook
+             || safeguard_door_add_workbook (make_workbook (&asked->year, error), builder));
 }
 
 char *
@@ -165,8 +138,9 @@ safeguard_door_answer_year (SafeguardDoor *door,
   if (!safeguard_issue_log_check (log, error))
     return NULL;
   safeguard_json_begin_object (builder);
-  if (asked.is_new ? !add_workbook (make_new_workbook (asked.year.on, error), builder)
-                   : !write_year (&asked, names, files, builder, error))
+  if (asked.is_new
+          ? !safeguard_door_add_workbook (make_new_workbook (asked.year.on, error), builder)
+          : !write_year (&asked, names, files, builder, error))
     return NULL;
   safeguard_json_end_object (builder);
   safeguard_door_add_version (builder);

@@ -44,3 +44,6 @@ test('door-form', python, args: [files('test_form.py'), safeguard_cli],
 test('door-worries', python, args: [files('test_worries.py'), safeguard_cli],
   env: {'PYTHONDONTWRITEBYTECODE': '1', 'SAFEGUARD_SOURCE_ROOT': meson.project_source_root()},
   suite: ['door', 'many-questions'], timeout: 120)
+test('door-report',
+  executable('test-door-report', 'test-report.c', dependencies: safeguard_dep),
+  env: door_env, suite: ['unit', 'door'], protocol: 'tap', timeout: 120)

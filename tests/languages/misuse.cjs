@@ -102,6 +102,8 @@ const {overdue, to} = door.caseload([census], {rows: 1});
 assert.deepEqual([to, overdue.number, overdue.rows.length, overdue.rows[0].child, overdue.rows[0].days_late],
   ['2024-03-31', 3, 1, 'C-07', 54]);
 assert.deepEqual(door.caseload([census, list]).files.map(({name}) => name), ['census.xml', 'list.csv']);
+const actions = {name: 'Actions.csv', data: Buffer.from('Ref,Action,Owner,Raised,Due\nA1,Plan,Police,01/09/2025,31/10/2025\n')};
+assert.match(door.report([actions], {year: '2025-26', html: true}).html, /<h1>Yearly report 2025-26/);
 const wrongFiles = [
   ['wrong-type', undefined],
   ['wrong-type', list],

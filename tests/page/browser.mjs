@@ -143,6 +143,7 @@ function setEngine() {
     caseload: async (files, options) => window.nativeCaseload(await Promise.all(files.map(encoded)), options),
     stop() {},
     year: async (files, options) => window.nativeCaseload(await Promise.all(files.map(encoded)), {verb: 'year', ...options}),
+    report: async (files, options) => window.nativeCaseload(await Promise.all(files.map(encoded)), {verb: 'report', ...options}),
     closeYear() {},
   };
 }

@@ -15,6 +15,7 @@ const SCREENS = {
   '': async () => {},
   '#about': async () => {},
   '#year': async () => {},
+  '#report': async () => {},
   '#concern/leeds': async page => {
     await page.fill('#q-known', 'marks on his arm\nflibbertigibbet\nno longer hits him');
     await page.locator('#q-known').blur();

@@ -95,6 +95,14 @@ export function startEngine() {
       });
       return office.send({verb: 'year', files, options});
     },
+    async report(files, options) {
+      const mine = startWorker(() => {});
+      try {
+        return await mine.send({verb: 'report', files, options});
+      } finally {
+        mine.end('stopped');
+      }
+    },
     closeYear() {
       office?.end('stopped');
       office = null;

@@ -14,6 +14,7 @@ import {groups, guides} from './screens.js';
 import {about} from './screens/about.js';
 import {caseload} from './screens/caseload.js';
 import {first} from './screens/first.js';
+import {report} from './screens/report.js';
 import {MAPPING, year} from './screens/year.js';
 
 /** @typedef {import('./types').Summary} Summary */
@@ -50,6 +51,8 @@ const inDanger = new Map();
 let files = null;
 /** @type {ReturnType<typeof year> | null} */
 let office = null;
+/** @type {ReturnType<typeof report> | null} */
+let draft = null;
 
 function showDanger() {
   const summary = danger.answered ?? danger.typed;
@@ -91,6 +94,7 @@ const tools = {
   caseload: engine.caseload,
   stop: engine.stop,
   year: engine.year,
+  report: engine.report,
   closeYear: engine.closeYear,
   now,
   areas: AREAS,
@@ -163,6 +167,8 @@ function make(address, earlier) {
     return files ??= caseload(tools);
   if (address === 'year')
     return office ??= year(tools);
+  if (address === 'report')
+    return draft ??= report(tools);
   return address === 'about' ? about() : first(groups, file => {
     openFiles([file]).catch(fail);
   });
@@ -214,6 +220,10 @@ function turnTo(address) {
  * @param {File[]} given
  */
 async function openFiles(given) {
+  if (shown === 'report') {
+    await draft?.open(given);
+    return;
+  }
   if (given.length === 1 && given[0].name.toLowerCase().endsWith('.json')) {
     await openSaved(given[0]);
     return;

@@ -19,6 +19,7 @@ export const groups = [
   {group: 'For a council or a partnership', links: [
     {address: 'caseload', title: 'Our caseload', says: 'Open your council’s files and see who is overdue'},
     {address: 'year', title: 'Our partnership’s year', says: 'Open your workbook and see what is late and what is due'},
+    {address: 'report', title: 'Our yearly report', says: 'Make the draft from your records, and see what is still owed'},
     {address: 'who', title: 'Who decides, and what we owe', says: 'Seats, votes, reports and duties of the year'},
   ]},
 ];

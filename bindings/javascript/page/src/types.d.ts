@@ -7,6 +7,7 @@ export interface Engine {
   caseload(files: File[], options: object, progress: (read: number, all: number) => void): Promise<any>;
   stop(): void;
   year(files: File[], options: object): Promise<any>;
+  report(files: File[], options: object): Promise<any>;
   closeYear(): void;
 }
 
@@ -77,6 +78,7 @@ export interface Tools {
   ask(request: object): Promise<any>;
   caseload: Engine['caseload'];
   year: Engine['year'];
+  report: Engine['report'];
   closeYear(): void;
   stop(): void;
   /** London's time of day, as a request has it. */

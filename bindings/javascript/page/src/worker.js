@@ -30,7 +30,8 @@ self.onmessage = async ({data: {number, request, verb, files, options}}) => {
       ({name: file.name, data: new Uint8Array(await file.arrayBuffer())})));
     const progress = (/** @type {number} */ done, /** @type {number} */ all) => self.postMessage({number, read: done, all});
     self.postMessage({number, answer: answerOf(() =>
-      verb === 'year' ? door.year(read, options) : door.caseload(read, {...options, progress}))});
+      verb === 'caseload' ? door.caseload(read, {...options, progress})
+        : verb === 'year' ? door.year(read, options) : door.report(read, options))});
   } catch (error) {
     self.postMessage({number, failed: String(error)});
   }

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node, browser */
+// A business manager makes the draft of the yearly report.
+import assert from 'node:assert/strict';
+import {readFileSync, readdirSync} from 'node:fs';
+import {fileURLToPath} from 'node:url';
+import {after, before, test} from 'node:test';
+import {AXE, saved, start} from './browser.mjs';
+
+const OFFICE = fileURLToPath(new URL('../door/office/', import.meta.url));
+const file = (name, text) => ({name, mimeType: 'text/plain', buffer: Buffer.from(text)});
+const RECORDS = readdirSync(OFFICE).map(name => file(name, readFileSync(OFFICE + name)));
+let pages;
+before(async () => {
+  pages = await start();
+});
+after(() => pages.close());
+
+async function opened(files) {
+  const page = await pages.open('#report', {now: new Date('2026-04-14T10:00:00Z')});
+  await page.setInputFiles('#files', files);
+  await page.locator('main h2:text("For the public"), #files-error p').first().waitFor();
+  return page;
+}
+
+const press = (page, name) => saved(page, page.getByRole('button', {name}));
+
+async function assertAccessible(page) {
+  await page.evaluate(readFileSync(AXE, 'utf8'));
+  for (const width of [1280, 320]) {
+    await page.setViewportSize({width, height: 900});
+    assert.deepEqual(await page.evaluate(async () => (await window.axe.run(document)).violations
+      .map(one => `${one.id}: ${one.nodes[0].html}`)), []);
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${width}: scrolls sideways`);
+  }
+}
+
+test('what is missing, and the page, a table and the numbers saved', async () => {
+  const page = await opened([...RECORDS, file('foreword.txt', 'A <b>good</b> year.')]);
+  assert.match(await page.innerText('main'), /What is missing[^]*scrutin/i);
+  assert.doesNotMatch(await page.innerText('main'), /undefined|null|\[object/);
+  const own = JSON.parse((await press(page, 'Save report.json')).text);
+  assert.ok(own.missing.length > 0 && !('html' in own) && !('csv' in own));
+  await page.getByText('Save a table as CSV').click();
+  const sheet = await saved(page, page.locator('main details button').first());
+  assert.match(sheet.name, /\.csv$/);
+  assert.match(sheet.text, /^\uFEFF.+,.+\n/);
+  await assertAccessible(page);
+
+  const {text} = await press(page, 'Save report.html');
+  await page.goto('about:blank');
+  await page.setContent(text);
+  assert.match(await page.innerText('main'), /A <b>good<\/b> year\./);
+  await assertAccessible(page);
+  assert.deepEqual(page.requests.filter(address => /^https?:/.test(address)), []);
+});
+
+test('a file that holds no records is refused', async () => {
+  const page = await opened([file('notes.csv', 'Zebra,Yak\n1,2\n')]);
+  assert.match(await page.innerText('#files-error'), /We cannot read/);
+});
