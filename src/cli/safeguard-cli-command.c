@@ -199,6 +199,9 @@ static const Option options[] = {
      {"on", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, on),
       "the day on which the report is made (default: today)", "DAY"}},
     {SAFEGUARD_TAKES_REPORT,
+     {"returns", 0, G_OPTION_ARG_FILENAME_ARRAY, G_STRUCT_OFFSET (SafeguardCommand, returns),
+      "a return of the council, as for safeguard caseload; may be repeated", "FILE"}},
+    {SAFEGUARD_TAKES_REPORT,
      {"missing", 0, G_OPTION_ARG_NONE, G_STRUCT_OFFSET (SafeguardCommand, missing),
       "what is still owed, by whom, and when the report is due", NULL}},
     {SAFEGUARD_TAKES_REPORT,
@@ -441,8 +444,8 @@ safeguard_command_clear (SafeguardCommand *self)
          &self->profile,  &self->output,     &self->code,    &self->of,       &self->append,
          &self->by,       &self->child,      &self->decides, &self->svg,      &self->against,
          &self->list,     &self->population, &self->owner,   &self->agenda,   &self->new_workbook};
-  char ***lists[] = {&self->packs,   &self->keys,    &self->events, &self->recipes,
-                     &self->answers, &self->periods, &self->rest};
+  char ***lists[] = {&self->returns, &self->packs,   &self->keys,    &self->events,
+                     &self->recipes, &self->answers, &self->periods, &self->rest};
 
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
     g_clear_pointer (texts[i], g_free);

@@ -134,6 +134,7 @@ struct _SafeguardCommand
   char *new_workbook;
   gboolean tables[SAFEGUARD_CLI_MOST_TABLES]; /* in the order of the subjects of a year */
   gboolean missing;
+  char **returns;
   gboolean require_signed;
   GString *guesses; /* which days were guessed, or NULL */
 };

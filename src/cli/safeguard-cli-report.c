@@ -147,6 +147,18 @@ is_output (const char *output)
              || safeguard_cli_has_ending (output, ".htm"));
 }
 
+/* A census is known by its ending; a table of children is named by --returns. */
+static void
+sort_files (const SafeguardCommand *command, GPtrArray *records, GPtrArray *returns)
+{
+  for (char **path = command->rest; *path != NULL; path++)
+    g_ptr_array_add (safeguard_cli_has_ending (*path, ".xml") ? returns : records, *path);
+  for (char **path = command->returns; path != NULL && *path != NULL; path++)
+    g_ptr_array_add (returns, *path);
+  g_ptr_array_add (records, NULL);
+  g_ptr_array_add (returns, NULL);
+}
+
 static int
 run_report (SafeguardCommand *command)
 {
@@ -163,12 +175,15 @@ run_report (SafeguardCommand *command)
     return safeguard_command_refuse (command, error);
 
   g_autoptr (SafeguardCatalogue) catalogue = safeguard_command_load (command, &error);
+  g_autoptr (GPtrArray) records = g_ptr_array_new (), returns = g_ptr_array_new ();
 
+  sort_files (command, records, returns);
+  asked.returns = (const char *const *)returns->pdata;
   asked.catalogue = catalogue;
 
   g_autoptr (SafeguardReport) report
       = catalogue != NULL
-            ? safeguard_report_read_paths ((const char *const *)command->rest, &asked, &error)
+            ? safeguard_report_read_paths ((const char *const *)records->pdata, &asked, &error)
             : NULL;
 
   if (report == NULL)

@@ -4,6 +4,8 @@ safeguard_sources += files(
   'safeguard-report-asked.c',
   'safeguard-report-figures.c',
   'safeguard-report-last-year.c',
+  'safeguard-report-records.c',
+  'safeguard-report-returns.c',
   'safeguard-report-written.c',
   'safeguard-report-learning.c',
   'safeguard-report-making.c',

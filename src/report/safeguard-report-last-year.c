@@ -5,22 +5,6 @@
 #include <math.h>
 
 #include "safeguard-ledger-private.h"
-#include "safeguard-node-private.h"
-
-/* @map may be NULL, or no map. */
-static const SafeguardNode *
-get (const SafeguardNode *map, const char *key)
-{
-  return map != NULL && map->kind == SAFEGUARD_NODE_MAP ? safeguard_node_get (map, key) : NULL;
-}
-
-static const char *
-get_text (const SafeguardNode *map, const char *key)
-{
-  const SafeguardNode *node = get (map, key);
-
-  return node != NULL && node->kind == SAFEGUARD_NODE_SCALAR ? node->text : NULL;
-}
 
 /* An empty cell takes the number that was reported, and TRUE is returned; in another one a
  * difference is a fault, if @what names it. */
@@ -76,14 +60,14 @@ settle_figures (SafeguardReport *report, const char *file, const SafeguardNode *
     return;
   SAFEGUARD_NODE_FOREACH (figure, figures)
     {
-      const char *title = get_text (figure, "indicator");
+      const char *title = safeguard_report_get_text (figure, "indicator");
 
       /* Two of one title cannot be told apart. */
       if (title != NULL)
         g_hash_table_insert (reported, (char *)title,
                              g_hash_table_contains (reported, title)
                                  ? NULL
-                                 : (char *)get_text (figure, "this_year"));
+                                 : (char *)safeguard_report_get_text (figure, "this_year"));
     }
   for (guint row = 0; row < safeguard_listing_get_n_rows (shown); row++)
     {
@@ -115,14 +99,18 @@ settle_fund (SafeguardReport *report, const char *file, const SafeguardNode *fun
       SafeguardListingCell *total = safeguard_listing_get_cell (listing, n_rows, 1);
 
       if (settle_cell (report, file, agency,
-                       get_text (get (get (fund, "contributions"), agency), "paid"), listing, row,
-                       1))
+                       safeguard_report_get_text (
+                           safeguard_report_get_node (
+                               safeguard_report_get_node (fund, "contributions"), agency),
+                           "paid"),
+                       listing, row, 1))
         *total = (SafeguardListingCell){NULL, TRUE,
                                         (total->has_number ? total->number : 0)
                                             + safeguard_listing_get_cell (listing, row, 1)->number};
     }
   if (safeguard_listing_get_n_rows (statement) > 0)
-    settle_cell (report, file, "The balance", get_text (fund, "carried_forward"), statement, 0, 1);
+    settle_cell (report, file, "The balance", safeguard_report_get_text (fund, "carried_forward"),
+                 statement, 0, 1);
 }
 
 void
@@ -138,12 +126,12 @@ safeguard_report_take_last_year (SafeguardReport *self, const char *name, GBytes
 
   if (document == NULL)
     safeguard_report_note (self, name, safeguard_year_say_why (error));
-  else if (g_strcmp0 (get_text (root, "year"), before) != 0)
+  else if (g_strcmp0 (safeguard_report_get_text (root, "year"), before) != 0)
     safeguard_report_note (self, name,
                            safeguard_report_print (self, "it is no report of %s", before));
   else
     {
-      settle_figures (self, name, get (root, "figures"));
-      settle_fund (self, name, get (root, "fund"));
+      settle_figures (self, name, safeguard_report_get_node (root, "figures"));
+      settle_fund (self, name, safeguard_report_get_node (root, "fund"));
     }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-node-private.h"
 #include "safeguard-report-private.h"
 #include "safeguard-year-rules-private.h"
 
@@ -13,6 +14,7 @@ typedef struct
   const SafeguardYearRecords *records;
   SafeguardYearAsked asked; /* on the last day of the year */
   SafeguardDayNumber first, last;
+  SafeguardCaseload *returns; /* may be NULL */
 } SafeguardReportMaking;
 
 typedef enum
@@ -78,6 +80,7 @@ void safeguard_report_add_audits (const SafeguardReportMaking *self);
 void safeguard_report_add_training (const SafeguardReportMaking *self);
 void safeguard_report_add_feedback (const SafeguardReportMaking *self);
 void safeguard_report_add_activity (const SafeguardReportMaking *self);
+void safeguard_report_add_returns (const SafeguardReportMaking *self);
 void safeguard_report_add_money (const SafeguardReportMaking *self);
 void safeguard_report_add_meetings (const SafeguardReportMaking *self);
 void safeguard_report_add_attendance (const SafeguardReportMaking *self);
@@ -86,6 +89,14 @@ void safeguard_report_add_agencies (const SafeguardReportMaking *self);
 /* Says of the sections who asks for them, adds those that are asked for and not there, and finds
  * the due day. */
 void safeguard_report_add_asked (const SafeguardReportMaking *self);
+
+/* Of those among the files that are JSON records, before any section is there. */
+void safeguard_report_take_records (const SafeguardReportMaking *making,
+                                    GBytes *const *files,
+                                    const char *const *names);
+/* @map may be NULL, or no map. */
+const SafeguardNode *safeguard_report_get_node (const SafeguardNode *map, const char *key);
+const char *safeguard_report_get_text (const SafeguardNode *map, const char *key);
 
 /* Of a file beside the records, by its name without a folder, once all sections are there. */
 void

@@ -47,10 +47,11 @@ typedef struct
   const char *area; /* may be NULL */
   const char *year; /* "2025-26"; NULL: that of the records */
   SafeguardDayNumber today;
+  const char *const *returns; /* the paths of the council's returns; it ends in NULL, or is NULL */
 } SafeguardReportAsked;
 
-/* Of an office's files, the text files beside them, last year's report.json and the council's
- * returns, each known by its name or its content. Both lists end in NULL. */
+/* Of an office's files, the text files beside them, last year's report.json and JSON
+ * records, each known by its name or its content. Both lists end in NULL. */
 SafeguardReport *safeguard_report_read (GBytes *const *files,
                                         const char *const *names,
                                         const SafeguardReportAsked *asked,

@@ -69,6 +69,8 @@ add_sections (const SafeguardReportMaking *making)
   safeguard_report_add_audits (making);
   safeguard_report_add_training (making);
   safeguard_report_add_activity (making);
+  if (making->returns != NULL)
+    safeguard_report_add_returns (making);
   safeguard_report_add_meetings (making);
   safeguard_report_add_attendance (making);
   safeguard_report_add_oversight (making);
@@ -119,6 +121,17 @@ make (SafeguardYearRecords *records,
 
   if (!safeguard_year_asked_settle (&making.asked, error))
     return NULL;
+
+  g_autofree char *year = safeguard_financial_year_to_text ((gint)self->year);
+  g_autoptr (SafeguardCaseload) returns = NULL;
+
+  if (asked->returns != NULL && asked->returns[0] != NULL
+      && (returns = safeguard_caseload_read (asked->returns, year, NULL, asked->area,
+                                             asked->catalogue, error))
+             == NULL)
+    return NULL;
+  making.returns = returns;
+  safeguard_report_take_records (&making, files, names);
   add_sections (&making);
   take_beside (&making, files, names);
 
@@ -129,13 +142,55 @@ make (SafeguardYearRecords *records,
   return g_steal_pointer (&self);
 }
 
+/* JSON records are enough: then it is no @failure that there are no @records. Takes both. */
+static SafeguardYearRecords *
+or_none (SafeguardYearRecords *records,
+         GError *failure,
+         GBytes *const *files,
+         const char *const *names,
+         GError **error)
+{
+  if (records != NULL)
+    return records;
+  for (guint i = 0; names != NULL && files[i] != NULL && names[i] != NULL; i++)
+    if (safeguard_office_is_json (names[i]) && !safeguard_office_is_report (names[i])
+        && g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_WRONG_VALUE))
+      {
+        g_error_free (failure);
+        return safeguard_year_records_new ();
+      }
+  g_propagate_error (error, failure);
+
+  return NULL;
+}
+
 SafeguardReport *
 safeguard_report_read (GBytes *const *files,
                        const char *const *names,
                        const SafeguardReportAsked *asked,
                        GError **error)
 {
-  return make (safeguard_year_records_read_named (files, names, error), files, names, asked, error);
+  g_autoptr (GPtrArray) tables = g_ptr_array_new (), table_names = g_ptr_array_new ();
+  GError *failure = NULL;
+  guint n = 0;
+
+  while (files[n] != NULL)
+    n++;
+  /* Without a name for each, no file is known by it. */
+  if (names == NULL || g_strv_length ((char **)names) != n)
+    return make (safeguard_year_records_read_named (files, names, error), files, NULL, asked,
+                 error);
+  for (guint i = 0; i <= n; i++)
+    if (i == n || !safeguard_office_is_json (names[i]))
+      {
+        g_ptr_array_add (tables, files[i]);
+        g_ptr_array_add (table_names, (char *)names[i]);
+      }
+
+  SafeguardYearRecords *records = safeguard_year_records_read (
+      (GBytes *const *)tables->pdata, (const char *const *)table_names->pdata, &failure);
+
+  return make (or_none (records, failure, files, names, error), files, names, asked, error);
 }
 
 SafeguardReport *
@@ -143,12 +198,16 @@ safeguard_report_read_paths (const char *const *paths,
                              const SafeguardReportAsked *asked,
                              GError **error)
 {
-  g_autoptr (GPtrArray) files = g_ptr_array_new_with_free_func ((GDestroyNotify)g_bytes_unref);
-  g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
-  SafeguardYearRecords *records = safeguard_year_records_read_beside (paths, files, names, error);
+  g_autoptr (GPtrArray) beside = g_ptr_array_new_with_free_func ((GDestroyNotify)g_bytes_unref);
+  g_autoptr (GPtrArray) beside_names = g_ptr_array_new_with_free_func (g_free);
+  GError *failure = NULL;
+  SafeguardYearRecords *records
+      = safeguard_year_records_read_beside (paths, beside, beside_names, &failure);
 
-  g_ptr_array_add (files, NULL);
+  g_ptr_array_add (beside, NULL);
 
-  return make (records, (GBytes *const *)files->pdata, (const char *const *)names->pdata, asked,
-               error);
+  GBytes *const *files = (GBytes *const *)beside->pdata;
+  const char *const *names = (const char *const *)beside_names->pdata;
+
+  return make (or_none (records, failure, files, names, error), files, names, asked, error);
 }

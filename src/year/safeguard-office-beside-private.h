@@ -7,11 +7,13 @@
 
 /* A text file in sentences, such as foreword.txt. */
 gboolean safeguard_office_is_writing (const char *name, GBytes *bytes);
+gboolean safeguard_office_is_json (const char *name);
 /* JSON under a name such as report.json or report-2024-25.json. */
 gboolean safeguard_office_is_report (const char *name);
 
-/* As safeguard_year_records_read_paths(). Such files are added to @beside, a GBytes each, and their
- * names to @beside_names: those among @paths, in their folders, or beside their files. */
+/* As safeguard_year_records_read_paths(). Such files, and all JSON, are added to @beside, a GBytes
+ * each, and their names to @beside_names: those among @paths, in their folders, or beside their
+ * files. */
 SafeguardYearRecords *safeguard_year_records_read_beside (const char *const *paths,
                                                           GPtrArray *beside,
                                                           GPtrArray *beside_names,

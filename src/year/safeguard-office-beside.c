@@ -69,5 +69,13 @@ safeguard_office_is_report (const char *name)
 {
   g_autofree char *base = g_path_get_basename (name), *small = g_ascii_strdown (base, -1);
 
-  return strstr (small, "report") != NULL && g_str_has_suffix (small, ".json");
+  return strstr (small, "report") != NULL && safeguard_office_is_json (name);
+}
+
+gboolean
+safeguard_office_is_json (const char *name)
+{
+  const char *ending = strrchr (name, '.');
+
+  return ending != NULL && g_ascii_strcasecmp (ending, ".json") == 0;
 }

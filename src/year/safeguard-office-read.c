@@ -188,7 +188,7 @@ typedef struct
 {
   GPtrArray *files, *names, *unread;
   gsize n_bytes;
-  gboolean has_mapping;
+  gboolean takes_json, has_mapping;
 } Gathered;
 
 static gboolean
@@ -259,7 +259,8 @@ add_folder (Gathered *self, const char *folder, guint depth)
       if (g_file_test (path, G_FILE_TEST_IS_DIR) && depth < DEEPEST
           && !g_file_test (path, G_FILE_TEST_IS_SYMLINK))
         add_folder (self, path, depth + 1);
-      else if ((has_tables (names->pdata[i]) || safeguard_office_is_report (names->pdata[i]))
+      else if ((has_tables (names->pdata[i])
+                || (self->takes_json && safeguard_office_is_json (names->pdata[i])))
                && (!g_file_test (path, G_FILE_TEST_IS_REGULAR)
                    || !add_file (self, path, names->pdata[i], NULL)))
         {
@@ -333,12 +334,19 @@ find_beside (Gathered *self, const char *const *paths, GPtrArray *beside, GPtrAr
     if (!g_file_test (*paths, G_FILE_TEST_IS_DIR) && !safeguard_office_is_report (*paths))
       add_neighbours (self, *paths, seen);
   for (guint i = 0; i < self->files->len; i++)
-    if (is_beside (self->names->pdata[i], self->files->pdata[i]))
+    if (safeguard_office_is_json (self->names->pdata[i])
+        || is_beside (self->names->pdata[i], self->files->pdata[i]))
       {
         g_ptr_array_add (beside, g_bytes_ref (self->files->pdata[i]));
         g_ptr_array_add (names, g_strdup (self->names->pdata[i]));
       }
   g_ptr_array_set_size (self->files, (int)n_named);
+  for (guint i = n_named; i-- > 0;)
+    if (safeguard_office_is_json (self->names->pdata[i]))
+      {
+        g_ptr_array_remove_index (self->files, i);
+        g_ptr_array_remove_index (self->names, i);
+      }
 }
 
 SafeguardYearRecords *
@@ -357,7 +365,7 @@ safeguard_year_records_read_beside (const char *const *paths,
   g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
   g_autoptr (GPtrArray) unread = g_ptr_array_new_with_free_func (g_free);
   g_autofree char *mapping = safeguard_year_find_mapping (paths);
-  Gathered gathered = {files, names, unread};
+  Gathered gathered = {files, names, unread, .takes_json = beside != NULL};
 
   for (const char *const *path = paths; *path != NULL; path++)
     {

@@ -8,6 +8,7 @@ import tempfile
 import unittest
 
 COMMAND = os.environ['SAFEGUARD']
+EXAMPLES = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT']) / 'examples'
 FILES = {
     'about.csv': 'Item,Value\nPartnership,Our Town\nYear,2025-26\n',
     'agencies.csv': 'Agency,Statutory partner,Contribution agreed\nPolice,Yes,100\n'
@@ -116,6 +117,34 @@ class VerbTest(unittest.TestCase):
         self.write('figures.csv', 'Ref,Indicator,Agency,Kind,2026-27 Q1,2026-27 Q2\nI1,Referrals,Police,Number,7,8\n')
         done = self.call('office', 'out/report.json', '--year', '2026-27', '--json')
         self.assertEqual(json.loads(done.stdout)['figures']['I1']['last_year'], 104)
+
+    def test_json_records_and_the_finance_appendix(self):
+        files = [EXAMPLES / 'stockport' / 'year-2017-18', EXAMPLES / 'stockport-2017-18' / 'fund.json']
+        answer = json.loads(self.call(*files, '--year', '2017-18', '--policy', 'stockport', '--json').stdout)
+        fund = answer['fund']
+        self.assertEqual(sorted(one['paid'] for one in fund['contributions'].values()),
+                         [550, 2664, 4000, 13800, 32000, 95235])
+        self.assertEqual(sorted(fund['spending_by_purpose'].values()), [5472, 12313, 12500, 12868, 31306, 92330])
+        self.assertEqual((fund['other_income'], fund['spending'], fund['carried_forward']), (4160 + 14380, 166789, 0))
+        # Three files tell of the board's meeting in September.
+        self.assertEqual(max(one['held'] for one in answer['meetings'].values()), 6)
+        self.assertEqual((answer['risks']['opened'], answer['risks']['closed'], answer['faults']), (1, 1, []))
+        self.assertIn('fund.json is left out', ' '.join(self.call(*files, '--year', '2017-18').stdout.split()))
+
+    def test_json_that_is_no_record(self):
+        for text in ('', '[1]', '{"entries": [1, {}]}', '{"meetings": 3, "events": [[]]}', '{'):
+            self.write('odd.json', text)
+            answer, _ = self.answer('office', '--policy', 'salford')
+            self.assertIn('odd.json is left out', ' '.join(answer['summary']['lines']), text)
+
+    def test_returns(self):
+        census = EXAMPLES / 'files' / 'census.xml'
+        for words in ([census], ['--returns', census]):
+            tables = json.loads(self.call('office', *words, '--year', '2023-24', '--json').stdout)['tables']
+            full, public = ({row['what']: row['this_year'] for row in tables[name]['rows']}
+                            for name in ('returns_in_full', 'returns'))
+            self.assertEqual((full['Referrals'], full['Section 47 enquiries']), (10, 4))
+            self.assertNotEqual(public['Section 47 enquiries'], 4)
 
     def test_refusals(self):
         (self.home / 'other').mkdir()

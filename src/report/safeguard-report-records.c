@@ -1,0 +1,337 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The JSON records of other verbs, added to what an office keeps: meetings, decisions, risks, and a
+ * fund as its statement has it. */
+#include "safeguard-report-making-private.h"
+
+#include <string.h>
+
+#include "safeguard-event-private.h"
+#include "safeguard-funding-private.h"
+#include "safeguard-governance-private.h"
+#include "safeguard-ledger-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-office-beside-private.h"
+
+typedef struct
+{
+  const SafeguardReportMaking *making;
+  SafeguardYearRecords *records;
+  SafeguardGovernance *governance; /* may be NULL */
+  GHashTable *meetings;            /* "DAY GROUP" of each that is known */
+  const char *file;
+  guint n_taken;
+} Reader;
+
+const SafeguardNode *
+safeguard_report_get_node (const SafeguardNode *map, const char *key)
+{
+  return map != NULL && map->kind == SAFEGUARD_NODE_MAP ? safeguard_node_get (map, key) : NULL;
+}
+
+const char *
+safeguard_report_get_text (const SafeguardNode *map, const char *key)
+{
+  const SafeguardNode *node = safeguard_report_get_node (map, key);
+
+  return node != NULL && node->kind == SAFEGUARD_NODE_SCALAR ? node->text : NULL;
+}
+
+static const char *
+keep (Reader *self, const char *text)
+{
+  return text != NULL ? g_string_chunk_insert_const (self->records->texts, text) : NULL;
+}
+
+static SafeguardCellPlace
+place (const Reader *self, const SafeguardNode *node)
+{
+  return (SafeguardCellPlace){self->file, NULL, node->line};
+}
+
+/* 0, with a fault, if it has none. */
+static SafeguardDayNumber
+read_day (Reader *self, const SafeguardNode *node)
+{
+  const char *text = safeguard_report_get_text (node, "at");
+  SafeguardMoment moment;
+  SafeguardYearRemark fault = {place (self, node), SAFEGUARD_YEAR_REMARK_FAULT};
+
+  if (text != NULL && safeguard_moment_parse (text, NULL, &moment, NULL))
+    return moment.day;
+  fault.says = safeguard_report_print (self->making->report,
+                                       "%s, line %u: \"at\" is no day, so it is not counted",
+                                       self->file, node->line);
+  g_array_append_val (self->making->report->faults, fault);
+
+  return 0;
+}
+
+/* NULL if the rules have no such body. */
+static const char *
+name_body (Reader *self, const char *id)
+{
+  const SafeguardBody *body = self->governance != NULL && id != NULL
+                                  ? safeguard_governance_find_body (self->governance, id, NULL)
+                                  : NULL;
+
+  return body != NULL ? keep (self, body->name) : NULL;
+}
+
+/* Several records may tell of one meeting. */
+static gboolean
+is_new (Reader *self, const SafeguardYearMeeting *meeting)
+{
+  return g_hash_table_add (
+      self->meetings,
+      g_strdup_printf ("%u %s", meeting->day, safeguard_year_name (meeting->group, NULL)));
+}
+
+static void
+add_meeting (Reader *self, const SafeguardNode *node, const char *body)
+{
+  SafeguardYearMeeting meeting = {
+      .at = place (self, node),
+      .group = name_body (self, body) != NULL ? name_body (self, body) : keep (self, body),
+      .day = read_day (self, node),
+      .is_cancelled = g_strcmp0 (safeguard_report_get_text (node, "held"), "false") == 0,
+  };
+
+  self->n_taken++;
+  if (meeting.day != 0 && is_new (self, &meeting))
+    g_array_append_val (self->records->meetings, meeting);
+}
+
+static void
+read_meetings (Reader *self, const SafeguardNode *root)
+{
+  const SafeguardNode *meetings = safeguard_report_get_node (root, "meetings");
+  const char *body = safeguard_report_get_text (root, "body");
+
+  if (body != NULL && safeguard_report_get_node (root, "at") != NULL)
+    add_meeting (self, root, body);
+  if (meetings == NULL)
+    return;
+  SAFEGUARD_NODE_FOREACH (node, meetings)
+    {
+      const char *own = safeguard_report_get_text (node, "body");
+
+      add_meeting (self, node, own != NULL ? own : body);
+    }
+}
+
+static void
+read_risk (Reader *self, const SafeguardNode *root, const SafeguardNode *events)
+{
+  SafeguardYearRisk risk = {.at = place (self, root),
+                            .ref = keep (self, safeguard_report_get_text (root, "id")),
+                            .likelihood = SAFEGUARD_NOT_COUNTED,
+                            .impact = SAFEGUARD_NOT_COUNTED,
+                            .typed_score = SAFEGUARD_NOT_COUNTED,
+                            .score_before = SAFEGUARD_NOT_COUNTED};
+
+  SAFEGUARD_NODE_FOREACH (event, events)
+    {
+      const char *type = safeguard_report_get_text (event, "type");
+      const char *score = safeguard_report_get_text (event, "score");
+      SafeguardDayNumber day = read_day (self, event);
+      gint64 number;
+
+      if (g_strcmp0 (type, "raised") == 0)
+        risk.opened = day;
+      else if (g_strcmp0 (type, "closed") == 0)
+        risk.closed = day;
+      if (score != NULL && day >= risk.reviewed && day <= self->making->last
+          && g_ascii_string_to_signed (score, 10, 0, G_MAXINT, &number, NULL))
+        {
+          risk.reviewed = day;
+          risk.typed_score = (int)number;
+        }
+    }
+  self->n_taken++;
+  g_array_append_val (self->records->risks, risk);
+}
+
+static void
+read_events (Reader *self, const SafeguardNode *root, const SafeguardNode *events)
+{
+  static const char *const deciding[] = {"agree", "approve", "decide", "endorse", NULL};
+  gboolean is_risk = FALSE;
+
+  SAFEGUARD_NODE_FOREACH (event, events)
+    {
+      const char *type = safeguard_year_name (safeguard_report_get_text (event, "type"), NULL);
+      const char *matter = safeguard_report_get_text (event, "matter");
+      g_autofree char *body = g_str_has_suffix (type, "-met")
+                                  ? g_strndup (type, strlen (type) - strlen ("-met"))
+                                  : NULL;
+
+      is_risk |= strcmp (type, "scored") == 0;
+      if (name_body (self, body) != NULL)
+        add_meeting (self, event, body);
+      else if (matter != NULL && g_strv_contains (deciding, type))
+        {
+          SafeguardYearDecision decision
+              = {.at = place (self, event),
+                 .title = keep (self, matter),
+                 .group = name_body (self, safeguard_report_get_text (event, "by")),
+                 .day = read_day (self, event)};
+
+          self->n_taken++;
+          g_array_append_val (self->records->decisions, decision);
+        }
+    }
+  if (is_risk)
+    read_risk (self, root, events);
+}
+
+/* (transfer full) */
+static SafeguardFund *
+make_fund (Reader *self, SafeguardFunding *funding, const SafeguardNode *entries, GError **error)
+{
+  static const char *const frame[] = {"type", "at", "id", "by", "recorded", NULL};
+  g_autoptr (SafeguardFund) fund = safeguard_fund_new (funding, "fund", error);
+
+  if (fund == NULL)
+    return NULL;
+  SAFEGUARD_NODE_FOREACH (node, entries)
+    {
+      g_autoptr (SafeguardDocument) payload = safeguard_document_excerpt (
+          self->file, node->kind == SAFEGUARD_NODE_MAP ? node : NULL, frame);
+      const char *type = safeguard_report_get_text (node, "type"),
+                 *at = safeguard_report_get_text (node, "at");
+      SafeguardEventParts parts = {.type = type != NULL ? type : "",
+                                   .id = safeguard_report_get_text (node, "id"),
+                                   .by = safeguard_report_get_text (node, "by"),
+                                   .read = payload};
+      g_autoptr (SafeguardEvent) event
+          = safeguard_event_make_at (&parts, at != NULL ? at : "", error);
+
+      if (event == NULL || !safeguard_record_append (SAFEGUARD_RECORD (fund), event, error))
+        return NULL;
+    }
+
+  return g_steal_pointer (&fund);
+}
+
+static void
+add_entry (Reader *self, SafeguardYearEntryKind kind, const char *name, gint64 pence)
+{
+  SafeguardYearEntry entry
+      = {.at = {self->file}, .kind = kind, .day = self->making->last, .pence = pence};
+
+  *(kind == SAFEGUARD_ENTRY_CONTRIBUTION ? &entry.party : &entry.purpose) = keep (self, name);
+  g_array_append_val (self->records->entries, entry);
+}
+
+static gboolean
+is_contribution (const SafeguardFunding *funding, SafeguardFundLine *line)
+{
+  int heading
+      = safeguard_funding_find_heading (funding, safeguard_fund_line_get_heading (line), NULL);
+
+  for (guint i = 0; heading >= 0 && i < funding->contributors->len; i++)
+    if (safeguard_funding_get_contributor (funding, i)->heading == heading)
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+read_fund (Reader *self, const SafeguardNode *entries, GError **error)
+{
+  const SafeguardReportMaking *making = self->making;
+  g_autoptr (SafeguardPolicy) policy
+      = safeguard_year_get_local_policy (&making->asked, making->last, error);
+  SafeguardFunding *funding = policy != NULL ? safeguard_policy_get_funding (policy, error) : NULL;
+  g_autoptr (SafeguardFund) fund
+      = funding != NULL ? make_fund (self, funding, entries, error) : NULL;
+  g_autofree char *year = safeguard_financial_year_to_text ((gint)making->report->year);
+  g_autoptr (SafeguardFundRuling) ruling
+      = fund != NULL ? safeguard_funding_assess (funding, fund, year, error) : NULL;
+
+  if (ruling == NULL)
+    return FALSE;
+
+  g_autoptr (GListModel) income = safeguard_fund_ruling_get_income (ruling);
+  g_autoptr (GListModel) spending = safeguard_fund_ruling_get_expenditure (ruling);
+
+  add_entry (self, SAFEGUARD_ENTRY_BROUGHT_FORWARD, NULL,
+             safeguard_fund_ruling_get_brought_forward (ruling));
+  for (guint i = 0; i < g_list_model_get_n_items (income); i++)
+    {
+      SafeguardFundLine *line = safeguard_list_peek (income, i);
+
+      add_entry (self,
+                 is_contribution (funding, line) ? SAFEGUARD_ENTRY_CONTRIBUTION
+                                                 : SAFEGUARD_ENTRY_OTHER_INCOME,
+                 safeguard_fund_line_get_name (line), safeguard_fund_line_get_pence (line));
+    }
+  for (guint i = 0; i < g_list_model_get_n_items (spending); i++)
+    {
+      SafeguardFundLine *line = safeguard_list_peek (spending, i);
+
+      add_entry (self, SAFEGUARD_ENTRY_SPENDING, safeguard_fund_line_get_name (line),
+                 safeguard_fund_line_get_pence (line));
+    }
+
+  return TRUE;
+}
+
+/* NULL, or why it is left out. */
+static const char *
+read_file (Reader *self, GBytes *bytes, GError **error)
+{
+  gsize length;
+  const char *text = g_bytes_get_data (bytes, &length);
+  g_autoptr (SafeguardDocument) document
+      = safeguard_document_read_record (self->file, length > 0 ? text : "", length, error);
+
+  if (document == NULL)
+    return safeguard_year_say_why (*error);
+
+  const SafeguardNode *root = safeguard_document_get_root (document);
+  const SafeguardNode *entries = safeguard_report_get_node (root, "entries");
+  const SafeguardNode *events = safeguard_report_get_node (root, "events");
+
+  if (entries != NULL && self->records->entries->len > 0)
+    return "another file has the entries of the fund";
+  if (entries != NULL)
+    return read_fund (self, entries, error) ? NULL : safeguard_year_say_why (*error);
+  self->n_taken = 0;
+  read_meetings (self, root);
+  if (events != NULL)
+    read_events (self, root, events);
+
+  return self->n_taken > 0 ? NULL : "it has no meeting, decision, risk or fund";
+}
+
+void
+safeguard_report_take_records (const SafeguardReportMaking *making,
+                               GBytes *const *files,
+                               const char *const *names)
+{
+  /* Without rules for the year, bodies go by their ids. */
+  g_autoptr (SafeguardPolicy) policy
+      = safeguard_year_get_policy (&making->asked, making->last, NULL);
+  g_autoptr (GHashTable) meetings = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  Reader reader
+      = {making, making->report->records,
+         policy != NULL ? safeguard_policy_get_governance (policy, NULL) : NULL, meetings};
+
+  for (guint i = 0; i < reader.records->meetings->len; i++)
+    is_new (&reader, &g_array_index (reader.records->meetings, SafeguardYearMeeting, i));
+  for (guint i = 0; names != NULL && files[i] != NULL; i++)
+    {
+      g_autofree char *name = g_utf8_make_valid (names[i], -1);
+      g_autoptr (GError) error = NULL;
+
+      if (!safeguard_office_is_json (name) || safeguard_office_is_report (name))
+        continue;
+      reader.file = keep (&reader, name);
+
+      const char *why = read_file (&reader, files[i], &error);
+
+      if (why != NULL)
+        safeguard_report_note (making->report, name, why);
+    }
+}

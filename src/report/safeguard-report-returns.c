@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The year's activity as the council's returns count it. */
+#include "safeguard-report-making-private.h"
+
+#include "safeguard-case-activity-private.h"
+#include "safeguard-ledger-private.h"
+
+/* The smallest number that is published, as for a caseload. */
+#define THRESHOLD 6
+
+static void
+put_number (SafeguardListing *listing, gint64 number)
+{
+  if (number == SAFEGUARD_ACTIVITY_SUPPRESSED)
+    safeguard_listing_put_text (listing, SAFEGUARD_REPORT_SUPPRESSED);
+  else
+    safeguard_listing_put_count (listing, number);
+}
+
+/* Plans that were open, begun and ended give each other away, which the caseload knows: so the
+ * table for the public has what it suppresses. */
+static void
+list_activity (SafeguardReport *report, const SafeguardCaseload *caseload, gboolean is_internal)
+{
+  g_autofree char *before = safeguard_financial_year_to_text ((gint)report->year - 1);
+  g_autofree char *now = safeguard_financial_year_to_text ((gint)report->year);
+  const SafeguardListingColumn columns[] = {{"what", "What"},
+                                            SAFEGUARD_REPORT_COUNT ("last_year", before),
+                                            SAFEGUARD_REPORT_COUNT ("this_year", now),
+                                            {NULL}};
+  g_autoptr (GArray) rows
+      = safeguard_caseload_list_activity (caseload, is_internal ? 0 : THRESHOLD);
+  SafeguardListing *listing = safeguard_report_begin_table (
+      report, is_internal ? "returns_in_full" : "returns",
+      is_internal ? "The council's returns, in full" : "From the council's returns", columns,
+      is_internal ? SAFEGUARD_REPORT_INTERNAL : SAFEGUARD_REPORT_CHILDREN);
+
+  for (guint i = 0; i < rows->len; i++)
+    {
+      const SafeguardActivityRow *row = &g_array_index (rows, SafeguardActivityRow, i);
+
+      if (row->by != NULL && !is_internal)
+        continue;
+
+      g_autofree char *what
+          = g_strconcat (row->name, row->in_part ? " (in a part of the year)" : "",
+                         row->by != NULL ? ", " : NULL, row->by, ": ", row->group, NULL);
+
+      safeguard_listing_put_text (listing, what);
+      put_number (listing, row->last_year);
+      put_number (listing, row->number);
+    }
+}
+
+void
+safeguard_report_add_returns (const SafeguardReportMaking *self)
+{
+  guint n_issues = g_list_model_get_n_items (safeguard_caseload_get_issues (self->returns));
+
+  safeguard_report_begin_section (self->report, "returns", "Children's social care");
+  list_activity (self->report, self->returns, FALSE);
+  list_activity (self->report, self->returns, TRUE);
+  if (safeguard_report_count_rows (self->report, "returns", NULL) == 0)
+    safeguard_report_miss (self->report, "the returns do not cover the year",
+                           "The local authority");
+  if (n_issues > 0)
+    g_ptr_array_add (
+        self->report->notes,
+        (char *)safeguard_report_print (
+            self->report, "Remarks on the returns: %u. safeguard caseload lists them.", n_issues));
+}
