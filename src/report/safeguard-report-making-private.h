@@ -37,8 +37,8 @@ typedef enum
 /* clang-format on */
 
 /* The report keeps the text. */
-const char *safeguard_report_print (SafeguardReport *self, const char *format, ...)
-    G_GNUC_PRINTF (2, 3);
+__attribute__ ((format (printf, 2, 3))) const char *
+safeguard_report_print (SafeguardReport *self, const char *format, ...);
 /* Tables go into the section that was begun last. It is borrowed until the next is begun. */
 SafeguardReportSection *
 safeguard_report_begin_section (SafeguardReport *self, const char *id, const char *title);

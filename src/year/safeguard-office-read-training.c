@@ -87,8 +87,15 @@ read_booking (SafeguardOfficeLine *line, gpointer places)
 
   course->came = MAX (course->came, 0) + (came ? 1 : 0);
   course->stayed_away = MAX (course->stayed_away, 0) + (came ? 0 : 1);
-  if (came && agency != NULL)
-    add_learners (line->office, course, agency)->came++;
+  if (!came || agency == NULL)
+    return TRUE;
+
+  SafeguardYearLearners *learners = add_learners (line->office, course, agency);
+  const char *typed = safeguard_office_get (line, "agency");
+
+  learners->came++;
+  if (learners->heading == NULL && typed != NULL && g_ascii_strcasecmp (typed, agency) == 0)
+    learners->heading = safeguard_office_keep (line->office, typed);
 
   return TRUE;
 }

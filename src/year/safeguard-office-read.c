@@ -124,8 +124,9 @@ refuse_nothing (const SafeguardYearRecords *records, GError **error)
                                        : NULL;
   gboolean is_fault = why != NULL && why->kind == SAFEGUARD_YEAR_REMARK_FAULT;
 
+  const SafeguardPlace place = {.source = why != NULL ? why->at.file : NULL};
   g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
-      SAFEGUARD_ERROR_WRONG_VALUE, &(SafeguardPlace){.source = why != NULL ? why->at.file : NULL},
+      SAFEGUARD_ERROR_WRONG_VALUE, &place,
       is_fault ? why->says
                : "found no records, expected a table with headings, such as Action, Owner and Due",
       "Name the office's workbook, or its folder of CSV files. safeguard year --new FILE.xlsx "

@@ -135,7 +135,7 @@ typedef struct
 {
   const char *agency;
   int came;
-  const char *heading; /* of its column, as typed; NULL where bookings were counted */
+  const char *heading; /* the agency as the table of training spells it; may be NULL */
 } SafeguardYearLearners;
 
 typedef struct
