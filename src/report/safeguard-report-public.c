@@ -345,6 +345,29 @@ protect (Web *self, Count *own)
   g_ptr_array_set_size (self->moved, 0);
 }
 
+/* A large count may have come suppressed, to guard a small one; @own, a table of the office, then
+ * has it. It must not stand in another table, under whatever name. */
+static void
+protect_copies (Web *self, const Count *hidden, const SafeguardListing *own)
+{
+  for (guint i = 0; i < own->cells->len; i++)
+    {
+      guint row = i / own->columns->len, column = i % own->columns->len;
+      const SafeguardListingCell *cell = safeguard_listing_get_cell (own, row, column);
+
+      if (!cell->has_number || !is_same (hidden->heading, get_column (own, column)->heading)
+          || !is_same (hidden->label, safeguard_listing_get_cell (own, row, 0)->text))
+        continue;
+      for (guint j = 0; j < self->counts->len; j++)
+        {
+          Count *other = self->counts->pdata[j];
+
+          if (other->listing != hidden->listing && other->value == cell->number)
+            protect (self, other);
+        }
+    }
+}
+
 /* --- what is worked out from counts */
 
 static void
@@ -431,6 +454,7 @@ GPtrArray *
 safeguard_report_list_public (const SafeguardReport *self)
 {
   GPtrArray *listings = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_listing_free);
+  g_autoptr (GPtrArray) internal = g_ptr_array_new ();
   g_autoptr (GPtrArray) of_children = g_ptr_array_new ();
   g_autoptr (GPtrArray) counts = g_ptr_array_new_with_free_func (free_count);
   g_autoptr (GPtrArray) sums = g_ptr_array_new_with_free_func (free_sum);
@@ -447,7 +471,10 @@ safeguard_report_list_public (const SafeguardReport *self)
           const SafeguardReportTable *table = &g_array_index (tables, SafeguardReportTable, j);
 
           if (table->is_internal)
-            continue;
+            {
+              g_ptr_array_add (internal, table->listing);
+              continue;
+            }
 
           SafeguardListing *copy = copy_listing (table->listing);
 
@@ -463,6 +490,13 @@ safeguard_report_list_public (const SafeguardReport *self)
   for (guint i = 0; i < counts->len; i++)
     if (((Count *)counts->pdata[i])->value <= LARGEST_SMALL)
       protect (&web, counts->pdata[i]);
+  for (guint i = 0; i < counts->len; i++)
+    {
+      const Count *count = counts->pdata[i];
+
+      for (guint j = 0; count->cell != NULL && !count->cell->has_number && j < internal->len; j++)
+        protect_copies (&web, count, internal->pdata[j]);
+    }
   for (guint i = 0; i < counts->len; i++)
     {
       const Count *count = counts->pdata[i];

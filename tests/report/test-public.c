@@ -191,6 +191,33 @@ test_few_others (void)
 }
 
 static void
+test_suppressed_elsewhere (void)
+{
+  static const SafeguardListingColumn columns[]
+      = {{"what", "What", SAFEGUARD_COLUMN_TEXT}, {"now", "Now", SAFEGUARD_COLUMN_COUNT}, {0}};
+  g_autoptr (SafeguardListing) returns = safeguard_listing_new ("returns", "Returns", columns);
+  g_autoptr (SafeguardListing) own = safeguard_listing_new ("own", "In full", columns);
+  g_autoptr (SafeguardListing) card = safeguard_listing_new ("card", "Scorecard", columns);
+  SafeguardReportTable tables[] = {{.listing = returns, .counts_children = 1},
+                                   {.listing = own, .is_internal = 1},
+                                   {.listing = card, .counts_children = 1}};
+
+  safeguard_listing_put_text (returns, "Plans open");
+  safeguard_listing_put_text (returns, SAFEGUARD_REPORT_SUPPRESSED);
+  safeguard_listing_put_text (own, "Plans open");
+  safeguard_listing_put_count (own, 280);
+  safeguard_listing_put_text (card, "Children on a plan");
+  safeguard_listing_put_count (card, 280);
+  safeguard_listing_put_text (card, "Children in care");
+  safeguard_listing_put_count (card, 429);
+
+  g_autoptr (GPtrArray) shown = publish (tables, 3, NULL, NULL);
+
+  g_assert_false (safeguard_listing_get_cell (shown->pdata[1], 0, 1)->has_number);
+  g_assert_true (safeguard_listing_get_cell (shown->pdata[1], 1, 1)->has_number);
+}
+
+static void
 test_page (void)
 {
   static const SafeguardListingColumn columns[]
@@ -231,6 +258,7 @@ main (int argc, char **argv)
   g_test_add_func ("/report/public/no-small-number-follows", test_no_small_number_follows);
   g_test_add_func ("/report/public/large-numbers-stand", test_large_numbers_stand);
   g_test_add_func ("/report/public/few-others", test_few_others);
+  g_test_add_func ("/report/public/suppressed-elsewhere", test_suppressed_elsewhere);
   g_test_add_func ("/report/public/page", test_page);
 
   return g_test_run ();
