@@ -55,7 +55,8 @@ list_activity (SafeguardReport *report, const SafeguardCaseload *caseload, gbool
 void
 safeguard_report_add_returns (const SafeguardReportMaking *self)
 {
-  guint n_issues = g_list_model_get_n_items (safeguard_caseload_get_issues (self->returns));
+  g_autoptr (GListModel) issues = safeguard_caseload_get_issues (self->returns);
+  guint n_issues = g_list_model_get_n_items (issues);
 
   safeguard_report_begin_section (self->report, "returns", "Children's social care");
   list_activity (self->report, self->returns, FALSE);
