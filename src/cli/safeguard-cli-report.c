@@ -79,13 +79,33 @@ save_text (
          && safeguard_cli_save (path, bytes, mode, error);
 }
 
+/* Whether it is an earlier draft of this year's report. Last year's is needed for this one. */
+static gboolean
+is_draft (const char *path, const char *json)
+{
+  g_autoptr (JsonParser) parser = json_parser_new ();
+  g_autoptr (JsonNode) own = safeguard_json_read (json);
+  JsonNode *root
+      = json_parser_load_from_file (parser, path, NULL) ? json_parser_get_root (parser) : NULL;
+  JsonObject *old
+      = root != NULL && JSON_NODE_HOLDS_OBJECT (root) ? json_node_get_object (root) : NULL;
+  JsonNode *year = old != NULL ? json_object_get_member (old, "year") : NULL;
+
+  return year != NULL && json_object_has_member (old, "contents")
+         && json_node_equal (year, json_object_get_member (json_node_get_object (own), "year"));
+}
+
 static gboolean
 save_tables (const SafeguardCommand *command, const SafeguardReport *report, GError **error)
 {
   g_autoptr (GPtrArray) listings = safeguard_report_list_public (report);
   g_autofree char *json = to_json (report);
   g_autofree char *mark = g_build_filename (command->output, "report.json", NULL);
-  gboolean is_ours = g_file_test (mark, G_FILE_TEST_EXISTS);
+  gboolean is_ours = is_draft (mark, json);
+
+  if (!is_ours && g_file_test (mark, G_FILE_TEST_EXISTS))
+    return safeguard_held_file_refuse (
+        mark, "it is no draft of this year's report: name another folder", error);
 
   /* An office's own attendance.csv has the name of one of ours. */
   for (guint i = 0; !is_ours && i < listings->len; i++)

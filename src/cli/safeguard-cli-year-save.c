@@ -38,16 +38,25 @@ is_same_file (const char *one, const char *other)
              && a.st_ino == b.st_ino && a.st_dev == b.st_dev);
 }
 
+/* The folders in a folder are read with it. */
+static gboolean
+is_within (const char *path, const char *folder)
+{
+  g_autofree char *whole = g_canonicalize_filename (path, NULL);
+  g_autofree char *above = g_path_get_dirname (whole);
+
+  return strcmp (above, whole) != 0 && (is_same_file (above, folder) || is_within (above, folder));
+}
+
 gboolean
 safeguard_cli_year_check_apart (const char *path, char **inputs, GError **error)
 {
-  g_autofree char *folder = g_path_get_dirname (path);
 
   for (; *inputs != NULL; inputs++)
     {
       if (is_same_file (path, *inputs))
         return safeguard_held_file_refuse (path, "it holds the records: name another file", error);
-      if (is_same_file (folder, *inputs))
+      if (is_within (path, *inputs))
         return safeguard_held_file_refuse (
             path, "in this folder it would be read as records next time: name another", error);
     }

@@ -13,6 +13,8 @@
 #define LARGEST_SMALL 5
 /* Of the search for one count. After them all is suppressed that is tied to it by sums. */
 #define MOST_TRIES 2000
+/* So far above a part its whole is looked for. */
+#define ROWS_TO_A_WHOLE 6
 
 typedef struct
 {
@@ -162,12 +164,18 @@ add_rest (Web *self, Count *whole, Count *part)
   add_sum (self, whole, parts);
 }
 
+/* "Of which girls", or "Children missing and found" below "Children missing". All rows of the
+ * reviews count the same incidents. */
 static gboolean
-is_part_of_row_above (const SafeguardListing *listing, guint row)
+may_be_part (const SafeguardListing *listing, guint row, guint above)
 {
   const char *label = safeguard_listing_get_cell (listing, row, 0)->text;
+  const char *whole = safeguard_listing_get_cell (listing, above, 0)->text;
 
-  return row > 0 && label != NULL && g_str_has_prefix (label, "Of these");
+  return g_str_equal (listing->id, "reviews")
+         || (label != NULL && whole != NULL
+             && (g_ascii_strncasecmp (label, "Of ", strlen ("Of ")) == 0
+                 || g_ascii_strncasecmp (label, whole, strlen (whole)) == 0));
 }
 
 static void
@@ -186,9 +194,12 @@ add_table (Web *self, const SafeguardListing *listing, gboolean ends_in_total)
       add_runs (self, &grid[i], width, height - 1 - row, FALSE);
       add_runs (self, &grid[i], -1, column, FALSE);
       add_runs (self, &grid[i], 1, width - 1 - column, FALSE);
-      if (is_part_of_row_above (listing, row))
-        add_rest (self, grid[i - width], grid[i]);
-      if (column > 0 && g_str_equal (get_column (listing, column)->id, "good_or_better"))
+      for (guint back = 1; back <= MIN (row, ROWS_TO_A_WHOLE); back++)
+        if (may_be_part (listing, row, row - back))
+          add_rest (self, grid[i - back * width], grid[i]);
+      if (column > 0
+          && (g_str_equal (get_column (listing, column)->id, "good_or_better")
+              || g_str_equal (get_column (listing, column)->id, "received")))
         add_rest (self, grid[i - 1], grid[i]);
     }
 }
@@ -426,8 +437,37 @@ hide_derived (const SafeguardListing *listing, GHashTable *labels)
     }
 }
 
+/* A ledger may give "Review SI1" as the purpose of a payment. @incidents has their references. */
+static gboolean
+names_incident (const char *text, GHashTable *incidents)
+{
+  g_auto (GStrv) words = g_strsplit_set (text != NULL ? text : "", " ,;:.()[]", -1);
+
+  for (char **word = words; *word != NULL; word++)
+    if (g_hash_table_contains (incidents, *word))
+      return TRUE;
+
+  return text != NULL && g_hash_table_contains (incidents, text);
+}
+
+static GHashTable *
+list_incidents (const SafeguardYearRecords *records)
+{
+  GHashTable *refs = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; records != NULL && i < records->incidents->len; i++)
+    {
+      const char *ref = g_array_index (records->incidents, SafeguardYearIncident, i).ref;
+
+      if (ref != NULL && ref[strspn (ref, "0123456789")] != '\0')
+        g_hash_table_add (refs, (gpointer)ref);
+    }
+
+  return refs;
+}
+
 static SafeguardListing *
-copy_listing (const SafeguardListing *listing)
+copy_listing (const SafeguardListing *listing, GHashTable *incidents)
 {
   g_autofree SafeguardListingColumn *columns
       = g_new0 (SafeguardListingColumn, listing->columns->len + 1);
@@ -444,7 +484,8 @@ copy_listing (const SafeguardListing *listing)
       if (cell->has_number)
         safeguard_listing_put_number (copy, TRUE, cell->number);
       else
-        safeguard_listing_put_text (copy, cell->text);
+        safeguard_listing_put_text (copy, names_incident (cell->text, incidents) ? "A single review"
+                                                                                 : cell->text);
     }
 
   return copy;
@@ -460,6 +501,7 @@ safeguard_report_list_public (const SafeguardReport *self)
   g_autoptr (GPtrArray) sums = g_ptr_array_new_with_free_func (free_sum);
   g_autoptr (GPtrArray) moved = g_ptr_array_new ();
   g_autoptr (GHashTable) labels = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) incidents = list_incidents (self->records);
   Web web = {counts, sums, moved, 0};
 
   for (guint i = 0; i < self->sections->len; i++)
@@ -476,7 +518,7 @@ safeguard_report_list_public (const SafeguardReport *self)
               continue;
             }
 
-          SafeguardListing *copy = copy_listing (table->listing);
+          SafeguardListing *copy = copy_listing (table->listing, incidents);
 
           g_ptr_array_add (listings, copy);
           if (table->counts_children)

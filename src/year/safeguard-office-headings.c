@@ -98,9 +98,10 @@ add_field (Headings *self, SafeguardOfficeKind *kind, const char *line)
         if (strcmp (types[i], words[2]) == 0)
           field->type = (SafeguardOfficeFieldType)i;
       g_ptr_array_add (kind->fields, field);
-      known = field;
+      add_names (self, field->index, sides[1], TRUE);
     }
-  add_names (self, known->index, sides[1], TRUE);
+  else
+    add_names (self, known->index, sides[1], TRUE);
 }
 
 static const Headings *

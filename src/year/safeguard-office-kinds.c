@@ -276,6 +276,10 @@ try_kind (SafeguardOffice *self,
 static gboolean
 heads_a_meeting (const SafeguardOfficeColumn *column)
 {
+  /* 1 and 0 below a quarter are figures. */
+  if (column->look.number > 0 && safeguard_office_mentions ("quarter", column->heading))
+    return FALSE;
+
   return safeguard_office_is_day (column->heading) || safeguard_office_is_day (column->top)
          || (*column->heading != '\0'
              && safeguard_office_measure_ref (column->heading) == strlen (column->heading)

@@ -156,7 +156,7 @@ safeguard_office_tidy_rows (SafeguardOffice *self, SafeguardOfficeTable *table)
   g_autoptr (GArray) all = g_steal_pointer (&table->rows);
   const SafeguardOfficeColumn *first = NULL;
   const char *section = "";
-  guint usual = 0, last = table->row, last_record = table->row;
+  guint usual = 0, last = table->row, last_record = last;
   gboolean was_key = FALSE, was_section = FALSE;
 
   table->rows = g_array_new (FALSE, FALSE, sizeof (SafeguardOfficeRow));

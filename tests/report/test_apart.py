@@ -1,0 +1,53 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""What the report writes spoils no record and no earlier report, and gives nobody away."""
+import csv
+import os
+import pathlib
+import subprocess
+import tempfile
+import unittest
+
+SCORECARD = '''Ref,Indicator,Agency,2025-26 Q1,2025-26 Q2,2025-26 Q3,2025-26 Q4
+I1,Children missing,Police,10,10,10,10
+I2,Children missing and found,Police,10,10,10,9
+I3,Of which girls,Police,10,10,9,9
+I4,Referrals,Council,100,100,100,100
+'''
+INCIDENTS = 'Ref,What,Became known,Notified,Rapid review finished\nSI1,Serious harm,06/05/2025,12/05/2025,27/05/2025\n'
+FUND = 'Date,Kind,Agency or supplier,For,Amount\n28/04/2025,Spending,Author,Review SI1,500\n'
+
+
+class ApartTest(unittest.TestCase):
+    def setUp(self):
+        self.here = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (self.here / 'office').mkdir()
+        for name, text in (('Scorecard', SCORECARD), ('Incidents', INCIDENTS), ('Fund', FUND)):
+            (self.here / 'office' / f'{name}.csv').write_text(text)
+
+    def write(self, folder, year='2025-26'):
+        return subprocess.run([os.environ['SAFEGUARD'], 'report', 'office', '--year', year, '--output', folder],
+                              cwd=self.here, capture_output=True, check=False).returncode
+
+    def test_its_tables_never_become_records(self):
+        self.assertEqual(self.write('office/tables/new'), 1)
+        self.assertFalse((self.here / 'office' / 'tables').exists())
+
+    def test_only_a_draft_of_the_same_year_is_replaced(self):
+        self.assertEqual([self.write('out', '2024-25'), self.write('out', '2024-25'), self.write('out')], [0, 0, 1])
+
+    def test_few_do_not_follow_from_two_indicators(self):
+        self.assertEqual(self.write('out'), 0)
+        with (self.here / 'out' / 'activity.csv').open(encoding='utf-8-sig') as file:
+            cells = {cell for row in csv.reader(file) for cell in row}
+        self.assertLessEqual(len(cells & {'40', '39', '38'}), 1)
+        self.assertIn('400', cells)
+
+    def test_a_payment_names_no_incident(self):
+        self.assertEqual(self.write('out'), 0)
+        spending = (self.here / 'out' / 'spending.csv').read_text()
+        self.assertIn('A single review', spending)
+        self.assertNotIn('SI1', spending)
+
+
+if __name__ == '__main__':
+    unittest.main()
