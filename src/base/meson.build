@@ -9,6 +9,7 @@ safeguard_sources += files(
   'safeguard-issue.c',
   'safeguard-json.c',
   'safeguard-list.c',
+  'safeguard-london.c',
   'safeguard-moment.c',
   'safeguard-names.c',
   'safeguard-nearest.c',

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-citation-private.h"
 
+#include <string.h>
+
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 
@@ -20,15 +22,16 @@ struct _SafeguardCitation
 {
   GObject parent_instance;
 
-  char *edition;
-  char *source;
-  char *document;
-  char *section;
-  char *paragraph;
-  char *page;
-  char *url;
-  char *decides;
-  char *replaces;
+  char *texts; /* all that follow, one after the other: a policy has hundreds of citations */
+  const char *edition;
+  const char *source;
+  const char *document;
+  const char *section;
+  const char *paragraph;
+  const char *page;
+  const char *url;
+  const char *decides;
+  const char *replaces;
   gboolean verified;
 };
 
@@ -39,15 +42,7 @@ safeguard_citation_finalize (GObject *object)
 {
   SafeguardCitation *self = SAFEGUARD_CITATION (object);
 
-  g_free (self->edition);
-  g_free (self->source);
-  g_free (self->document);
-  g_free (self->section);
-  g_free (self->paragraph);
-  g_free (self->page);
-  g_free (self->url);
-  g_free (self->decides);
-  g_free (self->replaces);
+  g_free (self->texts);
 
   G_OBJECT_CLASS (safeguard_citation_parent_class)->finalize (object);
 }
@@ -67,16 +62,33 @@ SafeguardCitation *
 safeguard_citation_new (const SafeguardCitationFields *fields)
 {
   SafeguardCitation *self = g_object_new (SAFEGUARD_TYPE_CITATION, NULL);
+  const struct
+  {
+    const char *from;
+    const char **to;
+  } texts[] = {
+      {fields->edition, &self->edition},
+      {fields->source, &self->source},
+      {fields->document, &self->document},
+      {fields->section, &self->section},
+      {fields->paragraph, &self->paragraph},
+      {fields->page, &self->page},
+      {fields->url, &self->url},
+      {fields->decides, &self->decides},
+      {fields->replaces, &self->replaces},
+  };
+  gsize length = 0;
 
-  self->edition = g_strdup (fields->edition);
-  self->source = g_strdup (fields->source);
-  self->document = g_strdup (fields->document);
-  self->section = g_strdup (fields->section);
-  self->paragraph = g_strdup (fields->paragraph);
-  self->page = g_strdup (fields->page);
-  self->url = g_strdup (fields->url);
-  self->decides = g_strdup (fields->decides);
-  self->replaces = g_strdup (fields->replaces);
+  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
+    length += texts[i].from != NULL ? strlen (texts[i].from) + 1 : 0;
+
+  char *at = self->texts = g_malloc (length);
+  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
+    if (texts[i].from != NULL)
+      {
+        *texts[i].to = at;
+        at = g_stpcpy (at, texts[i].from) + 1;
+      }
   self->verified = fields->verified;
 
   return self;

@@ -49,7 +49,8 @@ safeguard_file_open (const char *path, GError **error)
 GInputStream *
 safeguard_file_open (const char *path, GError **error)
 {
-  g_autoptr (GFile) file = g_file_new_for_path (path);
+  /* A path needs none of the modules that GIO would look for first, nor a desktop's daemons. */
+  g_autoptr (GFile) file = g_vfs_get_file_for_path (g_vfs_get_local (), path);
 
   return (GInputStream *)g_file_read (file, NULL, error);
 }

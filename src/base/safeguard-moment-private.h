@@ -17,8 +17,8 @@ typedef struct
 
 #define SAFEGUARD_MOMENT_NONE ((SafeguardMoment){0, FALSE, FALSE, 0})
 
-/* The time zone in which days begin and end here; (transfer none). */
-GTimeZone *safeguard_london (void);
+#define SAFEGUARD_FIRST_DAY_OF_1970 719163
+#define SAFEGUARD_SECONDS_A_DAY 86400
 
 gboolean
 safeguard_day_number_from_ymd (guint year, guint month, guint day, SafeguardDayNumber *out);
@@ -56,6 +56,9 @@ SafeguardMoment safeguard_moment_from_day (SafeguardDayNumber day);
 SafeguardMoment safeguard_moment_from_date_time (GDateTime *time);
 /* In London; NULL for a moment that is a day only */
 GDateTime *safeguard_moment_to_date_time (const SafeguardMoment *moment);
+/* The same for whoever only reads it, and gives it to no caller: it has London's offset then, and
+ * not its zone. */
+GDateTime *safeguard_moment_to_clock (const SafeguardMoment *moment);
 /* "2019-10-07" or "2019-10-07T14:30:00+01:00" */
 char *safeguard_moment_to_iso (const SafeguardMoment *moment);
 /* The same of a moment that threads may share: written into @place when somebody first asks, and

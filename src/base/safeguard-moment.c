@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-moment-private.h"
 
+#include "safeguard-london-private.h"
 #include "safeguard-written-day-private.h"
 
 #include <string.h>
@@ -8,28 +9,6 @@
 /* One year inside GDateTime's range at either end, so that an offset or a next day stays inside. */
 #define MIN_YEAR 2
 #define MAX_YEAR 9998
-
-/* When the clocks of the United Kingdom have changed since 1996: at 01:00 UTC, on the last Sundays
- * of March and October. For where no history of the time zones is installed, as on Windows. */
-#define SINCE_1996 "GMT0BST,M3.5.0/1,M10.5.0/2"
-
-/* g_time_zone_new() falls back to UTC in silence; the identifier form does not. */
-GTimeZone *
-safeguard_london (void)
-{
-  static gsize once = 0;
-  static GTimeZone *zone = NULL;
-
-  if (g_once_init_enter (&once))
-    {
-      zone = g_time_zone_new_identifier ("Europe/London");
-      if (zone == NULL)
-        zone = g_time_zone_new_identifier (SINCE_1996);
-      g_once_init_leave (&once, 1);
-    }
-
-  return zone;
-}
 
 gboolean
 safeguard_day_number_from_ymd (guint year, guint month, guint day, SafeguardDayNumber *out)
@@ -291,47 +270,48 @@ safeguard_day_number_from_date (const GDate *date)
   return g_date_valid (date) ? g_date_get_julian (date) : 0;
 }
 
-gint64
-safeguard_day_number_to_instant (SafeguardDayNumber number)
+/* Seconds since 1970 began, were this UTC. */
+static gint64
+as_utc (SafeguardDayNumber day, const SafeguardTimeOfDay *time)
 {
-  guint year, month, day;
-
-  safeguard_day_number_to_ymd (number, &year, &month, &day);
-
-  g_autoptr (GDateTime) start
-      = g_date_time_new (safeguard_london (), (int)year, (int)month, (int)day, 0, 0, 0);
-
-  return g_date_time_to_unix (start) * G_USEC_PER_SEC;
+  return ((gint64)day - SAFEGUARD_FIRST_DAY_OF_1970) * SAFEGUARD_SECONDS_A_DAY
+         + (gint64)time->hour * 3600 + (gint64)time->minute * 60 + time->second;
 }
 
-/* Naive London time to an instant. A wall time in the hour that is skipped comes back from the zone
- * as another wall time; one in the hour that comes twice has a second instant an hour away. */
+/* Naive London time to an instant, by the offsets of the days before and after. None of them fits a
+ * time in the hour that is skipped, and both fit one in the hour that comes twice: the earlier is
+ * taken. */
 static gboolean
 london_instant (SafeguardDayNumber day, const SafeguardTimeOfDay *time, SafeguardMoment *out)
 {
-  guint year, month, day_of_month;
+  gint64 wall = as_utc (day, time);
+  int before = safeguard_london_offset (wall - SAFEGUARD_SECONDS_A_DAY);
+  int after = safeguard_london_offset (wall + SAFEGUARD_SECONDS_A_DAY);
+  gboolean fits_before = safeguard_london_offset (wall - before) == before;
+  gboolean fits_after = after != before && safeguard_london_offset (wall - after) == after;
 
-  safeguard_day_number_to_ymd (day, &year, &month, &day_of_month);
-
-  g_autoptr (GDateTime) wall
-      = g_date_time_new (safeguard_london (), (int)year, (int)month, (int)day_of_month,
-                         (int)time->hour, (int)time->minute, time->second);
-  if (wall == NULL || g_date_time_get_hour (wall) != (int)time->hour
-      || g_date_time_get_minute (wall) != (int)time->minute)
+  if (!fits_before && !fits_after)
     return FALSE;
-
-  g_autoptr (GDateTime) earlier = g_date_time_add_hours (wall, -1);
-  g_autoptr (GDateTime) later = g_date_time_add_hours (wall, 1);
-  GDateTime *first = wall;
-
-  if (g_date_time_get_hour (earlier) == (int)time->hour)
-    first = earlier;
-  out->doubled = first == earlier || g_date_time_get_hour (later) == (int)time->hour;
+  out->doubled = fits_before && fits_after;
   out->day = day;
   out->has_time = TRUE;
-  out->instant = g_date_time_to_unix (first) * G_USEC_PER_SEC;
+  out->instant = (wall - (fits_before ? before : after)) * G_USEC_PER_SEC;
 
   return TRUE;
+}
+
+gint64
+safeguard_day_number_to_instant (SafeguardDayNumber number)
+{
+  const SafeguardTimeOfDay midnight = {0};
+  gint64 wall = as_utc (number, &midnight);
+  SafeguardMoment start;
+
+  if (london_instant (number, &midnight, &start))
+    return start.instant;
+
+  /* A day whose midnight was skipped began when the clocks were put forward. */
+  return (wall - safeguard_london_offset (wall - SAFEGUARD_SECONDS_A_DAY)) * G_USEC_PER_SEC;
 }
 
 static gboolean
@@ -344,14 +324,7 @@ moment_at (SafeguardDayNumber day,
 {
   if (time->has_offset)
     {
-      guint year, month, day_of_month;
-
-      safeguard_day_number_to_ymd (day, &year, &month, &day_of_month);
-      g_autoptr (GDateTime) utc
-          = g_date_time_new_utc ((int)year, (int)month, (int)day_of_month, (int)time->hour,
-                                 (int)time->minute, time->second);
-      *out = safeguard_moment_from_instant ((g_date_time_to_unix (utc) - time->offset)
-                                            * G_USEC_PER_SEC);
+      *out = safeguard_moment_from_instant ((as_utc (day, time) - time->offset) * G_USEC_PER_SEC);
       return TRUE;
     }
   if (london_instant (day, time, out))
@@ -400,8 +373,7 @@ SafeguardMoment
 safeguard_moment_from_instant (gint64 instant)
 {
   SafeguardMoment moment = SAFEGUARD_MOMENT_NONE;
-  g_autoptr (GDateTime) utc = g_date_time_new_from_unix_utc (instant / G_USEC_PER_SEC);
-  g_autoptr (GDateTime) local = g_date_time_to_timezone (utc, safeguard_london ());
+  g_autoptr (GDateTime) local = safeguard_london_clock (instant / G_USEC_PER_SEC);
   int year, month, day;
 
   g_date_time_get_ymd (local, &year, &month, &day);
@@ -441,10 +413,16 @@ safeguard_moment_to_date_time (const SafeguardMoment *moment)
   return g_date_time_to_timezone (utc, safeguard_london ());
 }
 
+GDateTime *
+safeguard_moment_to_clock (const SafeguardMoment *moment)
+{
+  return moment->has_time ? safeguard_london_clock (moment->instant / G_USEC_PER_SEC) : NULL;
+}
+
 char *
 safeguard_moment_to_iso (const SafeguardMoment *moment)
 {
-  g_autoptr (GDateTime) time = safeguard_moment_to_date_time (moment);
+  g_autoptr (GDateTime) time = safeguard_moment_to_clock (moment);
 
   return time != NULL ? g_date_time_format (time, "%Y-%m-%dT%H:%M:%S%:z")
                       : safeguard_day_number_to_iso (moment->day);
@@ -471,7 +449,7 @@ char *
 safeguard_moment_to_text (const SafeguardMoment *moment)
 {
   g_autofree char *day = safeguard_day_number_to_text (moment->day);
-  g_autoptr (GDateTime) time = safeguard_moment_to_date_time (moment);
+  g_autoptr (GDateTime) time = safeguard_moment_to_clock (moment);
 
   return time != NULL ? g_strdup_printf ("%s %02d:%02d", day, g_date_time_get_hour (time),
                                          g_date_time_get_minute (time))

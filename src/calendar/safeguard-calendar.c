@@ -35,6 +35,7 @@ struct _SafeguardCalendar
 
   /* What follows is worked out when somebody first asks for a day: many rulings have none. */
   gsize worked_out;
+  gsize counted; /* likewise the tables by which days are counted */
   SafeguardWorkingDays working;
   guint8 *kinds;    /* SafeguardDayKind of each day */
   GArray *holidays; /* SafeguardHoliday, in order */
@@ -95,18 +96,19 @@ fill_tables (SafeguardCalendar *self)
 {
   SafeguardWorkingDays *table = &self->working;
 
-  self->kinds = g_new (guint8, table->n_days);
   table->before = g_new (guint16, table->n_days + 1);
   table->nth = g_new (guint16, table->n_days);
-  mark_kinds (self);
 
-  for (guint i = 0; i < table->n_days; i++)
+  const guint8 *kinds = self->kinds;
+  guint16 *before = table->before, *nth = table->nth, n = 0;
+
+  for (guint i = 0, n_days = table->n_days; i < n_days; i++)
     {
-      table->before[i] = (guint16)table->n_working;
-      if (self->kinds[i] == SAFEGUARD_DAY_KIND_WORKING)
-        table->nth[table->n_working++] = (guint16)i;
+      before[i] = n;
+      nth[n] = (guint16)i;
+      n += kinds[i] == SAFEGUARD_DAY_KIND_WORKING;
     }
-  table->before[table->n_days] = (guint16)table->n_working;
+  table->n_working = before[table->n_days] = n;
 }
 
 static void
@@ -117,7 +119,8 @@ work_out (SafeguardCalendar *self)
     return;
 
   self->holidays = safeguard_holiday_law_list (self->law, self->known);
-  fill_tables (self);
+  self->kinds = g_new (guint8, self->working.n_days);
+  mark_kinds (self);
   g_once_init_leave (&self->worked_out, 1);
 }
 
@@ -282,6 +285,11 @@ const SafeguardWorkingDays *
 safeguard_calendar_peek_working_days (SafeguardCalendar *self)
 {
   work_out (self);
+  if (self->law != NULL && g_once_init_enter (&self->counted))
+    {
+      fill_tables (self);
+      g_once_init_leave (&self->counted, 1);
+    }
 
   return &self->working;
 }

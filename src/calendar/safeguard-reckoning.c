@@ -110,7 +110,7 @@ find_day_of_receipt (const SafeguardTimescaleRule *rule,
 {
   SafeguardCounting counting
       = {.calendar = calendar, .excludes = SAFEGUARD_EXCLUDES_STATUTORY, .school = FALSE};
-  g_autoptr (GDateTime) time = safeguard_moment_to_date_time (start);
+  g_autoptr (GDateTime) time = safeguard_moment_to_clock (start);
   gboolean late;
 
   *out = start->day;

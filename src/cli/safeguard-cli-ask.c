@@ -217,6 +217,7 @@ answer (SafeguardCommand *self, const char *request, const char *const *files)
           = {.beside
              = read.beside->len > 0 ? (const SafeguardBeside *)(void *)read.beside->data : NULL,
              .n_beside = read.beside->len,
+             .first_screen = self->first_screen,
              .progress = self->verb->long_work && isatty (STDERR_FILENO) ? show_progress : NULL};
 
       line = error == NULL

@@ -84,6 +84,8 @@ run (SafeguardCommand *command)
   if (file != NULL && command->rest[1] == NULL && safeguard_cli_holds_cases (file))
     return safeguard_cli_judge_cases (command, file);
 
+  command->first_screen = !command->json && !command->explain;
+
   return safeguard_command_ask_record (command, print);
 }
 

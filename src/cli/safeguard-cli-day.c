@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-day-private.h"
 
+#include "safeguard-london-private.h"
 #include "safeguard-written-day-private.h"
 
 static char *
-write_now (const char *format, int years, int days)
+write_now (const char *format, int years)
 {
-  g_autoptr (GDateTime) now = g_date_time_new_now (safeguard_london ());
-  g_autoptr (GDateTime) then = g_date_time_add_full (now, years, 0, days, 0, 0, 0);
+  g_autoptr (GDateTime) now = safeguard_london_clock (g_get_real_time () / G_USEC_PER_SEC);
+  g_autoptr (GDateTime) then = g_date_time_add_years (now, years);
 
   return g_date_time_format (then, format);
 }
@@ -15,7 +16,7 @@ write_now (const char *format, int years, int days)
 char *
 safeguard_cli_today (void)
 {
-  return write_now ("%Y-%m-%d", 0, 0);
+  return write_now ("%Y-%m-%d", 0);
 }
 
 SafeguardDayNumber
@@ -30,13 +31,13 @@ safeguard_cli_today_number (void)
 char *
 safeguard_cli_in_years (int years)
 {
-  return write_now ("%Y-%m-%d", years, 0);
+  return write_now ("%Y-%m-%d", years);
 }
 
 char *
 safeguard_cli_now (void)
 {
-  return write_now ("%Y-%m-%dT%H:%M%:z", 0, 0);
+  return write_now ("%Y-%m-%dT%H:%M%:z", 0);
 }
 
 /* Whether @day is what was written without its year, or a weekday alone. */
@@ -110,7 +111,6 @@ fill_in (SafeguardCommand *self, const char *typed, SafeguardCliDay kind, const 
       || written.time.has_offset)
     return NULL;
 
-  /* Only now, since it reads the history of the time zone. */
   SafeguardDayNumber today = safeguard_cli_today_number (), from = 0;
   if (today == 0)
     return NULL;

@@ -5,6 +5,7 @@
 
 #include "safeguard-cli-system-private.h"
 #include "safeguard-encoding-private.h"
+#include "safeguard-file-private.h"
 
 /* A file in UTF-16 is converted as it is read: its lines end with two bytes, of which one is 0. */
 static GDataInputStream *
@@ -42,10 +43,9 @@ safeguard_cli_open_input (const char *file, GError **error)
 
   if (strcmp (file, "-") != 0)
     {
-      g_autoptr (GFile) named = g_file_new_for_path (file);
-      g_autoptr (GFileInputStream) bytes = g_file_read (named, NULL, error);
+      g_autoptr (GInputStream) bytes = safeguard_file_open (file, error);
 
-      return bytes != NULL ? decode (G_INPUT_STREAM (bytes)) : NULL;
+      return bytes != NULL ? decode (bytes) : NULL;
     }
   if (standard == NULL)
     {

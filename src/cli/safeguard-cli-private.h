@@ -110,6 +110,7 @@ struct _SafeguardCommand
   gboolean lapsed;
   gboolean national; /* no area was named, and the verb needs none */
   gboolean explain;
+  gboolean first_screen; /* no more of a ruling is printed */
   gboolean readings;
   gboolean ics;
   char *facts;

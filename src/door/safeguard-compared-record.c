@@ -206,7 +206,7 @@ safeguard_request_compare_record (SafeguardRequest *request,
   if (!safeguard_request_check (request, error))
     return NULL;
 
-  g_autoptr (GDateTime) at = safeguard_moment_to_date_time (&moment);
+  g_autoptr (GDateTime) at = safeguard_moment_to_clock (&moment);
   const SafeguardNode *record = is_request (node) ? safeguard_node_get (node, "input") : node;
   Compared compared = {kind, {request, record, node, NULL, at}, NULL};
 

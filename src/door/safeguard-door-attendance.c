@@ -29,7 +29,7 @@ read_meeting (SafeguardRequest *request, const SafeguardNode *node, GError **err
     {
       SafeguardMoment end = safeguard_moment_from_instant (safeguard_moment_end (&moment));
 
-      recorded = safeguard_moment_to_date_time (&end);
+      recorded = safeguard_moment_to_clock (&end);
     }
   if (!safeguard_request_check (request, error))
     return NULL;

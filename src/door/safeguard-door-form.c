@@ -23,7 +23,7 @@ safeguard_door_form (SafeguardRequest *request, SafeguardJson *builder, GError *
   if (!safeguard_request_read_input (request, kind->keys, error))
     return FALSE;
 
-  g_autoptr (GDateTime) at = safeguard_moment_to_date_time (&request->at);
+  g_autoptr (GDateTime) at = safeguard_moment_to_clock (&request->at);
   SafeguardSubject subject = {request, request->input, request->root, NULL, at};
   g_autoptr (SafeguardRuling) ruling = safeguard_subject_judge (&subject, kind, error);
   g_autoptr (SafeguardPolicy) policy = subject.policy;

@@ -33,7 +33,7 @@ rule (SafeguardRequest *request, GError **error)
   g_autofree char *year = NULL;
   g_autoptr (SafeguardPolicy) policy = NULL;
   g_autoptr (SafeguardFund) fund = NULL;
-  g_autoptr (GDateTime) at = safeguard_moment_to_date_time (&request->at);
+  g_autoptr (GDateTime) at = safeguard_moment_to_clock (&request->at);
   SafeguardFunding *funding = NULL;
   SafeguardDayNumber day;
 

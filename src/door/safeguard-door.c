@@ -360,6 +360,7 @@ answer_request (SafeguardDoor *self,
   read.progress = aside->progress;
   read.progress_data = aside->progress_data;
   read.headline = aside->headline;
+  read.first_screen = aside->first_screen;
   good = good && answer_verb (&read, answer, &error);
   if (aside->id != NULL)
     *aside->id = find_id (&read);

@@ -345,7 +345,7 @@ judge_register (SafeguardRequest *request,
                 SafeguardJson *builder,
                 GError **error)
 {
-  g_autoptr (GDateTime) at = safeguard_moment_to_date_time (&request->at);
+  g_autoptr (GDateTime) at = safeguard_moment_to_clock (&request->at);
 
   safeguard_json_begin_object (builder);
   safeguard_json_begin_list (builder, kind->register_name);
@@ -393,7 +393,7 @@ safeguard_door_judge (SafeguardRequest *request,
     return judge_register (request, kind, builder, error)
            && safeguard_request_check_unread (request, &own, error);
 
-  g_autoptr (GDateTime) at = safeguard_moment_to_date_time (&request->at);
+  g_autoptr (GDateTime) at = safeguard_moment_to_clock (&request->at);
   SafeguardSubject subject = {request, request->input, request->root, NULL, at};
   g_autoptr (SafeguardRuling) ruling = safeguard_subject_judge (&subject, kind, error);
   g_autoptr (SafeguardPolicy) policy = subject.policy;
@@ -405,6 +405,8 @@ safeguard_door_judge (SafeguardRequest *request,
     }
   if (request->headline && kind->write_headline != NULL)
     kind->write_headline (ruling, builder);
+  else if (request->first_screen)
+    safeguard_ruling_write_first_screen (ruling, builder);
   else
     safeguard_ruling_write (ruling, builder, request->explain);
   if (request->draws)

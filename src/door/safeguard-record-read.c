@@ -88,7 +88,7 @@ make_event (SafeguardRequest *request, const SafeguardNode *node, GError **error
     {
       /* A day without a time: it was recorded by its end. */
       SafeguardMoment end = safeguard_moment_from_instant (safeguard_moment_end (&moment));
-      recorded = safeguard_moment_to_date_time (&end);
+      recorded = safeguard_moment_to_clock (&end);
     }
   if (!safeguard_request_check (request, error))
     return NULL;
@@ -227,7 +227,7 @@ safeguard_record_view_as_known (SafeguardRequest *request, gpointer record)
     return record;
 
   SafeguardMoment moment = safeguard_moment_from_instant (request->known);
-  g_autoptr (GDateTime) known = safeguard_moment_to_date_time (&moment);
+  g_autoptr (GDateTime) known = safeguard_moment_to_clock (&moment);
   SafeguardRecord *view = safeguard_record_as_known (record, known);
 
   g_object_unref (record);

@@ -41,6 +41,7 @@ typedef struct
   gint64 known; /* G_MAXINT64: everything is */
   gboolean explain;
   gboolean headline;        /* no more is read of the answer than what is said in one line */
+  gboolean first_screen;    /* ... or on its first screen */
   gboolean lapsed;          /* what has run out may answer, and national rules for any area */
   gboolean is_of_child;     /* and those for any name, as the record is of a child */
   GPtrArray *stand_ins;     /* of SafeguardPolicy: those that did, one an area */
@@ -294,6 +295,8 @@ typedef struct
   /* Of one case among many a line is shown: its error, or as much of the answer as
    * SafeguardRecordKind writes for that. */
   gboolean headline;
+  /* Of a ruling no more is read than its first screen shows. */
+  gboolean first_screen;
   /* The text beside the request is one case of many, of all of which the same is asked: the request
    * as it was read for them, or NULL, ... */
   SafeguardDocument *request;

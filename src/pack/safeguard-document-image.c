@@ -7,13 +7,20 @@
 
 /* To be counted up whenever a record changes. Read in the other order of bytes it is another
  * number. */
-#define IMAGE_FORMAT 3
+#define IMAGE_FORMAT 4
 
-/* Format, digest, whether "off" stands in it, the texts one after the other with their NULs, the
- * nodes: the root, its children, and then all below each of them in turn. A node is so many numbers
- * in a row, since GLib works out what a type of eight numbers is anew for every image. */
-#define IMAGE_TYPE "(usbayau)"
-#define NUMBERS (sizeof (Record) / sizeof (guint32))
+/* An image is numbers in a row, which GLib hands over as they lie; to take a tuple apart cost more
+ * than to read the frame of its pack. After the head stand the nodes: the root, its children, and
+ * then all below each of them in turn. The texts come last, one after the other with their NULs. */
+#define IMAGE_TYPE "au"
+
+typedef struct
+{
+  guint32 format;
+  guint32 may_switch_off; /* "off" stands in it */
+  guint32 n_records;
+  guint32 digest; /* its place among the texts */
+} Head;
 
 /* What stands for a node; a text is its place among the texts, a node its place among the nodes.
  * 0 is none, since nothing leads back to the root and the first text is one of nothing. Its parent
@@ -110,13 +117,22 @@ safeguard_document_to_image (const SafeguardDocument *self, const char *digest)
   };
 
   g_byte_array_append (imaging.texts, (const guint8 *)"", 1);
+  guint32 digest_at = place_of_text (&imaging, digest);
   add_all (&imaging, self->root);
 
-  GVariant *image = g_variant_new (
-      "(usb@ay@au)", IMAGE_FORMAT, digest, g_hash_table_contains (imaging.places, "off"),
-      g_variant_new_fixed_array (G_VARIANT_TYPE_BYTE, imaging.texts->data, imaging.texts->len, 1),
-      g_variant_new_fixed_array (G_VARIANT_TYPE_UINT32, imaging.records->data,
-                                 imaging.records->len * NUMBERS, sizeof (guint32)));
+  const Head head = {IMAGE_FORMAT, g_hash_table_contains (imaging.places, "off"),
+                     imaging.records->len, digest_at};
+  g_autoptr (GByteArray) all = g_byte_array_new ();
+
+  g_byte_array_append (all, (const guint8 *)&head, sizeof head);
+  g_byte_array_append (all, (const guint8 *)imaging.records->data,
+                       imaging.records->len * (guint)sizeof (Record));
+  g_byte_array_append (all, imaging.texts->data, imaging.texts->len);
+  while (all->len % sizeof (guint32) != 0)
+    g_byte_array_append (all, (const guint8 *)"", 1);
+
+  GVariant *image = g_variant_new_fixed_array (G_VARIANT_TYPE_UINT32, all->data,
+                                               all->len / sizeof (guint32), sizeof (guint32));
   g_array_unref (imaging.records);
   g_byte_array_unref (imaging.texts);
   g_hash_table_unref (imaging.places);
@@ -124,37 +140,48 @@ safeguard_document_to_image (const SafeguardDocument *self, const char *digest)
   return image;
 }
 
-const char *
-safeguard_document_image_get_digest (GVariant *image)
-{
-  guint32 format;
-  const char *made_of;
-
-  if (!g_variant_is_of_type (image, G_VARIANT_TYPE (IMAGE_TYPE)))
-    return NULL;
-
-  g_variant_get_child (image, 0, "u", &format);
-  g_variant_get_child (image, 1, "&s", &made_of);
-
-  return format == IMAGE_FORMAT ? made_of : NULL;
-}
-
 /* What a document is filled from. */
 typedef struct
 {
+  const Head *head;
   const Record *records;
-  gsize n;
   const char *texts;
 } Source;
 
-/* As the last of its parent's children. */
-static SafeguardNode *
-fill_node (SafeguardDocument *document, const Source *source, gsize at, const SafeguardNode *parent)
+/* The image keeps what @source points to. FALSE if another version made it. */
+static gboolean
+open_source (GVariant *image, Source *source)
 {
-  SafeguardNode *nodes = document->root;
-  const Record *record = &source->records[at];
+  if (!g_variant_is_of_type (image, G_VARIANT_TYPE (IMAGE_TYPE))
+      || g_variant_get_size (image) < sizeof (Head))
+    return FALSE;
 
-  nodes[at] = (SafeguardNode){
+  source->head = g_variant_get_data (image);
+  if (source->head->format != IMAGE_FORMAT)
+    return FALSE;
+  source->records = (const Record *)(source->head + 1);
+  source->texts = (const char *)(source->records + source->head->n_records);
+
+  return TRUE;
+}
+
+const char *
+safeguard_document_image_get_digest (GVariant *image)
+{
+  Source source;
+
+  return open_source (image, &source) ? source.texts + source.head->digest : NULL;
+}
+
+/* As yet without children, and as the last of its parent's. */
+static void
+fill_node (SafeguardNode *node,
+           const Source *source,
+           const Record *record,
+           SafeguardDocument *document,
+           const SafeguardNode *parent)
+{
+  *node = (SafeguardNode){
       .kind = (SafeguardNodeKind)(record->shape % QUOTED),
       .quoted = (record->shape & QUOTED) != 0,
       .line = record->line,
@@ -166,55 +193,66 @@ fill_node (SafeguardDocument *document, const Source *source, gsize at, const Sa
       .key_column = record->key_column,
       .document = document,
       .parent = parent,
-      .first = record->first != 0 ? &nodes[record->first] : NULL,
   };
-
-  return &nodes[at];
 }
 
 /* The root and its children. */
 static void
 fill_top (SafeguardDocument *self, const Source *source)
 {
-  const SafeguardNode *root = fill_node (self, source, 0, NULL);
+  guint n = source->records->shape / CHILD;
+  SafeguardNode *root = self->root = safeguard_document_add_nodes (self, 1 + n);
 
-  for (guint i = 1; i <= root->n_children; i++)
-    fill_node (self, source, i, root)->next = i < root->n_children ? &root[i + 1] : NULL;
+  fill_node (root, source, source->records, self, NULL);
+  root->first = n > 0 ? &root[1] : NULL;
+  for (guint i = 1; i <= n; i++)
+    {
+      fill_node (&root[i], source, &source->records[i], self, root);
+      root[i].next = i < n ? &root[i + 1] : NULL;
+    }
 }
 
-/* All below @parent, which begins at the place @at. Returns the place behind it. */
+/* All below @parent into @nodes, from as many @records. Returns how many they are. */
 static gsize
-fill_below (SafeguardDocument *self, const Source *source, const SafeguardNode *parent, gsize at)
+fill_below (SafeguardDocument *self,
+            const Source *source,
+            SafeguardNode *parent,
+            SafeguardNode *nodes,
+            const Record *records)
 {
+  gsize n = 0;
+
+  parent->first = parent->n_children > 0 ? nodes : NULL;
   for (guint i = 1; i <= parent->n_children; i++)
     {
-      SafeguardNode *child = fill_node (self, source, at, parent);
+      SafeguardNode *child = &nodes[n];
 
-      at = fill_below (self, source, child, at + 1);
-      child->next = i < parent->n_children ? &self->root[at] : NULL;
+      fill_node (child, source, &records[n++], self, parent);
+      n += fill_below (self, source, child, &nodes[n], &records[n]);
+      child->next = i < parent->n_children ? &nodes[n] : NULL;
     }
 
-  return at;
+  return n;
 }
 
-/* The image keeps what @source points to. */
-static void
-open_source (GVariant *image, Source *source)
+/* Below the child of the root at the place @at, which ends where the next begins. Returns the
+ * nodes, or SAFEGUARD_NO_NODES: of most packs few sections are ever filled, and no other takes
+ * memory. */
+static gsize
+fill_section (SafeguardDocument *self, const Source *source, guint at)
 {
-  g_autoptr (GVariant) texts = g_variant_get_child_value (image, 3);
-  g_autoptr (GVariant) records = g_variant_get_child_value (image, 4);
-  gsize n_bytes;
+  guint32 first = source->records[at].first, end = 0;
 
-  source->texts = g_variant_get_fixed_array (texts, &n_bytes, 1);
-  source->records = g_variant_get_fixed_array (records, &source->n, sizeof (guint32));
-  source->n /= NUMBERS;
-}
+  if (first == 0)
+    return SAFEGUARD_NO_NODES;
+  for (guint next = at + 1; next <= self->root->n_children && end == 0; next++)
+    end = source->records[next].first;
 
-/* Below a child of the root. */
-static void
-fill_section (SafeguardDocument *self, const Source *source, const SafeguardNode *section)
-{
-  fill_below (self, source, section, source->records[section - self->root].first);
+  SafeguardNode *nodes = g_new (SafeguardNode, (end != 0 ? end : source->head->n_records) - first);
+
+  fill_below (self, source, &self->root[at], nodes, &source->records[first]);
+
+  return GPOINTER_TO_SIZE (nodes);
 }
 
 SafeguardDocument *
@@ -226,13 +264,11 @@ safeguard_document_begin_image (const char *name,
   Source source;
   guint i = 0;
 
-  if (g_strcmp0 (safeguard_document_image_get_digest (image), digest) != 0)
+  if (!open_source (image, &source) || g_strcmp0 (source.texts + source.head->digest, digest) != 0)
     return NULL;
 
-  open_source (image, &source);
   SafeguardDocument *document = safeguard_document_new (name);
 
-  document->root = safeguard_document_add_nodes (document, (guint)source.n);
   document->image = g_variant_ref (image);
   fill_top (document, &source);
   document->sections = g_new0 (gsize, document->root->n_children);
@@ -240,10 +276,9 @@ safeguard_document_begin_image (const char *name,
     {
       gsize *filled = &document->sections[i++];
 
-      if (section->key == NULL || !g_strv_contains (sections, section->key))
-        continue;
-      fill_section (document, &source, section);
-      *filled = TRUE;
+      if (section->n_children == 0
+          || (section->key != NULL && g_strv_contains (sections, section->key)))
+        *filled = fill_section (document, &source, i);
     }
 
   return document;
@@ -266,8 +301,7 @@ complete (SafeguardDocument *self, const char *key)
         {
           if (source.records == NULL)
             open_source (self->image, &source);
-          fill_section (self, &source, section);
-          g_once_init_leave (filled, TRUE);
+          g_once_init_leave (filled, fill_section (self, &source, i));
         }
       if (key != NULL)
         return;
@@ -293,12 +327,9 @@ safeguard_document_complete (SafeguardDocument *self)
 gboolean
 safeguard_document_may_switch_off (const SafeguardDocument *self)
 {
-  gboolean may = TRUE;
+  Source source;
 
-  if (self->image != NULL)
-    g_variant_get_child (self->image, 2, "b", &may);
-
-  return may;
+  return self->image == NULL || !open_source (self->image, &source) || source.head->may_switch_off;
 }
 
 SafeguardDocument *

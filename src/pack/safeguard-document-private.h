@@ -3,6 +3,9 @@
 
 #include "safeguard-node-private.h"
 
+/* Of a section that is filled, and has nothing below it. */
+#define SAFEGUARD_NO_NODES 1
+
 /* The inside of a document, for the reader that fills it. */
 struct _SafeguardDocument
 {
@@ -22,9 +25,9 @@ struct _SafeguardDocument
    * left out, and still their keys are looked at; NULL: there are none. */
   GHashTable *left_out;
   /* Of a document that came from an image, see safeguard_document_begin_image(). */
-  GVariant *image;       /* which holds its texts; else NULL */
-  gsize *sections;       /* for each child of the root, whether what is below it has been filled */
-  gsize completed;       /* all of them have */
+  GVariant *image; /* which holds its texts; else NULL */
+  gsize *sections; /* for each child of the root, the nodes below it; 0 until they are filled */
+  gsize completed; /* all of them have */
   SafeguardNode nodes[]; /* the first few; all of an excerpt */
 };
 

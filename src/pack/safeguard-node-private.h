@@ -170,3 +170,7 @@ int safeguard_node_as_choice (const SafeguardNode *node,
                               SafeguardIssueLog *log);
 /* The texts of a list of scalars, or of one scalar; (transfer container), ends in NULL. */
 const char **safeguard_node_as_texts (const SafeguardNode *node, SafeguardIssueLog *log);
+
+/* Whether it came with the library, whose tests check every pack, and nobody asks for a check now:
+ * what would only be looked at for faults need not be. */
+gboolean safeguard_node_was_checked (const SafeguardNode *node, SafeguardIssueLog *log);

@@ -124,10 +124,19 @@ check_keys (const SafeguardNode *map,
 }
 
 gboolean
+safeguard_node_was_checked (const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  return node != NULL && node->document->image != NULL && !safeguard_issue_log_is_strict (log);
+}
+
+gboolean
 safeguard_node_check_keys (const SafeguardNode *map,
                            const char *const *known,
                            SafeguardIssueLog *log)
 {
+  if (safeguard_node_was_checked (map, log))
+    return safeguard_node_is_map (map, log);
+
   return check_keys (map, known,
                      safeguard_issue_log_is_strict (log) ? SAFEGUARD_ISSUE_SEVERITY_ERROR
                                                          : SAFEGUARD_ISSUE_SEVERITY_WARNING,

@@ -47,7 +47,7 @@ safeguard_document_add_node (SafeguardDocument *self)
   guint n = self->n_nodes++;
   SafeguardNode *node;
 
-  /* The nodes of an image are one block, just as long as they are many. */
+  /* The nodes of an image are in blocks just as long as they are many. */
   g_assert (self->image == NULL);
   if (n < FIRST_NODES)
     node = &self->nodes[n];
@@ -91,6 +91,9 @@ safeguard_document_unref (SafeguardDocument *self)
 
   g_clear_pointer (&self->texts, g_string_chunk_free);
   g_free (self->written);
+  for (guint i = 0; self->sections != NULL && i < self->root->n_children; i++)
+    if (self->sections[i] != SAFEGUARD_NO_NODES)
+      g_free (GSIZE_TO_POINTER (self->sections[i]));
   g_clear_pointer (&self->blocks, g_ptr_array_unref);
   g_clear_pointer (&self->left_out, g_hash_table_unref);
   g_clear_pointer (&self->image, g_variant_unref);

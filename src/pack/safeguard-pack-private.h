@@ -110,3 +110,8 @@ GListModel *safeguard_pack_read_contact_citations (SafeguardPack *self,
 /* What the pack itself is cited for. (transfer full) */
 GListModel *
 safeguard_pack_cite_itself (const SafeguardPack *self, const char *source, const char *section);
+
+/* Of a rule whose citations no answer shows. */
+void safeguard_pack_check_citations (SafeguardPack *self,
+                                     const SafeguardNode *rule,
+                                     SafeguardIssueLog *log);

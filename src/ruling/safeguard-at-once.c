@@ -11,7 +11,7 @@
 const char *
 safeguard_at_once_say_when (const SafeguardMoment *at)
 {
-  g_autoptr (GDateTime) time = safeguard_moment_to_date_time (at);
+  g_autoptr (GDateTime) time = safeguard_moment_to_clock (at);
   int hour = time != NULL ? g_date_time_get_hour (time) : MORNING;
 
   return safeguard_phrase (hour >= EVENING || hour < MORNING ? "at-once-tonight" : "at-once-today");

@@ -80,3 +80,6 @@ gboolean safeguard_ruling_is_filled (gpointer ruling);
 gboolean safeguard_ruling_conclude (SafeguardRuling *self, SafeguardConclusion *out);
 /* @with_days: each clock explains its date day by day. */
 void safeguard_ruling_write (SafeguardRuling *self, SafeguardJson *builder, gboolean with_days);
+/* No more than whose rules answered and for when, the summary, the breaches, and that the rules
+ * were read long ago. */
+void safeguard_ruling_write_first_screen (SafeguardRuling *self, SafeguardJson *builder);

@@ -571,8 +571,8 @@ write_lists (SafeguardRuling *self, SafeguardJson *builder, gboolean with_days)
   safeguard_json_add_list (builder, "decided", decided, safeguard_local_decision_write);
 }
 
-void
-safeguard_ruling_write (SafeguardRuling *self, SafeguardJson *builder, gboolean with_days)
+static void
+write_head (SafeguardRuling *self, SafeguardJson *builder)
 {
   gint64 known = safeguard_layers_get_known (self->layers);
   SafeguardMoment known_moment
@@ -587,6 +587,32 @@ safeguard_ruling_write (SafeguardRuling *self, SafeguardJson *builder, gboolean 
   g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (self);
   safeguard_json_set_name (builder, "summary");
   safeguard_summary_write (summary, builder);
+}
+
+void
+safeguard_ruling_write_first_screen (SafeguardRuling *self, SafeguardJson *builder)
+{
+  g_autoptr (GListModel) findings = safeguard_ruling_get_findings (self);
+
+  write_head (self, builder);
+  safeguard_json_set_name (builder, "findings");
+  safeguard_json_begin_array (builder);
+  for (guint i = 0; i < g_list_model_get_n_items (findings); i++)
+    {
+      SafeguardFinding *finding = safeguard_list_peek (findings, i);
+
+      if (safeguard_finding_get_severity (finding) == SAFEGUARD_FINDING_SEVERITY_BREACH
+          || g_str_equal (safeguard_finding_get_code (finding), "read-long-ago"))
+        safeguard_finding_write (finding, builder);
+    }
+  safeguard_json_end_array (builder);
+  safeguard_json_end_object (builder);
+}
+
+void
+safeguard_ruling_write (SafeguardRuling *self, SafeguardJson *builder, gboolean with_days)
+{
+  write_head (self, builder);
   safeguard_json_set_name (builder, "result");
   SAFEGUARD_RULING_GET_CLASS (self)->write_result (self, builder);
   write_lists (self, builder, with_days);

@@ -61,7 +61,7 @@ hours_at (SafeguardCalendar *calendar, const SafeguardMoment *at, const Safeguar
   if (!is_working_day (calendar, at->day))
     return SAFEGUARD_HOURS_OUT_OF_OFFICE;
 
-  g_autoptr (GDateTime) time = safeguard_moment_to_date_time (at);
+  g_autoptr (GDateTime) time = safeguard_moment_to_clock (at);
 
   if (time == NULL)
     return SAFEGUARD_HOURS_NOT_KNOWN;
@@ -271,9 +271,20 @@ safeguard_whom_to_ring_for (const SafeguardLayers *layers,
 static gboolean
 is_morning (const SafeguardMoment *at)
 {
-  g_autoptr (GDateTime) time = safeguard_moment_to_date_time (at);
+  g_autoptr (GDateTime) time = safeguard_moment_to_clock (at);
 
   return time != NULL && g_date_time_get_hour (time) < 12;
+}
+
+/* 0 outside the calendar. */
+static SafeguardDayNumber
+next_working_day (SafeguardCalendar *calendar, SafeguardDayNumber day)
+{
+  while (safeguard_calendar_kind_of (calendar, day) != SAFEGUARD_DAY_KIND_OUTSIDE)
+    if (safeguard_calendar_kind_of (calendar, ++day) == SAFEGUARD_DAY_KIND_WORKING)
+      return day;
+
+  return 0;
 }
 
 SafeguardDayNumber
@@ -281,9 +292,7 @@ safeguard_whom_to_ring_find_return (const SafeguardWhomToRing *self,
                                     SafeguardCalendar *calendar,
                                     const SafeguardMoment *at)
 {
-  SafeguardDayNumber next = calendar != NULL && at->day != 0 ? safeguard_working_days_add (
-                                safeguard_calendar_peek_working_days (calendar), at->day, 1)
-                                                             : 0;
+  SafeguardDayNumber next = calendar != NULL ? next_working_day (calendar, at->day) : 0;
   gboolean away = next > at->day + 1 || self->hours == SAFEGUARD_HOURS_OUT_OF_OFFICE;
 
   if (next != 0 && self->hours == SAFEGUARD_HOURS_OUT_OF_OFFICE && is_morning (at)

@@ -1,10 +1,9 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-test('london',
-  executable('test-london', 'test-london.c',
-    dependencies: internal_dep,
-  ),
+test_london = executable('test-london', 'test-london.c', dependencies: internal_dep)
+test('london-by-its-history', test_london, protocol: 'tap', suite: ['unit', 'base'])
+test('london', test_london,
   # Where no time zones are installed, as on Windows.
-  env: {'TZDIR': meson.current_source_dir()},
+  env: {'TZDIR': meson.current_source_dir(), 'WITHOUT_ZONES': '1'},
   protocol: 'tap',
   suite: ['unit', 'base'],
 )

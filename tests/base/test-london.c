@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The clocks of London on a machine without time zones: meson.build names a folder that has none.
- */
+/* The clocks of London, with the time zones that are installed and without any: for that
+ * meson.build names a folder that has none. */
 #include <glib.h>
 
+#include "safeguard-london-private.h"
 #include "safeguard-moment-private.h"
 
 static gint64
@@ -39,7 +40,8 @@ test_every_change (void)
 {
   g_autoptr (GTimeZone) installed = g_time_zone_new_identifier ("Europe/London");
 
-  g_assert_null (installed);
+  if (g_strcmp0 (g_getenv ("WITHOUT_ZONES"), "1") == 0)
+    g_assert_null (installed);
   for (int year = 1996; year <= 2099; year++)
     {
       gint64 forward = utc (year, 3, last_sunday (year, G_DATE_MARCH), 1);
@@ -71,12 +73,50 @@ test_wall_time (void)
   g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_IMPOSSIBLE_TIME);
 }
 
+/* The rule that spares reading the history of the zone gives what that history does. */
+static void
+test_as_the_history (void)
+{
+  GTimeZone *zone = safeguard_london ();
+
+  for (gint64 at = utc (1990, 1, 1, 0), end = utc (2050, 1, 1, 0); at < end; at += G_TIME_SPAN_HOUR)
+    {
+      gint64 seconds = at / G_USEC_PER_SEC;
+      int interval = g_time_zone_find_interval (zone, G_TIME_TYPE_UNIVERSAL, seconds);
+
+      g_assert_cmpint (safeguard_london_offset (seconds), ==,
+                       g_time_zone_get_offset (zone, interval));
+    }
+}
+
+static void
+test_days_begin (void)
+{
+  SafeguardDayNumber day, end;
+
+  safeguard_day_number_from_ymd (1840, 1, 1, &day);
+  safeguard_day_number_from_ymd (2110, 1, 1, &end);
+  for (; day < end; day++)
+    {
+      guint year, month, day_of_month;
+
+      safeguard_day_number_to_ymd (day, &year, &month, &day_of_month);
+      g_autoptr (GDateTime) start = g_date_time_new (safeguard_london (), (int)year, (int)month,
+                                                     (int)day_of_month, 0, 0, 0);
+
+      g_assert_cmpint (safeguard_day_number_to_instant (day), ==,
+                       g_date_time_to_unix (start) * G_USEC_PER_SEC);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/london/every-change", test_every_change);
   g_test_add_func ("/london/wall-time", test_wall_time);
+  g_test_add_func ("/london/as-the-history", test_as_the_history);
+  g_test_add_func ("/london/days-begin", test_days_begin);
 
   return g_test_run ();
 }
