@@ -281,7 +281,8 @@ compare_holidays (gconstpointer a, gconstpointer b)
 GArray *
 safeguard_holiday_law_list (const SafeguardHolidayLaw *self, gint64 known)
 {
-  GArray *holidays = g_array_new (FALSE, FALSE, sizeof (SafeguardHoliday));
+  guint most = self->yearly->len * (guint)G_N_ELEMENTS (self->listed) + self->one_offs->len;
+  GArray *holidays = g_array_sized_new (FALSE, FALSE, sizeof (SafeguardHoliday), most);
 
   for (guint year = SAFEGUARD_CALENDAR_FIRST_YEAR; year <= SAFEGUARD_CALENDAR_LAST_YEAR; year++)
     for (guint i = 0; i < self->yearly->len; i++)

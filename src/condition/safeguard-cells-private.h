@@ -24,7 +24,8 @@ typedef struct
 {
   SafeguardVocabulary *vocabulary;
   guint n_facts;
-  SafeguardCells *facts;
+  SafeguardCells *facts; /* the vocabulary's own, until a number is cut: most tables cut none */
+  gboolean is_cut;
 } SafeguardPartition;
 
 #define SAFEGUARD_CELL(cell) (G_GUINT64_CONSTANT (1) << (cell))

@@ -9,17 +9,18 @@ full_set (guint n_cells)
   return n_cells >= 64 ? G_MAXUINT64 : SAFEGUARD_CELL (n_cells) - 1;
 }
 
-SafeguardPartition *
-safeguard_partition_new (SafeguardVocabulary *vocabulary)
-{
-  SafeguardPartition *self = g_new0 (SafeguardPartition, 1);
+/* Of a number that no condition compares; only ever read. */
+static GArray no_cuts = {NULL, 0};
 
-  self->vocabulary = safeguard_vocabulary_ref (vocabulary);
-  self->n_facts = safeguard_vocabulary_get_n_facts (vocabulary);
-  self->facts = g_new0 (SafeguardCells, self->n_facts + 1);
-  for (guint fact = 0; fact < self->n_facts; fact++)
+static SafeguardCells *
+list_uncut (SafeguardVocabulary *vocabulary)
+{
+  guint n_facts = safeguard_vocabulary_get_n_facts (vocabulary);
+  SafeguardCells *facts = g_new0 (SafeguardCells, n_facts + 1);
+
+  for (guint fact = 0; fact < n_facts; fact++)
     {
-      SafeguardCells *cells = &self->facts[fact];
+      SafeguardCells *cells = &facts[fact];
       SafeguardFactType type = safeguard_vocabulary_get_fact (vocabulary, fact)->type;
 
       cells->n_cells = 1;
@@ -28,9 +29,24 @@ safeguard_partition_new (SafeguardVocabulary *vocabulary)
       else if (type == SAFEGUARD_FACT_CHOICE)
         cells->n_cells = safeguard_vocabulary_get_n_values (vocabulary, fact);
       else
-        cells->cuts = g_array_new (FALSE, FALSE, sizeof (SafeguardCut));
+        cells->cuts = &no_cuts;
       cells->full = full_set (cells->n_cells);
     }
+
+  return facts;
+}
+
+SafeguardPartition *
+safeguard_partition_new (SafeguardVocabulary *vocabulary)
+{
+  SafeguardPartition *self = g_new0 (SafeguardPartition, 1);
+  gpointer *uncut = safeguard_vocabulary_peek_uncut (vocabulary);
+
+  if (g_once_init_enter (uncut))
+    g_once_init_leave (uncut, list_uncut (vocabulary));
+  self->vocabulary = safeguard_vocabulary_ref (vocabulary);
+  self->n_facts = safeguard_vocabulary_get_n_facts (vocabulary);
+  self->facts = *uncut;
 
   return self;
 }
@@ -41,11 +57,26 @@ safeguard_partition_free (SafeguardPartition *self)
   if (self == NULL)
     return;
 
-  for (guint fact = 0; fact < self->n_facts; fact++)
-    g_clear_pointer (&self->facts[fact].cuts, g_array_unref);
-  g_free (self->facts);
+  for (guint fact = 0; self->is_cut && fact < self->n_facts; fact++)
+    if (self->facts[fact].cuts != &no_cuts)
+      g_clear_pointer (&self->facts[fact].cuts, g_array_unref);
+  if (self->is_cut)
+    g_free (self->facts);
   safeguard_vocabulary_unref (self->vocabulary);
   g_free (self);
+}
+
+/* The cells of a number, to be changed. */
+static SafeguardCells *
+own_cells (SafeguardPartition *self, guint fact)
+{
+  if (!self->is_cut)
+    self->facts = g_memdup2 (self->facts, (self->n_facts + 1) * sizeof (SafeguardCells));
+  self->is_cut = TRUE;
+  if (self->facts[fact].cuts == &no_cuts)
+    self->facts[fact].cuts = g_array_new (FALSE, FALSE, sizeof (SafeguardCut));
+
+  return &self->facts[fact];
 }
 
 static gboolean
@@ -53,7 +84,7 @@ cut_at (SafeguardPartition *self, guint fact, gint64 from, gboolean over)
 {
   const SafeguardFactDeclaration *declaration
       = safeguard_vocabulary_get_fact (self->vocabulary, fact);
-  SafeguardCells *cells = &self->facts[fact];
+  SafeguardCells *cells = own_cells (self, fact);
   SafeguardCut cut = {from, over};
   guint place = 0;
 

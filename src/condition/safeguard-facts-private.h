@@ -67,3 +67,6 @@ const guint64 *safeguard_facts_peek_words (const SafeguardFacts *self);
 gboolean safeguard_facts_check_words (const SafeguardVocabulary *vocabulary,
                                       const guint64 *words,
                                       GError **error);
+
+/* Where partitions keep the cells of its facts before any is cut; freed with it, by g_free(). */
+gpointer *safeguard_vocabulary_peek_uncut (SafeguardVocabulary *self);

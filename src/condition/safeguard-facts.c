@@ -26,6 +26,7 @@ struct _SafeguardVocabulary
   SafeguardFactRange *ranges;
   char **ids;
   GHashTable *by_id; /* id -> index + 1 */
+  gpointer uncut;    /* see safeguard_vocabulary_peek_uncut() */
   guint n_atoms;
   SafeguardAtom *atoms; /* their texts are owned */
 };
@@ -152,6 +153,12 @@ safeguard_vocabulary_ref (SafeguardVocabulary *self)
   return self;
 }
 
+gpointer *
+safeguard_vocabulary_peek_uncut (SafeguardVocabulary *self)
+{
+  return &self->uncut;
+}
+
 void
 safeguard_vocabulary_unref (SafeguardVocabulary *self)
 {
@@ -173,6 +180,7 @@ safeguard_vocabulary_unref (SafeguardVocabulary *self)
       g_free ((char *)self->atoms[i].member);
     }
   g_free (self->atoms);
+  g_free (self->uncut);
   g_hash_table_unref (self->by_id);
   g_strfreev (self->ids);
   g_free (self->slots);
