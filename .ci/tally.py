@@ -29,8 +29,11 @@ def results(paths):
 
 
 def last_words(test, most=40):
-    """The last lines that a test printed, to both streams."""
+    """What a test printed, to both streams: from its first case that failed, or else its last lines."""
     lines = (test.get('stdout') or '').splitlines() + (test.get('stderr') or '').splitlines()
+    first = next((i for i, line in enumerate(lines) if line.lstrip().startswith('not ok ')), None)
+    if first is not None and first < len(lines) - most:
+        lines = lines[first:first + most]
     return [f'  {line}' for line in lines[-most:]]
 
 

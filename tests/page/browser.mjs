@@ -29,6 +29,12 @@ export const launch = () => chromium.launch({executablePath: process.env.CHROMIU
 /** Waits until the answer is that to all that was entered. */
 export const answered = page => page.locator('[aria-busy]').waitFor({state: 'detached'});
 
+/** The page learns of its new size when it is next drawn. */
+export async function resize(page, width, height) {
+  await page.setViewportSize({width, height});
+  await page.evaluate(() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))));
+}
+
 /** Fills a field in, and leaves it. */
 export async function type(page, field, text) {
   await page.fill(field, text);

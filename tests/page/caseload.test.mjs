@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import {readFile} from 'node:fs/promises';
 import {fileURLToPath} from 'node:url';
 import {after, before, test} from 'node:test';
-import {start} from './browser.mjs';
+import {resize, start} from './browser.mjs';
 
 const CENSUS = fileURLToPath(new URL('../../examples/files/census.xml', import.meta.url));
 let pages;
@@ -104,6 +104,6 @@ test('a thousand rows on paper, long names and formulas', async () => {
   await page.click('text=Show all 1,000');
   assert.equal(await page.evaluate(() => document.activeElement.closest('tr').sectionRowIndex), 25);
   assert.equal(await page.locator('.sg-list tbody tr:visible').count(), 1000);
-  await page.setViewportSize({width: 390, height: 800});
+  await resize(page, 390, 800);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'the page scrolls sideways');
 });

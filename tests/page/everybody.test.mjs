@@ -3,7 +3,7 @@
 // The page for those who use a keyboard, a small screen, paper, an old copy or an old browser.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
-import {AXE, WITH_MODULE, answered, start} from './browser.mjs';
+import {AXE, WITH_MODULE, answered, resize, start} from './browser.mjs';
 
 let pages;
 before(async () => {
@@ -63,7 +63,7 @@ for (const [screen, fill] of Object.entries(SCREENS)) {
     await page.addScriptTag({path: AXE});
     // A desk, a phone, and the desk at 400 %.
     for (const [width, height] of [[1280, 900], [390, 844], [320, 256]]) {
-      await page.setViewportSize({width, height});
+      await resize(page, width, height);
       assert.deepEqual(await problems(page, RULES), [], `${width} wide`);
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${width}: scrolls sideways`);
     }
@@ -90,7 +90,7 @@ for (const [screen, fill] of Object.entries(SCREENS)) {
   test(`each stop of the keyboard has a name and is seen: ${screen || 'first page'}`, async () => {
     for (const [width, height] of [[390, 844], [320, 256]]) {
       const page = await pages.open(screen);
-      await page.setViewportSize({width, height});
+      await resize(page, width, height);
       await fill(page);
       await answered(page);
       await page.focus('#skip');

@@ -3,7 +3,7 @@
 // The lists of a caseload: who works with whom, what is wrong in the files, and the children behind a measure.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
-import {AXE, saved, start} from './browser.mjs';
+import {AXE, resize, saved, start} from './browser.mjs';
 
 let pages;
 before(async () => {
@@ -75,7 +75,7 @@ test('the children behind a measure, and those that it leaves out', async () => 
   await page.addScriptTag({path: AXE});
   const {violations} = await page.evaluate(() => window.axe.run());
   assert.deepEqual(violations.map(({id, nodes}) => [id, nodes[0].html]), []);
-  await page.setViewportSize({width: 390, height: 800});
+  await resize(page, 390, 800);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'the page scrolls sideways');
 });
 

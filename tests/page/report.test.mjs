@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import {readFileSync, readdirSync} from 'node:fs';
 import {fileURLToPath} from 'node:url';
 import {after, before, test} from 'node:test';
-import {AXE, saved, start} from './browser.mjs';
+import {AXE, resize, saved, start} from './browser.mjs';
 
 const OFFICE = fileURLToPath(new URL('../door/office/', import.meta.url));
 const file = (name, text) => ({name, mimeType: 'text/plain', buffer: Buffer.from(text)});
@@ -28,7 +28,7 @@ const press = (page, name) => saved(page, page.getByRole('button', {name}));
 async function assertAccessible(page) {
   await page.evaluate(readFileSync(AXE, 'utf8'));
   for (const width of [1280, 320]) {
-    await page.setViewportSize({width, height: 900});
+    await resize(page, width, 900);
     assert.deepEqual(await page.evaluate(async () => (await window.axe.run(document)).violations
       .map(one => `${one.id}: ${one.nodes[0].html}`)), []);
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${width}: scrolls sideways`);

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import {readFileSync, readdirSync} from 'node:fs';
 import {fileURLToPath} from 'node:url';
 import {after, before, test} from 'node:test';
-import {AXE, answered, saved, start} from './browser.mjs';
+import {AXE, answered, resize, saved, start} from './browser.mjs';
 
 const OFFICE = fileURLToPath(new URL('../door/office/', import.meta.url));
 const FILES = readdirSync(OFFICE).map(name => OFFICE + name);
@@ -89,7 +89,7 @@ test('axe finds nothing in an answer', async () => {
   const page = await opened([...FILES, await pages.file('tracker.csv', UNCLEAR)], {bypassCSP: true});
   await page.addScriptTag({path: AXE});
   for (const [width, colorScheme] of [[1280, 'light'], [320, 'dark']]) {
-    await page.setViewportSize({width, height: 900});
+    await resize(page, width, 900);
     await page.emulateMedia({colorScheme});
     assert.deepEqual(await page.evaluate(async () => (await window.axe.run(document)).violations
       .map(one => `${one.id}: ${one.nodes[0].html}`)), []);
