@@ -16,6 +16,7 @@ safeguard_sources += files(
   'safeguard-nick.c',
   'safeguard-phrase.c',
   'safeguard-shown.c',
+  'safeguard-texts.c',
   'safeguard-time-of-day.c',
   'safeguard-version.c',
   'safeguard-written-day.c',

@@ -3,6 +3,7 @@
 
 #include "safeguard-node-private.h"
 #include "safeguard-report-private.h"
+#include "safeguard-texts-private.h"
 #include "safeguard-year-rules-private.h"
 
 /* A report that is being made. Every number is worked out into a cell of a table, and the members
@@ -37,8 +38,7 @@ typedef enum
 /* clang-format on */
 
 /* The report keeps the text. */
-__attribute__ ((format (printf, 2, 3))) const char *
-safeguard_report_print (SafeguardReport *self, const char *format, ...);
+#define safeguard_report_print(self, ...) safeguard_texts_print ((self)->texts, __VA_ARGS__)
 /* Tables go into the section that was begun last. It is borrowed until the next is begun. */
 SafeguardReportSection *
 safeguard_report_begin_section (SafeguardReport *self, const char *id, const char *title);

@@ -4,20 +4,6 @@
 
 #include <string.h>
 
-const char *
-safeguard_report_print (SafeguardReport *self, const char *format, ...)
-{
-  va_list arguments;
-
-  va_start (arguments, format);
-
-  g_autofree char *text = g_strdup_vprintf (format, arguments);
-
-  va_end (arguments);
-
-  return g_string_chunk_insert (self->texts, text);
-}
-
 static SafeguardReportSection *
 get_last_section (SafeguardReport *self)
 {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-office-words-private.h"
+#include "safeguard-texts-private.h"
 
 /* An office's files while they are read: sheets, the tables on them, what their columns mean, and
  * the names of agencies and groups. No text of a cell is NULL. */
@@ -161,8 +162,7 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardOffice, safeguard_office_free)
 const char *safeguard_office_key (SafeguardOffice *self, const char *text);
 const guint8 *safeguard_office_fits (SafeguardOffice *self, const char *text);
 /* A text that lasts while the files are read; the same pointer for the same text. */
-__attribute__ ((format (printf, 2, 3))) const char *
-safeguard_office_print (SafeguardOffice *self, const char *format, ...);
+#define safeguard_office_print(self, ...) safeguard_texts_print ((self)->texts, __VA_ARGS__)
 /* A copy that belongs to the records; NULL of "" and of NULL. */
 const char *safeguard_office_keep (SafeguardOffice *self, const char *text);
 const char **safeguard_office_keep_list (SafeguardOffice *self, const GPtrArray *texts);

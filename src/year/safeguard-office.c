@@ -79,20 +79,6 @@ safeguard_office_fits (SafeguardOffice *self, const char *text)
 }
 
 const char *
-safeguard_office_print (SafeguardOffice *self, const char *format, ...)
-{
-  va_list arguments;
-
-  va_start (arguments, format);
-
-  g_autofree char *text = g_strdup_vprintf (format, arguments);
-
-  va_end (arguments);
-
-  return g_string_chunk_insert_const (self->texts, text);
-}
-
-const char *
 safeguard_office_keep (SafeguardOffice *self, const char *text)
 {
   return text != NULL && *text != '\0' ? g_string_chunk_insert_const (self->records->texts, text)
