@@ -13,6 +13,8 @@
 #include "safeguard-printed-page-private.h"
 #include "safeguard-workbook-writer-private.h"
 
+#define ELSEWHERE "Name another file, or move this one away."
+
 int
 safeguard_command_refuse (SafeguardCommand *command, const GError *error)
 {
@@ -71,8 +73,7 @@ gboolean
 safeguard_cli_check_workbook_place (const char *path, GError **error)
 {
   return !g_file_test (path, G_FILE_TEST_EXISTS) || is_replaceable (path)
-         || safeguard_held_file_refuse (path, "another program has saved it: name another file",
-                                        error);
+         || safeguard_held_file_spare (path, "another program has saved it", ELSEWHERE, error);
 }
 
 /* Under another name until it is whole. */
@@ -113,8 +114,10 @@ safeguard_cli_save_page (const char *path, const char *html, GError **error)
   const char *text = g_bytes_get_data (before, &length);
 
   if (length > 0 && g_strstr_len (text, (gssize)length, SAFEGUARD_PRINTED_PAGE_MARK) == NULL)
-    return safeguard_held_file_refuse (path, "another program has saved it: name another file",
-                                       error);
+    return safeguard_held_file_spare (path, "another program has saved it", ELSEWHERE, error);
+  if (length > 0 && !safeguard_printed_page_is_untouched (text, length))
+    return safeguard_held_file_spare (path, "somebody has edited it since it was written",
+                                      ELSEWHERE, error);
 
   return safeguard_held_file_replace (file, page, error);
 }

@@ -8,6 +8,8 @@
 #include "safeguard-cli-append-private.h"
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-output-private.h"
+#include "safeguard-file-private.h"
+#include "safeguard-ledger-private.h"
 #include "safeguard-report-private.h"
 
 /* The yearly report: what it still lacks, and its page, workbook and tables. */
@@ -95,6 +97,55 @@ is_draft (const char *path, const char *json)
          && json_node_equal (year, json_object_get_member (json_node_get_object (own), "year"));
 }
 
+#define OTHER_FOLDER "Name another folder, or move this file away."
+
+/* (transfer full) */
+static char *
+to_csv (const SafeguardListing *listing)
+{
+  g_autofree char *rows = safeguard_listing_to_csv (listing);
+
+  /* Without the mark a spreadsheet misreads what is not ASCII. */
+  return g_strconcat ("\xef\xbb\xbf", rows, NULL);
+}
+
+/* (transfer full) */
+static char *
+name_table (const char *folder, const SafeguardListing *listing)
+{
+  return g_strconcat (folder, G_DIR_SEPARATOR_S, listing->id, ".csv", NULL);
+}
+
+/* An office's own attendance.csv has the name of one of ours, but not its first heading with the
+ * mark and the quotes; nor has one of ours that a spreadsheet saved. */
+static gboolean
+is_our_table (const char *path, const SafeguardListing *listing)
+{
+  g_autofree char *own = to_csv (listing);
+  gsize n = strcspn (own, ",");
+  g_autoptr (GBytes) old = safeguard_file_read (path, n, NULL);
+
+  return old != NULL && g_bytes_get_size (old) >= n
+         && memcmp (g_bytes_get_data (old, NULL), own, n) == 0;
+}
+
+/* Of an empty table no file stays, not even that of an earlier draft. */
+static gboolean
+save_table (const SafeguardCommand *command,
+            const SafeguardListing *listing,
+            gboolean is_ours,
+            GError **error)
+{
+  g_autofree char *path = name_table (command->output, listing);
+  g_autofree char *name = g_path_get_basename (path), *text = to_csv (listing);
+
+  if (safeguard_listing_get_n_rows (listing) > 0)
+    return save_text (command, name, text, 0666, error);
+
+  return !is_ours || !is_our_table (path, listing) || g_unlink (path) == 0
+         || safeguard_held_file_refuse (path, g_strerror (errno), error);
+}
+
 static gboolean
 save_tables (const SafeguardCommand *command, const SafeguardReport *report, GError **error)
 {
@@ -103,37 +154,28 @@ save_tables (const SafeguardCommand *command, const SafeguardReport *report, GEr
   g_autofree char *mark = g_build_filename (command->output, "report.json", NULL);
   gboolean is_ours = is_draft (mark, json);
 
-  if (!is_ours && g_file_test (mark, G_FILE_TEST_EXISTS))
-    return safeguard_held_file_refuse (
-        mark, "it is no draft of this year's report: name another folder", error);
-
-  /* An office's own attendance.csv has the name of one of ours. */
-  for (guint i = 0; !is_ours && i < listings->len; i++)
-    {
-      g_autofree char *path
-          = g_strconcat (command->output, G_DIR_SEPARATOR_S,
-                         ((SafeguardListing *)listings->pdata[i])->id, ".csv", NULL);
-
-      if (g_file_test (path, G_FILE_TEST_EXISTS))
-        return safeguard_held_file_refuse (path, "it is there already: name another folder", error);
-    }
   if (!safeguard_cli_year_check_apart (mark, command->rest, error))
     return FALSE;
+  if (!is_ours && g_file_test (mark, G_FILE_TEST_EXISTS))
+    return safeguard_held_file_spare (mark, "it is no draft of this year's report", OTHER_FOLDER,
+                                      error);
+  for (guint i = 0; i < listings->len; i++)
+    {
+      g_autofree char *path = name_table (command->output, listings->pdata[i]);
+
+      if (safeguard_listing_get_n_rows (listings->pdata[i]) > 0
+          && g_file_test (path, G_FILE_TEST_EXISTS)
+          && !(is_ours && is_our_table (path, listings->pdata[i])))
+        return safeguard_held_file_spare (path, "another program has saved it", OTHER_FOLDER,
+                                          error);
+    }
   if (g_mkdir_with_parents (command->output, 0777) != 0)
     return safeguard_held_file_refuse (command->output, g_strerror (errno), error);
   if (!save_text (command, "report.json", json, 0600, error))
     return FALSE;
   for (guint i = 0; i < listings->len; i++)
-    {
-      const SafeguardListing *listing = listings->pdata[i];
-      g_autofree char *name = g_strconcat (listing->id, ".csv", NULL);
-      g_autofree char *rows = safeguard_listing_to_csv (listing);
-      /* Without the mark a spreadsheet misreads what is not ASCII. */
-      g_autofree char *text = g_strconcat ("\xef\xbb\xbf", rows, NULL);
-
-      if (!save_text (command, name, text, 0666, error))
-        return FALSE;
-    }
+    if (!save_table (command, listings->pdata[i], is_ours, error))
+      return FALSE;
 
   return TRUE;
 }
@@ -179,6 +221,31 @@ sort_files (const SafeguardCommand *command, GPtrArray *records, GPtrArray *retu
   g_ptr_array_add (returns, NULL);
 }
 
+/* "2025" may be either of two. */
+static gboolean
+check_year (const char *text, GError **error)
+{
+  g_autoptr (GError) cause = NULL;
+  gint year;
+
+  if (text == NULL || safeguard_financial_year_parse (text, &year, &cause))
+    return TRUE;
+
+  gint64 typed = g_ascii_strtoll (text, NULL, 10);
+  int first = typed > 1978 && typed < 2099 ? (int)typed : 2025;
+  g_autofree char *before = safeguard_financial_year_to_text (first - 1);
+  g_autofree char *own = safeguard_financial_year_to_text (first);
+  g_autofree char *remedy = g_strdup_printf (
+      "Write --year %s for the year from April %d, or --year %s for that to March %d.", own, first,
+      before, first);
+  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+      cause->code, NULL, safeguard_issue_get_message (safeguard_error_peek_issue (cause)), remedy);
+
+  safeguard_error_set_issue (error, issue);
+
+  return FALSE;
+}
+
 static int
 run_report (SafeguardCommand *command)
 {
@@ -191,6 +258,8 @@ run_report (SafeguardCommand *command)
                                      "--output is a page (.html), a workbook (.xlsx) or a folder");
   if (!safeguard_command_check_arguments (command, 1, G_MAXUINT))
     return SAFEGUARD_EXIT_MISUSED;
+  if (!check_year (command->year, &error))
+    return safeguard_command_refuse (command, error);
   if (command->on != NULL && !safeguard_day_number_parse (command->on, NULL, &asked.today, &error))
     return safeguard_command_refuse (command, error);
 
@@ -240,8 +309,9 @@ const SafeguardCliVerb safeguard_cli_report = {
     .summary = "the draft of the yearly report, from an office's own records",
     .details
     = "The files are those of safeguard year. What people write stands beside them: foreword.txt,\n"
-      "effect.txt, scrutineer.txt, and one for each agency, such as police.txt. The page and the\n"
-      "CSV files are for the public; --json, report.json and the workbook are for the office.\n\n"
+      "effect.txt, scrutineer.txt, and one for each agency, such as police.txt; or the same in\n"
+      "Word (.docx). The page and the CSV files are for the public; --json, report.json and the\n"
+      "workbook are for the office.\n\n"
       "Examples:\n"
       "  safeguard report office --year 2025-26\n"
       "  safeguard report office --year 2025-26 --missing\n"

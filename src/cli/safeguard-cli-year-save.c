@@ -55,10 +55,12 @@ safeguard_cli_year_check_apart (const char *path, char **inputs, GError **error)
   for (; *inputs != NULL; inputs++)
     {
       if (is_same_file (path, *inputs))
-        return safeguard_held_file_refuse (path, "it holds the records: name another file", error);
+        return safeguard_held_file_spare (path, "it holds the records", "Name another file.",
+                                          error);
       if (is_within (path, *inputs))
-        return safeguard_held_file_refuse (
-            path, "in this folder it would be read as records next time: name another", error);
+        return safeguard_held_file_spare (path,
+                                          "in this folder it would be read as records next time",
+                                          "Name a place outside the folder of the records.", error);
     }
 
   return TRUE;

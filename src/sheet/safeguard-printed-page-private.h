@@ -14,3 +14,5 @@ GString *safeguard_printed_page_begin (const char *title);
 void safeguard_printed_page_add_listing (GString *page, const SafeguardListing *listing);
 /* Frees @page; @footer may be NULL. (transfer full) */
 char *safeguard_printed_page_end (GString *page, const char *footer);
+/* Whether it is a page of ours, byte for byte as it was written. */
+gboolean safeguard_printed_page_is_untouched (const char *text, gsize length);
