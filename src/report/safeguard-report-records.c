@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The JSON records of other verbs, added to what an office keeps: meetings, decisions, risks, and a
- * fund as its statement has it. */
+/* The JSON records of other verbs, added to what an office keeps: meetings and who came, decisions,
+ * risks, and a fund as its statement has it. */
 #include "safeguard-report-making-private.h"
 
 #include <string.h>
 
+#include "safeguard-attendance-private.h"
 #include "safeguard-event-private.h"
 #include "safeguard-funding-private.h"
 #include "safeguard-governance-private.h"
@@ -17,7 +18,7 @@ typedef struct
   const SafeguardReportMaking *making;
   SafeguardYearRecords *records;
   SafeguardGovernance *governance; /* may be NULL */
-  GHashTable *meetings;            /* "DAY GROUP" of each that is known */
+  GHashTable *meetings;            /* "DAY GROUP" of each that is known, to its place from 1 */
   const char *file;
   guint n_taken;
 } Reader;
@@ -77,18 +78,24 @@ name_body (Reader *self, const char *id)
   return body != NULL ? keep (self, body->name) : NULL;
 }
 
-/* Several records may tell of one meeting. */
-static gboolean
-is_new (Reader *self, const SafeguardYearMeeting *meeting)
+/* Several records may tell of one meeting: the place of the first, which is @place if it is new. */
+static guint
+find_first (Reader *self, const SafeguardYearMeeting *meeting, guint place)
 {
-  return g_hash_table_add (
-      self->meetings,
-      g_strdup_printf ("%u %s", meeting->day, safeguard_year_name (meeting->group, NULL)));
+  g_autofree char *key
+      = g_strdup_printf ("%u %s", meeting->day, safeguard_year_name (meeting->group, NULL));
+
+  if (!g_hash_table_contains (self->meetings, key))
+    g_hash_table_insert (self->meetings, g_strdup (key), GUINT_TO_POINTER (place + 1));
+
+  return GPOINTER_TO_UINT (g_hash_table_lookup (self->meetings, key)) - 1;
 }
 
-static void
+/* Borrowed until the next is added; NULL if it has no day. */
+static SafeguardYearMeeting *
 add_meeting (Reader *self, const SafeguardNode *node, const char *body)
 {
+  GArray *all = self->records->meetings;
   SafeguardYearMeeting meeting = {
       .at = place (self, node),
       .group = name_body (self, body) != NULL ? name_body (self, body) : keep (self, body),
@@ -97,8 +104,124 @@ add_meeting (Reader *self, const SafeguardNode *node, const char *body)
   };
 
   self->n_taken++;
-  if (meeting.day != 0 && is_new (self, &meeting))
-    g_array_append_val (self->records->meetings, meeting);
+  if (meeting.day == 0)
+    return NULL;
+
+  guint first = find_first (self, &meeting, all->len);
+
+  if (first == all->len)
+    g_array_append_val (all, meeting);
+
+  return &g_array_index (all, SafeguardYearMeeting, first);
+}
+
+/* The agency of a seat, or the seat where it has none. @id may be an agency's. */
+static const char *
+name_agency (Reader *self, const char *body, const char *id)
+{
+  for (guint i = 0; i < self->governance->seats->len; i++)
+    {
+      const SafeguardSeat *seat = self->governance->seats->pdata[i];
+
+      if (strcmp (seat->id, id) != 0 || !safeguard_seat_is_of (seat, body))
+        continue;
+      if (seat->agency == NULL)
+        return keep (self, seat->name);
+      id = seat->agency;
+      break;
+    }
+
+  return keep (self, safeguard_actors_name (self->governance->actors, id));
+}
+
+/* Adds the agencies that were at @meeting and are not in @agencies yet. */
+static gboolean
+find_present (Reader *self,
+              const char *body,
+              const SafeguardNode *meeting,
+              GPtrArray *agencies,
+              GError **error)
+{
+  const SafeguardNode *present = safeguard_report_get_node (meeting, "present");
+
+  if (present == NULL)
+    return TRUE;
+  SAFEGUARD_NODE_FOREACH (one, present)
+    {
+      const char *id = safeguard_attendance_find_present (
+          self->governance, body, one->kind == SAFEGUARD_NODE_SCALAR ? one->text : "", error);
+      const char *name = id != NULL ? name_agency (self, body, id) : NULL;
+
+      if (name == NULL)
+        return FALSE;
+      if (!g_ptr_array_find (agencies, name, NULL))
+        g_ptr_array_add (agencies, (char *)name);
+    }
+
+  return TRUE;
+}
+
+/* As for safeguard attendance: the members of the body, and whoever else came to any of its
+ * meetings. NULL if that is not known, which is noted. (transfer container) */
+static GPtrArray *
+find_expected (Reader *self, const char *body, const SafeguardNode *meetings)
+{
+  g_autoptr (GPtrArray) agencies = g_ptr_array_new ();
+  g_autoptr (GError) error = NULL;
+  SafeguardReport *report = self->making->report;
+  const char *what = safeguard_report_print (report, "Who came in %s", self->file);
+
+  if (name_body (self, body) == NULL || self->governance->assurance == NULL)
+    {
+      safeguard_report_note (report, what, "name the area of its body with --policy");
+      return NULL;
+    }
+  for (guint i = 0; i < self->governance->assurance->seats->len; i++)
+    {
+      const SafeguardSeatTerms *seat = self->governance->assurance->seats->pdata[i];
+      const char *name = seat->is_member && safeguard_seat_terms_is_of (seat, body)
+                             ? name_agency (self, body, seat->id)
+                             : NULL;
+
+      if (name != NULL && !g_ptr_array_find (agencies, name, NULL))
+        g_ptr_array_add (agencies, (char *)name);
+    }
+  SAFEGUARD_NODE_FOREACH (node, meetings)
+    if (!find_present (self, body, node, agencies, &error))
+      {
+        safeguard_report_note (
+            report, what, error != NULL ? safeguard_year_say_why (error) : "a seat has no name");
+        return NULL;
+      }
+
+  return g_steal_pointer (&agencies);
+}
+
+/* What the office's own register says of a meeting stays. */
+static void
+seat_agencies (Reader *self,
+               const char *body,
+               const SafeguardNode *node,
+               const GPtrArray *expected,
+               SafeguardYearMeeting *meeting)
+{
+  g_autoptr (GPtrArray) present = g_ptr_array_new ();
+
+  if (safeguard_report_get_node (node, "present") == NULL
+      || (meeting->seats != NULL && meeting->seats->len > 0)
+      || !find_present (self, body, node, present, NULL))
+    return;
+  if (meeting->seats == NULL)
+    meeting->seats = g_array_new (FALSE, FALSE, sizeof (SafeguardYearSeat));
+  for (guint i = 0; i < expected->len; i++)
+    {
+      SafeguardYearSeat seat
+          = {place (self, node), expected->pdata[i],
+             g_ptr_array_find (present, expected->pdata[i], NULL) ? SAFEGUARD_YEAR_PRESENCE_CAME
+                                                                  : SAFEGUARD_YEAR_PRESENCE_ABSENT};
+
+      g_array_append_val (meeting->seats, seat);
+    }
 }
 
 static void
@@ -111,11 +234,16 @@ read_meetings (Reader *self, const SafeguardNode *root)
     add_meeting (self, root, body);
   if (meetings == NULL)
     return;
+
+  g_autoptr (GPtrArray) expected = body != NULL ? find_expected (self, body, meetings) : NULL;
+
   SAFEGUARD_NODE_FOREACH (node, meetings)
     {
       const char *own = safeguard_report_get_text (node, "body");
+      SafeguardYearMeeting *meeting = add_meeting (self, node, own != NULL ? own : body);
 
-      add_meeting (self, node, own != NULL ? own : body);
+      if (meeting != NULL && expected != NULL && own == NULL)
+        seat_agencies (self, body, node, expected, meeting);
     }
 }
 
@@ -319,7 +447,7 @@ safeguard_report_take_records (const SafeguardReportMaking *making,
          policy != NULL ? safeguard_policy_get_governance (policy, NULL) : NULL, meetings};
 
   for (guint i = 0; i < reader.records->meetings->len; i++)
-    is_new (&reader, &g_array_index (reader.records->meetings, SafeguardYearMeeting, i));
+    find_first (&reader, &g_array_index (reader.records->meetings, SafeguardYearMeeting, i), i);
   for (guint i = 0; names != NULL && files[i] != NULL; i++)
     {
       g_autofree char *name = g_utf8_make_valid (names[i], -1);
