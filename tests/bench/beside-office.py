@@ -5,6 +5,7 @@
 beside-office.py SAFEGUARD OFFICE: the records of the folder OFFICE are written again under new references, so many
 times that there are about 1,000, 10,000 and 100,000 rows. Both say which actions are late, which risks are above
 their limit, who came and which figures are missing, and have to agree; pandas is told what each column means.
+The yearly report of the same files stands beside the year's first screen.
 What is compared is time on the processor, the least of three runs."""
 import csv
 import json
@@ -77,15 +78,18 @@ def measure(command):
 
 def main(command, office):
     for times in (30, 300, 3000):
-        with tempfile.TemporaryDirectory() as folder:
+        with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryDirectory() as apart:
+            page = os.path.join(apart, 'report.html')
             rows = write_copy(pathlib.Path(office), pathlib.Path(folder), times)
             _screen, first, memory = measure([command, 'year', folder, '--on', ON])
             theirs, peer, _memory = measure([sys.executable, __file__, '--by-hand', folder])
             ours, whole, most = measure([command, 'year', folder, '--on', ON, '--json'])
+            _screen, report, held = measure([command, 'report', folder, '--on', ON, '--output', page])
         if of_answer(json.loads(ours)) != json.loads(theirs):
             sys.exit(f'{rows} rows: the two do not agree')
         print(f'{rows:7} rows: first screen {first:.3f} s, {memory} MB, {first / peer:.2f} of pandas; '
-              f'--json {whole:.3f} s, {most} MB, {whole / peer:.2f} of pandas')
+              f'--json {whole:.3f} s, {most} MB, {whole / peer:.2f} of pandas; '
+              f'report with its page {report:.3f} s, {held} MB, {report / first:.2f} times the first screen')
 
 
 if __name__ == '__main__':
