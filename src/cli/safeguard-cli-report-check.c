@@ -25,6 +25,9 @@ print_text (const SafeguardDraft *draft)
   g_autofree char *headline = safeguard_draft_say_headline (draft);
 
   safeguard_cli_print_line (stdout, "%s", headline);
+  if (draft->reported != NULL)
+    safeguard_cli_print_line (stdout, "Figures that %s has under the same year and label: %u.",
+                              draft->reported, draft->n_compared);
   for (guint i = 0; i < draft->faults->len; i++)
     {
       const SafeguardYearRemark *fault = &g_array_index (draft->faults, SafeguardYearRemark, i);
@@ -67,7 +70,8 @@ const SafeguardCliVerb safeguard_cli_report_check = {
     .summary = "which figures in the tables of a drafted report disagree",
     .details
     = "DRAFT, and last year's report, are in Word (.docx), a workbook, CSV or HTML. It checks\n"
-      "totals, percentages, changes, and figures that stand in two tables.\n\n"
+      "totals, percentages, changes, and figures that stand in two tables. LAST-YEAR may also\n"
+      "be the report.json that safeguard report wrote for that year.\n\n"
       "Examples:\n"
       "  safeguard report check draft-report.html",
     .run = run_check,

@@ -14,6 +14,7 @@ safeguard_sources += files(
   'safeguard-report-write.c',
   'safeguard-report.c',
   'safeguard-draft-html.c',
+  'safeguard-draft-reported.c',
   'safeguard-draft-sheet.c',
   'safeguard-draft-word.c',
   'safeguard-draft.c',

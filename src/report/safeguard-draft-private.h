@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-error-private.h"
 #include "safeguard-figures-private.h"
 #include "safeguard-json-private.h"
 
@@ -21,10 +22,13 @@ typedef struct
   GHashTable *tables; /* that 3, by that very text */
   GArray *faults;     /* of SafeguardYearRemark */
   guint n_tables, n_figures;
+  const char *reported; /* the name of last year's report.json; NULL: none was given */
+  guint n_compared;     /* with that */
 } SafeguardDraft;
 
-/* Reads and checks it. The kind of a file is known by its content. @last_year may be NULL. NULL
- * with TOO_LARGE, MALFORMED_TEXT, NOT_UTF8, or WRONG_VALUE for a file without a table of figures.
+/* Reads and checks it. The kind of a file is known by its content, JSON by its name. @last_year may
+ * be NULL. NULL with TOO_LARGE, MALFORMED_TEXT, NOT_UTF8, or WRONG_VALUE for a file without a table
+ * of figures.
  */
 SafeguardDraft *safeguard_draft_check (
     const char *name, GBytes *draft, const char *last_name, GBytes *last_year, GError **error);
@@ -36,7 +40,16 @@ char *safeguard_draft_say_headline (const SafeguardDraft *self);
  * "says"}]} */
 void safeguard_draft_write (const SafeguardDraft *self, SafeguardJson *builder);
 
+/* The paragraphs of a document of Word, with an empty line behind each, and without its tables.
+ * (transfer full) */
+char *
+safeguard_draft_read_prose (const char *name, GBytes *bytes, gboolean *has_tables, GError **error);
+
 /* --- for the readers */
+
+/* Of the file that @self->reported names, once the draft is read. */
+gboolean safeguard_draft_compare_reported (SafeguardDraft *self, GBytes *bytes, GError **error);
+void safeguard_draft_refuse_json (const SafeguardPlace *place, const char *why, GError **error);
 
 /* One file, while it is read. What does not belong where it comes is passed over. */
 typedef struct
@@ -49,6 +62,7 @@ typedef struct
   guint n_tables;
   gsize n_cells;
   gboolean is_too_large;
+  GString *prose; /* NULL, or it takes the paragraphs outside the tables */
 } SafeguardDrafting;
 
 /* As it is shown, without blanks at its ends or in a row. */

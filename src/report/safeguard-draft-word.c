@@ -15,7 +15,7 @@ typedef struct
   SafeguardDrafting *drafting;
   guint skips_to; /* the depth of the element that is passed over; 0: none is */
   guint depth;
-  gboolean in_text, in_row_properties, is_raised, is_row_deleted;
+  gboolean in_text, in_row_properties, is_raised, is_hidden, is_row_deleted;
 } Word;
 
 static void
@@ -29,6 +29,7 @@ on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attribu
   if (self->skips_to != 0)
     return;
   self->in_text = strcmp (name, "t") == 0;
+  self->is_hidden &= strcmp (name, "r") != 0;
   /* A text box stands there twice, and what was moved or reformatted also as it was before. */
   if (strcmp (name, "Fallback") == 0 || strcmp (name, "moveFrom") == 0
       || g_str_has_suffix (name, "PrChange"))
@@ -53,18 +54,23 @@ on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attribu
   else if (strcmp (name, "r") == 0 || strcmp (name, "vertAlign") == 0)
     self->is_raised = g_strcmp0 (value, "superscript") == 0;
   else if (strcmp (name, "br") == 0 || strcmp (name, "tab") == 0)
-    safeguard_drafting_add_text (self->drafting, " ", 1);
+    safeguard_drafting_add_text (self->drafting, *name == 'b' ? "\n" : " ", 1);
+  else if (strcmp (name, "vanish") == 0)
+    self->is_hidden = g_strcmp0 (value, "0") != 0 && g_strcmp0 (value, "false") != 0;
+  else if (strcmp (name, "numId") == 0 && number > 0 && self->drafting->prose != NULL)
+    safeguard_drafting_add_text (self->drafting, "• ", strlen ("• "));
   else if (strcmp (name, "noBreakHyphen") == 0)
     safeguard_drafting_add_text (self->drafting, "-", 1);
 }
 
-/* What is raised is the mark of a note, and no digit of a figure. */
+/* What is raised is the mark of a note, and no digit of a figure; in prose it is the "st" of "1st".
+ */
 static void
 on_text (SafeguardMarkup *markup, const char *text, gsize length)
 {
   const Word *self = (const Word *)markup;
 
-  if (self->in_text && !self->is_raised)
+  if (self->in_text && !self->is_hidden && (!self->is_raised || self->drafting->prose != NULL))
     safeguard_drafting_add_text (self->drafting, text, length);
 }
 

@@ -5,6 +5,8 @@
 
 #include "safeguard-error-private.h"
 #include "safeguard-extract-private.h"
+#include "safeguard-issue-private.h"
+#include "safeguard-office-beside-private.h"
 #include "safeguard-shown-private.h"
 #include "safeguard-workbook-private.h"
 
@@ -182,6 +184,8 @@ safeguard_drafting_end_paragraph (SafeguardDrafting *self)
 
   const char *text = safeguard_drafting_keep (self, self->text->str);
 
+  if (*text != '\0' && self->prose != NULL)
+    g_string_append_printf (self->prose, "%s\n\n", g_strstrip (self->text->str));
   if (*text != '\0')
     self->title = strlen (text) <= SAFEGUARD_DRAFT_TITLE_LENGTH ? text : NULL;
   g_string_truncate (self->text, 0);
@@ -300,20 +304,78 @@ read_file (SafeguardDraft *draft, const char *name, GBytes *bytes, gboolean is_l
   return n_tables > 0;
 }
 
-SafeguardDraft *
-safeguard_draft_check (
-    const char *name, GBytes *draft, const char *last_name, GBytes *last_year, GError **error)
+static SafeguardDraft *
+draft_new (void)
 {
-  g_autoptr (SafeguardDraft) self = g_new0 (SafeguardDraft, 1);
+  SafeguardDraft *self = g_new0 (SafeguardDraft, 1);
 
   self->texts = g_string_chunk_new (64 * 1024);
   self->grids = g_ptr_array_new_with_free_func (safeguard_grid_free);
   self->tables = g_hash_table_new (NULL, NULL);
   self->faults = g_array_new (FALSE, FALSE, sizeof (SafeguardYearRemark));
+
+  return self;
+}
+
+char *
+safeguard_draft_read_prose (const char *name, GBytes *bytes, gboolean *has_tables, GError **error)
+{
+  g_autoptr (SafeguardDraft) draft = draft_new ();
+  g_autoptr (GArray) open = g_array_new (FALSE, FALSE, sizeof (Open));
+  g_autoptr (GString) text = g_string_new (NULL), prose = g_string_new (NULL);
+  SafeguardDrafting self = {draft, name, open, text, .prose = prose};
+  gboolean is_word = FALSE;
+
+  g_array_set_clear_func (open, clear_open);
+  if (safeguard_workbook_may_be (bytes)
+      && !safeguard_drafting_read_word (&self, bytes, &is_word, error))
+    return NULL;
+  if (!is_word || self.is_too_large)
+    {
+      safeguard_error_set (error, is_word ? SAFEGUARD_ERROR_TOO_LARGE : SAFEGUARD_ERROR_WRONG_VALUE,
+                           NULL, NULL, "%s",
+                           is_word ? "it is larger than a whole draft may be"
+                                   : "it has a password, or is in another format: save it as "
+                                     ".docx or .txt, without one");
+      return NULL;
+    }
+  *has_tables = self.n_tables > 0;
+
+  return g_strdup (g_strstrip (prose->str));
+}
+
+void
+safeguard_draft_refuse_json (const SafeguardPlace *place, const char *why, GError **error)
+{
+  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+      SAFEGUARD_ERROR_WRONG_VALUE, place, why,
+      "Name the draft first, and then the report.json that safeguard report wrote last year.");
+
+  safeguard_error_set_issue (error, issue);
+}
+
+SafeguardDraft *
+safeguard_draft_check (
+    const char *name, GBytes *draft, const char *last_name, GBytes *last_year, GError **error)
+{
+  g_autoptr (SafeguardDraft) self = draft_new ();
+  g_autofree char *shown = last_year != NULL && safeguard_office_is_json (last_name)
+                               ? safeguard_shown_text (last_name)
+                               : NULL;
+
+  if (safeguard_office_is_json (name))
+    {
+      safeguard_draft_refuse_json (&(SafeguardPlace){name}, "JSON is no draft", error);
+      return NULL;
+    }
+  self->reported = shown != NULL ? g_string_chunk_insert (self->texts, shown) : NULL;
   if (!read_file (self, name, draft, FALSE, error)
-      || (last_year != NULL && !read_file (self, last_name, last_year, TRUE, error)))
+      || (last_year != NULL && shown == NULL
+          && !read_file (self, last_name, last_year, TRUE, error)))
     return NULL;
   self->n_figures = safeguard_grids_check (self->grids, self->texts, self->faults);
+  if (shown != NULL && !safeguard_draft_compare_reported (self, last_year, error))
+    return NULL;
 
   return g_steal_pointer (&self);
 }
@@ -356,6 +418,8 @@ safeguard_draft_write (const SafeguardDraft *self, SafeguardJson *builder)
   safeguard_json_end_object (builder);
   safeguard_json_add_integer (builder, "tables", self->n_tables);
   safeguard_json_add_integer (builder, "figures", self->n_figures);
+  if (self->reported != NULL)
+    safeguard_json_add_integer (builder, "compared", self->n_compared);
   safeguard_json_begin_list (builder, "faults");
   for (guint i = 0; i < self->faults->len; i++)
     {

@@ -76,6 +76,8 @@ safeguard_figures_get (const SafeguardFigures *self, guint way, guint line, guin
 SafeguardFigures *
 safeguard_figures_read (const SafeguardGrid *grid, GStringChunk *texts, GArray *faults);
 void safeguard_figures_free (gpointer self);
+/* As SafeguardFigureLine has them; they belong to @texts. */
+const char *safeguard_label_to_words (GStringChunk *texts, const char *label);
 /* Whether one of @any, which "|" divides, stands among @words. */
 gboolean safeguard_label_has (const char *words, const char *any);
 /* With the unit and the decimals of @like; the text belongs to the texts of @self. */

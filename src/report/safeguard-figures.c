@@ -222,6 +222,12 @@ read_label (GStringChunk *texts, const char *label, int this_year)
   return self;
 }
 
+const char *
+safeguard_label_to_words (GStringChunk *texts, const char *label)
+{
+  return read_label (texts, label, SAFEGUARD_FIGURES_THIS_YEAR).words;
+}
+
 /* Of the first @n cells of a row (@way 0) or a column; a merged cell counts once. */
 static SafeguardFigureLine
 read_line (const SafeguardFigures *self, guint way, guint place, guint n)

@@ -1,27 +1,23 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* What people wrote for the report, in text files beside the records. */
+/* What people wrote for the report, in text files or Word beside the records. */
 #include "safeguard-report-making-private.h"
 
 #include <string.h>
 
+#include "safeguard-draft-private.h"
 #include "safeguard-encoding-private.h"
+#include "safeguard-office-beside-private.h"
 
-/* NULL if it is empty, or cannot be read, which is noted. */
-static const char *
-read_text (SafeguardReport *report, const char *name, GBytes *bytes)
+/* (transfer full) */
+static char *
+read_text (const char *name, GBytes *bytes, GError **error)
 {
-  g_autoptr (GError) error = NULL;
   g_autofree char *decoded = NULL;
   gsize length;
   const char *text = g_bytes_get_data (bytes, &length);
 
-  if (length == 0)
+  if (!safeguard_encoding_decode (name, &text, &length, &decoded, error))
     return NULL;
-  if (!safeguard_encoding_decode (name, &text, &length, &decoded, &error))
-    {
-      safeguard_report_note (report, name, safeguard_year_say_why (error));
-      return NULL;
-    }
 
   g_autoptr (GString) plain = g_string_new (NULL);
 
@@ -31,8 +27,35 @@ read_text (SafeguardReport *report, const char *name, GBytes *bytes)
     else if (i + 1 == length || text[i + 1] != '\n')
       g_string_append_c (plain, '\n');
 
-  return *g_strstrip (plain->str) != '\0' ? g_string_chunk_insert (report->texts, plain->str)
-                                          : NULL;
+  return g_strdup (g_strstrip (plain->str));
+}
+
+/* NULL if it has no words, or cannot be read, which is noted. */
+static const char *
+read_words (SafeguardReport *report, const char *name, GBytes *bytes)
+{
+  g_autoptr (GError) error = NULL;
+  gboolean has_tables = FALSE;
+
+  if (g_bytes_get_size (bytes) == 0)
+    {
+      safeguard_report_note (report, name, "it is empty, or cannot be opened");
+      return NULL;
+    }
+
+  g_autofree char *text = safeguard_office_is_document (name)
+                              ? safeguard_draft_read_prose (name, bytes, &has_tables, &error)
+                              : read_text (name, bytes, &error);
+
+  if (has_tables)
+    safeguard_report_note (report,
+                           safeguard_report_print (report, "What stands in tables in %s", name),
+                           "only paragraphs are read");
+  else if (text == NULL || *text == '\0')
+    safeguard_report_note (report, name,
+                           text == NULL ? safeguard_year_say_why (error) : "it has no words");
+
+  return text != NULL && *text != '\0' ? g_string_chunk_insert (report->texts, text) : NULL;
 }
 
 /* "childrens-services" of "Children's Services". (transfer full) */
@@ -79,6 +102,40 @@ add_agency (SafeguardReport *report, const char *agency)
   return safeguard_report_find_section (report, stem);
 }
 
+/* Of a file, without its ending. (transfer full) */
+static char *
+to_file_stem (const char *name)
+{
+  const char *ending = strrchr (name, '.');
+  g_autofree char *typed
+      = g_strndup (name, ending != NULL ? (gsize)(ending - name) : strlen (name));
+
+  return to_stem (typed);
+}
+
+/* A text that the records could not open, or took for a table, never comes to its part. */
+static void
+note_mistaken (SafeguardReport *report)
+{
+  g_autoptr (GHashTable) told = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < report->records->remarks->len; i++)
+    {
+      const SafeguardYearRemark *one
+          = &g_array_index (report->records->remarks, SafeguardYearRemark, i);
+
+      if (one->at.file == NULL || !g_hash_table_add (told, (char *)one->at.file))
+        continue;
+
+      g_autofree char *small = g_ascii_strdown (one->at.file, -1), *stem = to_file_stem (small);
+      const SafeguardReportSection *section = safeguard_report_find_section (report, stem);
+
+      if (section != NULL && section->is_written && g_str_has_suffix (small, ".txt"))
+        safeguard_report_note (report, one->at.file,
+                               "it looks like a table, or cannot be read: save it as .docx");
+    }
+}
+
 void
 safeguard_report_add_agencies (const SafeguardReportMaking *self)
 {
@@ -90,14 +147,13 @@ safeguard_report_add_agencies (const SafeguardReportMaking *self)
       if (one->is_statutory)
         add_agency (self->report, one->name);
     }
+  note_mistaken (self->report);
 }
 
 /* The section that a file is named after, or that of its agency; or NULL. */
 static SafeguardReportSection *
-find_place (const SafeguardReportMaking *self, const char *name)
+find_place (const SafeguardReportMaking *self, const char *stem)
 {
-  g_autofree char *typed = g_strndup (name, strlen (name) - strlen (".txt"));
-  g_autofree char *stem = to_stem (typed);
   g_autoptr (GPtrArray) agencies = safeguard_year_find_owners (self->records);
   SafeguardReportSection *section = safeguard_report_find_section (self->report, stem);
 
@@ -112,21 +168,53 @@ find_place (const SafeguardReportMaking *self, const char *name)
   return section;
 }
 
+/* Documents that have nothing to do with the report lie among the records too. */
+static void
+note_stray (SafeguardReport *report, const char *name, const char *stem)
+{
+  g_autofree char *words = g_strdelimit (g_strconcat (" ", stem, " ", NULL), "-", ' ');
+
+  if (!safeguard_office_is_document (name) || strcmp (stem, "forward") == 0
+      || safeguard_label_has (words, "foreword|effect|scrutineer|scrutineers"))
+    safeguard_report_note (report, name, "no part of the report and no agency has its name");
+}
+
 void
 safeguard_report_take_writing (const SafeguardReportMaking *self, const char *name, GBytes *bytes)
 {
-  const char *text = read_text (self->report, name, bytes);
-  SafeguardReportSection *section = text != NULL ? find_place (self, name) : NULL;
+  SafeguardReport *report = self->report;
+  g_autofree char *stem = to_file_stem (name);
+  SafeguardReportSection *section = find_place (self, stem);
+
+  if (section == NULL)
+    {
+      note_stray (report, name, stem);
+      return;
+    }
+  /* Reviews.docx is more likely a register, with names in it, than words for the public. */
+  if (!section->is_written && safeguard_office_is_document (name))
+    {
+      safeguard_report_note (report, name,
+                             safeguard_report_print (report,
+                                                     "if it is for the public, save it as %s.txt",
+                                                     section->id));
+      return;
+    }
+
+  const char *text = read_words (report, name, bytes);
 
   if (text == NULL)
     return;
-  if (section == NULL || section->written != NULL)
+  if (section->written != NULL)
     {
-      safeguard_report_note (self->report, name,
-                             section == NULL ? "no part of the report and no agency has its name"
-                                             : "another file has the text of that part");
+      safeguard_report_note (report, name, "another file has the text of that part");
       return;
     }
+  if (safeguard_office_is_document (name) && !safeguard_office_is_always_written (name))
+    g_ptr_array_add (
+        report->notes,
+        (char *)safeguard_report_print (
+            report, "%s stands on the public page: read it before you publish.", name));
   section->written = text;
   /* Words make up for records that there are none of, such as in a year without incidents. */
   if (section->is_written || !safeguard_report_section_has_rows (section))

@@ -44,17 +44,38 @@ is_in_sentences (const char *text)
 }
 
 gboolean
+safeguard_office_is_document (const char *name)
+{
+  static const char *const endings[]
+      = {".docx", ".docm", ".doc", ".odt", ".rtf", ".pdf", ".pages", ".md", NULL};
+  g_autofree char *small = g_ascii_strdown (name, -1);
+  const char *ending = strrchr (small, '.');
+
+  return ending != NULL && g_strv_contains (endings, ending);
+}
+
+gboolean
+safeguard_office_is_always_written (const char *name)
+{
+  g_autofree char *base = g_path_get_basename (name), *small = g_ascii_strdown (base, -1);
+
+  return g_str_has_prefix (small, "foreword.") || g_str_has_prefix (small, "effect.")
+         || g_str_has_prefix (small, "scrutineer.");
+}
+
+gboolean
 safeguard_office_is_writing (const char *name, GBytes *bytes)
 {
-  static const char *const known[] = {"foreword.txt", "effect.txt", "scrutineer.txt", NULL};
   g_autofree char *base = g_path_get_basename (name), *small = g_ascii_strdown (base, -1);
   g_autofree char *decoded = NULL;
   gsize length;
   const char *text = g_bytes_get_data (bytes, &length);
 
+  if (safeguard_office_is_document (name))
+    return TRUE;
   if (!g_str_has_suffix (small, ".txt") || strcmp (small, SAFEGUARD_YEAR_MAPPING) == 0)
     return FALSE;
-  if (length == 0 || g_strv_contains (known, small))
+  if (length == 0 || safeguard_office_is_always_written (name))
     return TRUE;
   if (length > LONGEST_WRITING || !safeguard_encoding_decode (name, &text, &length, &decoded, NULL))
     return FALSE;

@@ -144,11 +144,14 @@ read_office (GBytes *const *files,
 {
   g_autoptr (SafeguardOffice) self = safeguard_office_new ();
   gsize n_bytes = 0;
+  gboolean has_other = FALSE; /* documents alone are refused with their cause */
 
   for (guint i = 0; unread != NULL && i < unread->len; i += 2)
     safeguard_office_warn (self,
                            (SafeguardCellPlace){safeguard_office_keep (self, unread->pdata[i])},
                            unread->pdata[i + 1]);
+  for (guint i = 0; files[i] != NULL; i++)
+    has_other |= !safeguard_office_is_document (names[i]);
   for (guint i = 0; files[i] != NULL && self->refusal == NULL; i++)
     {
       g_autofree char *valid = g_utf8_make_valid (*names[i] != '\0' ? names[i] : "file", -1);
@@ -159,7 +162,7 @@ read_office (GBytes *const *files,
         safeguard_office_refuse (self, name, "files among them", SAFEGUARD_OFFICE_MAX_FILES);
       else if (n_bytes > SAFEGUARD_OFFICE_MAX_BYTES)
         safeguard_office_refuse (self, name, "bytes", SAFEGUARD_OFFICE_MAX_BYTES);
-      else if (!is_beside (name, files[i]))
+      else if (!has_other || !is_beside (name, files[i]))
         (is_mapping (name) ? safeguard_office_read_mapping : safeguard_office_add_file) (self, name,
                                                                                          files[i]);
     }
@@ -189,7 +192,8 @@ typedef struct
 {
   GPtrArray *files, *names, *unread;
   gsize n_bytes;
-  gboolean takes_json, has_mapping;
+  GPtrArray *beside, *beside_names; /* NULL: tables alone are asked for */
+  gboolean has_mapping;
 } Gathered;
 
 static gboolean
@@ -215,6 +219,19 @@ add_file (Gathered *self, const char *path, const char *name, GError **error)
   g_ptr_array_add (self->names, g_strdup (name));
 
   return TRUE;
+}
+
+/* Most documents are minutes and the like, which are never looked into: so they are mapped, and
+ * count towards no limit. One that cannot be opened is empty. */
+static void
+add_unread (Gathered *self, const char *path, const char *name)
+{
+  g_autoptr (GMappedFile) file
+      = g_file_test (path, G_FILE_TEST_IS_REGULAR) ? g_mapped_file_new (path, FALSE, NULL) : NULL;
+
+  g_ptr_array_add (self->beside,
+                   file != NULL ? g_mapped_file_get_bytes (file) : g_bytes_new (NULL, 0));
+  g_ptr_array_add (self->beside_names, g_strdup (name));
 }
 
 static gboolean
@@ -260,8 +277,12 @@ add_folder (Gathered *self, const char *folder, guint depth)
       if (g_file_test (path, G_FILE_TEST_IS_DIR) && depth < DEEPEST
           && !g_file_test (path, G_FILE_TEST_IS_SYMLINK))
         add_folder (self, path, depth + 1);
+      /* Further down, Police.docx may be what the police wrote of a child. */
+      else if (self->beside != NULL && safeguard_office_is_document (path)
+               && (depth == 1 || safeguard_office_is_always_written (path)))
+        add_unread (self, path, names->pdata[i]);
       else if ((has_tables (names->pdata[i])
-                || (self->takes_json && safeguard_office_is_json (names->pdata[i])))
+                || (self->beside != NULL && safeguard_office_is_json (names->pdata[i])))
                && (!g_file_test (path, G_FILE_TEST_IS_REGULAR)
                    || !add_file (self, path, names->pdata[i], NULL)))
         {
@@ -310,21 +331,21 @@ add_neighbours (Gathered *self, const char *path, GHashTable *seen)
   while (dir != NULL && (found = g_dir_read_name (dir)) != NULL)
     if (*found != '.' && *found != '~' && !g_hash_table_contains (seen, found)
         && (g_str_has_suffix (found, ".txt") || g_str_has_suffix (found, ".TXT")
-            || safeguard_office_is_report (found)))
+            || safeguard_office_is_report (found) || safeguard_office_is_document (found)))
       g_ptr_array_add (names, g_strdup (found));
   g_ptr_array_sort (names, compare_names);
   for (guint i = 0; i < names->len; i++)
     {
       g_autofree char *its = g_build_filename (folder, names->pdata[i], NULL);
 
-      /* One that cannot be opened leaves its part of the report missing. */
-      if (g_file_test (its, G_FILE_TEST_IS_REGULAR))
-        add_file (self, its, names->pdata[i], NULL);
+      if (safeguard_office_is_document (its) || !g_file_test (its, G_FILE_TEST_IS_REGULAR)
+          || !add_file (self, its, names->pdata[i], NULL))
+        add_unread (self, its, names->pdata[i]);
     }
 }
 
 static void
-find_beside (Gathered *self, const char *const *paths, GPtrArray *beside, GPtrArray *names)
+find_beside (Gathered *self, const char *const *paths)
 {
   g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   guint n_named = self->files->len;
@@ -338,8 +359,8 @@ find_beside (Gathered *self, const char *const *paths, GPtrArray *beside, GPtrAr
     if (safeguard_office_is_json (self->names->pdata[i])
         || is_beside (self->names->pdata[i], self->files->pdata[i]))
       {
-        g_ptr_array_add (beside, g_bytes_ref (self->files->pdata[i]));
-        g_ptr_array_add (names, g_strdup (self->names->pdata[i]));
+        g_ptr_array_add (self->beside, g_bytes_ref (self->files->pdata[i]));
+        g_ptr_array_add (self->beside_names, g_strdup (self->names->pdata[i]));
       }
   g_ptr_array_set_size (self->files, (int)n_named);
   for (guint i = n_named; i-- > 0;)
@@ -366,7 +387,7 @@ safeguard_year_records_read_beside (const char *const *paths,
   g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
   g_autoptr (GPtrArray) unread = g_ptr_array_new_with_free_func (g_free);
   g_autofree char *mapping = safeguard_year_find_mapping (paths);
-  Gathered gathered = {files, names, unread, .takes_json = beside != NULL};
+  Gathered gathered = {files, names, unread, .beside = beside, .beside_names = beside_names};
 
   for (const char *const *path = paths; *path != NULL; path++)
     {
@@ -381,7 +402,7 @@ safeguard_year_records_read_beside (const char *const *paths,
       && !add_file (&gathered, mapping, SAFEGUARD_YEAR_MAPPING, error))
     return NULL;
   if (beside != NULL)
-    find_beside (&gathered, paths, beside, beside_names);
+    find_beside (&gathered, paths);
   g_ptr_array_add (files, NULL);
 
   return read_office ((GBytes *const *)files->pdata, (const char *const *)names->pdata, unread,
