@@ -179,6 +179,20 @@ note_stray (SafeguardReport *report, const char *name, const char *stem)
     safeguard_report_note (report, name, "no part of the report and no agency has its name");
 }
 
+/* The records complain of a document that is named among their files. */
+static void
+withdraw_remarks (GArray *remarks, const char *name)
+{
+  for (guint i = remarks->len; i-- > 0;)
+    {
+      const char *file = g_array_index (remarks, SafeguardYearRemark, i).at.file;
+      g_autofree char *base = file != NULL ? g_path_get_basename (file) : NULL;
+
+      if (g_strcmp0 (base, name) == 0)
+        g_array_remove_index (remarks, i);
+    }
+}
+
 void
 safeguard_report_take_writing (const SafeguardReportMaking *self, const char *name, GBytes *bytes)
 {
@@ -200,6 +214,8 @@ safeguard_report_take_writing (const SafeguardReportMaking *self, const char *na
                                                      section->id));
       return;
     }
+  if (safeguard_office_is_document (name))
+    withdraw_remarks (report->records->remarks, name);
 
   const char *text = read_words (report, name, bytes);
 

@@ -144,14 +144,11 @@ read_office (GBytes *const *files,
 {
   g_autoptr (SafeguardOffice) self = safeguard_office_new ();
   gsize n_bytes = 0;
-  gboolean has_other = FALSE; /* documents alone are refused with their cause */
 
   for (guint i = 0; unread != NULL && i < unread->len; i += 2)
     safeguard_office_warn (self,
                            (SafeguardCellPlace){safeguard_office_keep (self, unread->pdata[i])},
                            unread->pdata[i + 1]);
-  for (guint i = 0; files[i] != NULL; i++)
-    has_other |= !safeguard_office_is_document (names[i]);
   for (guint i = 0; files[i] != NULL && self->refusal == NULL; i++)
     {
       g_autofree char *valid = g_utf8_make_valid (*names[i] != '\0' ? names[i] : "file", -1);
@@ -162,7 +159,10 @@ read_office (GBytes *const *files,
         safeguard_office_refuse (self, name, "files among them", SAFEGUARD_OFFICE_MAX_FILES);
       else if (n_bytes > SAFEGUARD_OFFICE_MAX_BYTES)
         safeguard_office_refuse (self, name, "bytes", SAFEGUARD_OFFICE_MAX_BYTES);
-      else if (!has_other || !is_beside (name, files[i]))
+      /* Of an action log in Word it has to be said that it was not read. */
+      else if (!is_beside (name, files[i])
+               || (safeguard_office_is_document (name)
+                   && !safeguard_office_is_always_written (name)))
         (is_mapping (name) ? safeguard_office_read_mapping : safeguard_office_add_file) (self, name,
                                                                                          files[i]);
     }

@@ -49,6 +49,11 @@ class EdgesTest(unittest.TestCase):
         answer, _ = self.answer(*(f'office/{name}' for name in test_verb.FILES))
         return next((line for line in answer['summary']['lines'] if line.startswith('Faults in')), 'none')
 
+    def test_records_in_word_are_not_passed_over(self):
+        (self.home / 'log.docx').write_bytes(paragraphs('Do this.'))
+        self.assertIn('log.docx', self.call('office', 'log.docx', '--faults', verb='year').stdout)
+        self.assertNotEqual(self.told('office', 'log.docx')[0], self.told()[0])
+
     def test_case_papers_stay_off_the_page(self):
         (self.office / 'SI1').mkdir()
         for name in ('SI1/Police.docx', 'Reviews.docx'):
