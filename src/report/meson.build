@@ -24,4 +24,7 @@ safeguard_sources += files(
   'safeguard-report-check.c',
   'safeguard-report-page.c',
   'safeguard-report-public.c',
+  'safeguard-report-counts.c',
+  'safeguard-report-shares.c',
+  'safeguard-report-sums.c',
 )

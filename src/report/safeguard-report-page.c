@@ -11,6 +11,9 @@
 #define MOST_BARS 24
 #define BAR_LENGTH 480 /* of 600 */
 #define BAR_STEP 38
+#define MOST_PAIRS 14
+#define PAIR_LENGTH 440
+#define PAIR_STEP 56
 #define LONGEST_LABEL 70
 
 /* The column that a table's picture shows: the first of these ids that it has. */
@@ -28,23 +31,45 @@ find_drawn_column (const SafeguardListing *listing)
 }
 
 static void
-add_bar (GString *page, const SafeguardListing *listing, guint row, guint column, double largest)
+begin_chart (GString *page, const char *title, guint height)
 {
-  const SafeguardListingCell *cell = safeguard_listing_get_cell (listing, row, column);
+  g_string_append (page,
+                   "<figure style=\"margin:1.2em 0\">\n<figcaption style=\"margin-bottom:.5em\">");
+  safeguard_markup_add_element (page, "strong", title);
+  g_string_append (page, "</figcaption>\n");
+  g_string_append_printf (page,
+                          "<svg role=\"img\" width=\"600\" viewBox=\"0 0 600 %u\" font-size=\"13\" "
+                          "aria-label=\"Bar chart of the table above. ",
+                          height);
+  safeguard_markup_add_text (page, title);
+  g_string_append (page, "\">\n");
+}
+
+static void
+add_label (GString *page, const SafeguardListing *listing, guint row, guint top)
+{
   g_autofree char *label = safeguard_listing_say_cell (listing, row, 0);
   g_autofree char *short_label
       = g_utf8_substring (label, 0, MIN (g_utf8_strlen (label, -1), LONGEST_LABEL));
+
+  g_string_append_printf (page, "<text y=\"%u\">", top + 13);
+  safeguard_markup_add_text (page, short_label);
+  g_string_append_printf (page, "%s</text>", strlen (short_label) < strlen (label) ? "…" : "");
+}
+
+static void
+add_bar (GString *page, const SafeguardListing *listing, guint row, guint column, double largest)
+{
+  const SafeguardListingCell *cell = safeguard_listing_get_cell (listing, row, column);
   g_autofree char *said = safeguard_listing_say_cell (listing, row, column);
   long length = cell->has_number ? lround (MAX (cell->number, 0) / largest * BAR_LENGTH) : 0;
   guint top = row * BAR_STEP;
 
-  g_string_append_printf (page, "<text y=\"%u\">", top + 13);
-  safeguard_markup_add_text (page, short_label);
+  add_label (page, listing, row, top);
   g_string_append_printf (page,
-                          "%s</text><rect y=\"%u\" width=\"%ld\" height=\"14\" fill=\"#1d70b8\"/>"
+                          "<rect y=\"%u\" width=\"%ld\" height=\"14\" fill=\"#1d70b8\"/>"
                           "<text x=\"%ld\" y=\"%u\">",
-                          strlen (short_label) < strlen (label) ? "…" : "", top + 18, length,
-                          length + 6, top + 30);
+                          top + 18, length, length + 6, top + 30);
   safeguard_markup_add_text (page, said);
   g_string_append (page, "</text>\n");
 }
@@ -68,20 +93,60 @@ add_chart (GString *page, const SafeguardListing *listing, gboolean ends_in_tota
       = &g_array_index (listing->columns, SafeguardListingColumn, column);
   g_autofree char *title = g_strdup_printf ("%s: %s", listing->title, shown->heading);
 
-  g_string_append (page,
-                   "<figure style=\"margin:1.2em 0\">\n<figcaption style=\"margin-bottom:.5em\">");
-  safeguard_markup_add_element (page, "strong", title);
-  g_string_append (page, "</figcaption>\n");
-  g_string_append_printf (page,
-                          "<svg role=\"img\" width=\"600\" viewBox=\"0 0 600 %u\" font-size=\"13\" "
-                          "aria-label=\"Bar chart of the table above. ",
-                          n * BAR_STEP);
-  safeguard_markup_add_text (page, title);
-  g_string_append (page, "\">\n");
+  begin_chart (page, title, n * BAR_STEP);
   for (guint row = 0; row < n; row++)
     add_bar (page, listing, row, column,
              shown->type == SAFEGUARD_COLUMN_PERCENT ? MAX (largest, 100) : largest);
   g_string_append (page, "</svg>\n</figure>\n");
+}
+
+/* Last year's bar above this year's, on the scale of the longer. */
+static void
+add_pair (GString *page, const SafeguardListing *listing, guint row, guint top)
+{
+  double largest = MAX (safeguard_listing_get_cell (listing, row, 1)->number,
+                        safeguard_listing_get_cell (listing, row, 2)->number);
+
+  add_label (page, listing, row, top);
+  for (guint i = 1; i <= 2; i++)
+    {
+      double number = safeguard_listing_get_cell (listing, row, i)->number;
+      long length = number > 0 ? lround (number / largest * PAIR_LENGTH) : 0;
+      g_autofree char *said = safeguard_listing_say_cell (listing, row, i);
+
+      g_string_append_printf (page,
+                              "<rect y=\"%u\" width=\"%ld\" height=\"13\" fill=\"%s\"/>"
+                              "<text x=\"%ld\" y=\"%u\">",
+                              top + 3 + 15 * i, length, i == 1 ? "#8a9196" : "#1d70b8", length + 6,
+                              top + 14 + 15 * i);
+      safeguard_markup_add_text (
+          page, g_array_index (listing->columns, SafeguardListingColumn, i).heading);
+      g_string_append (page, ": ");
+      safeguard_markup_add_text (page, said);
+      g_string_append (page, "</text>\n");
+    }
+}
+
+/* Of the rows that show both years; so many to a picture as fit on a sheet of paper. */
+static void
+add_years_chart (GString *page, const SafeguardListing *listing)
+{
+  g_autoptr (GArray) rows = g_array_new (FALSE, FALSE, sizeof (guint));
+  g_autofree char *title = g_strconcat (listing->title, ": each pair on its own scale", NULL);
+
+  for (guint row = 0; row < safeguard_listing_get_n_rows (listing); row++)
+    if (safeguard_listing_get_cell (listing, row, 1)->has_number
+        && safeguard_listing_get_cell (listing, row, 2)->has_number)
+      g_array_append_val (rows, row);
+  for (guint first = 0; first < rows->len; first += MOST_PAIRS)
+    {
+      guint n = MIN (rows->len - first, MOST_PAIRS);
+
+      begin_chart (page, title, n * PAIR_STEP);
+      for (guint i = 0; i < n; i++)
+        add_pair (page, listing, g_array_index (rows, guint, first + i), i * PAIR_STEP);
+      g_string_append (page, "</svg>\n</figure>\n");
+    }
 }
 
 /* An empty line ends a paragraph; other lines stay lines. */
@@ -190,7 +255,11 @@ add_table (GString *page, const SafeguardListing *listing, gboolean ends_in_tota
     safeguard_markup_add_element (page, "p",
                                   "Empty: the records give no such figure. It is not 0.");
   g_string_append (page, "</div>\n");
-  add_chart (page, listing, ends_in_total);
+  if (listing->columns->len == 3
+      && g_str_equal (g_array_index (listing->columns, SafeguardListingColumn, 2).id, "this_year"))
+    add_years_chart (page, listing);
+  else
+    add_chart (page, listing, ends_in_total);
 }
 
 /* @next: the place in @listings of its first public table, and then of the next section's. */

@@ -9,3 +9,4 @@ test('report-page', python, args: files('test_page.py'), depends: safeguard_cli,
 test('report-drafts', python, args: files('test_drafts.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
 test('report-apart', python, args: files('test_apart.py'), depends: safeguard_cli, env: cli_env, suite: 'report')
 test('report-edges', python, args: files('test_edges.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
+test('report-secrets', python, args: files('test_secrets.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)

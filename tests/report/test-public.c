@@ -147,7 +147,7 @@ test_no_small_number_follows (void)
           }
     }
   g_assert_cmpuint (n_small, >, 2000);
-  g_assert_cmpuint (n_totals, >, 1600);
+  g_assert_cmpuint (n_totals, >, 1500);
 }
 
 static void

@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include <math.h>
+
+#include "safeguard-report-private.h"
+#include "safeguard-year-standing-private.h"
+
+/* How the public's copies of the tables that count children lose their small numbers. */
+
+#define SAFEGUARD_REPORT_LARGEST_SMALL 5
+
+/* A count of a whole year, in a list: an indicator, a total of the returns, reviews, disputes. */
+typedef struct
+{
+  double value; /* NAN: not known */
+  gboolean is_last_year, is_hidden;
+  gboolean is_activity; /* an indicator, or of the returns */
+  gboolean is_indicator;
+} SafeguardReportYearCount;
+
+/* In @tables, of SafeguardReportTable. @internal: the SafeguardListing of the office. Into @labels
+ * go those of the rows that hide a count. (transfer full): of SafeguardReportYearCount */
+GArray *safeguard_report_suppress_counts (const SafeguardReport *self,
+                                          const GArray *tables,
+                                          const GPtrArray *internal,
+                                          GHashTable *labels);
+/* Whole rows of @shares, the percentages by quarter, beside those @counts. */
+void safeguard_report_suppress_shares (const SafeguardReport *self,
+                                       SafeguardListing *shares,
+                                       const GArray *counts);
+
+static inline gboolean
+safeguard_report_is_small (double number)
+{
+  return number > 0 && number <= SAFEGUARD_REPORT_LARGEST_SMALL;
+}
+
+static inline void
+safeguard_report_hide (SafeguardListingCell *cell)
+{
+  *cell = (SafeguardListingCell){.text = SAFEGUARD_REPORT_SUPPRESSED};
+}
+
+static inline const SafeguardListingColumn *
+safeguard_report_get_column (const SafeguardListing *listing, guint column)
+{
+  return &g_array_index (listing->columns, SafeguardListingColumn, column);
+}
+
+static inline gboolean
+safeguard_report_is_change (const SafeguardListingColumn *column)
+{
+  return g_str_has_suffix (column->id, "change") || g_str_has_prefix (column->id, "change_");
+}
+
+static inline gboolean
+safeguard_report_holds_counts (const SafeguardListingColumn *column)
+{
+  return (column->type == SAFEGUARD_COLUMN_COUNT || column->type == SAFEGUARD_COLUMN_NUMBER)
+         && !safeguard_report_is_change (column);
+}
+
+/* @counts: of SafeguardReportYearCount */
+static inline gboolean
+safeguard_report_hides_activity (const GArray *counts)
+{
+  for (guint i = 0; i < counts->len; i++)
+    if (g_array_index (counts, SafeguardReportYearCount, i).is_activity
+        && g_array_index (counts, SafeguardReportYearCount, i).is_hidden)
+      return TRUE;
+
+  return FALSE;
+}

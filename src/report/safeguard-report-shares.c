@@ -1,0 +1,253 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The records do not say of what a percentage is, so it is held against every count that could be
+ * its whole. A row goes as one, its empty cells too: a single mark would date what it hides. */
+#include "safeguard-report-public-private.h"
+
+/* The last of last year, and this year's. */
+#define N_QUARTERS 5
+#define LAST_QUARTER (N_QUARTERS - 1)
+/* A quarter is taken to have no less than this part of its year. */
+#define LEAST_PART_OF_A_YEAR 8
+/* With so many counts, each percentage fits some. */
+#define MOST_COUNTS 2000
+
+typedef struct
+{
+  double percents[N_QUARTERS]; /* NAN: not given */
+  double slack;                /* by which they are rounded */
+} Row;
+
+typedef struct
+{
+  const SafeguardReport *report;
+  const GArray *counts; /* of SafeguardReportYearCount */
+  GArray *rows;         /* of Row */
+  gboolean hides_activity;
+} Shares;
+
+static Row
+read_row (const SafeguardListing *listing, guint row)
+{
+  Row read = {.slack = 0.5};
+
+  for (guint i = 0; i < N_QUARTERS; i++)
+    {
+      const SafeguardListingCell *cell = safeguard_listing_get_cell (listing, row, i + 1);
+
+      read.percents[i] = cell->has_number ? cell->number : NAN;
+      if (cell->has_number && fabs (cell->number - round (cell->number)) > 1e-6)
+        read.slack = 0.05;
+    }
+
+  return read;
+}
+
+static gboolean
+fits (const Row *row, guint quarter, double part, double whole)
+{
+  return whole > 0 && fabs (100 * part / whole - row->percents[quarter]) <= row->slack + 1e-9;
+}
+
+/* NAN if no number of @whole gives that percentage. */
+static double
+find_part (const Row *row, guint quarter, double whole)
+{
+  double part = round (row->percents[quarter] * whole / 100);
+
+  return fits (row, quarter, part, whole) ? part : NAN;
+}
+
+static gboolean
+is_of_few (const Row *row, guint quarter, double whole)
+{
+  for (guint few = 1; few <= SAFEGUARD_REPORT_LARGEST_SMALL && few <= whole; few++)
+    if (fits (row, quarter, few, whole) || fits (row, quarter, whole - few, whole))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* The largest whole of which the percentage is few, or leaves few; 0: there is none. */
+static double
+find_whole_of_few (const Row *row, guint quarter)
+{
+  double least = MIN (row->percents[quarter], fabs (100 - row->percents[quarter])) - row->slack;
+
+  if (!(least > 0))
+    return isnan (least) ? 0 : SAFEGUARD_REPORT_LARGEST_SMALL;
+  for (guint few = SAFEGUARD_REPORT_LARGEST_SMALL; few > 0; few--)
+    if (is_of_few (row, quarter, floor (100 * few / least + 1e-6)))
+      return floor (100 * few / least + 1e-6);
+
+  return 0;
+}
+
+/* The whole may be in no record. All or none, the year round, tells no number and no time. */
+static gboolean
+is_all_of_few (const Row *row)
+{
+  gboolean has_any = FALSE, is_even = row->percents[1] == 0 || row->percents[1] == 100;
+
+  for (guint i = 1; i < N_QUARTERS; i++)
+    {
+      is_even &= row->percents[i] == row->percents[1];
+      if (!isnan (row->percents[i]) && find_whole_of_few (row, i) == 0)
+        return FALSE;
+      has_any |= !isnan (row->percents[i]);
+    }
+  if (!has_any || is_even)
+    return !isnan (row->percents[0]) && row->percents[0] != row->percents[1]
+           && find_whole_of_few (row, 0) > 0;
+
+  return TRUE;
+}
+
+/* Whether it tells the part exactly, for who knows the whole. */
+static gboolean
+is_sharp (const Row *row, double whole)
+{
+  return 2 * row->slack * whole / 100 < 2;
+}
+
+/* Of a whole that stands on the page the part is as good as shown, and can be taken from others. */
+static gboolean
+leaves_few (const Shares *self, const Row *row, guint quarter, double whole)
+{
+  double part = find_part (row, quarter, whole);
+
+  if (isnan (part) || !is_sharp (row, whole))
+    return FALSE;
+  for (guint i = 0; i < self->counts->len; i++)
+    {
+      const SafeguardReportYearCount *other
+          = &g_array_index (self->counts, SafeguardReportYearCount, i);
+
+      if (other->is_activity && other->is_last_year == (quarter == 0)
+          && (safeguard_report_is_small (fabs (part - other->value))
+              || safeguard_report_is_small (whole - part - other->value)))
+        return TRUE;
+    }
+  for (guint i = 0; i < self->rows->len; i++)
+    {
+      const Row *other = &g_array_index (self->rows, Row, i);
+      double second = other != row ? find_part (other, quarter, whole) : NAN;
+
+      if (safeguard_report_is_small (fabs (part - second))
+          || safeguard_report_is_small (whole - part - second))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* An indicator can be the whole only if it can be so in every quarter. */
+static gboolean
+tells_with_indicator (const Shares *self, const Row *row, const SafeguardYearIndicator *whole)
+{
+  guint year = self->report->year;
+  gboolean tells = FALSE;
+
+  for (guint i = 0; i < N_QUARTERS && whole->kind != SAFEGUARD_INDICATOR_PERCENT; i++)
+    {
+      SafeguardYearFigure figure = safeguard_year_indicator_get_figure (
+          whole, i == 0 ? (SafeguardQuarter){year - 1, 4} : (SafeguardQuarter){year, i});
+      gboolean is_few = FALSE;
+
+      if (isnan (row->percents[i]))
+        continue;
+      if (figure.state == SAFEGUARD_FIGURE_TOO_SMALL)
+        {
+          for (guint n = 1; n <= SAFEGUARD_REPORT_LARGEST_SMALL; n++)
+            is_few |= is_of_few (row, i, n);
+          if (!is_few)
+            return FALSE;
+        }
+      else if (figure.state != SAFEGUARD_FIGURE_GIVEN
+               || (figure.value == 0 && row->percents[i] == 0))
+        continue;
+      else if (isnan (find_part (row, i, figure.value)))
+        return FALSE;
+
+      gboolean is_on_the_day = whole->kind == SAFEGUARD_INDICATOR_ON_THE_DAY;
+      gboolean has_column = is_on_the_day && i % LAST_QUARTER == 0;
+
+      /* A quarter of a sum is not on the page: it can be found only if few wholes fit. */
+      tells = tells || is_few || is_of_few (row, i, figure.value)
+              || (self->hides_activity && (has_column || !is_on_the_day)
+                  && is_sharp (row, figure.value * (has_column ? 1 : 4)))
+              || (has_column && leaves_few (self, row, i, figure.value));
+    }
+
+  return tells;
+}
+
+/* Of the returns, reviews and disputes only the year is known: that of its last day, or the sum of
+ * four quarters. */
+static gboolean
+tells_with_year (const Shares *self, const Row *row, const SafeguardReportYearCount *whole)
+{
+  guint end = whole->is_last_year ? 0 : LAST_QUARTER;
+  double least = 0, most_of_few = 0;
+
+  if (whole->is_activity && !isnan (find_part (row, end, whole->value))
+      && (is_of_few (row, end, whole->value)
+          || (self->hides_activity && is_sharp (row, whole->value))
+          || leaves_few (self, row, end, whole->value)))
+    return TRUE;
+  for (guint i = MIN (end, 1); i <= end; i++)
+    {
+      double n = 1;
+
+      if (isnan (row->percents[i]))
+        continue;
+      while (n <= 1000 && isnan (find_part (row, i, n)))
+        n++;
+      least += row->percents[i] != 0 ? n : 0;
+      if (whole->is_hidden || (row->percents[i] != 0 && row->percents[i] != 100))
+        most_of_few = MAX (most_of_few, find_whole_of_few (row, i));
+    }
+
+  return least <= whole->value && whole->value <= LEAST_PART_OF_A_YEAR * most_of_few;
+}
+
+static gboolean
+tells_small_number (const Shares *self, const Row *row)
+{
+  const GArray *indicators = self->report->records->indicators;
+
+  if (indicators->len > MOST_COUNTS || is_all_of_few (row))
+    return TRUE;
+  for (guint i = 0; i < indicators->len; i++)
+    if (tells_with_indicator (self, row, &g_array_index (indicators, SafeguardYearIndicator, i)))
+      return TRUE;
+  for (guint i = 0; i < self->counts->len; i++)
+    {
+      const SafeguardReportYearCount *count
+          = &g_array_index (self->counts, SafeguardReportYearCount, i);
+
+      if (!count->is_indicator && tells_with_year (self, row, count))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+void
+safeguard_report_suppress_shares (const SafeguardReport *self,
+                                  SafeguardListing *shares,
+                                  const GArray *counts)
+{
+  g_autoptr (GArray) rows = g_array_new (FALSE, FALSE, sizeof (Row));
+  Shares all = {self, counts, rows, safeguard_report_hides_activity (counts)};
+
+  for (guint i = 0; i < safeguard_listing_get_n_rows (shares); i++)
+    {
+      Row row = read_row (shares, i);
+
+      g_array_append_val (rows, row);
+    }
+  for (guint i = 0; i < rows->len; i++)
+    if (tells_small_number (&all, &g_array_index (rows, Row, i)))
+      for (guint quarter = 0; quarter < N_QUARTERS; quarter++)
+        safeguard_report_hide (safeguard_listing_get_cell (shares, i, quarter + 1));
+}

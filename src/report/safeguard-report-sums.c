@@ -1,0 +1,561 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* No record says which count is a part of which, and a title cannot be trusted to. So the sums are
+ * found in the numbers; one that holds by chance only costs a cell. */
+#include "safeguard-report-sums-private.h"
+
+#include <string.h>
+
+/* So many rows apart a sum is believed whatever the quarters say; so many where they say nothing;
+ * and so many if it holds in them too. */
+#define BESIDE 3
+#define NEAR 8
+#define FAR 40
+#define MOST_TERMS 4
+#define MOST_EXPLORED 1000
+#define MOST_SUMS 100000
+
+typedef SafeguardReportSums Sums;
+typedef SafeguardReportCount Count;
+
+/* With their signs they come to 0. */
+typedef struct
+{
+  Count *counts[MOST_TERMS];
+  int signs[MOST_TERMS];
+  guint n;
+} Terms;
+
+static void
+free_count (gpointer count)
+{
+  g_ptr_array_unref (((Count *)count)->sums);
+  g_free (count);
+}
+
+static void
+free_sum (gpointer sum)
+{
+  g_ptr_array_unref (((SafeguardReportSum *)sum)->counts);
+  g_free (sum);
+}
+
+static gboolean
+is_same (const char *a, const char *b)
+{
+  return a != NULL && b != NULL && g_ascii_strcasecmp (a, b) == 0;
+}
+
+static Count *
+keep_count (Sums *self, Count count)
+{
+  count.sums = g_ptr_array_new ();
+  g_ptr_array_add (self->counts, g_memdup2 (&count, sizeof count));
+
+  return self->counts->pdata[self->counts->len - 1];
+}
+
+/* What came suppressed may be large, and guard another: a table of the office then has it. */
+static void
+look_up (Count *count, const SafeguardListing *own)
+{
+  for (guint i = 0; i < own->columns->len; i++)
+    for (guint row = 0; is_same (count->heading, safeguard_report_get_column (own, i)->heading)
+                        && row < safeguard_listing_get_n_rows (own) && !count->is_known;
+         row++)
+      if (safeguard_listing_get_cell (own, row, i)->number > 0
+          && is_same (count->label, safeguard_listing_get_cell (own, row, 0)->text))
+        {
+          count->value = safeguard_listing_get_cell (own, row, i)->number;
+          count->is_known = TRUE;
+        }
+}
+
+/* NULL where the cell is none, or 0. */
+static Count *
+add_count (Sums *self, const SafeguardListing *listing, guint at, const GPtrArray *internal)
+{
+  guint row = at / listing->columns->len, i = at % listing->columns->len;
+  const SafeguardListingColumn *column = safeguard_report_get_column (listing, i);
+  SafeguardListingCell *cell = safeguard_listing_get_cell (listing, row, i);
+  gboolean came_hidden = cell->text != NULL && (cell->text[0] == '<' || cell->text[0] == '*');
+  Count count = {.cell = cell,
+                 .listing = listing,
+                 .label = safeguard_listing_get_cell (listing, row, 0)->text,
+                 .heading = column->heading,
+                 .row = row,
+                 .value = came_hidden ? 1 : cell->number,
+                 .quarters = {NAN, NAN, NAN, NAN},
+                 .is_known = !came_hidden,
+                 .is_hidden = came_hidden || safeguard_report_is_small (cell->number)};
+
+  if (!safeguard_report_holds_counts (column)
+      || !(came_hidden
+           || (cell->has_number && cell->number > 0 && cell->number == floor (cell->number))))
+    return NULL;
+  /* The returns in full come late, and are short. */
+  for (guint j = internal->len; !count.is_known && j > 0; j--)
+    look_up (&count, internal->pdata[j - 1]);
+
+  return keep_count (self, count);
+}
+
+/* Takes @counts. */
+static void
+keep_sum (Sums *self, GPtrArray *counts, guint n_left)
+{
+  SafeguardReportSum *sum = g_new (SafeguardReportSum, 1);
+
+  *sum = (SafeguardReportSum){counts, n_left, 0};
+  for (guint i = 0; i < counts->len; i++)
+    g_ptr_array_add (((Count *)counts->pdata[i])->sums, sum);
+  g_ptr_array_add (self->sums, sum);
+}
+
+/* What the parts leave of their whole, if it is not 0, is a count too. */
+static void
+add_sum (Sums *self, Count *whole, Count *const *parts, guint n, double rest)
+{
+  GPtrArray *counts = g_ptr_array_new ();
+
+  g_ptr_array_add (counts, whole);
+  for (guint i = 0; i < n; i++)
+    g_ptr_array_add (counts, parts[i]);
+  if (rest > 0)
+    g_ptr_array_add (counts, keep_count (self, (Count){.value = rest, .is_hidden = TRUE}));
+  keep_sum (self, counts, 1);
+}
+
+static void
+add_terms (Sums *self, const Terms *terms)
+{
+  GPtrArray *counts = g_ptr_array_new ();
+  guint n_left = 0;
+
+  for (guint i = 0; i < terms->n; i++)
+    if (terms->counts[i] != NULL)
+      {
+        g_ptr_array_insert (counts, terms->signs[i] > 0 ? 0 : -1, terms->counts[i]);
+        n_left += terms->signs[i] > 0;
+      }
+  keep_sum (self, counts, n_left);
+}
+
+/* A part is no larger than its whole in any quarter; where they are equal it is no smaller either.
+ */
+static gboolean
+may_be_parts (const Count *whole, Count *const *parts, guint n, gboolean is_equal)
+{
+  double gaps[4];
+  guint apart = 0;
+  gboolean are_alike = TRUE, fits = TRUE;
+
+  memcpy (gaps, whole->quarters, sizeof gaps);
+  for (guint i = 0; i < n; i++)
+    {
+      if (!whole->is_indicator || !parts[i]->is_indicator)
+        return TRUE;
+      apart = MAX (apart, (guint)ABS ((int)whole->row - (int)parts[i]->row));
+      are_alike &= whole->is_on_the_day == parts[i]->is_on_the_day;
+      for (guint q = 0; q < 4; q++)
+        gaps[q] -= parts[i]->quarters[q];
+    }
+  for (guint q = 0; q < 4; q++)
+    fits &= !(gaps[q] < 0) && !(is_equal && gaps[q] > 0);
+
+  return apart <= BESIDE || (are_alike ? fits : apart <= NEAR);
+}
+
+/* --- rows and columns that follow one another */
+
+/* Each run that adds up to @at[0], or nearly, of the @n cells that follow it by @step: its age
+ * bands, and then its categories. With @is_all, they are known to be one run. */
+static void
+add_runs (Sums *self, Count *const *at, gssize step, guint n, gboolean is_all)
+{
+  g_autoptr (GPtrArray) parts = g_ptr_array_new ();
+  Count *total = at[0];
+  double sum = 0;
+  guint n_unknown = 0;
+
+  for (guint i = 1; total != NULL && i <= n && (is_all || (i <= FAR && sum < total->value)); i++)
+    {
+      Count *part = at[step * (gssize)i];
+
+      if (part != NULL)
+        {
+          g_ptr_array_add (parts, part);
+          sum += part->value;
+          n_unknown += !part->is_known;
+        }
+      if (is_all ? i == n && parts->len > 0
+                 : sum <= total->value
+                       && sum + n_unknown * (SAFEGUARD_REPORT_LARGEST_SMALL - 1) >= total->value)
+        {
+          add_sum (self, total, (Count **)parts->pdata, parts->len, 0);
+          total->is_total = TRUE;
+          g_ptr_array_set_size (parts, 0);
+          sum = n_unknown = 0;
+        }
+      else if (total->fellows != NULL && part != NULL && parts->len > 1
+               && safeguard_report_is_small (total->value - sum)
+               && may_be_parts (total, (Count **)parts->pdata, parts->len, FALSE))
+        add_sum (self, total, (Count **)parts->pdata, parts->len, total->value - sum);
+    }
+}
+
+/* --- any two */
+
+static int
+compare_values (gconstpointer first, gconstpointer second)
+{
+  const Count *a = *(Count *const *)first, *b = *(Count *const *)second;
+
+  return (a->value > b->value) - (a->value < b->value);
+}
+
+/* Two that are equal may be one figure. Of two that are close one may be a part of the other, which
+ * tells the few who are the rest. */
+static void
+add_pairs (Sums *self, Count *const *counts, guint n)
+{
+  g_autoptr (GPtrArray) sorted = g_ptr_array_new ();
+
+  for (guint i = 0; i < n; i++)
+    if (counts[i] != NULL && counts[i]->is_known)
+      g_ptr_array_add (sorted, counts[i]);
+  g_ptr_array_sort (sorted, compare_values);
+  for (guint i = 0; i < sorted->len && !safeguard_report_sums_are_spent (self); i++)
+    for (guint j = i; j > 0; j--)
+      {
+        Count *whole = sorted->pdata[i], *part = sorted->pdata[j - 1];
+        double rest = whole->value - part->value;
+
+        if (rest > SAFEGUARD_REPORT_LARGEST_SMALL)
+          break;
+        if (may_be_parts (whole, &part, 1, rest == 0))
+          add_sum (self, whole, &part, 1, rest);
+      }
+}
+
+/* Of a table with totals. One of those goes by another name in the table in which it is a row. */
+static void
+add_repeats (Sums *self, Count *a)
+{
+  for (guint i = 0; i < self->counts->len; i++)
+    {
+      Count *b = self->counts->pdata[i];
+      gboolean is_named_alike = is_same (a->label, b->label) || is_same (a->label, b->heading)
+                                || is_same (a->heading, b->label);
+
+      if (b->cell != NULL && a->listing != b->listing
+          && (a->is_known && b->is_known
+                  ? a->value == b->value && (is_named_alike || a->is_total || b->is_total)
+                  : is_named_alike && a->is_hidden && b->is_hidden))
+        add_sum (self, a, &b, 1, 0);
+    }
+}
+
+/* --- rows that lie apart */
+
+gboolean
+safeguard_report_sums_are_spent (const Sums *self)
+{
+  return self->n_explored > MOST_EXPLORED || self->sums->len > MOST_SUMS;
+}
+
+/* Of a sum whose rows lie so far @apart. @gaps: what is left over in each quarter, or NAN. */
+static gboolean
+is_believed (const double *gaps, guint n, guint apart)
+{
+  gboolean holds = FALSE;
+
+  for (guint i = 0; i < n; i++)
+    if (!isnan (gaps[i]))
+      {
+        if (gaps[i] != 0)
+          return apart <= BESIDE;
+        holds = TRUE;
+      }
+
+  return holds || apart <= NEAR;
+}
+
+/* Among indicators, a total of the returns can only be their whole. */
+static gboolean
+may_hold (const Terms *terms)
+{
+  guint first = G_MAXUINT, last = 0, n_indicators = 0;
+  double gaps[4] = {0};
+  int balance = 0, sign_of_return = 0;
+
+  for (guint i = 0; i < terms->n; i++)
+    {
+      const Count *count = terms->counts[i];
+
+      for (guint j = 0; j < 4; j++)
+        gaps[j] += terms->signs[i] * count->quarters[j];
+      if (!count->is_indicator)
+        {
+          sign_of_return = terms->signs[i];
+          continue;
+        }
+      first = MIN (first, count->row);
+      last = MAX (last, count->row);
+      balance += terms->signs[i];
+      n_indicators++;
+    }
+  if (n_indicators == 0)
+    return TRUE;
+  if (n_indicators < terms->n && -sign_of_return * balance != (int)terms->n - 1)
+    return FALSE;
+
+  return is_believed (gaps, 4, last - first);
+}
+
+static void
+extend (Sums *self, const GPtrArray *pool, guint from, Terms *terms, double sum)
+{
+  const Count *last = terms->counts[terms->n - 1];
+
+  for (guint i = from; i < pool->len; i++)
+    {
+      Count *next = pool->pdata[i];
+
+      if (terms->n > 1 && last->is_indicator && !terms->counts[0]->is_indicator
+          && next->row > last->row + NEAR)
+        break;
+      if (terms->n == MOST_TERMS - 1 && next->value != fabs (sum))
+        continue;
+      terms->counts[terms->n++] = next;
+      for (int sign = -1; sign <= 1; sign += 2)
+        {
+          terms->signs[terms->n - 1] = sign;
+          if (sum + sign * next->value != 0 && terms->n < MOST_TERMS)
+            extend (self, pool, i + 1, terms, sum + sign * next->value);
+          else if (sum + sign * next->value == 0 && terms->n > 2 && may_hold (terms))
+            add_terms (self, terms);
+        }
+      terms->n--;
+    }
+}
+
+/* Those that were explored before have their sums with it already. */
+void
+safeguard_report_sums_explore (Sums *self, Count *count)
+{
+  if (count->is_explored || count->fellows == NULL || !count->is_known
+      || safeguard_report_sums_are_spent (self))
+    return;
+
+  g_autoptr (GPtrArray) pool = g_ptr_array_new ();
+  Terms terms = {{count}, {1}, 1};
+
+  count->is_explored = TRUE;
+  self->n_explored++;
+  for (guint i = 0; i < count->fellows->len; i++)
+    {
+      Count *other = count->fellows->pdata[i];
+
+      if (other->is_known && !other->is_explored
+          && (!other->is_indicator || !count->is_indicator
+              || ABS ((int)other->row - (int)count->row) <= FAR))
+        g_ptr_array_add (pool, other);
+    }
+  extend (self, pool, 0, &terms, count->value);
+}
+
+/* --- from last year to this one */
+
+static double
+get_value (const Count *count)
+{
+  return count != NULL ? count->value : 0;
+}
+
+static double
+get_quarter (const Count *count, guint i)
+{
+  return count != NULL ? count->quarters[i] : 0;
+}
+
+/* Those open at first stand in no column. If they are few they must not follow; if not, an earlier
+ * report may have them. */
+static void
+add_opening (Sums *self, Count *begun, Count *ended, Count *open)
+{
+  double first = get_value (open) + get_value (ended) - get_value (begun);
+  Count *few = safeguard_report_is_small (first)
+                   ? keep_count (self, (Count){.value = first, .is_hidden = TRUE})
+                   : NULL;
+
+  add_terms (self, &(Terms){{few, begun, ended, open}, {1, 1, -1, -1}, 4});
+}
+
+/* Those open a year ago and those begun are those ended and those open now. @years: the two counts
+ * of each of @height rows. The row @open itself stands for a row of none. */
+static void
+add_turnovers (Sums *self, Count *const *years, guint height, guint open, gboolean has_before)
+{
+  static Count *const none[2];
+  Count *before = years[2 * open], *now = years[2 * open + 1];
+  guint from = open - MIN (open, FAR), to = MIN (height - 1, open + FAR);
+
+  for (guint i = from; i <= to && !safeguard_report_sums_are_spent (self); i++)
+    for (guint j = from; j <= to; j++)
+      {
+        Count *const *begun = i != open ? &years[2 * i] : none;
+        Count *const *ended = j != open ? &years[2 * j] : none;
+        guint apart = MAX (open, MAX (i, j)) - MIN (open, MIN (i, j));
+        double gaps[3];
+
+        if (i == j || (begun[1] == NULL && begun[0] == NULL && begun != none)
+            || (ended[1] == NULL && ended[0] == NULL && ended != none)
+            || (has_before
+                && get_value (before) + get_value (begun[1])
+                       != get_value (ended[1]) + get_value (now)))
+          continue;
+        for (guint q = 1; q < 4; q++)
+          gaps[q - 1] = get_quarter (now, q) - get_quarter (now, q - 1) - get_quarter (begun[1], q)
+                        + get_quarter (ended[1], q);
+        if (!is_believed (gaps, 3, has_before ? apart : G_MAXUINT))
+          continue;
+        if (has_before)
+          add_terms (self, &(Terms){{before, begun[1], ended[1], now}, {1, 1, -1, -1}, 4});
+        else
+          add_opening (self, begun[1], ended[1], now);
+        if (has_before && (begun[0] != NULL || ended[0] != NULL))
+          add_opening (self, begun[0], ended[0], before);
+      }
+}
+
+/* @indicators: NULL unless the rows are those that are no percentages. */
+static void
+add_years (Sums *self,
+           const SafeguardListing *listing,
+           Count *const *grid,
+           const GArray *indicators,
+           guint year)
+{
+  guint height = safeguard_listing_get_n_rows (listing), next = 0;
+  g_autofree Count **years = g_new0 (Count *, 2 * (gsize)height + 1);
+  g_autofree gboolean *may_be_open = g_new0 (gboolean, height + 1);
+
+  for (guint row = 0; row < height; row++)
+    {
+      const SafeguardYearIndicator *one = NULL;
+
+      while (indicators != NULL && (one == NULL || one->kind == SAFEGUARD_INDICATOR_PERCENT))
+        one = &g_array_index (indicators, SafeguardYearIndicator, next++);
+      may_be_open[row] = one == NULL || one->kind == SAFEGUARD_INDICATOR_ON_THE_DAY;
+      for (guint i = 0; i < 2; i++)
+        {
+          Count *count = years[2 * row + i] = grid[3 * row + 1 + i];
+
+          if (count == NULL)
+            {
+              may_be_open[row]
+                  &= i == 0 || safeguard_listing_get_cell (listing, row, 2)->has_number;
+              continue;
+            }
+          count->fellows = self->activity[i];
+          count->is_indicator = one != NULL;
+          count->is_on_the_day = one != NULL && one->kind == SAFEGUARD_INDICATOR_ON_THE_DAY;
+          g_ptr_array_insert (count->fellows, one != NULL ? -1 : 0, count);
+          for (guint q = 0; one != NULL && q < 4; q++)
+            {
+              SafeguardYearFigure figure = safeguard_year_indicator_get_figure (
+                  one, (SafeguardQuarter){year - 1 + i, q + 1});
+
+              count->quarters[q] = figure.state == SAFEGUARD_FIGURE_GIVEN ? figure.value : NAN;
+            }
+        }
+    }
+  for (guint row = 0; row < height; row++)
+    if (may_be_open[row] && (years[2 * row] != NULL || years[2 * row + 1] != NULL))
+      add_turnovers (self, years, height, row,
+                     years[2 * row] != NULL
+                         || safeguard_listing_get_cell (listing, row, 1)->has_number);
+}
+
+/* --- all tables */
+
+static void
+add_table (Sums *self,
+           const SafeguardReport *report,
+           const SafeguardReportTable *table,
+           const GPtrArray *internal,
+           GPtrArray *with_totals)
+{
+  const SafeguardListing *listing = table->listing;
+  guint height = safeguard_listing_get_n_rows (listing), width = listing->columns->len;
+  g_autofree Count **grid = g_new0 (Count *, (gsize)height * width + 1);
+  gboolean has_years
+      = width == 3 && g_str_equal (safeguard_report_get_column (listing, 1)->id, "last_year");
+
+  for (guint i = 0; i < height * width; i++)
+    grid[i] = add_count (self, listing, i, internal);
+  /* Each audit has its own cases. */
+  if (g_str_equal (listing->id, "audits"))
+    {
+      for (guint row = 0; row < height; row++)
+        add_pairs (self, &grid[row * width], width);
+      return;
+    }
+  if (has_years)
+    add_years (self, listing, grid,
+               report->records != NULL && g_str_equal (listing->id, "activity")
+                   ? report->records->indicators
+                   : NULL,
+               report->year);
+  for (guint i = 0; i < height * width; i++)
+    {
+      guint row = i / width, column = i % width;
+
+      if (grid[i] == NULL)
+        continue;
+      g_ptr_array_add (table->ends_in_total ? with_totals : self->lists[!has_years || column == 2],
+                       grid[i]);
+      add_runs (self, &grid[i], -(gssize)width, row, table->ends_in_total && row == height - 1);
+      add_runs (self, &grid[i], width, height - 1 - row, FALSE);
+      if (has_years)
+        continue;
+      add_runs (self, &grid[i], -1, column, FALSE);
+      add_runs (self, &grid[i], 1, width - 1 - column, FALSE);
+    }
+}
+
+Sums *
+safeguard_report_sums_new (const SafeguardReport *report,
+                           const GArray *tables,
+                           const GPtrArray *internal)
+{
+  Sums *self = g_new (Sums, 1);
+  g_autoptr (GPtrArray) with_totals = g_ptr_array_new ();
+
+  *self = (Sums){g_ptr_array_new_with_free_func (free_count),
+                 g_ptr_array_new_with_free_func (free_sum),
+                 {g_ptr_array_new (), g_ptr_array_new ()},
+                 {g_ptr_array_new (), g_ptr_array_new ()}};
+  for (guint i = 0; i < tables->len; i++)
+    add_table (self, report, &g_array_index (tables, SafeguardReportTable, i), internal,
+               with_totals);
+  for (guint i = 0; i < with_totals->len; i++)
+    add_repeats (self, with_totals->pdata[i]);
+  for (guint i = 0; i < 2; i++)
+    add_pairs (self, (Count **)self->lists[i]->pdata, self->lists[i]->len);
+
+  return self;
+}
+
+void
+safeguard_report_sums_free (Sums *self)
+{
+  for (guint i = 0; i < 2; i++)
+    {
+      g_ptr_array_unref (self->lists[i]);
+      g_ptr_array_unref (self->activity[i]);
+    }
+  g_ptr_array_unref (self->counts);
+  g_ptr_array_unref (self->sums);
+  g_free (self);
+}
