@@ -136,7 +136,10 @@ add_figure (const SafeguardOfficeLine *line,
   figure.state = read_value (line, column, &figure.value);
   if (figure.state == SAFEGUARD_FIGURE_GIVEN
       && strchr (safeguard_office_cell (line->row, column->index), '%') != NULL)
-    indicator->kind = SAFEGUARD_INDICATOR_PERCENT;
+    {
+      indicator->kind = SAFEGUARD_INDICATOR_PERCENT;
+      figure.has_sign = TRUE;
+    }
   g_array_append_val (indicator->figures, figure);
 }
 
@@ -248,6 +251,7 @@ settle (SafeguardOffice *self, SafeguardYearIndicator *indicator)
 {
   GArray *figures = indicator->figures;
   gboolean is_share = indicator->kind == SAFEGUARD_INDICATOR_PERCENT;
+  const SafeguardYearFigure *unsure = NULL;
   guint n = 0;
 
   g_array_sort (figures, compare_figures);
@@ -256,7 +260,7 @@ settle (SafeguardOffice *self, SafeguardYearIndicator *indicator)
       SafeguardYearFigure *last
           = n > 0 ? &g_array_index (figures, SafeguardYearFigure, n - 1) : NULL;
 
-      is_share &= figure->value <= 1;
+      is_share &= figure->value <= 1 && !figure->has_sign;
       if (last == NULL || compare_figures (last, figure) != 0)
         g_array_index (figures, SafeguardYearFigure, n++) = *figure;
       else if (figure->state >= last->state)
@@ -271,7 +275,16 @@ settle (SafeguardOffice *self, SafeguardYearIndicator *indicator)
   g_array_set_size (figures, n);
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearFigure, figure, figures)
     if (is_share)
-      figure->value = (double)(gint64)(figure->value * 1e6 + 0.5) / 1e4;
+      {
+        figure->value = (double)(gint64)(figure->value * 1e6 + 0.5) / 1e4;
+        if (figure->value > 0 && figure->at.sheet == NULL)
+          unsure = figure;
+      }
+  /* A file of text may have it either way. */
+  if (unsure != NULL)
+    safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_READ_AS, unsure->at,
+                             "no percentage of this indicator is above 1, so 0.5 is read as 50%%; "
+                             "write 0.5%% for a half of one in a hundred");
 }
 
 void

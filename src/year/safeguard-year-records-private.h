@@ -103,7 +103,8 @@ typedef struct
   SafeguardCellPlace at;
   SafeguardQuarter quarter;
   SafeguardYearFigureState state;
-  double value; /* a percentage runs to 100 */
+  double value;      /* a percentage runs to 100 */
+  gboolean has_sign; /* "0.4%" */
 } SafeguardYearFigure;
 
 typedef enum

@@ -64,6 +64,14 @@ class NothingLostTest(unittest.TestCase):
         meetings = 'Meeting,Body,Date,State,Notes\nM1,Strategic Board,15/12/2027,Planned,Replaces the cancelled one'
         self.assertEqual(answer({'meetings.csv': meetings})['agenda']['meeting'], '2027-12-15')
 
+    def test_a_small_percentage_stays_small(self):
+        head = 'Ref,Indicator,Agency,Kind,Q1 2027-28,Q2 2027-28\nI1,Repeat plans,Council,Percent,'
+        for typed, figure, is_told in (('0.2%,0.4%', 0.4, False), ('0.2,0.4', 40, True), ('2,0.4', 0.4, False)):
+            with self.subTest(typed=typed):
+                tables = answer({'scorecard.csv': head + typed})['tables']
+                self.assertEqual(tables['figures']['rows'][0]['value'], figure)
+                self.assertEqual('is read as 50%' in json.dumps(tables['faults']), is_told)
+
 
 if __name__ == '__main__':
     unittest.main()
