@@ -9,6 +9,7 @@ safeguard_sources += files(
   'safeguard-report-written.c',
   'safeguard-report-learning.c',
   'safeguard-report-making.c',
+  'safeguard-report-names.c',
   'safeguard-report-numbers.c',
   'safeguard-report-partnership.c',
   'safeguard-report-write.c',

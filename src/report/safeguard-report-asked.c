@@ -6,6 +6,7 @@
 
 #include "safeguard-assurance-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-policy-private.h"
 #include "safeguard-timescales-private.h"
 
 /* Packs name contents in their own words. The first of these that a name holds tells its section.
@@ -40,14 +41,41 @@ find_place (SafeguardReport *report, const char *content)
   return safeguard_report_find_section (report, content);
 }
 
+/* Where a newer edition of the document is in force and was not read, both. */
+static const char *
+name_document (SafeguardReport *report, const SafeguardLayers *layers, SafeguardCitation *citation)
+{
+  const char *document = safeguard_citation_get_document (citation), *because;
+
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    {
+      const SafeguardPack *pack = safeguard_layers_get_pack (layers, i);
+      const char *newer
+          = safeguard_node_say (safeguard_node_get (safeguard_pack_find (pack, "sources"),
+                                                    safeguard_citation_get_source (citation)),
+                                "title");
+
+      if (newer != NULL && strcmp (newer, document) != 0
+          && g_strcmp0 (safeguard_pack_get_carries_over (pack, &because),
+                        safeguard_citation_get_edition (citation))
+                 == 0)
+        return safeguard_report_print (report, "%s, taken to ask what %s did", newer, document);
+    }
+
+  return document;
+}
+
 static void
-ask_for (SafeguardReport *report, SafeguardReportSection *section, SafeguardProvision *provision)
+ask_for (SafeguardReport *report,
+         const SafeguardLayers *layers,
+         SafeguardReportSection *section,
+         SafeguardProvision *provision)
 {
   GListModel *citations = safeguard_provision_get_citations (provision);
 
   for (guint i = 0; i < g_list_model_get_n_items (citations); i++)
     {
-      const char *document = safeguard_citation_get_document (safeguard_list_peek (citations, i));
+      const char *document = name_document (report, layers, safeguard_list_peek (citations, i));
 
       if (section->asked_by == NULL)
         section->asked_by = safeguard_report_print (report, "%s", document);
@@ -103,7 +131,8 @@ safeguard_report_add_asked (const SafeguardReportMaking *self)
       const char *clock = safeguard_provision_get_value (provision, "clocks");
 
       for (; contents != NULL && *contents != NULL; contents++)
-        ask_for (self->report, find_place (self->report, *contents), provision);
+        ask_for (self->report, safeguard_policy_peek_layers (policy),
+                 find_place (self->report, *contents), provision);
       if (clock != NULL)
         find_due (self->report, owed, safeguard_timescales_find (rules->timescales, clock, NULL));
     }

@@ -2,9 +2,10 @@
 #include <math.h>
 #include <string.h>
 
+#include "safeguard-ledger-private.h"
 #include "safeguard-markup-writer-private.h"
 #include "safeguard-printed-page-private.h"
-#include "safeguard-report-private.h"
+#include "safeguard-report-public-private.h"
 
 /* The report as the public reads it. Every number on it comes from the public tables. */
 
@@ -149,9 +150,11 @@ add_years_chart (GString *page, const SafeguardListing *listing)
     }
 }
 
+#define LEFT_OUT "[Words on a single review are left out here.]"
+
 /* An empty line ends a paragraph; other lines stay lines. */
 static void
-add_written (GString *page, const char *written)
+add_written (GString *page, const char *written, const SafeguardIncidentNames *incidents)
 {
   g_auto (GStrv) lines = g_strsplit (written, "\n", -1);
   gboolean is_open = FALSE;
@@ -159,12 +162,13 @@ add_written (GString *page, const char *written)
   for (char **line = lines; *line != NULL; line++)
     {
       gboolean is_empty = g_strstrip (*line)[0] == '\0';
+      const char *text = safeguard_incident_names_are_in (incidents, *line) ? LEFT_OUT : *line;
 
       if (!is_empty)
         g_string_append (page, is_open ? "<br>\n" : "<p>");
       else if (is_open)
         g_string_append (page, "</p>\n");
-      safeguard_markup_add_text (page, *line);
+      safeguard_markup_add_text (page, text);
       is_open = !is_empty;
     }
   if (is_open)
@@ -267,7 +271,8 @@ static void
 add_section (GString *page,
              const SafeguardReportSection *section,
              const GPtrArray *listings,
-             guint *next)
+             guint *next,
+             const SafeguardIncidentNames *incidents)
 {
   g_string_append (page, "<h2 style=\"font-size:1.45em;border-top:1px solid #333;"
                          "padding-top:.5em\" id=\"");
@@ -285,7 +290,7 @@ add_section (GString *page,
       g_string_append (page, "</p>\n");
     }
   if (section->written != NULL)
-    add_written (page, section->written);
+    add_written (page, section->written, incidents);
   for (guint i = 0; section->tables != NULL && i < section->tables->len; i++)
     {
       const SafeguardReportTable *table = &g_array_index (section->tables, SafeguardReportTable, i);
@@ -304,14 +309,17 @@ safeguard_report_write_page (const SafeguardReport *self)
                                             name != NULL ? ": yearly report" : "Yearly report",
                                             self->year, (self->year + 1) % 100);
   GString *page = safeguard_printed_page_begin (title);
+  g_autoptr (SafeguardIncidentNames) incidents = safeguard_incident_names_new (self->records);
   guint next = 0;
 
   g_string_append_printf (page, "<p>1 April %u to 31 March %u</p>\n", self->year, self->year + 1);
+  if (self->today <= safeguard_financial_year_end ((gint)self->year))
+    g_string_append (page, "<p><strong>" SAFEGUARD_REPORT_NOT_ENDED "</strong></p>\n");
   add_contents (page, self->sections);
   for (guint i = 0; i < self->sections->len; i++)
     if (is_shown (&g_array_index (self->sections, SafeguardReportSection, i)))
       add_section (page, &g_array_index (self->sections, SafeguardReportSection, i), listings,
-                   &next);
+                   &next, incidents);
 
   return safeguard_printed_page_end (page, NULL);
 }

@@ -71,6 +71,9 @@ GPtrArray *safeguard_report_summarise (const SafeguardReport *self);
 /* For the office too. (transfer full) */
 GBytes *safeguard_report_write_workbook (const SafeguardReport *self, GError **error);
 
+#define SAFEGUARD_REPORT_NOT_ENDED                                                                 \
+  "The year has not ended: its end is counted as if nothing more were recorded."
+
 /* What stands in place of a suppressed number, whether it is small or guards one that is. */
 #define SAFEGUARD_REPORT_SUPPRESSED "*"
 

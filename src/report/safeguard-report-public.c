@@ -6,14 +6,6 @@
 
 /* In the place of every text that names an incident. */
 #define SOME_REVIEW "A single review, or several"
-/* A shorter reference may be a word, if its case is not heeded. */
-#define SHORTEST_IN_ANY_CASE 3
-
-typedef struct
-{
-  GHashTable *refs;
-  gsize longest;
-} Incidents;
 
 /* --- what is worked out from counts */
 
@@ -75,41 +67,15 @@ hide_derived (const SafeguardListing *listing, GHashTable *labels, gboolean hide
 
 /* --- single incidents */
 
-static char *
-make_key (const char *text, gsize length)
-{
-  return length < SHORTEST_IN_ANY_CASE ? g_strndup (text, length)
-                                       : g_ascii_strdown (text, (gssize)length);
-}
-
-static void
-list_incidents (const SafeguardYearRecords *records, Incidents *incidents)
-{
-  for (guint i = 0; records != NULL && i < records->incidents->len; i++)
-    {
-      const char *ref = g_array_index (records->incidents, SafeguardYearIncident, i).ref;
-
-      if (ref == NULL || ref[strspn (ref, "0123456789")] == '\0')
-        continue;
-      g_hash_table_add (incidents->refs, make_key (ref, strlen (ref)));
-      incidents->longest = MAX (incidents->longest, strlen (ref));
-    }
-}
-
-/* A ledger may give "Review SI1/SI2" or "Child A's review" as the purpose of a payment. */
 static gboolean
-names_incident (const char *text, const Incidents *incidents)
+row_names_incident (const SafeguardListing *listing,
+                    guint row,
+                    const SafeguardIncidentNames *incidents)
 {
-  for (const char *at = text; at != NULL && *at != '\0'; at++)
-    for (gsize n = 1;
-         (at == text || !g_ascii_isalnum (at[-1])) && n <= incidents->longest && at[n - 1] != '\0';
-         n++)
-      {
-        g_autofree char *key = g_ascii_isalnum (at[n]) ? NULL : make_key (at, n);
-
-        if (key != NULL && g_hash_table_contains (incidents->refs, key))
-          return TRUE;
-      }
+  for (guint i = 0; i < listing->columns->len; i++)
+    if (safeguard_incident_names_are_in (incidents,
+                                         safeguard_listing_get_cell (listing, row, i)->text))
+      return TRUE;
 
   return FALSE;
 }
@@ -137,9 +103,10 @@ merge_last_row (SafeguardListing *listing, guint into)
 }
 
 /* Rows that are named after incidents become one, or they would count them. Those of indicators
- * and of percentages cannot be added up. */
+ * and of percentages cannot be added up. A row of words alone may be those of one family, and goes.
+ */
 static SafeguardListing *
-copy_listing (const SafeguardListing *listing, const Incidents *incidents)
+copy_listing (const SafeguardListing *listing, const SafeguardIncidentNames *incidents)
 {
   g_autofree SafeguardListingColumn *columns
       = g_new0 (SafeguardListingColumn, listing->columns->len + 1);
@@ -159,6 +126,8 @@ copy_listing (const SafeguardListing *listing, const Incidents *incidents)
 
   for (guint row = 0; row < safeguard_listing_get_n_rows (listing); row++)
     {
+      if (!adds_up && !has_others && row_names_incident (listing, row, incidents))
+        continue;
       for (guint i = 0; i < listing->columns->len; i++)
         {
           const SafeguardListingCell *cell = safeguard_listing_get_cell (listing, row, i);
@@ -166,11 +135,13 @@ copy_listing (const SafeguardListing *listing, const Incidents *incidents)
           if (cell->has_number)
             safeguard_listing_put_number (copy, TRUE, cell->number);
           else
-            safeguard_listing_put_text (copy, names_incident (cell->text, incidents) ? SOME_REVIEW
-                                                                                     : cell->text);
+            safeguard_listing_put_text (
+                copy,
+                safeguard_incident_names_are_in (incidents, cell->text) ? SOME_REVIEW : cell->text);
         }
       if (!adds_up || has_others
-          || !names_incident (safeguard_listing_get_cell (listing, row, 0)->text, incidents))
+          || !safeguard_incident_names_are_in (incidents,
+                                               safeguard_listing_get_cell (listing, row, 0)->text))
         continue;
       if (merged < 0)
         merged = (int)row;
@@ -188,11 +159,9 @@ safeguard_report_list_public (const SafeguardReport *self)
   g_autoptr (GPtrArray) internal = g_ptr_array_new ();
   g_autoptr (GArray) of_children = g_array_new (FALSE, FALSE, sizeof (SafeguardReportTable));
   g_autoptr (GHashTable) labels = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr (GHashTable) refs = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  Incidents incidents = {refs, 0};
+  g_autoptr (SafeguardIncidentNames) incidents = safeguard_incident_names_new (self->records);
   SafeguardListing *shares = NULL;
 
-  list_incidents (self->records, &incidents);
   for (guint i = 0; i < self->sections->len; i++)
     {
       const GArray *tables = g_array_index (self->sections, SafeguardReportSection, i).tables;
@@ -206,7 +175,7 @@ safeguard_report_list_public (const SafeguardReport *self)
               g_ptr_array_add (internal, table.listing);
               continue;
             }
-          table.listing = copy_listing (table.listing, &incidents);
+          table.listing = copy_listing (table.listing, incidents);
           g_ptr_array_add (listings, table.listing);
           if (table.counts_children)
             g_array_append_val (of_children, table);

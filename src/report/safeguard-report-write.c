@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* A report for the office: its first screen, its JSON and its workbook. */
 #include "safeguard-report-making-private.h"
+#include "safeguard-report-public-private.h"
 
 #include "safeguard-ledger-private.h"
 
@@ -62,6 +63,19 @@ tell_faults (const SafeguardReport *self, GPtrArray *lines)
                                              n_in_files));
 }
 
+static void
+tell_named (const SafeguardReport *self, GPtrArray *lines)
+{
+  g_autoptr (SafeguardIncidentNames) incidents = safeguard_incident_names_new (self->records);
+  g_autoptr (GPtrArray) titles = g_ptr_array_new ();
+
+  for (guint i = 0; i < self->sections->len; i++)
+    if (safeguard_incident_names_are_in (incidents, get_section (self, i)->written))
+      g_ptr_array_add (titles, (char *)get_section (self, i)->title);
+  safeguard_year_tell_some (lines, "A line names a single incident, and is left off the page, in",
+                            titles);
+}
+
 GPtrArray *
 safeguard_report_summarise (const SafeguardReport *self)
 {
@@ -78,8 +92,7 @@ safeguard_report_summarise (const SafeguardReport *self)
                                            self->sections->len));
   g_ptr_array_add (lines, say_due (self));
   if (self->today <= safeguard_financial_year_end ((gint)self->year))
-    g_ptr_array_add (lines, g_strdup ("The year has not ended: its end is counted as if nothing "
-                                      "more were recorded."));
+    g_ptr_array_add (lines, g_strdup (SAFEGUARD_REPORT_NOT_ENDED));
   if (self->records->year != 0 && self->records->year != self->year)
     {
       g_autofree char *theirs = safeguard_financial_year_to_text ((gint)self->records->year);
@@ -88,6 +101,7 @@ safeguard_report_summarise (const SafeguardReport *self)
     }
   safeguard_year_tell_some (lines, "Missing, and asked for by law or guidance", asked);
   safeguard_year_tell_some (lines, asked->len > 0 ? "Also missing" : "Missing", others);
+  tell_named (self, lines);
   tell_faults (self, lines);
   for (guint i = 0; i < self->notes->len; i++)
     g_ptr_array_add (lines, g_strdup (self->notes->pdata[i]));

@@ -45,6 +45,31 @@ class VerbTest(unittest.TestCase):
         answer = json.loads(done.stdout)
         return answer, {part['id']: part for part in answer['contents']}
 
+    def page(self, year='2025-26'):
+        done = self.call('office', '--year', year, '--output', f'{year}.html')
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return ' '.join(done.stdout.split()), (self.home / f'{year}.html').read_text(encoding='utf-8')
+
+    def test_no_spelling_of_an_incident_reaches_the_page(self):
+        self.write('incidents.csv', 'Ref,Became aware,Notified,Rapid review sent\nBaby Quill (SI2),02/06/2025,04/06/2025,'
+                                    '20/06/2025\nChild K,01/09/2025,03/09/2025,19/09/2025\n')
+        self.write('foreword.txt', 'A full year.\nOur thanks for SI-2.\n\nOn baby quill.\nChildK too.\nA child knows.')
+        self.write('feedback.csv', 'Date,Who,How,What they said,What we changed\n'
+                                   '01/02/2026,A sister,Talk on Child K,Nobody listened,A form\n'
+                                   '02/02/2026,Pupils,Survey,Buses are late,A timetable\n')
+        told, page = self.page()
+        self.assertNotRegex(page, r'(?i)SI-2|quill|child ?k\b|Nobody listened')
+        for kept in ('A full year.', 'A child knows.', 'Buses are late'):
+            self.assertIn(kept, page)
+        self.assertIn('left off the page, in: Foreword', told)
+
+    def test_the_page_says_that_its_year_goes_on(self):
+        self.assertIn('The year has not ended', self.page('2026-27')[1])
+        self.assertNotIn('The year has not ended', self.page()[1])
+
+    def test_the_guidance_in_force_is_named(self):
+        self.assertIn('Children 2026, taken to ask what', self.answer()[1]['effect']['asked_by'])
+
     def test_the_edges_of_the_year(self):
         answer, _ = self.answer()
         self.assertEqual(answer['actions_by_source']['all'], {
