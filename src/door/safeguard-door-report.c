@@ -1,9 +1,120 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-door-files-private.h"
 
+#include <string.h>
+
+#include "safeguard-office-beside-private.h"
 #include "safeguard-report-private.h"
 
 /* A partnership's yearly report through the door. */
+
+typedef enum
+{
+  ROLE_RECORDS,
+  ROLE_RETURNS,
+  ROLE_BESIDE,
+} Role;
+
+/* Some of the files, borrowed. Both end in NULL. */
+typedef struct
+{
+  GPtrArray *bytes, *names;
+} Part;
+
+static void
+part_clear (Part *self)
+{
+  g_ptr_array_unref (self->bytes);
+  g_ptr_array_unref (self->names);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Part, part_clear)
+
+/* Each name under @node gives @role to the last file of that name which has no other yet: two
+ * exports may be called alike. */
+static void
+read_role (
+    const SafeguardNode *node, const char **names, Role role, Role *roles, SafeguardIssueLog *log)
+{
+  g_autofree const char **listed = safeguard_node_as_texts (node, log);
+  guint n = names != NULL ? g_strv_length ((char **)names) : 0;
+
+  for (guint i = 0; listed != NULL && listed[i] != NULL; i++)
+    {
+      guint behind = n;
+
+      while (behind > 0
+             && (roles[behind - 1] != ROLE_RECORDS || strcmp (names[behind - 1], listed[i]) != 0))
+        behind--;
+      if (behind == 0)
+        {
+          safeguard_node_complain (
+              node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+              "name %u is not among those under \"files\", or is given more often than there",
+              i + 1);
+          return;
+        }
+      roles[behind - 1] = role;
+    }
+}
+
+static gboolean
+is_census (const char *name)
+{
+  const char *ending = strrchr (name, '.');
+
+  return ending != NULL && g_ascii_strcasecmp (ending, ".xml") == 0;
+}
+
+/* The office's own files, or else the council's returns. */
+static Part
+select_part (const SafeguardCaseFiles *files,
+             const char **names,
+             const Role *roles,
+             gboolean of_returns)
+{
+  Part self = {g_ptr_array_new (), g_ptr_array_new ()};
+
+  for (guint i = 0; i < files->n; i++)
+    {
+      const char *name = names != NULL ? names[i] : "";
+
+      if ((roles[i] == ROLE_RETURNS || is_census (name)) != of_returns
+          || (roles[i] == ROLE_BESIDE && !safeguard_office_is_report (name)
+              && !safeguard_office_is_writing (name, files->bytes[i])))
+        continue;
+      g_ptr_array_add (self.bytes, files->bytes[i]);
+      g_ptr_array_add (self.names, (char *)name);
+    }
+  g_ptr_array_add (self.bytes, NULL);
+  g_ptr_array_add (self.names, NULL);
+
+  return self;
+}
+
+/* (transfer full) */
+static SafeguardReport *
+read_report (const SafeguardCaseFiles *files,
+             const char **names,
+             const Role *roles,
+             SafeguardReportAsked asked,
+             GError **error)
+{
+  g_auto (Part) office = select_part (files, names, roles, FALSE);
+  g_auto (Part) returns = select_part (files, names, roles, TRUE);
+  const SafeguardCaseFiles own = {(GBytes *const *)office.bytes->pdata, office.bytes->len - 1,
+                                  files->watch, files->watch_data};
+
+  asked.returns = (const char *const *)returns.names->pdata;
+  asked.returns_bytes = (GBytes *const *)returns.bytes->pdata;
+  asked.watch = files->watch;
+  asked.watch_data = files->watch_data;
+  if (!safeguard_case_files_tell_watcher (&own, error))
+    return NULL;
+
+  return safeguard_report_read (
+      own.bytes, names != NULL ? (const char *const *)office.names->pdata : NULL, &asked, error);
+}
 
 static void
 add_csv (const SafeguardReport *report, SafeguardJson *builder)
@@ -34,6 +145,7 @@ safeguard_door_answer_report (SafeguardDoor *door,
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
   g_autofree const char **names = safeguard_case_files_read_names (files, root, log);
   SafeguardReportAsked asked = {.catalogue = safeguard_door_peek_catalogue (door)};
+  g_autofree Role *roles = g_new0 (Role, files->n + 1);
   gboolean csv = FALSE, html = FALSE, workbook = FALSE;
 
   safeguard_node_as_day (safeguard_node_require (root, "on", log), log, &asked.today);
@@ -42,11 +154,15 @@ safeguard_door_answer_report (SafeguardDoor *door,
   safeguard_node_as_boolean (safeguard_node_get (root, "csv"), log, &csv);
   safeguard_node_as_boolean (safeguard_node_get (root, "html"), log, &html);
   safeguard_node_as_boolean (safeguard_node_get (root, "workbook"), log, &workbook);
-  if (!safeguard_issue_log_check (log, error) || !safeguard_case_files_require (files, error)
-      || !safeguard_case_files_tell_watcher (files, error))
+  if (names == NULL || g_strv_length ((char **)names) == files->n)
+    {
+      read_role (safeguard_node_get (root, "returns"), names, ROLE_RETURNS, roles, log);
+      read_role (safeguard_node_get (root, "beside"), names, ROLE_BESIDE, roles, log);
+    }
+  if (!safeguard_issue_log_check (log, error) || !safeguard_case_files_require (files, error))
     return NULL;
 
-  g_autoptr (SafeguardReport) report = safeguard_report_read (files->bytes, names, &asked, error);
+  g_autoptr (SafeguardReport) report = read_report (files, names, roles, asked, error);
   g_autoptr (SafeguardJson) builder = safeguard_json_new ();
 
   if (report == NULL)

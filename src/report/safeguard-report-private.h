@@ -48,6 +48,9 @@ typedef struct
   const char *year; /* "2025-26"; NULL: that of the records */
   SafeguardDayNumber today;
   const char *const *returns; /* the paths of the council's returns; it ends in NULL, or is NULL */
+  GBytes *const *returns_bytes; /* unless NULL, what each holds: @returns are then only names */
+  gboolean (*watch) (gsize read, gpointer data); /* a SafeguardCaseWatch of the returns, or NULL */
+  gpointer watch_data;
 } SafeguardReportAsked;
 
 /* Of an office's files, the text files beside them, last year's report.json and JSON

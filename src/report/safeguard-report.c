@@ -2,6 +2,7 @@
 /* From an office's files to its yearly report. */
 #include "safeguard-report-making-private.h"
 
+#include "safeguard-caseload-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-office-beside-private.h"
 
@@ -47,8 +48,11 @@ settle_year (SafeguardReport *self, const SafeguardReportAsked *asked, GError **
     return FALSE;
   if (year == 0)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                           "the records tell no year: name one, such as 2025-26");
+      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL, "%s",
+                           self->records->sources->len == 0 && self->records->questions->len > 0
+                               ? "no table is recognised by its headings, such as Action, Owner "
+                                 "and Due, and nothing tells the year"
+                               : "the records tell no year: name one, such as 2025-26");
       return FALSE;
     }
   self->year = (guint)year;
@@ -96,6 +100,21 @@ take_beside (const SafeguardReportMaking *making, GBytes *const *files, const ch
     }
 }
 
+/* (transfer full) */
+static SafeguardCaseload *
+read_returns (const SafeguardReport *self, const SafeguardReportAsked *asked, GError **error)
+{
+  g_autofree char *year = safeguard_financial_year_to_text ((gint)self->year);
+  const SafeguardCaseSaid said = {.year = year, .area = asked->area, .catalogue = asked->catalogue};
+
+  if (asked->returns_bytes != NULL)
+    return safeguard_caseload_read_bytes_watched (asked->returns_bytes, asked->returns, &said,
+                                                  asked->watch, asked->watch_data, error);
+
+  return safeguard_caseload_read_watched (asked->returns, &said, asked->watch, asked->watch_data,
+                                          error);
+}
+
 /* Takes @records, which are NULL where they could not be read. */
 static SafeguardReport *
 make (SafeguardYearRecords *records,
@@ -122,13 +141,10 @@ make (SafeguardYearRecords *records,
   if (!safeguard_year_asked_settle (&making.asked, error))
     return NULL;
 
-  g_autofree char *year = safeguard_financial_year_to_text ((gint)self->year);
   g_autoptr (SafeguardCaseload) returns = NULL;
 
   if (asked->returns != NULL && asked->returns[0] != NULL
-      && (returns = safeguard_caseload_read (asked->returns, year, NULL, asked->area,
-                                             asked->catalogue, error))
-             == NULL)
+      && (returns = read_returns (self, asked, error)) == NULL)
     return NULL;
   making.returns = returns;
   safeguard_report_take_records (&making, files, names);
