@@ -310,6 +310,14 @@ class Door {
   }
 
   /**
+   * @param {readonly {name: string, data: Uint8Array}[]} files
+   * @param {{signal?: import('./index').Signal}} options
+   */
+  reportAsync(files, options = {}) {
+    return this.#answerFilesLater('report', files, options);
+  }
+
+  /**
    * @param {keyof typeof FILE_OPTIONS} verb
    * @param {readonly {name: string, data: Uint8Array}[]} files
    * @param {object} options
@@ -360,7 +368,7 @@ class Door {
 const FILE_OPTIONS = {
   caseload: ['year', 'by', 'policy', 'on', 'rows', 'measure', 'period', 'rolling', 'population', 'publish', 'threshold', 'workbook'],
   year: ['on', 'policy', 'owner', 'group', 'csv', 'html', 'workbook', 'new'],
-  report: ['on', 'year', 'policy', 'csv', 'html', 'workbook'],
+  report: ['on', 'year', 'policy', 'returns', 'beside', 'csv', 'html', 'workbook'],
 };
 
 /**

@@ -411,14 +411,35 @@ export interface ReportOptions {
   /** "2025-26"; that of the records if left out. */
   year?: string;
   policy?: string;
+  /** The names of the files that are the council's returns. One that ends in .xml is that anyway. */
+  returns?: readonly string[];
+  /** The names of the files that were only found beside the others: no table is read of them. */
+  beside?: readonly string[];
   csv?: boolean;
   html?: boolean;
   workbook?: boolean;
 }
 
+export interface ReportPart {
+  id: string;
+  title: string;
+  /** The law or the edition of the guidance. */
+  asked_by: string | null;
+  /** What it lacks; null if it is filled. */
+  missing: string | null;
+  owed_by: string | null;
+}
+
 /** A partnership's yearly report. Only `html` and `csv` are for the public. */
 export interface Report {
+  year: string;
+  due: string | null;
   summary: {headline: string; lines: string[]};
+  contents: (ReportPart & {written: string | null})[];
+  missing: ReportPart[];
+  /** Figures that disagree. */
+  faults: {says: string; place: string | null}[];
+  tables: Record<string, YearTable>;
   csv?: {id: string; title: string; text: string}[];
   html?: string;
   /** In base64. */
@@ -524,6 +545,7 @@ export class Door {
   yearAsync(files: readonly CaseFile[], options?: YearOptions & {signal?: Signal}): Promise<Year>;
   /** The yearly report, from those files and what people wrote. */
   report(files: readonly CaseFile[], options?: ReportOptions): Report;
+  reportAsync(files: readonly CaseFile[], options?: ReportOptions & {signal?: Signal}): Promise<Report>;
   /** The day so many working days later in England, or earlier if below nothing. */
   workingDays(date: string, days: number): string;
   close(): void;

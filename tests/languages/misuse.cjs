@@ -127,6 +127,12 @@ async function later() {
   const read = door.caseloadAsync([changed]);
   changed.data.fill(0);
   assert.equal((await read).children, 1);
+  const ofReport = [[actions, list], {year: '2023-24', on: '2026-04-14', returns: ['list.csv']}];
+  const report = await door.reportAsync(...ofReport);
+  assert.deepEqual(report, door.report(...ofReport));
+  assert.equal(report.tables.returns_in_full.rows.find(({what}) => what.startsWith('Referrals')).this_year, 1);
+  await assert.rejects(door.reportAsync([actions], {returns: ['list.csv']}), {code: 'wrong-value'});
+  await assert.rejects(door.reportAsync([actions, census], {signal: AbortSignal.abort()}), {code: 'stopped'});
   await assert.rejects(door.caseloadAsync([census], {signal: AbortSignal.abort()}), {code: 'stopped'});
 
   const day = {'safeguard-request': 1, verb: 'working-days', date: '2019-12-20'};

@@ -19,6 +19,11 @@ const headline: string = ruling.summary.headline;
 const late: (number | undefined)[] = door.caseload([{name: 'census.xml', data: new Uint8Array()}], {rows: 20})
   .overdue.rows.map(({days_late}) => days_late);
 
+export const owed: Promise<(string | null)[]> = door.reportAsync([], {year: '2025-26', returns: ['annex-a.xlsx']})
+  .then(({missing}) => missing.map(({owed_by}) => owed_by));
+
+// @ts-expect-error: the returns are among the files, and are named
+door.report([], {returns: [new Uint8Array()]});
 // @ts-expect-error: a file has a name
 door.caseload([new Uint8Array()]);
 // @ts-expect-error: a form is about a contact or an incident

@@ -34,6 +34,11 @@ assert.ok(caseload.children > 0);
 assert.deepEqual(read.at(-1), [data.length, data.length]);
 assert.deepEqual(await door.caseloadAsync([{name: 'census.xml', data}]), caseload);
 await assert.rejects(door.caseloadAsync([{name: 'census.xml', data}], {signal: AbortSignal.abort()}), {code: 'stopped'});
+const actions = new TextEncoder().encode('Ref,Action,Owner,Raised,Due\nA1,Plan,Police,01/09/2023,31/10/2023\n');
+const ofReport = [[{name: 'Actions.csv', data: actions}, {name: 'census.xml', data}], {year: '2023-24', on: '2024-04-14'}];
+const report = await door.reportAsync(...ofReport);
+assert.deepEqual(report, door.report(...ofReport));
+assert.equal(report.tables.returns_in_full.rows.find(({what}) => what === 'Referrals').this_year, 10);
 assert.throws(() => door.caseload('census.xml'), {code: 'wrong-type'});
 
 door.close();

@@ -8,6 +8,8 @@ const later: string = await door.answerAsync('{}');
 const caseload: Caseload = await door.caseloadAsync([{name: 'a.csv', data: new Uint8Array()}],
   {rows: 20, progress: (read, all) => console.log(read / all), signal: new AbortController().signal});
 
+export const page: string | undefined = (await door.reportAsync([], {returns: ['a.csv'], html: true})).html;
+
 // @ts-expect-error: a page has no files, so a pack is its text
 open({packs: ['ours.yaml']});
 // @ts-expect-error: a door is opened by a promise

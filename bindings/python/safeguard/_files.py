@@ -8,7 +8,7 @@ import re
 import tempfile
 import warnings
 import zipfile
-from typing import IO, Any, ClassVar, Iterable, Optional, Tuple, Type, TypeVar, Union
+from typing import IO, Any, ClassVar, Iterable, List, Mapping, Optional, Tuple, Type, TypeVar, Union
 
 from ._door import SHARED, Answer, Door
 from ._error import refusal
@@ -68,13 +68,16 @@ class Subject:
 
     def __init__(self, files: Union[File, Iterable[File]], *, door: Optional[Door] = None, **keys: Any) -> None:
         given: Any = [files] if _is_one(files) else files
-        read = [_read(file, number) for number, file in enumerate(given, 1)]
+        self._begin([_read(file, number) for number, file in enumerate(given, 1)], door, keys)
+
+    def _begin(self, read: List[Tuple[str, bytes]], door: Optional[Door], keys: Mapping[str, Any]) -> None:
+        """Empties `read`, so that no file is held twice."""
         self._door = door or SHARED
         self._data = b''.join(content for _name, content in read)
         self._sizes = [len(content) for _name, content in read]
         self._request = {'safeguard-request': 1, 'verb': self._VERB, 'files': [name for name, _content in read],
                          'on': today(), **members(keys)}
-        del read
+        read.clear()
         self.answer: Answer = self._ask()
 
     @classmethod
