@@ -2,14 +2,18 @@
 /* eslint-env node, browser */
 // A business manager makes the draft of the yearly report.
 import assert from 'node:assert/strict';
+import {execFileSync} from 'node:child_process';
 import {readFileSync, readdirSync} from 'node:fs';
 import {fileURLToPath} from 'node:url';
 import {after, before, test} from 'node:test';
 import {AXE, resize, saved, start} from './browser.mjs';
+import {PROGRAM} from './program.mjs';
 
 const OFFICE = fileURLToPath(new URL('../door/office/', import.meta.url));
 const file = (name, text) => ({name, mimeType: 'text/plain', buffer: Buffer.from(text)});
 const RECORDS = readdirSync(OFFICE).map(name => file(name, readFileSync(OFFICE + name)));
+const CENSUS = fileURLToPath(new URL('../../examples/files/census.xml', import.meta.url));
+const LIST = 'Child ID,Date of referral\nA-1,2025-05-02\nA-2,2025-04-01\nA-3,2026-03-31\n';
 let pages;
 before(async () => {
   pages = await start();
@@ -55,7 +59,47 @@ test('what is missing, and the page, a table and the numbers saved', async () =>
   assert.deepEqual(page.requests.filter(address => /^https?:/.test(address)), []);
 });
 
+/** What the screen saves is what the command writes. */
+async function assertAsCommand(page, ...words) {
+  const output = await pages.file('report.html', '');
+  const told = JSON.parse(execFileSync(PROGRAM, ['report', OFFICE, ...words, '--on', '2026-04-14', '--json', '--output', output]));
+  await page.getByRole('heading', {name: told.summary.headline}).waitFor();
+  const own = JSON.parse((await press(page, 'Save report.json')).text);
+  assert.deepEqual(Object.fromEntries(Object.keys(told).map(name => [name, own[name]])), told);
+  assert.equal((await press(page, 'Save report.html')).text, readFileSync(output, 'utf8'));
+  return own.tables.returns_in_full?.rows.find(({what}) => what.startsWith('Referrals')).this_year;
+}
+
+async function setYear(page, text) {
+  await page.getByLabel('Year', {exact: true}).fill(text);
+  await page.keyboard.press('Enter');
+}
+
+test('a list of children, and an area', async () => {
+  const list = await pages.file('list.csv', LIST);
+  const page = await opened(RECORDS);
+  await page.getByLabel('The council’s returns').setInputFiles(list);
+  await page.getByText('Chosen: list.csv').waitFor();
+  assert.equal(await assertAsCommand(page, '--returns', list), 3);
+  await page.getByLabel('Area').selectOption('salford');
+  await assertAsCommand(page, '--returns', list, '--policy', 'salford');
+  await assertAccessible(page);
+  await page.getByRole('button', {name: 'Leave the returns out'}).click();
+  assert.equal(await assertAsCommand(page, '--policy', 'salford'), undefined);
+  assert.deepEqual(page.troubles, []);
+});
+
+test('a census among the records, and a year that is mistyped at first', async () => {
+  const page = await opened([...RECORDS, file('census.xml', readFileSync(CENSUS))]);
+  await setYear(page, 'soon');
+  await page.locator('#files-error p').waitFor();
+  assert.equal(await page.getByRole('button', {name: 'Save report.html'}).count(), 0);
+  await assertAccessible(page);
+  await setYear(page, '2023-24');
+  assert.equal(await assertAsCommand(page, CENSUS, '--year', '2023-24'), 10);
+});
+
 test('a file that holds no records is refused', async () => {
   const page = await opened([file('notes.csv', 'Zebra,Yak\n1,2\n')]);
-  assert.match(await page.innerText('#files-error'), /We cannot read/);
+  assert.match(await page.innerText('#files-error'), /We cannot make the report: no table is recognised/);
 });

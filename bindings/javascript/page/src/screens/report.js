@@ -5,100 +5,195 @@ import {ending, refusal} from '../files.js';
 import {saveFile} from '../record.js';
 
 const TITLE = 'Our yearly report';
+// Lines of the first screen that stand in full below it.
+const TOLD_BELOW = /^(Missing|Also missing|Figures disagree)/;
 
-/** @param {string} text */
-const heading = text => element('h1', {class: 'govuk-heading-l', tabindex: -1}, text);
 /** @param {string} text */
 const subheading = text => element('h2', {class: 'govuk-heading-m'}, text);
 /** @param {string} title @param {string[]} lines */
 const listed = (title, lines) => lines.length === 0 ? [] : [subheading(title),
   element('ul', {class: 'govuk-list govuk-list--bullet'}, ...lines.map(line => element('li', {}, line)))];
+/** @param {string} text */
+const errorOf = text => element('p', {class: 'govuk-error-message'}, element('span', {class: 'govuk-visually-hidden'}, 'Error: '), text);
 
 /**
- * @param {string[]} errors
- * @param {(files: File[]) => void} read
+ * @param {HTMLElement} control
+ * @param {string} label
+ * @param {string} hint
  */
-function invitation(errors, read) {
-  /** @type {HTMLInputElement} */
-  const input = element('input', {class: 'govuk-file-upload', id: 'files', type: 'file', multiple: true,
-    accept: '.xlsx,.ods,.csv,.tsv,.txt,.json,.xml', 'aria-describedby': 'files-hint files-error', change: () => read([...input.files ?? []])});
-  return element('div', {}, heading(TITLE),
-    paragraph('The files stay on this computer. This page sends nothing, and changes no file.', 'sg-note'),
-    element('div', {class: `sg-drop govuk-form-group${errors.length > 0 ? ' govuk-form-group--error' : ''}`},
-      element('label', {class: 'govuk-label govuk-label--m', for: 'files'}, 'Drop your files here, or choose them'),
-      element('div', {id: 'files-hint', class: 'govuk-hint'},
-        'All at once: the year’s records, what people wrote as text files, and last year’s report.json if you have it.'),
-      element('div', {id: 'files-error', role: 'alert'}, ...errors.map(text =>
-        element('p', {class: 'govuk-error-message'}, element('span', {class: 'govuk-visually-hidden'}, 'Error: '), text))), input));
+function field(control, label, hint) {
+  control.setAttribute('aria-describedby', `${control.id}-hint files-error`);
+  return element('div', {class: 'govuk-form-group'},
+    element('label', {class: 'govuk-label govuk-label--s', for: control.id}, label),
+    element('div', {id: `${control.id}-hint`, class: 'govuk-hint'}, hint), control);
 }
 
 /**
- * @param {any} answer
- * @param {() => void} close
+ * @param {string} id
+ * @param {string} accept
+ * @param {(files: File[]) => void} take
  */
-function result({html, csv, ...own}, close) {
-  return element('div', {}, heading(own.summary.headline),
-    ...listed('What is missing', own.missing.map((/** @type {any} */ one) =>
-      `${one.title}: ${one.missing}${one.owed_by ? ` (owed by ${one.owed_by})` : ''}`)),
-    ...listed('Figures that disagree', own.faults.map((/** @type {any} */ one) => one.says)),
+function upload(id, accept, take) {
+  /** @type {HTMLInputElement} */
+  const input = element('input', {class: 'govuk-file-upload', id, type: 'file', multiple: true, accept, change: () => {
+    const files = [...input.files ?? []];
+    // The same file may be chosen again once it is mended.
+    input.value = '';
+    take(files);
+  }});
+  return input;
+}
+
+/** @param {import('../../../../node/index').Report} answer */
+function result({html = '', csv = [], ...own}) {
+  return [...own.summary.lines.filter(line => !TOLD_BELOW.test(line)).map(line => paragraph(line)),
+    ...listed('What is missing', own.missing.map(one => `${one.title}: ${one.missing}${one.owed_by ? ` (owed by ${one.owed_by})` : ''}`)),
+    ...listed('Figures that disagree', own.faults.map(one => one.says)),
     subheading('For the public'),
     paragraph('Small numbers of children are suppressed. What people wrote stands as they wrote it: read it before you publish.'),
     button('Save report.html', () => saveFile('report.html', html, 'text/html'), true),
-    details('Save a table as CSV', ...csv.map((/** @type {{id: string, title: string, text: string}} */ table) =>
+    details('Save a table as CSV', ...csv.map(table =>
       element('div', {}, button(table.title, () => saveFile(`${table.id}.csv`, `\uFEFF${table.text}`, 'text/csv'))))),
     subheading('For the office only'),
     paragraph('report.json has every number, small ones and single incidents too. Keep it: next year’s report reads it.'),
-    element('div', {class: 'govuk-button-group'},
-      button('Save report.json', () => saveFile('report.json', `${JSON.stringify(own, null, 2)}\n`, 'application/json')),
-      button('Close these files', close)));
+    button('Save report.json', () => saveFile('report.json', `${JSON.stringify(own, null, 2)}\n`, 'application/json'))];
 }
 
+/** @param {File} one @param {File} other */
+const isSame = (one, other) => one.name === other.name && one.size === other.size;
+
+/** @param {File[]} files */
+const refusalsOf = async files => (await Promise.all(files.map(file => refusal(file)))).flatMap(error => error ?? []);
+
 /**
- * The draft of a partnership's yearly report, and what it still lacks.
+ * The draft of a partnership's yearly report, and what it still lacks. The fields stay where they are while it changes.
  * @param {import('../types').Tools} tools
  */
 export function report(tools) {
-  const node = element('div', {});
+  /** @type {File[]} */
+  let records = [];
+  /** @type {File[]} */
+  let returns = [];
   // Only the last that was asked is shown.
   let asked = 0;
 
-  /** @param {HTMLElement} part @param {string} focused */
-  const show = (part, focused = 'h1') => {
-    node.replaceChildren(part);
-    /** @type {HTMLElement | null} */ (node.querySelector(focused))?.focus();
-  };
+  const again = () => ask().catch(tools.fail);
+  const heading = element('h1', {class: 'govuk-heading-l', tabindex: -1}, TITLE);
+  const year = element('input', {class: 'govuk-input govuk-input--width-10', id: 'year', autocomplete: 'off', change: again});
+  const area = element('select', {class: 'govuk-select', id: 'policy', change: again},
+    ...[{value: '', label: 'The national ones alone'}, ...tools.areas].map(({value, label}) => element('option', {value}, label)));
+  const files = upload('files', '.xlsx,.ods,.csv,.tsv,.txt,.json,.xml', given => open(given).catch(tools.fail));
+  const filesField = field(files, 'Drop your files here, or choose them',
+    'All at once: the year’s records, what people wrote as text files, and last year’s report.json if you have it.');
+  const council = upload('returns', '.xlsx,.ods,.csv,.tsv,.txt,.xml', given => addReturns(given).catch(tools.fail));
+  const councilField = field(council, 'The council’s returns, if you have them',
+    'The children in need census, Annex A or another list of children. The report has their totals, and no child.');
+  const taken = element('div', {id: 'returns-taken'});
+  const errors = element('div', {id: 'files-error', role: 'alert'});
+  const shown = element('div', {});
+  const closing = element('div', {}, button('Close these files', close));
+  const node = element('div', {}, heading,
+    paragraph('The files stay on this computer. This page sends nothing, and changes no file.', 'sg-note'), errors, filesField, shown,
+    subheading('Year, area and returns'), field(year, 'Year', 'Such as 2025-26. Left empty, it is that of most of your records.'),
+    field(area, 'Area', 'Whose arrangements add their rules.'), councilField, closing);
 
-  /** @param {string[]} errors */
-  function start(errors = []) {
-    asked++;
-    show(invitation(errors, files => open(files).catch(tools.fail)), errors.length > 0 ? 'input' : 'h1');
+  filesField.classList.add('sg-drop');
+  councilField.classList.add('sg-drop');
+  councilField.append(taken);
+  // What is dropped anywhere else is the office's own.
+  councilField.addEventListener('drop', event => {
+    event.preventDefault();
+    event.stopPropagation();
+    addReturns([...event.dataTransfer?.files ?? []]).catch(tools.fail);
+  });
+
+  /** @param {HTMLElement[]} parts @param {string[]} refusals @param {string} title */
+  function show(parts, refusals = [], title = TITLE) {
+    node.removeAttribute('aria-busy');
+    heading.textContent = title;
+    errors.replaceChildren(...refusals.map(errorOf));
+    shown.replaceChildren(...parts);
+    filesField.hidden = parts.length > 0;
+    closing.hidden = records.length + returns.length === 0;
+    taken.replaceChildren(...returns.length === 0 ? [] : [paragraph(`Chosen: ${returns.map(file => file.name).join(', ')}`),
+      button('Leave the returns out', () => {
+        returns = [];
+        council.focus();
+        again();
+      })]);
+    if (refusals.length > 0)
+      errors.scrollIntoView({block: 'nearest'});
   }
 
-  /** @param {File[]} files */
-  async function open(files) {
-    // An empty text is something that is still owed.
-    const tables = files.filter(file => !['json', 'txt'].includes(ending(file.name)));
-    const refusals = (await Promise.all(tables.map(file => refusal(file)))).flatMap(error => error ?? []);
-    if (refusals.length > 0 || files.length === 0) {
-      start(refusals);
+  function close() {
+    records = [];
+    returns = [];
+    again();
+    heading.focus();
+  }
+
+  /** What was shown goes at once: it is not to be saved for the report of another year. */
+  async function ask() {
+    const mine = ++asked;
+    if (records.length === 0) {
+      show([]);
       return;
     }
-    const mine = ++asked;
-    show(element('div', {}, heading(TITLE), element('p', {class: 'govuk-body', role: 'status'}, 'Reading your files.'),
-      button('Stop', () => start())));
-    const answer = await tools.report(files, {on: tools.now().slice(0, 10), html: true, csv: true}).catch(error => {
+    show([element('p', {class: 'govuk-body', role: 'status'}, 'Reading your files.'), button('Stop', close)]);
+    node.setAttribute('aria-busy', 'true');
+    const answer = await tools.report([...records, ...returns], {on: tools.now().slice(0, 10), year: year.value.trim() || null,
+      policy: area.value || null, returns: returns.map(file => file.name), html: true, csv: true}).catch(error => {
       if (mine === asked)
-        start();
+        show([]);
       throw error;
     });
     if (mine !== asked)
       return;
-    if (answer.error)
-      start([`We cannot read ${answer.error.source ? `“${answer.error.source}”` : 'these files'}: ${answer.error.message}`]);
-    else
-      show(result(answer, () => start()));
+    if (answer.error) {
+      const {source, message} = answer.error;
+      const isOfFile = [...records, ...returns].some(file => file.name === source);
+      show([], [`We cannot ${isOfFile ? `read “${source}”` : 'make the report'}: ${message}`]);
+      return;
+    }
+    show(result(answer), [], answer.summary.headline);
+    tools.say(answer.summary.headline);
   }
 
-  start();
+  /** @param {File[]} given */
+  async function addReturns(given) {
+    const refusals = await refusalsOf(given);
+    if (refusals.length > 0) {
+      errors.replaceChildren(...refusals.map(errorOf));
+      errors.scrollIntoView({block: 'nearest'});
+      return;
+    }
+    const isOther = (/** @type {File} */ file) => !given.some(one => isSame(one, file));
+    records = records.filter(isOther);
+    returns = [...returns.filter(isOther), ...given];
+    await ask();
+  }
+
+  /** @param {File[]} given */
+  async function open(given) {
+    // An empty text is something that is still owed.
+    const refusals = await refusalsOf(given.filter(file => !['json', 'txt'].includes(ending(file.name))));
+    if (refusals.length > 0) {
+      asked++;
+      records = [];
+      show([], refusals);
+      files.focus();
+      return;
+    }
+    const others = given.filter(file => !returns.some(one => isSame(one, file)));
+    const own = others.filter(file => ending(file.name) !== 'xml');
+    returns = [...returns, ...others.filter(file => !own.includes(file))];
+    // A census alone joins the records that are open.
+    if (own.length > 0)
+      records = own;
+    heading.focus();
+    await ask();
+  }
+
+  show([]);
   return {node, title: TITLE, ready: Promise.resolve(), open, close() {}};
 }
