@@ -16,7 +16,9 @@ Files = Union[File, Iterable[File], Mapping[str, File]]
 Named = Tuple[Optional[str], Any]
 # Folders in folders, as the command reads them.
 _DEEPEST = 4
-_OWN_ENDINGS = (*_ENDINGS, '.xls', '.txt', '.json')
+# Of those that the library cannot read it says so.
+_WRITTEN = ('.txt', '.docx', '.docm', '.doc', '.odt', '.rtf', '.pdf', '.pages', '.md')
+_OWN_ENDINGS = (*_ENDINGS, *_WRITTEN, '.xls', '.json')
 
 
 def _listed(folder: pathlib.Path) -> List[pathlib.Path]:
@@ -70,7 +72,7 @@ def _gather(given: List[Named]) -> Tuple[List[Named], List[Named]]:
         files += _named([folder / _MAPPING for folder in folders if os.path.isfile(folder / _MAPPING)][:1])
     known = {name for name, _one in files}
     beside = _named(path for folder in dict.fromkeys(around) for path in _listed(folder)
-                    if (path.suffix.lower() == '.txt' or _is_earlier_report(path)) and path.is_file())
+                    if (path.suffix.lower() in _WRITTEN or _is_earlier_report(path)) and path.is_file())
     return files, [(name, path) for name, path in beside if name not in known]
 
 

@@ -82,9 +82,9 @@ export function report(tools) {
   const year = element('input', {class: 'govuk-input govuk-input--width-10', id: 'year', autocomplete: 'off', change: again});
   const area = element('select', {class: 'govuk-select', id: 'policy', change: again},
     ...[{value: '', label: 'The national ones alone'}, ...tools.areas].map(({value, label}) => element('option', {value}, label)));
-  const files = upload('files', '.xlsx,.ods,.csv,.tsv,.txt,.json,.xml', given => open(given).catch(tools.fail));
+  const files = upload('files', '.xlsx,.ods,.csv,.tsv,.txt,.docx,.json,.xml', given => open(given).catch(tools.fail));
   const filesField = field(files, 'Drop your files here, or choose them',
-    'All at once: the year’s records, what people wrote as text files, and last year’s report.json if you have it.');
+    'All at once: the year’s records, what people wrote as text or Word files, and last year’s report.json if you have it.');
   const council = upload('returns', '.xlsx,.ods,.csv,.tsv,.txt,.xml', given => addReturns(given).catch(tools.fail));
   const councilField = field(council, 'The council’s returns, if you have them',
     'The children in need census, Annex A or another list of children. The report has their totals, and no child.');
@@ -176,7 +176,7 @@ export function report(tools) {
   /** @param {File[]} given */
   async function open(given) {
     // An empty text is something that is still owed.
-    const refusals = await refusalsOf(given.filter(file => !['json', 'txt'].includes(ending(file.name))));
+    const refusals = await refusalsOf(given.filter(file => !['json', 'txt', 'docx'].includes(ending(file.name))));
     if (refusals.length > 0) {
       asked++;
       records = [];
