@@ -66,30 +66,33 @@ is_census (const char *name)
   return ending != NULL && g_ascii_strcasecmp (ending, ".xml") == 0;
 }
 
-/* The office's own files, or else the council's returns. */
-static Part
-select_part (const SafeguardCaseFiles *files,
-             const char **names,
-             const Role *roles,
-             gboolean of_returns)
+/* Adds the files that have @role, and says how many. */
+static guint
+add_files (
+    Part *self, const SafeguardCaseFiles *files, const char **names, const Role *roles, Role role)
 {
-  Part self = {g_ptr_array_new (), g_ptr_array_new ()};
+  guint before = self->bytes->len;
 
   for (guint i = 0; i < files->n; i++)
     {
       const char *name = names != NULL ? names[i] : "";
 
-      if ((roles[i] == ROLE_RETURNS || is_census (name)) != of_returns
-          || (roles[i] == ROLE_BESIDE && !safeguard_office_is_report (name)
+      if ((is_census (name) ? ROLE_RETURNS : roles[i]) != role
+          || (role == ROLE_BESIDE && !safeguard_office_is_report (name)
               && !safeguard_office_is_writing (name, files->bytes[i])))
         continue;
-      g_ptr_array_add (self.bytes, files->bytes[i]);
-      g_ptr_array_add (self.names, (char *)name);
+      g_ptr_array_add (self->bytes, files->bytes[i]);
+      g_ptr_array_add (self->names, (char *)name);
     }
-  g_ptr_array_add (self.bytes, NULL);
-  g_ptr_array_add (self.names, NULL);
 
-  return self;
+  return self->bytes->len - before;
+}
+
+static void
+end_part (Part *self)
+{
+  g_ptr_array_add (self->bytes, NULL);
+  g_ptr_array_add (self->names, NULL);
 }
 
 /* (transfer full) */
@@ -100,8 +103,15 @@ read_report (const SafeguardCaseFiles *files,
              SafeguardReportAsked asked,
              GError **error)
 {
-  g_auto (Part) office = select_part (files, names, roles, FALSE);
-  g_auto (Part) returns = select_part (files, names, roles, TRUE);
+  g_auto (Part) office = {g_ptr_array_new (), g_ptr_array_new ()};
+  g_auto (Part) returns = {g_ptr_array_new (), g_ptr_array_new ()};
+
+  asked.n_beside = add_files (&office, files, names, roles, ROLE_BESIDE);
+  add_files (&office, files, names, roles, ROLE_RECORDS);
+  add_files (&returns, files, names, roles, ROLE_RETURNS);
+  end_part (&office);
+  end_part (&returns);
+
   const SafeguardCaseFiles own = {(GBytes *const *)office.bytes->pdata, office.bytes->len - 1,
                                   files->watch, files->watch_data};
 

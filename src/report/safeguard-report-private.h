@@ -51,6 +51,7 @@ typedef struct
   GBytes *const *returns_bytes; /* unless NULL, what each holds: @returns are then only names */
   gboolean (*watch) (gsize read, gpointer data); /* a SafeguardCaseWatch of the returns, or NULL */
   gpointer watch_data;
+  guint n_beside; /* so many of the first files in memory were only found beside the records */
 } SafeguardReportAsked;
 
 /* Of an office's files, the text files beside them, last year's report.json and JSON

@@ -196,7 +196,7 @@ safeguard_report_read (GBytes *const *files,
   if (names == NULL || g_strv_length ((char **)names) != n)
     return make (safeguard_year_records_read_named (files, names, error), files, NULL, asked,
                  error);
-  for (guint i = 0; i <= n; i++)
+  for (guint i = MIN (asked->n_beside, n); i <= n; i++)
     if (i == n || !safeguard_office_is_json (names[i]))
       {
         g_ptr_array_add (tables, files[i]);

@@ -14,6 +14,8 @@ import safeguard
 ROOT = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'])
 CENSUS = ROOT / 'examples' / 'files' / 'census.xml'
 LIST = b'Child ID,Date of referral\nA-1,2025-05-02\nA-2,2025-04-01\nA-3,2026-03-31\n'
+WORD = ('<w:document xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"><w:body>'
+        '<w:p><w:r><w:t>Words of {}</w:t></w:r></w:p></w:body></w:document>')
 ON = '2026-04-14'
 
 
@@ -42,8 +44,13 @@ class ReportTest(unittest.TestCase):
     def test_a_folder_and_a_list_of_children(self):
         (self.office / 'deeper').mkdir()
         (self.office / 'Risks.csv').rename(self.office / 'deeper' / 'Risks.csv')
+        for name in ('effect.docx', 'minutes.docx', 'deeper/reviews.docx'):
+            with zipfile.ZipFile(self.office / name, 'w') as word:
+                word.writestr('word/document.xml', WORD.format(name))
         report = safeguard.Report(self.office, returns=self.list, policy='salford', on=ON)
         self.assertEqual(referrals(report), 3)
+        self.assertIn('Words of effect', report.to_html())
+        self.assertNotIn('Words of deeper', report.to_html())
         self.assert_as_command(report, self.office, '--returns', self.list, '--policy', 'salford')
 
     def test_a_census_is_known_by_its_ending(self):

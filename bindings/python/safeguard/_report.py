@@ -17,8 +17,9 @@ Named = Tuple[Optional[str], Any]
 # Folders in folders, as the command reads them.
 _DEEPEST = 4
 # Of those that the library cannot read it says so.
-_WRITTEN = ('.txt', '.docx', '.docm', '.doc', '.odt', '.rtf', '.pdf', '.pages', '.md')
-_OWN_ENDINGS = (*_ENDINGS, *_WRITTEN, '.xls', '.json')
+_DOCUMENTS = ('.docx', '.docm', '.doc', '.odt', '.rtf', '.pdf', '.pages', '.md')
+_OWN_ENDINGS = (*_ENDINGS, '.xls', '.txt', '.json')
+_ALWAYS_WRITTEN = ('foreword.', 'effect.', 'scrutineer.')
 
 
 def _listed(folder: pathlib.Path) -> List[pathlib.Path]:
@@ -30,12 +31,19 @@ def _listed(folder: pathlib.Path) -> List[pathlib.Path]:
         raise refusal('file-unreadable', f'cannot be read: {error.strerror}', source=name_of(folder)) from error
 
 
+def _is_document(path: pathlib.Path) -> bool:
+    return path.suffix.lower() in _DOCUMENTS
+
+
 def _in_folder(folder: pathlib.Path, depth: int = 1) -> List[pathlib.Path]:
     found: List[pathlib.Path] = []
     for path in _listed(folder):
         if path.is_dir() and depth < _DEEPEST and not path.is_symlink():
             found += _in_folder(path, depth + 1)
         elif path.suffix.lower() in _OWN_ENDINGS and path.name.lower() != _MAPPING and path.is_file():
+            found.append(path)
+        # Further down, Police.docx may be what the police wrote of a child.
+        elif _is_document(path) and (depth == 1 or path.name.lower().startswith(_ALWAYS_WRITTEN)) and path.is_file():
             found.append(path)
     return found
 
@@ -55,13 +63,16 @@ def _named(files: Any) -> List[Named]:
 def _gather(given: List[Named]) -> Tuple[List[Named], List[Named]]:
     """The files with those of folders and the mapping; and what else beside them may be a text or an earlier report."""
     files: List[Named] = []
+    documents: List[Named] = []
     folders: List[pathlib.Path] = []
     around: List[pathlib.Path] = []
     for name, one in given:
         if not isinstance(one, pathlib.Path):
             files.append((name, one))
         elif os.path.isdir(one):
-            files += _named(_in_folder(one))
+            found = _in_folder(one)
+            files += _named(path for path in found if not _is_document(path))
+            documents += _named(path for path in found if _is_document(path))
             folders.append(one)
         else:
             files.append((name, one))
@@ -72,8 +83,9 @@ def _gather(given: List[Named]) -> Tuple[List[Named], List[Named]]:
         files += _named([folder / _MAPPING for folder in folders if os.path.isfile(folder / _MAPPING)][:1])
     known = {name for name, _one in files}
     beside = _named(path for folder in dict.fromkeys(around) for path in _listed(folder)
-                    if (path.suffix.lower() in _WRITTEN or _is_earlier_report(path)) and path.is_file())
-    return files, [(name, path) for name, path in beside if name not in known]
+                    if (path.suffix.lower() in ('.txt', *_DOCUMENTS) or _is_earlier_report(path))
+                    and path.is_file())
+    return files, documents + [(name, path) for name, path in beside if name not in known]
 
 
 class Report(Subject):
