@@ -38,13 +38,17 @@ learn_all (Reported *self, const SafeguardNode *root)
   if (figures != NULL)
     {
       SAFEGUARD_NODE_FOREACH (one, figures)
-        learn (self, self->indicators, safeguard_report_get_text (one, "indicator"),
-               safeguard_report_get_text (one, "this_year"));
+        {
+          learn (self, self->indicators, safeguard_report_get_text (one, "indicator"),
+                 safeguard_report_get_text (one, "this_year"));
+        }
     }
   if (paid != NULL)
     {
       SAFEGUARD_NODE_FOREACH (one, paid)
-        learn (self, self->contributions, one->key, safeguard_report_get_text (one, "paid"));
+        {
+          learn (self, self->contributions, one->key, safeguard_report_get_text (one, "paid"));
+        }
     }
 }
 
