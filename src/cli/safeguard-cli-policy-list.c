@@ -84,6 +84,42 @@ is_replaced (JsonObject *answer, const char *area)
 /* As wide as the table above, whatever the terminal. */
 #define LINE 78
 
+/* A layer of the library that has one edition and no end, so that its days tell nobody anything. */
+static gboolean
+is_standing (JsonObject *answer, guint i, const char *today)
+{
+  JsonObject *edition = safeguard_json_element (answer, "editions", i);
+
+  return safeguard_json_boolean (edition, "bundled") && !is_short (edition)
+         && !safeguard_json_boolean (edition, "overlay") && !is_followed (answer, i)
+         && (i == 0 || !is_followed (answer, i - 1)) && safeguard_json_text (edition, "to") == NULL
+         && g_strcmp0 (state_of (answer, i, today), "in force") == 0;
+}
+
+/* Those layers by id alone, as many on a line as fit. */
+static void
+print_standing (JsonObject *answer, const char *today, SafeguardPage *page)
+{
+  static const char state[] = ": in force";
+  g_autoptr (GString) line = g_string_new (NULL);
+
+  for (guint i = 0; i < safeguard_json_length (answer, "editions"); i++)
+    {
+      const char *id = safeguard_json_text (safeguard_json_element (answer, "editions", i), "id");
+
+      if (!is_standing (answer, i, today))
+        continue;
+      if (line->len > 0 && line->len + 2 + strlen (id) + strlen (state) > LINE)
+        {
+          safeguard_page_line (page, SAFEGUARD_TONE_PLAIN, g_string_append (line, state)->str);
+          g_string_truncate (line, 0);
+        }
+      g_string_append_printf (line, "%s%s", line->len > 0 ? ", " : "  ", id);
+    }
+  if (line->len > 0)
+    safeguard_page_line (page, SAFEGUARD_TONE_PLAIN, g_string_append (line, state)->str);
+}
+
 /* The areas that are held in part, by name alone, as many on a line as fit. */
 static void
 print_in_part (JsonObject *answer, SafeguardPage *page)
@@ -138,7 +174,7 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
       const char *id = safeguard_json_text (edition, "id");
       gboolean same = strstr (id, area) != NULL;
 
-      if (is_short (edition))
+      if (is_short (edition) || is_standing (answer, i, today))
         continue;
 
       g_autofree char *below = g_strconcat (same ? "" : "  ", id, NULL);
@@ -156,6 +192,7 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
       g_ptr_array_add (rows, json_object_ref (edition));
     }
   safeguard_page_table (page, NULL, columns, rows);
+  print_standing (answer, today, page);
   print_in_part (answer, page);
   safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "",
                             "Any other area of England is answered by the national rules.");
