@@ -18,12 +18,23 @@
     <file alias="leeds.yaml">areas/leeds.yaml</file>
     <file alias="liverpool.yaml">areas/liverpool.yaml</file>
     <file alias="london.yaml">areas/london.yaml</file>
+    <file alias="manchester.yaml">areas/manchester.yaml</file>
+    <file alias="newcastle-upon-tyne.yaml">areas/newcastle-upon-tyne.yaml</file>
+    <file alias="norfolk.yaml">areas/norfolk.yaml</file>
+    <file alias="nottinghamshire.yaml">areas/nottinghamshire.yaml</file>
     <file alias="oldham.yaml">areas/oldham.yaml</file>
+    <file alias="sheffield.yaml">areas/sheffield.yaml</file>
     <file alias="somerset.yaml">areas/somerset.yaml</file>
+    <file alias="staffordshire.yaml">areas/staffordshire.yaml</file>
     <file alias="suffolk.yaml">areas/suffolk.yaml</file>
+    <file alias="surrey.yaml">areas/surrey.yaml</file>
     <file alias="sussex.yaml">areas/sussex.yaml</file>
     <file alias="sutton.yaml">areas/sutton.yaml</file>
+    <file alias="tameside.yaml">areas/tameside.yaml</file>
+    <file alias="trafford.yaml">areas/trafford.yaml</file>
+    <file alias="wakefield.yaml">areas/wakefield.yaml</file>
     <file alias="wigan.yaml">areas/wigan.yaml</file>
+    <file alias="wolverhampton.yaml">areas/wolverhampton.yaml</file>
     <file>bank-holidays-england-and-wales.yaml</file>
     <file>cheshire-west-and-chester-2019.yaml</file>
     <file>england-2010.yaml</file>

@@ -88,7 +88,7 @@ class LapsedTest(CommandTest):
     def test_a_notice_that_programs_show_has_no_command(self):
         """Nor has the answer on a child; the command is told to whoever looks at an area's arrangements."""
         concern = self.file('concern.json', DANGER)
-        for area, begins in (('hull', True), ('norfolk', True), ('stockport', False), ('london', False),
+        for area, begins in (('hull', True), ('rutland', True), ('stockport', False), ('london', False),
                              ('Borsetshire', False)):
             with self.subTest(area=area):
                 answer = self.answer('assess', '--policy', area, *TODAY, '--lapsed', concern)
@@ -141,7 +141,7 @@ class LapsedTest(CommandTest):
         concern = self.file('concern.json', DANGER)
         for area, code, edition, until in (
                 ('stockport', 'no-edition', 'stockport-2019', '2024-12-31'),
-                ('norfolk', 'unknown-area', None, None)):
+                ('rutland', 'unknown-area', None, None)):
             with self.subTest(area=area):
                 arguments = ('assess', '--policy', area, *TODAY, concern, '--json')
                 status, out, _ = self.run_command(*arguments)

@@ -105,6 +105,26 @@ class ShortPacks(CommandTest):
                 ruling = self.answer('dispute', '--policy', area, '-', given=json.dumps(dispute).encode())
                 self.assertEqual([clock['due'] for clock in ruling['clocks']], [due])
 
+    def test_a_school_against_social_care_is_told_the_areas_own_way(self):
+        for area, told in (('manchester', "Follow Manchester's own Escalation and Resolution Protocol"),
+                           ('newcastle', 'The front-line practitioners'), ('norfolk', "Follow Norfolk's procedure"),
+                           ('nottinghamshire', 'Escalating for the Right Outcome'), ('sheffield', '(of 2015, or a'),
+                           ('surrey', 'Finding Solutions Together'), ('tameside', 'Greater Manchester Escalation'),
+                           ('trafford', 'Greater Manchester Escalation'), ('wakefield', 'days are those of 2019'),
+                           ('wolverhampton', "Follow Wolverhampton's escalation policy")):
+            with self.subTest(area=area):
+                shown = self.text('dispute', '--policy', area, 'school disagrees with social care')
+                self.assertIn(told, ' '.join(shown.split()))
+
+    def test_the_first_screen_has_the_front_door_and_the_age_of_the_text(self):
+        for area, told in (('newcastle', 'of March 2018'), ('norfolk', '(CADS), by telephone'),
+                           ('nottinghamshire', 'as named in 2014'), ('sheffield', 'Safeguarding Hub (at any hour'),
+                           ('staffordshire', 'as named in 2016'), ('surrey', '(C-SPA)'), ('tameside', '(MARS)'),
+                           ('trafford', 'First Response'), ('wakefield', '(IFD)'), ('wolverhampton', 'an old page')):
+            with self.subTest(area=area):
+                shown = self.text('assess', '--policy', area, '--at', '2026-12-18T10:00', '-', given=NEEDS)
+                self.assertIn(told, ' '.join(shown.split()))
+
     def test_what_is_unknown_may_stand_in_the_rest(self):
         _, _, err = self.run_command('may', '--policy', 'essex', '--on', '2026-12-18', 'executive', 'decide',
                                      'improvement')

@@ -12,7 +12,7 @@ await test('the last edition answers on the rules of today', () => {
 });
 
 await test('an area without a pack is answered by the national rules', () => {
-    const policy = Safeguard.Catalogue.new(null).get_policy_or_lapsed('Norfolk', '2026-12-18');
+    const policy = Safeguard.Catalogue.new(null).get_policy_or_lapsed('Rutland', '2026-12-18');
     assertEqual(policy.area, 'england');
     assertEqual(policy.lapsed, null);
 });

@@ -61,7 +61,7 @@ test_who_answers (void)
        "are held, so the national rules answer."},
       {"Hull City Council", TODAY, "england", "england-2026", NULL, "Kingston upon Hull:"},
       {"hull", "2019-10-01", "england", "england-2018", NULL, "Kingston upon Hull:"},
-      {"norfolk", TODAY, "england", "england-2026", NULL, "Norfolk:"},
+      {"rutland", TODAY, "england", "england-2026", NULL, "Rutland:"},
       /* Held in part. */
       {"Essex County Council", TODAY, "essex", "essex-2025", NULL, NULL},
       {"London Borough of Barking & Dagenham", TODAY, "england", "england-2026", NULL,
@@ -130,7 +130,7 @@ test_programs_are_refused (void)
 
   g_assert_null (safeguard_catalogue_get_policy (catalogue, "stockport", today, &lapsed));
   g_assert_error (lapsed, SAFEGUARD_ERROR, SAFEGUARD_ERROR_NO_EDITION);
-  g_assert_null (safeguard_catalogue_get_policy (catalogue, "norfolk", today, &unheld));
+  g_assert_null (safeguard_catalogue_get_policy (catalogue, "rutland", today, &unheld));
   g_assert_error (unheld, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_AREA);
   g_assert_nonnull (strstr (unheld->message, "national rules"));
 }

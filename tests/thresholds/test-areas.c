@@ -39,7 +39,7 @@ static const struct
   const char *complex; /* the duty where several complex needs call for a statutory assessment */
 } areas[] = {
     {"england", {0}, NULL},
-    {"norfolk", {0}, NULL},
+    {"rutland", {0}, NULL},
     {"stockport", {1, 1, 2, 2, 3, 0, 0, 0, 0, 4, 4, 0}, NULL},
     {"salford", {0}, NULL},
     {"cheshire-west-and-chester", {0}, NULL},
@@ -58,11 +58,22 @@ static const struct
     {"kent", {1, 1, 2, 2, 3, 3, 3, 0, 2, 4, 4, 0}, NULL},
     {"leeds", {0}, NULL},
     {"liverpool", {1, 1, 2, 2, 3, 4, 4, 0, 0, 4, 4, 0}, NULL},
+    {"manchester", {0}, NULL},
+    {"newcastle-upon-tyne", {1, 1, 2, 2, 2, 0, 0, 0, 0, 0, 0, 0}, NULL},
+    {"norfolk", {0}, NULL},
+    {"nottinghamshire", {1, 1, 2, 2, 2, 0, 0, 0, 0, 0, 0, 0}, NULL},
     {"oldham", {0}, NULL},
+    {"sheffield", {0}, NULL},
     {"somerset", {0, 0, 2, 2, 3, 3, 3, 0, 0, 4, 4, 0}, NULL},
+    {"staffordshire", {1, 1, 2, 2, 3, 0, 0, 0, 0, 0, 0, 0}, NULL},
     {"suffolk", {1, 1, 2, 2, 3, 3, 3, 0, 0, 4, 4, 0}, NULL},
+    {"surrey", {0}, NULL},
     {"sutton", {1, 1, 2, 2, 3, 0, 0, 0, 0, 0, 0, 0}, NULL},
+    {"tameside", {0, 0, 2, 2, 2, 3, 3, 0, 0, 4, 4, 0}, NULL},
+    {"trafford", {1, 1, 2, 2, 2, 0, 0, 0, 0, 0, 0, 0}, NULL},
+    {"wakefield", {0}, NULL},
     {"wigan", {1, 1, 2, 2, 3, 4, 4, 0, 0, 4, 4, 0}, NULL},
+    {"wolverhampton", {0}, NULL},
 };
 
 static SafeguardCatalogue *catalogue;

@@ -1,0 +1,74 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# The county alone: the city of Nottingham has a threshold document of its own.
+safeguard-pack: 1
+id: nottinghamshire-2025
+area: nottinghamshire
+title: "Pathway to Provision (levels as named in 2014)"
+in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+published: 2025-01-01
+builds-on: [england]
+sources:
+  levels:
+    title: "Pathway to Provision (the levels are held as named in 2014)"
+    by: Nottinghamshire Safeguarding Children Partnership
+    url: https://nottinghamshire.gov.uk/care/childrens-social-care/nottinghamshire-children-and-families-alliance/pathway-to-provision
+  version-4:
+    title: "Pathway to Provision, version 4 (of 2014; replaced since)"
+    published: 2014
+    url: https://readkong.com/page/pathway-to-provision-multi-agency-thresholds-guidance-for-6858321
+  escalation:
+    title: "Escalating for the Right Outcome"
+    published: 2025-01
+    url: https://nottinghamshirescp.trixonline.co.uk/chapter/escalating-for-the-right-outcome-conflict-resolution-and-professional-disagreement-policy
+status:
+  reading: >-
+    the project's own, of the list of contents of version 4, which names the levels, the beginning of version 8, and
+    the beginning of the chapter on disagreements; what the levels mean was not read
+  note: "what was read does not say which needs belong to levels 3 and 4, so nothing leads above level 2"
+  in-part: {read: 2026-12-01, open: levels}
+
+thresholds:
+  levels:
+    - {number: 1, id: universal, name: Universal, duty: universal, cite: {document: version-4, section: Level 1}}
+    - number: 2
+      id: in-need-of-help-services
+      name: In need of help services
+      cite: {document: version-4, section: Level 2}
+    - number: 3
+      id: in-need-of-early-help-services
+      name: In need of early help services
+      duty: early-help
+      cite: {document: version-4, section: Level 3}
+    - number: 4
+      id: in-need-of-specialist-services
+      name: In need of specialist services
+      cite: {document: version-4, section: Level 4}
+  table:
+    rows:
+      - id: more-than-universal
+        when: {any: [additional-need, needs-unclear, increasing-unmet-need, complex-needs]}
+        then: {level: 2}
+        cite:
+          document: version-4
+          section: Level 2
+          verified: false
+          because: "of this level only the name was read"
+      - id: doing-well
+        when: {any: [good-progress, single-need-met-by-universal]}
+        then: {level: 1}
+        cite: {document: version-4, section: Level 1}
+  routes:
+    professional:
+      id: front-door
+      name: "the Multi-Agency Safeguarding Hub (MASH), or for early help the Early Help Unit"
+      cite: {document: levels}
+
+escalation:
+  ladders:
+    between-practitioners:
+      name: A disagreement between practitioners or their agencies about a child
+      by-reference:
+        name: "Nottinghamshire's policy Escalating for the Right Outcome"
+        says: "It was rewritten in January 2025; its stages and time limits are not held here."
+        cite: {document: escalation}
+      cite: {document: escalation}

@@ -1,0 +1,79 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+safeguard-pack: 1
+id: tameside-2025
+area: tameside
+title: "Tameside threshold guidance"
+in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+published: 2025-01-01
+builds-on: [england, greater-manchester]
+sources:
+  levels:
+    title: "Tameside threshold guidance"
+    by: Tameside Safeguarding Children Partnership
+    url: https://www.tamesidesafeguardingchildren.org.uk/professionals/thresholdguidance
+status:
+  reading: "the project's own, of the partnership's page on thresholds; the guidance itself was not read"
+  note: >-
+    the page names neither level 1 nor level 2, and no section of the Act: the duties are read from child in need
+    and child protection
+  in-part: {read: 2026-12-01, open: levels}
+
+definitions:
+  level-1:
+    name: "Level 1"
+    says: "the family information service and early help services give the help"
+    cite: {document: levels, section: "Level 1"}
+  level-2:
+    name: "Level 2"
+    says: "early help services work from an early help assessment"
+    cite: {document: levels, section: "Level 2"}
+  level-3:
+    name: "Level 3, Child in Need support"
+    says: "the hub is told at once; no early help assessment has to come first"
+    cite: {document: levels, section: "Level 3"}
+  level-4:
+    name: "Level 4, Statutory Child Protection"
+    says: "the child risks significant harm, and the hub is told at once"
+    cite: {document: levels, section: "Level 4"}
+
+thresholds:
+  levels:
+    - {number: 1, id: level-1, name: "(its name was not read)", cite: {document: levels, section: Level 1}}
+    - number: 2
+      id: level-2
+      name: "(its name was not read)"
+      duty: early-help
+      cite: {document: levels, section: Level 2}
+    - number: 3
+      id: child-in-need-support
+      name: Child in Need support
+      duty: section-17
+      cite: {document: levels, section: Level 3}
+    - number: 4
+      id: statutory-child-protection
+      name: Statutory Child Protection
+      duty: section-47
+      cite: {document: levels, section: Level 4}
+  table:
+    rows:
+      - id: harm
+        when: {any: [likely-significant-harm, significant-harm]}
+        then: {level: 4, statute: section-47}
+        cite: {document: levels, section: Level 4}
+      - id: child-in-need
+        when: {any: [significant-welfare-concern, health-or-development-impaired, disabled]}
+        then: {level: 3, statute: section-17}
+        cite: {document: levels, section: Level 3}
+      - id: early-help-assessment
+        when: {any: [additional-need, needs-unclear, increasing-unmet-need, complex-needs]}
+        then: {level: 2}
+        cite:
+          document: levels
+          section: Level 2
+          verified: false
+          because: "the page treats levels 1 and 2 together; the early help assessment is taken to mark level 2"
+  routes:
+    professional:
+      id: front-door
+      name: "the Children's Multi-Agency Safeguarding Hub, with the Multi-Agency Request for Service form (MARS)"
+      cite: {document: levels}
