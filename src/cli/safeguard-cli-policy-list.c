@@ -204,9 +204,16 @@ run (SafeguardCommand *command)
   if (!safeguard_command_check_arguments (command, 0, 0))
     return SAFEGUARD_EXIT_MISUSED;
 
+  if (!command->to_check && (command->on != NULL || command->explain))
+    return safeguard_command_misuse (command, "--on and --explain go with --to-check");
+
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 
-  return safeguard_command_ask (command, request, NULL, print);
+  if (!command->to_check)
+    return safeguard_command_ask (command, request, NULL, print);
+  safeguard_json_add_boolean (request, "to-check", TRUE);
+
+  return safeguard_command_ask (command, request, NULL, safeguard_cli_print_to_check);
 }
 
 const SafeguardCliVerb safeguard_cli_policy_list = {
@@ -216,7 +223,8 @@ const SafeguardCliVerb safeguard_cli_policy_list = {
     .summary = "the areas and editions that are held",
     .details = "Examples:\n"
                "  safeguard policy list\n"
+               "  safeguard policy list --to-check\n"
                "  safeguard policy list --packs my-packs/ --json",
-    .takes = SAFEGUARD_TAKES_KNOWN_ON,
+    .takes = SAFEGUARD_TAKES_KNOWN_ON | SAFEGUARD_TAKES_TO_CHECK,
     .run = run,
 };

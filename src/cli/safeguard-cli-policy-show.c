@@ -159,6 +159,30 @@ print_governance (JsonObject *answer, SafeguardPage *page)
   safeguard_page_list (page, "Checklists", checklists, answer, "checklists");
 }
 
+/* The area's own first, which the layers have last. */
+static void
+print_gaps (JsonObject *answer, SafeguardPage *page)
+{
+  guint n = safeguard_json_length (answer, "gaps");
+
+  if (json_object_has_member (answer, "gaps"))
+    safeguard_page_heading (page, n > 0 ? "Left open by the documents" : "No gap is declared.");
+  for (guint i = n; i > 0; i--)
+    {
+      JsonObject *gap = safeguard_json_element (answer, "gaps", i - 1);
+      g_autofree char *could_be = safeguard_json_length (gap, "could_be") > 0
+                                      ? safeguard_json_joined (gap, "could_be")
+                                      : NULL;
+      g_autofree char *says = g_strdup_printf ("%s: %s", safeguard_json_text (gap, "id"),
+                                               safeguard_json_text (gap, "says"));
+      g_autofree char *text = safeguard_cli_with_source (says, gap);
+
+      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ~ ", text);
+      if (could_be != NULL)
+        safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "    could be: ", could_be);
+    }
+}
+
 /* With @remarks, what else is said of each. */
 static void
 print_whole (JsonObject *answer, gboolean remarks, SafeguardPage *page)
@@ -185,6 +209,7 @@ print_whole (JsonObject *answer, gboolean remarks, SafeguardPage *page)
   safeguard_page_list (page, "Timescales", timescales, answer, "timescales");
   safeguard_cli_print_procedures (answer, page);
   safeguard_cli_print_particulars (answer, page);
+  print_gaps (answer, page);
 }
 
 /* --- the first screen: what is held, and how to ask for it */
@@ -324,8 +349,8 @@ print_held (JsonObject *answer, gboolean has_room, SafeguardPage *page)
   g_autofree char *ask = g_strdup_printf (
       "safeguard policy show --section NAME %s, where NAME is layers, levels, governance, seats, "
       "decisions, agencies, reports, audits, expectations, money, checklists, responsibilities, "
-      "facts, timescales, procedures, contacts, definitions, priorities, commitments, figures or "
-      "not-shown; --explain shows everything",
+      "facts, timescales, procedures, contacts, definitions, priorities, commitments, figures, "
+      "not-shown or gaps; --explain shows everything",
       area);
 
   safeguard_page_heading (page, heading);
@@ -375,7 +400,7 @@ find_section (const char *typed)
       {"timescales", "clocks"},      {"procedures", "disagreements"},
       {"procedures", "escalation"},  {"procedures", "disputes"},
       {"procedures", "reviews"},     {"contacts", "telephone numbers"},
-      {"not-shown", "not held"},
+      {"not-shown", "not held"},     {"gaps", "left open"},
   };
   g_autoptr (SafeguardNames) names = safeguard_names_new ();
   const char *found = NULL;
@@ -448,7 +473,7 @@ const SafeguardCliVerb safeguard_cli_policy_show = {
       "agencies, bodies and roles too.\n\n"
       "--section NAME shows one part: layers, levels, governance, seats, decisions, agencies,\n"
       "reports, audits, expectations, money, checklists, responsibilities, facts, timescales,\n"
-      "procedures, contacts, definitions, priorities, commitments, figures or not-shown.\n"
+      "procedures, contacts, definitions, priorities, commitments, figures, not-shown or gaps.\n"
       "--of WHO shows what an agency, a body or the holder of a seat is there to do.\n\n"
       "Examples:\n"
       "  safeguard policy show --section priorities --on 2019-10-01 cheshire-west-and-chester\n"

@@ -43,6 +43,7 @@ typedef enum
   SAFEGUARD_TAKES_SECOND_DAY = 1 << 20,
   SAFEGUARD_TAKES_RELEASE_NOTE = 1 << 21,
   SAFEGUARD_TAKES_FACTS = 1 << 22,
+  SAFEGUARD_TAKES_TO_CHECK = 1 << 30,
   SAFEGUARD_TAKES_GROUP = 1 << 23,    /* --group and --threshold */
   SAFEGUARD_TAKES_CASELOAD = 1 << 25, /* --measures, --overdue, --by, ... */
   SAFEGUARD_TAKES_CHILD = 1 << 26,
@@ -135,6 +136,7 @@ struct _SafeguardCommand
   char *new_workbook;
   gboolean tables[SAFEGUARD_CLI_MOST_TABLES]; /* in the order of the subjects of a year */
   gboolean missing;
+  gboolean to_check;
   char **returns;
   gboolean require_signed;
   GString *guesses; /* which days were guessed, or NULL */
@@ -288,6 +290,8 @@ void safeguard_cli_print_switched_off (JsonObject *answer, SafeguardPage *page);
 void safeguard_cli_print_procedures (JsonObject *answer, SafeguardPage *page);
 /* Contacts, definitions, priorities, commitments, figures and what could not be shown. */
 void safeguard_cli_print_particulars (JsonObject *answer, SafeguardPage *page);
+void
+safeguard_cli_print_to_check (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page);
 /* Who decides what, agencies, reports, audits and money, and seats and checklists that were asked
  * for alone; of these what the answer has. */
 void safeguard_cli_print_held (JsonObject *answer, gboolean remarks, SafeguardPage *page);

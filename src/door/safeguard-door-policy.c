@@ -5,6 +5,7 @@
 
 #include "safeguard-policy-show-private.h"
 #include "safeguard-responsibilities-private.h"
+#include "safeguard-to-check-private.h"
 
 /* Which editions there are, and what a policy says. */
 
@@ -13,7 +14,21 @@ safeguard_door_policy_list (SafeguardRequest *request, SafeguardJson *builder, G
 {
   SafeguardEditions *editions = safeguard_catalogue_peek_editions (request->catalogue);
 
+  gboolean to_check = FALSE;
+  SafeguardDayNumber day
+      = request->on != 0 ? request->on : safeguard_request_get_asked_day (request);
+  const SafeguardNode *asked = safeguard_node_get (request->root, "to-check");
+
+  safeguard_node_as_boolean (asked, request->log, &to_check);
+  if (to_check && day == 0)
+    safeguard_node_complain (asked, request->log, SAFEGUARD_ERROR_DAY_NOT_GIVEN, NULL,
+                             "what is to be checked depends on the day: give 'on' or 'today'");
+  if (!safeguard_request_check (request, error))
+    return FALSE;
+
   safeguard_door_begin_answer (builder);
+  if (to_check && !safeguard_to_check_write (request->catalogue, day, builder, error))
+    return FALSE;
   safeguard_json_begin_list (builder, "editions");
   for (guint i = 0; i < safeguard_editions_get_n_packs (editions); i++)
     safeguard_edition_write (safeguard_editions_get_pack (editions, i), builder);

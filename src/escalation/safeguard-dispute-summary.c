@@ -91,12 +91,34 @@ say_move (SafeguardProceedingRuling *self, const SafeguardStageRule *stage, gboo
   return safeguard_phrase_fill ("summary-their-move", "act", act, (char *)NULL);
 }
 
+/* A limit of the stage whose start its document does not give is told all the same. (transfer full)
+ */
+static char *
+say_no_day (SafeguardProceedingRuling *self)
+{
+  const GArray *clocks = find_stage (self)->clocks;
+  SafeguardTimescales *timescales = safeguard_procedure_peek_timescales (self->procedure);
+
+  for (guint i = 0; i < clocks->len; i++)
+    {
+      const SafeguardTimescaleRule *rule
+          = safeguard_timescales_find (timescales, g_array_index (clocks, const char *, i), NULL);
+
+      if (rule != NULL && rule->start.kind == SAFEGUARD_START_NOT_STATED && rule->limit.count > 0)
+        return safeguard_phrase_fill ("summary-agree-start", "limit", rule->limit_text,
+                                      (char *)NULL);
+    }
+
+  return g_strdup (safeguard_phrase ("summary-agree-day"));
+}
+
 /* Where no day is set nobody is late, and nothing happens by itself. */
 static void
 tell_move (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
 {
   g_auto (GStrv) holders = safeguard_proceeding_ruling_get_holders (self);
   gboolean yours = g_strv_contains ((const char *const *)holders, SAFEGUARD_ACTOR_PARTIES);
+  g_autofree char *no_day = say_no_day (self);
 
   g_free (out->headline);
   g_free (out->brief);
@@ -104,7 +126,7 @@ tell_move (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
   out->headline = say_move (self, find_stage (self), yours);
   out->brief = g_strdup (
       safeguard_phrase (yours ? "summary-your-move-short" : "summary-their-move-short"));
-  safeguard_summary_add_notice (out, safeguard_phrase ("summary-agree-day"));
+  safeguard_summary_add_notice (out, no_day);
 }
 
 /* The edition that has run out, if the ladder stands in one; or NULL. */

@@ -66,6 +66,7 @@ sources:
     note: read as councils and health services quote it
 status:
   reading: the project's own reading of statutes, regulations and agreeing public pages
+  read: 2026-11-01
 
 definitions:
   relevant-agency:

@@ -20,11 +20,19 @@ sources:
     title: Working Together to Safeguard Children 2026
     published: 2026-03-18
     by: HM Government
+    check-at: https://www.gov.uk/government/publications/working-together-to-safeguard-children--2/working-together-to-safeguard-children-2026-summary-of-changes
     verified: false
     because: its text was not read
+  panel-guidance:
+    title: Child Safeguarding Practice Review Panel, guidance for safeguarding partners
+    by: Child Safeguarding Practice Review Panel
+    check-at: https://www.gov.uk/government/publications/working-together-to-safeguard-children--2/working-together-to-safeguard-children-2026-summary-of-changes
+    verified: false
+    because: whether the guidance of 2026 leaves its time limit for a rapid review was not read
   wellbeing-and-schools-act:
     title: Children's Wellbeing and Schools Act 2026
     law: true
+    check-at: https://www.legislation.gov.uk/ukpga/2026/21
     published: 2026-04-29
     note: >-
       Royal Assent on 29 April 2026. Sections 1 to 3 come into force by order only, and no page says that they
@@ -36,6 +44,7 @@ sources:
     because: its text was not read
 status:
   reading: the project's own, of pages about the guidance; the guidance itself was not read
+  read: 2026-11-01
 
 definitions:
   family-help:

@@ -49,6 +49,7 @@ sources:
     title: Counter-Terrorism and Security Act 2015, section 36, and the guidance on Channel
 status:
   reading: the project's own reading of the Act and of agreeing public pages
+  read: 2026-12-01
 
 # A form asks for these before all that an area puts in an order of its own.
 order-of-questions:

@@ -29,6 +29,7 @@ sources:
     note: read in agreeing public pages, not in its full wording
 status:
   reading: the project's own reading of statutes and agreeing public pages
+  read: 2026-12-01
 
 facts:
   abuse-or-neglect-known-or-suspected:

@@ -37,4 +37,5 @@ safeguard_sources += files(
   'safeguard-release-note.c',
   'safeguard-severity-profile.c',
   'safeguard-suppression.c',
+  'safeguard-to-check.c',
 )

@@ -2,6 +2,7 @@
 #include "safeguard-policy-show-private.h"
 
 #include "safeguard-citation-private.h"
+#include "safeguard-explanation-private.h"
 #include "safeguard-fact-group-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-responsibilities-private.h"
@@ -260,6 +261,16 @@ write_figures (SafeguardPolicy *policy, const char *part, SafeguardJson *builder
   safeguard_figures_write (safeguard_policy_peek_particulars (policy), builder);
 }
 
+/* What is wrong with one was told when the policy was compiled. */
+static void
+write_gaps (SafeguardPolicy *policy, const char *part, SafeguardJson *builder)
+{
+  g_autoptr (SafeguardIssueLog) told = safeguard_issue_log_new (FALSE);
+
+  safeguard_gaps_write (safeguard_gaps_compile (safeguard_policy_peek_layers (policy), told), part,
+                        builder);
+}
+
 const SafeguardPolicyPart safeguard_policy_parts[] = {
     {"layers", write_layers},
     {"overlays", write_overlays},
@@ -283,5 +294,6 @@ const SafeguardPolicyPart safeguard_policy_parts[] = {
     {"commitments", write_particulars},
     {"figures", write_figures},
     {"not-shown", write_particulars},
+    {"gaps", write_gaps},
     {NULL, NULL},
 };

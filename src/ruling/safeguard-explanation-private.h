@@ -90,6 +90,8 @@ SafeguardGap *safeguard_gaps_make (const SafeguardGaps *self, const char *id);
 void safeguard_gaps_add (const SafeguardGaps *self, const char *id, GPtrArray *out);
 /* Adds each gap that is declared for a place, such as "governance/risks", and not told yet. */
 void safeguard_gaps_add_at (const SafeguardGaps *self, const char *where, GPtrArray *out);
+/* The list @name of all that are declared. */
+void safeguard_gaps_write (const SafeguardGaps *self, const char *name, SafeguardJson *builder);
 /* What the documents leave open there; borrowed, NULL if no gap of that name is declared. */
 const char *safeguard_gaps_says (const SafeguardGaps *self, const char *id);
 /* Adds a SafeguardGap for each disputed row. */

@@ -19,7 +19,7 @@ TAKES = {
     'dispute': CASE | {'--svg'},
     'review': CASE | {'--svg'},
     'due': CASE | {'--clock', '--from', '--event', '--readings'},
-    'policy list': {'--known-on'},
+    'policy list': {'--known-on', '--to-check', '--on', '--explain'},
     'policy show': {'--on', '--known-on', '--lapsed', '--explain', '--section', '--of'},
     'policy check': {'--profile', '--explain'},
     'policy new': {'--name', '--from', '--output', '--recipe', '--answer'},

@@ -51,8 +51,9 @@ class VerbTest(unittest.TestCase):
         return ' '.join(done.stdout.split()), (self.home / f'{year}.html').read_text(encoding='utf-8')
 
     def test_no_spelling_of_an_incident_reaches_the_page(self):
-        self.write('incidents.csv', 'Ref,Became aware,Notified,Rapid review sent\nBaby Quill (SI2),02/06/2025,04/06/2025,'
-                                    '20/06/2025\nChild K,01/09/2025,03/09/2025,19/09/2025\n')
+        self.write('incidents.csv', 'Ref,Became aware,Notified,Rapid review sent\n'
+                                    'Baby Quill (SI2),02/06/2025,04/06/2025,20/06/2025\n'
+                                    'Child K,01/09/2025,03/09/2025,19/09/2025\n')
         self.write('foreword.txt', 'A full year.\nOur thanks for SI-2.\n\nOn baby quill.\nChildK too.\nA child knows.')
         self.write('feedback.csv', 'Date,Who,How,What they said,What we changed\n'
                                    '01/02/2026,A sister,Talk on Child K,Nobody listened,A form\n'
