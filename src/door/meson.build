@@ -23,6 +23,7 @@ safeguard_sources += files(
   'safeguard-door-policies.c',
   'safeguard-door-policy.c',
   'safeguard-door-proceeding.c',
+  'safeguard-door-questions.c',
   'safeguard-door-redate.c',
   'safeguard-door-report.c',
   'safeguard-door-who.c',

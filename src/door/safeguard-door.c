@@ -105,6 +105,7 @@ static const struct
     {"policy-impact", safeguard_door_policy_impact, "on"},
     {"policy-list", safeguard_door_policy_list, NULL},
     {"policy-new", safeguard_door_policy_new, "from"},
+    {"policy-questions", safeguard_door_policy_questions, NULL},
     {"policy-show", safeguard_door_policy_show, "on"},
     {"redate", safeguard_door_redate, "on"},
     {"statistics", safeguard_door_statistics, "on"},

@@ -278,6 +278,8 @@ gboolean
 safeguard_door_policy_check (SafeguardRequest *request, SafeguardJson *builder, GError **error);
 gboolean
 safeguard_door_policy_new (SafeguardRequest *request, SafeguardJson *builder, GError **error);
+gboolean
+safeguard_door_policy_questions (SafeguardRequest *request, SafeguardJson *builder, GError **error);
 gboolean safeguard_door_explain (SafeguardRequest *request, SafeguardJson *builder, GError **error);
 /* `{"safeguard-answer": 1,` */
 void safeguard_door_begin_answer (SafeguardJson *builder);

@@ -67,6 +67,7 @@
     <file alias="release.yaml">profiles/release.yaml</file>
   </gresource>
   <gresource prefix="/org/safeguard/starter">
+    <file alias="questions.yaml">starter/questions.yaml</file>
     <file alias="starter.yaml">starter/starter.yaml</file>
     <file alias="recipes/flat-grant.yaml">starter/recipes/flat-grant.yaml</file>
     <file alias="recipes/quorum-and-chair.yaml">starter/recipes/quorum-and-chair.yaml</file>

@@ -1,0 +1,308 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-interview-inside-private.h"
+
+#include <string.h>
+
+#include "safeguard-authorities-private.h"
+#include "safeguard-nearest-private.h"
+#include "safeguard-written-day-private.h"
+
+/* Whose pack it is, from when, and what it stands on. */
+
+#define NATIONAL "england"
+/* The questions are about safeguarding partners, and there were none before 2018. */
+#define FIRST_YEAR 2018
+#define LAST_YEAR 2099
+#define LONGEST_AREA 60
+
+static const GPtrArray *
+list_editions (const SafeguardInterview *self, const char *area)
+{
+  return safeguard_editions_get_of (safeguard_catalogue_peek_editions (self->catalogue), area);
+}
+
+static guint
+year_of (SafeguardDayNumber number)
+{
+  guint year, month, day;
+
+  safeguard_day_number_to_ymd (number, &year, &month, &day);
+
+  return year;
+}
+
+/* Whether it is what an earlier go at the same document wrote: the new pack gets its id. */
+static gboolean
+is_earlier_go (const SafeguardPack *pack, SafeguardDayNumber from)
+{
+  return !safeguard_pack_is_published (pack) && safeguard_pack_get_to (pack) == 0
+         && year_of (safeguard_pack_get_from (pack)) == year_of (from);
+}
+
+/* The last whole edition that is in force on @from or later; a short pack gives way. */
+static const SafeguardPack *
+find_in_the_way (const SafeguardInterview *self, const char *area, SafeguardDayNumber from)
+{
+  const GPtrArray *editions = list_editions (self, area);
+
+  for (guint i = editions->len; i-- > 0;)
+    {
+      const SafeguardPack *pack = g_ptr_array_index (editions, i);
+      SafeguardDayNumber to = safeguard_pack_get_to (pack);
+
+      if ((to == 0 || to >= from) && !is_earlier_go (pack, from)
+          && !(safeguard_pack_is_published (pack) && safeguard_pack_get_in_part (pack) != NULL))
+        return pack;
+    }
+
+  return NULL;
+}
+
+static void
+refuse_for (SafeguardReply *reply, const SafeguardPack *pack)
+{
+  SafeguardDayNumber to = safeguard_pack_get_to (pack);
+  g_autofree char *last = to != 0 ? safeguard_day_number_to_text (to) : NULL;
+
+  if (to != 0)
+    safeguard_reply_refuse (reply, "The edition %s is in force until %s. Give a later day.",
+                            safeguard_pack_get_id (pack), last);
+  else
+    safeguard_reply_refuse (reply,
+                            "The edition %s is in force and has no last day: give it one first, "
+                            "or write an overlay.",
+                            safeguard_pack_get_id (pack));
+}
+
+/* One that nobody knows may be new, or a slip. */
+static void
+take_unknown_area (SafeguardReply *reply, const char *text)
+{
+  g_auto (GStrv) spellings = safeguard_area_spellings (text);
+  const char *id = spellings[g_strv_length (spellings) - 1];
+
+  if (!g_ascii_isalpha (*id) || strlen (id) > LONGEST_AREA)
+    {
+      safeguard_reply_refuse (reply,
+                              "Type the name of the area, such as Milton Keynes, in %d "
+                              "letters at most.",
+                              LONGEST_AREA);
+      return;
+    }
+
+  const char *nearest = safeguard_nearest (id, safeguard_authorities_get_names ());
+  g_autofree char *name = safeguard_area_to_name (id);
+  g_autofree char *said = nearest != NULL && safeguard_nearly_alike (id, nearest)
+                              ? g_strdup_printf ("%s, a new area (or did you mean %s?)", name,
+                                                 safeguard_authorities_find (nearest)->name)
+                              : g_strdup_printf ("%s, a new area", name);
+
+  safeguard_reply_take (reply, id, said);
+}
+
+void
+safeguard_reply_read_area (const SafeguardInterview *interview,
+                           SafeguardReply *reply,
+                           const char *text)
+{
+  const char *area = safeguard_catalogue_find_area (interview->catalogue, text);
+
+  if (area == NULL)
+    {
+      take_unknown_area (reply, text);
+      return;
+    }
+
+  const SafeguardPack *endless = find_in_the_way (interview, area, G_MAXINT32 / 1000);
+  g_autofree char *name = safeguard_area_to_name (area);
+
+  if (endless != NULL && safeguard_pack_is_published (endless))
+    refuse_for (reply, endless);
+  else
+    safeguard_reply_take (reply, area, name);
+}
+
+/* The first day of "April 2027", "4/2027", "2027-04" or "2027"; 0 of anything else. */
+static SafeguardDayNumber
+read_beginning (const char *text)
+{
+  static const char *const round[][2] = {{"1 ", ""}, {"1/", ""}, {"", "-01"}, {"", "-01-01"}};
+  SafeguardDayNumber day;
+
+  for (guint i = 0; i < G_N_ELEMENTS (round); i++)
+    {
+      g_autofree char *whole = g_strconcat (round[i][0], text, round[i][1], NULL);
+      g_autofree char *year = NULL;
+
+      if (!safeguard_day_number_parse (whole, NULL, &day, NULL))
+        continue;
+      /* "April 27" may be a day. */
+      year = g_strdup_printf ("%u", year_of (day));
+      if (strstr (text, year) != NULL)
+        return day;
+    }
+
+  return 0;
+}
+
+void
+safeguard_reply_read_first_day (const SafeguardInterview *interview,
+                                SafeguardReply *reply,
+                                const char *text)
+{
+  const char *area = safeguard_interview_say (interview, "area", 0);
+  SafeguardDayNumber day = 0;
+
+  if (safeguard_written_take (&text, "from"))
+    text += strspn (text, " ");
+  if (g_ascii_strcasecmp (text, "today") == 0)
+    day = interview->today;
+  else if (!safeguard_day_number_parse (text, NULL, &day, NULL))
+    {
+      day = read_beginning (text);
+      reply->sort = "about";
+    }
+
+  if (day == 0)
+    safeguard_reply_refuse (reply, "That is no day. Type it with its year, such as 1 April 2027, "
+                                   "1/4/27, April 2027 or 2027.");
+  else if (year_of (day) <= FIRST_YEAR || year_of (day) > LAST_YEAR)
+    safeguard_reply_refuse (reply, "These questions are for arrangements that begin from %d to %d.",
+                            FIRST_YEAR + 1, LAST_YEAR);
+  else if (area != NULL && find_in_the_way (interview, area, day) != NULL)
+    refuse_for (reply, find_in_the_way (interview, area, day));
+  else
+    {
+      g_autofree char *words = safeguard_day_number_to_text (day);
+      g_autofree char *said = g_strconcat (words + strlen ("Mon "),
+                                           reply->sort != NULL ? ", as no day is given" : "", NULL);
+
+      reply->number = day;
+      safeguard_reply_take (reply, text, said);
+    }
+}
+
+/* Where no day is given: today, or the nearest that the other editions leave. */
+static SafeguardDayNumber
+find_free_day (const SafeguardInterview *self, const char *area)
+{
+  const GPtrArray *national = list_editions (self, NATIONAL);
+  SafeguardDayNumber day = self->today;
+
+  if (national->len > 0 && (day == 0 || year_of (day) <= FIRST_YEAR || year_of (day) > LAST_YEAR))
+    day = safeguard_pack_get_from (g_ptr_array_index (national, national->len - 1));
+
+  const SafeguardPack *other = find_in_the_way (self, area, day);
+
+  return other == NULL                        ? day
+         : safeguard_pack_get_to (other) != 0 ? safeguard_pack_get_to (other) + 1
+                                              : safeguard_pack_get_from (other);
+}
+
+/* "stockport-2025"; with the whole day if another edition of that year is held. */
+static const char *
+make_id (SafeguardNewPack *self, const char *area, SafeguardDayNumber from, const char *iso)
+{
+  const GPtrArray *editions = list_editions (self->interview, area);
+  const char *id = safeguard_new_pack_print (self, "%s-%.4s", area, iso);
+
+  for (guint i = 0; i < editions->len; i++)
+    if (is_earlier_go (g_ptr_array_index (editions, i), from))
+      return safeguard_pack_get_id (g_ptr_array_index (editions, i));
+
+  return safeguard_editions_find (safeguard_catalogue_peek_editions (self->interview->catalogue),
+                                  id)
+                 == NULL
+             ? id
+             : safeguard_new_pack_print (self, "%s-%s", area, iso);
+}
+
+/* Levels and stages of two layers would be mixed by their ids: the area's own take the place of a
+ * region that has some. */
+static gboolean
+stands_on (const SafeguardInterview *self, const char *region, SafeguardDayNumber from)
+{
+  static const char *const own[][2] = {{"levels", "thresholds/levels"},
+                                       {"steps", "escalation/ladders/between-practitioners/stages"},
+                                       {"steps", "escalation/ladders/between-partners/stages"}};
+  const GPtrArray *editions = list_editions (self, region);
+  gboolean is_in_force = FALSE;
+
+  for (guint i = 0; i < editions->len; i++)
+    {
+      const SafeguardPack *pack = g_ptr_array_index (editions, i);
+      SafeguardDayNumber to = safeguard_pack_get_to (pack);
+
+      is_in_force |= safeguard_pack_get_from (pack) <= from && (to == 0 || from <= to);
+      for (guint j = 0; j < G_N_ELEMENTS (own); j++)
+        if (safeguard_interview_count (self, own[j][0]) > 0
+            && safeguard_node_find_rule_path (safeguard_pack_get_root (pack), own[j][1]) != NULL)
+          return FALSE;
+    }
+
+  return is_in_force;
+}
+
+/* England, and the regions that the area's last edition builds on. */
+static void
+write_layers (const SafeguardInterview *self,
+              const char *area,
+              SafeguardDayNumber from,
+              GString *text)
+{
+  const GPtrArray *editions = list_editions (self, area);
+  const char *const *below
+      = editions->len > 0
+            ? safeguard_pack_get_builds_on (g_ptr_array_index (editions, editions->len - 1))
+            : NULL;
+
+  g_string_append (text, "builds-on: [" NATIONAL);
+  for (guint i = 0; below != NULL && below[i] != NULL; i++)
+    if (!g_str_has_prefix (below[i], NATIONAL) && stands_on (self, below[i], from))
+      g_string_append_printf (text, ", %s", below[i]);
+  g_string_append (text, "]\n");
+}
+
+const char *
+safeguard_new_pack_write_frame (SafeguardNewPack *self, GString *text)
+{
+  const SafeguardInterview *interview = self->interview;
+  const char *area = safeguard_interview_say (interview, "area", 0);
+  const char *title = safeguard_interview_say (interview, "title", 0);
+  const char *by = safeguard_interview_say (interview, "name", 0);
+  const SafeguardReply *first = safeguard_interview_get (interview, "first-day", 0);
+  SafeguardDayNumber from
+      = first->value != NULL ? (SafeguardDayNumber)first->number : find_free_day (interview, area);
+  g_autofree char *iso = safeguard_day_number_to_iso (from);
+  g_autofree char *name = safeguard_area_to_name (area);
+  const char *id = make_id (self, area, from, iso);
+  const char *because
+      = first->state == SAFEGUARD_REPLY_NOT_STATED
+            ? "the document gives no first day; this one stands in for it"
+        : first->value == NULL ? "the first day was not asked yet; this one stands in for it"
+        : first->sort != NULL
+            ? safeguard_new_pack_print (self, "the document says %s and gives no day", first->value)
+            : NULL;
+
+  title = safeguard_new_pack_quote (
+      self, title != NULL ? title : safeguard_new_pack_print (self, "Arrangements of %s", name));
+  g_string_append_printf (text,
+                          "# yaml-language-server: $schema=safeguard-pack.schema.json\n"
+                          "safeguard-pack: 1\nid: %s\narea: %s\ntitle: %s\nin-force:\n  from: %s\n",
+                          id, safeguard_new_pack_quote (self, area), title, iso);
+  if (because != NULL)
+    g_string_append_printf (text, "  verified: false\n  because: %s\n",
+                            safeguard_new_pack_quote (self, because));
+  write_layers (interview, area, from, text);
+  g_string_append_printf (text, "sources:\n  arrangements:\n    title: %s\n", title);
+  if (by != NULL)
+    g_string_append_printf (text, "    by: %s\n", safeguard_new_pack_quote (self, by));
+
+  g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
+
+  self->national = safeguard_editions_resolve (
+      safeguard_catalogue_peek_editions (interview->catalogue), NATIONAL, from, NULL);
+  self->actors = self->national != NULL ? safeguard_actors_compile (self->national, unheard) : NULL;
+
+  return id;
+}

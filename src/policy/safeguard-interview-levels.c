@@ -1,0 +1,185 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-interview-inside-private.h"
+
+#include <string.h>
+
+/* The levels of need, and the rows that lead to them. What the law owes a child no pack lowers;
+ * here it is seen to that no level reads as if it did. */
+
+#define BOTH "section-17-or-47"
+
+static gboolean
+lists (const SafeguardNode *list, const char *fact)
+{
+  if (list != NULL)
+    SAFEGUARD_NODE_FOREACH (item, list)
+      if (g_strcmp0 (item->text, fact) == 0)
+        return TRUE;
+
+  return FALSE;
+}
+
+/* Danger, significant harm, or a sign that is reason by itself to suspect it. */
+static gboolean
+is_harm (const SafeguardInterview *self, const char *fact)
+{
+  static const char *const paths[] = {"thresholds/harm/asks", "thresholds/harm/stand",
+                                      "thresholds/duties/immediate-protection/when/any"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (paths); i++)
+    if (lists (safeguard_node_find_rule_path (self->national, paths[i]), fact))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* The choices stand from the least duty to the most serious. */
+static guint
+rank_duty (const SafeguardReply *reply)
+{
+  guint rank = 0;
+
+  if (reply->value != NULL)
+    g_ptr_array_find_with_equal_func (reply->values, reply->value, g_str_equal, &rank);
+
+  return rank;
+}
+
+void
+safeguard_reply_read_duty (const SafeguardInterview *interview,
+                           SafeguardReply *reply,
+                           const char *text)
+{
+  safeguard_reply_read_choice (interview, reply, text);
+  for (guint lower = 1; reply->value != NULL && lower < reply->nth; lower++)
+    if (rank_duty (safeguard_interview_get (interview, "level-N-duty", lower)) > rank_duty (reply))
+      safeguard_reply_refuse (reply,
+                              "That is less than is owed at level %u. Levels go from the lowest "
+                              "up: change one of the two.",
+                              lower);
+}
+
+/* Whether that level is known to stop short of section 47. */
+static gboolean
+is_below_protection (const SafeguardInterview *self, guint nth)
+{
+  const char *duty = safeguard_interview_say (self, "level-N-duty", nth);
+
+  return duty != NULL && !g_str_has_suffix (duty, "47");
+}
+
+void
+safeguard_reply_read_facts (const SafeguardInterview *interview,
+                            SafeguardReply *reply,
+                            const char *text)
+{
+  safeguard_reply_read_choices (interview, reply, text);
+  if (reply->value == NULL || !is_below_protection (interview, reply->nth))
+    return;
+
+  g_auto (GStrv) facts = g_strsplit (reply->value, ", ", -1);
+
+  for (guint i = 0; i < reply->values->len && reply->value != NULL; i++)
+    if (g_strv_contains ((const char *const *)facts, g_ptr_array_index (reply->values, i))
+        && is_harm (interview, g_ptr_array_index (reply->values, i)))
+      safeguard_reply_refuse (reply,
+                              "Number %u (%s) calls for child protection in every area. Choose it "
+                              "at the level of section 47.",
+                              i + 1, (const char *)g_ptr_array_index (reply->labels, i));
+}
+
+/* FALSE if no fact is left for it. */
+static gboolean
+add_row (
+    GString *rows, const char *id, GString *facts, guint nth, const char *duty, const char *cite)
+{
+  gboolean is_statute = duty != NULL && g_str_has_prefix (duty, "section");
+
+  if (facts->len > 0)
+    g_string_append_printf (rows,
+                            "      - id: %s\n        when:\n          any:\n%s"
+                            "        then: {level: %u%s%s}\n        cite: %s\n",
+                            id, facts->str, nth, is_statute ? ", statute: " : "",
+                            is_statute ? duty : "", cite);
+
+  return facts->len > 0;
+}
+
+/* Of the facts that no higher level has @used. FALSE if there are none. */
+static gboolean
+add_rows (SafeguardNewPack *self, guint nth, GHashTable *used, GString *rows)
+{
+  const char *duty = safeguard_interview_say (self->interview, "level-N-duty", nth);
+  const char *chosen = safeguard_interview_say (self->interview, "level-N-facts", nth);
+  const char *cite = safeguard_new_pack_cite (self, "level-N", nth);
+  gboolean is_both = g_strcmp0 (duty, BOTH) == 0;
+  g_auto (GStrv) facts = g_strsplit (chosen != NULL ? chosen : "", ", ", -1);
+  g_autoptr (GString) harm = g_string_new (NULL);
+  g_autoptr (GString) others = g_string_new (NULL);
+
+  for (guint i = 0; facts[i] != NULL; i++)
+    if (g_hash_table_add (used, g_strdup (facts[i])))
+      g_string_append_printf (is_both && is_harm (self->interview, facts[i]) ? harm : others,
+                              "            - %s\n", facts[i]);
+
+  gboolean has_harm = add_row (rows, safeguard_new_pack_print (self, "harm-at-level-%u", nth), harm,
+                               nth, "section-47", cite);
+
+  return add_row (rows, safeguard_new_pack_print (self, "to-level-%u", nth), others, nth,
+                  is_both ? "section-17" : duty, cite)
+         || has_harm;
+}
+
+static void
+write_level (SafeguardNewPack *self, guint nth, gboolean has_rows)
+{
+  const char *name = safeguard_interview_say (self->interview, "level-N-name", nth);
+  const char *duty = safeguard_interview_say (self->interview, "level-N-duty", nth);
+  const char *cite = safeguard_new_pack_cite (self, "level-N", nth);
+  const char *id = safeguard_new_pack_make_id (self, "levels", name,
+                                               safeguard_new_pack_print (self, "level-%u", nth));
+
+  safeguard_new_pack_add (
+      self, SAFEGUARD_PART_THRESHOLDS, "    - number: %u\n      id: %s\n      name: %s", nth, id,
+      name != NULL ? safeguard_new_pack_quote (self, name) : "(no name is given)");
+  if (duty != NULL && strcmp (duty, BOTH) != 0)
+    safeguard_new_pack_add (self, SAFEGUARD_PART_THRESHOLDS, "      duty: %s", duty);
+  safeguard_new_pack_add (self, SAFEGUARD_PART_THRESHOLDS, "      cite: %s", cite);
+  if (!has_rows
+      && safeguard_interview_get (self->interview, "level-N-facts", nth)->state
+             != SAFEGUARD_REPLY_NONE)
+    safeguard_new_pack_add_gap (
+        self, safeguard_new_pack_print (self, "what-leads-to-level-%u", nth),
+        safeguard_new_pack_print (self, "thresholds/levels/%s", id),
+        safeguard_new_pack_print (self, "what leads to level %u, and no higher, is not said", nth),
+        cite);
+}
+
+void
+safeguard_new_pack_write_levels (SafeguardNewPack *self)
+{
+  guint n = safeguard_interview_count (self->interview, "levels");
+  g_autoptr (GHashTable) used = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GString) rows = g_string_new (NULL);
+  g_autofree gboolean *has_rows = g_new0 (gboolean, n + 1);
+
+  if (safeguard_interview_is_silent (self->interview, "levels", 0))
+    safeguard_new_pack_add_gap (self, "levels-of-need", "thresholds",
+                                "the document does not give the levels of need",
+                                "{document: arrangements}");
+  if (n == 0)
+    return;
+
+  for (guint nth = n; nth >= 1; nth--)
+    has_rows[nth] = add_rows (self, nth, used, rows);
+  safeguard_new_pack_add (self, SAFEGUARD_PART_THRESHOLDS, "  levels:");
+  for (guint nth = 1; nth <= n; nth++)
+    write_level (self, nth, has_rows[nth]);
+  if (rows->len > 0)
+    g_string_append_printf (self->parts[SAFEGUARD_PART_THRESHOLDS],
+                            "  table:\n    pick: highest\n    rows:\n%s", rows->str);
+  safeguard_new_pack_add_gap (self, "level-of-other-cases", "thresholds",
+                              "the level of a child for whom none of these questions is answered "
+                              "yes is not said",
+                              "{document: arrangements}");
+}

@@ -1,0 +1,260 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-interview-inside-private.h"
+
+#include <string.h>
+
+#include "safeguard-limit-private.h"
+#include "safeguard-sum-private.h"
+#include "safeguard-time-of-day-private.h"
+
+/* Numbers, sums, lengths of time, hours and pages, as people copy them out of a document. */
+
+#define MOST_POUNDS 1000000000
+#define DIGITS "0123456789"
+
+void
+safeguard_reply_read_text (const SafeguardInterview *interview,
+                           SafeguardReply *reply,
+                           const char *text)
+{
+  safeguard_reply_take (reply, text, text);
+}
+
+/* "5" or "five" at @at, which goes past it; -1 if neither is there. */
+static int
+take_number (const char **at)
+{
+  static const char *const words[]
+      = {"none",     "one",     "two",     "three",     "four",     "five",     "six",
+         "seven",    "eight",   "nine",    "ten",       "eleven",   "twelve",   "thirteen",
+         "fourteen", "fifteen", "sixteen", "seventeen", "eighteen", "nineteen", "twenty"};
+  const char *from = *at + strspn (*at, " ");
+  gsize n = strspn (from, DIGITS);
+
+  if (n >= 1 && n <= 6)
+    {
+      *at = from + n;
+      return (int)g_ascii_strtoll (from, NULL, 10);
+    }
+  for (guint i = 0; i < G_N_ELEMENTS (words); i++)
+    if (safeguard_written_take (at, words[i]))
+      return (int)i;
+
+  return -1;
+}
+
+void
+safeguard_reply_read_number (const SafeguardInterview *interview,
+                             SafeguardReply *reply,
+                             const char *text)
+{
+  const char *of = safeguard_node_say (reply->question, "of");
+  gint64 least = 0, most = of != NULL ? safeguard_interview_count (interview, of) : 0;
+  int number = take_number (&text);
+
+  safeguard_node_as_integer (safeguard_node_get (reply->question, "least"), 0, 100, NULL, &least);
+  safeguard_node_as_integer (safeguard_node_get (reply->question, "most"), 0, 100, NULL, &most);
+  if (*text != '\0' || number < least || number > most)
+    {
+      safeguard_reply_refuse (reply, "Type a number from %d to %d.", (int)least, (int)most);
+      return;
+    }
+
+  g_autofree char *figures = g_strdup_printf ("%d", number);
+
+  reply->number = number;
+  reply->sort = number > 0 ? "some" : NULL;
+  safeguard_reply_take (reply, figures, figures);
+}
+
+/* Takes @word, in small letters, off the end of @text if it is there. */
+static gboolean
+cut_off (char *text, const char *word)
+{
+  if (!g_str_has_suffix (text, word))
+    return FALSE;
+  text[strlen (text) - strlen (word)] = '\0';
+  g_strchomp (text);
+
+  return TRUE;
+}
+
+void
+safeguard_reply_read_money (const SafeguardInterview *interview,
+                            SafeguardReply *reply,
+                            const char *text)
+{
+  static const char *const beside[] = {"a year", "per year", "per annum", "p.a.", "pa", "pounds"};
+  g_autofree char *sum = g_ascii_strdown (text, -1);
+  gboolean is_nothing = strcmp (sum, "nothing") == 0 || strcmp (sum, "none") == 0;
+  SafeguardPounds pounds;
+
+  for (guint i = 0; i < G_N_ELEMENTS (beside); i++)
+    cut_off (sum, beside[i]);
+
+  gint64 times = cut_off (sum, "k") || cut_off (sum, "thousand")  ? 1000
+                 : cut_off (sum, "m") || cut_off (sum, "million") ? 1000000
+                                                                  : 1;
+
+  if (!safeguard_pounds_parse (is_nothing ? "0" : sum, &pounds, NULL) || pounds.pence < 0
+      || pounds.pence > (gint64)MOST_POUNDS * 100 / times)
+    {
+      safeguard_reply_refuse (reply, "Type a sum in pounds, such as £20,000 or 20k, and of "
+                                     "£1,000,000,000 at most.");
+      return;
+    }
+  reply->number = pounds.pence * times;
+
+  g_autofree char *said = safeguard_pence_to_text (reply->number);
+
+  safeguard_reply_take (reply, said, said);
+}
+
+/* "five working days", "48hrs", "a fortnight" as a pack has them. (transfer full) */
+static char *
+spell_limit (const char *text, gboolean *is_bare)
+{
+  static const char *const same[][2] = {
+      {"", "days"},
+      {"day", "days"},
+      {"h", "hours"},
+      {"hr", "hours"},
+      {"hrs", "hours"},
+      {"wks", "weeks"},
+      {"wd", "working days"},
+      {"working", "working days"},
+      {"business days", "working days"},
+      {"business day", "working days"},
+  };
+
+  safeguard_written_take (&text, "within");
+  if (safeguard_written_take (&text, "immediately") || strcmp (text, "at once") == 0)
+    return *text == '\0' || strcmp (text, "at once") == 0 ? g_strdup ("at once") : NULL;
+
+  int count = safeguard_written_take (&text, "a") || safeguard_written_take (&text, "an")
+                      || safeguard_written_take (&text, "next")
+                  ? 1
+                  : take_number (&text);
+  const char *unit = text + strspn (text, " ");
+
+  for (guint i = 0; i < G_N_ELEMENTS (same); i++)
+    if (strcmp (unit, same[i][0]) == 0)
+      unit = same[i][1];
+  *is_bare = strcmp (unit, "days") == 0;
+
+  return strcmp (unit, "fortnight") == 0 ? g_strdup_printf ("%d weeks", 2 * count)
+                                         : g_strdup_printf ("%d %s", count, unit);
+}
+
+void
+safeguard_reply_read_limit (const SafeguardInterview *interview,
+                            SafeguardReply *reply,
+                            const char *text)
+{
+  g_autofree char *small = g_ascii_strdown (text, -1);
+  gboolean is_bare = FALSE;
+  g_autofree char *spelt = spell_limit (small, &is_bare);
+  SafeguardLimit limit;
+
+  if (spelt == NULL || !safeguard_limit_parse (spelt, &limit)
+      || safeguard_limit_estimate_hours (&limit) > 366 * 24)
+    {
+      safeguard_reply_refuse (reply, "Type a time of a year at most, such as 5 working days, two "
+                                     "weeks, 48 hours or at once.");
+      return;
+    }
+
+  g_autofree char *said = safeguard_limit_to_text (&limit);
+
+  /* Of which kind "5" and "5 days" are is asked next. */
+  reply->sort = is_bare ? "days" : NULL;
+  reply->number = limit.count;
+  safeguard_reply_take (reply, said, said);
+}
+
+/* Minutes since midnight, or -1. Of office hours a bare "8.30" is the morning, "5" the afternoon.
+ */
+static int
+read_time (const char *said)
+{
+  g_autofree char *text = g_strstrip (g_strdup (said));
+  g_autofree char *with_half
+      = g_strconcat (text, g_ascii_strtoll (text, NULL, 10) % 12 < 7 ? "pm" : "am", NULL);
+  const char *tries[] = {text, with_half};
+
+  for (guint i = 0; i < G_N_ELEMENTS (tries); i++)
+    {
+      const char *at = tries[i], *fault = NULL;
+      SafeguardTimeOfDay time;
+
+      if (safeguard_time_of_day_read (&at, TRUE, &time, &fault) && *at == '\0')
+        return (int)(time.hour * 60 + time.minute);
+    }
+
+  return -1;
+}
+
+void
+safeguard_reply_read_hours (const SafeguardInterview *interview,
+                            SafeguardReply *reply,
+                            const char *text)
+{
+  static const char *const dashes[] = {"until", "to", "–", "—"};
+  g_autoptr (GString) plain = g_string_ascii_down (g_string_new (text));
+
+  g_string_replace (plain, "from", "", 1);
+  for (guint i = 0; i < G_N_ELEMENTS (dashes); i++)
+    g_string_replace (plain, dashes[i], "-", 1);
+
+  g_auto (GStrv) ends = g_strsplit (plain->str, "-", -1);
+  int opens = g_strv_length (ends) == 2 ? read_time (ends[0]) : -1;
+  int closes = opens >= 0 ? read_time (ends[1]) : -1;
+
+  if (closes <= opens)
+    {
+      safeguard_reply_refuse (reply, "Type from when until when on a working day, such as 8.30am "
+                                     "to 5pm. Where days differ, give the shortest.");
+      return;
+    }
+
+  g_autofree char *hours
+      = g_strdup_printf ("%02d:%02d-%02d:%02d", opens / 60, opens % 60, closes / 60, closes % 60);
+
+  safeguard_reply_take (reply, hours, hours);
+}
+
+void
+safeguard_reply_read_telephone (const SafeguardInterview *interview,
+                                SafeguardReply *reply,
+                                const char *text)
+{
+  guint digits = 0;
+
+  for (const char *c = text; *c != '\0'; c++)
+    digits += g_ascii_isdigit (*c) ? 1 : 0;
+  /* Between 101 and a number with its dialling code there is only one that was cut short. */
+  if (digits >= 10 || (digits == 3 && strlen (text) == 3))
+    safeguard_reply_take (reply, text, text);
+  else
+    safeguard_reply_refuse (reply, "Type the whole number, with its dialling code.");
+}
+
+void
+safeguard_reply_read_page (const SafeguardInterview *interview,
+                           SafeguardReply *reply,
+                           const char *text)
+{
+  static const char *const before[] = {"pages", "page", "pp", "p"};
+  const char *at = text;
+
+  for (guint i = 0; i < G_N_ELEMENTS (before) && at == text; i++)
+    if (g_ascii_strncasecmp (text, before[i], strlen (before[i])) == 0)
+      at += strlen (before[i]);
+  at += strspn (at, ". ");
+
+  gboolean is_page = g_ascii_isdigit (*at) && strchr (at, '.') == NULL;
+  g_autofree char *said = is_page ? g_strconcat ("page ", at, NULL) : g_strdup (text);
+
+  reply->sort = is_page ? "page" : "section";
+  safeguard_reply_take (reply, is_page ? at : text, said);
+}
