@@ -87,6 +87,7 @@ typedef struct
   GString *parts[SAFEGUARD_N_PARTS]; /* the lines below the key of each */
   GPtrArray *texts;                  /* that the functions below lend */
   GHashTable *ids;                   /* "section/id" that are taken */
+  GHashTable *declared; /* the actors of the pack: from what each is called to its id */
 } SafeguardNewPack;
 
 /* A line, or several; the last line break is added. */
@@ -108,6 +109,12 @@ const char *safeguard_new_pack_make_id (SafeguardNewPack *self,
                                         const char *otherwise);
 /* The id of the national actor that is called so; NULL if none is. */
 const char *safeguard_new_pack_find_actor (SafeguardNewPack *self, const char *name);
+/* The id of the actor that is called so, who is declared unless the pack or, without an @id, the
+ * national layer has one. */
+const char *safeguard_new_pack_make_actor (SafeguardNewPack *self,
+                                           const char *name,
+                                           const char *id,
+                                           const char *cite);
 void safeguard_new_pack_add_gap (
     SafeguardNewPack *self, const char *id, const char *where, const char *says, const char *cite);
 

@@ -155,6 +155,29 @@ safeguard_new_pack_find_actor (SafeguardNewPack *self, const char *name)
   return self->actors != NULL ? safeguard_actors_find_called (self->actors, name, NULL) : NULL;
 }
 
+const char *
+safeguard_new_pack_make_actor (SafeguardNewPack *self,
+                               const char *name,
+                               const char *id,
+                               const char *cite)
+{
+  const char *small = keep (self, g_utf8_casefold (name, -1));
+  const char *called = g_str_has_prefix (small, "the ") ? small + strlen ("the ") : small;
+  const char *known = g_hash_table_lookup (self->declared, called);
+
+  if (known == NULL && id == NULL)
+    known = safeguard_new_pack_find_actor (self, name);
+  if (known != NULL)
+    return known;
+
+  id = safeguard_new_pack_make_id (self, "actors", id != NULL ? id : name, "actor");
+  g_hash_table_insert (self->declared, (gpointer)called, (gpointer)id);
+  safeguard_new_pack_add (self, SAFEGUARD_PART_ACTORS, "  %s:\n    name: %s\n    cite: %s", id,
+                          safeguard_new_pack_quote (self, name), cite);
+
+  return id;
+}
+
 void
 safeguard_new_pack_add_gap (
     SafeguardNewPack *self, const char *id, const char *where, const char *says, const char *cite)
@@ -180,13 +203,19 @@ safeguard_interview_write_pack (const SafeguardInterview *self, SafeguardJson *b
 
   g_autoptr (GPtrArray) texts = g_ptr_array_new_with_free_func (g_free);
   g_autoptr (GHashTable) ids = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) declared = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GString) text = g_string_new (NULL);
-  SafeguardNewPack pack = {.interview = self, .texts = texts, .ids = ids};
+  SafeguardNewPack pack = {.interview = self, .texts = texts, .ids = ids, .declared = declared};
   const char *id = safeguard_new_pack_write_frame (&pack, text);
 
   for (guint i = 0; i < SAFEGUARD_N_PARTS; i++)
     pack.parts[i] = g_string_new (NULL);
   safeguard_new_pack_write_levels (&pack);
+  safeguard_new_pack_write_contacts (&pack);
+  /* Before the ladder, whose last step may be that meeting. */
+  safeguard_new_pack_write_meeting (&pack);
+  safeguard_new_pack_write_ladder (&pack);
+  safeguard_new_pack_write_fund (&pack);
   for (guint i = 0; i < SAFEGUARD_N_PARTS; i++)
     {
       if (pack.parts[i]->len > 0)

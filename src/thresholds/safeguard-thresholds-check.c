@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-analysis-private.h"
+#include "safeguard-gap-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-thresholds-private.h"
 
@@ -13,6 +14,20 @@ is_led_to (const SafeguardThresholds *self, const SafeguardLevel *level)
   return FALSE;
 }
 
+/* Whether a gap says that the document does not tell what leads to it. */
+static gboolean
+is_left_open (const SafeguardThresholds *self, const char *id)
+{
+  const GPtrArray *gaps = safeguard_gaps_list (self->gaps);
+  g_autofree char *place = g_strconcat ("thresholds/levels/", id, NULL);
+
+  for (guint i = 0; i < gaps->len; i++)
+    if (g_strcmp0 (((const SafeguardDeclaredGap *)g_ptr_array_index (gaps, i))->where, place) == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
 static void
 check_levels (const SafeguardThresholds *self, SafeguardIssueLog *log)
 {
@@ -20,7 +35,8 @@ check_levels (const SafeguardThresholds *self, SafeguardIssueLog *log)
   g_autoptr (GArray) rules = safeguard_layers_collect (self->layers, "thresholds.levels", unheard);
 
   for (guint i = 0; i < rules->len; i++)
-    if (!is_led_to (self, safeguard_list_peek (self->levels, i)))
+    if (!is_led_to (self, safeguard_list_peek (self->levels, i))
+        && !is_left_open (self, g_array_index (rules, SafeguardRule, i).id))
       safeguard_node_complain (
           g_array_index (rules, SafeguardRule, i).node, log, SAFEGUARD_ERROR_LEVEL_WITHOUT_ROW,
           NULL, "no row leads to the level '%.60s'", g_array_index (rules, SafeguardRule, i).id);

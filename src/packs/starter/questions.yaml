@@ -4,6 +4,7 @@
 #   only     the question is for the first, a later or the last of them
 #   when     it is asked if each of those answers has that value or is of that sort; `given`: has any
 #   read     how the answer is read; `national` are choices, in the words of the national facts
+#   least, most  of a number; `of`: no more than were chosen there
 #   skip     an empty answer is one
 # A list of choices never depends on an answer: people type their numbers.
 screens:
@@ -49,3 +50,161 @@ screens:
            exploitation, radicalisation, unexplained-injury, abuse, child-sexual-exploitation, criminal-exploitation,
            likely-significant-harm, significant-harm, immediate-danger]
       - &page {key: page, read: page, skip: true, ask: "On which page does that stand?", help: "Such as 12, 12-13 or section 3.2."}
+
+  - id: contacts
+    title: Whom to contact
+    questions:
+      - key: contacts
+        read: number
+        most: 12
+        ask: How many places does it name for somebody who is worried about a child?
+        help: "Such as the front door, the team out of hours, a line for schools, the designated officer."
+
+  - id: contact-N
+    title: Contact N
+    repeats: contacts
+    questions:
+      - {key: contact-N-name, read: text, ask: "What is it called?", help: "A team or a post; no person."}
+      - key: contact-N-when
+        read: choice
+        ask: When does it take concerns?
+        choices:
+          office-hours: In office hours
+          out-of-hours: Out of office hours
+          always: At any hour
+          allegations: It takes allegations against people who work with children
+      - key: contact-N-hours
+        when: {contact-N-when: office-hours}
+        read: hours
+        ask: From when until when?
+        help: Such as 8.30am to 5pm.
+      - key: contact-N-for
+        read: choices
+        ask: Whom is it for?
+        choices:
+          anybody: Anybody
+          professional: All professionals
+          teacher: Teachers
+          nurse: Nurses
+          police-officer: Police officers
+          public: The public
+          parent: Parents
+      - {key: contact-N-telephone, read: telephone, ask: "What is its telephone number?"}
+      - *page
+
+  - id: ladder
+    title: Disagreements
+    questions:
+      - {key: steps, read: number, most: 12, ask: "In how many steps does a disagreement go up?"}
+      - key: ladder-for
+        when: {steps: some}
+        read: choice
+        ask: Whose disagreements are the steps for?
+        help: Where the document does not say, they are for anybody's.
+        choices:
+          anybody: "Any agencies, such as a school and social care, and the partners too"
+          practitioners: "Practitioners of any agency, about a child; the partners have other steps"
+          partners: "Only the safeguarding partners: the council, health and the police"
+      - *page
+
+  - id: step-N
+    title: Step N of a disagreement
+    repeats: steps
+    questions:
+      - {key: step-N-who, read: text, ask: "Who tries to settle it at step N?", help: "Such as: the team managers of both agencies."}
+      - key: step-N-side
+        when: {step-N-who: given}
+        read: choice
+        ask: Are they of the agencies that disagree?
+        choices: {"yes": "Yes", "no": "No, they stand above or outside them"}
+      - {key: step-N-limit, read: limit, ask: "How long have they?", help: "Such as 5 working days, two weeks or 48 hours."}
+      - key: step-N-days
+        when: {step-N-limit: days}
+        read: choice
+        ask: Which kind of day?
+        choices: {working: Working days, calendar: Calendar days, school: School days}
+      - key: step-N-from
+        only: first
+        when: {step-N-limit: given}
+        read: choice
+        ask: Counted from when?
+        choices: {raised: From when the disagreement is raised}
+      - key: step-N-from
+        only: later
+        when: {step-N-limit: given}
+        read: choice
+        ask: Counted from when?
+        choices: {step: From when it reaches this step, raised: From when the disagreement was first raised}
+      - key: step-N-final
+        only: last
+        read: choice
+        ask: Does what they decide end the matter?
+        choices: {"yes": "Yes", "no": "No"}
+      - *page
+
+  - id: quorum
+    title: Who must be present
+    questions:
+      - {key: body, read: text, ask: "Which meeting takes the partnership's decisions?", help: "Such as: the Executive."}
+      - key: quorum-members
+        when: {body: given}
+        read: number
+        least: 1
+        most: 100
+        skip: true
+        ask: How many members must be present?
+      - key: quorum-agencies
+        when: {body: given}
+        read: choices
+        skip: true
+        ask: Which agencies must be there?
+        choices: &agencies
+          local-authority: The council
+          health: Health
+          police: The police
+          school: Schools
+          probation: Probation
+          voluntary-organisation: The voluntary sector
+      - key: quorum-of-them
+        when: {quorum-agencies: several}
+        read: number
+        least: 1
+        of: quorum-agencies
+        skip: true
+        ask: How many of them are enough?
+        help: Leave it empty if all must be there.
+      - key: quorum-chair
+        when: {body: given}
+        read: choice
+        ask: May the chair decide where too few are there?
+        choices: {"yes": "Yes", "no": "No"}
+      - *page
+
+  - id: votes
+    title: Who votes
+    when: {body: given}
+    questions:
+      - {key: voters, read: choices, ask: "Which agencies have a vote?", choices: *agencies}
+      - key: vote-rule
+        when: {voters: given}
+        read: choice
+        ask: What carries a decision?
+        choices: {majority: More than half of them, all: All of them}
+      - *page
+
+  - id: fund
+    title: What partners give
+    questions:
+      - {key: local-authority-gives, read: money, ask: "What does the council give in a year?", help: "Such as £20,000 or 20k."}
+      - {key: health-gives, read: money, ask: "What does health give?"}
+      - {key: police-gives, read: money, ask: "What do the police give?"}
+      - {key: givers, read: number, most: 20, skip: true, ask: "How many others give money?"}
+      - *page
+
+  - id: giver-N
+    title: Other contributor N
+    repeats: givers
+    questions:
+      - {key: giver-N-name, read: text, ask: "Who is it?", help: "Such as: probation."}
+      - {key: giver-N-gives, when: {giver-N-name: given}, read: money, ask: "What do they give in a year?"}
+      - *page

@@ -1,0 +1,134 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-interview-inside-private.h"
+
+#include <string.h>
+
+/* The meeting that decides: who must be present, and who votes. */
+
+/* A body has one id in all areas, whatever each calls it. */
+#define BODY "executive"
+
+static void
+add_row (
+    SafeguardNewPack *self, const char *id, const char *when, const char *then, const char *cite)
+{
+  safeguard_new_pack_add (
+      self, SAFEGUARD_PART_GOVERNANCE,
+      "        - id: %s\n          when: %s\n          then: %s\n          cite: %s", id, when,
+      then, cite);
+}
+
+/* As a condition; NULL if the document has none. */
+static const char *
+spell_quorum (SafeguardNewPack *self)
+{
+  const char *members = safeguard_interview_say (self->interview, "quorum-members", 0);
+  const char *agencies = safeguard_interview_say (self->interview, "quorum-agencies", 0);
+  guint enough = safeguard_interview_count (self->interview, "quorum-of-them");
+
+  if (members != NULL)
+    members = safeguard_new_pack_print (self, "{members: {at-least: %s}}", members);
+  if (agencies != NULL && enough > 0)
+    agencies = safeguard_new_pack_print (self, "{present: {at-least: {count: %u, of: [%s]}}}",
+                                         enough, agencies);
+  else if (agencies != NULL)
+    agencies = safeguard_new_pack_print (self, "{present: {all: [%s]}}", agencies);
+
+  return members == NULL    ? agencies
+         : agencies == NULL ? members
+                            : safeguard_new_pack_print (self, "{all: [%s, %s]}", members, agencies);
+}
+
+static void
+write_quorum (SafeguardNewPack *self, const char *cite)
+{
+  const SafeguardInterview *interview = self->interview;
+  const char *quorum = spell_quorum (self);
+  const char *missed
+      = g_strcmp0 (safeguard_interview_say (interview, "quorum-chair", 0), "yes") == 0
+            ? "chair-decides"
+            : "not-quorate";
+
+  safeguard_new_pack_add (self, SAFEGUARD_PART_GOVERNANCE, "  quorum:\n    " BODY ":");
+  if (quorum == NULL)
+    {
+      safeguard_new_pack_add (self, SAFEGUARD_PART_GOVERNANCE, "      gap: quorum\n      cite: %s",
+                              cite);
+      safeguard_new_pack_add_gap (self, "quorum", "governance/quorum/" BODY,
+                                  "who must be present is not said", cite);
+      return;
+    }
+
+  safeguard_new_pack_add (self, SAFEGUARD_PART_GOVERNANCE, "      rows:");
+  add_row (self, "enough", quorum, "quorate", cite);
+  if (!safeguard_interview_is_silent (interview, "quorum-of-them", 0))
+    add_row (self, "too-few", "otherwise", missed, cite);
+  else
+    safeguard_new_pack_add_gap (self, "quorum", "governance/quorum/" BODY,
+                                "whether some of the agencies are enough is not said", cite);
+  safeguard_new_pack_add (self, SAFEGUARD_PART_GOVERNANCE, "      cite: %s", cite);
+}
+
+/* "{"yes": {at-least: ...}}" */
+static const char *
+spell_ballots (SafeguardNewPack *self, const char *ballot, guint count, const char *voters)
+{
+  return safeguard_new_pack_print (self, "{\"%s\": {at-least: {count: %u, of: [%s]}}}", ballot,
+                                   count, voters);
+}
+
+/* Whether somebody who abstains or is away counts is not asked, and so stays open. */
+static void
+write_votes (SafeguardNewPack *self)
+{
+  const char *voters = safeguard_interview_say (self->interview, "voters", 0);
+  const char *rule = safeguard_interview_say (self->interview, "vote-rule", 0);
+  const char *cite = safeguard_new_pack_cite (self, "votes", 0);
+  guint n = safeguard_interview_count (self->interview, "voters");
+  guint carry = g_strcmp0 (rule, "all") == 0 ? n : n / 2 + 1;
+
+  if (safeguard_interview_is_silent (self->interview, "voters", 0))
+    safeguard_new_pack_add_gap (self, "who-votes", "governance/votes", "who has a vote is not said",
+                                cite);
+  if (voters == NULL)
+    return;
+
+  safeguard_new_pack_add (self, SAFEGUARD_PART_GOVERNANCE,
+                          "  votes:\n    decision:\n      name: A decision of the partnership\n"
+                          "      body: " BODY "\n      voters: [%s]\n      gap: what-carries",
+                          voters);
+  if (rule != NULL)
+    {
+      safeguard_new_pack_add (self, SAFEGUARD_PART_GOVERNANCE, "      rows:");
+      add_row (self, "enough-for", spell_ballots (self, "yes", carry, voters), "carried", cite);
+      add_row (self, "enough-against", spell_ballots (self, "no", n - carry + 1, voters),
+               "not-carried", cite);
+    }
+  safeguard_new_pack_add (self, SAFEGUARD_PART_GOVERNANCE, "      cite: %s", cite);
+  safeguard_new_pack_add_gap (self, "what-carries", "governance/votes/decision",
+                              rule != NULL ? "how an abstention or an absence counts is not said"
+                                           : "how many votes carry a decision is not said",
+                              cite);
+}
+
+void
+safeguard_new_pack_write_meeting (SafeguardNewPack *self)
+{
+  const char *name = safeguard_interview_say (self->interview, "body", 0);
+  const char *cite = safeguard_new_pack_cite (self, "quorum", 0);
+
+  if (safeguard_interview_is_silent (self->interview, "body", 0))
+    safeguard_new_pack_add_gap (self, "who-decides", "governance/bodies",
+                                "which meeting takes the partnership's decisions is not said",
+                                cite);
+  if (name == NULL)
+    return;
+
+  safeguard_new_pack_make_actor (self, name, BODY, cite);
+  safeguard_new_pack_add (self, SAFEGUARD_PART_GOVERNANCE,
+                          "  bodies:\n    " BODY
+                          ":\n      name: %s\n      kind: executive\n      cite: %s",
+                          safeguard_new_pack_quote (self, name), cite);
+  write_quorum (self, cite);
+  write_votes (self);
+}
