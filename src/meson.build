@@ -20,6 +20,7 @@ foreach room : rooms
     safeguard_sources = []
     # The texts of the packs: only the library has them, so that a word in one compiles no reader.
     safeguard_generated += pack_resources
+    subdir('packs/releases')
   endif
 endforeach
 

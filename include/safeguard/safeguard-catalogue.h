@@ -70,6 +70,15 @@ SafeguardCatalogue *safeguard_catalogue_new_signed (const char *const *paths,
                                                     SafeguardTrustedKeys *keys,
                                                     GError **error) G_GNUC_WARN_UNUSED_RESULT;
 
+SAFEGUARD_AVAILABLE_IN_1_2
+SafeguardCatalogue *safeguard_catalogue_new_pinned (const char *version,
+                                                    const char *const *paths,
+                                                    SafeguardTrustedKeys *keys,
+                                                    GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
+SAFEGUARD_AVAILABLE_IN_1_2
+const char *safeguard_catalogue_get_packs_version (SafeguardCatalogue *self);
+
 SAFEGUARD_AVAILABLE_IN_1_1
 SafeguardCatalogue *safeguard_catalogue_new_installed (const char *const *paths,
                                                        SafeguardTrustedKeys *keys,

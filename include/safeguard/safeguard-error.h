@@ -128,6 +128,7 @@ G_BEGIN_DECLS
  * @SAFEGUARD_ERROR_GAP_NOT_TOLD: no ruling tells of a gap that a pack declares
  * @SAFEGUARD_ERROR_NARROWED_DUTY: a pack asks for more than the law does before a duty is
  *   owed; Since: 1.2
+ * @SAFEGUARD_ERROR_PACKS_NOT_HELD: no packs of the version that is pinned are held; Since: 1.2
  * @SAFEGUARD_ERROR_CONTRADICTION: the same fact is recorded as present and as absent
  * @SAFEGUARD_ERROR_NEEDS_TIME: a clock that counts hours was given a day without a time
  * @SAFEGUARD_ERROR_NEEDS_SCHOOL_CALENDAR: school days were asked for and no school calendar is
@@ -256,6 +257,7 @@ typedef enum
   SAFEGUARD_ERROR_NOT_COMPARABLE = 480,
   SAFEGUARD_ERROR_GAP_NOT_TOLD = 481,
   SAFEGUARD_ERROR_NARROWED_DUTY = 490,
+  SAFEGUARD_ERROR_PACKS_NOT_HELD = 491,
   SAFEGUARD_ERROR_CONTRADICTION = 501,
   SAFEGUARD_ERROR_NEEDS_TIME = 502,
   SAFEGUARD_ERROR_NEEDS_SCHOOL_CALENDAR = 503,

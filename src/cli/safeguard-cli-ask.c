@@ -145,14 +145,15 @@ load (SafeguardCommand *self, GError **error)
   const char *const *packs = (const char *const *)self->packs;
 
   if (!self->require_signed)
-    return safeguard_catalogue_new_installed_but (packs, NULL, safeguard_cli_is_output, error);
+    return safeguard_catalogue_new_installed_but (self->packs_version, packs, NULL,
+                                                  safeguard_cli_is_output, error);
 
   g_autoptr (SafeguardTrustedKeys) keys
       = safeguard_trusted_keys_new ((const char *const *)self->keys, error);
 
-  return keys != NULL
-             ? safeguard_catalogue_new_installed_but (packs, keys, safeguard_cli_is_output, error)
-             : NULL;
+  return keys != NULL ? safeguard_catalogue_new_installed_but (self->packs_version, packs, keys,
+                                                               safeguard_cli_is_output, error)
+                      : NULL;
 }
 
 /* A verb that asks more than one question reads the packs once. What was read last stays until the

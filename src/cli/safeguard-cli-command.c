@@ -43,6 +43,9 @@ static const Option options[] = {
      {"packs", 0, G_OPTION_ARG_FILENAME_ARRAY, G_STRUCT_OFFSET (SafeguardCommand, packs),
       "further packs, a file or a folder; may be repeated", "PATH"}},
     {0,
+     {"packs-version", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, packs_version),
+      "the published packs of this version, and no newer ones", "VERSION"}},
+    {0,
      {"require-signed", 0, G_OPTION_ARG_NONE, G_STRUCT_OFFSET (SafeguardCommand, require_signed),
       "read a pack from a file, however it is given, only if signed with a --key", NULL}},
     {0,
@@ -251,7 +254,8 @@ static gboolean
 is_beside_keys (SafeguardCommand *self, const GOptionEntry *entry)
 {
   return self->verb->takes_key && entry->long_name != NULL
-         && (entry->arg_data == &self->packs || entry->arg_data == &self->require_signed);
+         && (entry->arg_data == &self->packs || entry->arg_data == &self->packs_version
+             || entry->arg_data == &self->require_signed);
 }
 
 /* Each table of a year is asked for by its name; an agenda takes its group. */
@@ -445,14 +449,15 @@ safeguard_command_parse (SafeguardCommand *self, char ***words, int *status)
 void
 safeguard_command_clear (SafeguardCommand *self)
 {
-  char **texts[]
-      = {&self->policy,   &self->on,         &self->at,      &self->known_on, &self->to,
-         &self->holidays, &self->year,       &self->format,  &self->score,    &self->clock,
-         &self->from,     &self->negative,   &self->mapping, &self->fund,     &self->meeting,
-         &self->section,  &self->facts,      &self->as,      &self->group,    &self->name,
-         &self->profile,  &self->output,     &self->code,    &self->of,       &self->append,
-         &self->by,       &self->child,      &self->decides, &self->svg,      &self->against,
-         &self->list,     &self->population, &self->owner,   &self->agenda,   &self->new_workbook};
+  char **texts[] = {&self->policy,  &self->on,       &self->at,           &self->known_on,
+                    &self->to,      &self->holidays, &self->year,         &self->format,
+                    &self->score,   &self->clock,    &self->from,         &self->negative,
+                    &self->mapping, &self->fund,     &self->meeting,      &self->section,
+                    &self->facts,   &self->as,       &self->group,        &self->name,
+                    &self->profile, &self->output,   &self->code,         &self->of,
+                    &self->append,  &self->by,       &self->child,        &self->decides,
+                    &self->svg,     &self->against,  &self->list,         &self->population,
+                    &self->owner,   &self->agenda,   &self->new_workbook, &self->packs_version};
   char ***lists[] = {&self->returns, &self->packs,   &self->keys,    &self->events,
                      &self->recipes, &self->answers, &self->periods, &self->rest};
 

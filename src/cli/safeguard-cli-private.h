@@ -81,6 +81,7 @@ struct _SafeguardCommand
   char *at;
   char *known_on;
   char **packs;
+  char *packs_version;
   char **keys;
   char *clock;
   char *from;

@@ -47,6 +47,12 @@ find_door (gint64 number)
 int64_t
 safeguard_plain_open (const char *packs)
 {
+  return safeguard_plain_open_pinned (packs, NULL);
+}
+
+int64_t
+safeguard_plain_open_pinned (const char *packs, const char *version)
+{
   GError *error = NULL;
   g_auto (GStrv) paths = packs != NULL ? g_strsplit (packs, "\n", -1) : NULL;
   g_autoptr (GPtrArray) named = g_ptr_array_new ();
@@ -57,8 +63,8 @@ safeguard_plain_open (const char *packs)
       g_ptr_array_add (named, paths[i]);
   g_ptr_array_add (named, NULL);
 
-  g_autoptr (SafeguardCatalogue) catalogue
-      = safeguard_catalogue_new_installed ((const char *const *)named->pdata, NULL, &error);
+  g_autoptr (SafeguardCatalogue) catalogue = safeguard_catalogue_new_installed_but (
+      version, (const char *const *)named->pdata, NULL, NULL, &error);
 
   keep_error (error);
   if (catalogue == NULL)

@@ -48,6 +48,12 @@ void safeguard_pack_set_precedence (SafeguardPack *self,
 /* Before the pack is shared: whether it came with the library, or else, (transfer full), whose
  * signature of it was checked; may be NULL. */
 void safeguard_pack_set_origin (SafeguardPack *self, gboolean bundled, char *signed_by);
+/* The version of the published packs that it is one of; NULL: it is somebody's own. */
+const char *safeguard_pack_get_release (const SafeguardPack *self);
+/* What rulings by it say, where older packs are pinned; else NULL. */
+const char *safeguard_pack_get_pin_notice (const SafeguardPack *self);
+/* Before the pack is shared; both are interned, or NULL. */
+void safeguard_pack_set_release (SafeguardPack *self, const char *release, const char *pin_notice);
 
 /* The same pack, before it is amended, with another last day; 0: none. */
 SafeguardPack *safeguard_pack_with_end (SafeguardPack *self, SafeguardDayNumber to);

@@ -3,12 +3,11 @@
 
 #include <string.h>
 
-#include "safeguard-packs.h"
+#include "safeguard-releases-private.h"
 
-/* Of the packs that came with the library, and, beside published ones, of those: the day they are
- * of. */
-#define BUNDLED_VERSION "/org/safeguard/VERSION"
+/* Beside published packs: the day they are of. */
 #define VERSION_FILE "safeguard-packs.version"
+#define MOST_LETTERS 20
 
 static void
 clear_folder (gpointer data)
@@ -23,11 +22,16 @@ clear_folder (gpointer data)
 static gboolean
 is_outdated (const char *version)
 {
-  g_autoptr (GBytes) bundled = g_resource_lookup_data (
-      safeguard_packs_get_resource (), BUNDLED_VERSION, G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
+  return strcmp (version, safeguard_releases_get_own ()) < 0;
+}
 
-  /* GResource ends what it holds in a NUL. */
-  return strcmp (version, g_bytes_get_data (bundled, NULL)) < 0;
+/* Answers repeat it. */
+static gboolean
+is_version (const char *text)
+{
+  gsize length = strlen (text);
+
+  return length > 0 && length <= MOST_LETTERS && strspn (text, "0123456789.") == length;
 }
 
 static void
@@ -38,9 +42,12 @@ add_folder (GArray *folders, const char *path, SafeguardPrecedence precedence)
   gboolean is_published = g_file_get_contents (file, &version, NULL, NULL);
   SafeguardPackFolder folder
       = {g_strdup (path),
-         is_published && is_outdated (version) ? SAFEGUARD_PRECEDENCE_OUTDATED : precedence,
-         is_published};
+         is_published && is_outdated (g_strstrip (version)) ? SAFEGUARD_PRECEDENCE_OUTDATED
+                                                            : precedence,
+         is_published, NULL};
 
+  if (is_published && is_version (version))
+    folder.version = g_intern_string (version);
   g_array_append_val (folders, folder);
 }
 

@@ -18,15 +18,42 @@ typedef struct
   char *path;
   SafeguardPrecedence precedence; /* of the packs in it */
   gboolean is_published;          /* they came as a package, and nobody here wrote them */
+  const char *version;            /* of that package, interned; NULL: it is none, or says none */
 } SafeguardPackFolder;
 
 /* Whether the file at @path, which lies among the packs of a folder, is no pack, or not yet one. */
 typedef gboolean (*SafeguardLeavesOut) (const char *path);
-/* As safeguard_catalogue_new_installed, without what @leaves_out says of the files in folders. */
-SafeguardCatalogue *safeguard_catalogue_new_installed_but (const char *const *paths,
+
+/* What a catalogue is made of; all is borrowed, and may be NULL. */
+typedef struct
+{
+  const char *release;   /* which of the library's versions lies under all else; NULL: none */
+  const GArray *folders; /* of SafeguardPackFolder */
+  const char *const *paths;
+  SafeguardTrustedKeys *keys;
+  SafeguardLeavesOut leaves_out;
+  const char *pin_notice;     /* that older packs are pinned, interned, ... */
+  SafeguardCatalogue *newest; /* ... and what would answer else */
+} SafeguardPackSources;
+
+SafeguardCatalogue *safeguard_catalogue_load (const SafeguardPackSources *sources, GError **error);
+/* As safeguard_catalogue_new_installed, or with a @version as safeguard_catalogue_new_pinned,
+ * without what @leaves_out says of the files in folders. */
+SafeguardCatalogue *safeguard_catalogue_new_installed_but (const char *version,
+                                                           const char *const *paths,
                                                            SafeguardTrustedKeys *keys,
                                                            SafeguardLeavesOut leaves_out,
                                                            GError **error);
+/* The version that the environment pins, or NULL. */
+const char *safeguard_catalogue_get_machine_pin (void);
+/* Those that can be pinned, of the library and of @folders, oldest first; (transfer full) */
+char **safeguard_catalogue_list_versions (const GArray *folders);
+/* As get_packs_version has them; (transfer full) */
+char *safeguard_catalogue_name_versions (const SafeguardEditions *editions);
+/* Where older packs are pinned: what people are told of it, and what would answer without the pin.
+ * Else NULL. */
+const char *safeguard_catalogue_get_pin_notice (SafeguardCatalogue *self);
+SafeguardCatalogue *safeguard_catalogue_peek_newest (SafeguardCatalogue *self);
 /* An array of SafeguardPackFolder, the least important first; (transfer full) */
 GArray *safeguard_catalogue_find_folders (void);
 

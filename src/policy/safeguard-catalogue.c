@@ -8,6 +8,7 @@
 #include "safeguard-authorities-private.h"
 #include "safeguard-bundled-images-private.h"
 #include "safeguard-packs.h"
+#include "safeguard-releases-private.h"
 #include "safeguard-trusted-keys-private.h"
 
 #define BUNDLED "/org/safeguard/packs"
@@ -37,11 +38,14 @@ struct _SafeguardCatalogue
   SafeguardEditions *editions;
   SafeguardTrustedKeys *keys; /* NULL: no signature is looked at */
   GListModel *issues;
-  GMutex lock;              /* over what is kept below; nothing else ever changes */
-  GHashTable *policies;     /* "day/area", the day as a number -> SafeguardPolicy */
-  GPtrArray *compiled;      /* the policies that others are made of, the last used last */
-  SafeguardLayers *checked; /* the last ones that were checked by themselves; or NULL */
-  GListModel *complaints;   /* of these */
+  const char *pin_notice;     /* interned; NULL: no older packs are pinned */
+  SafeguardCatalogue *newest; /* beside that notice: what would answer without the pin */
+  gsize packs_version;        /* a text, once somebody asked */
+  GMutex lock;                /* over what is kept below; nothing else ever changes */
+  GHashTable *policies;       /* "day/area", the day as a number -> SafeguardPolicy */
+  GPtrArray *compiled;        /* the policies that others are made of, the last used last */
+  SafeguardLayers *checked;   /* the last ones that were checked by themselves; or NULL */
+  GListModel *complaints;     /* of these */
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardCatalogue, safeguard_catalogue, G_TYPE_OBJECT)
@@ -54,6 +58,8 @@ safeguard_catalogue_finalize (GObject *object)
   g_clear_pointer (&self->editions, safeguard_editions_unref);
   g_clear_object (&self->issues);
   g_clear_object (&self->keys);
+  g_clear_object (&self->newest);
+  g_free ((char *)self->packs_version);
   g_clear_pointer (&self->policies, g_hash_table_unref);
   g_clear_pointer (&self->compiled, g_ptr_array_unref);
   g_clear_pointer (&self->checked, safeguard_layers_unref);
@@ -87,6 +93,8 @@ typedef struct
   gboolean is_published;
   SafeguardIssueLog *log;
   SafeguardLeavesOut leaves_out; /* NULL: every file of a folder is read */
+  const char *release;           /* the version of what is being read; NULL: it is somebody's own */
+  const char *pin_notice;
 } Loading;
 
 /* @pack: (transfer full), NULL where it could not be read. @signed_by: likewise. */
@@ -100,6 +108,7 @@ take_pack (const Loading *loading, SafeguardPack *pack, gboolean is_bundled, cha
     }
   safeguard_pack_set_origin (pack, is_bundled, signed_by);
   safeguard_pack_set_precedence (pack, loading->precedence, loading->is_published);
+  safeguard_pack_set_release (pack, loading->release, loading->pin_notice);
   /* The suite checks those that are bundled. */
   if (!is_bundled)
     safeguard_pack_check_sections (pack, loading->log);
@@ -166,6 +175,15 @@ add_bundled (const Loading *loading)
                                : read_bundled (names[i], loading->log),
                  TRUE, NULL);
     }
+}
+
+/* Those of an earlier release likewise. */
+static void
+add_kept (const char *name, const char *text, gsize length, gpointer data)
+{
+  const Loading *loading = data;
+
+  take_pack (loading, safeguard_pack_read (name, text, length, loading->log), TRUE, NULL);
 }
 
 /* One byte more than the reader takes is enough to be told that it is too large. */
@@ -310,33 +328,44 @@ add_directory (const Loading *loading, const char *path, gboolean is_given)
     }
 }
 
-/* @folders: an array of SafeguardPackFolder, or NULL; @leaves_out may be NULL */
-static SafeguardCatalogue *
-load (const char *const *paths,
-      SafeguardTrustedKeys *keys,
-      const GArray *folders,
-      SafeguardLeavesOut leaves_out,
-      GError **error)
+SafeguardCatalogue *
+safeguard_catalogue_load (const SafeguardPackSources *sources, GError **error)
 {
   g_autoptr (SafeguardCatalogue) self = g_object_new (SAFEGUARD_TYPE_CATALOGUE, NULL);
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
-  GHashTable *images = safeguard_bundled_images_get ();
-  Loading loading = {
-      safeguard_editions_new (), keys, images, SAFEGUARD_PRECEDENCE_BUNDLED, TRUE, log, leaves_out};
+  const GArray *folders = sources->folders;
+  const char *const *paths = sources->paths;
+  Loading loading = {.editions = safeguard_editions_new (),
+                     .keys = sources->keys,
+                     .images = safeguard_bundled_images_get (),
+                     .precedence = SAFEGUARD_PRECEDENCE_BUNDLED,
+                     .is_published = TRUE,
+                     .log = log,
+                     .leaves_out = sources->leaves_out,
+                     .release = g_intern_string (sources->release),
+                     .pin_notice = sources->pin_notice};
 
   self->editions = loading.editions;
-  g_set_object (&self->keys, keys);
-  add_bundled (&loading);
+  self->pin_notice = sources->pin_notice;
+  g_set_object (&self->newest, sources->newest);
+  g_set_object (&self->keys, sources->keys);
+  if (g_strcmp0 (sources->release, safeguard_releases_get_own ()) == 0)
+    add_bundled (&loading);
+  else if (sources->release != NULL
+           && !safeguard_releases_unpack (sources->release, add_kept, &loading, error))
+    return NULL;
   for (guint i = 0; folders != NULL && i < folders->len; i++)
     {
       const SafeguardPackFolder *folder = &g_array_index (folders, SafeguardPackFolder, i);
 
       loading.precedence = folder->precedence;
       loading.is_published = folder->is_published;
+      loading.release = folder->version;
       add_directory (&loading, folder->path, FALSE);
     }
   loading.precedence = SAFEGUARD_PRECEDENCE_GIVEN;
   loading.is_published = FALSE;
+  loading.release = NULL;
   for (guint i = 0; paths != NULL && paths[i] != NULL; i++)
     if (g_file_test (paths[i], G_FILE_TEST_IS_DIR))
       add_directory (&loading, paths[i], TRUE);
@@ -377,7 +406,9 @@ safeguard_catalogue_new (const char *const *paths, GError **error)
 {
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  return load (paths, NULL, NULL, NULL, error);
+  const SafeguardPackSources sources = {.release = safeguard_releases_get_own (), .paths = paths};
+
+  return safeguard_catalogue_load (&sources, error);
 }
 
 /**
@@ -411,7 +442,10 @@ safeguard_catalogue_new_signed (const char *const *paths,
   g_return_val_if_fail (SAFEGUARD_IS_TRUSTED_KEYS (keys), NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  return load (paths, keys, NULL, NULL, error);
+  const SafeguardPackSources sources
+      = {.release = safeguard_releases_get_own (), .paths = paths, .keys = keys};
+
+  return safeguard_catalogue_load (&sources, error);
 }
 
 /**
@@ -424,15 +458,17 @@ safeguard_catalogue_new_signed (const char *const *paths,
  * As [ctor@Catalogue.new], or with @keys as [ctor@Catalogue.new_signed], but reads
  * the packs too that are installed on this machine: those in `safeguard/packs`
  * under `XDG_DATA_HOME` and each of `XDG_DATA_DIRS`, and in the folders in it.
- * This is what the command line reads, and a door of plain C. Every other
- * constructor answers alike on every machine.
+ * This is what the command line reads, and a door of plain C. Where the variable
+ * `SAFEGUARD_PACKS_VERSION` names a version, it is [ctor@Catalogue.new_pinned] with
+ * that. Every constructor but these two answers alike on every machine.
  *
  * Of two packs with one id, a pack in @paths is taken before an installed one, that
  * of the user before that of the system, and any of these before the one that came
  * with the library. Of two editions of an area, the same order says which answers
  * on the days that both cover.
  *
- * Errors: as for [ctor@Catalogue.new_signed]. Nothing is loaded then.
+ * Errors: as for [ctor@Catalogue.new_signed]; %SAFEGUARD_ERROR_PACKS_NOT_HELD.
+ * Nothing is loaded then.
  *
  * Returns: (transfer full): a new catalogue
  *
@@ -446,18 +482,45 @@ safeguard_catalogue_new_installed (const char *const *paths,
   g_return_val_if_fail (keys == NULL || SAFEGUARD_IS_TRUSTED_KEYS (keys), NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  return safeguard_catalogue_new_installed_but (paths, keys, NULL, error);
+  return safeguard_catalogue_new_installed_but (NULL, paths, keys, NULL, error);
+}
+
+/**
+ * safeguard_catalogue_get_packs_version:
+ * @self: a catalogue
+ *
+ * Gets the version of the packs that answer: the day that they are of, such as
+ * "2026.12.23". Where packs of several versions are held together, as those of an
+ * installed package and some of the library, the versions are joined by "+", the
+ * newest first. "+own" ends it where packs or overlays of your own are among them.
+ * Each answer of a [class@Door] has it as `packs_version`.
+ *
+ * Returns: (transfer none): the version
+ *
+ * Since: 1.2
+ */
+const char *
+safeguard_catalogue_get_packs_version (SafeguardCatalogue *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_CATALOGUE (self) && self->editions != NULL, NULL);
+
+  if (g_once_init_enter (&self->packs_version))
+    g_once_init_leave (&self->packs_version,
+                       (gsize)safeguard_catalogue_name_versions (self->editions));
+
+  return (const char *)self->packs_version;
+}
+
+const char *
+safeguard_catalogue_get_pin_notice (SafeguardCatalogue *self)
+{
+  return self->pin_notice;
 }
 
 SafeguardCatalogue *
-safeguard_catalogue_new_installed_but (const char *const *paths,
-                                       SafeguardTrustedKeys *keys,
-                                       SafeguardLeavesOut leaves_out,
-                                       GError **error)
+safeguard_catalogue_peek_newest (SafeguardCatalogue *self)
 {
-  g_autoptr (GArray) folders = safeguard_catalogue_find_folders ();
-
-  return load (paths, keys, folders, leaves_out, error);
+  return self->newest;
 }
 
 SafeguardEditions *
@@ -475,8 +538,11 @@ safeguard_catalogue_new_over (SafeguardCatalogue *self,
 
   other->editions = editions;
   other->issues = issues;
-  if (self != NULL)
-    g_set_object (&other->keys, self->keys);
+  if (self == NULL)
+    return other;
+  g_set_object (&other->keys, self->keys);
+  g_set_object (&other->newest, self->newest);
+  other->pin_notice = self->pin_notice;
 
   return other;
 }

@@ -15,7 +15,8 @@ struct _SafeguardRuling
 
   SafeguardLayers *layers;
   SafeguardMoment at; /* no day: no moment was named */
-  char **places; /* in the place of the class's sections, where only some of their rules count */
+  char **places;   /* in the place of the class's sections, where only some of their rules count */
+  char *by_newest; /* before it is shared: that newer packs than its own ask for more; or NULL */
 
   /* What it says, of which each is NULL until somebody asks. Threads that ask at once may each work
    * it out, alike; the first list stays, so there is no lock. */

@@ -335,6 +335,18 @@ add_age (SafeguardRuling *self, SafeguardSummaryParts *parts)
     }
 }
 
+/* Packs that are pinned may lack a duty that newer ones know. */
+static void
+add_pinned (SafeguardRuling *self, SafeguardSummaryParts *parts)
+{
+  const char *notice = NULL;
+
+  for (guint i = 0; notice == NULL && i < safeguard_layers_get_n_packs (self->layers); i++)
+    notice = safeguard_pack_get_pin_notice (safeguard_layers_get_pack (self->layers, i));
+  safeguard_summary_add_notice (parts, notice);
+  safeguard_summary_add_notice (parts, self->by_newest);
+}
+
 static GListModel *
 first_questions (SafeguardRuling *self, gboolean danger)
 {
@@ -368,6 +380,7 @@ safeguard_ruling_get_summary (SafeguardRuling *self)
 
   SafeguardSummaryParts parts = {.notices = g_ptr_array_new (), .steps = g_ptr_array_new ()};
 
+  add_pinned (self, &parts);
   safeguard_summary_add_notice (&parts, safeguard_layers_get_notice (self->layers));
   add_age (self, &parts);
   if (SAFEGUARD_RULING_GET_CLASS (self)->summarise != NULL)

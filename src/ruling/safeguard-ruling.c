@@ -36,6 +36,7 @@ safeguard_ruling_finalize (GObject *object)
 
   g_clear_pointer (&self->layers, safeguard_layers_unref);
   g_clear_pointer (&self->places, g_strfreev);
+  g_clear_pointer (&self->by_newest, g_free);
   g_clear_object (&self->clocks);
   g_clear_object (&self->own_findings);
   g_clear_object (&self->findings);

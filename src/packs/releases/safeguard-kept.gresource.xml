@@ -1,0 +1,8 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- SPDX-License-Identifier: LGPL-2.1-or-later -->
+<!-- Written by ./run keep-packs. -->
+<gresources>
+  <gresource prefix="/org/safeguard/releases">
+    <file alias="2026.12.23">2026.12.23.zip</file>
+  </gresource>
+</gresources>

@@ -1,0 +1,195 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-catalogue-private.h"
+
+#include <string.h>
+
+#include "safeguard-phrase-private.h"
+#include "safeguard-releases-private.h"
+
+/* Which version of the published packs answers: the newest on the machine, or one that is pinned.
+ */
+
+static const SafeguardPackFolder *
+folder_at (const GArray *folders, guint index)
+{
+  return &g_array_index (folders, SafeguardPackFolder, index);
+}
+
+static void
+add_version (GPtrArray *versions, const char *version)
+{
+  if (version != NULL && !g_ptr_array_find_with_equal_func (versions, version, g_str_equal, NULL))
+    g_ptr_array_add (versions, (gpointer)version);
+}
+
+char **
+safeguard_catalogue_list_versions (const GArray *folders)
+{
+  const char *const *kept = safeguard_releases_list ();
+  g_autoptr (GPtrArray) versions = g_ptr_array_new ();
+
+  for (guint i = 0; kept[i] != NULL; i++)
+    add_version (versions, kept[i]);
+  for (guint i = 0; i < folders->len; i++)
+    add_version (versions, folder_at (folders, i)->version);
+  g_ptr_array_sort (versions, safeguard_catalogue_compare_names);
+  g_ptr_array_add (versions, NULL);
+
+  return g_strdupv ((char **)versions->pdata);
+}
+
+const char *
+safeguard_catalogue_get_machine_pin (void)
+{
+  const char *version = g_getenv (SAFEGUARD_PACKS_VARIABLE);
+
+  return version != NULL && *version != '\0' ? version : NULL;
+}
+
+/* The folders of people's own packs, and under them the package of @version; NULL: none. They
+ * borrow their texts. (transfer full) */
+static GArray *
+choose_folders (const GArray *folders, const char *version)
+{
+  GArray *chosen = g_array_new (FALSE, FALSE, sizeof (SafeguardPackFolder));
+
+  for (guint i = folders->len; i > 0; i--)
+    {
+      SafeguardPackFolder folder = *folder_at (folders, i - 1);
+
+      if (!folder.is_published)
+        g_array_prepend_val (chosen, folder);
+      else if (version != NULL && g_strcmp0 (folder.version, version) == 0)
+        {
+          folder.precedence = SAFEGUARD_PRECEDENCE_BUNDLED;
+          g_array_prepend_val (chosen, folder);
+          version = NULL;
+        }
+    }
+
+  return chosen;
+}
+
+/* What would answer without the pin. A package that cannot be read stops nobody who has pinned
+ * another: then the library's own packs are the newest. */
+static SafeguardCatalogue *
+load_newest (const SafeguardPackSources *unpinned, GError **error)
+{
+  SafeguardCatalogue *newest = safeguard_catalogue_load (unpinned, NULL);
+
+  return newest != NULL ? newest : safeguard_catalogue_new (NULL, error);
+}
+
+static SafeguardCatalogue *
+load_pinned (const SafeguardPackSources *unpinned, const char *version, GError **error)
+{
+  g_auto (GStrv) held = safeguard_catalogue_list_versions (unpinned->folders);
+  const char *last = held[g_strv_length (held) - 1];
+
+  if (!g_strv_contains ((const char *const *)held, version))
+    {
+      safeguard_releases_refuse (version, (const char *const *)held, error);
+      return NULL;
+    }
+
+  gboolean is_kept = g_strv_contains (safeguard_releases_list (), version);
+  g_autoptr (GArray) folders = choose_folders (unpinned->folders, is_kept ? NULL : version);
+  g_autofree char *notice = NULL;
+  g_autoptr (SafeguardCatalogue) newest = NULL;
+  SafeguardPackSources sources = *unpinned;
+
+  if (strcmp (version, last) < 0)
+    {
+      notice = safeguard_phrase_fill ("summary-pinned", "version", version, "newest", last,
+                                      (char *)NULL);
+      newest = load_newest (unpinned, error);
+      if (newest == NULL)
+        return NULL;
+    }
+  sources.release = is_kept ? version : NULL;
+  sources.folders = folders;
+  sources.pin_notice = g_intern_string (notice);
+  sources.newest = newest;
+
+  return safeguard_catalogue_load (&sources, error);
+}
+
+SafeguardCatalogue *
+safeguard_catalogue_new_installed_but (const char *version,
+                                       const char *const *paths,
+                                       SafeguardTrustedKeys *keys,
+                                       SafeguardLeavesOut leaves_out,
+                                       GError **error)
+{
+  g_autoptr (GArray) folders = safeguard_catalogue_find_folders ();
+  const char *pinned = version != NULL ? version : safeguard_catalogue_get_machine_pin ();
+  const SafeguardPackSources sources = {.release = safeguard_releases_get_own (),
+                                        .folders = folders,
+                                        .paths = paths,
+                                        .keys = keys,
+                                        .leaves_out = leaves_out};
+
+  return pinned != NULL ? load_pinned (&sources, pinned, error)
+                        : safeguard_catalogue_load (&sources, error);
+}
+
+/**
+ * safeguard_catalogue_new_pinned:
+ * @version: a version of the packs, such as "2026.12.23"
+ * @paths: (nullable) (array zero-terminated=1): files and directories with more
+ *   packs, or %NULL
+ * @keys: (nullable): whose packs are trusted, or %NULL if no signature is wanted
+ * @error: return location for an error
+ *
+ * As [ctor@Catalogue.new_installed], but of the published packs it has those of
+ * @version and no others, whatever newer library or package of packs is installed.
+ * The library keeps the packs of each of its releases, and an installed package may
+ * be pinned too. Your own packs and overlays apply, installed or in @paths.
+ *
+ * Older packs may lack duties that newer ones know. Where newer ones are held, the
+ * summary of each ruling has a notice that says so, and a [class@Door] asks the
+ * newest packs too whether a child is in danger, or is owed more.
+ *
+ * Errors: %SAFEGUARD_ERROR_PACKS_NOT_HELD, naming the versions that are; those of
+ * [ctor@Catalogue.new_installed].
+ *
+ * Returns: (transfer full): a new catalogue
+ *
+ * Since: 1.2
+ */
+SafeguardCatalogue *
+safeguard_catalogue_new_pinned (const char *version,
+                                const char *const *paths,
+                                SafeguardTrustedKeys *keys,
+                                GError **error)
+{
+  g_return_val_if_fail (version != NULL, NULL);
+  g_return_val_if_fail (keys == NULL || SAFEGUARD_IS_TRUSTED_KEYS (keys), NULL);
+  g_return_val_if_fail (error == NULL || *error == NULL, NULL);
+
+  return safeguard_catalogue_new_installed_but (version, paths, keys, NULL, error);
+}
+
+char *
+safeguard_catalogue_name_versions (const SafeguardEditions *editions)
+{
+  g_autoptr (GPtrArray) versions = g_ptr_array_new ();
+  GString *name = g_string_new (NULL);
+  guint n = safeguard_editions_get_n_packs (editions);
+  gboolean has_own = FALSE;
+
+  for (guint i = 0; i < n; i++)
+    {
+      const char *version = safeguard_pack_get_release (safeguard_editions_get_pack (editions, i));
+
+      add_version (versions, version);
+      has_own = has_own || version == NULL;
+    }
+  g_ptr_array_sort (versions, safeguard_catalogue_compare_names);
+  for (guint i = versions->len; i > 0; i--)
+    g_string_append_printf (name, "%s%s", name->len > 0 ? "+" : "", (char *)versions->pdata[i - 1]);
+  if (has_own)
+    g_string_append (name, name->len > 0 ? "+own" : "own");
+
+  return g_string_free (name, FALSE);
+}
