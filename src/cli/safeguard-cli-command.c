@@ -123,6 +123,9 @@ static const Option options[] = {
     {SAFEGUARD_TAKES_SECOND_DAY,
      {"to", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, to),
       "the other day, of one area on two days", "DATE"}},
+    {SAFEGUARD_TAKES_SINCE,
+     {"since", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, since),
+      "a day, or a version of the packs (default: the release before)", "DAY"}},
     {SAFEGUARD_TAKES_RELEASE_NOTE,
      {"release-note", 0, G_OPTION_ARG_NONE, G_STRUCT_OFFSET (SafeguardCommand, release_note),
       "as a note in Markdown", NULL}},
@@ -449,15 +452,15 @@ safeguard_command_parse (SafeguardCommand *self, char ***words, int *status)
 void
 safeguard_command_clear (SafeguardCommand *self)
 {
-  char **texts[] = {&self->policy,  &self->on,       &self->at,           &self->known_on,
-                    &self->to,      &self->holidays, &self->year,         &self->format,
-                    &self->score,   &self->clock,    &self->from,         &self->negative,
-                    &self->mapping, &self->fund,     &self->meeting,      &self->section,
-                    &self->facts,   &self->as,       &self->group,        &self->name,
-                    &self->profile, &self->output,   &self->code,         &self->of,
-                    &self->append,  &self->by,       &self->child,        &self->decides,
-                    &self->svg,     &self->against,  &self->list,         &self->population,
-                    &self->owner,   &self->agenda,   &self->new_workbook, &self->packs_version};
+  char **texts[]
+      = {&self->policy,   &self->on,           &self->at,      &self->known_on, &self->to,
+         &self->holidays, &self->year,         &self->format,  &self->score,    &self->clock,
+         &self->from,     &self->negative,     &self->mapping, &self->fund,     &self->meeting,
+         &self->section,  &self->facts,        &self->as,      &self->group,    &self->name,
+         &self->profile,  &self->output,       &self->code,    &self->of,       &self->append,
+         &self->by,       &self->child,        &self->decides, &self->svg,      &self->against,
+         &self->list,     &self->population,   &self->owner,   &self->agenda,   &self->new_workbook,
+         &self->since,    &self->packs_version};
   char ***lists[] = {&self->returns, &self->packs,   &self->keys,    &self->events,
                      &self->recipes, &self->answers, &self->periods, &self->rest};
 

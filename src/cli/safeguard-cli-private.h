@@ -47,6 +47,7 @@ typedef enum
   SAFEGUARD_TAKES_GROUP = 1 << 23,    /* --group and --threshold */
   SAFEGUARD_TAKES_CASELOAD = 1 << 25, /* --measures, --overdue, --by, ... */
   SAFEGUARD_TAKES_CHILD = 1 << 26,
+  SAFEGUARD_TAKES_SINCE = 1 << 29,
   SAFEGUARD_TAKES_PROFILE = 1 << 16, /* --profile, and --explain with a code */
   SAFEGUARD_TAKES_STARTER = 1 << 17, /* --name, --from, --output, --recipe and --answer */
   SAFEGUARD_TAKES_AGAINST = 1 << 19, /* --against, a year */
@@ -86,6 +87,7 @@ struct _SafeguardCommand
   char *clock;
   char *from;
   char *to;
+  char *since;
   char *holidays;
   char *score;
   char *year;
@@ -174,6 +176,7 @@ extern const SafeguardCliVerb safeguard_cli_policy_diff;
 extern const SafeguardCliVerb safeguard_cli_policy_impact;
 extern const SafeguardCliVerb safeguard_cli_policy_list;
 extern const SafeguardCliVerb safeguard_cli_policy_new;
+extern const SafeguardCliVerb safeguard_cli_policy_news;
 extern const SafeguardCliVerb safeguard_cli_policy_show;
 extern const SafeguardCliVerb safeguard_cli_policy_sign;
 extern const SafeguardCliVerb safeguard_cli_policy_verify;

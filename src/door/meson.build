@@ -19,6 +19,7 @@ safeguard_sources += files(
   'safeguard-door-fund-shares.c',
   'safeguard-door-incident.c',
   'safeguard-door-journey.c',
+  'safeguard-door-news.c',
   'safeguard-door-partnership.c',
   'safeguard-door-policies.c',
   'safeguard-door-policy.c',

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-door-news-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-nearest-private.h"
@@ -106,6 +107,7 @@ static const struct
     {"policy-list", safeguard_door_policy_list, NULL},
     {"policy-new", safeguard_door_policy_new, "from"},
     {"policy-questions", safeguard_door_policy_questions, NULL},
+    {"policy-news", safeguard_door_policy_news, "on"},
     {"policy-show", safeguard_door_policy_show, "on"},
     {"redate", safeguard_door_redate, "on"},
     {"statistics", safeguard_door_statistics, "on"},

@@ -38,6 +38,9 @@ typedef gboolean (*SafeguardKnowsArea) (const char *area);
 void safeguard_editions_check_overlays (const SafeguardEditions *self,
                                         SafeguardKnowsArea knows,
                                         SafeguardIssueLog *log);
+/* What would be added if no pack had been given, in its order: those of the library and those that
+ * are installed, also where another has taken their place. Borrowed. */
+const GPtrArray *safeguard_editions_peek_standing (const SafeguardEditions *self);
 /* Of editions, by area and day, and then of overlays, as they were added. */
 guint safeguard_editions_get_n_packs (const SafeguardEditions *self);
 SafeguardPack *safeguard_editions_get_pack (const SafeguardEditions *self, guint index);

@@ -21,9 +21,10 @@ struct _SafeguardEditions
   GHashTable *areas;        /* name -> Area */
   GHashTable *ids;          /* id -> SafeguardPack; borrowed, NULL where it was taken out */
   GPtrArray *added;         /* overlays, as they were added; some may have been taken out since */
-  gint64 known;             /* G_MAXINT64: all that is held */
-  GMutex lock;              /* over the list, which is made when somebody first asks for it */
-  GPtrArray *list;          /* all packs, borrowed */
+  GPtrArray *standing; /* all that were added and not given, also those whose place was taken */
+  gint64 known;        /* G_MAXINT64: all that is held */
+  GMutex lock;         /* over the list, which is made when somebody first asks for it */
+  GPtrArray *list;     /* all packs, borrowed */
 };
 
 static void
@@ -76,6 +77,7 @@ safeguard_editions_new (void)
   self->areas = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, area_free);
   self->ids = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   self->added = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_pack_unref);
+  self->standing = copy_packs (NULL);
   self->known = G_MAXINT64;
   g_mutex_init (&self->lock);
 
@@ -100,6 +102,7 @@ safeguard_editions_unref (SafeguardEditions *self)
   g_hash_table_unref (self->areas);
   g_hash_table_unref (self->ids);
   g_ptr_array_unref (self->added);
+  g_ptr_array_unref (self->standing);
   g_mutex_clear (&self->lock);
   g_clear_pointer (&self->under, safeguard_editions_unref);
   g_free (self);
@@ -241,6 +244,8 @@ take_id (SafeguardEditions *self, SafeguardPack *pack, SafeguardIssueLog *log)
 void
 safeguard_editions_add (SafeguardEditions *self, SafeguardPack *pack, SafeguardIssueLog *log)
 {
+  if (safeguard_pack_get_precedence (pack) != SAFEGUARD_PRECEDENCE_GIVEN)
+    g_ptr_array_add (self->standing, safeguard_pack_ref (pack));
   if (!take_id (self, pack, log))
     return;
 
@@ -404,6 +409,12 @@ safeguard_editions_check_overlays (const SafeguardEditions *self,
     }
 }
 
+const GPtrArray *
+safeguard_editions_peek_standing (const SafeguardEditions *self)
+{
+  return self->under != NULL ? self->under->standing : self->standing;
+}
+
 guint
 safeguard_editions_get_n_packs (const SafeguardEditions *self)
 {
@@ -480,6 +491,8 @@ safeguard_editions_as_known (const SafeguardEditions *self, gint64 known)
   const GPtrArray *packs = list_packs (self);
 
   view->known = MIN (known, self->known);
+  g_ptr_array_extend (view->standing, (GPtrArray *)safeguard_editions_peek_standing (self),
+                      ref_pack, NULL);
   for (guint i = 0; i < names->len; i++)
     {
       const char *name = g_ptr_array_index (names, i);

@@ -91,6 +91,18 @@ def packs(safeguard, pack, folder):
         tell('policy list --packs', size, measure((safeguard, 'policy', 'list', '--packs', place)),
              measure((sys.executable, '-c', read, place)), "PyYAML's C reader")
         tell('policy check', size, measure((safeguard, 'policy', 'check', place), 1))
+        tell('policy news, new areas', size, measure((safeguard, 'policy', 'news', '--packs', place), 1))
+        news_of_altered(safeguard, place, size)
+
+
+def news_of_altered(safeguard, place, size):
+    """The same packs are installed, and each is given with another level."""
+    home = place.with_name(f'{place.name}-installed')
+    shutil.copytree(place, home / 'safeguard' / 'packs')
+    for path in place.iterdir():
+        path.write_text(path.read_text(encoding='utf-8').replace('level: 2', 'level: 1'), encoding='utf-8')
+    tell('policy news, altered areas', size,
+         measure(('env', f'XDG_DATA_HOME={home}', safeguard, 'policy', 'news', '--packs', place), 1))
 
 
 def write_indicators(path, size, dropped):

@@ -1,0 +1,318 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include <string.h>
+
+#include "safeguard-cli-day-private.h"
+#include "safeguard-cli-first-private.h"
+
+/* In the order of the answer. Of each so many get a place on the first screen before any other. */
+static const struct
+{
+  const char *id;
+  const char *heading;
+  const char *brief;
+  guint first;
+} topics[] = {
+    {"problems", "Packs that cannot be used", "packs that cannot be used", 2},
+    {"contacts", "Whom to contact", "contacts", 2},
+    {"limits", "Time limits", "time limits", 2},
+    {"levels", "Levels of need", "levels", 2},
+    {"editions", "Editions", "editions", 1},
+    {"law", "What the law asks", "law", 0},
+    {"incidents", "Serious incidents and reviews", "serious incidents", 0},
+    {"disagreements", "Disagreements", "disagreements", 0},
+    {"seats", "Who sits, decides and scrutinises", "seats and decisions", 0},
+    {"money", "The pooled fund", "money", 0},
+    {"other", "Beside the rules", "other matters", 0},
+};
+
+#define N_TOPICS G_N_ELEMENTS (topics)
+/* Of a list in a sentence, on the first screen. */
+#define MOST_NAMED 8
+
+typedef struct
+{
+  JsonObject *answer;
+  gboolean explain;
+  guint begins[N_TOPICS], all[N_TOPICS], shown[N_TOPICS];
+} Layout;
+
+/* "1 Apr 2027"; (transfer full) (nullable) */
+static char *
+short_day (JsonObject *object, const char *member)
+{
+  g_autofree char *day = safeguard_json_moment (object, member);
+
+  return day != NULL ? g_strdup (strchr (day, ' ') + 1) : NULL;
+}
+
+static void
+print_change (JsonObject *change, gboolean explain, SafeguardPage *page)
+{
+  JsonObject *was = safeguard_json_object (change, "was");
+  JsonObject *is = safeguard_json_object (change, "is");
+  g_autofree char *from = short_day (change, "from");
+  g_autofree char *text
+      = g_strconcat (safeguard_json_text (change, "concerns"), from != NULL ? ", from " : "",
+                     from != NULL ? from : "", ". ", safeguard_json_text (change, "message"), NULL);
+  guint n_cases = safeguard_json_length (change, "cases");
+  char *message = text + strlen (text) - strlen (safeguard_json_text (change, "message"));
+
+  *text = g_ascii_toupper (*text);
+  *message = g_ascii_toupper (*message);
+
+  g_autofree char *cited
+      = safeguard_cli_with_source (text, safeguard_json_length (is, "citations") > 0 ? is : was);
+
+  safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  - ", explain ? text : cited);
+  if (!explain)
+    return;
+  for (guint i = 0; i < n_cases; i++)
+    {
+      const char *one
+          = json_array_get_string_element (json_object_get_array_member (change, "cases"), i);
+
+      if (strstr (text, one) == NULL)
+        safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "      * ", one);
+    }
+  for (guint side = 0; side < 2; side++)
+    {
+      const char *whole = safeguard_json_text (side == 0 ? is : was, "says");
+
+      if (whole != NULL && strstr (text, whole) == NULL && strchr (whole, ',') != NULL)
+        safeguard_page_paragraph (
+            page, SAFEGUARD_TONE_PLAIN,
+            side == 0 ? "      in full, now: " : "      in full, before: ", whole);
+    }
+  for (guint but = 0; but < 2; but++)
+    if (safeguard_json_length (change, but ? "but" : "areas") > 1)
+      {
+        g_autofree char *areas = safeguard_json_joined (change, but ? "but" : "areas");
+
+        safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT,
+                                  but ? "      not in: " : "      in: ", areas);
+      }
+  safeguard_cli_print_sources (is, "now", page);
+  safeguard_cli_print_sources (was, "before", page);
+}
+
+/* "Kent, Leeds and 12 more", of what @name makes of each; NULL of none. */
+static char *
+list_some (const Layout *self, const char *list, char *(*name) (JsonObject *, JsonObject *))
+{
+  guint all = safeguard_json_length (self->answer, list);
+  guint n = self->explain || all <= MOST_NAMED ? all : MOST_NAMED - 1;
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < n; i++)
+    {
+      g_autofree char *one = name (self->answer, safeguard_json_element (self->answer, list, i));
+
+      g_string_append_printf (text, "%s%s", i > 0 ? ", " : "", one);
+    }
+  if (n < all)
+    g_string_append_printf (text, " and %u more", all - n);
+
+  return g_string_free (text, all == 0);
+}
+
+static char *
+name_area (JsonObject *answer, JsonObject *area)
+{
+  g_autofree char *from = short_day (area, "from");
+  const char *name = safeguard_json_text (area, "name");
+
+  return g_strcmp0 (safeguard_json_text (area, "from"), safeguard_json_text (answer, "on")) > 0
+             ? g_strdup_printf ("%s (from %s)", name, from)
+             : g_strdup (name);
+}
+
+static char *
+name_past (JsonObject *answer, JsonObject *edition)
+{
+  return g_strdup_printf ("%s (%u)", safeguard_json_text (edition, "edition"),
+                          safeguard_json_length (edition, "changes"));
+}
+
+static void
+print_past (JsonObject *answer, SafeguardPage *page)
+{
+  for (guint i = 0; i < safeguard_json_length (answer, "past"); i++)
+    {
+      JsonObject *edition = safeguard_json_element (answer, "past", i);
+      g_autofree char *to = short_day (edition, "to");
+      g_autofree char *heading = g_strdup_printf ("A past edition: %s, which ended on %s",
+                                                  safeguard_json_text (edition, "edition"), to);
+
+      safeguard_page_heading (page, heading);
+      for (guint j = 0; j < safeguard_json_length (edition, "changes"); j++)
+        print_change (safeguard_json_element (edition, "changes", j), TRUE, page);
+    }
+}
+
+static void
+print_details (JsonObject *answer, SafeguardPage *page)
+{
+  for (guint i = 0; i < safeguard_json_length (answer, "details"); i++)
+    {
+      JsonObject *detail = safeguard_json_element (answer, "details", i);
+      const char *was = safeguard_json_text (detail, "was");
+      const char *is = safeguard_json_text (detail, "is");
+      g_autofree char *text = g_strdup_printf (
+          "%s, %s: %s%s%s%s%s", safeguard_json_text (detail, "edition"),
+          safeguard_json_text (detail, "path"), safeguard_json_text (detail, "how"),
+          is != NULL ? ", now " : "", is != NULL ? is : "", was != NULL ? ", was " : "",
+          was != NULL ? was : "");
+
+      if (i == 0)
+        safeguard_page_heading (page, "Further details of the packs");
+      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  - ", text);
+    }
+}
+
+static void
+print_sentence (SafeguardPage *page, const char *begins, const char *text)
+{
+  g_autofree char *whole = g_strconcat (begins, text, ".", NULL);
+
+  if (text != NULL && *text != '\0')
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", whole);
+}
+
+/* What is only counted. */
+static void
+print_rest (const Layout *self, SafeguardPage *page)
+{
+  guint n_details = self->explain ? 0 : safeguard_json_length (self->answer, "details");
+  guint n_reworded = (guint)json_object_get_int_member (self->answer, "reworded");
+  g_autoptr (GString) more = g_string_new (NULL);
+  g_autofree char *areas = list_some (self, "new_areas", name_area);
+  g_autofree char *past = self->explain ? NULL : list_some (self, "past", name_past);
+  g_autofree char *details = safeguard_cli_count (n_details, "further detail", "further details");
+  g_autofree char *places = safeguard_cli_count (n_reworded, "place", "places");
+
+  for (guint i = 0; i < N_TOPICS; i++)
+    if (self->shown[i] < self->all[i])
+      g_string_append_printf (more, "%s%u%s on %s", more->len > 0 ? ", " : "",
+                              self->all[i] - self->shown[i], self->shown[i] > 0 ? " more" : "",
+                              topics[i].brief);
+  if (n_details > 0)
+    g_string_append_printf (more, "%s%s", more->len > 0 ? ", " : "", details);
+  if (areas != NULL || past != NULL || more->len > 0 || n_reworded > 0)
+    safeguard_page_break (page);
+  print_sentence (
+      page,
+      safeguard_json_length (self->answer, "new_areas") > 1 ? "New areas: " : "New area: ", areas);
+  print_sentence (page, "Changes to past editions: ", past);
+  print_sentence (page, "Wording or sources alone changed in ", n_reworded > 0 ? places : NULL);
+  print_sentence (page, "With --explain: ", more->str);
+}
+
+static void
+print_layout (const Layout *self, SafeguardPage *page)
+{
+  const char *notice = safeguard_json_text (self->answer, "notice");
+
+  safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "",
+                            safeguard_json_text (self->answer, "headline"));
+  if (notice != NULL)
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", notice);
+  for (guint i = 0; i < N_TOPICS; i++)
+    {
+      if (self->shown[i] > 0 && self->explain)
+        safeguard_page_heading (page, topics[i].heading);
+      else if (self->shown[i] > 0)
+        safeguard_page_line (page, SAFEGUARD_TONE_STRONG, topics[i].heading);
+      for (guint j = 0; j < self->shown[i]; j++)
+        print_change (safeguard_json_element (self->answer, "changes", self->begins[i] + j),
+                      self->explain, page);
+    }
+  if (self->explain)
+    {
+      print_past (self->answer, page);
+      print_details (self->answer, page);
+    }
+  print_rest (self, page);
+}
+
+/* Shows one more of a topic, if the first screen has room for it. */
+static gboolean
+show_one_more (Layout *self, guint topic, SafeguardPage *page)
+{
+  gsize before = page->text->len;
+  gboolean fits;
+
+  if (self->shown[topic] == self->all[topic])
+    return FALSE;
+  self->shown[topic]++;
+  print_layout (self, page);
+  fits = safeguard_page_count_lines (page, 0) <= SAFEGUARD_FIRST_SCREEN;
+  g_string_truncate (page->text, before);
+  self->shown[topic] -= fits ? 0 : 1;
+
+  return fits;
+}
+
+static void
+print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+{
+  Layout layout = {.answer = answer, .explain = command->explain};
+  gboolean grew = TRUE;
+
+  for (guint i = 0, at = 0; i < N_TOPICS; i++)
+    {
+      layout.begins[i] = at;
+      while (at < safeguard_json_length (answer, "changes")
+             && g_strcmp0 (
+                    safeguard_json_text (safeguard_json_element (answer, "changes", at), "topic"),
+                    topics[i].id)
+                    == 0)
+        at++;
+      layout.all[i] = at - layout.begins[i];
+      layout.shown[i] = command->explain ? layout.all[i] : 0;
+    }
+  for (guint round = 0; grew; round++)
+    {
+      grew = round < 2;
+      for (guint i = 0; i < N_TOPICS; i++)
+        if (round >= 2 || round < topics[i].first)
+          grew |= show_one_more (&layout, i, page);
+    }
+  print_layout (&layout, page);
+}
+
+static int
+run (SafeguardCommand *command)
+{
+  /* "Milton Keynes" needs no quotation marks. */
+  g_autofree char *area = command->rest != NULL ? g_strjoinv (" ", command->rest) : NULL;
+
+  if (area != NULL && command->policy != NULL)
+    return safeguard_command_misuse (command, "name the area once, with --policy or without");
+  safeguard_command_take_day (command, &command->since,
+                              SAFEGUARD_CLI_DAY_LAST | SAFEGUARD_CLI_DAY_ALONE, NULL);
+
+  g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
+
+  safeguard_command_add (request, "policy", area);
+  safeguard_command_add (request, "since", command->since);
+
+  return safeguard_command_ask (command, request, NULL, print);
+}
+
+const SafeguardCliVerb safeguard_cli_policy_news = {
+    .name = "policy news",
+    .ask = "policy-news",
+    .arguments = "[AREA]",
+    .summary = "what changed in the packs, and whom it concerns",
+    .details = "Compares the packs with those of the release before, or with those that were\n"
+               "the newest on the day of --since.\n"
+               "With --packs it tells what a draft or a new package would change. With AREA,\n"
+               "only what concerns that area, the national rules included.\n\n"
+               "Examples:\n"
+               "  safeguard policy news\n"
+               "  safeguard policy news --since 2026-12-23 kent\n"
+               "  safeguard policy news --packs my-packs/",
+    .takes
+    = SAFEGUARD_TAKES_POLICY | SAFEGUARD_TAKES_ON | SAFEGUARD_TAKES_EXPLAIN | SAFEGUARD_TAKES_SINCE,
+    .run = run,
+};

@@ -1,0 +1,233 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-door-news-private.h"
+
+#include <string.h>
+
+#include "safeguard-authorities-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-news-private.h"
+#include "safeguard-releases-private.h"
+
+/* What changed in the packs: which two sets of them a request means. */
+
+typedef struct
+{
+  SafeguardCatalogue *sides[2];
+  const char *versions[2];
+  SafeguardDayNumber since; /* 0: not asked */
+  gboolean has_given;       /* the second has packs that were named, and the first has not */
+  gboolean is_pinned;       /* the first are those that answer, the second those that would */
+  gboolean lacks_older;     /* no release is kept that is as old as was asked for */
+} Compared;
+
+static void
+compared_clear (Compared *self)
+{
+  g_clear_object (&self->sides[0]);
+  g_clear_object (&self->sides[1]);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Compared, compared_clear)
+
+/* A version is a day; 0 of one that is none. */
+static SafeguardDayNumber
+day_of (const char *version)
+{
+  g_autofree char *iso = g_strdelimit (g_strndup (version, strlen ("2026.12.23")), ".", '-');
+  SafeguardDayNumber day = 0;
+
+  return safeguard_day_number_parse (iso, NULL, &day, NULL) ? day : 0;
+}
+
+/* The newest among the published packs. */
+static const char *
+version_of (SafeguardCatalogue *catalogue)
+{
+  const GPtrArray *packs
+      = safeguard_editions_peek_standing (safeguard_catalogue_peek_editions (catalogue));
+  const char *newest = NULL;
+
+  for (guint i = 0; i < packs->len; i++)
+    if (g_strcmp0 (safeguard_pack_get_release (g_ptr_array_index (packs, i)), newest) > 0)
+      newest = safeguard_pack_get_release (g_ptr_array_index (packs, i));
+
+  return newest != NULL ? newest : safeguard_releases_get_own ();
+}
+
+static gboolean
+has_given (SafeguardCatalogue *catalogue)
+{
+  const SafeguardEditions *editions = safeguard_catalogue_peek_editions (catalogue);
+
+  for (guint i = 0; i < safeguard_editions_get_n_packs (editions); i++)
+    if (safeguard_pack_get_precedence (safeguard_editions_get_pack (editions, i))
+        == SAFEGUARD_PRECEDENCE_GIVEN)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* The published packs of @release with those that people here installed of their own in @now: these
+ * are no news. */
+static SafeguardCatalogue *
+put_together (SafeguardCatalogue *release, SafeguardCatalogue *now, GError **error)
+{
+  g_autoptr (SafeguardEditions) editions = safeguard_editions_new ();
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
+  SafeguardCatalogue *const from[] = {release, now};
+
+  for (guint own = 0; own < 2; own++)
+    {
+      const GPtrArray *packs
+          = safeguard_editions_peek_standing (safeguard_catalogue_peek_editions (from[own]));
+
+      for (guint i = 0; i < packs->len; i++)
+        if (!safeguard_pack_is_published (g_ptr_array_index (packs, i)) == (own != 0))
+          safeguard_editions_add (editions, g_ptr_array_index (packs, i), log);
+    }
+
+  return safeguard_issue_log_check (log, error) ? safeguard_catalogue_new_over (
+             NULL, g_steal_pointer (&editions), safeguard_list_new_empty (SAFEGUARD_TYPE_ISSUE))
+                                                : NULL;
+}
+
+/* The release that was the newest on the day asked for, or else the one before those in hand. */
+static const char *
+choose_version (Compared *self)
+{
+  const char *const *kept = safeguard_releases_list ();
+  const char *now = self->versions[1], *chosen = NULL;
+
+  if (self->since != 0 ? day_of (now) <= self->since : self->has_given)
+    return now;
+  for (guint i = 0; kept[i] != NULL && strcmp (kept[i], now) < 0; i++)
+    if (self->since == 0 || day_of (kept[i]) <= self->since)
+      chosen = kept[i];
+  self->lacks_older = chosen == NULL;
+
+  return chosen != NULL ? chosen : strcmp (kept[0], now) < 0 ? kept[0] : now;
+}
+
+static gboolean
+choose_sides (Compared *self, SafeguardCatalogue *now, GError **error)
+{
+  SafeguardCatalogue *newest = safeguard_catalogue_peek_newest (now);
+
+  self->has_given = has_given (now);
+  self->is_pinned = newest != NULL && self->since == 0 && !self->has_given;
+  self->sides[1] = g_object_ref (self->is_pinned ? newest : now);
+  self->versions[1] = version_of (self->sides[1]);
+  self->versions[0] = self->is_pinned ? version_of (now) : choose_version (self);
+
+  g_autoptr (SafeguardCatalogue) release
+      = strcmp (self->versions[0], version_of (now)) == 0
+            ? g_object_ref (now)
+            : safeguard_releases_open (self->versions[0], NULL, error);
+
+  self->sides[0] = release != NULL ? put_together (release, now, error) : NULL;
+
+  return self->sides[0] != NULL;
+}
+
+static char *
+say_version (const char *version)
+{
+  return day_of (version) != 0 ? safeguard_news_say_day (day_of (version)) : g_strdup (version);
+}
+
+/* What is compared, or that nothing differs. */
+static char *
+make_headline (const Compared *self, const SafeguardNews *news)
+{
+  gboolean any = safeguard_news_has_any (news);
+  g_autofree char *name = news->area != NULL ? safeguard_area_to_name (news->area) : NULL;
+  g_autofree char *whom = g_strconcat (name != NULL ? " for " : "", name, NULL);
+  g_autofree char *first = say_version (self->versions[0]);
+  g_autofree char *second = say_version (self->versions[1]);
+
+  if (self->is_pinned)
+    return g_strdup_printf (any ? "The packs of %s are pinned; what those of %s would change%s"
+                                : "The packs of %s are pinned; those of %s would change nothing%s.",
+                            first, second, whom);
+  if (self->has_given && self->since == 0)
+    return g_strdup_printf (any ? "What the given packs would change%s"
+                                : "The given packs would change nothing%s.",
+                            whom);
+
+  return g_strdup_printf (any ? "What has changed%s since the packs of %s%s"
+                              : "Nothing has changed%s since the packs of %s%s.",
+                          whom, first, self->has_given ? ", with the given packs" : "");
+}
+
+/* NULL if the release that was asked for is kept. */
+static char *
+make_notice (const Compared *self)
+{
+  if (!self->lacks_older)
+    return NULL;
+
+  g_autofree char *oldest = say_version (self->versions[0]);
+
+  return g_strdup_printf ("No packs from before %s are kept: what changed until then is not told.",
+                          oldest);
+}
+
+/* A day, or a version. */
+static void
+read_since (SafeguardRequest *request, SafeguardDayNumber *since)
+{
+  const SafeguardNode *node = safeguard_node_get (request->root, "since");
+
+  if (node != NULL && node->text != NULL && strspn (node->text, "0123456789") == 4
+      && node->text[4] == '.')
+    *since = day_of (node->text);
+  if (*since == 0)
+    safeguard_node_as_day (node, request->log, since);
+}
+
+gboolean
+safeguard_door_policy_news (SafeguardRequest *request, SafeguardJson *builder, GError **error)
+{
+  const char *area
+      = safeguard_node_as_text (safeguard_node_get (request->root, "policy"), request->log);
+  SafeguardDayNumber day = request->on != 0 ? request->on : request->today;
+  g_auto (Compared) compared = {0};
+
+  read_since (request, &compared.since);
+  if (!safeguard_request_check (request, error)
+      || !choose_sides (&compared, safeguard_door_peek_catalogue (request->door), error))
+    return FALSE;
+  for (guint side = 0; side < 2 && request->known != G_MAXINT64; side++)
+    {
+      g_autoptr (SafeguardCatalogue) all = compared.sides[side];
+
+      compared.sides[side] = safeguard_catalogue_as_known_at (all, request->known);
+    }
+  /* Nothing here reads a clock. */
+  if (day == 0)
+    day = MAX (day_of (compared.versions[1]), day_of (safeguard_releases_get_own ()));
+
+  g_autoptr (SafeguardNews) news
+      = safeguard_news_new (compared.sides[0], compared.sides[1], area, day, error);
+
+  if (news == NULL)
+    {
+      safeguard_request_place (request, "policy", error);
+      return FALSE;
+    }
+
+  g_autofree char *headline = make_headline (&compared, news);
+  g_autofree char *notice = make_notice (&compared);
+
+  safeguard_door_begin_answer (builder);
+  safeguard_json_add_text (builder, "headline", headline);
+  safeguard_json_add_text (builder, "notice", notice);
+  safeguard_json_add_boolean (builder, "changed", safeguard_news_has_any (news));
+  safeguard_json_add_text (builder, "first_version", compared.versions[0]);
+  safeguard_json_add_text (builder, "second_version", compared.versions[1]);
+  safeguard_json_add_boolean (builder, "given", compared.has_given);
+  safeguard_news_write (news, builder);
+  safeguard_json_end_object (builder);
+
+  return TRUE;
+}

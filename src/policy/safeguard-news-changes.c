@@ -1,0 +1,484 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-news-private.h"
+
+#include <string.h>
+
+#include "safeguard-list-private.h"
+#include "safeguard-news-words-private.h"
+#include "safeguard-phrase-private.h"
+
+/* What two policies of one area have differently, as a practitioner is told it: the many cases of
+ * one altered row are one change, and what is new comes with its number or its limit. */
+
+enum
+{
+  RANK_ALTERED,
+  RANK_CAME_OR_WENT,
+  RANK_BESIDE,
+  RANK_FILLED_IN,
+};
+
+SafeguardNewsItem *
+safeguard_news_item_new (SafeguardTopic topic, char *about, char *says)
+{
+  SafeguardNewsItem *self = g_new0 (SafeguardNewsItem, 1);
+
+  self->topic = topic;
+  self->about = about;
+  self->says = says;
+  self->cases = g_ptr_array_new_with_free_func (g_free);
+  self->areas = g_ptr_array_new_with_free_func (g_free);
+
+  return self;
+}
+
+void
+safeguard_news_item_free (gpointer change)
+{
+  SafeguardNewsItem *self = change;
+
+  for (guint side = 0; side < 2; side++)
+    {
+      g_free (self->values[side]);
+      g_clear_object (&self->citations[side]);
+    }
+  g_ptr_array_unref (self->cases);
+  g_ptr_array_unref (self->areas);
+  g_free (self->about);
+  g_free (self->says);
+  g_free (self->past);
+  g_free (self);
+}
+
+const char *
+safeguard_news_item_get_edition (const SafeguardNewsItem *self)
+{
+  for (guint side = 2; side > 0; side--)
+    if (self->citations[side - 1] != NULL && g_list_model_get_n_items (self->citations[side - 1]))
+      return safeguard_citation_get_edition (safeguard_list_peek (self->citations[side - 1], 0));
+
+  return NULL;
+}
+
+/* (transfer full) */
+static char *
+say_values (const char *about, const char *was, const char *is)
+{
+  if (was == NULL)
+    return g_strdup_printf ("%s: new, %s", about, is);
+
+  return is != NULL ? g_strdup_printf ("%s: now %s, was %s", about, is, was)
+                    : g_strdup_printf ("%s: no longer there, was %s", about, was);
+}
+
+/* --- what comparing by outcome passes over, and people go by */
+
+/* A rule as it stands in one of the policies; @node is NULL if that has none. */
+typedef struct
+{
+  const SafeguardNode *node;
+  SafeguardPack *pack;
+} Said;
+
+static void
+add_said (GPtrArray *out,
+          SafeguardTopic topic,
+          const char *about,
+          const Said said[2],
+          const char *was,
+          const char *is)
+{
+  if (g_strcmp0 (was, is) == 0)
+    return;
+
+  g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
+  SafeguardNewsItem *change
+      = safeguard_news_item_new (topic, g_strdup (about), say_values (about, was, is));
+
+  change->rank = was != NULL && is != NULL ? RANK_ALTERED : RANK_CAME_OR_WENT;
+  change->values[0] = g_strdup (was);
+  change->values[1] = g_strdup (is);
+  for (guint side = 0; side < 2; side++)
+    if (said[side].node != NULL)
+      change->citations[side]
+          = safeguard_pack_read_contact_citations (said[side].pack, said[side].node, unheard);
+  g_ptr_array_add (out, change);
+}
+
+/* The name of a route has the front door, and often its number. */
+static void
+compare_routes (SafeguardLayers *const sides[2], GHashTable *told, GPtrArray *out)
+{
+  static const char *const routes[][2] = {{"emergency", "In immediate danger"},
+                                          {"professional", "Where professionals turn"},
+                                          {"public", "Where the public turns"}};
+
+  for (gsize i = 0; i < G_N_ELEMENTS (routes); i++)
+    {
+      g_autofree char *path = g_strconcat ("thresholds.routes.", routes[i][0], NULL);
+      Said said[2] = {{NULL, NULL}, {NULL, NULL}};
+      const char *names[2];
+
+      for (guint side = 0; side < 2; side++)
+        {
+          said[side].node = safeguard_layers_get (sides[side], path, &said[side].pack);
+          names[side]
+              = said[side].node != NULL ? safeguard_node_say (said[side].node, "name") : NULL;
+        }
+      add_said (out, SAFEGUARD_TOPIC_CONTACTS, routes[i][1], said, names[0], names[1]);
+      if (g_strcmp0 (names[0], names[1]) == 0)
+        continue;
+      g_hash_table_add (told, g_strdup (routes[i][0]));
+      g_hash_table_add (told, g_strconcat (routes[i][0], "/name", NULL));
+    }
+}
+
+static Said
+find_level (SafeguardLayers *layers, const char *number)
+{
+  SafeguardPack *pack = NULL;
+  const SafeguardNode *levels = safeguard_layers_get (layers, "thresholds.levels", &pack);
+
+  if (levels != NULL)
+    SAFEGUARD_NODE_FOREACH (level, levels)
+      if (g_strcmp0 (safeguard_node_say (level, "number"), number) == 0)
+        return (Said){level, pack};
+
+  return (Said){NULL, NULL};
+}
+
+static void
+compare_level_names (SafeguardLayers *const sides[2], GHashTable *told, GPtrArray *out)
+{
+  for (char number[] = "1"; *number <= '9'; number[0]++)
+    {
+      const Said said[2] = {find_level (sides[0], number), find_level (sides[1], number)};
+      g_autofree char *about = g_strconcat ("Level ", number, NULL);
+      const char *names[2];
+
+      for (guint side = 0; side < 2; side++)
+        names[side] = said[side].node != NULL ? safeguard_node_say (said[side].node, "name") : NULL;
+      add_said (out, SAFEGUARD_TOPIC_LEVELS, about, said, names[0], names[1]);
+      if (g_strcmp0 (names[0], names[1]) != 0)
+        g_hash_table_add (told, g_strdup ("levels/name"));
+    }
+}
+
+/* What stands under the first of @keys that the rule has; of a list the first. */
+static const char *
+say_first (const SafeguardNode *rule, const char *const *keys, const char *otherwise)
+{
+  for (; *keys != NULL; keys++)
+    {
+      const SafeguardNode *node = safeguard_node_get (rule, *keys);
+
+      if (node != NULL && node->kind == SAFEGUARD_NODE_LIST)
+        node = node->first;
+      if (node != NULL && node->kind == SAFEGUARD_NODE_SCALAR)
+        return node->text;
+    }
+
+  return otherwise;
+}
+
+/* Rules that only one of them has, each with what people want of it. */
+static void
+compare_held (SafeguardLayers *const sides[2],
+              const char *section,
+              SafeguardTopic topic,
+              const char *const *keys,
+              GPtrArray *out)
+{
+  static const char *const name[] = {"name", NULL};
+  g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
+  g_autoptr (GArray) first = safeguard_layers_collect (sides[0], section, unheard);
+  g_autoptr (GArray) second = safeguard_layers_collect (sides[1], section, unheard);
+  const GArray *const rules[2] = {first, second};
+
+  for (guint side = 2; side-- > 0;)
+    {
+      g_autoptr (GHashTable) others = g_hash_table_new (g_str_hash, g_str_equal);
+
+      for (guint i = 0; i < rules[1 - side]->len; i++)
+        g_hash_table_add (others, (gpointer)g_array_index (rules[1 - side], SafeguardRule, i).id);
+      for (guint i = 0; i < rules[side]->len; i++)
+        {
+          const SafeguardRule *rule = &g_array_index (rules[side], SafeguardRule, i);
+          Said said[2] = {{NULL, NULL}, {NULL, NULL}};
+          const char *values[2] = {NULL, NULL};
+
+          if (g_hash_table_contains (others, rule->id))
+            continue;
+          said[side] = (Said){rule->node, rule->pack};
+          values[side] = say_first (rule->node, keys, "none");
+          if (strcmp (values[side], "none") == 0)
+            values[side] = topic == SAFEGUARD_TOPIC_LIMITS ? "without a limit" : "without a number";
+          add_said (out, topic, say_first (rule->node, name, rule->id), said, values[0], values[1]);
+        }
+    }
+}
+
+/* --- what they decide */
+
+static SafeguardTopic
+topic_of (SafeguardPolicyDifference *difference, const char *term)
+{
+  static const struct
+  {
+    const char *room;
+    SafeguardTopic topic;
+  } rooms[]
+      = {{"timescales", SAFEGUARD_TOPIC_LIMITS}, {"thresholds", SAFEGUARD_TOPIC_LAW},
+         {"reviews", SAFEGUARD_TOPIC_INCIDENTS}, {"escalation", SAFEGUARD_TOPIC_DISAGREEMENTS},
+         {"governance", SAFEGUARD_TOPIC_SEATS},  {"funding", SAFEGUARD_TOPIC_MONEY}};
+  SafeguardAspect aspect = safeguard_policy_difference_get_aspect (difference);
+
+  if (aspect == SAFEGUARD_ASPECT_CONTACT || aspect == SAFEGUARD_ASPECT_ROUTE
+      || g_strcmp0 (term, "contact") == 0)
+    return SAFEGUARD_TOPIC_CONTACTS;
+  if (aspect == SAFEGUARD_ASPECT_LEVEL)
+    return SAFEGUARD_TOPIC_LEVELS;
+  for (gsize i = 0; aspect != SAFEGUARD_ASPECT_FACT && i < G_N_ELEMENTS (rooms); i++)
+    if (strcmp (rooms[i].room, safeguard_policy_difference_get_room (difference)) == 0)
+      return rooms[i].topic;
+
+  return SAFEGUARD_TOPIC_OTHER;
+}
+
+/* Whether it is told above, with more than a name. */
+static gboolean
+is_told_above (SafeguardPolicyDifference *difference)
+{
+  SafeguardAspect aspect = safeguard_policy_difference_get_aspect (difference);
+  const char *code = safeguard_policy_difference_get_code (difference);
+
+  if (strstr (code, "only-under-the-") == NULL || g_str_has_prefix (code, "counts-"))
+    return aspect == SAFEGUARD_ASPECT_ROUTE;
+
+  return aspect == SAFEGUARD_ASPECT_CONTACT || aspect == SAFEGUARD_ASPECT_LAYER
+         || aspect == SAFEGUARD_ASPECT_TIMESCALE
+         || strcmp (safeguard_policy_difference_get_rule (difference), "levels") == 0;
+}
+
+/* The differences that say the same of one rule, each of other facts. */
+typedef struct
+{
+  SafeguardNewsItem *change; /* borrowed */
+  const char *code;
+  gboolean is_set;      /* its values are lists in no order */
+  gboolean is_of_signs; /* ... of the signs of harm */
+  GPtrArray *signs; /* of char *: of the cases with the fewest facts that are there, those facts */
+  guint n_facts;
+} Fold;
+
+static void
+fold_free (gpointer data)
+{
+  g_ptr_array_unref (((Fold *)data)->signs);
+  g_free (data);
+}
+
+static void
+fold_case (Fold *self, SafeguardPolicyDifference *difference)
+{
+  const char *const *facts = safeguard_policy_difference_get_facts (difference);
+  const char *const *conditions = safeguard_policy_difference_get_conditions (difference);
+  g_autoptr (GString) signs = g_string_new (NULL);
+  guint n = 0;
+
+  if (facts[0] == NULL)
+    return;
+
+  char *whole = safeguard_differences_describe (facts, conditions);
+
+  g_ptr_array_add (self->change->cases, whole);
+  for (guint i = 0; facts[i] != NULL; i++)
+    {
+      g_autofree char *fact = safeguard_differences_words (facts[i]);
+
+      if (strcmp (conditions[i], "absent") == 0)
+        continue;
+      g_string_append_printf (signs, "%s%s", n++ > 0 ? " and " : "", fact);
+      if (strcmp (conditions[i], "present") != 0)
+        g_string_append_printf (signs, " %s", conditions[i]);
+    }
+  if (n == 0)
+    {
+      g_string_assign (signs, whole);
+      n = g_strv_length ((char **)facts);
+    }
+  if (self->signs->len > 0 && n > self->n_facts)
+    return;
+  if (n < self->n_facts)
+    g_ptr_array_set_size (self->signs, 0);
+  self->n_facts = n;
+  if (!g_ptr_array_find_with_equal_func (self->signs, signs->str, g_str_equal, NULL))
+    g_ptr_array_add (self->signs, g_strdup (signs->str));
+}
+
+/* The signs of harm that are reason enough by themselves, in words. */
+static GPtrArray *
+list_standing_signs (SafeguardLayers *layers)
+{
+  GPtrArray *signs = g_ptr_array_new_with_free_func (g_free);
+
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    {
+      const SafeguardNode *stand
+          = safeguard_pack_find (safeguard_layers_get_pack (layers, i), "thresholds.harm.stand");
+
+      for (guint j = 0; stand != NULL && j < MAX (stand->n_children, stand->text != NULL); j++)
+        g_ptr_array_add (signs,
+                         safeguard_differences_words (safeguard_node_get_nth_or (stand, j)->text));
+    }
+
+  return signs;
+}
+
+/* Nobody is to read that abuse is no longer a sign, where it has become more than one. */
+static void
+say_fold (const Fold *self, SafeguardLayers *second)
+{
+  g_autoptr (GPtrArray) risen = self->is_of_signs ? list_standing_signs (second) : NULL;
+
+  self->change->says = safeguard_news_say_item (self->change, self->code, self->signs,
+                                                self->n_facts > 1, self->is_set, risen);
+}
+
+/* What was filled into its sentence; NULL where nothing was. Borrowed. */
+static const char *
+look_up (GVariant *arguments, const char *name)
+{
+  const char *text = NULL;
+
+  return g_variant_lookup (arguments, name, "&s", &text) && *text != '\0' ? text : NULL;
+}
+
+static guint
+rank_of (SafeguardPolicyDifference *difference, const char *term)
+{
+  static const char *const acted_on[]
+      = {"limit",  "telephone", "level-duty", "stage-limit", "chair",
+         "holder", "votes",     "owed-when",  "hours",       NULL};
+
+  if (term != NULL && g_strv_contains (acted_on, term))
+    return RANK_ALTERED;
+  if (term != NULL)
+    return g_strcmp0 (safeguard_policy_difference_get_first_answer (difference),
+                      safeguard_phrase ("is-not-said"))
+                   == 0
+               ? RANK_FILLED_IN
+               : RANK_BESIDE;
+
+  return strstr (safeguard_policy_difference_get_code (difference), "decided-") != NULL
+             ? RANK_ALTERED
+             : RANK_CAME_OR_WENT;
+}
+
+static void
+add_difference (SafeguardPolicyDifference *difference, GHashTable *folds, GPtrArray *out)
+{
+  static const char *const sets[]
+      = {"act-stage",  "clocks", "done-when", "fact-values", "harm-asks", "harm-signs",
+         "harm-stand", "met-by", "owed-when", "recipients",  "voters",    NULL};
+  g_autoptr (GVariant) arguments = safeguard_policy_difference_get_arguments (difference);
+  const char *code = safeguard_policy_difference_get_code (difference);
+  const char *was = safeguard_policy_difference_get_first_answer (difference);
+  const char *is = safeguard_policy_difference_get_second_answer (difference);
+  const char *const *names = safeguard_policy_difference_get_names (difference);
+  const char *term = look_up (arguments, "term-id");
+  g_autofree char *about = safeguard_news_say_subject (
+      safeguard_policy_difference_get_aspect (difference), look_up (arguments, "about"),
+      safeguard_phrase (look_up (arguments, "aspect")),
+      g_strcmp0 (term, "limit") != 0 ? look_up (arguments, "term") : NULL,
+      look_up (arguments, "begun"));
+  g_autofree char *key = g_strjoin ("\n", safeguard_policy_difference_get_rule (difference), about,
+                                    code, was != NULL ? was : "", is != NULL ? is : "", NULL);
+  Fold *fold = g_hash_table_lookup (folds, key);
+
+  if (fold == NULL)
+    {
+      SafeguardNewsItem *change
+          = safeguard_news_item_new (topic_of (difference, term), g_steal_pointer (&about), NULL);
+
+      change->rank = rank_of (difference, term);
+      change->values[0] = g_strdup (was);
+      change->values[1] = g_strdup (is);
+      change->citations[0]
+          = g_object_ref (safeguard_policy_difference_get_first_citations (difference));
+      change->citations[1]
+          = g_object_ref (safeguard_policy_difference_get_second_citations (difference));
+      g_ptr_array_add (out, change);
+      fold = g_new (Fold, 1);
+      *fold = (Fold){change,
+                     code,
+                     term != NULL && g_strv_contains (sets, term),
+                     g_strcmp0 (term, "harm-signs") == 0,
+                     g_ptr_array_new_with_free_func (g_free),
+                     0};
+      g_hash_table_insert (folds, g_steal_pointer (&key), fold);
+    }
+  fold_case (fold, difference);
+  for (guint i = 0; names[i] != NULL; i++)
+    g_ptr_array_add (fold->change->cases, g_strdup (names[i]));
+}
+
+/* By the last word of its id; what lists several, as "+contacts"; a table, as "thresholds/rows". */
+static void
+note_told (SafeguardPolicyDifference *difference, GHashTable *told)
+{
+  g_auto (GStrv) words
+      = g_strsplit_set (safeguard_policy_difference_get_rule (difference), "/.", 0);
+  guint n = g_strv_length (words);
+  gboolean lists = safeguard_policy_difference_get_names (difference)[0] != NULL;
+  g_autoptr (GVariant) arguments = safeguard_policy_difference_get_arguments (difference);
+
+  if (n == 0)
+    return;
+  g_hash_table_add (told, g_strconcat (lists ? "+" : "", words[n - 1], NULL));
+  if (g_strcmp0 (look_up (arguments, "term-id"), "who-answers") == 0)
+    g_hash_table_add (told, g_strconcat (words[n - 1], "/name", NULL));
+  if (safeguard_policy_difference_get_facts (difference)[0] != NULL)
+    g_hash_table_add (
+        told, g_strconcat (safeguard_policy_difference_get_room (difference), "/rows", NULL));
+}
+
+GPtrArray *
+safeguard_news_compare_policies (SafeguardPolicy *first, SafeguardPolicy *second, GHashTable *told)
+{
+  static const char *const reached[] = {"telephone", "email", "url", "address", NULL};
+  static const char *const limit[] = {"limit", NULL};
+  SafeguardLayers *const sides[2]
+      = {safeguard_policy_peek_layers (first), safeguard_policy_peek_layers (second)};
+  g_autoptr (SafeguardPolicyDiff) diff = safeguard_policy_diff_new (first, second);
+  GListModel *differences = safeguard_policy_diff_get_differences (diff);
+  g_autoptr (GHashTable) folds = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, fold_free);
+  GPtrArray *out = g_ptr_array_new_with_free_func (safeguard_news_item_free);
+  const char *last = NULL;
+  GHashTableIter iter;
+  gpointer fold;
+
+  for (guint i = 0; i < g_list_model_get_n_items (differences); i++)
+    {
+      SafeguardPolicyDifference *difference = safeguard_list_peek (differences, i);
+      const char *rule = safeguard_policy_difference_get_rule (difference);
+      /* A day that moves follows from what was told of its limit just before. */
+      gboolean follows
+          = strcmp (safeguard_policy_difference_get_code (difference), "due-day-moves") == 0
+            && g_strcmp0 (rule, last) == 0;
+
+      last = rule;
+      note_told (difference, told);
+      if (!follows && !is_told_above (difference))
+        add_difference (difference, folds, out);
+    }
+  g_hash_table_iter_init (&iter, folds);
+  while (g_hash_table_iter_next (&iter, NULL, &fold))
+    say_fold (fold, sides[1]);
+  compare_routes (sides, told, out);
+  compare_level_names (sides, told, out);
+  compare_held (sides, "contacts", SAFEGUARD_TOPIC_CONTACTS, reached, out);
+  compare_held (sides, "timescales", SAFEGUARD_TOPIC_LIMITS, limit, out);
+
+  return out;
+}

@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-catalogue-private.h"
+
+/* What changed from one set of packs to another, and whom it concerns. Policies are compared by
+ * what they decide, area by area; the texts of the packs are compared too, so that what decides
+ * nothing is at least counted. */
+
+/* In the order in which they are told. */
+typedef enum
+{
+  SAFEGUARD_TOPIC_PROBLEMS,
+  SAFEGUARD_TOPIC_CONTACTS,
+  SAFEGUARD_TOPIC_LIMITS,
+  SAFEGUARD_TOPIC_LEVELS,
+  SAFEGUARD_TOPIC_EDITIONS,
+  SAFEGUARD_TOPIC_LAW,
+  SAFEGUARD_TOPIC_INCIDENTS,
+  SAFEGUARD_TOPIC_DISAGREEMENTS,
+  SAFEGUARD_TOPIC_SEATS,
+  SAFEGUARD_TOPIC_MONEY,
+  SAFEGUARD_TOPIC_OTHER,
+} SafeguardTopic;
+
+/* One thing that changed; it owns all that it has. */
+typedef struct
+{
+  SafeguardTopic topic;
+  guint rank;               /* in its topic; what people act on has the least */
+  char *about;              /* "Rapid review" */
+  char *values[2];          /* what it was and what it is; NULL where there is nothing */
+  char *says;               /* all of it in a sentence, without whom it concerns */
+  GPtrArray *cases;         /* of char *: the facts with which, or what is listed, in full */
+  GListModel *citations[2]; /* either may be NULL */
+  SafeguardDayNumber from;  /* 0: as soon as the packs are in use */
+  char *past;               /* the edition that it is of, where that no longer answers */
+  GPtrArray *areas;         /* of char *, as they were compared */
+} SafeguardNewsItem;
+
+/* Takes @about and @says. */
+SafeguardNewsItem *safeguard_news_item_new (SafeguardTopic topic, char *about, char *says);
+void safeguard_news_item_free (gpointer change);
+/* The edition that it cites, borrowed; NULL if it cites none. */
+const char *safeguard_news_item_get_edition (const SafeguardNewsItem *self);
+/* What @second has otherwise than @first, of SafeguardNewsItem; (transfer full). The rules that are
+ * told of are added to the set @told, for safeguard_news_compare_texts(). */
+GPtrArray *
+safeguard_news_compare_policies (SafeguardPolicy *first, SafeguardPolicy *second, GHashTable *told);
+
+/* A place at which two texts of one pack differ, and of which no change tells. */
+typedef struct
+{
+  const char *edition;
+  char *path;            /* "timescales/rapid-review/readings" */
+  const char *values[2]; /* where it is one value; else NULL */
+  gboolean is_there[2];
+} SafeguardDetail;
+
+/* Adds such places to @details, but for those of wording or of a source, whose number it gives.
+ * @told may be NULL. */
+guint safeguard_news_compare_texts (SafeguardPack *first,
+                                    SafeguardPack *second,
+                                    GHashTable *told,
+                                    GArray *details);
+
+typedef struct
+{
+  SafeguardCatalogue *sides[2];
+  char *area; /* that is asked about; NULL: all */
+  SafeguardDayNumber today;
+  GPtrArray *changes;   /* of SafeguardNewsItem */
+  GPtrArray *new_areas; /* of borrowed names */
+  GArray *details;      /* of SafeguardDetail */
+  guint n_reworded;
+  /* From the name of an area to the set of those that were compared and stand on it. */
+  GHashTable *upon;
+} SafeguardNews;
+
+/* @area as people write it, or NULL for all; NULL with an error if it is none. */
+SafeguardNews *safeguard_news_new (SafeguardCatalogue *before,
+                                   SafeguardCatalogue *after,
+                                   const char *area,
+                                   SafeguardDayNumber today,
+                                   GError **error);
+void safeguard_news_free (SafeguardNews *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardNews, safeguard_news_free)
+
+#define SAFEGUARD_NEWS_NATIONAL "england"
+
+/* Whether anything at all differs. */
+gboolean safeguard_news_has_any (const SafeguardNews *self);
+/* The members "area", "on", "changes", "new_areas", "past", "details" and "reworded". */
+void safeguard_news_write (const SafeguardNews *self, SafeguardJson *builder);
+/* "1 Apr 2027"; (transfer full) */
+char *safeguard_news_say_day (SafeguardDayNumber day);
