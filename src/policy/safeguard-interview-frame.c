@@ -300,6 +300,7 @@ safeguard_new_pack_write_frame (SafeguardNewPack *self, GString *text)
 
   g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
 
+  self->from = from;
   self->national = safeguard_editions_resolve (
       safeguard_catalogue_peek_editions (interview->catalogue), NATIONAL, from, NULL);
   self->actors = self->national != NULL ? safeguard_actors_compile (self->national, unheard) : NULL;

@@ -68,6 +68,7 @@ void safeguard_reply_refuse (SafeguardReply *self, const char *format, ...) G_GN
 /* In the order in which a pack has them. */
 typedef enum
 {
+  SAFEGUARD_PART_STATUS,
   SAFEGUARD_PART_ACTORS,
   SAFEGUARD_PART_THRESHOLDS,
   SAFEGUARD_PART_CONTACTS,
@@ -82,6 +83,7 @@ typedef enum
 typedef struct
 {
   const SafeguardInterview *interview;
+  SafeguardDayNumber from;           /* the first day in force */
   SafeguardLayers *national;         /* of the first day; may be NULL */
   SafeguardActors *actors;           /* of those; likewise */
   GString *parts[SAFEGUARD_N_PARTS]; /* the lines below the key of each */
@@ -95,8 +97,7 @@ void
 safeguard_new_pack_add (SafeguardNewPack *self, SafeguardPackPart part, const char *format, ...)
     G_GNUC_PRINTF (3, 4);
 /* What these return lasts as long as @self. */
-const char *safeguard_new_pack_print (SafeguardNewPack *self, const char *format, ...)
-    G_GNUC_PRINTF (2, 3);
+const char *safeguard_new_pack_print (SafeguardNewPack *, const char *, ...) G_GNUC_PRINTF (2, 3);
 /* As a scalar that every reader of YAML takes for that text. */
 const char *safeguard_new_pack_quote (SafeguardNewPack *self, const char *text);
 /* The citation of the page that was given on @screen, whose N is @nth. */
@@ -118,7 +119,8 @@ const char *safeguard_new_pack_make_actor (SafeguardNewPack *self,
 void safeguard_new_pack_add_gap (
     SafeguardNewPack *self, const char *id, const char *where, const char *says, const char *cite);
 
-/* The lines before the first section; sets @national and @actors, and returns the pack's id. */
+/* The lines before the first section; sets @from, @national and @actors, and returns the pack's id.
+ */
 const char *safeguard_new_pack_write_frame (SafeguardNewPack *self, GString *text);
 void safeguard_new_pack_write_levels (SafeguardNewPack *self);
 void safeguard_new_pack_write_contacts (SafeguardNewPack *self);

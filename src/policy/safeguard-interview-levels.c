@@ -7,6 +7,7 @@
  * here it is seen to that no level reads as if it did. */
 
 #define BOTH "section-17-or-47"
+#define HARM "likely-significant-harm, significant-harm"
 
 static gboolean
 lists (const SafeguardNode *list, const char *fact)
@@ -45,6 +46,29 @@ rank_duty (const SafeguardReply *reply)
   return rank;
 }
 
+static gboolean
+is_protection (const char *duty)
+{
+  return duty != NULL && g_str_has_suffix (duty, "47");
+}
+
+/* The number in the list of the first fact of harm that was chosen; 0 if none was. */
+static guint
+find_harm (const SafeguardInterview *self, const SafeguardReply *reply)
+{
+  if (reply->value == NULL)
+    return 0;
+
+  g_auto (GStrv) facts = g_strsplit (reply->value, ", ", -1);
+
+  for (guint i = 0; i < reply->values->len; i++)
+    if (g_strv_contains ((const char *const *)facts, g_ptr_array_index (reply->values, i))
+        && is_harm (self, g_ptr_array_index (reply->values, i)))
+      return i + 1;
+
+  return 0;
+}
+
 void
 safeguard_reply_read_duty (const SafeguardInterview *interview,
                            SafeguardReply *reply,
@@ -52,20 +76,14 @@ safeguard_reply_read_duty (const SafeguardInterview *interview,
 {
   safeguard_reply_read_choice (interview, reply, text);
   for (guint lower = 1; reply->value != NULL && lower < reply->nth; lower++)
-    if (rank_duty (safeguard_interview_get (interview, "level-N-duty", lower)) > rank_duty (reply))
+    if (rank_duty (safeguard_interview_get (interview, "level-N-duty", lower)) > rank_duty (reply)
+        || (!is_protection (reply->value)
+            && find_harm (interview, safeguard_interview_get (interview, "level-N-facts", lower))
+                   != 0))
       safeguard_reply_refuse (reply,
                               "That is less than is owed at level %u. Levels go from the lowest "
                               "up: change one of the two.",
                               lower);
-}
-
-/* Whether that level is known to stop short of section 47. */
-static gboolean
-is_below_protection (const SafeguardInterview *self, guint nth)
-{
-  const char *duty = safeguard_interview_say (self, "level-N-duty", nth);
-
-  return duty != NULL && !g_str_has_suffix (duty, "47");
 }
 
 void
@@ -73,19 +91,17 @@ safeguard_reply_read_facts (const SafeguardInterview *interview,
                             SafeguardReply *reply,
                             const char *text)
 {
+  const char *duty = safeguard_interview_say (interview, "level-N-duty", reply->nth);
+
   safeguard_reply_read_choices (interview, reply, text);
-  if (reply->value == NULL || !is_below_protection (interview, reply->nth))
-    return;
 
-  g_auto (GStrv) facts = g_strsplit (reply->value, ", ", -1);
+  guint harm = find_harm (interview, reply);
 
-  for (guint i = 0; i < reply->values->len && reply->value != NULL; i++)
-    if (g_strv_contains ((const char *const *)facts, g_ptr_array_index (reply->values, i))
-        && is_harm (interview, g_ptr_array_index (reply->values, i)))
-      safeguard_reply_refuse (reply,
-                              "Number %u (%s) calls for child protection in every area. Choose it "
-                              "at the level of section 47.",
-                              i + 1, (const char *)g_ptr_array_index (reply->labels, i));
+  if (harm != 0 && duty != NULL && !is_protection (duty))
+    safeguard_reply_refuse (reply,
+                            "Number %u (%s) calls for child protection in every area. Choose it "
+                            "at the level of section 47.",
+                            harm, (const char *)g_ptr_array_index (reply->labels, harm - 1));
 }
 
 /* FALSE if no fact is left for it. */
@@ -105,22 +121,44 @@ add_row (
   return facts->len > 0;
 }
 
-/* Of the facts that no higher level has @used. FALSE if there are none. */
+/* The lowest level of section 47, or of which harm is said; 0 if there is none. */
+static guint
+find_protection (const SafeguardInterview *self)
+{
+  guint found = 0;
+
+  for (guint nth = safeguard_interview_count (self, "levels"); nth >= 1; nth--)
+    if (is_protection (safeguard_interview_say (self, "level-N-duty", nth))
+        || find_harm (self, safeguard_interview_get (self, "level-N-facts", nth)) != 0)
+      found = nth;
+
+  return found;
+}
+
+/* Of the facts that no higher level has @used. FALSE if there are none. Significant harm leads to
+ * the level of protection whether or not it was chosen: that is section 47 itself. */
 static gboolean
 add_rows (SafeguardNewPack *self, guint nth, GHashTable *used, GString *rows)
 {
-  const char *duty = safeguard_interview_say (self->interview, "level-N-duty", nth);
-  const char *chosen = safeguard_interview_say (self->interview, "level-N-facts", nth);
+  const SafeguardInterview *interview = self->interview;
+  const char *duty = safeguard_interview_say (interview, "level-N-duty", nth);
+  const char *chosen = safeguard_interview_say (interview, "level-N-facts", nth);
   const char *cite = safeguard_new_pack_cite (self, "level-N", nth);
   gboolean is_both = g_strcmp0 (duty, BOTH) == 0;
-  g_auto (GStrv) facts = g_strsplit (chosen != NULL ? chosen : "", ", ", -1);
+  const char *all = safeguard_new_pack_print (self, "%s, %s", chosen != NULL ? chosen : "",
+                                              nth == find_protection (interview) ? HARM : "");
+  g_auto (GStrv) facts = g_strsplit (all, ", ", -1);
   g_autoptr (GString) harm = g_string_new (NULL);
   g_autoptr (GString) others = g_string_new (NULL);
 
   for (guint i = 0; facts[i] != NULL; i++)
-    if (g_hash_table_add (used, g_strdup (facts[i])))
-      g_string_append_printf (is_both && is_harm (self->interview, facts[i]) ? harm : others,
-                              "            - %s\n", facts[i]);
+    {
+      gboolean is_apart = is_both ? is_harm (interview, facts[i])
+                                  : duty == NULL && g_str_has_suffix (facts[i], "significant-harm");
+
+      if (*facts[i] != '\0' && g_hash_table_add (used, g_strdup (facts[i])))
+        g_string_append_printf (is_apart ? harm : others, "            - %s\n", facts[i]);
+    }
 
   gboolean has_harm = add_row (rows, safeguard_new_pack_print (self, "harm-at-level-%u", nth), harm,
                                nth, "section-47", cite);
@@ -155,6 +193,19 @@ write_level (SafeguardNewPack *self, guint nth, gboolean has_rows)
         cite);
 }
 
+/* Where the level of a child who is harmed is missing, the others are told as the least. */
+static void
+say_in_part (SafeguardNewPack *self)
+{
+  g_autofree char *day = safeguard_day_number_to_iso (
+      self->interview->today != 0 ? self->interview->today : self->from);
+
+  safeguard_new_pack_add (self, SAFEGUARD_PART_STATUS,
+                          "  reading: of some levels; that of child protection is not among them\n"
+                          "  in-part: {read: %s, open: arrangements}",
+                          day);
+}
+
 void
 safeguard_new_pack_write_levels (SafeguardNewPack *self)
 {
@@ -170,6 +221,8 @@ safeguard_new_pack_write_levels (SafeguardNewPack *self)
   if (n == 0)
     return;
 
+  if (find_protection (self->interview) == 0)
+    say_in_part (self);
   for (guint nth = n; nth >= 1; nth--)
     has_rows[nth] = add_rows (self, nth, used, rows);
   safeguard_new_pack_add (self, SAFEGUARD_PART_THRESHOLDS, "  levels:");

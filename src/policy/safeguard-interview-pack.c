@@ -191,8 +191,8 @@ void
 safeguard_interview_write_pack (const SafeguardInterview *self, SafeguardJson *builder)
 {
   static const char *const keys[SAFEGUARD_N_PARTS]
-      = {"actors",     "thresholds", "contacts", "timescales",
-         "escalation", "governance", "funding",  "gaps"};
+      = {"status",     "actors",     "thresholds", "contacts", "timescales",
+         "escalation", "governance", "funding",    "gaps"};
 
   if (safeguard_interview_say (self, "area", 0) == NULL)
     {

@@ -20,14 +20,27 @@ safeguard_reply_read_text (const SafeguardInterview *interview,
   safeguard_reply_take (reply, text, text);
 }
 
-/* "5" or "five" at @at, which goes past it; -1 if neither is there. */
+/* Which of @words stands at @at, which goes past it; -1 if none does. */
+static int
+take_word (const char **at, const char *const *words)
+{
+  for (int i = 0; words[i] != NULL; i++)
+    if (safeguard_written_take (at, words[i]))
+      return i;
+
+  return -1;
+}
+
+/* "5", "five" or "twenty-one" at @at, which goes past it; -1 if none is there. */
 static int
 take_number (const char **at)
 {
-  static const char *const words[]
+  static const char *const ones[]
       = {"none",     "one",     "two",     "three",     "four",     "five",     "six",
          "seven",    "eight",   "nine",    "ten",       "eleven",   "twelve",   "thirteen",
-         "fourteen", "fifteen", "sixteen", "seventeen", "eighteen", "nineteen", "twenty"};
+         "fourteen", "fifteen", "sixteen", "seventeen", "eighteen", "nineteen", NULL};
+  static const char *const tens[]
+      = {"twenty", "thirty", "forty", "fifty", "sixty", "seventy", "eighty", "ninety", NULL};
   const char *from = *at + strspn (*at, " ");
   gsize n = strspn (from, DIGITS);
 
@@ -36,11 +49,16 @@ take_number (const char **at)
       *at = from + n;
       return (int)g_ascii_strtoll (from, NULL, 10);
     }
-  for (guint i = 0; i < G_N_ELEMENTS (words); i++)
-    if (safeguard_written_take (at, words[i]))
-      return (int)i;
 
-  return -1;
+  int ten = take_word (at, tens);
+
+  if (ten < 0)
+    return take_word (at, ones);
+  *at += **at == '-' ? 1 : 0;
+
+  int one = take_word (at, ones);
+
+  return one > 9 ? -1 : 20 + 10 * ten + MAX (one, 0);
 }
 
 void

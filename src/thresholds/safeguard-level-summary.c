@@ -80,6 +80,10 @@ whom_to_contact (SafeguardLevelRuling *self)
       || (ring->telephone != NULL && self->duty != NULL
           && safeguard_duty_peek_urgency (self->duty) == SAFEGUARD_URGENCY_NOW))
     return g_strdup (ring->says);
+  /* The number is that of the front door itself, which is named once. */
+  if (ring->telephone != NULL && g_str_has_prefix (ring->says, route->name)
+      && ring->says[strlen (route->name)] == ',')
+    return g_strdup (ring->says);
 
   return ring->telephone != NULL && strstr (route->name, ring->telephone) == NULL
              ? safeguard_phrase_fill ("summary-contact", "route", route->name, "ring", ring->says,

@@ -4,7 +4,7 @@ door_env = environment({
   'MALLOC_CHECK_': '2',
   'G_TEST_SRCDIR': meson.current_source_dir(),
 })
-foreach name : ['door', 'fund', 'half', 'recorded']
+foreach name : ['door', 'fund', 'half', 'questions', 'questions-random', 'recorded']
   test(name == 'door' ? name : 'door-' + name,
     executable('test-door-' + name, 'test-' + name + '.c', dependencies: [safeguard_dep, json_dep]),
     env: door_env, suite: ['unit', 'door'], protocol: 'tap', timeout: 120)

@@ -13,6 +13,7 @@ fuzz_targets = {
   'caseload': {'runs': 5000, 'dictionary': 'caseload.dict'},
   'holidays': {'runs': 20000, 'dictionary': 'holidays.dict'},
   'year': {'runs': 3000, 'dictionary': 'year.dict'},
+  'questions': {'runs': 2000, 'dictionary': 'questions.dict'},
   'draft': {'runs': 20000, 'dictionary': 'draft.dict'},
 }
 
