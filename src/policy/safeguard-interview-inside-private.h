@@ -97,7 +97,8 @@ void
 safeguard_new_pack_add (SafeguardNewPack *self, SafeguardPackPart part, const char *format, ...)
     G_GNUC_PRINTF (3, 4);
 /* What these return lasts as long as @self. */
-const char *safeguard_new_pack_print (SafeguardNewPack *, const char *, ...) G_GNUC_PRINTF (2, 3);
+const char *safeguard_new_pack_print (SafeguardNewPack *self, const char *format, ...)
+    G_GNUC_PRINTF (2, 3);
 /* As a scalar that every reader of YAML takes for that text. */
 const char *safeguard_new_pack_quote (SafeguardNewPack *self, const char *text);
 /* The citation of the page that was given on @screen, whose N is @nth. */

@@ -26,7 +26,7 @@ ESLINT = ['eslint', '--no-eslintrc', f'--config={HERE / "eslint.json"}', '--form
 CPPCHECK = ['cppcheck', '--quiet', '--std=c11', '--language=c', '--enable=warning,performance,portability',
             '--library=gtk', '--inline-suppr', '--template=gcc', '--error-exitcode=1', '-j2',
             '--suppress=memleak', '--suppress=leakNoVarFunctionCall', '--suppress=allocaCalled',
-            '--suppress=assignmentInAssert', '-DSAFEGUARD_COMPILATION', '-Iinclude']
+            '--suppress=assignmentInAssert', '-DSAFEGUARD_COMPILATION', '-DG_GNUC_PRINTF(a,b)=', '-Iinclude']
 ENDINGS = {'c': ('.c',), 'python': ('.py',), 'javascript': ('.js', '.cjs', '.mjs')}
 
 
