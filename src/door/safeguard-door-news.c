@@ -212,7 +212,8 @@ safeguard_door_policy_news (SafeguardRequest *request, SafeguardJson *builder, G
 
   if (news == NULL)
     {
-      safeguard_request_place (request, "policy", error);
+      if (error != NULL && g_error_matches (*error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_AREA))
+        safeguard_request_place (request, "policy", error);
       return FALSE;
     }
 

@@ -77,7 +77,8 @@ typedef struct
   GHashTable *upon;
 } SafeguardNews;
 
-/* @area as people write it, or NULL for all; NULL with an error if it is none. */
+/* @area as people write it, or NULL for all; NULL with an error if it is none, or if no national
+ * rules are of @today. */
 SafeguardNews *safeguard_news_new (SafeguardCatalogue *before,
                                    SafeguardCatalogue *after,
                                    const char *area,

@@ -508,6 +508,13 @@ safeguard_news_new (SafeguardCatalogue *before,
       return NULL;
     }
 
+  /* A day that not even the national rules cover is no fault of a pack. */
+  g_autoptr (SafeguardLayers) national = safeguard_editions_resolve_national (
+      safeguard_catalogue_peek_editions (before), NULL, today, error);
+
+  if (national == NULL)
+    return NULL;
+
   SafeguardNews *self = g_new0 (SafeguardNews, 1);
 
   self->sides[0] = g_object_ref (before);

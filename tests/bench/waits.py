@@ -88,21 +88,23 @@ def packs(safeguard, pack, folder):
         place.mkdir()
         for i in range(size):
             (place / f'{area}-{i}.yaml').write_text(text.replace(area, f'{area}-{i}'), encoding='utf-8')
-        tell('policy list --packs', size, measure((safeguard, 'policy', 'list', '--packs', place)),
-             measure((sys.executable, '-c', read, place)), "PyYAML's C reader")
+        listed = measure((safeguard, 'policy', 'list', '--packs', place))
+        tell('policy list --packs', size, listed, measure((sys.executable, '-c', read, place)), "PyYAML's C reader")
         tell('policy check', size, measure((safeguard, 'policy', 'check', place), 1))
-        tell('policy news, new areas', size, measure((safeguard, 'policy', 'news', '--packs', place), 1))
-        news_of_altered(safeguard, place, size)
+        tell('policy news, new areas', size, measure((safeguard, 'policy', 'news', '--packs', place), 1),
+             listed, 'listing them')
+        news_of_altered(safeguard, place, size, listed)
 
 
-def news_of_altered(safeguard, place, size):
+def news_of_altered(safeguard, place, size, listed):
     """The same packs are installed, and each is given with another level."""
     home = place.with_name(f'{place.name}-installed')
     shutil.copytree(place, home / 'safeguard' / 'packs')
     for path in place.iterdir():
         path.write_text(path.read_text(encoding='utf-8').replace('level: 2', 'level: 1'), encoding='utf-8')
     tell('policy news, altered areas', size,
-         measure(('env', f'XDG_DATA_HOME={home}', safeguard, 'policy', 'news', '--packs', place), 1))
+         measure(('env', f'XDG_DATA_HOME={home}', safeguard, 'policy', 'news', '--packs', place), 1),
+         listed, 'listing them')
 
 
 def write_indicators(path, size, dropped):

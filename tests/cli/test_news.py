@@ -197,6 +197,12 @@ class Whom(NewsTest):
         self.assertIn('Significant harm, its signs: now reason enough by itself: radicalisation',
                       [one[2] for one in told(self.answer(*asked, 'ourtown'))])
 
+    def test_an_edition_that_has_run_out_and_still_answers(self):
+        ended = altered(TOWN, ('from: 2025-01-01', 'from: 2025-01-01, to: 2025-12-31'))
+        (self.installed / 'ourtown.yaml').write_text(ended)
+        change, = self.answer(*self.draft(altered(ended, ('960001', '960009'))))['changes']
+        self.assertEqual((change['was']['says'], change['is']['says']), ('01632 960001', '01632 960009'))
+
     def test_a_past_edition(self):
         asked = self.draft(bundled('england-2018.yaml', self.NATIONAL))
         answer = self.answer(*asked)
@@ -245,6 +251,7 @@ class Releases(NewsTest):
 
     def test_no_day(self):
         self.assertEqual(self.run_command('policy', 'news', '--since', 'spring')[0], 1)
+        self.assert_refused(('policy', 'news', '--on', '2005-01-01'), 'no-edition')
 
 
 def leaves(value, path=()):
