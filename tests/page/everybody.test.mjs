@@ -42,6 +42,25 @@ const SCREENS = {
     await page.check('#q-wanted-q-year');
     await page.locator('#answer').waitFor();
   },
+  '#pack': async page => {
+    await page.check('#q-title-q-not-stated');
+    await page.fill('#q-first-day', 'April 2027');
+    await page.getByRole('button', {name: 'Continue'}).click();
+    await page.getByText('This needs an answer.').waitFor();
+  },
+  '#pack/york': async page => {
+    await page.getByRole('button', {name: 'Levels of need'}).click();
+    await page.fill('#q-levels', '1');
+    await page.getByRole('button', {name: 'Level 1'}).click();
+    await page.fill('#q-level-1-name', 'immediate danger');
+    await page.getByRole('button', {name: 'Continue'}).click();
+    await page.locator('#q-level-1-facts-error').waitFor();
+    await page.getByRole('button', {name: 'These are the document’s words'}).waitFor();
+  },
+  '#pack/leeds': async page => {
+    await page.getByRole('button', {name: 'Save your pack'}).click();
+    await page.getByRole('heading', {name: 'What to do with it'}).waitFor();
+  },
   '#caseload': async page => {
     await page.click('text=Try it with invented children');
     await page.getByRole('heading', {name: /overdue on/}).waitFor();

@@ -18,7 +18,7 @@ const LONGEST_CLICK = 600;
  * The answers that somebody will need for weeks, and has changed since they were saved.
  * @type {WeakSet<Answers>}
  */
-const unsaved = new WeakSet();
+export const unsaved = new WeakSet();
 
 /**
  * Whether closing the tab would lose such answers.
@@ -32,6 +32,22 @@ export const isUnsaved = answers => unsaved.has(answers);
  */
 const keyOf = question => question.kind === 'list' || question.kind === 'boxes'
   ? JSON.stringify([question.id, question.options, question.groups]) : question.id;
+
+/**
+ * A click that leaves a field has its words read. What moves before the button is up again loses that click.
+ * @param {HTMLElement} node
+ * @returns {() => Promise<void>} waits for the end of a click in it
+ */
+export function clicksIn(node) {
+  let clicked = Promise.resolve();
+  node.addEventListener('pointerdown', () => {
+    clicked = new Promise(done => {
+      addEventListener('pointerup', () => setTimeout(done), {once: true});
+      setTimeout(done, LONGEST_CLICK);
+    });
+  });
+  return () => clicked;
+}
 
 /**
  * A screen of questions with the answer beside them.
@@ -58,14 +74,7 @@ export function guided(guide, tools, answers, earlier = null) {
   let saying = 0;
   /** @type {import('./types').View} */
   let shown = {questions: [], ruling: null};
-  // A click that leaves a field has its words read. What moves before the button is up again loses that click.
-  let clicked = Promise.resolve();
-  node.addEventListener('pointerdown', () => {
-    clicked = new Promise(done => {
-      addEventListener('pointerup', () => setTimeout(done), {once: true});
-      setTimeout(done, LONGEST_CLICK);
-    });
-  });
+  const clicked = clicksIn(node);
 
   /** @param {string} id @param {string | string[]} value */
   const changed = (id, value) => {
@@ -140,7 +149,7 @@ export function guided(guide, tools, answers, earlier = null) {
     const mine = ++latest;
     card.setAttribute('aria-busy', 'true');
     const view = await guide.view(answers, tools);
-    await clicked;
+    await clicked();
     if (mine !== latest)
       return;
     card.removeAttribute('aria-busy');

@@ -14,14 +14,18 @@ import {groups, guides} from './screens.js';
 import {about} from './screens/about.js';
 import {caseload} from './screens/caseload.js';
 import {first} from './screens/first.js';
+import {PACK, pack} from './screens/pack.js';
 import {report} from './screens/report.js';
 import {MAPPING, year} from './screens/year.js';
 
 /** @typedef {import('./types').Summary} Summary */
-/** @typedef {{node: HTMLElement, title: string, ready: Promise<void>, close(): void}} Open */
+/** @typedef {{node: HTMLElement, title: string, ready: Promise<void>, dangerTyped?(isTold: boolean): void, close(): void}} Open */
 
 const STOPPED = 'Something went wrong here. What you entered is still on the screen: copy it, then load the page again. '
   + 'If a child may be at risk, do not wait for this page.';
+
+// The screens whose answers are kept, and can be saved.
+const SAVED = [...Object.keys(guides), PACK];
 
 /** @param {string} id */
 const place = id => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -71,6 +75,7 @@ function showDanger() {
   if (card.dataset.words !== words)
     card.replaceChildren(summary ? dangerCard(summary) : '');
   card.dataset.words = words;
+  open?.dangerTyped?.(danger.typed !== null);
 }
 
 /** @param {string} text */
@@ -157,11 +162,11 @@ async function watch() {
  * @returns {Open}
  */
 function make(address, earlier) {
-  if (Object.hasOwn(guides, address)) {
-    const guide = guides[/** @type {keyof typeof guides} */ (address)];
+  if (SAVED.includes(address)) {
     const given = answers.get(address) ?? {};
     answers.set(address, given);
-    return guided(guide, tools, given, earlier);
+    return address === PACK ? pack(tools, given, watch)
+      : guided(guides[/** @type {keyof typeof guides} */ (address)], tools, given, earlier);
   }
   if (address === 'caseload')
     return files ??= caseload(tools);
@@ -244,7 +249,7 @@ async function openFiles(given) {
 
 /** @param {File} file */
 async function openSaved(file) {
-  const saved = await readSaved(file, Object.keys(guides));
+  const saved = await readSaved(file, SAVED);
   if (typeof saved === 'string') {
     showTrouble(saved);
     return;

@@ -21,5 +21,6 @@ export const groups = [
     {address: 'year', title: 'Our partnership’s year', says: 'Open your workbook and see what is late and what is due'},
     {address: 'report', title: 'Our yearly report', says: 'Make the draft from your records, and see what is still owed'},
     {address: 'who', title: 'Who decides, and what we owe', says: 'Seats, votes, reports and duties of the year'},
+    {address: 'pack', title: 'Our area’s own rules', says: 'Answer questions about your document, and save it as a pack'},
   ]},
 ];

@@ -74,6 +74,34 @@ export interface Guide {
   view(answers: Answers, tools: Tools): Promise<View>;
 }
 
+/** What the library asks somebody who writes a pack, and what it made of the answer. */
+export interface PackQuestion {
+  key: string;
+  ask: string;
+  help: string | null;
+  kind: 'text' | 'day' | 'number' | 'money' | 'choice' | 'choices';
+  choices: Option[];
+  may_not_say: boolean;
+  may_skip: boolean;
+  answer: string | null;
+  understood: string | null;
+  problem: string | null;
+}
+
+export interface PackScreen {
+  id: string;
+  title: string;
+  questions: PackQuestion[];
+}
+
+/** The answer of `policy-questions`. */
+export interface Interview {
+  screens: PackScreen[];
+  next: string | null;
+  file: string | null;
+  pack: string | null;
+}
+
 export interface Tools {
   ask(request: object): Promise<any>;
   caseload: Engine['caseload'];

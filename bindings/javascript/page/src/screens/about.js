@@ -49,7 +49,7 @@ export function about() {
       list('ul', ['It does not make a referral. You have to call or write yourself.',
         'It does not decide. You do. If you decide otherwise, write down why.',
         'It does not hold most phone numbers.',
-        'It holds parts of the arrangements of some 20 areas. Everywhere else it gives the national rules.',
+        'It holds parts of the arrangements of some areas, and each answer says whose rules it read. Everywhere else it gives the national rules.',
         'Nobody on the project has read the whole national guidance of 2026 yet. Some time limits are those of 2023, and say so.']),
       heading('For whoever looks after this page in your council'),
       paragraph('Put the file on your intranet or a shared drive. You can add your own phone numbers and hours, so that every '
