@@ -46,7 +46,7 @@ const SCREENS = {
     await page.check('#q-title-q-not-stated');
     await page.fill('#q-first-day', 'April 2027');
     await page.getByRole('button', {name: 'Continue'}).click();
-    await page.getByText('This needs an answer.').waitFor();
+    await page.locator('#q-area-error').waitFor();
   },
   '#pack/york': async page => {
     await page.getByRole('button', {name: 'Levels of need'}).click();

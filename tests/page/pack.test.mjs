@@ -106,6 +106,8 @@ test('what is left open is told at its field, and what is typed outlasts “does
   await named(page, 'Continue').click();
   await page.locator('#q-area-error').waitFor();
   assert.equal(await focus(page), 'q-area');
+  const [strip, label] = await Promise.all(['#emergency', '[for=q-area]'].map(one => page.locator(one).boundingBox()));
+  assert.ok(label.y >= strip.y + strip.height, 'the question is not under the strip');
   assert.equal(await page.locator('#q-area-q-not-stated').count(), 0);
   await turnTo(page, 'Save your pack');
   await page.getByText('There is no pack until the area is known.').waitFor();
