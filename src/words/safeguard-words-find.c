@@ -720,6 +720,67 @@ is_covered (const GArray *all, const SafeguardFound *found, const guint8 *ordina
   return FALSE;
 }
 
+/* Whether a need was found in words that follow each other, and begin or end before the word @at.
+ */
+static gboolean
+is_edge_of_need (const GArray *all, guint at)
+{
+  for (guint i = 0; i < all->len; i++)
+    {
+      const SafeguardFound *one = &g_array_index (all, SafeguardFound, i);
+      guint from = one->runs.run[0].from, to = one->runs.run[one->runs.n - 1].to;
+      SafeguardLeadsTo leads_to = one->meaning < LEX->n_meanings
+                                      ? LEX->meanings[one->meaning].leads_to
+                                      : SAFEGUARD_LEADS_TO_NONE;
+
+      if ((leads_to == SAFEGUARD_LEADS_TO_HELP || leads_to == SAFEGUARD_LEADS_TO_NEED)
+          && to - from == count (&one->runs) && (from == at || to == at))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+static gboolean
+is_found_in (const GArray *all, const SafeguardRuns *runs)
+{
+  for (guint i = 0; i < all->len; i++)
+    if (count_common (runs, &g_array_index (all, SafeguardFound, i).runs) > 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* "abuse complex needs" is a list without commas: a need beside a sign of harm must not hide it. */
+static void
+find_beside_needs (SafeguardWords *self, GArray *all)
+{
+  g_autoptr (GArray) more = g_array_new (FALSE, FALSE, sizeof (SafeguardFound));
+  guint32 parted = 0;
+
+  for (guint i = 1; self->words->len <= MOST_OF_PHRASE && i < self->words->len; i++)
+    if (safeguard_words_get (self, i)->pause == SAFEGUARD_PAUSE_NONE && is_edge_of_need (all, i))
+      {
+        g_array_index (self->words, SafeguardWord, i).pause = SAFEGUARD_PAUSE_COMMA;
+        parted |= 1u << i;
+      }
+  if (parted == 0)
+    return;
+
+  find_frames (self, more);
+  find_phrases (self, more);
+  for (guint i = 1; i < self->words->len; i++)
+    if ((parted & 1u << i) != 0)
+      g_array_index (self->words, SafeguardWord, i).pause = SAFEGUARD_PAUSE_NONE;
+  for (guint i = 0; i < more->len; i++)
+    {
+      const SafeguardFound *one = &g_array_index (more, SafeguardFound, i);
+
+      if (one->is_alone && may_be_an_item (self, one->meaning) && !is_found_in (all, &one->runs))
+        g_array_append_val (all, *one);
+    }
+}
+
 GArray *
 safeguard_words_find (SafeguardWords *self)
 {
@@ -731,6 +792,7 @@ safeguard_words_find (SafeguardWords *self)
 
   find_frames (self, all);
   find_phrases (self, all);
+  find_beside_needs (self, all);
   for (guint i = 0; i < all->len; i++)
     {
       const SafeguardFound *found = &g_array_index (all, SafeguardFound, i);

@@ -237,6 +237,10 @@ test_lists (void)
   assert_says ("home educated and bruises", "unexplained-injury", TRUE);
   assert_says ("lives with nan, poor attendance, county lines", "criminal-exploitation", TRUE);
   assert_says ("speech delay, overcrowded flat and faltering growth", "neglect", TRUE);
+  assert_says ("abuse additional need", "abuse", TRUE);
+  assert_says ("complex needs exploitation", "exploitation", TRUE);
+  assert_says ("county lines poor attendance", "criminal-exploitation", TRUE);
+  assert_says ("no abuse additional need", "abuse", FALSE);
   assert_says ("no bruises, burns or cuts", "unexplained-injury", FALSE);
   assert_says ("panic attacks", "abuse", FALSE);
   assert_says ("emergency accommodation", "immediate-danger", FALSE);
