@@ -40,8 +40,8 @@ find_pack (const SafeguardNews *self, const char *id)
 {
   SafeguardPack *pack = NULL;
 
-  for (guint side = 2; id != NULL && pack == NULL && side-- > 0;)
-    pack = safeguard_editions_find (safeguard_catalogue_peek_editions (self->sides[side]), id);
+  for (guint i = 0; id != NULL && pack == NULL && i < 2; i++)
+    pack = safeguard_editions_find (safeguard_catalogue_peek_editions (self->sides[1 - i]), id);
 
   return pack;
 }
