@@ -236,7 +236,7 @@ static const Option options[] = {
       "what people call the partnership", "NAME"}},
     {SAFEGUARD_TAKES_STARTER,
      {"from", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, from),
-      "the first day in force (default: today)", "DATE"}},
+      "the first day in force, or its month (default: today)", "DATE"}},
     {SAFEGUARD_TAKES_STARTER,
      {"output", 'o', G_OPTION_ARG_FILENAME, G_STRUCT_OFFSET (SafeguardCommand, output),
       "write to a file, which must not exist yet", "FILE"}},
@@ -247,6 +247,9 @@ static const Option options[] = {
     {SAFEGUARD_TAKES_STARTER,
      {"answer", 0, G_OPTION_ARG_STRING_ARRAY, G_STRUCT_OFFSET (SafeguardCommand, answers),
       "a number for a recipe, such as members=5", "WHAT=N"}},
+    {SAFEGUARD_TAKES_STARTER,
+     {"answers", 0, G_OPTION_ARG_FILENAME, G_STRUCT_OFFSET (SafeguardCommand, answers_file),
+      "answers to the questions, as a run keeps them", "FILE"}},
     {0,
      {G_OPTION_REMAINING, 0, G_OPTION_ARG_FILENAME_ARRAY, G_STRUCT_OFFSET (SafeguardCommand, rest),
       NULL, NULL}},
@@ -466,6 +469,7 @@ safeguard_command_clear (SafeguardCommand *self)
 
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
     g_clear_pointer (texts[i], g_free);
+  g_clear_pointer (&self->answers_file, g_free);
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     g_clear_pointer (lists[i], g_strfreev);
   if (self->guesses != NULL)

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include <string.h>
+#include <unistd.h>
 
 #include "safeguard-cli-day-private.h"
-#include "safeguard-cli-private.h"
+#include "safeguard-cli-output-private.h"
+#include "safeguard-cli-questions-private.h"
+#include "safeguard-error-private.h"
 
 static void
 print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
@@ -28,27 +31,78 @@ write_file (const char *path, const char *text, GError **error)
   return FALSE;
 }
 
-static int
-save (SafeguardCommand *command, JsonObject *answer)
+/* Says on @stream why not. */
+static gboolean
+save (const char *path, const char *text, FILE *stream)
 {
   g_autoptr (GError) error = NULL;
-  g_autofree char *name = g_filename_display_name (command->output);
-  gboolean good = write_file (command->output, safeguard_json_text (answer, "text"), &error);
-  gboolean exists = g_error_matches (error, G_IO_ERROR, G_IO_ERROR_EXISTS);
-  g_autofree char *text
-      = good ? g_strdup_printf ("%s: begun; safeguard policy check lists what is to be filled in",
-                                name)
-             : g_strdup_printf ("%s: it is not written: %s", name,
-                                exists ? "the file is there already, and is never overwritten"
-                                       : error->message);
-  SafeguardPage page;
+  g_autofree char *name = g_filename_display_name (path);
 
-  safeguard_page_open (&page, good ? stdout : stderr);
-  safeguard_page_line (&page, SAFEGUARD_TONE_PLAIN, text);
-  safeguard_page_close (&page, good ? stdout : stderr);
+  if (write_file (path, text, &error))
+    return TRUE;
+  safeguard_cli_print_line (stream, "%s: it is not written: %s", name,
+                            g_error_matches (error, G_IO_ERROR, G_IO_ERROR_EXISTS)
+                                ? "the file is there already, and is never overwritten"
+                                : error->message);
 
-  return good ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
+  return FALSE;
 }
+
+/* Of a pack that the library wrote. (transfer full) */
+static char *
+find_value (const char *pack, const char *start)
+{
+  const char *value = strstr (pack, start) + strlen (start);
+
+  value += strspn (value, "\"");
+
+  return g_strndup (value, strcspn (value, "\",} \n"));
+}
+
+/* Asks for a file until it is written. Its name; NULL at the end of what is typed, or with @back
+ * set where that is offered. */
+static char *
+save_as_asked (const char *pack, gboolean *back)
+{
+  g_autofree char *id = find_value (pack, "\nid: ");
+  g_autofree char *usual = g_strconcat (id, ".yaml", NULL);
+
+  for (guint n = 2; g_file_test (usual, G_FILE_TEST_EXISTS); n++)
+    {
+      if (n == 2)
+        safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "",
+                           "%s is there already, and is never overwritten. Keep one of the two: "
+                           "they have the same id.",
+                           usual);
+      g_free (usual);
+      usual = g_strdup_printf ("%s-%u.yaml", id, n);
+    }
+
+  g_autofree char *hint = g_strdup_printf ("Enter: %s%s", usual, back != NULL ? "; back" : "");
+  safeguard_cli_say (SAFEGUARD_TONE_STRONG, "", "Which file is it written to?");
+  for (;;)
+    {
+      g_autofree char *line = safeguard_cli_read_typed (hint);
+
+      if (back != NULL)
+        *back = line != NULL && safeguard_cli_is_back (line);
+      if (line == NULL || (back != NULL && *back))
+        return NULL;
+      if (strcmp (line, "?") == 0 || strcmp (line, "-") == 0 || safeguard_cli_is_back (line))
+        continue;
+
+      /* Without an ending it would not be found in a folder of packs. */
+      gboolean has_ending
+          = safeguard_cli_has_ending (line, ".yaml") || safeguard_cli_has_ending (line, ".yml");
+      g_autofree char *path
+          = *line == '\0' ? g_strdup (usual) : g_strconcat (line, has_ending ? "" : ".yaml", NULL);
+
+      if (save (path, pack, stdout))
+        return g_steal_pointer (&path);
+    }
+}
+
+/* --- a beginning with comments */
 
 static void
 add_texts (SafeguardJson *request, const char *name, char **texts)
@@ -96,15 +150,14 @@ begin_pack (SafeguardCommand *command)
   return safeguard_command_answer (command, request, NULL);
 }
 
-/* --- asked at the terminal */
-
 /* What was given is not asked again. FALSE at the end of what is typed. */
 static gboolean
-ask_for (char **text, const char *question, const char *answers)
+ask_for (char **text, const char *question, const char *hint)
 {
   if (*text != NULL)
     return TRUE;
-  *text = safeguard_cli_prompt (question, answers);
+  safeguard_cli_say (SAFEGUARD_TONE_STRONG, "", "%s", question);
+  *text = safeguard_cli_read_typed (hint);
   if (*text == NULL)
     return FALSE;
   if (**text == '\0')
@@ -114,185 +167,284 @@ ask_for (char **text, const char *question, const char *answers)
 }
 
 static gboolean
-ask_frame (SafeguardCommand *command)
+ask_area (SafeguardCommand *command)
 {
-  char *area = NULL;
-
-  while (command->rest == NULL)
-    {
-      if (!ask_for (&area, "Whose arrangements are they?", "the area, such as borchester"))
-        return FALSE;
-      if (area != NULL)
-        command->rest = g_strdupv ((char *[]){area, NULL});
-    }
-  g_free (area);
-
-  return ask_for (&command->name, "What do people call the partnership?", "Enter: not known")
-         && ask_for (&command->from, "From which day on is the document in force?", "Enter: today");
-}
-
-static gboolean
-is_yes (const char *line)
-{
-  return g_ascii_strcasecmp (line, "y") == 0 || g_ascii_strcasecmp (line, "yes") == 0;
-}
-
-/* A number, or nothing where the usual one is right; NULL at the end of what is typed. */
-static char *
-prompt_number (JsonObject *question)
-{
-  g_autofree char *hint
-      = g_strdup_printf ("Enter: %s", safeguard_json_text (question, "otherwise"));
-  char *line = safeguard_cli_prompt (safeguard_json_text (question, "ask"), hint);
-
-  while (line != NULL && strspn (line, "0123456789") != strlen (line))
-    {
-      g_free (line);
-      line = safeguard_cli_prompt ("A number is expected.", hint);
-    }
-
-  return line;
-}
-
-/* The numbers of a recipe. */
-static gboolean
-ask_numbers (JsonObject *recipe, GStrvBuilder *answers)
-{
-  for (guint i = 0; i < safeguard_json_length (recipe, "questions"); i++)
-    {
-      JsonObject *question = safeguard_json_element (recipe, "questions", i);
-      g_autofree char *line = prompt_number (question);
-      g_autofree char *answer
-          = line != NULL && *line != '\0'
-                ? g_strconcat (safeguard_json_text (question, "id"), "=", line, NULL)
-                : NULL;
-
-      if (line == NULL)
-        return FALSE;
-      if (answer != NULL)
-        g_strv_builder_add (answers, answer);
-    }
+  if (command->rest == NULL)
+    command->rest = g_new0 (char *, 2);
+  while (command->rest[0] == NULL)
+    if (!ask_for (&command->rest[0], "Whose arrangements are they?", "such as Milton Keynes"))
+      return FALSE;
 
   return TRUE;
 }
 
-/* What many documents say, one after another. */
-static void
-ask_recipes (SafeguardCommand *command, JsonObject *answer)
-{
-  g_autoptr (GStrvBuilder) recipes = g_strv_builder_new ();
-  g_autoptr (GStrvBuilder) answers = g_strv_builder_new ();
-
-  printf ("Does the document have one of these? It is put in, and you correct it.\n");
-  for (guint i = 0; i < safeguard_json_length (answer, "recipes"); i++)
-    {
-      JsonObject *recipe = safeguard_json_element (answer, "recipes", i);
-      g_autofree char *line
-          = safeguard_cli_prompt (safeguard_json_text (recipe, "name"), "yes, Enter: no");
-
-      if (line == NULL)
-        break;
-      if (!is_yes (line))
-        continue;
-      g_strv_builder_add (recipes, safeguard_json_text (recipe, "id"));
-      if (!ask_numbers (recipe, answers))
-        break;
-    }
-  command->recipes = g_strv_builder_end (recipes);
-  command->answers = g_strv_builder_end (answers);
-}
-
-/* The file is called as the pack is. */
-static void
-ask_file (SafeguardCommand *command, JsonObject *answer)
-{
-  const char *id = strstr (safeguard_json_text (answer, "text"), "\nid: ") + strlen ("\nid: ");
-  g_autofree char *usual = g_strdup_printf ("%.*s.yaml", (int)strcspn (id, "\n"), id);
-  g_autofree char *hint = g_strdup_printf ("Enter: %s", usual);
-
-  ask_for (&command->output, "Which file is it written to?", hint);
-  if (command->output == NULL)
-    command->output = g_steal_pointer (&usual);
-}
-
-/* "Hartwell Town" as "hartwell-town": of an area that is new nobody knows yet how it is written. */
-static void
-spell_area (char **area)
-{
-  GString *id = g_string_new (NULL);
-
-  for (const char *c = *area; *c != '\0'; c++)
-    if (g_ascii_isalnum (*c))
-      g_string_append_c (id, g_ascii_tolower (*c));
-    else if (id->len > 0 && id->str[id->len - 1] != '-')
-      g_string_append_c (id, '-');
-  if (id->len > 0 && id->str[id->len - 1] == '-')
-    g_string_truncate (id, id->len - 1);
-  g_free (*area);
-  *area = g_string_free (id, FALSE);
-}
-
+/* Asks for the frame, and again for what is refused of it. NULL at the end of what is typed. */
 static JsonNode *
-interview (SafeguardCommand *command)
+begin_pack_as_asked (SafeguardCommand *command)
 {
-  JsonNode *answer = begin_pack (command);
+  if (!ask_area (command)
+      || !ask_for (&command->name, "What do people call the partnership?", "Enter: not known"))
+    return NULL;
 
-  if (json_object_has_member (json_node_get_object (answer), "error"))
+  while (ask_area (command)
+         && ask_for (&command->from, "From when is it in force?", "Enter: today"))
     {
-      json_node_unref (answer);
-      spell_area (&command->rest[0]);
-      answer = begin_pack (command);
-    }
-  if (json_object_has_member (json_node_get_object (answer), "error"))
-    return answer;
-  if (command->recipes == NULL)
-    {
-      ask_recipes (command, json_node_get_object (answer));
-      json_node_unref (answer);
-      answer = begin_pack (command);
-    }
-  if (!json_object_has_member (json_node_get_object (answer), "error"))
-    ask_file (command, json_node_get_object (answer));
+      g_autoptr (JsonNode) answer = begin_pack (command);
+      JsonObject *error = safeguard_json_object (json_node_get_object (answer), "error");
+      const char *path = safeguard_json_text (safeguard_json_object (error, "at"), "path");
+      char **refused = g_strcmp0 (path, "policy") == 0 ? &command->rest[0]
+                       : g_strcmp0 (path, "from") == 0 ? &command->from
+                                                       : NULL;
 
-  return answer;
+      if (refused == NULL)
+        return g_steal_pointer (&answer);
+      safeguard_cli_say (SAFEGUARD_TONE_ALARM, "  ", "%s", safeguard_json_text (error, "message"));
+      g_clear_pointer (refused, g_free);
+    }
+
+  return NULL;
+}
+
+static int
+stop (void)
+{
+  safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "", "No pack is written.");
+
+  return SAFEGUARD_EXIT_REFUSED;
+}
+
+static int
+begin (SafeguardCommand *command)
+{
+  gboolean asks = safeguard_cli_can_interview () && command->output == NULL && !command->json;
+
+  if (!asks && !safeguard_command_check_arguments (command, 1, 1))
+    return SAFEGUARD_EXIT_MISUSED;
+
+  g_autoptr (JsonNode) answer = asks ? begin_pack_as_asked (command) : begin_pack (command);
+  if (answer == NULL)
+    return stop ();
+
+  const char *pack = safeguard_json_text (json_node_get_object (answer), "text");
+  if (pack == NULL || (!asks && command->output == NULL))
+    return safeguard_command_print (command, answer, print);
+  if (asks)
+    command->output = save_as_asked (pack, NULL);
+  if (command->output == NULL)
+    return stop ();
+  if (!asks && !save (command->output, pack, stderr))
+    return SAFEGUARD_EXIT_REFUSED;
+
+  g_autofree char *name = g_filename_display_name (command->output);
+  safeguard_cli_print_line (
+      stdout, "%s: begun; safeguard policy check lists what is to be filled in", name);
+
+  return SAFEGUARD_EXIT_ANSWERED;
+}
+
+/* --- a pack of answers */
+
+static void
+print_pack (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+{
+  g_string_append (page->text, safeguard_json_text (answer, "pack"));
+}
+
+static int
+refuse (SafeguardCommand *command, const GError *error)
+{
+  g_autoptr (JsonNode) answer = safeguard_json_read_error (error);
+
+  return safeguard_command_print (command, answer, print_pack);
+}
+
+static void
+tell_what_next (const SafeguardCliAnswers *answers, const char *path)
+{
+  FILE *terminal = safeguard_cli_terminal ();
+  const char *pack = safeguard_cli_answers_get (answers, "pack");
+  g_autofree char *area = safeguard_cli_answers_dup_area (answers);
+  g_autofree char *from = find_value (strstr (pack, "\nin-force:"), "from: ");
+  g_autofree char *file
+      = strpbrk (path, " '\"$&;()<>|*?#`") != NULL ? g_shell_quote (path) : g_strdup (path);
+
+  safeguard_cli_print_line (terminal, "  safeguard policy check %s", file);
+  safeguard_cli_print_line (terminal, "  safeguard policy show --packs %s --on %s %s", file, from,
+                            area);
+  safeguard_cli_print_line (
+      terminal, "  safeguard assess --packs %s --policy %s --on %s \"a child is neglected\"", file,
+      area, from);
+  if (answers->path != NULL)
+    safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "",
+                       "To change an answer, run this again: they stay in %s.", answers->path);
+}
+
+static int
+stop_asking (const SafeguardCliAnswers *answers)
+{
+  if (safeguard_cli_answers_are_refused (answers))
+    return safeguard_command_print (answers->command, answers->reply, print_pack);
+  if (answers->path != NULL)
+    safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "",
+                       "Your answers are in %s. Run this again to go on with them.", answers->path);
+
+  return stop ();
+}
+
+static int
+ask (SafeguardCliAnswers *answers)
+{
+  g_autofree char *path = NULL;
+
+  for (gboolean again = TRUE; again;)
+    {
+      if (!safeguard_cli_ask_questions (answers))
+        return stop_asking (answers);
+      again = FALSE;
+      if (isatty (STDOUT_FILENO))
+        path = save_as_asked (safeguard_cli_answers_get (answers, "pack"), &again);
+    }
+  if (isatty (STDOUT_FILENO))
+    {
+      if (path == NULL)
+        return stop_asking (answers);
+      safeguard_cli_say (SAFEGUARD_TONE_STRONG, "", "%s is written. Try:", path);
+    }
+  else
+    {
+      int status = safeguard_command_print (answers->command, answers->reply, print_pack);
+
+      if (status != SAFEGUARD_EXIT_ANSWERED)
+        return status;
+      safeguard_cli_say (SAFEGUARD_TONE_STRONG, "", "The pack is written. With its FILE, try:");
+    }
+  tell_what_next (answers, path != NULL ? path : "FILE");
+
+  return SAFEGUARD_EXIT_ANSWERED;
+}
+
+/* Nobody is there to be asked: all has to be answered. */
+static int
+write_answered (const SafeguardCliAnswers *answers)
+{
+  SafeguardCommand *command = answers->command;
+  const char *next = safeguard_cli_answers_get (answers, "next");
+
+  if (next != NULL)
+    {
+      JsonObject *open = answers->questions->pdata[safeguard_cli_answers_find (answers, next)];
+      const char *problem = safeguard_json_text (open, "problem");
+      g_autoptr (GError) error = NULL;
+
+      safeguard_error_set (
+          &error, problem != NULL ? SAFEGUARD_ERROR_WRONG_VALUE : SAFEGUARD_ERROR_MISSING_KEY, NULL,
+          NULL, "the answer to '%s' (%s) %s%s", next, safeguard_json_text (open, "ask"),
+          problem != NULL ? "is not taken. " : "is missing", problem != NULL ? problem : "");
+      return refuse (command, error);
+    }
+  if (command->output == NULL || safeguard_cli_answers_are_refused (answers))
+    return safeguard_command_print (command, answers->reply, print_pack);
+  if (!save (command->output, safeguard_cli_answers_get (answers, "pack"), stderr))
+    return SAFEGUARD_EXIT_REFUSED;
+
+  g_autofree char *name = g_filename_display_name (command->output);
+  safeguard_cli_print_line (stdout, "%s: written", name);
+
+  return SAFEGUARD_EXIT_ANSWERED;
+}
+
+/* A script that is started at a terminal is not kept waiting: what says where the pack goes, and
+ * when it begins, is no question. */
+static gboolean
+is_asked (const SafeguardCommand *command)
+{
+  if (command->json || command->output != NULL || g_strcmp0 (command->answers_file, "-") == 0)
+    return FALSE;
+
+  return safeguard_cli_can_interview ()
+         || (isatty (STDIN_FILENO) && isatty (STDERR_FILENO) && command->from == NULL
+             && command->name == NULL && command->answers_file == NULL);
+}
+
+static int
+use_questions (SafeguardCommand *command)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardCliAnswers) answers
+      = command->answers_file != NULL
+            ? safeguard_cli_answers_read (command, command->answers_file, &error)
+            : safeguard_cli_answers_new (command);
+
+  if (answers == NULL)
+    return refuse (command, error);
+  if (!is_asked (command) || safeguard_cli_answers_are_refused (answers))
+    return write_answered (answers);
+  if (command->answers_file == NULL && !safeguard_cli_offer_kept (&answers))
+    return stop ();
+
+  return ask (answers);
+}
+
+/* The words of "Milton Keynes" are one argument; a file behind them is a mistake. */
+static gboolean
+join_area (SafeguardCommand *command)
+{
+  for (guint i = 1; command->rest[i] != NULL; i++)
+    if (safeguard_cli_has_ending (command->rest[i], ".yaml")
+        || safeguard_cli_has_ending (command->rest[i], ".yml"))
+      {
+        safeguard_command_misuse (command, "one argument too many: '%s'; a file follows --output",
+                                  command->rest[i]);
+        return FALSE;
+      }
+
+  g_autofree char *area = g_strjoinv (" ", command->rest);
+
+  g_strfreev (command->rest);
+  command->rest = g_strdupv ((char *[]){area, NULL});
+  if (g_utf8_validate (area, -1, NULL))
+    return TRUE;
+  safeguard_command_misuse (command, "AREA is not valid UTF-8");
+
+  return FALSE;
 }
 
 static int
 run (SafeguardCommand *command)
 {
-  gboolean asks = safeguard_cli_can_interview () && command->output == NULL && !command->json;
+  gboolean has_recipe = command->recipes != NULL || command->answers != NULL;
 
-  if ((asks && !ask_frame (command) && command->rest == NULL)
-      || !safeguard_command_check_arguments (command, 1, 1))
+  if (command->rest != NULL && !join_area (command))
     return SAFEGUARD_EXIT_MISUSED;
-  if (!g_utf8_validate (command->rest[0], -1, NULL))
-    return safeguard_command_misuse (command, "AREA is not valid UTF-8");
+  if (has_recipe && command->answers_file != NULL)
+    return safeguard_command_misuse (command, "--answers goes with no --recipe and no --answer");
 
-  g_autoptr (JsonNode) answer = asks ? interview (command) : begin_pack (command);
-  JsonObject *object = json_node_get_object (answer);
-
-  if (command->output == NULL || json_object_has_member (object, "error"))
-    return safeguard_command_print (command, answer, print);
-
-  return save (command, object);
+  return command->answers_file != NULL || (!has_recipe && is_asked (command))
+             ? use_questions (command)
+             : begin (command);
 }
 
 const SafeguardCliVerb safeguard_cli_policy_new = {
     .name = "policy new",
     .ask = "policy-new",
     .arguments = "[AREA]",
-    .summary = "the beginning of a policy pack, with comments",
+    .summary = "a policy pack, from your answers to questions",
     .details
-    = "A pack that policy check accepts, with a warning at each place that its author is to fill\n"
-      "in. It builds on what the last edition of the area builds on, or on England. At a terminal\n"
-      "it asks for what is not given.\n"
+    = "At a terminal it asks what the document says, and writes the pack. Type - where the\n"
+      "document does not say, ? for help, back for the question before; any answer can be changed\n"
+      "at the end. The answers are kept in AREA.answers, and the next run offers to go on with\n"
+      "them. --answers takes such a file, without a terminal too; - reads standard input.\n\n"
+      "Without a terminal, with --output or --recipe, or with --from or --name and > FILE, it "
+      "writes\n"
+      "a beginning with comments, of which policy check lists what is to be filled in.\n"
       "Recipes are rules that many documents have, with their numbers:\n"
       "  quorum-and-chair  a quorum, and the chair decides where it is missed: members=5\n"
       "  timed-ladder      disagreements go up in steps: managers=5, executive=10 (working days)\n"
       "  stricter-limit    a rapid review sooner than the guidance asks: days=10\n"
       "  flat-grant        each partner gives the fund the same sum: pounds=50000\n\n"
       "Examples:\n"
-      "  safeguard policy new --from 2027-04-01 borchester > borchester-2027.yaml\n"
+      "  safeguard policy new Milton Keynes\n"
+      "  safeguard policy new --from \"April 2027\" borchester > borchester-2027.yaml\n"
       "  safeguard policy new --name \"Borchester Safeguarding Partnership\" \\\n"
       "      --output borchester-draft.yaml borchester\n"
       "  safeguard policy new --recipe timed-ladder --answer executive=15 borchester",

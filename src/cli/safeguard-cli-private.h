@@ -49,7 +49,7 @@ typedef enum
   SAFEGUARD_TAKES_CHILD = 1 << 26,
   SAFEGUARD_TAKES_SINCE = 1 << 29,
   SAFEGUARD_TAKES_PROFILE = 1 << 16, /* --profile, and --explain with a code */
-  SAFEGUARD_TAKES_STARTER = 1 << 17, /* --name, --from, --output, --recipe and --answer */
+  SAFEGUARD_TAKES_STARTER = 1 << 17, /* --name, --from, --output, --recipe, --answer(s) */
   SAFEGUARD_TAKES_AGAINST = 1 << 19, /* --against, a year */
   SAFEGUARD_TAKES_DECIDES = 1 << 24, /* --decides, and --format of a page */
   SAFEGUARD_TAKES_OFFICE = 1 << 27,  /* --owner, --agenda, --new, and an option for each table */
@@ -94,6 +94,7 @@ struct _SafeguardCommand
   char *against;
   char **recipes;
   char **answers;
+  char *answers_file;
   char *format;
   char *mapping;
   char *fund;

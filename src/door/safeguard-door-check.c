@@ -6,6 +6,7 @@
 #include "safeguard-code-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-pack-begun-private.h"
 #include "safeguard-pack-recipes-private.h"
 #include "safeguard-severity-profile-private.h"
 
@@ -281,6 +282,21 @@ find_refused (SafeguardRequest *request,
   return named != NULL ? "recipes" : "name";
 }
 
+/* A day, or the month or the year at whose beginning it is. */
+static SafeguardDayNumber
+read_first_day (const SafeguardNode *from, SafeguardIssueLog *log)
+{
+  const char *text = safeguard_node_as_text (from, NULL);
+  SafeguardDayNumber day = 0;
+
+  if (text != NULL && !safeguard_day_number_parse (text, NULL, &day, NULL))
+    day = safeguard_pack_read_beginning (text);
+  if (day == 0)
+    safeguard_node_as_day (from, log, &day);
+
+  return day;
+}
+
 gboolean
 safeguard_door_policy_new (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
@@ -294,8 +310,9 @@ safeguard_door_policy_new (SafeguardRequest *request, SafeguardJson *builder, GE
   g_auto (GStrv) answers = read_answers (request);
   SafeguardDayNumber day = request->today;
 
-  safeguard_node_as_day (from, request->log, &day);
-  if (from == NULL && day == 0)
+  if (from != NULL)
+    day = read_first_day (from, request->log);
+  else if (day == 0)
     safeguard_node_require (request->root, "from", request->log);
   if (!safeguard_request_check (request, error))
     return FALSE;

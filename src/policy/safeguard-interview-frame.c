@@ -5,6 +5,7 @@
 
 #include "safeguard-authorities-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-pack-begun-private.h"
 #include "safeguard-written-day-private.h"
 
 /* Whose pack it is, from when, and what it stands on. */
@@ -122,29 +123,6 @@ safeguard_reply_read_area (const SafeguardInterview *interview,
     safeguard_reply_take (reply, area, name);
 }
 
-/* The first day of "April 2027", "4/2027", "2027-04" or "2027"; 0 of anything else. */
-static SafeguardDayNumber
-read_beginning (const char *text)
-{
-  static const char *const round[][2] = {{"1 ", ""}, {"1/", ""}, {"", "-01"}, {"", "-01-01"}};
-  SafeguardDayNumber day;
-
-  for (guint i = 0; i < G_N_ELEMENTS (round); i++)
-    {
-      g_autofree char *whole = g_strconcat (round[i][0], text, round[i][1], NULL);
-      g_autofree char *year = NULL;
-
-      if (!safeguard_day_number_parse (whole, NULL, &day, NULL))
-        continue;
-      /* "April 27" may be a day. */
-      year = g_strdup_printf ("%u", year_of (day));
-      if (strstr (text, year) != NULL)
-        return day;
-    }
-
-  return 0;
-}
-
 void
 safeguard_reply_read_first_day (const SafeguardInterview *interview,
                                 SafeguardReply *reply,
@@ -159,7 +137,7 @@ safeguard_reply_read_first_day (const SafeguardInterview *interview,
     day = interview->today;
   else if (!safeguard_day_number_parse (text, NULL, &day, NULL))
     {
-      day = read_beginning (text);
+      day = safeguard_pack_read_beginning (text);
       reply->sort = "about";
     }
 

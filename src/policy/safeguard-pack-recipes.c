@@ -7,11 +7,15 @@
 #include "safeguard-nearest-private.h"
 #include "safeguard-pack-begun-private.h"
 #include "safeguard-packs.h"
+#include "safeguard-sum-private.h"
 
 #include <string.h>
 
 #define FOLDER "/org/safeguard/starter/recipes/"
 #define MOST_DIGITS 9
+#define MOST_PENCE G_GINT64_CONSTANT (99999999900)
+/* The question whose answer is a sum; a pack has it in pence. */
+#define POUNDS "pounds"
 
 /* "members = 5: How many members make a quorum?" */
 typedef struct
@@ -134,6 +138,28 @@ find_answer (const char *const *answers, const char *what)
   return NULL;
 }
 
+static gboolean
+is_number (const char *text)
+{
+  gsize digits = strspn (text, "0123456789");
+
+  return digits > 0 && digits <= MOST_DIGITS && text[digits] == '\0' && text[0] != '0';
+}
+
+/* As it stands in a pack; NULL if @text is no answer to @what. (transfer full) */
+static char *
+read_answer (const char *what, const char *text)
+{
+  SafeguardPounds sum;
+
+  if (strcmp (what, POUNDS) != 0)
+    return is_number (text) ? g_strdup (text) : NULL;
+
+  return safeguard_pounds_parse (text, &sum, NULL) && sum.pence > 0 && sum.pence <= MOST_PENCE
+             ? g_strdup_printf ("%" G_GINT64_FORMAT, sum.pence)
+             : NULL;
+}
+
 char *
 safeguard_pack_add_recipe (const char *pack,
                            const char *recipe,
@@ -157,19 +183,13 @@ safeguard_pack_add_recipe (const char *pack,
       const Question *question = &g_array_index (found->questions, Question, i);
       const char *answer = find_answer (answers, question->what);
       g_autofree char *place = g_strconcat ("@", question->what, "@", NULL);
+      g_autofree char *value
+          = read_answer (question->what, answer != NULL ? answer : question->otherwise);
 
-      g_string_replace (text, place, answer != NULL ? answer : question->otherwise, 0);
+      g_string_replace (text, place, value, 0);
     }
 
   return safeguard_pack_begin_with (pack, text->str);
-}
-
-static gboolean
-is_number (const char *text)
-{
-  gsize digits = strspn (text, "0123456789");
-
-  return digits > 0 && digits <= MOST_DIGITS && text[digits] == '\0' && text[0] != '0';
 }
 
 gboolean
@@ -191,16 +211,19 @@ safeguard_pack_check_recipe_answers (const char *const *recipes,
   for (guint i = 0; answers != NULL && answers[i] != NULL; i++)
     {
       g_autofree char *what = g_strndup (answers[i], strcspn (answers[i], "="));
-      const char *value = find_answer (answers, what);
+      const char *typed = find_answer (answers, what);
+      g_autofree char *value = typed != NULL ? read_answer (what, typed) : NULL;
 
       if (!g_strv_contains ((const char *const *)asked, what))
         return refuse (error, safeguard_nearest (what, (const char *const *)asked),
                        "no recipe that was chosen asks for", what, asked);
-      if (value == NULL || !is_number (value))
+      if (value == NULL)
         {
+          gboolean is_sum = strcmp (what, POUNDS) == 0;
+
           safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                               "'%.60s' takes a whole number above nothing, as in %.60s=5", what,
-                               what);
+                               "'%.60s' takes %s above nothing, as in %.60s=%s", what,
+                               is_sum ? "a sum" : "a whole number", what, is_sum ? "£20,000" : "5");
           return FALSE;
         }
     }

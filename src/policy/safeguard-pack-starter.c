@@ -28,6 +28,21 @@ is_id (const char *text)
   return *text != '\0' && *text != '-' && text[good] == '\0' && good <= 60;
 }
 
+/* "Hartwell Town" as "hartwell-town"; NULL of what is no name. (transfer full) */
+static char *
+spell_area (const char *name)
+{
+  if (!g_utf8_validate (name, -1, NULL) || !g_unichar_isalnum (g_utf8_get_char (name)))
+    return NULL;
+  for (const char *c = name; *c != '\0'; c++)
+    if ((guchar)*c < 0x80 && !g_ascii_isalnum (*c) && strchr (" -'.,&", *c) == NULL)
+      return NULL;
+
+  g_auto (GStrv) spellings = safeguard_area_spellings (name);
+
+  return g_strdup (spellings[g_strv_length (spellings) - 1]);
+}
+
 /* The edition of @area that came into force last; NULL if none is held. */
 static SafeguardPack *
 find_last (const SafeguardEditions *editions, const char *area)
@@ -83,6 +98,29 @@ check_follows (SafeguardPack *last, gboolean short_pack, SafeguardDayNumber from
                                safeguard_pack_get_id (last));
 
   return refuse (error, SAFEGUARD_ERROR_EDITIONS_OVERLAP, message);
+}
+
+SafeguardDayNumber
+safeguard_pack_read_beginning (const char *text)
+{
+  static const char *const round[][2] = {{"1 ", ""}, {"1/", ""}, {"", "-01"}, {"", "-01-01"}};
+  SafeguardDayNumber day;
+
+  for (guint i = 0; i < G_N_ELEMENTS (round); i++)
+    {
+      g_autofree char *whole = g_strconcat (round[i][0], text, round[i][1], NULL);
+      g_autofree char *year = NULL;
+
+      if (!safeguard_day_number_parse (whole, NULL, &day, NULL))
+        continue;
+      /* "April 27" may be a day. */
+      year = safeguard_day_number_to_iso (day);
+      year[strcspn (year, "-")] = '\0';
+      if (strstr (text, year) != NULL)
+        return day;
+    }
+
+  return 0;
 }
 
 /* "stockport-2025"; with the whole day if there is an edition of that year already. */
@@ -152,8 +190,7 @@ check_name (const char *name, GError **error)
 /**
  * safeguard_catalogue_start_pack:
  * @self: a catalogue
- * @area: whose arrangements they are, such as "borchester"; an English local
- *   authority may be written as people write it
+ * @area: whose arrangements they are, such as "borchester", or as people write it: "Milton Keynes"
  * @name: (nullable): what people call the partnership, or %NULL
  * @from: the first day in force
  * @error: return location for an error
@@ -201,8 +238,8 @@ add_recipes (char *pack, const char *const *recipes, const char *const *answers,
  * @from: the first day in force
  * @recipes: (nullable) (array zero-terminated=1): rules that many documents have:
  * "quorum-and-chair", "timed-ladder", "stricter-limit", "flat-grant"
- * @answers: (nullable) (array zero-terminated=1): their numbers, such as "members=7"; without one a
- *   recipe has a number of its own
+ * @answers: (nullable) (array zero-terminated=1): their numbers, such as "members=7" or
+ *   "pounds=£20,000"; without one a recipe has a number of its own
  * @error: return location for an error
  *
  * Begins a pack as [method@Catalogue.start_pack] does, with rules that are ready: their author
@@ -234,10 +271,14 @@ safeguard_catalogue_start_pack_with (SafeguardCatalogue *self,
   /* "Hull City Council" is told from a name that is none. */
   if (!is_id (area) && safeguard_catalogue_find_area (self, area) != NULL)
     area = safeguard_catalogue_find_area (self, area);
+
+  g_autofree char *spelt = !is_id (area) ? spell_area (area) : NULL;
+  if (spelt != NULL)
+    area = spelt;
   if (!is_id (area))
     {
       refuse (error, SAFEGUARD_ERROR_WRONG_VALUE,
-              "an area is written in lower-case letters, digits and hyphens, as in "
+              "an area is written by its name, or in lower-case letters, digits and hyphens, as in "
               "'cheshire-west-and-chester'");
       return NULL;
     }
@@ -257,6 +298,7 @@ safeguard_catalogue_start_pack_with (SafeguardCatalogue *self,
     return NULL;
 
   g_autofree char *iso = safeguard_day_number_to_iso (day);
+  g_autofree char *to = g_strdup_printf ("%d-03-31", g_date_get_year (from) + 2);
   g_autofree char *id = make_id (editions, area, iso);
   g_autofree char *layers = list_layers (last, area);
   g_autofree char *title = name != NULL ? quote (name) : NULL;
@@ -266,6 +308,7 @@ safeguard_catalogue_start_pack_with (SafeguardCatalogue *self,
       "@ID@",        id,
       "@AREA@",      area,
       "@FROM@",      iso,
+      "@TO@",        to,
       "@BUILDS-ON@", layers,
       "by: @NAME@",  title != NULL ? "by: @QUOTED@" : "by: \"FILL IN: who publishes it\"",
       "@NAME@",      name != NULL ? name : called,

@@ -1,12 +1,10 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """What a partnership's document says, written as a pack from the manual, and asked."""
 import json
-import os
-import pty
-import subprocess
+import re
 import unittest
 
-from command import PROGRAM, CommandTest
+from command import CommandTest
 
 FRAME = '''safeguard-pack: 1
 id: town-2027
@@ -452,6 +450,38 @@ class Recipes(AuthorTest):
         self.assertEqual({share['who']: share['pence'] for share in answer['shares']},
                          {'local-authority': 120000, 'health': 120000, 'police': 120000})
 
+    def test_a_sum_is_written_as_people_write_it(self):
+        for typed, pence in (('£20,000', 2000000), ('20,000', 2000000), ('£1,234.50', 123450)):
+            self.begin('flat-grant', answers=[f'pounds={typed}'])
+            answer = self.answer('fund', 'shares', *TOWN, '--year', '2027-28')
+            self.assertEqual({share['pence'] for share in answer['shares']}, {pence})
+        for typed in ('£0', '-5', 'much', ''):
+            self.assert_refused(['policy', 'new', '--recipe=flat-grant', f'--answer=pounds={typed}', 'town'],
+                                'wrong-value', '£20,000')
+
+    def test_the_ladder_is_for_a_school_and_social_care_too(self):
+        self.begin('timed-ladder')
+        for more in ({}, {'kind': 'between-practitioners'}, {'about': 'threshold-decision'}):
+            answer = self.ask('dispute', {'id': 'd-1', 'parties': ['school', 'local-authority'], **more,
+                                          'events': [{'type': 'raised', 'at': '2027-06-07'}]}, '--at', '2027-06-08T12:00')
+            self.assertEqual([(clock['id'], clock['due']) for clock in answer['clocks']],
+                             [('managers-settle', '2027-06-14')])
+
+    def test_each_example_passes_with_and_without_each_recipe(self):
+        for recipes in ([], ['quorum-and-chair'], ['timed-ladder'], ['stricter-limit'], ['flat-grant']):
+            text = self.text('policy', 'new', '--from', '2031-04-01', *[f'--recipe={one}' for one in recipes], 'town')
+            examples = re.findall(r'^(?:# (?!yaml).*\n)+', text, re.M)
+            self.assertGreaterEqual(len(examples), 6)
+            for chosen in [[one] for one in examples] + [examples]:
+                with self.subTest(recipes=recipes, example=chosen):
+                    taken = text
+                    for example in chosen:
+                        taken = taken.replace(example, re.sub('^# ', '', example, flags=re.M))
+                    self.file('town.yaml', taken)
+                    # Levels without the example of their gap leave cases open, of which the check warns.
+                    self.assertLessEqual(set(self.codes()) - ({'silent-combination'} if len(chosen) == 1 else set()),
+                                         {'to-fill-in', 'unverified-rule', 'past-the-holidays'})
+
     def test_all_together(self):
         self.begin('quorum-and-chair', 'timed-ladder', 'stricter-limit', 'flat-grant')
         self.assertEqual(self.quorate(5), 'yes')
@@ -467,48 +497,6 @@ class Recipes(AuthorTest):
                               (['--recipe=timed-ladder', '--answer=managers=soon'], '--answer: ')):
             with self.subTest(options=options):
                 self.assert_refused(['policy', 'new', *options, 'town'], 'wrong-value', said)
-
-
-class AskedAtTheTerminal(AuthorTest):
-    def type(self, lines, *arguments):
-        """What `safeguard policy new` says to somebody who types these lines."""
-        controller, terminal = pty.openpty()
-        with subprocess.Popen([PROGRAM, 'policy', 'new', *arguments], stdin=terminal, stdout=terminal,
-                              stderr=terminal, cwd=self.folder) as process:
-            os.close(terminal)
-            os.write(controller, ''.join(f'{line}\n' for line in lines).encode())
-            said = b''
-            try:
-                while chunk := os.read(controller, 4096):
-                    said += chunk
-            except OSError:  # nobody is at the other end any more
-                pass
-        os.close(controller)
-        return process.returncode, said.decode()
-
-    def test_it_asks_for_what_is_not_given(self):
-        # Area, name, first day; of the recipes the flat grant with its sum, and the ladder as it is; the file.
-        status, said = self.type(['town', 'Town Partnership', '2027-04-01', 'yes', '1000', '', '', 'yes', '', '', ''])
-        self.assertEqual(status, 0, said)
-        text = (self.folder / 'town-2027.yaml').read_text()
-        for line in ('by: "Town Partnership"', 'pence: 100000}', 'limit: 10 working days'):
-            self.assertIn(line, text)
-        self.assertNotIn('\n  quorum:', text)
-
-    def test_an_area_may_be_written_as_people_write_it(self):
-        status, said = self.type(['Hartwell Town', '', '2027-04-01', '', '', '', '', ''])
-        self.assertEqual(status, 0, said)
-        self.assertIn('\narea: hartwell-town\n', (self.folder / 'hartwell-town-2027.yaml').read_text())
-
-    def test_what_is_given_is_not_asked(self):
-        status, said = self.type(['', '', '', '', 'mine.yaml'], '--name', 'Town', '--from', '2027-04-01', 'town')
-        self.assertEqual(status, 0, said)
-        self.assertNotIn('Whose arrangements', said)
-        self.assertTrue((self.folder / 'mine.yaml').exists())
-
-    def test_with_a_file_named_nothing_is_asked(self):
-        status, said = self.type([], '--output', 'mine.yaml', 'town')
-        self.assertEqual((status, '?' in said), (0, False), said)
 
 
 if __name__ == '__main__':

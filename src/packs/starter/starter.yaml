@@ -13,6 +13,7 @@
 ## beside this file in @ID@.scenarios.yaml. Below, the lines that begin with one # are examples:
 ## take the # and the one space after it away, and put what your document says in their place. The
 ## lines that begin with two explain, and the first line of the file is for editors: leave those.
+## Each example passes the check by itself.
 ## The manual's pages "The pack format" and "Writing a pack" say the rest.
 safeguard-pack: 1
 id: @ID@
@@ -21,7 +22,7 @@ title: "FILL IN: the title of the document, as it is printed"
 in-force:
   from: @FROM@
 ## Without a last day the pack is in force until you give it one.
-#   to: 2029-03-31
+#   to: @TO@
 ## A day that the document does not give is not verified, and every ruling says so. If it does give
 ## the day, leave these two out.
   verified: false
@@ -49,10 +50,10 @@ sources:
 
 ## What can be recorded of a case. Each is asked of a person, so write it as a question.
 # facts:
-#   needs-met: {ask: "Do universal services meet the child's needs?", cite: {document: arrangements, section: "2"}}
-#   significant-harm: {ask: "Has the child experienced significant harm?", cite: {document: arrangements, section: "2"}}
+#   carer-in-prison: {ask: "Is somebody who cares for the child in prison?", cite: {document: arrangements, section: "2"}}
 
-## By when something has to be done. A source that gives no limit gets `limit: none`.
+## By when something has to be done. A source that gives no limit gets `limit: none`. A row or a stage
+## starts it with `clocks: [first-contact]`.
 # timescales:
 #   first-contact:
 #     name: The first visit to the family
@@ -62,8 +63,8 @@ sources:
 #     holder: local-authority
 #     cite: {document: arrangements, section: "2"}
 
-## The levels of need: the highest whose row is met. What no row meets is undecided, and the check says
-## of which combinations that is so.
+## The levels of need: the highest whose row is met. A row names national facts, as here, or your own.
+## What no row meets is undecided, and the check says of which combinations that is so.
 # thresholds:
 #   levels:
 #     - {number: 1, id: universal, name: Universal services, cite: {document: arrangements, section: "2"}}
@@ -73,23 +74,24 @@ sources:
 #     rows:
 #       - id: harm
 #         when: significant-harm
-#         then: {level: 4, statute: section-47, clocks: [first-contact]}
+#         then: {level: 4, statute: section-47}
 #         cite: {document: arrangements, section: "2"}
-#       - id: met
-#         when: {all: [needs-met, {not: significant-harm}]}
+#       - id: doing-well
+#         when: {all: [good-progress, {not: significant-harm}]}
 #         then: {level: 1}
 #         cite: {document: arrangements, section: "2"}
 #   routes:
-#     emergency: {id: police-999, name: ring 999 and ask for the police, when: significant-harm, cite: {document: arrangements, section: "2"}}
+#     emergency: {id: police-999, name: ring 999 and ask for the police, when: immediate-danger, cite: {document: arrangements, section: "2"}}
 
-## Those who disagree, and who decides in the end.
+## Those who disagree, such as a school and social care, and who decides in the end. Steps that are for
+## the safeguarding partners alone stand under between-partners.
 # escalation:
 #   ladders:
-#     between-partners:
-#       name: A disagreement between the partners
+#     between-practitioners:
+#       name: A disagreement between agencies
 #       stages:
-#         - {id: between-agencies, name: The agencies meet, holder: parties, leads-to: [executive], cite: {document: arrangements, section: "3"}}
-#         - {id: executive, name: The Executive decides, holder: executive, final: true, gap: how-long, cite: {document: arrangements, section: "3"}}
+#         - {id: between-agencies, name: The agencies meet, holder: parties, leads-to: [partners], cite: {document: arrangements, section: "3"}}
+#         - {id: partners, name: The safeguarding partners decide, holder: safeguarding-partners, final: true, cite: {document: arrangements, section: "3"}}
 #       cite: {document: arrangements, section: "3"}
 
 ## Who sits where, and who decides what.
@@ -98,20 +100,12 @@ sources:
 #     executive:
 #       name: the Executive
 #       kind: executive
-#       quorum: {gap: quorum}
 #       cite: {document: arrangements, section: "1"}
 
-## What the document does not say, or says in two ways. Nobody fills it in but those whom it binds.
+## What the document does not say, or says in two ways. Nobody fills it in but those whom it binds. A
+## stage names its gap with `gap: ID`, a body with `quorum: {gap: ID}`.
 # gaps:
-#   - id: how-long
-#     where: escalation/ladders/between-partners/executive
-#     says: how long the Executive has is not said
-#     cite: {document: arrangements, section: "3"}
-#   - id: quorum
-#     where: governance/bodies
-#     says: the terms of reference, and with them the quorum, are not held
-#     cite: {document: arrangements, section: "1"}
-#   - id: neither-met-nor-harmed
+#   - id: between-the-levels
 #     where: thresholds
-#     says: which level a child is at whose needs are not met and who was not harmed is not said
+#     says: which level a child is at who is not doing well and was not harmed is not said
 #     cite: {document: arrangements, section: "2"}

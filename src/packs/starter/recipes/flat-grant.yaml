@@ -30,5 +30,5 @@ funding:
   shares:
     says: Each of the three partners gives the same sum every year.
     for-each:
-      - {of: [local-authority, health, police], pence: @pounds@00}
+      - {of: [local-authority, health, police], pence: @pounds@}
     cite: {document: arrangements, section: "FILL IN: where this stands"}

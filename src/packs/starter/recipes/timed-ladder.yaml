@@ -24,9 +24,9 @@ timescales:
 
 escalation:
   ladders:
-    between-partners:
-      name: A disagreement between agencies
-      stages:
+    between-practitioners:
+      name: A disagreement between agencies, such as a school and social care
+      stages: &recipe-steps
         - id: managers
           name: The managers of the agencies meet
           do: settle it with the other agency
@@ -41,11 +41,17 @@ escalation:
           final: true
           clocks: [executive-decides]
           cite: {document: arrangements, section: "FILL IN: where this stands"}
-      acts:
+      acts: &recipe-acts
         decided:
           name: The Executive decides
           by: executive
           in: [executive]
           closes: decided
           cite: {document: arrangements, section: "FILL IN: where this stands"}
+      cite: {document: arrangements, section: "FILL IN: where this stands"}
+    between-partners:
+      name: A disagreement between the safeguarding partners
+      when: partners-only
+      stages: *recipe-steps
+      acts: *recipe-acts
       cite: {document: arrangements, section: "FILL IN: where this stands"}
