@@ -101,13 +101,14 @@ get_item (const SafeguardWords *words, guint at)
   return item;
 }
 
-/* A sign of harm counts as an item of a list as it would alone; but "shooting, tackling" is no
- * emergency. */
+/* A sign of harm, or what makes a child one in need, counts as an item of a list as it would alone;
+ * but "shooting, tackling" is no emergency. */
 static gboolean
 may_be_an_item (const SafeguardWords *words, guint meaning)
 {
   return words->words->len <= MOST_OF_A_LIST && meaning < LEX->n_meanings
-         && LEX->meanings[meaning].leads_to == SAFEGUARD_LEADS_TO_SIGN;
+         && (LEX->meanings[meaning].leads_to == SAFEGUARD_LEADS_TO_SIGN
+             || LEX->meanings[meaning].leads_to == SAFEGUARD_LEADS_TO_NEED);
 }
 
 gboolean

@@ -241,6 +241,7 @@ test_lists (void)
   assert_says ("complex needs exploitation", "exploitation", TRUE);
   assert_says ("county lines poor attendance", "criminal-exploitation", TRUE);
   assert_says ("no abuse additional need", "abuse", FALSE);
+  assert_says ("homeless and has additional needs", "family-without-a-home", TRUE);
   assert_says ("no bruises, burns or cuts", "unexplained-injury", FALSE);
   assert_says ("panic attacks", "abuse", FALSE);
   assert_says ("emergency accommodation", "immediate-danger", FALSE);
