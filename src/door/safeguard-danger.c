@@ -56,9 +56,20 @@ is_denied_beside (const SafeguardNode *node)
   return FALSE;
 }
 
+/* Every danger is an immediate one, and not every one an overdose. */
+static gboolean
+is_among (const SafeguardVocabulary *words, const SafeguardMeaning *danger)
+{
+  for (guint i = 0; danger->counts_as[i] != NULL; i++)
+    if (safeguard_vocabulary_find (words, danger->counts_as[i]) != SAFEGUARD_NO_FACT)
+      return TRUE;
+
+  return safeguard_vocabulary_find (words, SAFEGUARD_DANGER) != SAFEGUARD_NO_FACT;
+}
+
 /* "baby not breathing": in people's own words. */
 static gboolean
-tells_danger (const char *text)
+tells_danger (const SafeguardVocabulary *words, const char *text)
 {
   if (strchr (text, ' ') == NULL)
     return FALSE;
@@ -69,8 +80,8 @@ tells_danger (const char *text)
     {
       const SafeguardTaken *one = g_ptr_array_index (taken, i);
 
-      if (one->said == SAFEGUARD_SAID_PRESENT
-          && one->meaning->leads_to == SAFEGUARD_LEADS_TO_DANGER)
+      if (one->said == SAFEGUARD_SAID_PRESENT && one->meaning->leads_to == SAFEGUARD_LEADS_TO_DANGER
+          && is_among (words, one->meaning))
         return TRUE;
     }
 
@@ -83,7 +94,7 @@ read_scalar (const SafeguardVocabulary *words, const SafeguardNode *node, gboole
 {
   if (is_danger)
     return safeguard_danger_is_affirmed (words, node->text) ? SAYS_DANGER : SAYS_NOTHING;
-  if (safeguard_danger_is_name (words, node->text) || tells_danger (node->text))
+  if (safeguard_danger_is_name (words, node->text) || tells_danger (words, node->text))
     return is_denied_beside (node) ? SAYS_NOTHING : SAYS_DANGER;
 
   return names_end (words, node->text) ? SAYS_ENDED : SAYS_NOTHING;

@@ -19,6 +19,12 @@ class DangerTest(CommandTest):
         status, out, err = self.run_command('assess', *options, '-', given=record.encode())
         return status, ' '.join(out.split()), ' '.join(err.split())
 
+    def test_no_overdose_is_known_of_other_danger(self):
+        for words, is_overdose in (('immediate danger', False), ('she has taken an overdose', True)):
+            told = self.text('assess', '-', given=f'{{"present": ["flibbertigibbet", "{words}"]}}'.encode())
+            self.assertIn('Call 999 now', told)
+            self.assertEqual('overdose, or something' in ' '.join(told.split()), is_overdose)
+
     def test_the_alarm_stands_first_and_the_mistake_below_it(self):
         for mistake, named in (('"hair": "red"', "'hair'"), ('"absent": ["immediate-danger"]', 'immediate-danger'),
                                ('"facts": {"xyzzy": "yes"}', "'xyzzy'"), ('"date": "yesterday"', 'date'),
