@@ -463,7 +463,8 @@ class Recipes(AuthorTest):
         self.begin('timed-ladder')
         for more in ({}, {'kind': 'between-practitioners'}, {'about': 'threshold-decision'}):
             answer = self.ask('dispute', {'id': 'd-1', 'parties': ['school', 'local-authority'], **more,
-                                          'events': [{'type': 'raised', 'at': '2027-06-07'}]}, '--at', '2027-06-08T12:00')
+                                          'events': [{'type': 'raised', 'at': '2027-06-07'}]},
+                              '--at', '2027-06-08T12:00')
             self.assertEqual([(clock['id'], clock['due']) for clock in answer['clocks']],
                              [('managers-settle', '2027-06-14')])
 

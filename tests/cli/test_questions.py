@@ -194,7 +194,8 @@ class AtTheTerminal(TypedTest):
         keys.tell(('How many levels', '1'))
         keys.choose('What is owed', 'Early help')
         keys.choose('A yes to which', 'bullied', 'disabled?')
-        self.assertEqual((self.kept()['level-1-duty'], self.kept()['level-1-facts']), ('early-help', 'bullying, disabled'))
+        self.assertEqual((self.kept()['level-1-duty'], self.kept()['level-1-facts']),
+                         ('early-help', 'bullying, disabled'))
 
     def test_what_is_no_text_is_asked_again(self):
         keys = self.town()
@@ -215,7 +216,8 @@ class AtTheTerminal(TypedTest):
         self.assertIn('never overwritten', keys.answer(FILE, 'town-2027.yaml'))
         self.assertIn('not written', keys.type('nowhere/new.yaml'))
         self.assertIn("policy check 'our pack.yaml'", keys.type('our pack'))
-        self.assertEqual((keys.status(), self.pack('town-2027.yaml'), self.pack('our pack.yaml')['title']), (0, first, 'Ours'))
+        self.assertEqual((keys.status(), self.pack('town-2027.yaml'), self.pack('our pack.yaml')['title']),
+                         (0, first, 'Ours'))
 
     def test_redirected_the_questions_stay_at_the_terminal(self):
         with open(self.folder / 'mine.yaml', 'w') as output:
@@ -247,7 +249,8 @@ class AtTheTerminal(TypedTest):
 
 class WithoutATerminal(TypedTest):
     def test_the_area_and_the_first_day_as_people_write_them(self):
-        for area, day, made in ((['Milton', 'Keynes'], 'April 2027', 'milton-keynes'), (['Milton Keynes'], '2027-04', 'milton-keynes'),
+        for area, day, made in ((['Milton', 'Keynes'], 'April 2027', 'milton-keynes'),
+                                (['Milton Keynes'], '2027-04', 'milton-keynes'),
                                 (['Hartwell', 'Town'], '4/2027', 'hartwell-town')):
             pack = yaml.safe_load(self.text('policy', 'new', '--from', day, *area))
             self.assertEqual((pack['area'], str(pack['in-force']['from'])), (made, '2027-04-01'))
