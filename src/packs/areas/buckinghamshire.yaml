@@ -8,14 +8,19 @@ published: 2025-01-01
 builds-on: [england]
 sources:
   levels:
-    title: Accessing Services for Children in Buckinghamshire
+    title: "Accessing Services for Children in Buckinghamshire (of 2015, and under review)"
     by: Buckinghamshire Safeguarding Children Partnership
     published: 2018-09
     url: https://www.bucksscp.org.uk/professionals/thresholds-document/
+  escalation:
+    title: "Escalation, challenge and conflict resolution procedure"
+    published: 2023-06-13
+    url: https://bscb.procedures.org.uk/pkqlq/joint-working-procedures-and-guidance/escalation-challenge-and-conflict-resolution-procedure
 status:
   reading: >-
     the project's own, of the summary of the thresholds document, and a guide of one page; the indicators were not
     read
+  note: "the text is of November 2015; in September 2018 a telephone number alone was changed"
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
@@ -78,3 +83,13 @@ thresholds:
         cite: {document: levels, section: Level 1}
   routes:
     professional: {id: front-door, name: First Response, cite: {document: levels}}
+
+escalation:
+  ladders:
+    between-practitioners:
+      name: A disagreement between practitioners or their agencies about a child
+      by-reference:
+        name: "Buckinghamshire's escalation, challenge and conflict resolution procedure"
+        says: "It was updated in June 2023."
+        cite: {document: escalation}
+      cite: {document: escalation}

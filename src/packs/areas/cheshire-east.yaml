@@ -11,10 +11,16 @@ sources:
     title: Multi-agency threshold framework
     by: "Cheshire East Safeguarding Children's Partnership"
     url: https://cescp.org.uk/professionals/procedures-and-guidance.aspx
+  escalation:
+    title: "The partnership's page on escalation"
+    url: https://www.cescp.org.uk/professionals/escalation.aspx
 status:
   reading: >-
     the project's own, of the partnership's introduction, and a summary of the levels in a model policy for schools;
     the framework was not read
+  note: >-
+    the levels are from a third party, undated; a threshold document for Cheshire and Merseyside was being prepared in
+    September 2025
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
@@ -64,4 +70,17 @@ thresholds:
         then: {level: 1}
         cite: {document: levels, section: Level 1}
   routes:
-    professional: {id: front-door, name: the Cheshire East Consultation Service (ChECS), cite: {document: levels}}
+    professional:
+      id: front-door
+      name: "ChECS (in 2015 the Cheshire East Consultation Service)"
+      cite: {document: levels}
+
+escalation:
+  ladders:
+    between-practitioners:
+      name: A disagreement between practitioners or their agencies about a child
+      by-reference:
+        name: "Cheshire East's escalation procedure, whose second stage is between front-line managers"
+        says: "How soon they answer depends on how urgent it is."
+        cite: {document: escalation}
+      cite: {document: escalation}

@@ -8,12 +8,16 @@ published: 2025-01-01
 builds-on: [england]
 sources:
   levels:
-    title: Right Help Right Time
+    title: "Right Help Right Time (Effective Support for Children and Families may have replaced it)"
     by: Coventry Safeguarding Children Partnership
     url: https://fdocuments.net/document/right-help-right-time-coventry.html
   escalation:
     title: Coventry escalation policy
     url: https://westmidlands.procedures.org.uk/local-content/4gjN/escalation-policy-resolution-of-professional-disagreements/?b=Coventry
+  handbook:
+    title: "Early Help Handbook"
+    published: 2019-07
+    url: https://pdfslide.us/documents/early-help-handbook-july-2019-early-help-handbook-july-2019-this-early-help-handbook.html
 status:
   reading: >-
     the project's own, of the first two levels, as the Early Help Strategy 2023-2025 has them, and the first steps
@@ -55,7 +59,10 @@ thresholds:
         then: {level: 1}
         cite: {document: levels, section: Level 1}
   routes:
-    professional: {id: front-door, name: the Coventry Multi-Agency Safeguarding Hub (MASH), cite: {document: levels}}
+    professional:
+      id: front-door
+      name: "the Coventry Multi-Agency Safeguarding Hub (MASH), as it was called in 2019"
+      cite: {document: handbook}
 
 timescales:
   front-line-agrees:

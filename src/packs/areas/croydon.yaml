@@ -54,7 +54,7 @@ thresholds:
   table:
     rows:
       - id: harm
-        when: {any: [likely-significant-harm, significant-harm, abuse]}
+        when: {any: [likely-significant-harm, significant-harm, abuse, sexual-abuse]}
         then: {level: 4, statute: section-47}
         cite: {document: levels, section: Level 4}
       - id: child-in-need
@@ -78,6 +78,6 @@ escalation:
       name: A disagreement between practitioners or their agencies about a child
       by-reference:
         name: the Croydon escalation and resolution policy
-        says: it has five stages, the first two informal; who meets at each, and by when, stands there
+        says: "It has five stages, the first two informal; who meets at each, and by when, stands there."
         cite: {document: escalation}
       cite: {document: escalation}

@@ -8,13 +8,14 @@ published: 2025-01-01
 builds-on: [england]
 sources:
   document:
-    title: Professional challenge procedure
+    title: "Professional challenge procedure (perhaps as it was before December 2025)"
     by: Darlington Safeguarding Partnership
     url: https://www.darlington-safeguarding-partnership.co.uk/professionals/working-with-children/child-protection-procedures/professional-challenge-procedure-and-practice-guidance/procedure-and-guidance
 status:
   reading: >-
     the project's own, of the first three stages of the procedure, and the page on reporting a concern; the
     threshold tool, which has the levels of need, was not read
+  note: "the procedure was revised in December 2025, and the page that was read has no date"
   in-part: {read: 2026-12-01, open: document}
 
 thresholds:

@@ -11,6 +11,9 @@ sources:
     title: Derby and Derbyshire threshold document
     by: Derby and Derbyshire Safeguarding Children Partnership
     url: https://derbyshire.gov.uk/social-health/children-and-families/support-for-families/starting-point-referral-form/starting-point-request-for-support-form.aspx
+  front-door:
+    title: "Derbyshire children's services procedures, on contacts and referrals"
+    url: https://derbyshirecaya.proceduresonline.com/p_call_ref.html
 status:
   reading: >-
     the project's own, of the county council's page for requests; the threshold document, and level 4 but for its
@@ -56,4 +59,7 @@ thresholds:
         then: {level: 1}
         cite: {document: levels, section: Level 1}
   routes:
-    professional: {id: front-door, name: Starting Point, cite: {document: levels}}
+    professional:
+      id: front-door
+      name: "Starting Point: online, but by telephone through Call Derbyshire where significant harm is feared"
+      cite: {document: front-door}

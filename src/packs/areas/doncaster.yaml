@@ -11,6 +11,10 @@ sources:
     title: Threshold document and Multi-Agency Levels of Need
     by: Doncaster Safeguarding Children Partnership
     url: http://dscp.org.uk/professionals
+  escalation:
+    title: "Doncaster protocol for resolving professional differences"
+    published: 2020-08
+    url: https://doncasterscb.proceduresonline.com/p_resolving_prof_diff.html
 status:
   reading: "the project's own, of the council's summary of the levels; of level 4 the name alone was read"
   in-part: {read: 2026-12-01, open: levels}
@@ -74,3 +78,13 @@ thresholds:
         when: {any: [good-progress, single-need-met-by-universal]}
         then: {level: 1}
         cite: {document: levels, section: Level 1}
+
+escalation:
+  ladders:
+    between-practitioners:
+      name: A disagreement between practitioners or their agencies about a child
+      by-reference:
+        name: "Doncaster's protocol for resolving professional differences (of August 2020)"
+        says: "The partnership's business unit is kept informed at every stage."
+        cite: {document: escalation}
+      cite: {document: escalation}

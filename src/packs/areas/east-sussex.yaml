@@ -11,6 +11,10 @@ sources:
     title: Continuum of Need
     by: East Sussex Safeguarding Children Partnership
     url: https://eastsussex.gov.uk/children-families/professional-resources/level-indicators?print=true
+  front-door:
+    title: "Single Point of Advice (SPoA)"
+    by: East Sussex County Council
+    url: https://www.eastsussex.gov.uk/children-families/professional-resources/spoa
 status:
   reading: >-
     the project's own, of the overview of the levels; the indicators, and the page's own names of levels 2 to 4,
@@ -74,4 +78,8 @@ thresholds:
         then: {level: 1}
         cite: {document: levels, section: Level 1}
   routes:
-    professional: {id: front-door, name: "the Single Point of Advice (SPoA), for levels 3 and 4", cite: {document: levels}}
+    professional:
+      id: front-door
+      name: >-
+        the Single Point of Advice (SPoA), for levels 3 and 4; for levels 1 and 2, the Family Hubs advice line
+      cite: {document: front-door}

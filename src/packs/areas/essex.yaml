@@ -11,6 +11,9 @@ sources:
     title: Effective Support for Children and Families in Essex
     by: Essex Safeguarding Children Board
     url: https://www.essexeffectivesupport.org.uk/level-1-universal/
+  front-door:
+    title: "A page of the NHS in north east Essex on referrals"
+    url: https://www.neessexccg.nhs.uk/referral-advice-guidance
 status:
   reading: "the project's own, of the web page of each level; the guidance document was not read"
   in-part: {read: 2026-12-01, open: levels}
@@ -62,4 +65,7 @@ thresholds:
         then: {level: 1}
         cite: {document: levels, section: Level 1}
   routes:
-    professional: {id: front-door, name: the Children and Families Hub, cite: {document: levels}}
+    professional:
+      id: front-door
+      name: "the Children and Families Hub; its priority line where significant harm is an immediate risk"
+      cite: {document: front-door}

@@ -11,6 +11,9 @@ sources:
     title: Thresholds Chart
     by: Hampshire Safeguarding Children Partnership
     url: https://www.hants.gov.uk/socialcareandhealth/childrenandfamilies/safeguardingchildren/thresholds
+  escalation:
+    title: "Working together to resolve professional differences"
+    url: https://hipsprocedures.org.uk/skyyty/safeguarding-partnerships-and-organisational-responsibilities/working-together-to-resolve-professional-differences-escalation-and-resolution
 status:
   reading: "the project's own, of what the chart says of each level, and part of its indicators"
   in-part: {read: 2026-12-01, open: levels}
@@ -61,7 +64,8 @@ thresholds:
         then: {level: 3}
         cite: {document: levels, section: Level 3}
       - id: more-than-universal
-        when: {any: [additional-need, needs-unclear, increasing-unmet-need, complex-needs, goes-missing]}
+        when:
+          any: [additional-need, needs-unclear, increasing-unmet-need, complex-needs, goes-missing, young-carer, bullying]
         then: {level: 2}
         cite: {document: levels, section: Level 2}
       - id: doing-well
@@ -70,3 +74,13 @@ thresholds:
         cite: {document: levels, section: Level 1}
   routes:
     professional: {id: front-door, name: the Hampshire Multi-Agency Safeguarding Hub (MASH), cite: {document: levels}}
+
+escalation:
+  ladders:
+    between-practitioners:
+      name: A disagreement between practitioners or their agencies about a child
+      by-reference:
+        name: "the escalation procedure of Hampshire, the Isle of Wight, Portsmouth and Southampton"
+        says: "Its time limits are a guide, and the child's needs come before them."
+        cite: {document: escalation}
+      cite: {document: escalation}

@@ -11,6 +11,9 @@ sources:
     title: Thresholds for Accessing Support
     by: Islington Safeguarding Children Partnership
     url: https://islingtonscp.org.uk/professionals/early-help-toolkit/early-help-thresholds
+  front-door:
+    title: "Islington children's services procedures"
+    url: https://islingtonchildcare.proceduresonline.com/chapters/p_ch_service_team.html
 status:
   reading: "the project's own, of levels 1 and 2, and the beginning of level 3; of level 4 the name alone was read"
   in-part: {read: 2026-12-01, open: levels}
@@ -61,4 +64,7 @@ thresholds:
         then: {level: 1}
         cite: {document: levels, section: Level 1}
   routes:
-    professional: {id: front-door, name: "the Children's Services Contact Team", cite: {document: levels}}
+    professional:
+      id: front-door
+      name: "the Children's Services Contact Team, as it was called in 2017"
+      cite: {document: front-door}

@@ -47,8 +47,14 @@ thresholds:
   table:
     rows:
       - id: harm
-        when: {any: [likely-significant-harm, significant-harm, abuse, unexplained-injury]}
+        when:
+          any: [likely-significant-harm, significant-harm, abuse, sexual-abuse, unexplained-injury,
+                non-mobile-baby-with-bruise]
         then: {level: 4, statute: section-47}
+        cite: {document: levels, section: Level 4}
+      - id: thoughts-of-suicide
+        when: suicidal
+        then: {level: 4}
         cite: {document: levels, section: Level 4}
       - id: child-in-need
         when: {any: [significant-welfare-concern, health-or-development-impaired, disabled]}
@@ -59,7 +65,9 @@ thresholds:
         then: {level: 3}
         cite: {document: levels, section: Level 3}
       - id: more-than-universal
-        when: {any: [additional-need, needs-unclear, increasing-unmet-need, complex-needs, goes-missing, neglect]}
+        when:
+          any: [additional-need, needs-unclear, increasing-unmet-need, complex-needs, goes-missing, neglect, self-harm,
+                young-carer]
         then: {level: 2}
         cite: {document: levels, section: Level 2}
       - id: doing-well

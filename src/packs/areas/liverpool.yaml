@@ -12,12 +12,18 @@ sources:
     by: Liverpool Safeguarding Children Partnership
     url: https://www.liverpool.gov.uk/lon
   escalation:
-    title: Liverpool procedures, escalation
+    title: "Liverpool procedures, escalation (of August 2019; there may be a later one)"
     url: https://liverpoolscp.proceduresonline.com/chapters/p_esc_pro.html
+  front-door:
+    title: "The partnership's page for those who are worried about a child"
+    url: https://liverpoolscp.org.uk/p/worried-or-concerned-about-a-child-or-young-person
 status:
   reading: >-
     the project's own, of the beginning of the page on levels, the pages on referrals, and the beginning of the
     chapter on escalation
+  note: >-
+    a threshold document for Cheshire and Merseyside was being prepared in September 2025, and may replace these
+    levels
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
@@ -82,7 +88,11 @@ thresholds:
         then: {level: 1}
         cite: {document: levels, section: Level 1}
   routes:
-    professional: {id: front-door, name: "the Children's Advice and Support Service (CASS)", cite: {document: levels}}
+    professional:
+      id: front-door
+      name: >-
+        the Children's Advice and Support Service (CASS); after a call, send the referral form within 1 working day
+      cite: {document: front-door}
 
 escalation:
   ladders:

@@ -8,10 +8,13 @@ published: 2025-01-01
 builds-on: [england]
 sources:
   levels:
-    title: Effective Support for Children and Families in Somerset
+    title: "Effective Support for Children and Families in Somerset (of October 2019; there may be a newer one)"
     by: Somerset Safeguarding Children Partnership
     published: 2019-10
     url: https://sscb.safeguardingsomerset.org.uk/effectivesupport-documents/
+  escalation:
+    title: "The partnership's news of its Resolving Professional Differences protocol"
+    url: https://somersetsafeguardingchildren.org.uk/?p=8506
 status:
   reading: "the project's own, of two pages of the NHS that retell levels 2 to 4; the guidance was not read"
   in-part: {read: 2026-12-01, open: levels}
@@ -64,3 +67,13 @@ thresholds:
         cite: {document: levels, section: Level 2}
   routes:
     professional: {id: front-door, name: "Somerset Children's Social Care", cite: {document: levels}}
+
+escalation:
+  ladders:
+    between-practitioners:
+      name: A disagreement between practitioners or their agencies about a child
+      by-reference:
+        name: "Somerset's Resolving Professional Differences protocol (of September 2025)"
+        says: "Each stage has an expected time; at the fourth a panel of several agencies decides what comes next."
+        cite: {document: escalation}
+      cite: {document: escalation}

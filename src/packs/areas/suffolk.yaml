@@ -14,6 +14,7 @@ sources:
 status:
   reading: >-
     the project's own, of the council's short summary of the levels; the guidance and its matrix were not read
+  note: "the summary has no date, and the page on thresholds still cites the national guidance of 2018"
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:

@@ -10,6 +10,9 @@ sources:
   procedures:
     title: "Sussex Child Protection and Safeguarding Procedures, resolving professional differences"
     url: https://sussexchildprotection.procedures.org.uk/skypzp/complaints-and-professional-disagreements/resolving-professional-differences
+  older-text:
+    title: "Sussex procedures, resolution of professional disagreements (an older text, undated)"
+    url: http://sussexchildprotection.procedures.org.uk/skzq/complaints-and-professional-disagreements/resolution-of-professional-disagreements
 status:
   reading: "the project's own, of the first stage, in the text of July 2022, and the next two in an older one"
   in-part: {read: 2026-12-01, open: procedures}
@@ -44,14 +47,14 @@ escalation:
           do: settle it between them
           holder: parties
           leads-to: [service-managers]
-          cite: {document: procedures}
+          cite: {document: older-text}
         - id: service-managers
           name: "Service manager, detective inspector or head teacher"
           do: settle it between them
           holder: parties
           leads-to: [later-stages]
           note: without delay
-          cite: {document: procedures}
+          cite: {document: older-text}
         - id: later-stages
           name: The later stages
           do: open the procedure, whose later stages are not held here

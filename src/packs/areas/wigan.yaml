@@ -11,6 +11,10 @@ sources:
     title: Wigan Thresholds of Need
     by: Wigan Safeguarding Partnership
     url: https://wiganlscb.com/Parent/Thresholds-of-Need.aspx
+  older-page:
+    title: "Thresholds of Need in Wigan (the older page, of 2014)"
+    published: 2014
+    url: https://www.wiganlscb.com/Professionals/Thresholds-of-Need-in-Wigan.aspx
 status:
   reading: "the project's own, of levels 1 to 3 on the current page, and level 4 on an older one, of 2014"
   in-part: {read: 2026-12-01, open: levels}
@@ -31,7 +35,7 @@ definitions:
   level-4:
     name: "Level 4, Complex or serious needs including child protection concerns"
     says: "specialist services such as social care are needed, and the referral is immediate"
-    cite: {document: levels, section: Level 4}
+    cite: {document: older-page, section: Level 4}
 
 thresholds:
   levels:
@@ -49,17 +53,17 @@ thresholds:
     - number: 4
       id: complex-or-serious-needs-including-child-protection-concerns
       name: Complex or serious needs including child protection concerns
-      cite: {document: levels, section: Level 4}
+      cite: {document: older-page, section: Level 4}
   table:
     rows:
       - id: harm
         when: {any: [likely-significant-harm, significant-harm]}
         then: {level: 4, statute: section-47}
-        cite: {document: levels, section: Level 4}
+        cite: {document: older-page, section: Level 4}
       - id: child-in-need
         when: {any: [significant-welfare-concern, health-or-development-impaired, disabled]}
         then: {level: 4, statute: section-17}
-        cite: {document: levels, section: Level 4}
+        cite: {document: older-page, section: Level 4}
       - id: several-needs
         when: complex-needs
         then: {level: 3}
