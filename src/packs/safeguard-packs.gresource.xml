@@ -2,19 +2,32 @@
 <!-- SPDX-License-Identifier: LGPL-2.1-or-later -->
 <gresources>
   <gresource prefix="/org/safeguard/packs">
+    <file alias="barnsley.yaml">areas/barnsley.yaml</file>
+    <file alias="birmingham.yaml">areas/birmingham.yaml</file>
+    <file alias="blackburn-with-darwen.yaml">areas/blackburn-with-darwen.yaml</file>
+    <file alias="blackpool.yaml">areas/blackpool.yaml</file>
+    <file alias="bradford.yaml">areas/bradford.yaml</file>
     <file alias="brighton-and-hove.yaml">areas/brighton-and-hove.yaml</file>
     <file alias="buckinghamshire.yaml">areas/buckinghamshire.yaml</file>
     <file alias="cheshire-east.yaml">areas/cheshire-east.yaml</file>
+    <file alias="cornwall.yaml">areas/cornwall.yaml</file>
     <file alias="coventry.yaml">areas/coventry.yaml</file>
     <file alias="croydon.yaml">areas/croydon.yaml</file>
     <file alias="darlington.yaml">areas/darlington.yaml</file>
+    <file alias="derby.yaml">areas/derby.yaml</file>
     <file alias="derbyshire.yaml">areas/derbyshire.yaml</file>
     <file alias="doncaster.yaml">areas/doncaster.yaml</file>
+    <file alias="dudley.yaml">areas/dudley.yaml</file>
+    <file alias="durham.yaml">areas/durham.yaml</file>
     <file alias="east-sussex.yaml">areas/east-sussex.yaml</file>
     <file alias="essex.yaml">areas/essex.yaml</file>
     <file alias="hampshire.yaml">areas/hampshire.yaml</file>
+    <file alias="isles-of-scilly.yaml">areas/isles-of-scilly.yaml</file>
     <file alias="islington.yaml">areas/islington.yaml</file>
     <file alias="kent.yaml">areas/kent.yaml</file>
+    <file alias="kingston-and-richmond.yaml">areas/kingston-and-richmond.yaml</file>
+    <file alias="kingston-upon-thames.yaml">areas/kingston-upon-thames.yaml</file>
+    <file alias="lancashire.yaml">areas/lancashire.yaml</file>
     <file alias="leeds.yaml">areas/leeds.yaml</file>
     <file alias="liverpool.yaml">areas/liverpool.yaml</file>
     <file alias="london.yaml">areas/london.yaml</file>
@@ -23,6 +36,7 @@
     <file alias="norfolk.yaml">areas/norfolk.yaml</file>
     <file alias="nottinghamshire.yaml">areas/nottinghamshire.yaml</file>
     <file alias="oldham.yaml">areas/oldham.yaml</file>
+    <file alias="richmond-upon-thames.yaml">areas/richmond-upon-thames.yaml</file>
     <file alias="sheffield.yaml">areas/sheffield.yaml</file>
     <file alias="somerset.yaml">areas/somerset.yaml</file>
     <file alias="staffordshire.yaml">areas/staffordshire.yaml</file>

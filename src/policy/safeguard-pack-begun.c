@@ -62,7 +62,8 @@ static gboolean
 is_frame (const Section *section)
 {
   static const char *const frame[]
-      = {"safeguard-pack", "id", "area", "title", "in-force", "published", "builds-on", NULL};
+      = {"safeguard-pack", "id",        "area",         "title", "in-force",
+         "published",      "builds-on", "carries-over", NULL};
 
   for (guint i = 0; frame[i] != NULL; i++)
     if (is_called (section, frame[i]))

@@ -19,7 +19,7 @@ const isTold = async page => {
 };
 
 test('ticked', async () => {
-  for (const screen of ['concern', 'concern/barnsley', 'incident']) {
+  for (const screen of ['concern', 'concern/rutland', 'incident']) {
     const page = await pages.open(`#${screen}`);
     assert.equal(await page.locator('.sg-999--now').count(), 0);
     await page.check('#q-fact-immediate-danger-q-yes');

@@ -148,7 +148,7 @@ test('the review after a notification', async () => {
 
 test('a disagreement with days and without', async () => {
   for (const [area, day, strip] of [['islington', 'by Thu 31 Dec 2026', /^By Thu 31 Dec 2026/],
-    ['leeds', 'Agree a day, and write it down.', /^Your move/], ['barnsley', 'escalation policy', /^Ask for your partnership's own policy$/]]) {
+    ['leeds', 'Agree a day, and write it down.', /^Your move/], ['rutland', 'escalation policy', /^Ask for your partnership's own policy$/]]) {
     const page = await pages.open(`#disagreement/${area}`);
     await page.fill('#q-raised', '22/12/2026');
     await page.locator('#q-raised').blur();

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "arrangements.h"
+#include "areas-held.h"
 
 #include <string.h>
 
-/* The same twelve contacts in every area. What is owed is the law's (Children Act 1989, sections 17
- * and 47), and nowhere less; the level is what the area's own page says of such a child, and 0
- * where it was not read, or is not told yet. */
+/* The same twelve contacts in every area of the catalogue. What is owed is the law's (Children Act
+ * 1989, sections 17 and 47), and nowhere less; the level is what the area's own page says of such a
+ * child, and 0 where it was not read, or is not told yet. */
 
-#define TODAY "2026-12-18"
+#define TODAY "2026-12-26"
 #define SAFE "-immediate-danger -likely-significant-harm -significant-harm "
 
 static const struct
@@ -32,66 +32,99 @@ static const struct
     {"in danger now", "+immediate-danger +good-progress", "immediate-protection"},
 };
 
-static const struct
+/* An area without a row tells no level. */
+typedef struct
 {
   const char *area;
   int levels[G_N_ELEMENTS (contacts)];
   const char *complex; /* the duty where several complex needs call for a statutory assessment */
-} areas[] = {
-    {"england", {0}, NULL},
-    {"rutland", {0}, NULL},
+} Area;
+
+static const Area areas[] = {
     {"stockport", {1, 1, 2, 2, 3, 0, 0, 0, 0, 4, 4, 0}, NULL},
     {"salford", {0}, NULL},
     {"cheshire-west-and-chester", {0}, NULL},
+    {"barnsley", {1, 1, 2, 2, 2, 0, 0, 0, 0, 0, 0, 0}, NULL},
+    {"blackburn-with-darwen", {1, 1, 2, 2, 2, 4, 4, 0, 0, 4, 4, 0}, NULL},
+    {"blackpool", {1, 1, 2, 2, 2, 4, 4, 0, 0, 4, 4, 0}, NULL},
+    {"bradford", {1, 1, 2, 2, 3, 0, 3, 0, 0, 4, 4, 0}, NULL},
     {"brighton-and-hove", {1, 1, 2, 2, 2, 3, 3, 0, 0, 3, 3, 0}, NULL},
     {"buckinghamshire", {1, 1, 2, 2, 3, 3, 3, 0, 0, 4, 4, 0}, "section-17"},
     {"cheshire-east", {1, 1, 2, 2, 3, 4, 4, 0, 0, 4, 4, 0}, NULL},
+    {"cornwall", {1, 1, 2, 2, 3, 0, 3, 0, 0, 4, 4, 0}, NULL},
     {"coventry", {1, 1, 2, 2, 2, 0, 0, 0, 0, 0, 0, 0}, NULL},
     {"croydon", {1, 1, 2, 2, 3, 3, 3, 0, 0, 4, 4, 0}, "section-17"},
-    {"darlington", {0}, NULL},
+    {"derby", {1, 1, 2, 2, 3, 0, 0, 0, 0, 0, 0, 0}, NULL},
     {"derbyshire", {1, 1, 2, 2, 3, 0, 0, 0, 0, 0, 0, 0}, NULL},
     {"doncaster", {1, 1, 2, 2, 3, 3, 3, 0, 0, 4, 4, 0}, NULL},
+    {"dudley", {1, 1, 2, 2, 3, 0, 0, 0, 0, 4, 4, 0}, NULL},
     {"east-sussex", {1, 1, 2, 2, 3, 4, 4, 0, 0, 4, 4, 0}, NULL},
     {"essex", {1, 1, 2, 2, 3, 0, 0, 3, 0, 4, 4, 0}, NULL},
     {"hampshire", {1, 1, 2, 2, 3, 4, 4, 0, 2, 4, 4, 0}, NULL},
+    {"isles-of-scilly", {1, 1, 2, 2, 3, 0, 3, 0, 0, 4, 4, 0}, NULL},
     {"islington", {1, 1, 2, 2, 3, 0, 0, 0, 0, 0, 0, 0}, NULL},
     {"kent", {1, 1, 2, 2, 3, 3, 3, 0, 2, 4, 4, 0}, NULL},
-    {"leeds", {0}, NULL},
+    {"kingston-and-richmond", {1, 1, 2, 2, 2, 0, 0, 0, 0, 0, 0, 0}, NULL},
+    {"kingston-upon-thames", {1, 1, 2, 2, 2, 0, 0, 0, 0, 0, 0, 0}, NULL},
+    {"lancashire", {1, 1, 2, 2, 2, 4, 4, 0, 0, 4, 4, 0}, NULL},
     {"liverpool", {1, 1, 2, 2, 3, 4, 4, 0, 0, 4, 4, 0}, NULL},
-    {"manchester", {0}, NULL},
     {"newcastle-upon-tyne", {1, 1, 2, 2, 2, 0, 0, 0, 0, 0, 0, 0}, NULL},
-    {"norfolk", {0}, NULL},
     {"nottinghamshire", {1, 1, 2, 2, 2, 0, 0, 0, 0, 0, 0, 0}, NULL},
-    {"oldham", {0}, NULL},
-    {"sheffield", {0}, NULL},
+    {"richmond-upon-thames", {1, 1, 2, 2, 2, 0, 0, 0, 0, 0, 0, 0}, NULL},
     {"somerset", {0, 0, 2, 2, 3, 3, 3, 0, 0, 4, 4, 0}, NULL},
     {"staffordshire", {1, 1, 2, 2, 3, 0, 0, 0, 0, 0, 0, 0}, NULL},
     {"suffolk", {1, 1, 2, 2, 3, 3, 3, 0, 0, 4, 4, 0}, NULL},
-    {"surrey", {0}, NULL},
     {"sutton", {1, 1, 2, 2, 3, 0, 0, 0, 0, 0, 0, 0}, NULL},
     {"tameside", {0, 0, 2, 2, 2, 3, 3, 0, 0, 4, 4, 0}, NULL},
     {"trafford", {1, 1, 2, 2, 2, 0, 0, 0, 0, 0, 0, 0}, NULL},
-    {"wakefield", {0}, NULL},
     {"wigan", {1, 1, 2, 2, 3, 4, 4, 0, 0, 4, 4, 0}, NULL},
-    {"wolverhampton", {0}, NULL},
 };
+
+/* The least first. */
+static const char *const duties[]
+    = {"universal",      "early-help", "section-17",          "possible-harm",
+       "suspected-harm", "section-47", "immediate-protection"};
 
 static SafeguardCatalogue *catalogue;
 
 static SafeguardThresholds *
 load (const char *area)
 {
-  g_autoptr (GError) error = NULL;
-  g_autoptr (GDate) day = g_date_new ();
+  return load_thresholds_held (catalogue, area, TODAY);
+}
 
-  g_date_set_parse (day, TODAY);
-  g_autoptr (SafeguardPolicy) policy
-      = safeguard_catalogue_get_policy_or_lapsed (catalogue, area, day, &error);
-  g_assert_no_error (error);
-  SafeguardThresholds *thresholds = safeguard_policy_get_thresholds (policy, &error);
-  g_assert_no_error (error);
+static const Area *
+find_row (const char *area)
+{
+  static const Area without_levels = {NULL, {0}, NULL};
 
-  return g_object_ref (thresholds);
+  for (guint i = 0; i < G_N_ELEMENTS (areas); i++)
+    if (strcmp (areas[i].area, area) == 0)
+      return &areas[i];
+
+  return &without_levels;
+}
+
+static const char *
+duty_of (SafeguardLevelRuling *ruling)
+{
+  SafeguardDuty *duty = safeguard_level_ruling_get_duty (ruling);
+
+  g_assert_nonnull (duty);
+
+  return safeguard_duty_get_id (duty);
+}
+
+static guint
+rank_of (SafeguardLevelRuling *ruling)
+{
+  guint rank = 0;
+
+  while (rank < G_N_ELEMENTS (duties) && strcmp (duties[rank], duty_of (ruling)) != 0)
+    rank++;
+  g_assert_cmpuint (rank, <, G_N_ELEMENTS (duties));
+
+  return rank;
 }
 
 static SafeguardLevelRuling *
@@ -108,86 +141,66 @@ assess (SafeguardThresholds *thresholds, const char *facts)
 }
 
 static void
-test_twelve_contacts (void)
+test_twelve_contacts (gconstpointer area)
 {
-  for (guint i = 0; i < G_N_ELEMENTS (areas); i++)
+  const Area *row = find_row (area);
+  g_autoptr (SafeguardThresholds) thresholds = load (area);
+  g_autoptr (SafeguardThresholds) england = load ("england");
+
+  for (guint i = 0; i < G_N_ELEMENTS (contacts); i++)
     {
-      g_autoptr (SafeguardThresholds) thresholds = load (areas[i].area);
+      g_autoptr (SafeguardLevelRuling) ruling = assess (thresholds, contacts[i].facts);
+      g_autoptr (SafeguardLevelRuling) national = assess (england, contacts[i].facts);
+      SafeguardLevel *level = safeguard_level_ruling_get_level (ruling);
+      gboolean complex = strstr (contacts[i].facts, "+complex-needs") != NULL;
 
-      for (guint j = 0; j < G_N_ELEMENTS (contacts); j++)
-        {
-          g_autoptr (SafeguardLevelRuling) ruling = assess (thresholds, contacts[j].facts);
-          SafeguardDuty *duty = safeguard_level_ruling_get_duty (ruling);
-          SafeguardLevel *level = safeguard_level_ruling_get_level (ruling);
-          gboolean complex = strstr (contacts[j].facts, "+complex-needs") != NULL;
-
-          g_test_message ("%s: %s", areas[i].area, contacts[j].who);
-          g_assert_cmpstr (duty != NULL ? safeguard_duty_get_id (duty) : "", ==,
-                           complex && areas[i].complex != NULL ? areas[i].complex
-                                                               : contacts[j].duty);
-          g_assert_cmpint (level != NULL ? safeguard_level_get_number (level) : 0, ==,
-                           areas[i].levels[j]);
-          g_assert_cmpint (has_finding (ruling, "harm-comes-first"), ==,
-                           strcmp (contacts[j].duty, "possible-harm") == 0);
-          g_assert_cmpint (safeguard_level_ruling_is_emergency (ruling), ==,
-                           strstr (contacts[j].facts, "+immediate-danger") != NULL);
-        }
+      g_test_message ("%s", contacts[i].who);
+      g_assert_cmpuint (rank_of (ruling), >=, rank_of (national));
+      g_assert_cmpstr (duty_of (ruling), ==,
+                       complex && row->complex != NULL ? row->complex : contacts[i].duty);
+      g_assert_cmpint (level != NULL ? safeguard_level_get_number (level) : 0, ==, row->levels[i]);
+      g_assert_cmpint (has_finding (ruling, "harm-comes-first"), ==,
+                       strcmp (contacts[i].duty, "possible-harm") == 0);
+      g_assert_cmpint (safeguard_level_ruling_is_emergency (ruling), ==,
+                       strstr (contacts[i].facts, "+immediate-danger") != NULL);
     }
 }
 
 /* "No" to danger and harm leads nowhere low where a sign is reason by itself, and a word that
  * nobody understands keeps what is low away: in every area, whatever its own rules say of it. */
 static void
-test_a_sign_stands_in_every_area (void)
+test_a_sign_stands (gconstpointer area)
 {
   static const char *const signs[]
       = {"non-mobile-baby-with-bruise", "harmful-practice", "sexual-abuse",
          "child-sexual-exploitation",   "child-told",       "abuse",
          "criminal-exploitation",       "modern-slavery",   "high-risk-domestic-abuse"};
+  g_autoptr (SafeguardThresholds) thresholds = load (area);
 
-  for (guint i = 0; i < G_N_ELEMENTS (areas); i++)
+  for (guint i = 0; i < G_N_ELEMENTS (signs); i++)
     {
-      g_autoptr (SafeguardThresholds) thresholds = load (areas[i].area);
+      g_autofree char *facts
+          = g_strconcat (SAFE "+good-progress +additional-need +", signs[i], NULL);
+      g_autoptr (SafeguardLevelRuling) ruling = assess (thresholds, facts);
+      SafeguardLevel *level = safeguard_level_ruling_get_level (ruling);
+      const char *duty = duty_of (ruling);
 
-      for (guint j = 0; j < G_N_ELEMENTS (signs); j++)
-        {
-          g_autofree char *facts
-              = g_strconcat (SAFE "+good-progress +additional-need +", signs[j], NULL);
-          g_autoptr (SafeguardLevelRuling) ruling = assess (thresholds, facts);
-          SafeguardLevel *level = safeguard_level_ruling_get_level (ruling);
-          const char *duty = safeguard_duty_get_id (safeguard_level_ruling_get_duty (ruling));
-
-          g_test_message ("%s: %s", areas[i].area, signs[j]);
-          g_assert_true (strcmp (duty, "suspected-harm") == 0 || strcmp (duty, "section-47") == 0);
-          g_assert_true (level == NULL || safeguard_level_get_number (level) > 2);
-        }
+      g_test_message ("%s", signs[i]);
+      g_assert_true (strcmp (duty, "suspected-harm") == 0 || strcmp (duty, "section-47") == 0);
+      g_assert_true (level == NULL || safeguard_level_get_number (level) > 2);
     }
 }
 
-/* No area that is held is left out above; shared procedures and the law have no children's
- * services. */
+/* A row of an area that is not held would never be tried. */
 static void
-test_every_area_is_listed (void)
+test_every_row_is_held (void)
 {
-  static const char *const shared[] = {"england-and-wales",
-                                       "england-duties",
-                                       "england-incidents",
-                                       "england-time-limits",
-                                       "greater-manchester",
-                                       "pan-cheshire",
-                                       "london",
-                                       "sussex",
-                                       NULL};
-  g_auto (GStrv) held = safeguard_catalogue_get_areas (catalogue);
+  g_auto (GStrv) held = list_areas_held (catalogue);
 
-  for (guint i = 0; held[i] != NULL; i++)
+  for (guint i = 0; i < G_N_ELEMENTS (areas); i++)
     {
-      gboolean listed = g_strv_contains (shared, held[i]);
-
-      for (guint j = 0; j < G_N_ELEMENTS (areas); j++)
-        listed = listed || strcmp (areas[j].area, held[i]) == 0;
-      g_test_message ("%s", held[i]);
-      g_assert_true (listed);
+      g_test_message ("%s", areas[i].area);
+      g_assert_true (g_strv_contains ((const char *const *)held, areas[i].area));
     }
 }
 
@@ -206,15 +219,27 @@ test_what_was_read_in_part_settles_no_level (void)
   g_assert_true (has_finding (harm, "level-decided"));
 }
 
+static void
+add_area (const char *area)
+{
+  g_autofree char *twelve = g_strconcat ("/thresholds/areas/twelve-contacts/", area, NULL);
+  g_autofree char *signs = g_strconcat ("/thresholds/areas/signs-stand/", area, NULL);
+
+  g_test_add_data_func (twelve, area, test_twelve_contacts);
+  g_test_add_data_func (signs, area, test_a_sign_stands);
+}
+
 int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
   catalogue = safeguard_catalogue_new (NULL, NULL);
 
-  g_test_add_func ("/thresholds/areas/twelve-contacts", test_twelve_contacts);
-  g_test_add_func ("/thresholds/areas/signs-stand", test_a_sign_stands_in_every_area);
-  g_test_add_func ("/thresholds/areas/every-area-is-listed", test_every_area_is_listed);
+  g_auto (GStrv) held = list_areas_held (catalogue);
+  for (guint i = 0; held[i] != NULL; i++)
+    add_area (held[i]);
+  add_area ("rutland"); /* has no pack */
+  g_test_add_func ("/thresholds/areas/every-row-is-held", test_every_row_is_held);
   g_test_add_func ("/thresholds/areas/in-part", test_what_was_read_in_part_settles_no_level);
 
   int status = g_test_run ();

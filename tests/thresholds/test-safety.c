@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "arrangements.h"
+#include "areas-held.h"
 
 #include <glib/gstdio.h>
 #include <string.h>
@@ -10,25 +10,16 @@
 #define N_CASES 60
 /* Short packs have few rules, and there are many of them. */
 #define N_SHORT_CASES 12
-#define SHORT_PACKS "2026-12-20"
+#define TODAY "2026-12-26"
 
+/* The editions that are held whole, each on one of its days. */
 static const char *const areas[][2] = {
-    {"england", "2012-05-01"},        {"england", "2016-05-01"},
-    {"england", "2019-10-01"},        {"england", "2024-06-03"},
-    {"england", "2026-12-18"},        {"stockport", "2012-05-01"},
-    {"stockport", "2018-05-01"},      {"stockport", "2019-10-01"},
-    {"stockport", "2024-06-03"},      {"cheshire-west-and-chester", "2020-02-03"},
-    {"salford", "2023-02-01"},        {"brighton-and-hove", SHORT_PACKS},
-    {"buckinghamshire", SHORT_PACKS}, {"cheshire-east", SHORT_PACKS},
-    {"coventry", SHORT_PACKS},        {"croydon", SHORT_PACKS},
-    {"darlington", SHORT_PACKS},      {"derbyshire", SHORT_PACKS},
-    {"doncaster", SHORT_PACKS},       {"east-sussex", SHORT_PACKS},
-    {"essex", SHORT_PACKS},           {"hampshire", SHORT_PACKS},
-    {"islington", SHORT_PACKS},       {"kent", SHORT_PACKS},
-    {"leeds", SHORT_PACKS},           {"liverpool", SHORT_PACKS},
-    {"oldham", SHORT_PACKS},          {"somerset", SHORT_PACKS},
-    {"suffolk", SHORT_PACKS},         {"sutton", SHORT_PACKS},
-    {"wigan", SHORT_PACKS},
+    {"england", "2012-05-01"},   {"england", "2016-05-01"},
+    {"england", "2019-10-01"},   {"england", "2024-06-03"},
+    {"england", "2026-12-18"},   {"stockport", "2012-05-01"},
+    {"stockport", "2018-05-01"}, {"stockport", "2019-10-01"},
+    {"stockport", "2024-06-03"}, {"cheshire-west-and-chester", "2020-02-03"},
+    {"salford", "2023-02-01"},
 };
 
 /* What worries: danger, harm, its signs, and needs; the most serious first. */
@@ -256,8 +247,24 @@ test_never_lowers (gconstpointer data)
   SafeguardThresholds *thresholds = safeguard_policy_get_thresholds (policy, NULL);
 
   g_assert_nonnull (thresholds);
-  for (guint i = 0; i < (strcmp (area[1], SHORT_PACKS) == 0 ? N_SHORT_CASES : N_CASES); i++)
+  for (guint i = 0; i < N_CASES; i++)
     try_case (thresholds);
+}
+
+static void
+test_never_lowers_today (void)
+{
+  g_autoptr (SafeguardCatalogue) catalogue = safeguard_catalogue_new (NULL, NULL);
+  g_auto (GStrv) held = list_areas_held (catalogue);
+
+  for (guint i = 0; held[i] != NULL; i++)
+    {
+      g_autoptr (SafeguardThresholds) thresholds = load_thresholds_held (catalogue, held[i], TODAY);
+
+      g_test_message ("%s", held[i]);
+      for (guint j = 0; j < N_SHORT_CASES; j++)
+        try_case (thresholds);
+    }
 }
 
 #define OVERLAY                                                                                    \
@@ -372,6 +379,7 @@ main (int argc, char **argv)
 
       g_test_add_data_func (path, areas[i], test_never_lowers);
     }
+  g_test_add_func ("/thresholds/safety/never-lowers/every-area-today", test_never_lowers_today);
 
   for (guint i = 0; i < G_N_ELEMENTS (rewording); i++)
     {
