@@ -61,6 +61,37 @@ append_choice (GString *text, const SafeguardLadder *ladder)
                           safeguard_procedure_get_name (ladder->procedure));
 }
 
+/* Of the ladders that fit as well as @most, that for practitioners: where a party such as a school
+ * is no statutory partner, and of the others neither a stage nor what they cover is held. Else
+ * NULL. */
+static const SafeguardLadder *
+break_tie (SafeguardEscalation *self,
+           const char *matter,
+           gboolean is_said,
+           const SafeguardParties *parties,
+           int most)
+{
+  const SafeguardLadder *found = NULL;
+
+  if (parties->n_partners == parties->n)
+    return NULL;
+
+  for (guint i = 0; i < self->ladders->len; i++)
+    {
+      const SafeguardLadder *ladder = g_ptr_array_index (self->ladders, i);
+
+      if (fit (ladder, matter, is_said, parties) != most)
+        continue;
+      if (strcmp (ladder->kind, "between-practitioners") == 0)
+        found = ladder;
+      else if (ladder->covers != NULL
+               || safeguard_procedure_get_reference (ladder->procedure)->name == NULL)
+        return NULL;
+    }
+
+  return found;
+}
+
 const SafeguardLadder *
 safeguard_escalation_choose (SafeguardEscalation *self,
                              const char *matter,
@@ -90,7 +121,9 @@ safeguard_escalation_choose (SafeguardEscalation *self,
       n++;
       append_choice (choices, ladder);
     }
-  if (n <= 1)
+  if (n > 1)
+    best = break_tie (self, matter, is_said, parties, most);
+  if (best != NULL)
     return best;
 
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_KIND, NULL, NULL,

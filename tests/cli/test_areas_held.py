@@ -9,7 +9,7 @@ WHEN = ('--on', '2026-12-22', '--at', '2026-12-22T10:00')
 HARM = b'{"present": ["significant-harm"]}'
 NEEDS = json.dumps({'present': ['complex-needs'],
                     'absent': ['immediate-danger', 'likely-significant-harm', 'significant-harm']}).encode()
-SCHOOL = json.dumps({'id': 'd', 'kind': 'between-practitioners', 'parties': ['school', 'social care'],
+SCHOOL = json.dumps({'id': 'd', 'about': 'threshold-decision', 'parties': ['school', 'social care'],
                      'events': [{'type': 'raised', 'at': '2026-12-14', 'by': 'school'}]}).encode()
 
 
@@ -46,6 +46,10 @@ class AreasHeld(CommandTest):
                 with self.subTest(area=edition['area']):
                     ruling = self.answer('dispute', '--policy', edition['area'], *WHEN, '-', given=SCHOOL)
                     self.assertEqual(ruling['result']['kind'], 'between-practitioners')
+
+    def test_two_partners_say_which_ladder_they_mean(self):
+        self.assert_refused(('dispute', '--policy', 'birmingham', *WHEN, '-'), 'unknown-kind',
+                            given=SCHOOL.replace(b'school', b'police'))
 
     def test_a_school_is_told_its_own_steps(self):
         for area, told in (('birmingham', 'due on Mon 21 Dec 2026'), ('richmond', 'Take it to your manager today'),
