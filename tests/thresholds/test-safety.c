@@ -157,8 +157,10 @@ assert_no_less (SafeguardLevelRuling *before, SafeguardLevelRuling *after, const
 {
   int was = number_of (safeguard_level_ruling_get_level (before));
   int is = number_of (safeguard_level_ruling_get_level (after));
+  /* A sign takes away the level of a child who does well, also where the area has none for it. */
+  gboolean not_well = was == 1 && urgency_of (after) > urgency_of (before);
 
-  if (urgency_of (after) < urgency_of (before) || (is < was && urgency_of (after) < 4)
+  if (urgency_of (after) < urgency_of (before) || (is < was && urgency_of (after) < 4 && !not_well)
       || (is < was && was > 2))
     g_error ("%s lowers level %d to %d, urgency %d to %d", fact, was, is, urgency_of (before),
              urgency_of (after));
