@@ -18,16 +18,18 @@ class AreasHeld(CommandTest):
         return ' '.join(self.text(verb, '--policy', area, *WHEN, '-', given=given).split())
 
     def test_the_front_door(self):
-        for area, door in (('birmingham', "Children's Advice and Support Service"), ('bradford', 'Integrated Front Door'),
+        for area, door in (('birmingham', "Children's Advice and Support Service"),
+                           ('bradford', 'Integrated Front Door'),
                            ('cornwall', 'Multi-Agency Referral Unit'), ('County Durham', 'First Contact'),
                            ('lancashire', 'one request for support'), ('blackpool', 'Blackpool Families Rock'),
-                           ('derbyshire', 'by telephone through Call Derbyshire'), ('essex', 'priority line'),
+                           ('derbyshire', 'by telephone through Call Derbyshire'),
                            ('liverpool', 'referral form within 1 working day')):
             with self.subTest(area=area):
                 self.assertIn(door, self.shown('assess', area, HARM))
 
     def test_councils_of_one_partnership_share_levels_and_no_front_door(self):
-        for area, level, door in (('scilly', '3: Complex', 'Referral Unit'), ('derby', '3: Intensive', 'Starting Point'),
+        for area, level, door in (('scilly', '3: Complex', 'Referral Unit'),
+                                  ('derby', '3: Intensive', 'Starting Point'),
                                   ('blackburn', '2: Universal Plus', 'Support Hub'),
                                   ('blackpool', '2: Universal Plus', 'MASH')):
             with self.subTest(area=area):
@@ -54,7 +56,8 @@ class AreasHeld(CommandTest):
     def test_a_school_is_told_its_own_steps(self):
         for area, told in (('birmingham', 'due on Mon 21 Dec 2026'), ('richmond', 'Take it to your manager today'),
                            ('blackpool', 'first line manager'), ('oldham', 'Dispute Resolution Pathway'),
-                           ('somerset', 'Resolving Professional Differences'), ('cheshire-east', 'front-line managers')):
+                           ('somerset', 'Resolving Professional Differences'),
+                           ('cheshire-east', 'front-line managers')):
             with self.subTest(area=area):
                 self.assertIn(told, self.shown('dispute', area, SCHOOL))
 

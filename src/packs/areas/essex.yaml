@@ -18,6 +18,13 @@ status:
   reading: "the project's own, of the web page of each level; the guidance document was not read"
   in-part: {read: 2026-12-01, open: levels}
 
+contacts:
+  priority-line:
+    name: the priority line of the Children and Families Hub
+    for: an immediate risk of significant harm; all else goes by a Request for Support
+    note: its number was not read
+    cite: {document: front-door}
+
 definitions:
   level-1:
     name: "Level 1, Universal"
@@ -67,5 +74,5 @@ thresholds:
   routes:
     professional:
       id: front-door
-      name: "the Children and Families Hub; its priority line where significant harm is an immediate risk"
+      name: the Children and Families Hub
       cite: {document: front-door}
