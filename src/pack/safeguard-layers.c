@@ -200,10 +200,15 @@ safeguard_layers_make_name (const SafeguardLayers *self)
   if (strcmp (self->area, NATIONAL) == 0)
     return g_strdup (safeguard_pack_get_title (own));
 
-  safeguard_day_number_to_ymd (safeguard_pack_get_from (own), &year, &month, &day);
+  /* The first day of a short pack is mostly assumed, and its text may be much older. */
+  const SafeguardReadInPart *part
+      = safeguard_pack_is_in_force_verified (own) ? NULL : safeguard_pack_get_in_part (own);
 
-  return g_strdup_printf ("%s, as published in %u",
-                          self->called != NULL ? self->called : self->area, year);
+  safeguard_day_number_to_ymd (part != NULL ? part->read : safeguard_pack_get_from (own), &year,
+                               &month, &day);
+
+  return g_strdup_printf ("%s, as %s in %u", self->called != NULL ? self->called : self->area,
+                          part != NULL ? "read" : "published", year);
 }
 
 const char *

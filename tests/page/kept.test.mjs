@@ -85,7 +85,7 @@ test('copied, saved, and opened again', async () => {
   await page.click('text=Copy for the case record');
   await page.getByText('Copied. Paste it into the case record. Nobody has been told yet.').waitFor();
   const copied = await page.evaluate(() => navigator.clipboard.readText());
-  for (const part of ['Thursday 24 December 2026 at 05:40', 'Leeds', '“marks on his arm”: taken for: ', headline, 'Leeds, as published in 2025'])
+  for (const part of ['Thursday 24 December 2026 at 05:40', 'Leeds', '“marks on his arm”: taken for: ', headline, 'Leeds, as read in 2026'])
     assert.ok(copied.includes(part), `${part} in\n${copied}`);
   const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save to go on later')]);
   assert.equal(download.suggestedFilename(), 'concern-2026-12-24-0540.json');

@@ -17,7 +17,7 @@ LONDON = zoneinfo.ZoneInfo('Europe/London')
 
 class Policy(unittest.TestCase):
     def test_it_has_a_name_for_people(self):
-        self.assertEqual(Safeguard.Policy.load('leeds', '2026-12-24').name, 'Leeds, as published in 2025')
+        self.assertEqual(Safeguard.Policy.load('leeds', '2026-12-24').name, 'Leeds, as read in 2026')
 
     def test_it_names_what_it_is_made_of(self):
         policy = Safeguard.Policy.load('stockport', on=date(2019, 10, 1))

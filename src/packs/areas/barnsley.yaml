@@ -15,7 +15,7 @@ status:
   reading: >-
     the project's own, of most of the council's page, which has the five levels in short; the front door and the
     stages of a disagreement were not read
-  note: "what was read ties no level to early help or to a section of the Act, so nothing leads above level 2"
+  note: "which duty goes with which level was not read, so nothing leads above level 2"
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:

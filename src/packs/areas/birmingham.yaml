@@ -29,7 +29,7 @@ status:
 definitions:
   universal:
     name: "Universal (as named in 2015)"
-    says: "what every child has and keeps at any level, from maternity care to school and youth services"
+    says: "services for all, such as maternity care, school and youth work; no higher level ends them"
     cite: {document: levels}
   universal-plus:
     name: "Universal Plus (as named in 2015)"
@@ -41,7 +41,7 @@ definitions:
     cite: {document: levels}
   complex-significant:
     name: "Complex/Significant (as named in 2015)"
-    says: "the last of the four; the child may need targeted support"
+    says: "the last of the four; whoever suspects significant harm refers straight away, and a plan may follow"
     cite: {document: levels}
 
 thresholds:

@@ -12,7 +12,7 @@ sources:
     url: https://fyi.bradford.gov.uk/practitioners/prevention-and-early-help/early-help-pathway/
 status:
   reading: >-
-    the project's own, of the council's page on the early help pathway; the pages behind each level were not read
+    the project's own, of the council's page on the early help pathway; each level's own page is unread
   note: "no level names a section of the Act, and where a child in need stands who is not harmed is not said"
   in-part: {read: 2026-12-01, open: levels}
 

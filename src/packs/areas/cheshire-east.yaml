@@ -19,7 +19,7 @@ status:
     the project's own, of the partnership's introduction, and a summary of the levels in a model policy for schools;
     the framework was not read
   note: >-
-    the levels are from a third party, undated; a threshold document for Cheshire and Merseyside was being prepared in
+    the levels are from a third party, undated; joint thresholds for Cheshire and Merseyside were under way in
     September 2025
   in-part: {read: 2026-12-01, open: levels}
 

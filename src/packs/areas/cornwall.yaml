@@ -20,7 +20,7 @@ status:
     the project's own, of the four levels in Cornwall Council's directory, and the page of the referral unit; of the
     tool itself the list of contents alone was read
   note: >-
-    the tool may have a newer edition; no page names a section of the Act, so the duties are read from the words
+    a later tool may exist; the Act is cited nowhere, so the duties are read from the words
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:

@@ -20,7 +20,7 @@ status:
   reading: >-
     the project's own, of two pages on early help, and the beginning of the council's guide to resolving concerns
   note: >-
-    a disagreement about a child protection conference has a process of its own, which was not read; West Yorkshire's
+    conferences are disputed by another route, which was not read; West Yorkshire's
     protocol does not apply in Leeds
   in-part: {read: 2026-12-01, open: levels}
 

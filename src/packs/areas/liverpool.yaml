@@ -22,8 +22,7 @@ status:
     the project's own, of the beginning of the page on levels, the pages on referrals, and the beginning of the
     chapter on escalation
   note: >-
-    a threshold document for Cheshire and Merseyside was being prepared in September 2025, and may replace these
-    levels
+    joint thresholds for Cheshire and Merseyside, under way in September 2025, may have replaced these levels
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:

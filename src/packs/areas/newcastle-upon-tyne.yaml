@@ -20,7 +20,7 @@ status:
   reading: >-
     the project's own, of the names of the four levels, and the beginning of the page on escalation; what the levels
     mean and the front door were not read
-  note: "what was read ties no level to early help or to a section of the Act, so nothing leads above level 2"
+  note: "which duty goes with which level was not read, so nothing leads above level 2"
   in-part: {read: 2026-12-01, open: levels}
 
 thresholds:

@@ -21,7 +21,7 @@ sources:
     url: https://norfolklscp.org.uk/about/policies-procedures/complaints-and-professional-disagreements/102-resolving-professional-disagreements
 status:
   reading: >-
-    the project's own, of the introduction to the guidance, the council's page for schools on referrals, and the
+    the project's own, of how the guidance opens, what schools are told of referring, and the
     beginning of the chapter on disagreements; no level and no stage was read
   in-part: {read: 2026-12-01, open: levels}
 

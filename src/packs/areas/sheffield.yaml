@@ -21,8 +21,8 @@ sources:
     url: https://sheffieldscb.proceduresonline.com/p_effect_challenge_esc.html
 status:
   reading: >-
-    the project's own, of most of the page on early help and thresholds, the page on the front door, and the
-    beginning of the chapter on escalation; the four levels are in a picture, and were not read
+    the project's own, of two web pages (thresholds, front door) and how the escalation chapter opens;
+    the four levels are in a picture, and were not read
   in-part: {read: 2026-12-01, open: levels}
 
 thresholds:

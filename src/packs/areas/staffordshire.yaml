@@ -20,8 +20,7 @@ status:
     the project's own, of the introduction to the framework of 2023, and the list of contents of 2016, which names
     the levels; what they mean and the stages of a disagreement were not read
   note: >-
-    the page gives the front door by its initials alone; what was read ties no level to early help or to a section
-    of the Act
+    the page gives the front door by its initials alone; which duty goes with which level was not read
   in-part: {read: 2026-12-01, open: levels}
 
 thresholds:

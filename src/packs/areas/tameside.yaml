@@ -71,7 +71,7 @@ thresholds:
           document: levels
           section: Level 2
           verified: false
-          because: "the page treats levels 1 and 2 together; the early help assessment is taken to mark level 2"
+          because: "one description covers both lower levels; the early help assessment is taken to mark level 2"
   routes:
     professional:
       id: front-door

@@ -46,16 +46,9 @@ timescales:
   sixth-step:
     name: Step 6
     limit: 14 working days
-    starts: raised
+    starts: not-stated
     met-by: [resolved, withdrawn]
-    first-screen:
-      headline: Settle it at step 6 {by}
-      late: Settle it at step 6 today
-      short: step 6
-    cite:
-      document: escalation
-      verified: false
-      because: from when the days count was not read; they are counted from the earliest day that it can be
+    cite: {document: escalation, verified: false, because: from when the days count was not read}
 
 escalation:
   ladders:
