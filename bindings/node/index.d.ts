@@ -163,6 +163,8 @@ export interface Ruling<Result = Record<string, unknown>> {
   svg?: string;
   no_svg?: string;
   library_version: string;
+  packs_version: string;
+  pinned?: Pinned;
   [member: string]: unknown;
 }
 
@@ -260,12 +262,25 @@ export interface PublishOptions extends Omit<CaseloadOptions, 'measure'> {
 /** The options with up to 40 periods, which are suppressed together. */
 export type OfPeriods<T> = Omit<T, 'period' | 'year'> & {period: readonly string[]};
 
+/** That older packs are pinned than the newest that are held. */
+export interface Pinned {
+  says: string;
+  /** What the newest packs say of the child, where that is sooner or another duty. */
+  newest_say: string | null;
+  /** The newest packs answered, as only they see immediate danger. */
+  set_aside: boolean;
+}
+
+type Versions = 'library_version' | 'packs_version' | 'pinned';
+
 /** The answer of each period, and what they share. */
 export interface Periods<T> {
-  periods: {[K in keyof T as Exclude<K, 'workbook' | 'last_year_left_out' | 'library_version'>]: T[K]}[];
+  periods: {[K in keyof T as Exclude<K, 'workbook' | 'last_year_left_out' | Versions>]: T[K]}[];
   workbook?: string;
   last_year_left_out?: string;
   library_version: string;
+  packs_version: string;
+  pinned?: Pinned;
 }
 
 /** Referrals, assessments, plans and children; null stands for a number that is suppressed. */
@@ -301,6 +316,8 @@ export interface Published {
   /** A file of .xlsx in base64, if it was asked for. */
   workbook?: string;
   library_version: string;
+  packs_version: string;
+  pinned?: Pinned;
   [member: string]: unknown;
 }
 
@@ -480,6 +497,8 @@ export interface Caseload {
   /** Why the workbook lacks last year's measures though the files have that year. */
   last_year_left_out?: string;
   library_version: string;
+  packs_version: string;
+  pinned?: Pinned;
   [member: string]: unknown;
 }
 

@@ -3,6 +3,7 @@
 #include "safeguard-cli-deadline-private.h"
 #include "safeguard-cli-first-private.h"
 #include "safeguard-cli-input-private.h"
+#include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
 #include "safeguard-cli-system-private.h"
 
@@ -138,45 +139,6 @@ show_progress (guint done, guint all, gpointer data)
     fprintf (stderr, "\r%*s\r", 40, "");
 }
 
-/* The shell makes the file that is printed into before the command runs: it is no pack as yet. */
-static SafeguardCatalogue *
-load (SafeguardCommand *self, GError **error)
-{
-  const char *const *packs = (const char *const *)self->packs;
-
-  if (!self->require_signed)
-    return safeguard_catalogue_new_installed_but (self->packs_version, packs, NULL,
-                                                  safeguard_cli_is_output, error);
-
-  g_autoptr (SafeguardTrustedKeys) keys
-      = safeguard_trusted_keys_new ((const char *const *)self->keys, error);
-
-  return keys != NULL ? safeguard_catalogue_new_installed_but (self->packs_version, packs, keys,
-                                                               safeguard_cli_is_output, error)
-                      : NULL;
-}
-
-/* A verb that asks more than one question reads the packs once. What was read last stays until the
- * process ends, which frees it faster than we could. */
-SafeguardCatalogue *
-safeguard_command_load (SafeguardCommand *self, GError **error)
-{
-  static SafeguardCatalogue *catalogue = NULL;
-  static char **packs = NULL;
-  static char *const none[] = {NULL};
-  const char *const *asked = (const char *const *)(self->packs != NULL ? self->packs : none);
-
-  if (catalogue == NULL || !g_strv_equal ((const char *const *)packs, asked))
-    {
-      g_clear_object (&catalogue);
-      g_strfreev (packs);
-      packs = g_strdupv ((char **)asked);
-      catalogue = load (self, error);
-    }
-
-  return catalogue != NULL ? g_object_ref (catalogue) : NULL;
-}
-
 /* One more than is read of a FILE. The events of a fund grow with use, and are read one by one, as
  * the cases are that two policies are asked of. */
 static gsize
@@ -186,18 +148,6 @@ most_bytes (const SafeguardCommand *self)
                     || (self->verb->takes & SAFEGUARD_TAKES_FACTS) != 0;
 
   return (by_one ? (gsize)G_MAXINT32 : SAFEGUARD_DOCUMENT_MAX_BYTES) + 1;
-}
-
-SafeguardDoor *
-safeguard_command_open (SafeguardCommand *self, GError **error)
-{
-  g_autoptr (SafeguardCatalogue) catalogue = safeguard_command_load (self, error);
-
-  /* Packs that cannot be read refuse every question, and hide no danger. */
-  if (catalogue == NULL)
-    catalogue = safeguard_catalogue_new (NULL, NULL);
-
-  return catalogue != NULL ? safeguard_door_new (catalogue) : NULL;
 }
 
 /* An error is an answer too. (transfer full) */
@@ -223,10 +173,11 @@ answer (SafeguardCommand *self, const char *request, const char *const *files)
 
       line = error == NULL
                  ? safeguard_door_answer_in_a_line (door, request, &aside)
-                 : safeguard_door_refuse_in_a_line (door, error, request, strlen (request), &aside);
+                 : safeguard_door_refuse_in_a_line (door, safeguard_cli_peek_packs (), error,
+                                                    request, strlen (request), &aside);
     }
   else
-    line = safeguard_door_error_to_line (error);
+    line = safeguard_door_error_to_line (safeguard_cli_peek_packs (), error);
   files_clear (&read);
 
   return safeguard_json_read (line);
@@ -532,6 +483,9 @@ safeguard_command_print (SafeguardCommand *self, JsonNode *answer, SafeguardCliP
     take_picture (self, object);
   g_autofree char *notice = self->json ? NULL : notice_of (self, object);
 
+  self->answered_by = g_intern_string (safeguard_json_text (object, "packs_version"));
+  /* A summary has that notice itself. */
+  self->has_told_pin = self->has_told_pin || safeguard_json_object (object, "summary") != NULL;
   if (error != NULL && !self->json)
     return print_error (self, object, notice);
 
@@ -574,6 +528,29 @@ safeguard_command_print (SafeguardCommand *self, JsonNode *answer, SafeguardCliP
     safeguard_cli_print_line (stderr, "safeguard: %s", no_picture);
 
   return written && no_picture == NULL ? status_of (answer) : SAFEGUARD_EXIT_REFUSED;
+}
+
+void
+safeguard_command_print_packs (SafeguardCommand *self)
+{
+  SafeguardCatalogue *catalogue = safeguard_cli_peek_packs ();
+
+  if (catalogue == NULL || self->json)
+    return;
+
+  const char *notice = safeguard_catalogue_get_pin_notice (catalogue);
+
+  if (self->explain)
+    safeguard_cli_print_line (prints_file (self) || self->csv ? stderr : stdout,
+                              "libsafeguard %s, packs %s", safeguard_get_version (),
+                              self->answered_by != NULL
+                                  ? self->answered_by
+                                  : safeguard_catalogue_get_packs_version (catalogue));
+  if (notice == NULL || self->has_told_pin)
+    return;
+  /* Below the answer, which may begin with danger. */
+  fflush (stdout);
+  safeguard_cli_print_line (stderr, "%s", notice);
 }
 
 int

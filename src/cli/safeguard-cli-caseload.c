@@ -6,6 +6,7 @@
 #include "safeguard-cli-caseload-private.h"
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-output-private.h"
+#include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-issue-private.h"
@@ -459,9 +460,10 @@ to_json (const SafeguardCommand *command, SafeguardCaseload *caseload)
 static int
 print_json (const SafeguardCommand *command, const GPtrArray *periods)
 {
-  g_autofree char *text = periods->len > 1
-                              ? safeguard_case_periods_to_json (periods, find_threshold (command))
-                              : to_json (command, periods->pdata[0]);
+  g_autofree char *totals = periods->len > 1
+                                ? safeguard_case_periods_to_json (periods, find_threshold (command))
+                                : to_json (command, periods->pdata[0]);
+  g_autofree char *text = safeguard_cli_add_versions (totals);
 
   return puts (text) != EOF ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
 }

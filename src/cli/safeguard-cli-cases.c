@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "safeguard-cli-input-private.h"
+#include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
 #include "safeguard-encoding-private.h"
 #include "safeguard-file-private.h"
@@ -194,7 +195,12 @@ static void
 print_notice (Asked *asked, JsonObject *answer)
 {
   const char *notice = safeguard_json_text (safeguard_json_object (answer, "lapsed"), "says");
+  const char *pinned
+      = safeguard_catalogue_get_pin_notice (safeguard_door_peek_catalogue (asked->door));
 
+  if (pinned != NULL && !asked->command->has_told_pin)
+    take_line (asked, RANK_NOTICE, g_strdup (pinned));
+  asked->command->has_told_pin = TRUE;
   if (notice == NULL || g_strcmp0 (notice, asked->notice) == 0)
     return;
   take_line (asked, RANK_NOTICE, g_strdup (notice));
@@ -220,10 +226,13 @@ print_one (Asked *asked, const char *id, guint number, const char *text)
   g_autofree char *said = say (answer);
   g_autofree char *left_out = say_left_out (answer);
   gboolean ended = g_str_has_suffix (said, "?") || g_str_has_suffix (said, ".");
-  const char *stop = *left_out != '\0' && !ended ? "." : "";
+  const char *newest = safeguard_json_text (safeguard_json_object (answer, "pinned"), "newest_say");
+  const char *stop = (*left_out != '\0' || newest != NULL) && !ended ? "." : "";
 
   print_notice (asked, answer);
-  take_line (asked, rank_of (answer), g_strconcat (name, ": ", said, stop, left_out, NULL));
+  take_line (
+      asked, rank_of (answer),
+      g_strconcat (name, ": ", said, stop, left_out, newest != NULL ? " " : NULL, newest, NULL));
   /* What refuses all of them is said once. */
   if (error != NULL && asked->failure == NULL)
     complain (error, number);
@@ -270,7 +279,8 @@ judge_line (Asked *asked, char *line, gsize length, guint number)
   g_autofree char *answer
       = asked->failure == NULL
             ? safeguard_door_answer_in_a_line (asked->door, request, &aside)
-            : safeguard_door_refuse_in_a_line (asked->door, asked->failure, request, 0, &aside);
+            : safeguard_door_refuse_in_a_line (asked->door, safeguard_cli_peek_packs (),
+                                               asked->failure, request, 0, &aside);
 
   return print_one (asked, id, number, answer);
 }

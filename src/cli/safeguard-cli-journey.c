@@ -6,6 +6,7 @@
 #include "safeguard-cli-deadline-private.h"
 #include "safeguard-cli-first-private.h"
 #include "safeguard-cli-note-parts-private.h"
+#include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-moment-private.h"
@@ -240,8 +241,9 @@ run_child (SafeguardCommand *command)
 {
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardJourneyRuling) ruling = follow_child (command, &error);
-  g_autofree char *text
+  g_autofree char *written
       = ruling != NULL ? safeguard_ruling_to_json (SAFEGUARD_RULING (ruling)) : NULL;
+  g_autofree char *text = written != NULL ? safeguard_cli_add_versions (written) : NULL;
   g_autoptr (JsonNode) answer
       = text != NULL ? safeguard_json_read (text) : safeguard_json_read_error (error);
 

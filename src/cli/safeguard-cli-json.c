@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-cli-packs-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-request-private.h"
 
@@ -23,7 +24,7 @@ safeguard_json_read (const char *text)
 JsonNode *
 safeguard_json_read_error (const GError *error)
 {
-  g_autofree char *line = safeguard_door_error_to_line (error);
+  g_autofree char *line = safeguard_door_error_to_line (safeguard_cli_peek_packs (), error);
 
   return safeguard_json_read (line);
 }

@@ -33,6 +33,7 @@ conclude (SafeguardCommand *command, const char *file, char *fingerprint, GError
       safeguard_json_add_integer (builder, "safeguard-answer", 1);
       safeguard_json_add_text (builder, "file", name);
       safeguard_json_add_text (builder, "key", key);
+      safeguard_door_add_version (NULL, builder);
       safeguard_json_end_object (builder);
 
       g_autofree char *text = safeguard_json_to_text (builder);

@@ -83,6 +83,8 @@ struct _SafeguardCommand
   char *known_on;
   char **packs;
   char *packs_version;
+  const char *answered_by; /* the "packs_version" of what was printed, interned; or NULL */
+  gboolean has_told_pin;   /* that older packs are pinned */
   char **keys;
   char *clock;
   char *from;
@@ -223,6 +225,9 @@ SafeguardCatalogue *safeguard_command_load (SafeguardCommand *self, GError **err
 /* A door to the same; with an error, one that can only refuse, and still tells of danger. NULL if
  * there is none at all. */
 SafeguardDoor *safeguard_command_open (SafeguardCommand *self, GError **error);
+/* When all else is printed, for people: with --explain which library and packs answered, and that
+ * older packs are pinned, unless the answer has said so. */
+void safeguard_command_print_packs (SafeguardCommand *self);
 /* Ends the request, asks, and prints the answer with @print. @file is the FILE that it is about, or
  * NULL. Returns the exit status. */
 int safeguard_command_ask (SafeguardCommand *self,

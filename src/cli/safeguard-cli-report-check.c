@@ -2,6 +2,7 @@
 #include "safeguard-cli-private.h"
 
 #include "safeguard-cli-output-private.h"
+#include "safeguard-cli-packs-private.h"
 #include "safeguard-draft-private.h"
 #include "safeguard-file-private.h"
 
@@ -14,7 +15,8 @@ print_json (const SafeguardDraft *draft)
 
   safeguard_draft_write (draft, builder);
 
-  g_autofree char *text = safeguard_json_to_text (builder);
+  g_autofree char *written = safeguard_json_to_text (builder);
+  g_autofree char *text = safeguard_cli_add_versions (written);
 
   puts (text);
 }

@@ -8,6 +8,7 @@
 #include "safeguard-cli-append-private.h"
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-output-private.h"
+#include "safeguard-cli-packs-private.h"
 #include "safeguard-file-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-report-private.h"
@@ -24,7 +25,8 @@ to_json (const SafeguardReport *report)
   safeguard_report_write (report, builder);
   safeguard_json_end_object (builder);
 
-  g_autofree char *text = safeguard_json_to_text (builder);
+  g_autofree char *written = safeguard_json_to_text (builder);
+  g_autofree char *text = safeguard_cli_add_versions (written);
 
   return g_strconcat (text, "\n", NULL);
 }

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-request-private.h"
@@ -36,7 +37,8 @@ answer_line (SafeguardDoor *door, const GString *line)
   safeguard_error_set (&error, SAFEGUARD_ERROR_CONTAINS_NUL, NULL, NULL,
                        "there is a NUL byte in the line");
 
-  return safeguard_door_refuse_in_a_line (door, error, line->str, line->len, &nothing);
+  return safeguard_door_refuse_in_a_line (door, safeguard_cli_peek_packs (), error, line->str,
+                                          line->len, &nothing);
 }
 
 static int

@@ -5,6 +5,7 @@
 
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-output-private.h"
+#include "safeguard-cli-packs-private.h"
 
 /* The records of a partnership's office: what is late and what is due, and then any table. */
 
@@ -206,7 +207,8 @@ print_json (const SafeguardYearAsked *asked)
   safeguard_year_write (asked, builder);
   safeguard_json_end_object (builder);
 
-  g_autofree char *text = safeguard_json_to_text (builder);
+  g_autofree char *year = safeguard_json_to_text (builder);
+  g_autofree char *text = safeguard_cli_add_versions (year);
 
   return puts (text) != EOF ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
 }

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
 #include "safeguard-cli-system-private.h"
 #include "safeguard-nearest-private.h"
@@ -182,6 +183,8 @@ run (char **words, int n_words)
   g_auto (GStrv) argv = g_strdupv (words + length - 1);
   if (safeguard_command_parse (&command, &argv, &status))
     status = command.verb->run (&command);
+  if (status != SAFEGUARD_EXIT_MISUSED)
+    safeguard_command_print_packs (&command);
   safeguard_command_clear (&command);
 
   return status;
@@ -229,6 +232,7 @@ main (int argc, char **argv)
   if (strcmp (argv[1], "--version") == 0)
     {
       puts ("safeguard " SAFEGUARD_CLI_VERSION);
+      safeguard_cli_print_packs_version ();
       return SAFEGUARD_EXIT_ANSWERED;
     }
   if (argv[1][0] == '-')

@@ -35,6 +35,7 @@ safeguard_sources += files(
   'safeguard-expectation.c',
   'safeguard-kept-records.c',
   'safeguard-record-kinds.c',
+  'safeguard-newest.c',
   'safeguard-plain.c',
   'safeguard-record-read.c',
   'safeguard-refusal.c',

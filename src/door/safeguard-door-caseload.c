@@ -228,7 +228,7 @@ write_answer (const GPtrArray *periods, const Asked *asked, GError **error)
     write_period (periods->pdata[0], asked, builder);
   if (asked->workbook && !write_workbook (periods, asked, builder, error))
     return NULL;
-  safeguard_door_add_version (builder);
+  safeguard_door_add_version (asked->said.catalogue, builder);
 
   return safeguard_json_to_text (builder);
 }

@@ -131,7 +131,7 @@ safeguard_door_answer_files (SafeguardDoor *door,
 
   g_autoptr (SafeguardJson) builder = safeguard_json_new ();
 
-  safeguard_refusal_begin (builder, error);
+  safeguard_refusal_begin (builder, safeguard_door_peek_catalogue (door), error);
 
   return safeguard_json_to_text (builder);
 }

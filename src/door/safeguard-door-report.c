@@ -191,7 +191,7 @@ safeguard_door_answer_report (SafeguardDoor *door,
       && !safeguard_door_add_workbook (safeguard_report_write_workbook (report, error), builder))
     return NULL;
   safeguard_json_end_object (builder);
-  safeguard_door_add_version (builder);
+  safeguard_door_add_version (asked.catalogue, builder);
 
   return safeguard_json_to_text (builder);
 }

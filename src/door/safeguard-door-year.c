@@ -143,7 +143,7 @@ safeguard_door_answer_year (SafeguardDoor *door,
           : !write_year (&asked, names, files, builder, error))
     return NULL;
   safeguard_json_end_object (builder);
-  safeguard_door_add_version (builder);
+  safeguard_door_add_version (safeguard_door_peek_catalogue (door), builder);
 
   return safeguard_json_to_text (builder);
 }

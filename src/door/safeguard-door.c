@@ -7,6 +7,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-newest-private.h"
 #include "safeguard-policy-show-private.h"
 
 /**
@@ -203,18 +204,30 @@ safeguard_door_write_issue (gpointer issue, SafeguardJson *builder)
   safeguard_json_end_object (builder);
 }
 
-void
-safeguard_door_add_version (SafeguardJson *builder)
+static void
+add_versions (SafeguardCatalogue *catalogue, SafeguardJson *builder)
 {
   safeguard_json_add_text (builder, "library_version", safeguard_get_version ());
+  safeguard_json_add_text (builder, "packs_version",
+                           catalogue != NULL ? safeguard_catalogue_get_packs_version (catalogue)
+                                             : NULL);
 }
 
 void
-safeguard_door_write_error (const GError *error, SafeguardJson *builder)
+safeguard_door_add_version (SafeguardCatalogue *catalogue, SafeguardJson *builder)
+{
+  safeguard_newest_write (NULL, catalogue, builder);
+  add_versions (catalogue, builder);
+}
+
+void
+safeguard_door_write_error (SafeguardCatalogue *catalogue,
+                            const GError *error,
+                            SafeguardJson *builder)
 {
   safeguard_json_begin_object (builder);
   write_issue (safeguard_error_peek_issue (error), builder);
-  safeguard_door_add_version (builder);
+  add_versions (catalogue, builder);
   safeguard_json_end_object (builder);
 }
 
@@ -300,7 +313,7 @@ add_picture (SafeguardJson *answer, const SafeguardRequest *request)
  * "cut_short" where on lines that were not written to their end, "unread" where the request has
  * keys that are of other verbs, and "danger" that stands in what it is silent on. */
 static char *
-end_answer (SafeguardJson *answer, const SafeguardRequest *request)
+end_answer (SafeguardJson *answer, const SafeguardRequest *request, SafeguardCatalogue *catalogue)
 {
   add_stand_in (answer, request->stand_ins);
   safeguard_request_write_taken (request, answer);
@@ -319,7 +332,8 @@ end_answer (SafeguardJson *answer, const SafeguardRequest *request)
     }
   if (request->draws)
     add_picture (answer, request);
-  safeguard_door_add_version (answer);
+  safeguard_newest_write (request->newest, catalogue, answer);
+  add_versions (catalogue, answer);
 
   return safeguard_json_to_text (answer);
 }
@@ -327,8 +341,12 @@ end_answer (SafeguardJson *answer, const SafeguardRequest *request)
 const SafeguardVocabulary *
 safeguard_door_get_danger (SafeguardDoor *self)
 {
+  /* Newer packs than those that are pinned know more words for it. */
+  SafeguardCatalogue *newest = safeguard_catalogue_peek_newest (self->catalogue);
+
   if (g_once_init_enter (&self->danger))
-    g_once_init_leave (&self->danger, (gsize)safeguard_danger_collect_words (self->catalogue));
+    g_once_init_leave (&self->danger, (gsize)safeguard_danger_collect_words (
+                                          newest != NULL ? newest : self->catalogue));
 
   return (const SafeguardVocabulary *)self->danger;
 }
@@ -346,18 +364,23 @@ find_id (const SafeguardRequest *request)
 }
 
 static char *
-answer_request (SafeguardDoor *self,
-                const char *request,
-                const SafeguardAside *aside,
-                SafeguardJson *(*begin) (void))
+answer_by (SafeguardDoor *self,
+           SafeguardNewest *newest,
+           const char *request,
+           const SafeguardAside *aside,
+           SafeguardJson *(*begin) (void))
 {
+  SafeguardCatalogue *catalogue = newest->set_aside != NULL
+                                      ? safeguard_catalogue_peek_newest (self->catalogue)
+                                      : self->catalogue;
   SafeguardRequest read;
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardJson) answer = begin ();
-  gboolean good = safeguard_request_read (&read, self->catalogue, request, aside->request, &error);
+  gboolean good = safeguard_request_read (&read, catalogue, request, aside->request, &error);
   char *text;
 
   read.door = self;
+  read.newest = newest;
   read.beside = aside->beside;
   read.n_beside = aside->n_beside;
   read.progress = aside->progress;
@@ -368,13 +391,13 @@ answer_request (SafeguardDoor *self,
   if (aside->id != NULL)
     *aside->id = find_id (&read);
   if (good)
-    text = end_answer (answer, &read);
+    text = end_answer (answer, &read, catalogue);
   else
     {
       /* What was begun is no answer. */
       g_autoptr (SafeguardJson) refusal = begin ();
 
-      safeguard_refusal_begin (refusal, error);
+      safeguard_refusal_begin (refusal, catalogue, error);
       /* Cases by which policies are compared are of any year, and nobody waits for the police. */
       if (read.verb == NULL || !g_str_has_prefix (read.verb, "policy-"))
         safeguard_refusal_add_danger (self, request, strlen (request), aside, refusal);
@@ -388,6 +411,28 @@ answer_request (SafeguardDoor *self,
   safeguard_request_clear (&read);
 
   return text;
+}
+
+/* No pin hides danger: where only the newest packs see it, they answer. */
+static char *
+answer_request (SafeguardDoor *self,
+                const char *request,
+                const SafeguardAside *aside,
+                SafeguardJson *(*begin) (void))
+{
+  g_auto (SafeguardNewest) newest = {0};
+
+  safeguard_newest_ask (&newest, self, request, aside);
+
+  g_autofree char *text = answer_by (self, &newest, request, aside, begin);
+
+  if (!newest.misses_danger)
+    return g_steal_pointer (&text);
+  if (aside->id != NULL)
+    g_clear_pointer (aside->id, g_free);
+  safeguard_newest_take_over (&newest, self->catalogue);
+
+  return answer_by (self, &newest, request, aside, begin);
 }
 
 char *

@@ -16,7 +16,8 @@ static GPrivate last_error = G_PRIVATE_INIT (g_free);
 static void
 keep_error (GError *error)
 {
-  g_private_replace (&last_error, error != NULL ? safeguard_door_error_to_line (error) : NULL);
+  g_private_replace (&last_error,
+                     error != NULL ? safeguard_door_error_to_line (NULL, error) : NULL);
   g_clear_error (&error);
 }
 
@@ -185,7 +186,7 @@ safeguard_plain_answer_files (int64_t number,
   if (door == NULL)
     return NULL;
   if (!add_up (data, sizes, n_files, &watched.all, &error))
-    return safeguard_door_error_to_line (error);
+    return safeguard_door_error_to_line (safeguard_door_peek_catalogue (door), error);
 
   g_autoptr (GPtrArray) bytes = borrow_files (data, sizes, n_files);
   const SafeguardCaseFiles files

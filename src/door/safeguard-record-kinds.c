@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-level-ruling-private.h"
+#include "safeguard-newest-private.h"
 #include "safeguard-request-keys-private.h"
 
 /* Every kind of record, once. The verbs, comparing, the diary and the statistics read this table;
@@ -403,6 +404,8 @@ safeguard_door_judge (SafeguardRequest *request,
       safeguard_request_place (request, "policy", error);
       return FALSE;
     }
+  if (request->newest != NULL)
+    safeguard_newest_compare (request->newest, ruling);
   if (request->headline && kind->write_headline != NULL)
     kind->write_headline (ruling, builder);
   else if (request->first_screen)

@@ -35,11 +35,11 @@ safeguard_refusal_find_id (GBytes *bytes)
 }
 
 void
-safeguard_refusal_begin (SafeguardJson *answer, const GError *error)
+safeguard_refusal_begin (SafeguardJson *answer, SafeguardCatalogue *catalogue, const GError *error)
 {
   safeguard_json_begin_object (answer);
   safeguard_json_set_name (answer, "error");
-  safeguard_door_write_error (error, answer);
+  safeguard_door_write_error (catalogue, error, answer);
 }
 
 static void
@@ -76,17 +76,18 @@ safeguard_refusal_add_danger (SafeguardDoor *door,
 }
 
 char *
-safeguard_door_error_to_line (const GError *error)
+safeguard_door_error_to_line (SafeguardCatalogue *catalogue, const GError *error)
 {
   g_autoptr (SafeguardJson) answer = safeguard_json_new_line ();
 
-  safeguard_refusal_begin (answer, error);
+  safeguard_refusal_begin (answer, catalogue, error);
 
   return safeguard_json_to_text (answer);
 }
 
 char *
 safeguard_door_refuse_in_a_line (SafeguardDoor *self,
+                                 SafeguardCatalogue *catalogue,
                                  const GError *error,
                                  const char *request,
                                  gsize length,
@@ -96,7 +97,7 @@ safeguard_door_refuse_in_a_line (SafeguardDoor *self,
 
   if (aside->id != NULL)
     *aside->id = safeguard_refusal_find_id (aside->beside[0].bytes);
-  safeguard_refusal_begin (answer, error);
+  safeguard_refusal_begin (answer, catalogue, error);
   safeguard_refusal_add_danger (self, request, length, aside, answer);
 
   return safeguard_json_to_text (answer);

@@ -20,6 +20,8 @@ typedef struct
 /* Told of long work how much of it is done. */
 typedef void (*SafeguardProgressFunc) (guint done, guint all, gpointer data);
 
+typedef struct _SafeguardNewest SafeguardNewest;
+
 /* One request, read: what every verb has in common. */
 typedef struct
 {
@@ -70,6 +72,7 @@ typedef struct
   GPtrArray *not_covered;
   SafeguardProgressFunc progress; /* NULL: nobody watches */
   gpointer progress_data;
+  SafeguardNewest *newest; /* what its ruling is held against; borrowed; NULL: nothing */
 } SafeguardRequest;
 
 /* Answers one verb: writes one JSON value into @builder, or returns FALSE with an error, or with a
@@ -311,11 +314,13 @@ typedef struct
 char *safeguard_door_answer_in_a_line (SafeguardDoor *self,
                                        const char *request,
                                        const SafeguardAside *aside);
-/* `{"error":{...}}`; (transfer full) */
-char *safeguard_door_error_to_line (const GError *error);
+/* `{"error":{...}}`; @catalogue is NULL where no packs were read, here and below. (transfer full)
+ */
+char *safeguard_door_error_to_line (SafeguardCatalogue *catalogue, const GError *error);
 /* The same of what was asked and could not be read at all: with the danger that it names. (transfer
  * full) */
 char *safeguard_door_refuse_in_a_line (SafeguardDoor *self,
+                                       SafeguardCatalogue *catalogue,
                                        const GError *error,
                                        const char *request,
                                        gsize length,
@@ -323,10 +328,11 @@ char *safeguard_door_refuse_in_a_line (SafeguardDoor *self,
 gboolean safeguard_door_line_is_error (const char *line);
 /* The words that name danger, collected when something is refused for the first time. Borrowed. */
 const SafeguardVocabulary *safeguard_door_get_danger (SafeguardDoor *self);
-/* "library_version", which every answer has. */
-void safeguard_door_add_version (SafeguardJson *builder);
+/* "library_version" and "packs_version", which every answer has, and "pinned" where that is so. */
+void safeguard_door_add_version (SafeguardCatalogue *catalogue, SafeguardJson *builder);
 /* `{"error":{...}` */
-void safeguard_refusal_begin (SafeguardJson *answer, const GError *error);
+void
+safeguard_refusal_begin (SafeguardJson *answer, SafeguardCatalogue *catalogue, const GError *error);
 /* ... `,"id":"..."` of one case of many, and `,"danger":{...}`, if any text of what was asked names
  * it. */
 void safeguard_refusal_add_danger (SafeguardDoor *door,
@@ -339,5 +345,7 @@ void safeguard_refusal_add_danger (SafeguardDoor *door,
  */
 char *safeguard_refusal_find_id (GBytes *bytes);
 void safeguard_door_write_issue (gpointer issue, SafeguardJson *builder);
-/* The issue of an error, with the version of the library: whoever catches it has both. */
-void safeguard_door_write_error (const GError *error, SafeguardJson *builder);
+/* The issue of an error, with the versions of library and packs: whoever catches it has all. */
+void safeguard_door_write_error (SafeguardCatalogue *catalogue,
+                                 const GError *error,
+                                 SafeguardJson *builder);

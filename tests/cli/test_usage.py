@@ -103,7 +103,7 @@ class UsageTest(CommandTest):
                 self.assertEqual(f'  {verb} ' in shown, verb.startswith('policy '))
 
     def test_version(self):
-        self.assertRegex(self.text('--version'), r'^safeguard 1\.\d+\.\d+\n$')
+        self.assertRegex(self.text('--version'), r'^safeguard 1\.\d+\.\d+\npacks \d{4}\.\d\d\.\d\d\n')
 
     def test_an_answer_that_cannot_be_written_is_told(self):
         """On a full disk, to a reader that has gone, and where the shell closed the output. The examples of all

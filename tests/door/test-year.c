@@ -55,6 +55,7 @@ test_alike (void)
       1);
   json_object_remove_member (answer, "choices");
   json_object_remove_member (answer, "library_version");
+  json_object_remove_member (answer, "packs_version");
   g_assert_true (json_node_equal (one, other));
 }
 

@@ -49,7 +49,7 @@ class WrittenTest(unittest.TestCase):
             [os.environ['SAFEGUARD'], 'caseload', *files, *words, '--json', '--output', book]))
         self.assertEqual({member: answer[member] for member in told}, told)
         self.assertTrue(answer['activity'])
-        self.assertEqual(set(answer) - set(told) - {'workbook', 'library_version'},
+        self.assertEqual(set(answer) - set(told) - {'workbook'},
                          set() if 'publish' in options else {'overdue', 'due_soon'})
         sheets = cells(base64.b64decode(answer['workbook'], validate=True))
         self.assertEqual(sheets, cells(book.read_bytes()))

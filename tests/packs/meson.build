@@ -30,6 +30,10 @@ test('packs-finds', python,
   suite: 'packs',
   timeout: 120,
 )
+test('packs-kept', python,
+  args: [files('test_kept.py'), meson.project_source_root()],
+  suite: 'packs',
+)
 test('packs-coverage', python,
   args: [files('test_coverage.py'), meson.project_source_root()],
   env: {'PYTHONDONTWRITEBYTECODE': '1'},

@@ -11,7 +11,7 @@ foreach name : ['announced', 'catalogue', 'form', 'lapsed', 'many-events', 'over
       include_directories: test_inc, dependencies: safeguard_dep),
     env: policy_env, suite: ['unit', 'policy'], protocol: 'tap')
 endforeach
-foreach name : ['suppression']
+foreach name : ['releases', 'suppression']
   test('policy-' + name,
     executable('test-' + name, 'test-' + name + '.c', dependencies: internal_dep),
     env: policy_env, suite: ['unit', 'policy'], protocol: 'tap', timeout: 120)

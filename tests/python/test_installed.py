@@ -35,6 +35,11 @@ class Installed(unittest.TestCase):
         self.assertEqual(catalogue.get_policy('our-town', '2020-01-01').edition, 'our-town-2019')
         self.assertIn('stockport', catalogue.areas)
 
+    def test_who_pins_a_version_has_them_too(self):
+        catalogue = Safeguard.Catalogue.new_pinned('2026.12.23', None, None)
+        self.assertIn('our-town', catalogue.areas)
+        self.assertEqual(catalogue.get_packs_version(), '2026.12.23+own')
+
     def test_who_does_not_is_answered_alike_everywhere(self):
         self.assertNotIn('our-town', Safeguard.Catalogue.new(None).areas)
 

@@ -19,6 +19,7 @@ for (const [code, options] of [
 
 const [door, other] = await Promise.all([open(), open()]);
 assert.equal(door.answer({'safeguard-request': 1, verb: 'policy-list'}).library_version, version);
+assert.match(door.answer({'safeguard-request': 1, verb: 'policy-list'}).packs_version, /^\d{4}\.\d\d\.\d\d$/);
 assert.equal(door.workingDays('2019-12-20', 15), '2020-01-15');
 assert.equal((await door.answerAsync(day)).date, '2020-01-15');
 assert.throws(() => door.assess('leeds', {present: ['in danger'], hair: 'red'}),

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-cli-private.h"
+
+/* Which packs answer the command, and how it says so. */
+
+/* Those that were read last, borrowed; NULL if none were, or they could not be. */
+SafeguardCatalogue *safeguard_cli_peek_packs (void);
+/* The text of a JSON object that has members, with those that say which library and packs answered.
+ * (transfer full) */
+char *safeguard_cli_add_versions (const char *object);
+/* The lines of --version that are about packs. */
+void safeguard_cli_print_packs_version (void);
