@@ -85,10 +85,12 @@ safeguard_newest_compare (SafeguardNewest *self, SafeguardRuling *ruling)
     return;
 
   g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (ruling);
+  /* Packs that do not say how soon are taken to say no more than "next". */
+  SafeguardUrgency urgency = MAX (safeguard_summary_get_urgency (summary), SAFEGUARD_URGENCY_NEXT);
 
   if (safeguard_summary_is_danger (summary))
     self->misses_danger = FALSE;
-  else if (self->urgency > safeguard_summary_get_urgency (summary)
+  else if (self->urgency > urgency
            || (self->duty != NULL && g_strcmp0 (self->duty, find_duty (ruling)) != 0))
     {
       self->differs

@@ -151,17 +151,16 @@ class Pinned(CommandTest):
 
     def test_no_pin_hides_danger(self):
         """By whatever name today's packs know it, and whether the older ones refuse that name or leave it out."""
-        for name in ('immediate-danger', 'overdose', 'life-at-risk', 'being-attacked', 'unconscious', 'needs-999'):
-            for record in ({'present': [name]}, {'facts': {name: True}}):
-                with self.subTest(record):
-                    if 'error' in json.loads(self.run_command('assess', *LEEDS, '--json', '-', given=contact(**record))[1]):
-                        continue
-                    self.assertTrue(self.assess(*PIN, **record)['summary']['danger'])
-                    out = self.run_command('assess', *LEEDS, *PIN, '-', given=contact(**record))[1]
-                    self.assertEqual(out.splitlines()[0], '!!! IMMEDIATE DANGER')
+        for name in ('immediate-danger', 'overdose', 'life-at-risk', 'being-hurt-now', 'unconscious', 'needs-999'):
+            with self.subTest(name):
+                self.assertTrue(self.assess(*PIN, present=[name])['summary']['danger'])
+                out = self.text('assess', *LEEDS, *PIN, '-', given=contact(present=[name]))
+                self.assertEqual(out.splitlines()[0], '!!! IMMEDIATE DANGER')
+                refused = self.run_command('assess', *LEEDS, *PIN, '--json', '-', given=contact(present=[name], hair='red'))
+                self.assertIn('999', json.loads(refused[1])['danger']['says'])
 
     def test_where_only_the_newest_packs_see_danger_they_answer(self):
-        answer = self.assess(*PIN, present=['needs-999'])
+        answer = self.assess(*PIN, present=['being-hurt-now'])
         self.assertEqual((answer['packs_version'], answer['pinned']['set_aside']), (OWN, True))
         self.assertIn('do not see this danger', answer['summary']['notices'][0])
         answer = self.assess(*PIN, present=['immediate-danger'])
@@ -173,9 +172,12 @@ class Pinned(CommandTest):
         answer = self.assess(*PIN, **record)
         self.assertEqual((answer['packs_version'], answer['pinned']['newest_say']), (FIRST, says))
         self.assertEqual(answer['summary']['notices'][1], says)
-        self.assertIsNone(self.assess(*PIN, present=['significant-harm'])['pinned']['newest_say'])
+        self.assertIsNone(self.assess(*PIN, present=['immediate-danger'])['pinned']['newest_say'])
+        well = self.assess(*PIN, present=['good-progress'], absent=['immediate-danger', 'signs-of-harm',
+                                                                    'likely-significant-harm', 'significant-harm'])
+        self.assertIsNone(well['pinned']['newest_say'])
 
-        lines = b'\n'.join([contact(id='a', **record), contact(id='b', present=['needs-999'])])
+        lines = b'\n'.join([contact(id='a', **record), contact(id='b', present=['being-hurt-now'])])
         out = self.text('assess', *LEEDS, *PIN, self.file('cases.jsonl', lines)).splitlines()
         self.assertIn(TOLD, out[0])
         self.assertRegex(out[1], '^b: .*999')
