@@ -265,7 +265,7 @@ export type OfPeriods<T> = Omit<T, 'period' | 'year'> & {period: readonly string
 /** That older packs are pinned than the newest that are held. */
 export interface Pinned {
   says: string;
-  /** What the newest packs say of the child, where that is sooner or another duty. */
+  /** What the newest packs say of the child, where that is more urgent, another duty, or another act in danger. */
   newest_say: string | null;
   /** The newest packs answered, as only they see immediate danger. */
   set_aside: boolean;

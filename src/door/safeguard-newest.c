@@ -87,11 +87,16 @@ safeguard_newest_compare (SafeguardNewest *self, SafeguardRuling *ruling)
   g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (ruling);
   /* Packs that do not say how soon are taken to say no more than "next". */
   SafeguardUrgency urgency = MAX (safeguard_summary_get_urgency (summary), SAFEGUARD_URGENCY_NEXT);
+  gboolean is_danger = safeguard_summary_is_danger (summary);
+  /* In danger it matters whom to ring: an ambulance, or the police. */
+  gboolean differs
+      = is_danger ? self->misses_danger
+                        && g_strcmp0 (self->headline, safeguard_summary_get_headline (summary)) != 0
+                  : self->urgency > urgency
+                        || (self->duty != NULL && g_strcmp0 (self->duty, find_duty (ruling)) != 0);
 
-  if (safeguard_summary_is_danger (summary))
-    self->misses_danger = FALSE;
-  else if (self->urgency > urgency
-           || (self->duty != NULL && g_strcmp0 (self->duty, find_duty (ruling)) != 0))
+  self->misses_danger = self->misses_danger && !is_danger;
+  if (differs)
     {
       self->differs
           = safeguard_phrase_fill ("summary-by-newest", "headline", self->headline, (char *)NULL);

@@ -141,7 +141,9 @@ class Periods(unittest.TestCase):
         paths = self.censuses()
         alone = {'2023-24 Q3': ('--period', '2023-24 Q3'), '2022-23': ('--year', '2022-23'), 'rolling': ('--rolling',),
                  '2023-12-15': ('--year', '2023-12-15'), '2023-24 Q2 Rolling': ('--period', '2023-24 Q2', '--rolling')}
-        self.assertEqual(self.answer(*paths, *options(alone))['periods'],
+        whole = self.answer(*paths, *options(alone))
+        periods = whole.pop('periods')
+        self.assertEqual([{**period, **whole} for period in periods],
                          [self.answer(*paths, *said) for said in alone.values()])
         self.assertEqual([(one['from'], one['to']) for one in
                           self.answer(*paths, *options(QUARTERS[:2]), '--rolling')['periods']],

@@ -156,7 +156,8 @@ class Pinned(CommandTest):
                 self.assertTrue(self.assess(*PIN, present=[name])['summary']['danger'])
                 out = self.text('assess', *LEEDS, *PIN, '-', given=contact(present=[name]))
                 self.assertEqual(out.splitlines()[0], '!!! IMMEDIATE DANGER')
-                refused = self.run_command('assess', *LEEDS, *PIN, '--json', '-', given=contact(present=[name], hair='red'))
+                wrong = contact(present=[name], hair='red')
+                refused = self.run_command('assess', *LEEDS, *PIN, '--json', '-', given=wrong)
                 self.assertIn('999', json.loads(refused[1])['danger']['says'])
 
     def test_where_only_the_newest_packs_see_danger_they_answer(self):
@@ -172,7 +173,7 @@ class Pinned(CommandTest):
         answer = self.assess(*PIN, **record)
         self.assertEqual((answer['packs_version'], answer['pinned']['newest_say']), (FIRST, says))
         self.assertEqual(answer['summary']['notices'][1], says)
-        self.assertIsNone(self.assess(*PIN, present=['immediate-danger'])['pinned']['newest_say'])
+        self.assertIn('ambulance', self.assess(*PIN, present=['overdose'])['pinned']['newest_say'])
         well = self.assess(*PIN, present=['good-progress'], absent=['immediate-danger', 'signs-of-harm',
                                                                     'likely-significant-harm', 'significant-harm'])
         self.assertIsNone(well['pinned']['newest_say'])

@@ -84,7 +84,7 @@ class UsageTest(CommandTest):
                 shown = self.text(*verb.split(), '--help')
                 self.assertEqual(self.text('help', *verb.split()), shown)
                 options = re.findall(r'^ .*?(--[a-z-]+)', shown.split('Examples:')[0], re.M)
-                packs = set() if verb in KEYS else {'--packs', '--require-signed'}
+                packs = set() if verb in KEYS else {'--packs', '--packs-version', '--require-signed'}
                 self.assertEqual(set(options), takes | packs | {'--key', '--json', '--help'})
                 examples = shown.split('Examples:')[1]
                 self.assertRegex(examples, re.escape(f'safeguard {verb}'))

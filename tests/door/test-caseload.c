@@ -77,7 +77,11 @@ expect_same (const char *more, const char *option, const char *value)
                 NULL);
   g_assert_cmpint (status, ==, 0);
   g_assert_true (g_str_has_suffix (said, "\n}\n"));
-  said[strlen (said) - strlen ("\n}\n")] = '\0';
+  /* Both end in the same versions. */
+  char *versions = strstr (said, ",\n  \"library_version\"");
+
+  g_assert_true (g_str_has_suffix (answer, g_strchomp (versions)));
+  *versions = '\0';
   g_assert_cmpuint (strlen (said), >, 1000);
   answer[strlen (said)] = '\0';
   g_assert_cmpstr (answer, ==, said);
