@@ -3,8 +3,51 @@
 
 #include <string.h>
 
-/* Choices as people type them: by value, by their words, or by their number in the list. What is
- * chosen is a set of bits, as no list is longer than a screen. */
+#include "safeguard-time-of-day-private.h"
+
+/* Choices as people type them: by value, by their words, by other words that the question has
+ * for them, or by their number in the list. What is chosen is a set of bits, as no list is longer
+ * than a screen. */
+
+/* Its letters and figures, small and without "the": "S.47" and "s 47" are alike. (transfer full) */
+static char *
+squeeze (const char *text)
+{
+  GString *out = g_string_new (NULL);
+
+  safeguard_written_take (&text, "the");
+  for (const char *c = text; *c != '\0'; c++)
+    if (strchr (" .-'", *c) == NULL)
+      g_string_append_c (out, g_ascii_tolower (*c));
+  g_string_replace (out, "’", "", 0);
+
+  return g_string_free (out, FALSE);
+}
+
+/* Words that stand under several choices, such as "all three", choose them all. */
+static guint64
+find_by_other_words (const SafeguardReply *reply, const char *text)
+{
+  const SafeguardNode *also = safeguard_node_get (reply->question, "also");
+  g_autofree char *typed = squeeze (text);
+  guint64 chosen = 0;
+
+  for (guint i = 0; i < reply->values->len; i++)
+    {
+      const SafeguardNode *others = safeguard_node_get (also, g_ptr_array_index (reply->values, i));
+
+      if (others != NULL)
+        SAFEGUARD_NODE_FOREACH (other, others)
+          {
+            g_autofree char *words = squeeze (other->text);
+
+            if (strcmp (typed, words) == 0)
+              chosen |= G_GUINT64_CONSTANT (1) << i;
+          }
+    }
+
+  return chosen;
+}
 
 static guint64
 find_one (const SafeguardReply *reply, const char *said)
@@ -26,7 +69,7 @@ find_one (const SafeguardReply *reply, const char *said)
         return G_GUINT64_CONSTANT (1) << i;
     }
 
-  return 0;
+  return find_by_other_words (reply, text);
 }
 
 /* "3-5" */
@@ -40,20 +83,46 @@ find_range (const SafeguardReply *reply, const char *text)
   return last >= first && last != 0 ? 2 * last - first : 0;
 }
 
-/* "1 3-5 and 8"; 0 if one of them is none. */
+/* "1 3-5 8"; 0 if one of them is none. */
 static guint64
-find_each (const SafeguardReply *reply, const char *text)
+find_words (const SafeguardReply *reply, const char *text)
 {
-  g_auto (GStrv) words = g_strsplit_set (text, " \t\n;", -1);
+  g_auto (GStrv) words = g_strsplit_set (text, " \t\n", -1);
   guint64 chosen = 0;
 
   for (guint i = 0; words[i] != NULL; i++)
     {
       guint64 one = find_one (reply, words[i]) | find_range (reply, words[i]);
 
-      if (one == 0 && *words[i] != '\0' && strcmp (words[i], "and") != 0)
+      /* "all teachers" are not all, and teachers. */
+      if ((one == 0 && *words[i] != '\0') || g_ascii_strcasecmp (words[i], "all") == 0)
         return 0;
       chosen |= one;
+    }
+
+  return chosen;
+}
+
+/* "1 3-5 and 8", "the local authority & health"; 0 if one of them is none. */
+static guint64
+find_each (const SafeguardReply *reply, const char *text)
+{
+  g_autoptr (GString) plain = g_string_ascii_down (g_string_prepend_c (g_string_new (text), ' '));
+  guint64 chosen = 0;
+
+  g_string_replace (plain, " and ", ";", 0);
+
+  g_auto (GStrv) parts = g_strsplit_set (plain->str, ";&", -1);
+
+  for (guint i = 0; parts[i] != NULL; i++)
+    {
+      guint64 found = find_one (reply, g_strstrip (parts[i]));
+
+      if (found == 0)
+        found = find_words (reply, parts[i]);
+      if (found == 0 && *parts[i] != '\0')
+        return 0;
+      chosen |= found;
     }
 
   return chosen;

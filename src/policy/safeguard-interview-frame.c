@@ -123,23 +123,75 @@ safeguard_reply_read_area (const SafeguardInterview *interview,
     safeguard_reply_take (reply, area, name);
 }
 
+/* A day, or the first of a month or a year; 0 if it is none. */
+static SafeguardDayNumber
+read_day (const char *text, gboolean *is_about)
+{
+  SafeguardDayNumber day;
+
+  *is_about = !safeguard_day_number_parse (text, NULL, &day, NULL);
+
+  return *is_about ? safeguard_pack_read_beginning (text) : day;
+}
+
+/* "2025/26" is a financial year, which begins in April; "2025-28" begins with its first year. */
+static SafeguardDayNumber
+read_years (const char *first, const char *last)
+{
+  guint64 from, to;
+
+  if (!g_ascii_string_to_unsigned (first, 10, 1000, 9999, &from, NULL)
+      || !g_ascii_string_to_unsigned (last, 10, 0, 9999, &to, NULL))
+    return 0;
+  to += to < 100 ? from - from % 100 : 0;
+
+  g_autofree char *month = g_strconcat (to == from + 1 ? "April " : "", first, NULL);
+
+  return to > from ? safeguard_pack_read_beginning (month) : 0;
+}
+
+/* The first day of "April 2025 - March 2027"; 0 unless a later end can be read too. */
+static SafeguardDayNumber
+read_period (const char *text, gboolean *is_about)
+{
+  static const char *const between[] = {" to ", " until ", "-", "–", "—", "/"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (between); i++)
+    for (const char *at = strstr (text, between[i]); at != NULL; at = strstr (at + 1, between[i]))
+      {
+        g_autofree char *first = g_strstrip (g_strndup (text, (gsize)(at - text)));
+        g_autofree char *last = g_strstrip (g_strdup (at + strlen (between[i])));
+        gboolean ends_about;
+        SafeguardDayNumber from = read_day (first, is_about);
+        SafeguardDayNumber of_years = read_years (first, last);
+
+        if (of_years != 0)
+          return of_years;
+        if (from != 0 && read_day (last, &ends_about) > from)
+          return from;
+      }
+
+  return 0;
+}
+
 void
 safeguard_reply_read_first_day (const SafeguardInterview *interview,
                                 SafeguardReply *reply,
                                 const char *text)
 {
   const char *area = safeguard_interview_say (interview, "area", 0);
-  SafeguardDayNumber day = 0;
+  gboolean is_about = FALSE;
 
   if (safeguard_written_take (&text, "from"))
     text += strspn (text, " ");
-  if (g_ascii_strcasecmp (text, "today") == 0)
-    day = interview->today;
-  else if (!safeguard_day_number_parse (text, NULL, &day, NULL))
-    {
-      day = safeguard_pack_read_beginning (text);
-      reply->sort = "about";
-    }
+
+  SafeguardDayNumber day
+      = g_ascii_strcasecmp (text, "today") == 0 ? interview->today : read_day (text, &is_about);
+  gboolean is_period = day == 0;
+
+  if (is_period)
+    day = read_period (text, &is_about);
+  reply->sort = is_about ? "about" : NULL;
 
   if (day == 0)
     safeguard_reply_refuse (reply, "That is no day. Type it with its year, such as 1 April 2027, "
@@ -152,8 +204,9 @@ safeguard_reply_read_first_day (const SafeguardInterview *interview,
   else
     {
       g_autofree char *words = safeguard_day_number_to_text (day);
-      g_autofree char *said = g_strconcat (words + strlen ("Mon "),
-                                           reply->sort != NULL ? ", as no day is given" : "", NULL);
+      g_autofree char *said
+          = g_strconcat (words + strlen ("Mon "), reply->sort != NULL ? ", as no day is given" : "",
+                         is_period ? "; the pack gets no last day" : "", NULL);
 
       reply->number = day;
       safeguard_reply_take (reply, text, said);

@@ -155,18 +155,51 @@ safeguard_new_pack_find_actor (SafeguardNewPack *self, const char *name)
   return self->actors != NULL ? safeguard_actors_find_called (self->actors, name, NULL) : NULL;
 }
 
+/* In small letters and without its article. */
+static const char *
+make_bare (SafeguardNewPack *self, const char *name)
+{
+  static const char *const articles[] = {"the ", "a ", "an "};
+  const char *small = keep (self, g_utf8_casefold (name, -1));
+
+  for (guint i = 0; i < G_N_ELEMENTS (articles); i++)
+    if (g_str_has_prefix (small, articles[i]))
+      return small + strlen (articles[i]);
+
+  return small;
+}
+
+/* A partner, or a national actor by a name that is its alone. The last words of a name, such as
+ * "the panel", are in an area's document those of a body of the area. */
+static const char *
+find_by_own_name (SafeguardNewPack *self, const char *name)
+{
+  const char *id = safeguard_new_pack_find_actor (self, name);
+
+  if (id == NULL || safeguard_actors_is_partner (self->actors, id))
+    return id;
+
+  const char *called = make_bare (self, name);
+  const char *whole = make_bare (self, safeguard_actors_name (self->actors, id));
+  const char *slug = keep (self, make_slug (called));
+  gboolean is_listed = safeguard_actors_find (self->actors, slug, NULL) != NULL;
+  g_autofree char *words = g_strdelimit (g_strdup (slug), "-", ' ');
+  gboolean is_short = g_str_has_suffix (whole, words);
+
+  return strcmp (called, whole) == 0 || (is_listed && !is_short) ? id : NULL;
+}
+
 const char *
 safeguard_new_pack_make_actor (SafeguardNewPack *self,
                                const char *name,
                                const char *id,
                                const char *cite)
 {
-  const char *small = keep (self, g_utf8_casefold (name, -1));
-  const char *called = g_str_has_prefix (small, "the ") ? small + strlen ("the ") : small;
+  const char *called = make_bare (self, name);
   const char *known = g_hash_table_lookup (self->declared, called);
 
   if (known == NULL && id == NULL)
-    known = safeguard_new_pack_find_actor (self, name);
+    known = find_by_own_name (self, name);
   if (known != NULL)
     return known;
 

@@ -61,6 +61,21 @@ take_number (const char **at)
   return one > 9 ? -1 : 20 + 10 * ten + MAX (one, 0);
 }
 
+/* "half", "50%", "two thirds", "2/3" */
+static gboolean
+is_share (const char *text)
+{
+  static const char *const signs[]
+      = {"%", "/", "½", "⅓", "⅔", "cent", "half", "third", "quarter", "fifth", "majority"};
+  g_autofree char *small = g_ascii_strdown (text, -1);
+
+  for (guint i = 0; i < G_N_ELEMENTS (signs); i++)
+    if (strstr (small, signs[i]) != NULL)
+      return TRUE;
+
+  return FALSE;
+}
+
 void
 safeguard_reply_read_number (const SafeguardInterview *interview,
                              SafeguardReply *reply,
@@ -68,13 +83,15 @@ safeguard_reply_read_number (const SafeguardInterview *interview,
 {
   const char *of = safeguard_node_say (reply->question, "of");
   gint64 least = 0, most = of != NULL ? safeguard_interview_count (interview, of) : 0;
+  const char *share = is_share (text) ? safeguard_node_say (reply->question, "if-share") : NULL;
   int number = take_number (&text);
 
   safeguard_node_as_integer (safeguard_node_get (reply->question, "least"), 0, 100, NULL, &least);
   safeguard_node_as_integer (safeguard_node_get (reply->question, "most"), 0, 100, NULL, &most);
   if (*text != '\0' || number < least || number > most)
     {
-      safeguard_reply_refuse (reply, "Type a number from %d to %d.", (int)least, (int)most);
+      safeguard_reply_refuse (reply, "%s%sType a number from %d to %d.", share != NULL ? share : "",
+                              share != NULL ? " " : "", (int)least, (int)most);
       return;
     }
 
@@ -114,6 +131,15 @@ safeguard_reply_read_money (const SafeguardInterview *interview,
                  : cut_off (sum, "m") || cut_off (sum, "million") ? 1000000
                                                                   : 1;
 
+  const char *point = strchr (sum, '.');
+
+  /* "20.000" is twenty thousand to some; "1.250m" is plain. */
+  if (times == 1 && point != NULL && strspn (point + 1, DIGITS) > 2)
+    {
+      safeguard_reply_refuse (
+          reply, "Pence have two figures. Type thousands with a comma, such as £20,000.");
+      return;
+    }
   if (!safeguard_pounds_parse (is_nothing ? "0" : sum, &pounds, NULL) || pounds.pence < 0
       || pounds.pence > (gint64)MOST_POUNDS * 100 / times)
     {
@@ -145,7 +171,6 @@ spell_limit (const char *text, gboolean *is_bare)
       {"business day", "working days"},
   };
 
-  safeguard_written_take (&text, "within");
   if (safeguard_written_take (&text, "immediately") || strcmp (text, "at once") == 0)
     return *text == '\0' || strcmp (text, "at once") == 0 ? g_strdup ("at once") : NULL;
 
@@ -159,9 +184,42 @@ spell_limit (const char *text, gboolean *is_bare)
     if (strcmp (unit, same[i][0]) == 0)
       unit = same[i][1];
   *is_bare = strcmp (unit, "days") == 0;
+  if (strcmp (unit, "working weeks") == 0 || strcmp (unit, "working week") == 0)
+    return g_strdup_printf ("%d working days", 5 * count);
 
   return strcmp (unit, "fortnight") == 0 ? g_strdup_printf ("%d weeks", 2 * count)
                                          : g_strdup_printf ("%d %s", count, unit);
+}
+
+/* @text without the words round it that only say that it is a limit. */
+static const char *
+strip_limit (char *text)
+{
+  static const char *const before[] = {"within",
+                                       "no later than",
+                                       "not later than",
+                                       "no more than",
+                                       "not more than",
+                                       "no longer than",
+                                       "up to",
+                                       "at most",
+                                       "a maximum of",
+                                       "maximum of",
+                                       "maximum",
+                                       "in",
+                                       "by",
+                                       "on",
+                                       "the",
+                                       NULL};
+  static const char *const after[] = {".", " at most", " at the latest", " or less", " maximum"};
+  const char *at = text;
+
+  for (guint i = 0; i < G_N_ELEMENTS (after); i++)
+    cut_off (text, after[i]);
+  while (take_word (&at, before) >= 0)
+    ;
+
+  return at + strspn (at, " ");
 }
 
 void
@@ -169,11 +227,26 @@ safeguard_reply_read_limit (const SafeguardInterview *interview,
                             SafeguardReply *reply,
                             const char *text)
 {
+  static const char *const same_day[] = {"same day",
+                                         "same-day",
+                                         "same working day",
+                                         "end of the day",
+                                         "end of the same day",
+                                         "end of the working day",
+                                         NULL};
   g_autofree char *small = g_ascii_strdown (text, -1);
+  const char *length = strip_limit (small);
   gboolean is_bare = FALSE;
-  g_autofree char *spelt = spell_limit (small, &is_bare);
+  g_autofree char *spelt = spell_limit (length, &is_bare);
   SafeguardLimit limit;
 
+  /* Every other limit that a pack can hold would run into the next day. */
+  if (g_strv_contains (same_day, length))
+    {
+      safeguard_reply_take (reply, "at once",
+                            "at once, the nearest to the same day that is not later");
+      return;
+    }
   if (spelt == NULL || !safeguard_limit_parse (spelt, &limit)
       || safeguard_limit_estimate_hours (&limit) > 366 * 24)
     {
@@ -212,21 +285,50 @@ read_time (const char *said)
   return -1;
 }
 
+/* The 8 of "8-8" is the evening; that of "08:00" or "8am" is not. */
+static int
+read_closing (const char *said, int opens)
+{
+  g_autofree char *text = g_strstrip (g_strdup (said));
+  g_autofree char *later = g_strconcat (text, "pm", NULL);
+  int closes = read_time (text);
+
+  return closes <= opens && opens < 12 * 60 && *text != '0' ? read_time (later) : closes;
+}
+
+/* Office hours are those of working days, so words that say just that add nothing. Other days stay,
+ * and are refused. */
+static void
+strip_weekdays (GString *text)
+{
+  static const char *const days[]
+      = {"mondays to fridays", "monday to friday", "monday - friday", "monday-friday",
+         "mon to fri",         "mon - fri",        "mon-fri",         "on weekdays",
+         "weekdays",           "on working days",  "working days"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (days); i++)
+    g_string_replace (text, days[i], "", 1);
+  g_strdelimit (text->str, ",()", ' ');
+  g_string_erase (text, 0, (gssize)strspn (text->str, ": "));
+}
+
 void
 safeguard_reply_read_hours (const SafeguardInterview *interview,
                             SafeguardReply *reply,
                             const char *text)
 {
-  static const char *const dashes[] = {"until", "to", "–", "—"};
   g_autoptr (GString) plain = g_string_ascii_down (g_string_new (text));
 
   g_string_replace (plain, "from", "", 1);
-  for (guint i = 0; i < G_N_ELEMENTS (dashes); i++)
-    g_string_replace (plain, dashes[i], "-", 1);
+  g_string_replace (plain, "–", "-", 0);
+  g_string_replace (plain, "—", "-", 0);
+  strip_weekdays (plain);
+  g_string_replace (plain, "until", "-", 1);
+  g_string_replace (plain, "to", "-", 1);
 
   g_auto (GStrv) ends = g_strsplit (plain->str, "-", -1);
   int opens = g_strv_length (ends) == 2 ? read_time (ends[0]) : -1;
-  int closes = opens >= 0 ? read_time (ends[1]) : -1;
+  int closes = opens >= 0 ? read_closing (ends[1], opens) : -1;
 
   if (closes <= opens)
     {

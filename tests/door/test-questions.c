@@ -310,6 +310,54 @@ static const char *const readings[][3] = {
     {"health-gives", "-5", NULL},
     {"health-gives", "20%", NULL},
     {"health-gives", "99999999999k", NULL},
+    {"health-gives", "20.000", NULL},
+    {"health-gives", "£20.500 a year", NULL},
+    {"health-gives", "1.250m", "£1,250,000"},
+    {"level-3-duty", "child in need", "Child in need (section 17)"},
+    {"level-3-duty", "S.17", "Child in need (section 17)"},
+    {"level-3-duty", "Child Protection", "Child protection (section 47)"},
+    {"level-3-duty", "s47", "Child protection (section 47)"},
+    {"level-3-duty", "s20", NULL},
+    {"contact-1-for", "professionals", "All professionals"},
+    {"contact-1-for", "everyone", "Anybody"},
+    {"contact-1-for", "all teachers", NULL},
+    {"contact-1-for", "parents and members of the public", "The public; Parents"},
+    {"voters", "council, police", "The council; The police"},
+    {"voters", "council, health and police", "The council; Health; The police"},
+    {"voters", "The Local Authority, the ICB, and the police", "The council; Health; The police"},
+    {"voters", "all three", "The council; Health; The police"},
+    {"voters", "all", "The council; Health; The police; Schools; Probation; The voluntary sector"},
+    {"voters", "council or police", NULL},
+    {"voters", "all but police", NULL},
+    {"vote-rule", "unanimous", "All of them"},
+    {"vote-rule", "Simple majority", "More than half of them"},
+    {"vote-rule", "two thirds majority", NULL},
+    {"step-1-limit", "same day", "at once, the nearest to the same day that is not later"},
+    {"step-1-limit", "no later than 7 working days", "7 working days"},
+    {"step-1-limit", "two working weeks", "10 working days"},
+    {"step-1-limit", "by the next working day", "1 working day"},
+    {"step-1-limit", "within a maximum of 48 hours.", "48 hours"},
+    {"step-1-limit", "no sooner than 7 days", NULL},
+    {"contact-1-hours", "Monday to Friday 9am to 5pm", "09:00-17:00"},
+    {"contact-1-hours", "8.30am – 5pm (Mon–Fri)", "08:30-17:00"},
+    {"contact-1-hours", "8-8", "08:00-20:00"},
+    {"contact-1-hours", "9am to 8am", NULL},
+    {"contact-1-hours", "17:00-09:00", NULL},
+    {"contact-1-hours", "Monday to Thursday 9am to 5pm", NULL},
+    {"first-day", "April 2025 - March 2027",
+     "1 Apr 2025, as no day is given; the pack gets no last day"},
+    {"first-day", "2025/26", "1 Apr 2025, as no day is given; the pack gets no last day"},
+    {"first-day", "2025-2028", "1 Jan 2025, as no day is given; the pack gets no last day"},
+    {"first-day", "2025-09-01 to 2027-03-31", "1 Sep 2025; the pack gets no last day"},
+    {"first-day", "April 2027 - March 2025", NULL},
+    {"first-day", "2025/24", NULL},
+    {"level-3-facts", "29", "Is the child in danger right now?"},
+    {"level-3-facts", "30", "Does the child speak or think of suicide?"},
+    {"level-3-facts", "31", "Are there signs of sexual abuse?"},
+    {"level-3-facts", "32",
+     "Has a baby who does not move about yet a bruise or another injury, whatever the "
+     "explanation?"},
+    {"level-2-facts", "sexual-abuse", NULL},
 };
 
 static void
@@ -332,6 +380,46 @@ test_readings (void)
           g_assert_nonnull (json_object_get_string_member (question, "problem"));
           g_assert_cmpstr (at (answer, "$.next"), ==, readings[i][0]);
         }
+    }
+}
+
+static void
+test_quorum_as_a_share (void)
+{
+  static const char *const shares[] = {"half", "50%", "Two thirds", "2/3"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (shares); i++)
+    {
+      g_autoptr (JsonNode) answer = INTERVIEW ("quorum-members", shares[i]);
+      JsonObject *question = find_question (answer, "quorum-members");
+
+      g_assert_nonnull (strstr (json_object_get_string_member (question, "problem"),
+                                "give the number of members"));
+    }
+}
+
+static void
+test_holders (void)
+{
+  static const char *const cases[][2] = {
+      {"the panel", "panel-2"},
+      {"Panel.", "panel-2"},
+      {"the review panel", "review-panel"},
+      {"the national panel", "panel"},
+      {"The Child Safeguarding Practice Review Panel", "panel"},
+      {"the independent scrutineer", "independent-scrutineer"},
+      {"the LADO", "designated-officer"},
+      {"the council", "local-authority"},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (JsonNode) answer = INTERVIEW ("step-3-who", cases[i][0]);
+      g_autofree char *line = g_strdup_printf ("holder: %s\n", cases[i][1]);
+
+      if (strstr (at (answer, "$.pack"), line) == NULL)
+        g_error ("'%s' is not %s", cases[i][0], cases[i][1]);
+      g_object_unref (take_pack (the_catalogue (), answer, SAFEGUARD_ISSUE_SEVERITY_WARNING));
     }
 }
 
@@ -413,6 +501,8 @@ main (int argc, char **argv)
   g_test_add_func ("/questions/dispute", test_dispute);
   g_test_add_func ("/questions/meeting", test_meeting);
   g_test_add_func ("/questions/fund", test_fund);
+  g_test_add_func ("/questions/quorum-as-a-share", test_quorum_as_a_share);
+  g_test_add_func ("/questions/holders", test_holders);
   g_test_add_func ("/questions/too-long", test_too_long);
   g_test_add_func ("/questions/text-stays-text", test_text_stays_text);
   g_test_add_func ("/questions/levels-cut-short", test_levels_cut_short);

@@ -4,6 +4,8 @@
 #   only     the question is for the first, a later or the last of them
 #   when     it is asked if each of those answers has that value or is of that sort; `given`: has any
 #   read     how the answer is read; `national` are choices, in the words of the national facts
+#   also     other words for each choice; capitals, blanks, full stops and a first "the" do not count
+#   if-share what is said to "half" or "50%" in the place of a number
 #   least, most  of a number; `of`: no more than were chosen there
 #   skip     an empty answer is one
 # A list of choices never depends on an answer: people type their numbers.
@@ -38,6 +40,13 @@ screens:
           section-17: Child in need (section 17)
           section-17-or-47: "Children's social care: section 17, or section 47 where there is significant harm"
           section-47: Child protection (section 47)
+        also:
+          universal: [universal offer, universal provision]
+          early-help: [early help, targeted early help, targeted help, targeted support, early intervention]
+          section-17: [child in need, children in need, CIN, s17, sec 17, section 17]
+          section-17-or-47: [s17 or s47, s17 or 47, s17/s47, s17/47, s17 and s47, section 17 or section 47, section 17/47,
+                             section 17 and 47, section 17 and section 47, children's social care]
+          section-47: [child protection, CP, s47, sec 47, section 47, section 47 enquiry]
       - key: level-N-facts
         read: facts
         ask: A yes to which of these questions leads to level N?
@@ -48,7 +57,8 @@ screens:
            substance-misuse-in-the-family, young-carer, disabled, privately-fostered, homeless-at-16-or-17,
            significant-welfare-concern, health-or-development-impaired, neglect, domestic-abuse, self-harm, goes-missing,
            exploitation, radicalisation, unexplained-injury, abuse, child-sexual-exploitation, criminal-exploitation,
-           likely-significant-harm, significant-harm, immediate-danger]
+           likely-significant-harm, significant-harm, immediate-danger, suicidal, sexual-abuse,
+           non-mobile-baby-with-bruise]
       - &page {key: page, read: page, skip: true, ask: "On which page does that stand?", help: "Such as 12, 12-13 or section 3.2."}
 
   - id: contacts
@@ -73,6 +83,10 @@ screens:
           out-of-hours: Out of office hours
           always: At any hour
           allegations: It takes allegations against people who work with children
+        also:
+          office-hours: [daytime, working hours]
+          out-of-hours: [outside office hours, after hours]
+          always: [24/7, 24 hours, any time, at any time, all hours]
       - key: contact-N-hours
         when: {contact-N-when: office-hours}
         read: hours
@@ -89,6 +103,13 @@ screens:
           police-officer: Police officers
           public: The public
           parent: Parents
+        also:
+          anybody: [everyone, everybody, anyone, all]
+          professional: [professionals, practitioners, practitioner, all practitioners]
+          teacher: [schools, school staff]
+          police-officer: [police]
+          public: [members of the public, general public]
+          parent: [carers, families]
       - {key: contact-N-telephone, read: telephone, ask: "What is its telephone number?"}
       - *page
 
@@ -105,6 +126,10 @@ screens:
           anybody: "Any agencies, such as a school and social care, and the partners too"
           practitioners: "Practitioners of any agency, about a child; the partners have other steps"
           partners: "Only the safeguarding partners: the council, health and the police"
+        also:
+          anybody: [everyone, everybody, anyone, all, any agency, any agencies, all agencies]
+          practitioners: [professionals]
+          partners: [safeguarding partners, statutory partners, three partners]
       - *page
 
   - id: step-N
@@ -153,6 +178,7 @@ screens:
         most: 100
         skip: true
         ask: How many members must be present?
+        if-share: "A pack holds no share: give the number of members that it comes to, rounded up."
       - key: quorum-agencies
         when: {body: given}
         read: choices
@@ -165,6 +191,16 @@ screens:
           school: Schools
           probation: Probation
           voluntary-organisation: The voluntary sector
+        also: &agencies-also
+          local-authority: [council, local authority, LA, children's services, children's social care, social care,
+                            all, all of them, all three, all partners, three partners, safeguarding partners]
+          health: [health, NHS, ICB, integrated care board, CCG,
+                   all, all of them, all three, all partners, three partners, safeguarding partners]
+          police: [police, constabulary,
+                   all, all of them, all three, all partners, three partners, safeguarding partners]
+          school: [schools, education, all, all of them]
+          probation: [probation service, all, all of them]
+          voluntary-organisation: [voluntary sector, voluntary, third sector, VCS, VCSE, charities, all, all of them]
       - key: quorum-of-them
         when: {quorum-agencies: several}
         read: number
@@ -172,6 +208,7 @@ screens:
         of: quorum-agencies
         skip: true
         ask: How many of them are enough?
+        if-share: "A pack holds no share: give the number of agencies that it comes to, rounded up."
         help: Leave it empty if all must be there.
       - key: quorum-chair
         when: {body: given}
@@ -184,12 +221,15 @@ screens:
     title: Who votes
     when: {body: given}
     questions:
-      - {key: voters, read: choices, ask: "Which agencies have a vote?", choices: *agencies}
+      - {key: voters, read: choices, ask: "Which agencies have a vote?", choices: *agencies, also: *agencies-also}
       - key: vote-rule
         when: {voters: given}
         read: choice
         ask: What carries a decision?
         choices: {majority: More than half of them, all: All of them}
+        also:
+          majority: [simple majority, a majority, a simple majority, majority vote, by majority, more than half]
+          all: [unanimous, unanimously, unanimity, unanimous vote, everyone, everybody]
       - *page
 
   - id: fund
