@@ -28,6 +28,8 @@ static const struct
 #define N_TOPICS G_N_ELEMENTS (topics)
 /* Of a list in a sentence, on the first screen. */
 #define MOST_NAMED 8
+/* Of one area: the front door, its numbers by day and by night, and the designated officer. */
+#define CONTACTS_FIRST 4
 
 typedef struct
 {
@@ -256,6 +258,7 @@ static void
 print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   Layout layout = {.answer = answer, .explain = command->explain};
+  gboolean of_one_area = safeguard_json_text (answer, "area") != NULL;
   gboolean grew = TRUE;
 
   for (guint i = 0, at = 0; i < N_TOPICS; i++)
@@ -270,6 +273,15 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
       layout.all[i] = at - layout.begins[i];
       layout.shown[i] = command->explain ? layout.all[i] : 0;
     }
+  /* Some of an area's contacts would be taken for all: they come before the topics below. */
+  for (guint i = 0; of_one_area && i < N_TOPICS; i++)
+    if (strcmp (topics[i].id, "contacts") == 0)
+      {
+        for (guint above = 0; above < i; above++)
+          show_one_more (&layout, above, page);
+        for (guint n = 0; n < CONTACTS_FIRST; n++)
+          show_one_more (&layout, i, page);
+      }
   for (guint round = 0; grew; round++)
     {
       grew = round < 2;

@@ -25,6 +25,7 @@ safeguard_sources += files(
   'safeguard-interview-values.c',
   'safeguard-interview.c',
   'safeguard-news-changes.c',
+  'safeguard-news-steps.c',
   'safeguard-news-texts.c',
   'safeguard-news-words.c',
   'safeguard-news-write.c',

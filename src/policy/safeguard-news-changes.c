@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-list-private.h"
+#include "safeguard-news-steps-private.h"
 #include "safeguard-news-words-private.h"
 #include "safeguard-phrase-private.h"
 
@@ -375,8 +376,50 @@ rank_of (SafeguardPolicyDifference *difference, const char *term)
              : RANK_CAME_OR_WENT;
 }
 
+/* The values of @change in people's words, where those of its @term are ids. */
 static void
-add_difference (SafeguardPolicyDifference *difference, GHashTable *folds, GPtrArray *out)
+put_in_words (SafeguardNewsItem *change, const char *term, const SafeguardNewsSteps *steps)
+{
+  static const char *const of_events[]
+      = {"falls-away", "met-by", "pauses", "stands-again", "starts", NULL};
+  char *words[2];
+
+  if (term == NULL || change->values[0] == NULL || change->values[1] == NULL)
+    return;
+  for (guint side = 0; side < 2; side++)
+    if (g_strv_contains (of_events, term))
+      words[side] = safeguard_news_steps_say_events (steps, side, change->values[side]);
+    else if (strcmp (term, "contact") == 0 && strcmp (change->values[side], "allegations") == 0)
+      words[side] = g_strdup ("the designated officer");
+    else
+      words[side] = g_strdup (change->values[side]);
+
+  /* Two events of one name are told apart by their ids alone. */
+  gboolean differ = strcmp (words[0], words[1]) != 0;
+
+  for (guint side = 0; side < 2; side++)
+    {
+      g_free (differ ? change->values[side] : words[side]);
+      if (differ)
+        change->values[side] = words[side];
+    }
+}
+
+static gboolean
+is_told_as_time_limit (SafeguardPolicyDifference *difference, const SafeguardNewsSteps *steps)
+{
+  g_autoptr (GVariant) arguments = safeguard_policy_difference_get_arguments (difference);
+
+  return g_strcmp0 (look_up (arguments, "term-id"), "stage-limit") == 0
+         && safeguard_news_steps_limit_follows (steps,
+                                                safeguard_policy_difference_get_rule (difference));
+}
+
+static void
+add_difference (SafeguardPolicyDifference *difference,
+                const SafeguardNewsSteps *steps,
+                GHashTable *folds,
+                GPtrArray *out)
 {
   static const char *const sets[]
       = {"act-stage",  "clocks", "done-when", "fact-values", "harm-asks", "harm-signs",
@@ -404,6 +447,7 @@ add_difference (SafeguardPolicyDifference *difference, GHashTable *folds, GPtrAr
       change->rank = rank_of (difference, term);
       change->values[0] = g_strdup (was);
       change->values[1] = g_strdup (is);
+      put_in_words (change, term, steps);
       change->citations[0]
           = g_object_ref (safeguard_policy_difference_get_first_citations (difference));
       change->citations[1]
@@ -454,6 +498,7 @@ safeguard_news_compare_policies (SafeguardPolicy *first, SafeguardPolicy *second
   GListModel *differences = safeguard_policy_diff_get_differences (diff);
   g_autoptr (GHashTable) folds = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, fold_free);
   GPtrArray *out = g_ptr_array_new_with_free_func (safeguard_news_item_free);
+  g_autoptr (SafeguardNewsSteps) steps = safeguard_news_steps_new (sides);
   const char *last = NULL;
   GHashTableIter iter;
   gpointer fold;
@@ -469,12 +514,13 @@ safeguard_news_compare_policies (SafeguardPolicy *first, SafeguardPolicy *second
 
       last = rule;
       note_told (difference, told);
-      if (!follows && !is_told_above (difference))
-        add_difference (difference, folds, out);
+      if (!follows && !is_told_above (difference) && !is_told_as_time_limit (difference, steps))
+        add_difference (difference, steps, folds, out);
     }
   g_hash_table_iter_init (&iter, folds);
   while (g_hash_table_iter_next (&iter, NULL, &fold))
     say_fold (fold, sides[1]);
+  safeguard_news_steps_compare_takers (steps, told, out);
   compare_routes (sides, told, out);
   compare_level_names (sides, told, out);
   compare_held (sides, "contacts", SAFEGUARD_TOPIC_CONTACTS, reached, out);

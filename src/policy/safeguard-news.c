@@ -385,6 +385,17 @@ say_days (const SafeguardPack *pack)
   return g_strconcat ("in force from ", from, to != NULL ? " to " : NULL, to, NULL);
 }
 
+/* A pack that the national rules are built on, such as the bank holidays. */
+static gboolean
+is_part_of_national (const Making *self, SafeguardPack *pack)
+{
+  const char *area = safeguard_pack_get_area (pack);
+  g_autoptr (GPtrArray) below = list_below (self, SAFEGUARD_NEWS_NATIONAL);
+
+  return !safeguard_pack_is_overlay (pack) && strcmp (area, SAFEGUARD_NEWS_NATIONAL) != 0
+         && has_name (below, area);
+}
+
 /* That it came, went, or has other days. */
 static void
 tell_edition (Making *self, const Altered *altered, const char *past)
@@ -401,6 +412,17 @@ tell_edition (Making *self, const Altered *altered, const char *past)
 
   if (g_strcmp0 (was, is) == 0)
     return;
+  /* What it brings or takes away is told by the rules. */
+  if ((was == NULL || is == NULL) && is_part_of_national (self, pack))
+    {
+      SafeguardDetail detail = {safeguard_pack_get_id (pack),
+                                g_strdup ("title"),
+                                {was != NULL ? title : NULL, is != NULL ? title : NULL},
+                                {was != NULL, is != NULL}};
+
+      g_array_append_val (self->news->details, detail);
+      return;
+    }
 
   SafeguardNewsItem *change = safeguard_news_item_new (
       SAFEGUARD_TOPIC_EDITIONS, g_strdup (safeguard_pack_get_id (pack)),

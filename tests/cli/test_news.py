@@ -147,6 +147,15 @@ contacts: {at-night: {name: the duty team, telephone: 01632 960002, concerns: ou
         self.assertIn(('contacts', 'Town C', 'the front door: new, 01632 960001'),
                       told(self.answer(*asked, 'town', 'c')))
 
+    def test_all_contacts_of_an_area_are_on_the_first_screen(self):
+        more = ''.join(f'  {when}: {{name: the team for {when}, telephone: 01632 96001{i}, concerns: {when},\n'
+                       '    cite: {document: paper}}\n' for i, when in enumerate(('out-of-hours', 'allegations')))
+        town = altered(TOWN.replace('ourtown', 'newtown'), ('timescales:', more + 'timescales:'),
+                       ('The paper', 'The paper of the safeguarding children partnership of Newtown and its villages'))
+        said = self.said(*self.draft(town), '--since', '2026-12-23', 'newtown')
+        for number in ('960001', '960010', '960011'):
+            self.assertIn(number, said)
+
     def test_a_draft_that_cannot_be_used(self):
         for text in (TOWN, TOWN.replace('ourtown', 'newtown')):
             first = self.answer(*self.draft(altered(text, ('goes-missing', 'goes-mising'))))['changes'][0]
@@ -155,6 +164,53 @@ contacts: {at-night: {name: the duty team, telephone: 01632 960002, concerns: ou
 
     def test_no_such_area(self):
         self.assert_refused(('policy', 'news', 'ourtwon'), 'unknown-area', 'ourtown')
+
+
+class Steps(NewsTest):
+    WHO = 'A disagreement between practitioners or their agencies about a child, who takes a step: '
+
+    def coventry(self, *pairs):
+        return self.answer(*self.draft(bundled('areas/coventry.yaml', *pairs)))
+
+    def test_who_takes_it(self):
+        renamed = ('name: The heads of service', 'name: The directors')
+        other_id = (('[heads-of-service]', '[directors]'), ('id: heads-of-service', 'id: directors'))
+        for pairs in ((renamed,), (renamed, *other_id)):
+            answer = self.coventry(*pairs)
+            self.assertEqual(told(answer),
+                             [('disagreements', 'Coventry', self.WHO + 'now The directors, was The heads of service')])
+            self.assertEqual(answer['reworded'], 0)
+        self.assertEqual(told(self.coventry(('The heads of service', 'The Heads of Service'))), [])
+
+    def test_the_name_of_its_holder(self):
+        town = TOWN + '''actors: {arbiter: {name: the chair, cite: {document: paper}}}
+escalation:
+  ladders:
+    between-practitioners:
+      stages: [{id: last, name: Decision, holder: arbiter, cite: {document: paper}}]
+      cite: {document: paper}
+'''
+        (self.installed / 'ourtown.yaml').write_text(town)
+        self.assertIn('who takes a step: now the director, was the chair',
+                      self.said(*self.draft(altered(town, ('the chair', 'the director')))))
+
+    def test_events_are_named(self):
+        change, = self.coventry(('starts: entered-line-managers', 'starts: authority-aware'))['changes']
+        self.assertEqual((change['was']['says'], change['is']['says']),
+                         ('reaching the step "Their line managers"', '"the council knew of it"'))
+        change, = self.coventry(('withdrawn, entered-line-managers', 'withdrawn, left-front-line-staff'))['changes']
+        self.assertIn('now also leaving the step "The front-line staff of the agencies"', change['message'])
+
+    def test_its_limit_is_told_once(self):
+        longer = ('limit: 1 working day', 'limit: 2 working days')
+        self.assertEqual(told(self.coventry(longer)),
+                         [('limits', 'Coventry',
+                           'The front-line staff settle it: now 2 working days, was 1 working day')])
+
+    def test_it_is_put_under_another_limit(self):
+        change, = self.coventry(('leads-to: [heads-of-service]',
+                                 'leads-to: [heads-of-service]\n          clocks: [line-managers-agree]'))['changes']
+        self.assertEqual((change['topic'], change['is']['says']), ('disagreements', '1 working day'))
 
 
 class Whom(NewsTest):
@@ -222,15 +278,26 @@ class Releases(NewsTest):
                               ('2020-01-01', True)):
             answer = self.answer('policy', 'news', *TODAY, '--since', since, 'ourtown')
             self.assertEqual((answer['first_version'], answer['notice'] is not None), ('2026.12.23', notice))
-            self.assertIn('england-incidents', [one['about'] for one in answer['changes']])
+            self.assertIn('Transfer-in conference', [one['about'] for one in answer['changes']])
         self.assertIn('No packs from before 23 Dec 2026 are kept', self.said('policy', 'news', '--since', '2020-01-01'))
+
+    def test_a_part_of_the_national_rules_is_a_detail(self):
+        answer = self.answer('policy', 'news', *TODAY, '--since', '2026-12-23', 'ourtown')
+        parts = {'england-incidents', 'england-time-limits'}
+        self.assertFalse(parts & {one['about'] for one in answer['changes']})
+        self.assertLessEqual(parts, {one['edition'] for one in answer['details'] if one['how'] == 'added'})
+
+    def test_who_is_rung_is_said_in_words(self):
+        answer = self.answer('policy', 'news', *TODAY, '--since', '2026-12-23', 'ourtown')
+        self.assertEqual([one['is']['says'] for one in answer['changes'] if 'who is rung' in one['about']],
+                         ['the designated officer'])
 
     def test_nothing_since(self):
         self.assertRegex(self.said('policy', 'news', '--since', '2099-01-01'), '^Nothing has changed since ')
 
     def test_a_draft_too(self):
         answer = self.answer(*self.draft(altered(TOWN, ('960001', '960009'))), '--since', '2026-12-23', 'ourtown')
-        self.assertLessEqual({'england-incidents', 'the front door, its telephone number'},
+        self.assertLessEqual({'Transfer-in conference', 'the front door, its telephone number'},
                              {one['about'] for one in answer['changes']})
 
     def test_a_package_that_was_installed(self):
@@ -247,7 +314,7 @@ class Releases(NewsTest):
         with unittest.mock.patch.dict(os.environ, SAFEGUARD_PACKS_VERSION='2026.12.23'):
             answer = self.answer('policy', 'news', *TODAY, 'ourtown')
         self.assertRegex(answer['headline'], '^The packs of 23 Dec 2026 are pinned; what those of ')
-        self.assertIn('england-incidents', [one['about'] for one in answer['changes']])
+        self.assertIn('Transfer-in conference', [one['about'] for one in answer['changes']])
 
     def test_no_day(self):
         self.assertEqual(self.run_command('policy', 'news', '--since', 'spring')[0], 1)
