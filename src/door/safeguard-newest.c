@@ -118,15 +118,15 @@ safeguard_newest_write (const SafeguardNewest *self,
                         SafeguardCatalogue *catalogue,
                         SafeguardJson *builder)
 {
-  gboolean is_set_aside = self != NULL && self->set_aside != NULL;
+  const char *set_aside = self != NULL ? self->set_aside : NULL;
   const char *notice = catalogue != NULL ? safeguard_catalogue_get_pin_notice (catalogue) : NULL;
 
-  if (notice == NULL && !is_set_aside)
+  if (notice == NULL && set_aside == NULL)
     return;
   safeguard_json_set_name (builder, "pinned");
   safeguard_json_begin_object (builder);
-  safeguard_json_add_text (builder, "says", is_set_aside ? self->set_aside : notice);
+  safeguard_json_add_text (builder, "says", set_aside != NULL ? set_aside : notice);
   safeguard_json_add_text (builder, "newest_say", self != NULL ? self->differs : NULL);
-  safeguard_json_add_boolean (builder, "set_aside", is_set_aside);
+  safeguard_json_add_boolean (builder, "set_aside", set_aside != NULL);
   safeguard_json_end_object (builder);
 }
