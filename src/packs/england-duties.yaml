@@ -791,6 +791,7 @@ thresholds:
         - &designated-officer
           do: "Tell the council's designated officer, who deals with allegations against people who work with children."
           who: the employer
+          contact: allegations
           clock: lado-informed
     - when: harms-others
       steps:

@@ -165,9 +165,12 @@ read_extract (SafeguardDrafting *self,
   if (broken == NULL)
     divide (self, sheet);
   else
-    safeguard_error_set (error, SAFEGUARD_ERROR_MALFORMED_TEXT,
-                         &(SafeguardPlace){self->name, broken->line, 1, NULL}, NULL, "%s",
-                         broken->fault);
+    {
+      const SafeguardPlace place = {self->name, broken->line, 1, NULL};
+
+      safeguard_error_set (error, SAFEGUARD_ERROR_MALFORMED_TEXT, &place, NULL, "%s",
+                           broken->fault);
+    }
   safeguard_grid_free (sheet);
 
   return broken == NULL;

@@ -3,6 +3,7 @@
 
 #include "safeguard-clock-private.h"
 #include "safeguard-keys-private.h"
+#include "safeguard-whom-to-ring-private.h"
 
 #include <string.h>
 
@@ -150,7 +151,11 @@ add_step (const SafeguardNode *step,
   const char *id = safeguard_node_say (step, "clock");
   gboolean contacts = FALSE;
 
-  safeguard_node_as_boolean (safeguard_node_get (step, "contact"), NULL, &contacts);
+  if (g_strcmp0 (safeguard_node_say (step, "contact"), SAFEGUARD_ALLEGATIONS) == 0)
+    contact = out->officer;
+  else if (!safeguard_node_as_boolean (safeguard_node_get (step, "contact"), NULL, &contacts)
+           || !contacts)
+    contact = NULL;
   if (act == NULL || is_there (out->steps, act))
     return;
 
@@ -159,9 +164,9 @@ add_step (const SafeguardNode *step,
     return;
 
   guint position = find_place (out, by, place);
-  g_ptr_array_insert (out->steps, (int)position,
-                      safeguard_summary_step_new_timed (act, safeguard_node_say (step, "who"), by,
-                                                        clock, contacts ? contact : NULL));
+  g_ptr_array_insert (
+      out->steps, (int)position,
+      safeguard_summary_step_new_timed (act, safeguard_node_say (step, "who"), by, clock, contact));
   place->urgent += is_now (by) ? 1 : 0;
   place->next = MAX (place->next, position) + 1;
 }

@@ -19,7 +19,8 @@ typedef struct
   GPtrArray *steps;   /* of SafeguardSummaryStep */
   char *family;
   char *why;
-  GListModel *limits; /* citations of a time limit that nobody checked in its newer edition */
+  GListModel *limits;  /* citations of a time limit that nobody checked in its newer edition */
+  const char *officer; /* while steps are added: how the designated officer is rung, or NULL */
 } SafeguardSummaryParts;
 
 /* So many letters a line of a list holds. */

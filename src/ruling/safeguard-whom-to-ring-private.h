@@ -48,6 +48,8 @@ SafeguardDayNumber safeguard_whom_to_ring_find_return (const SafeguardWhomToRing
 char *safeguard_whom_to_ring_say_return (SafeguardDayNumber until, const SafeguardMoment *at);
 /* How a contact says that it takes allegations against people who work with children. */
 #define SAFEGUARD_ALLEGATIONS "allegations"
+/* Whether a number is held for them. */
+gboolean safeguard_has_designated_officer (const SafeguardLayers *layers);
 /* "the designated officer, 0161 496 0000"; there is always one. (transfer full) */
 char *safeguard_tell_designated_officer (const SafeguardLayers *layers, const SafeguardMoment *at);
 /* "08:30-17:00", in minutes of the day; FALSE if it is none. */

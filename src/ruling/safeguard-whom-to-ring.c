@@ -96,8 +96,8 @@ safeguard_reporter_is_public (const char *reporter)
   return g_strcmp0 (reporter, "public") == 0 || g_strcmp0 (reporter, "parent") == 0;
 }
 
-/* How well a contact fits who asks: 0 it is for others, 1 for anybody, 2 for their like, 3 for
- * them. */
+/* How well a contact fits who asks: 0 it is for others, 1 for professionals where it is not known
+ * who asks, 2 for anybody, 3 for their like, 4 for them. */
 static guint
 fit_reporter (const SafeguardRule *contact, const char *reporter)
 {
@@ -105,15 +105,15 @@ fit_reporter (const SafeguardRule *contact, const char *reporter)
       = safeguard_node_as_texts (safeguard_node_get (contact->node, "reporters"), NULL);
 
   if (reporters == NULL)
-    return 1;
+    return 2;
   if (reporter == NULL)
-    return 0;
+    return g_strv_contains (reporters, "professional") ? 1 : 0;
   if (g_strv_contains (reporters, reporter))
-    return 3;
+    return 4;
 
   return g_strv_contains (reporters,
                           safeguard_reporter_is_public (reporter) ? "public" : "professional")
-             ? 2
+             ? 3
              : 0;
 }
 
@@ -307,6 +307,12 @@ safeguard_whom_to_ring_say_return (SafeguardDayNumber until, const SafeguardMome
 {
   return until == at->day ? g_strdup (safeguard_phrase ("ring-this-morning"))
                           : safeguard_day_number_to_text (until);
+}
+
+gboolean
+safeguard_has_designated_officer (const SafeguardLayers *layers)
+{
+  return find_contact (list_contacts (layers), SAFEGUARD_ALLEGATIONS, NULL) != NULL;
 }
 
 char *

@@ -118,8 +118,9 @@ typedef struct
   char *act;
   char *who;
   char *by;
-  char *clock;       /* the time limit that says when, or NULL */
-  gboolean contacts; /* children's social care is contacted */
+  char *clock;         /* the time limit that says when, or NULL */
+  gboolean contacts;   /* children's social care is contacted */
+  gboolean to_officer; /* the designated officer is */
 } SafeguardDutyStep;
 
 void safeguard_duty_step_free (SafeguardDutyStep *self);

@@ -2,6 +2,7 @@
 #include "safeguard-duty-read-private.h"
 
 #include "safeguard-keys-private.h"
+#include "safeguard-whom-to-ring-private.h"
 
 struct _SafeguardDutyReader
 {
@@ -127,7 +128,9 @@ add_step (const SafeguardDutyReader *self, const SafeguardNode *node, GPtrArray 
   step->who = g_strdup (safeguard_node_as_text (safeguard_node_get (node, "who"), self->log));
   step->by = g_strdup (safeguard_node_as_text (safeguard_node_get (node, "by"), self->log));
   step->clock = g_strdup (safeguard_node_as_id (safeguard_node_get (node, "clock"), self->log));
-  safeguard_node_as_boolean (safeguard_node_get (node, "contact"), self->log, &step->contacts);
+  step->to_officer = g_strcmp0 (safeguard_node_say (node, "contact"), SAFEGUARD_ALLEGATIONS) == 0;
+  if (!step->to_officer)
+    safeguard_node_as_boolean (safeguard_node_get (node, "contact"), self->log, &step->contacts);
 }
 
 /* A step by itself, or by its id one that several duties have in common. */

@@ -60,10 +60,11 @@ add_step (SafeguardLevelRuling *self,
   Timing timing = {self, out};
   g_autoptr (SafeguardClock) clock
       = step->clock != NULL ? time_step (&timing, step->clock, step->by != NULL) : NULL;
+  const char *officer = step->to_officer ? out->officer : NULL;
 
   g_ptr_array_add (out->steps, safeguard_summary_step_new_timed (
                                    step->act, step->who, step->by != NULL ? step->by : otherwise,
-                                   clock, step->contacts ? contact : NULL));
+                                   clock, step->contacts ? contact : officer));
 }
 
 /* Who answers at that hour; by day the area's own door, with a number where one is held.
@@ -106,9 +107,10 @@ is_told (const SafeguardSummaryParts *out, const SafeguardDutyStep *step)
   for (guint i = 0; i < out->steps->len; i++)
     {
       SafeguardSummaryStep *one = g_ptr_array_index (out->steps, i);
+      const char *rung = safeguard_summary_step_get_contact (one);
 
       if (strcmp (safeguard_summary_step_get_act (one), step->act) == 0
-          || (step->contacts && safeguard_summary_step_get_contact (one) != NULL))
+          || (step->contacts && rung != NULL && g_strcmp0 (rung, out->officer) != 0))
         return TRUE;
     }
 
@@ -424,8 +426,8 @@ advise (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
                            self->harm.sign || !self->harm.weighed, out);
 }
 
-void
-safeguard_level_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+static void
+summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
   SafeguardLevelRuling *self = SAFEGUARD_LEVEL_RULING (ruling);
 
@@ -473,4 +475,16 @@ safeguard_level_ruling_get_headline (SafeguardLevelRuling *self)
   say_headline (self, &parts);
 
   return safeguard_summary_new_headline (&parts);
+}
+
+void
+safeguard_level_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+{
+  g_autofree char *officer = safeguard_has_designated_officer (ruling->layers)
+                                 ? safeguard_tell_designated_officer (ruling->layers, &ruling->at)
+                                 : NULL;
+
+  out->officer = officer;
+  summarise (ruling, out);
+  out->officer = NULL;
 }

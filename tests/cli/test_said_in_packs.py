@@ -195,6 +195,19 @@ class WhoAsks(AuthorTest):
                 answer = self.answer('assess', *TOWN, '--at', f'2027-05-04T{time}', 'c.json')
                 self.assertEqual(answer['result']['ring']['telephone'], f'01632 96000{line}')
 
+    def test_the_line_for_professionals_where_nobody_says_who_asks(self):
+        self.town(f'contacts:\n  hub: {{name: the hub, concerns: office-hours, reporters: professional,\n'
+                  f'        telephone: 01632 960001, {CITE}}}\n')
+        for facts, number in (({}, '01632 960001'), ({'reporter': 'parent'}, None)):
+            self.file('c.json', json.dumps({'present': ['neglect'], 'facts': facts}))
+            answer = self.answer('assess', *TOWN, '--at', '2027-05-04T10:00', 'c.json')
+            self.assertEqual(answer['result']['ring']['telephone'], number)
+
+    def test_an_allegation_has_the_number_of_the_designated_officer(self):
+        self.town(f'contacts:\n  lado: {{name: the LADO, concerns: allegations, telephone: 01632 960002, {CITE}}}\n')
+        self.assertIn('01632 960002', ' '.join(
+            self.text('assess', *TOWN, '--at', '2027-05-04T10:00', 'a teacher hit a child').split()))
+
 
 class LaterNationalRules(AuthorTest):
     """A limit that keeps to the rules of its first day, and not to those that follow."""
