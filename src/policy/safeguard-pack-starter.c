@@ -53,7 +53,7 @@ find_last (const SafeguardEditions *editions, const char *area)
     {
       SafeguardPack *pack = safeguard_editions_get_pack (editions, i);
 
-      if (strcmp (safeguard_pack_get_area (pack), area) == 0)
+      if (strcmp (safeguard_pack_get_area (pack), area) == 0 && !safeguard_pack_is_overlay (pack))
         last = pack;
     }
 
