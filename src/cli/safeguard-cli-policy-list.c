@@ -65,20 +65,27 @@ is_short (JsonObject *edition)
          && safeguard_json_boolean (edition, "bundled");
 }
 
-/* Whether another pack of the area has taken the place of its short one. */
+/* Whether another pack of the area has taken the place of its short one: any edition, or where
+ * that stands beside one, a later edition. */
 static gboolean
 is_replaced (JsonObject *answer, const char *area)
 {
+  const char *last = NULL;
+  const char *beside = NULL;
+
   for (guint i = 0; i < safeguard_json_length (answer, "editions"); i++)
     {
       JsonObject *edition = safeguard_json_element (answer, "editions", i);
 
-      if (g_strcmp0 (safeguard_json_text (edition, "area"), area) == 0 && !is_short (edition)
-          && !safeguard_json_boolean (edition, "overlay"))
-        return TRUE;
+      if (g_strcmp0 (safeguard_json_text (edition, "area"), area) != 0)
+        continue;
+      if (is_short (edition))
+        beside = safeguard_json_text (edition, "beside");
+      else if (!safeguard_json_boolean (edition, "overlay"))
+        last = safeguard_json_text (edition, "id");
     }
 
-  return FALSE;
+  return g_strcmp0 (last, beside) != 0;
 }
 
 /* As wide as the table above, whatever the terminal. */

@@ -283,12 +283,20 @@ static void
 print_documents (JsonObject *answer, SafeguardPage *page)
 {
   guint n = safeguard_json_length (answer, "layers");
+  JsonObject *top = safeguard_json_element (answer, "layers", n - 1);
+  JsonObject *beside = safeguard_json_text (top, "beside") != NULL ? top : NULL;
+
+  if (beside != NULL)
+    n--;
+
   JsonObject *own = safeguard_json_element (answer, "layers", n - 1);
   g_autofree char *title = name_document (own);
   g_autoptr (GString) below = g_string_new (NULL);
 
   safeguard_page_field (page, "from", title);
   print_in_part (own, page);
+  if (beside != NULL)
+    safeguard_page_field (page, "known of today", safeguard_json_text (beside, "title"));
   for (guint i = n - 1; i > 0; i--)
     {
       g_autofree char *one = name_document (safeguard_json_element (answer, "layers", i - 1));

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-beside-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-nearest-private.h"
 
@@ -214,7 +215,7 @@ covers (const SafeguardPack *pack, SafeguardDayNumber day)
 }
 
 /* Upon the edition of the day, not upon one that it carries over. Upon one that has run out stand
- * the overlays of its last day, and those of today. */
+ * what is known beside it, and then the overlays of its last day and those of today. */
 static void
 add_overlays (Resolution *resolution, SafeguardPack *pack)
 {
@@ -225,17 +226,28 @@ add_overlays (Resolution *resolution, SafeguardPack *pack)
   if (!resolution->overlaid || (!ended && !covers (pack, resolution->day)))
     return;
 
+  g_autoptr (GPtrArray) above = g_ptr_array_new ();
+
   for (guint i = 0; i < overlays->len; i++)
     {
       SafeguardPack *overlay = g_ptr_array_index (overlays, i);
       gboolean now = covers (overlay, resolution->day);
 
-      if (!now && !(ended && covers (overlay, safeguard_last_day_of (pack))))
+      if (safeguard_pack_get_beside (overlay) != NULL
+          || (!now && !(ended && covers (overlay, safeguard_last_day_of (pack)))))
         continue;
-      g_ptr_array_add (resolution->packs, overlay);
+      g_ptr_array_add (above, overlay);
       if (!now)
         g_ptr_array_add (resolution->ended, overlay);
     }
+  for (guint i = 0; ended && i < overlays->len; i++)
+    {
+      SafeguardPack *overlay = g_ptr_array_index (overlays, i);
+
+      if (covers (overlay, resolution->day) && safeguard_pack_stands_beside (overlay, pack, above))
+        g_ptr_array_add (resolution->packs, overlay);
+    }
+  g_ptr_array_extend (resolution->packs, above, NULL, NULL);
 }
 
 static gboolean
@@ -271,7 +283,7 @@ add_overlays_of (Resolution *resolution, const char *area)
     {
       SafeguardPack *overlay = g_ptr_array_index (overlays, i);
 
-      if (covers (overlay, resolution->day))
+      if (covers (overlay, resolution->day) && safeguard_pack_get_beside (overlay) == NULL)
         g_ptr_array_add (resolution->packs, overlay);
     }
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-amendment-private.h"
+#include "safeguard-beside-private.h"
 #include "safeguard-decides-private.h"
 #include "safeguard-list-private.h"
 
@@ -362,6 +363,13 @@ mark_replacing (const Deciding *d, guint layer, SafeguardNode *node, const char 
 
 /* --- the layers */
 
+/* What a council puts in the place of a published rule is told; what is itself published is not. */
+static gboolean
+is_local (const SafeguardPack *pack)
+{
+  return safeguard_pack_is_overlay (pack) && safeguard_pack_get_beside (pack) == NULL;
+}
+
 static gboolean
 are_plain (const SafeguardLayers *self)
 {
@@ -369,7 +377,7 @@ are_plain (const SafeguardLayers *self)
     {
       const SafeguardPack *pack = safeguard_layers_get_pack (self, i);
 
-      if (safeguard_pack_is_overlay (pack) || safeguard_pack_find (pack, "decides") != NULL)
+      if (is_local (pack) || safeguard_pack_find (pack, "decides") != NULL)
         return FALSE;
     }
 
@@ -381,7 +389,7 @@ amend_layers (const Deciding *d, GPtrArray *decisions)
 {
   /* Replaced rules first: what a decision brings into an overlay's rule is a decision's. */
   for (guint i = 0; i < d->amendments->len; i++)
-    if (safeguard_pack_is_overlay (safeguard_layers_get_pack (d->layers, i)))
+    if (is_local (safeguard_layers_get_pack (d->layers, i)))
       mark_replacing (d, i, safeguard_amendment_get_root (amendment_of (d, i)), "");
   for (guint i = 0; i < decisions->len; i++)
     apply (d, g_ptr_array_index (decisions, i));

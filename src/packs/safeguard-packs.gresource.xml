@@ -10,6 +10,7 @@
     <file alias="brighton-and-hove.yaml">areas/brighton-and-hove.yaml</file>
     <file alias="buckinghamshire.yaml">areas/buckinghamshire.yaml</file>
     <file alias="cheshire-east.yaml">areas/cheshire-east.yaml</file>
+    <file alias="cheshire-west-and-chester.yaml">areas/cheshire-west-and-chester.yaml</file>
     <file alias="cornwall.yaml">areas/cornwall.yaml</file>
     <file alias="coventry.yaml">areas/coventry.yaml</file>
     <file alias="croydon.yaml">areas/croydon.yaml</file>
@@ -37,9 +38,11 @@
     <file alias="nottinghamshire.yaml">areas/nottinghamshire.yaml</file>
     <file alias="oldham.yaml">areas/oldham.yaml</file>
     <file alias="richmond-upon-thames.yaml">areas/richmond-upon-thames.yaml</file>
+    <file alias="salford.yaml">areas/salford.yaml</file>
     <file alias="sheffield.yaml">areas/sheffield.yaml</file>
     <file alias="somerset.yaml">areas/somerset.yaml</file>
     <file alias="staffordshire.yaml">areas/staffordshire.yaml</file>
+    <file alias="stockport.yaml">areas/stockport.yaml</file>
     <file alias="suffolk.yaml">areas/suffolk.yaml</file>
     <file alias="surrey.yaml">areas/surrey.yaml</file>
     <file alias="sussex.yaml">areas/sussex.yaml</file>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-catalogue-private.h"
 
+#include "safeguard-beside-private.h"
 #include "safeguard-list-private.h"
 
 #include <string.h>
@@ -32,6 +33,26 @@ first_day (const SafeguardPack *pack)
   return decided > from && (to == 0 || decided <= to) ? decided : from;
 }
 
+/* One that lies on nothing would pass unread, and answer nobody. */
+static void
+check_beside (const SafeguardLayers *layers, const SafeguardPack *pack, SafeguardIssueLog *log)
+{
+  const SafeguardNode *node = safeguard_pack_find (pack, "beside");
+  const char *beside = safeguard_node_as_id (node, log);
+
+  if (beside == NULL)
+    return;
+  if (!safeguard_pack_is_overlay (pack))
+    safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                             "only an overlay stands beside an edition; expected 'overlays' in the "
+                             "place of 'area'");
+  else if (!g_strv_contains (safeguard_layers_get_ids (layers), safeguard_pack_get_id (pack)))
+    safeguard_node_complain (node, log, SAFEGUARD_ERROR_MISSING_LAYER, NULL,
+                             "on the first day in force '%s' answers; expected '%s', run out, and "
+                             "no other overlay with levels of need",
+                             safeguard_layers_get_edition (layers), beside);
+}
+
 static void
 check_layers (const SafeguardLayers *layers, const SafeguardPack *pack, SafeguardIssueLog *log)
 {
@@ -40,6 +61,7 @@ check_layers (const SafeguardLayers *layers, const SafeguardPack *pack, Safeguar
   const SafeguardNode *carried = safeguard_node_get (root, "carries-over");
   const SafeguardNode *edition = safeguard_node_get (carried, "edition");
 
+  check_beside (layers, pack, log);
   /* What an overlay's area builds on is not for the overlay to mend. */
   if (safeguard_pack_is_overlay (pack))
     return;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-policy-show-private.h"
 
+#include "safeguard-beside-private.h"
 #include "safeguard-citation-private.h"
 #include "safeguard-explanation-private.h"
 #include "safeguard-fact-group-private.h"
@@ -61,6 +62,8 @@ safeguard_edition_write (const SafeguardPack *pack, SafeguardJson *builder)
                               safeguard_pack_is_in_force_verified (pack));
   safeguard_json_add_text (builder, "digest", safeguard_pack_get_digest (pack));
   safeguard_json_add_boolean (builder, "overlay", safeguard_pack_is_overlay (pack));
+  if (safeguard_pack_get_beside (pack) != NULL)
+    safeguard_json_add_text (builder, "beside", safeguard_pack_get_beside (pack));
   safeguard_json_add_boolean (builder, "bundled", safeguard_pack_is_bundled (pack));
   safeguard_json_add_text (builder, "signed_by", safeguard_pack_get_signed_by (pack));
   write_status (pack, builder);

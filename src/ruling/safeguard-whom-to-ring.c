@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-whom-to-ring-private.h"
 
+#include "safeguard-beside-private.h"
 #include "safeguard-citation-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
@@ -117,9 +118,17 @@ fit_reporter (const SafeguardRule *contact, const char *reporter)
              : 0;
 }
 
+/* A number from a page beside arrangements that have run out, which nobody has rung. */
+static gboolean
+is_unconfirmed (const SafeguardRule *contact)
+{
+  return safeguard_pack_get_beside (contact->pack) != NULL
+         && safeguard_node_get (contact->node, "checked") == NULL;
+}
+
 /* The contact that takes concerns at those hours: one for who asks before one for anybody, one for
- * those hours before one for all, a higher layer's before a lower one's. NULL if none with a number
- * is held. */
+ * those hours before one for all, a higher layer's before a lower one's, and any before one that
+ * stands beside an edition and that nobody has confirmed. NULL if none with a number is held. */
 static const SafeguardRule *
 find_contact (const GArray *contacts, const char *hours, const char *reporter)
 {
@@ -138,7 +147,7 @@ find_contact (const GArray *contacts, const char *hours, const char *reporter)
         continue;
 
       guint fits = fit_reporter (rule, reporter);
-      guint rank = 2 * fits + (is_own ? 1 : 0);
+      guint rank = is_unconfirmed (rule) ? 1 : 2 * fits + (is_own ? 1 : 0);
 
       if (fits > 0 && (rank > best || (rank == best && rule->layer > found->layer)))
         {
@@ -178,6 +187,8 @@ tell_age (const SafeguardLayers *layers, const SafeguardRule *contact, Safeguard
   guint month;
   guint day_of_month;
 
+  if (is_unconfirmed (contact))
+    return g_strdup (safeguard_phrase ("ring-unconfirmed"));
   if (as_of == 0 || day <= as_of + DAYS_OF_A_YEAR || is_dated (layers, contact))
     return g_strdup ("");
 

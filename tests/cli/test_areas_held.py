@@ -44,7 +44,7 @@ class AreasHeld(CommandTest):
 
     def test_a_school_against_social_care_is_on_the_ladder_of_every_area(self):
         for edition in self.answer('policy', 'list')['editions']:
-            if edition['in_part'] and edition['area'] not in ('london', 'sussex'):
+            if edition['in_part'] and not edition['overlay'] and edition['area'] not in ('london', 'sussex'):
                 with self.subTest(area=edition['area']):
                     ruling = self.answer('dispute', '--policy', edition['area'], *WHEN, '-', given=SCHOOL)
                     self.assertEqual(ruling['result']['kind'], 'between-practitioners')

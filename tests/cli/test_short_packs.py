@@ -139,10 +139,10 @@ class ShortPacks(CommandTest):
 
     def test_the_list_says_what_is_held_in_part(self):
         editions = self.answer('policy', 'list')['editions']
-        parts = {edition['area']: edition['in_part'] for edition in editions}
-        self.assertIsNone(parts['stockport'])
-        self.assertEqual(parts['wigan'], {'read': '2026-12-01', 'open': 'Wigan Thresholds of Need',
-                                          'url': 'https://wiganlscb.com/Parent/Thresholds-of-Need.aspx'})
+        parts = {edition['id']: edition['in_part'] for edition in editions}
+        self.assertIsNone(parts['stockport-2019'])
+        self.assertEqual(parts['wigan-2025'], {'read': '2026-12-01', 'open': 'Wigan Thresholds of Need',
+                                               'url': 'https://wiganlscb.com/Parent/Thresholds-of-Need.aspx'})
 
 
 if __name__ == '__main__':

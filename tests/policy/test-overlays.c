@@ -263,7 +263,8 @@ test_signed_catalogue (Files *files, gconstpointer data)
 
       g_assert_cmpstr (safeguard_edition_get_signed_by (edition), ==, ours ? key : NULL);
       g_assert_cmpint (safeguard_edition_is_bundled (edition), ==, !ours);
-      g_assert_cmpint (safeguard_edition_is_overlay (edition), ==, ours);
+      g_assert_cmpint (safeguard_edition_is_overlay (edition), ==,
+                       ours || g_str_has_suffix (safeguard_edition_get_id (edition), "-today"));
     }
 
   g_assert_true (g_file_set_contents (files->pack, OVERLAY, -1, NULL));

@@ -43,7 +43,7 @@ typedef struct
 static const Area areas[] = {
     {"stockport", {1, 1, 2, 2, 3, 0, 0, 0, 0, 4, 4, 0}, NULL},
     {"salford", {0}, NULL},
-    {"cheshire-west-and-chester", {0}, NULL},
+    {"cheshire-west-and-chester", {1, 1, 2, 2, 3, 0, 4, 4, 0, 4, 4, 0}, NULL},
     {"barnsley", {1, 1, 2, 2, 2, 0, 0, 0, 0, 0, 0, 0}, NULL},
     {"blackburn-with-darwen", {1, 1, 2, 2, 2, 4, 4, 0, 0, 4, 4, 0}, NULL},
     {"blackpool", {1, 1, 2, 2, 2, 4, 4, 0, 0, 4, 4, 0}, NULL},
