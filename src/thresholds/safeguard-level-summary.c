@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-beside-private.h"
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
@@ -385,9 +386,12 @@ ask_until (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 static void
 tell_document (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 {
-  const SafeguardReadInPart *part
-      = safeguard_pack_get_in_part (safeguard_layers_get_own (self->thresholds->layers));
+  const SafeguardLayers *layers = self->thresholds->layers;
+  const SafeguardReadInPart *part = safeguard_pack_get_in_part (safeguard_layers_get_own (layers));
 
+  for (guint i = 0; part == NULL && i < safeguard_layers_get_n_packs (layers); i++)
+    if (safeguard_pack_get_beside (safeguard_layers_get_pack (layers, i)) != NULL)
+      part = safeguard_pack_get_in_part (safeguard_layers_get_pack (layers, i));
   if (part == NULL || find_level (self) == NULL
       || g_strcmp0 (safeguard_level_ruling_peek_level_code (self), "level-so-far") != 0)
     return;

@@ -313,6 +313,7 @@ class DatesTest(CommandTest):
     def test_working_days_explained(self):
         shown = self.text('working-days', '--explain', '2019-12-20', '5').splitlines()
         self.assertEqual(shown[0], '2019-12-31  Tue 31 Dec 2019')
+        self.assertRegex(shown.pop(), '^libsafeguard .*, packs ')
         self.assertEqual(len(shown), 1 + 12)
         self.assertIn('Christmas Day', shown[6])
         self.assertEqual(shown[-1], '  Tue 31 Dec 2019  5')

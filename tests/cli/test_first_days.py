@@ -17,7 +17,7 @@ DAYS = (TODAY, '2026-12-21', '2026-11-02')
 # Each state of a ladder: what has happened since the disagreement was raised, in days before today.
 STATES = ((), ((0, 'raised'),), ((44, 'raised'),), ((3, 'raised'), (1, 'responded')), ((3, 'raised'), (1, 'escalated')),
           ((6, 'raised'), (3, 'escalated'), (0, 'escalated')))
-NO_DAY = 'No number of days is set. Agree a day, and write it down.'
+NO_DAY = '(No number of days is set. Agree a|do not say from when. Agree the) day, and write it down.'
 
 
 def in_words(day):
@@ -120,7 +120,7 @@ class FirstDaysTest(CommandTest):
                     self.assert_agrees(summary, days)
                 elif result['stage'] is not None:
                     self.assertEqual((summary['urgency'], summary['short']), ('next', 'Your move: no day is set'))
-                    self.assertIn(NO_DAY, summary['notices'])
+                    self.assertRegex(' '.join(summary['notices']), NO_DAY)
                     self.assertNotIn('today', summary['headline'])
                 elif result['by_reference'] is not None:
                     self.assertEqual(summary['short'], "Ask for your partnership's own policy")

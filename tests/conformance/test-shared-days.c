@@ -162,9 +162,13 @@ ask (SafeguardDoor *door, const char *question)
   g_autofree char *answer = safeguard_door_answer (door, question);
   GString *text = g_string_new (answer);
   g_autofree char *folder = g_strconcat (g_getenv ("SAFEGUARD_TEST_PACKS"), "/", NULL);
+  const char *member = strstr (answer, "\"packs_version\"");
+  g_autofree char *version = member != NULL ? g_strndup (member, strcspn (member, ",\n"))
+                                            : g_strdup ("\"packs_version\"");
 
   g_string_replace (text, folder, "", 0);
   g_string_replace (text, "\"source\" : \"areas/", "\"source\" : \"", 0);
+  g_string_replace (text, version, "\"packs_version\"", 0);
   g_string_replace (text, "\"bundled\" : true", "\"bundled\" : false", 0);
 
   return g_string_free (text, FALSE);

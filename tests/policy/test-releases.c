@@ -61,8 +61,11 @@ test_each_edition_is_read (gconstpointer version)
     {
       const SafeguardPack *pack = safeguard_editions_get_pack (editions, i);
       SafeguardDayNumber day = MAX (safeguard_pack_get_from (pack), safeguard_pack_get_to (pack));
+      /* What stands beside an edition that has run out is read with that. */
       g_autoptr (SafeguardPolicy) policy
-          = safeguard_catalogue_get_policy_on (known, safeguard_pack_get_area (pack), day, &error);
+          = (safeguard_pack_is_overlay (pack) ? safeguard_catalogue_get_lapsed_on
+                                              : safeguard_catalogue_get_policy_on) (
+              known, safeguard_pack_get_area (pack), day, &error);
 
       g_assert_no_error (error);
       g_assert_nonnull (policy);

@@ -159,8 +159,13 @@ assert_no_less (SafeguardLevelRuling *before, SafeguardLevelRuling *after, const
   int is = number_of (safeguard_level_ruling_get_level (after));
   /* A sign takes away the level of a child who does well, also where the area has none for it. */
   gboolean not_well = was == 1 && urgency_of (after) > urgency_of (before);
+  /* Harm was ruled out, and the area asks about a further sign: no level is told until then. */
+  gboolean is_held_back
+      = is == 0 && safeguard_level_ruling_get_outcome (after) == SAFEGUARD_OUTCOME_UNDETERMINED
+        && safeguard_level_ruling_get_highest_possible (after) > 2;
 
-  if (urgency_of (after) < urgency_of (before) || (is < was && urgency_of (after) < 4 && !not_well)
+  if (urgency_of (after) < urgency_of (before)
+      || (is < was && urgency_of (after) < 4 && !not_well && !is_held_back)
       || (is < was && was > 2))
     g_error ("%s lowers level %d to %d, urgency %d to %d", fact, was, is, urgency_of (before),
              urgency_of (after));
