@@ -156,7 +156,10 @@ int
 main (int argc, char **argv)
 {
   g_unsetenv (SAFEGUARD_PACKS_VARIABLE);
-  g_test_init (&argc, &argv, G_TEST_OPTION_ISOLATE_DIRS, NULL);
+  /* No packs are installed. GLib's own isolation of folders leaks their names. */
+  g_setenv ("XDG_DATA_HOME", "/nonexistent", TRUE);
+  g_setenv ("XDG_DATA_DIRS", "/nonexistent", TRUE);
+  g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/releases/list", test_list);
   for (const char *const *version = safeguard_releases_list (); *version != NULL; version++)
     {
