@@ -141,6 +141,17 @@ class DebsTest(unittest.TestCase):
             self.assert_judged(self.said(root, """
                 echo '{"present": ["neglect"]}' | safeguard assess --policy leeds -"""))
 
+    def test_what_the_command_loads_at_the_first_call(self):
+        """No list of the loader has these libraries, and the package brings them all the same."""
+        with self.installed('safeguard') as root:
+            self.assertNotRegex(self.said(root, 'ldd /usr/bin/safeguard'), 'libcrypto|libzip|libxlsxwriter')
+            shutil.copy(SOURCE / 'examples' / 'files' / 'census.xml', root.folder / 'tmp')
+            # The second reads the workbook of the first before it replaces it.
+            for _ in range(2):
+                self.said(root, 'safeguard caseload census.xml --output caseload.xlsx')
+            self.assertEqual((root.folder / 'tmp' / 'caseload.xlsx').read_bytes()[:2], b'PK')
+            self.assertRegex(clean_root.output('dpkg-deb', '--field', deb('safeguard'), 'Depends'), r'\blibssl3')
+
     def test_sqlite(self):
         with self.installed('safeguard-sqlite', brought=['sqlite3']) as root:
             self.assertEqual(self.said(root, '''
