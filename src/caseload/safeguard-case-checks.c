@@ -104,16 +104,16 @@ tell_order (SafeguardCaseRows *self,
             const Order *order)
 {
   g_autofree char *message = g_strdup_printf (
-      "%s%s%s is dated before %s, and counts as it stands", order->rule != NULL ? order->rule : "",
-      order->rule != NULL ? ": " : "", safeguard_case_field_get_name (order->then),
+      "%s is dated before %s, and counts as it stands", safeguard_case_field_get_name (order->then),
       order->first == SAFEGUARD_CASE_FIELD_REFERRAL ? "the referral"
                                                     : safeguard_case_field_get_name (order->first));
 
   if (frame->days[order->then] >= self->first_day
       || (beginnings & SAFEGUARD_CASE_BIT (order->then)) != 0)
     {
-      safeguard_case_rows_tell (self, spot, order->then, SAFEGUARD_CASE_COSTS_NOTHING,
-                                SAFEGUARD_ERROR_IMPOSSIBLE_DATE, message);
+      safeguard_case_rows_tell_wrong (self, spot, order->then, SAFEGUARD_CASE_COSTS_NOTHING,
+                                      SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
+                                      (SafeguardCaseWrong){order->rule, message});
       return;
     }
   tell (self, spot, order->then, SAFEGUARD_CASE_COSTS_VALUE,
@@ -130,17 +130,19 @@ check_end_of_episode (SafeguardCaseRows *self,
   const guint64 both = SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED)
                        | SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED_WITH);
   gboolean has_reason = (frame->has & both) == both && frame->codes[1][0] != '\0';
+  const char *message
+      = has_reason
+            ? "an episode of care has a reason why it ended and no day, and is taken to go on"
+            : "an episode of care has the day on which it ended and no reason, and care is taken "
+              "to go on";
 
   if ((frame->has & both) != both
       || has_reason
              == (safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED) != 0))
     return;
-  safeguard_case_rows_tell (self, spot, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED,
-                            SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_MISSING_KEY,
-                            has_reason ? "148: an episode of care has a reason why it ended and no "
-                                         "day, and is taken to go on"
-                                       : "148: an episode of care has the day on which it ended "
-                                         "and no reason, and care is taken to go on");
+  safeguard_case_rows_tell_wrong (self, spot, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED,
+                                  SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_MISSING_KEY,
+                                  (SafeguardCaseWrong){"148", message});
 }
 
 #define BIT(field) SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_##field)

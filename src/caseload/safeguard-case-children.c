@@ -127,10 +127,12 @@ safeguard_case_rows_take_life (SafeguardCaseRows *self,
   /* Of all files the census alone has a place for the day. */
   if (ended != 0 && child->death == 0 && self->spot.row == 0
       && safeguard_case_frame_has (frame, SAFEGUARD_CASE_FIELD_CLOSURE))
-    safeguard_case_rows_tell (self, &self->spot, SAFEGUARD_CASE_FIELD_ENDED_WITH,
-                              SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_MISSING_KEY,
-                              "8585Q: a case was closed because the child died and there is no day "
-                              "of death, so that nothing is owed after the closure");
+    safeguard_case_rows_tell_wrong (
+        self, &self->spot, SAFEGUARD_CASE_FIELD_ENDED_WITH, SAFEGUARD_CASE_COSTS_NOTHING,
+        SAFEGUARD_ERROR_MISSING_KEY,
+        (SafeguardCaseWrong){"8585Q",
+                             "a case was closed because the child died and there is no day "
+                             "of death, so that nothing is owed after the closure"});
 }
 
 void

@@ -23,41 +23,65 @@ safeguard_case_broken_free (gpointer data)
 }
 
 static void
-count_rule (SafeguardCaseRows *self, const char *message)
+count_rule (SafeguardCaseRows *self, SafeguardCaseWrong wrong)
 {
-  const char *colon = g_ascii_isdigit (*message) ? strstr (message, ": ") : NULL;
   SafeguardCaseBroken *broken = NULL;
 
-  if (colon == NULL)
-    return;
   for (guint i = 0; broken == NULL && i < self->broken->len; i++)
-    if (strcmp (((SafeguardCaseBroken *)self->broken->pdata[i])->message, colon + 2) == 0)
+    if (strcmp (((SafeguardCaseBroken *)self->broken->pdata[i])->message, wrong.message) == 0)
       broken = self->broken->pdata[i];
   if (broken == NULL)
     {
       broken = g_new (SafeguardCaseBroken, 1);
-      *broken = (SafeguardCaseBroken){g_strndup (message, (gsize)(colon - message)),
-                                      g_strdup (colon + 2), g_hash_table_new (NULL, NULL)};
+      *broken = (SafeguardCaseBroken){g_strdup (wrong.rule), g_strdup (wrong.message),
+                                      g_hash_table_new (NULL, NULL)};
       g_ptr_array_add (self->broken, broken);
     }
   g_hash_table_add (broken->children, GUINT_TO_POINTER (self->current + 1));
 }
 
-/* The rule that wants a day there, as a message begins with it; "": there is none. */
+/* The rule that wants a day there, or NULL. */
 static const char *
 find_rule (SafeguardCaseField field)
 {
   static const char *const rules[SAFEGUARD_CASE_N_FIELDS] = {
-      [SAFEGUARD_CASE_FIELD_REFERRAL] = "8600: ",
-      [SAFEGUARD_CASE_FIELD_NEED_PLAN] = "4010: ",
-      [SAFEGUARD_CASE_FIELD_ENQUIRY] = "8615: ",
-      [SAFEGUARD_CASE_FIELD_PLAN] = "8720: ",
-      [SAFEGUARD_CASE_FIELD_CARE_EPISODE] = "141: ",
-      [SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED] = "147: ",
-      [SAFEGUARD_CASE_FIELD_CARE_REVIEW] = "166: ",
+      [SAFEGUARD_CASE_FIELD_REFERRAL] = "8600",
+      [SAFEGUARD_CASE_FIELD_NEED_PLAN] = "4010",
+      [SAFEGUARD_CASE_FIELD_ENQUIRY] = "8615",
+      [SAFEGUARD_CASE_FIELD_PLAN] = "8720",
+      [SAFEGUARD_CASE_FIELD_CARE_EPISODE] = "141",
+      [SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED] = "147",
+      [SAFEGUARD_CASE_FIELD_CARE_REVIEW] = "166",
   };
 
-  return rules[field] != NULL ? rules[field] : "";
+  return rules[field];
+}
+
+void
+safeguard_case_rows_tell_wrong (SafeguardCaseRows *self,
+                                const SafeguardCaseSpot *spot,
+                                SafeguardCaseField field,
+                                SafeguardCaseCost cost,
+                                SafeguardError code,
+                                SafeguardCaseWrong wrong)
+{
+  SafeguardPlace place
+      = {spot->file, spot->line, 0, field != SAFEGUARD_CASE_N_FIELDS ? self->called[field] : NULL};
+  SafeguardCaseFault fault = {NULL, spot->row, cost};
+
+  if (wrong.rule != NULL)
+    count_rule (self, wrong);
+  self->told_line = spot->line;
+  self->n_left_out += cost == SAFEGUARD_CASE_COSTS_ROW ? 1 : 0;
+  if (self->n_told++ >= MAX_TOLD)
+    return;
+
+  g_autofree char *numbered
+      = wrong.rule != NULL ? g_strconcat (wrong.rule, ": ", wrong.message, NULL) : NULL;
+
+  fault.issue = safeguard_issue_new (code, SAFEGUARD_ISSUE_SEVERITY_WARNING, &place, NULL,
+                                     numbered != NULL ? numbered : wrong.message);
+  g_array_append_val (self->faults, fault);
 }
 
 void
@@ -68,17 +92,8 @@ safeguard_case_rows_tell (SafeguardCaseRows *self,
                           SafeguardError code,
                           const char *message)
 {
-  SafeguardPlace place
-      = {spot->file, spot->line, 0, field != SAFEGUARD_CASE_N_FIELDS ? self->called[field] : NULL};
-  SafeguardCaseFault fault = {NULL, spot->row, cost};
-
-  count_rule (self, message);
-  self->told_line = spot->line;
-  self->n_left_out += cost == SAFEGUARD_CASE_COSTS_ROW ? 1 : 0;
-  if (self->n_told++ >= MAX_TOLD)
-    return;
-  fault.issue = safeguard_issue_new (code, SAFEGUARD_ISSUE_SEVERITY_WARNING, &place, NULL, message);
-  g_array_append_val (self->faults, fault);
+  safeguard_case_rows_tell_wrong (self, spot, field, cost, code,
+                                  (SafeguardCaseWrong){NULL, message});
 }
 
 void
@@ -90,13 +105,14 @@ safeguard_case_rows_tell_unread (SafeguardCaseRows *self,
   gboolean has_rule = spot->row == 0 || field >= SAFEGUARD_CASE_FIELD_CARE_REVIEW;
   gboolean is_day = safeguard_case_field_says (field) == SAFEGUARD_CASE_SAYS_DAY;
   g_autofree char *message
-      = g_strconcat (has_rule ? find_rule (field) : "", safeguard_case_field_get_name (field),
+      = g_strconcat (safeguard_case_field_get_name (field),
                      is_day ? " has no day that can be read" : " cannot be read",
                      ", and is taken as not recorded", NULL);
 
-  safeguard_case_rows_tell (self, spot, field, SAFEGUARD_CASE_COSTS_VALUE,
-                            is_day ? SAFEGUARD_ERROR_IMPOSSIBLE_DATE : SAFEGUARD_ERROR_WRONG_VALUE,
-                            message);
+  safeguard_case_rows_tell_wrong (
+      self, spot, field, SAFEGUARD_CASE_COSTS_VALUE,
+      is_day ? SAFEGUARD_ERROR_IMPOSSIBLE_DATE : SAFEGUARD_ERROR_WRONG_VALUE,
+      (SafeguardCaseWrong){has_rule ? find_rule (field) : NULL, message});
 }
 
 void
@@ -106,9 +122,10 @@ safeguard_case_rows_tell_missing (SafeguardCaseRows *self,
 {
   const char *name = safeguard_case_field_get_name (field);
   g_autofree char *message
-      = g_strconcat (find_rule (field), g_str_has_prefix (name, "the ") ? "" : "the day of ", name,
+      = g_strconcat (g_str_has_prefix (name, "the ") ? "" : "the day of ", name,
                      " is missing, and what is counted from that day cannot be judged", NULL);
 
-  safeguard_case_rows_tell (self, spot, field, SAFEGUARD_CASE_COSTS_NOTHING,
-                            SAFEGUARD_ERROR_MISSING_KEY, message);
+  safeguard_case_rows_tell_wrong (self, spot, field, SAFEGUARD_CASE_COSTS_NOTHING,
+                                  SAFEGUARD_ERROR_MISSING_KEY,
+                                  (SafeguardCaseWrong){find_rule (field), message});
 }

@@ -11,13 +11,14 @@ row_at (const SafeguardCaseRows *self, guint i)
 }
 
 static void
-tell (SafeguardCaseRows *self, const SafeguardCaseMark *mark, const char *message)
+tell (SafeguardCaseRows *self, const SafeguardCaseMark *mark, SafeguardCaseWrong wrong)
 {
   const SafeguardCaseSpot spot = {self->spot.file, mark->line, mark->row};
 
   self->current = row_at (self, mark->place)->child;
-  safeguard_case_rows_tell (self, &spot, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_NOTHING,
-                            SAFEGUARD_ERROR_IMPOSSIBLE_DATE, message);
+  safeguard_case_rows_tell_wrong (self, &spot, SAFEGUARD_CASE_N_FIELDS,
+                                  SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
+                                  wrong);
 }
 
 static gboolean
@@ -26,42 +27,51 @@ waits (const SafeguardCaseRow *row)
   return row->to == 0 && (row->says & SAFEGUARD_CASE_NOT_REQUIRED) == 0;
 }
 
+static const SafeguardCaseWrong nothing = {NULL, NULL};
+
 /* Of two assessments or enquiries; the closure of a case ends those under it. */
-static const char *
+static SafeguardCaseWrong
 describe_work (const SafeguardCaseRow *first, const SafeguardCaseRow *then)
 {
-  if (first->episode != then->episode)
-    return NULL;
-  if (first->kind == SAFEGUARD_CASE_ASSESSMENT)
-    return first->to == 0 && then->to == 0
-               ? "8896: a case has two assessments open at once, and each is judged by itself"
-               : NULL;
-  if (waits (first) && waits (then))
-    return "8839: a case has two section 47 enquiries open at once, and each is judged by itself";
+  gboolean assessments = first->kind == SAFEGUARD_CASE_ASSESSMENT;
 
-  return first->to != 0 || waits (first)
-             ? "a section 47 enquiry began within another, and each is judged by itself"
-             : NULL;
+  if (first->episode != then->episode || (assessments && (first->to != 0 || then->to != 0)))
+    return nothing;
+  if (assessments)
+    return (SafeguardCaseWrong){
+        "8896", "a case has two assessments open at once, and each is judged by itself"};
+  if (waits (first) && waits (then))
+    return (SafeguardCaseWrong){
+        "8839", "a case has two section 47 enquiries open at once, and each is judged by itself"};
+  if (first->to != 0 || waits (first))
+    return (SafeguardCaseWrong){
+        NULL, "a section 47 enquiry began within another, and each is judged by itself"};
+
+  return nothing;
 }
 
-/* NULL if one ends before the other begins. Those of the same day are the same one. */
-static const char *
+/* Nothing if one ends before the other begins. Those of the same day are the same one. */
+static SafeguardCaseWrong
 describe (const SafeguardCaseRow *first, const SafeguardCaseRow *then)
 {
   gboolean plans = first->kind == SAFEGUARD_CASE_PLAN;
 
   if (first->from == then->from || (first->to != 0 && first->to <= then->from))
-    return NULL;
+    return nothing;
   if (first->kind == SAFEGUARD_CASE_ASSESSMENT || first->kind == SAFEGUARD_CASE_ENQUIRY)
     return describe_work (first, then);
   if (first->to == 0 && then->to == 0 && plans)
-    return "8935: a child has two child protection plans open at once, and they count as one";
+    return (SafeguardCaseWrong){
+        "8935", "a child has two child protection plans open at once, and they count as one"};
   if (plans)
-    return "8940: two child protection plans of a child overlap, and count as they stand";
+    return (SafeguardCaseWrong){
+        "8940", "two child protection plans of a child overlap, and count as they stand"};
+  if (first->to == 0)
+    return (SafeguardCaseWrong){
+        "142", "an episode of care has no end though another began later, and ends with that"};
 
-  return first->to == 0
-             ? "142: an episode of care has no end though another began later, and ends with that"
-             : "501: two episodes of care of a child overlap, and count as they stand";
+  return (SafeguardCaseWrong){"501",
+                              "two episodes of care of a child overlap, and count as they stand"};
 }
 
 static int
@@ -95,10 +105,10 @@ check_kind (SafeguardCaseRows *self, const SafeguardCaseFile *file, SafeguardCas
       const SafeguardCaseMark *mark = &g_array_index (marks, SafeguardCaseMark, i);
       const SafeguardCaseRow *first = row_at (self, mark[-1].place),
                              *then = row_at (self, mark->place);
-      const char *said = first->child == then->child ? describe (first, then) : NULL;
+      SafeguardCaseWrong wrong = first->child == then->child ? describe (first, then) : nothing;
 
-      if (said != NULL)
-        tell (self, mark, said);
+      if (wrong.message != NULL)
+        tell (self, mark, wrong);
     }
 }
 
@@ -113,8 +123,10 @@ check_conference (SafeguardCaseRows *self, guint first, const SafeguardCaseMark 
         && row_at (self, i - 1)->to == conference->from)
       {
         tell (self, mark,
-              "2884: an initial conference is recorded twice, in the section 47 enquiry and beside "
-              "it, and counts once");
+              (SafeguardCaseWrong){
+                  "2884",
+                  "an initial conference is recorded twice, in the section 47 enquiry and beside "
+                  "it, and counts once"});
         return;
       }
 }

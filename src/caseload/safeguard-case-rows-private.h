@@ -156,9 +156,22 @@ typedef struct
 
 void safeguard_case_broken_free (gpointer self);
 
-/* Adds to what is told. A message that begins with the number of a rule, "8606: ", is counted for
- * the child who was looked up last. @field is N_FIELDS where it is of all that stands there. The
- * message never repeats what does. */
+/* What is wrong. The message never repeats what stands in the file. */
+typedef struct
+{
+  const char *rule; /* the number that the Department for Education gives to it, or NULL */
+  const char *message;
+} SafeguardCaseWrong;
+
+/* Adds to what is told. @field is N_FIELDS where it is of all that stands there. A rule is counted
+ * for the child who was looked up last. */
+void safeguard_case_rows_tell_wrong (SafeguardCaseRows *self,
+                                     const SafeguardCaseSpot *spot,
+                                     SafeguardCaseField field,
+                                     SafeguardCaseCost cost,
+                                     SafeguardError code,
+                                     SafeguardCaseWrong wrong);
+/* The same of what breaks no rule. */
 void safeguard_case_rows_tell (SafeguardCaseRows *self,
                                const SafeguardCaseSpot *spot,
                                SafeguardCaseField field,

@@ -303,33 +303,53 @@ complete (SafeguardCaseRow *row, const SafeguardCaseFrame *frame)
 /* The longest that a child is known of before it is born. */
 #define DAYS_UNBORN 280
 
+static SafeguardCaseWrong
+describe_after_death (const SafeguardCaseRow *row, SafeguardDayNumber death)
+{
+  if (row->kind == SAFEGUARD_CASE_REFERRAL)
+    return (SafeguardCaseWrong){
+        "8555Q", "a referral is dated after the death of the child, who is judged as living"};
+  if (row->kind == SAFEGUARD_CASE_PLAN)
+    return (SafeguardCaseWrong){
+        "8915",
+        "a child protection plan began after the death of the child, who is judged as living"};
+  if (row->kind == SAFEGUARD_CASE_NEED_PLAN)
+    return (SafeguardCaseWrong){
+        "4008", "a child in need plan began after the death of the child, who is judged as living"};
+  if (safeguard_case_row_outlasts (row, death))
+    return (SafeguardCaseWrong){
+        NULL, "something began after the death of the child, who is judged as living"};
+
+  return (SafeguardCaseWrong){NULL, NULL};
+}
+
+static SafeguardCaseWrong
+describe_before_birth (const SafeguardCaseRow *row)
+{
+  if (row->kind == SAFEGUARD_CASE_REFERRAL)
+    return (SafeguardCaseWrong){"8606", "a referral is dated more than 40 weeks before the birth "
+                                        "of the child, and counts as it stands"};
+
+  return (SafeguardCaseWrong){
+      NULL, "a day lies more than 40 weeks before the birth of the child, and counts as it stands"};
+}
+
 /* Tells of what began long before the child was born, or after it died. */
 static void
 check_life (SafeguardCaseRows *self, const SafeguardCaseChild *child, const SafeguardCaseRow *row)
 {
-  const char *said = NULL;
+  SafeguardCaseWrong wrong = {NULL, NULL};
 
   if (row->from == 0)
     return;
   if (child->birth != 0 && row->from + DAYS_UNBORN < child->birth)
-    said = row->kind == SAFEGUARD_CASE_REFERRAL
-               ? "8606: a referral is dated more than 40 weeks before the birth of the child, and "
-                 "counts as it stands"
-               : "a day lies more than 40 weeks before the birth of the child, and counts as it "
-                 "stands";
+    wrong = describe_before_birth (row);
   else if (child->death != 0 && row->from > child->death)
-    said = row->kind == SAFEGUARD_CASE_REFERRAL
-               ? "8555Q: a referral is dated after the death of the child, who is judged as living"
-           : row->kind == SAFEGUARD_CASE_PLAN ? "8915: a child protection plan began after the "
-                                                "death of the child, who is judged as living"
-           : row->kind == SAFEGUARD_CASE_NEED_PLAN ? "4008: a child in need plan began after the "
-                                                     "death of the child, who is judged as living"
-           : safeguard_case_row_outlasts (row, child->death)
-               ? "something began after the death of the child, who is judged as living"
-               : NULL;
-  if (said != NULL)
-    safeguard_case_rows_tell (self, &self->spot, SAFEGUARD_CASE_N_FIELDS,
-                              SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, said);
+    wrong = describe_after_death (row, child->death);
+  if (wrong.message != NULL)
+    safeguard_case_rows_tell_wrong (self, &self->spot, SAFEGUARD_CASE_N_FIELDS,
+                                    SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
+                                    wrong);
 }
 
 /* Whether a place for a day is there, and none has one. */

@@ -26,12 +26,14 @@ tell (SafeguardCaseRows *self,
       const SafeguardCaseMark *mark,
       SafeguardCaseCost cost,
       SafeguardError code,
+      const char *rule,
       const char *message)
 {
   const SafeguardCaseSpot spot = {file->name, mark->line, mark->row};
 
   self->current = row_of (self, mark)->child;
-  safeguard_case_rows_tell (self, &spot, SAFEGUARD_CASE_N_FIELDS, cost, code, message);
+  safeguard_case_rows_tell_wrong (self, &spot, SAFEGUARD_CASE_N_FIELDS, cost, code,
+                                  (SafeguardCaseWrong){rule, message});
 }
 
 /* By child. (transfer full) */
@@ -74,18 +76,18 @@ check_row (SafeguardCaseRows *self,
   const SafeguardCaseRow *row = row_of (self, mark);
 
   if ((*has & WAS_SEEN) == 0 && is_also_without_noughts (self, row->child))
-    tell (self, file, mark, SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_DUPLICATE_ID,
+    tell (self, file, mark, SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_DUPLICATE_ID, NULL,
           "two ids differ only by noughts in front, and count as two children: save the column of "
           "ids as text");
   *has |= WAS_SEEN;
   if (row->kind == SAFEGUARD_CASE_ASSESSMENT && row->from == 0 && (*has & HAS_START) == 0)
-    tell (self, file, mark, SAFEGUARD_CASE_COSTS_VALUE, SAFEGUARD_ERROR_MISSING_KEY,
+    tell (self, file, mark, SAFEGUARD_CASE_COSTS_VALUE, SAFEGUARD_ERROR_MISSING_KEY, NULL,
           "an assessment was completed that has neither a start nor a referral, and cannot be "
           "judged");
   if (row->kind == SAFEGUARD_CASE_CARE_REVIEW && file->is_return
       && (*has & (HAS_SHORT_BREAKS | HAS_OTHER_CARE)) == HAS_SHORT_BREAKS)
-    tell (self, file, mark, SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_WRONG_VALUE,
-          "399: the return has a review of a child in short breaks, and it counts as it stands");
+    tell (self, file, mark, SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_WRONG_VALUE, "399",
+          "the return has a review of a child in short breaks, and it counts as it stands");
 }
 
 /* A conference or a review may stand in a list before it is held. */
@@ -131,7 +133,8 @@ check_later (SafeguardCaseRows *self, const SafeguardCaseFile *file, SafeguardDa
                          "mistyped, or name a later day as the year",
                          rows, day);
 
-  tell (self, file, first, SAFEGUARD_CASE_COSTS_VALUE, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, message);
+  tell (self, file, first, SAFEGUARD_CASE_COSTS_VALUE, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, NULL,
+        message);
 }
 
 static int

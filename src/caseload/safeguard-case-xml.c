@@ -162,10 +162,12 @@ begin_case (Reading *self)
   g_array_index (self->rows->children, SafeguardCaseChild, self->child).referrals
       = (guint16)self->referrals;
   if (self->is_again)
-    safeguard_case_rows_tell (self->rows, &self->child_began, SAFEGUARD_CASE_N_FIELDS,
-                              SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_DUPLICATE_ID,
-                              "8510: a child has more than one record in the return, and its cases "
-                              "are put together");
+    safeguard_case_rows_tell_wrong (
+        self->rows, &self->child_began, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_NOTHING,
+        SAFEGUARD_ERROR_DUPLICATE_ID,
+        (SafeguardCaseWrong){"8510",
+                             "a child has more than one record in the return, and its cases "
+                             "are put together"});
   self->is_again = FALSE;
 }
 

@@ -39,6 +39,15 @@ struct _SafeguardKeptBack
   } groups[]; /* as its tallies */
 };
 
+typedef struct
+{
+  SafeguardMeasureKind kind;
+  const char *group;             /* NULL: all children */
+  gint64 numerator, denominator; /* or SAFEGUARD_ACTIVITY_SUPPRESSED */
+} SafeguardPublishedMeasure;
+
+/* The measures of safeguard_caseload_publish(), as SafeguardPublishedMeasure; (transfer full). */
+GArray *safeguard_caseload_list_published (const SafeguardCaseload *self, guint threshold);
 /* What safeguard_caseload_publish() gives, as one object. */
 void safeguard_caseload_write_published (const SafeguardCaseload *self,
                                          guint threshold,

@@ -211,37 +211,23 @@ safeguard_caseload_list_activity (const SafeguardCaseload *self, guint threshold
   return safeguard_activity_list (&publication.activity, self);
 }
 
-/* --- JSON */
-
-/* null where it is suppressed. */
 static void
-write_number (SafeguardJson *builder, const char *name, gboolean known, gint64 number)
-{
-  safeguard_json_set_name (builder, name);
-  if (known)
-    safeguard_json_put_integer (builder, number);
-  else
-    safeguard_json_put_null (builder);
-}
-
-static void
-write_row (const Publication *self, SafeguardMeasureKind kind, guint row, SafeguardJson *builder)
+add_row (const Publication *self, SafeguardMeasureKind kind, guint row, GArray *rows)
 {
   const SafeguardCountTable *table = self->tables[kind];
   const gint64 *counts = &table->counts[safeguard_count_table_at (table, row, 0)];
   const gboolean *hidden = &table->suppressed[safeguard_count_table_at (table, row, 0)];
   gboolean all = (!hidden[HIT] && !hidden[MISSED]) || (!hidden[OTHERS] && !hidden[N_COLUMNS]);
+  gboolean of_group = row < self->n_groups && self->caseload->groups->len > 1;
+  SafeguardPublishedMeasure measure = {
+      .kind = kind,
+      .group = of_group ? g_ptr_array_index (self->caseload->groups, row + 1) : NULL,
+      .numerator = hidden[HIT] ? SAFEGUARD_ACTIVITY_SUPPRESSED : counts[HIT],
+      .denominator = all ? counts[HIT] + counts[MISSED] : SAFEGUARD_ACTIVITY_SUPPRESSED,
+  };
 
-  if (counts[HIT] + counts[MISSED] == 0)
-    return;
-  safeguard_json_begin_object (builder);
-  safeguard_json_add_text (builder, "id", safeguard_measure_entries[kind].id);
-  safeguard_json_add_text (builder, "name", safeguard_measure_entries[kind].name);
-  if (row < self->n_groups && self->caseload->groups->len > 1)
-    safeguard_json_add_text (builder, "group", g_ptr_array_index (self->caseload->groups, row + 1));
-  write_number (builder, "numerator", !hidden[HIT], counts[HIT]);
-  write_number (builder, "denominator", all, counts[HIT] + counts[MISSED]);
-  safeguard_json_end_object (builder);
+  if (counts[HIT] + counts[MISSED] != 0)
+    g_array_append_val (rows, measure);
 }
 
 /* The groups that have more than one child; (transfer container). */
@@ -264,19 +250,68 @@ find_shared (const SafeguardCaseload *caseload)
 
 /* All children first, then each group. That of one child is not named: it may be a pupil's number,
  * or an address. */
-static void
-write_measures (const Publication *self, guint threshold, SafeguardJson *builder)
+static GArray *
+list_measures (const Publication *self, guint threshold)
 {
   gboolean grouped = self->caseload->groups->len > 1;
   g_autoptr (GHashTable) shared = grouped ? find_shared (self->caseload) : NULL;
+  GArray *rows = g_array_new (FALSE, FALSE, sizeof (SafeguardPublishedMeasure));
 
-  safeguard_json_begin_list (builder, "measures");
   for (guint i = 0; i < (grouped ? self->n_groups + 1 : 1); i++)
     for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
       if (self->tables[kind] != NULL
           && (i == 0 || threshold == 1
               || g_hash_table_contains (shared, g_ptr_array_index (self->caseload->groups, i))))
-        write_row (self, (SafeguardMeasureKind)kind, i == 0 ? self->n_groups : i - 1, builder);
+        add_row (self, (SafeguardMeasureKind)kind, i == 0 ? self->n_groups : i - 1, rows);
+
+  return rows;
+}
+
+GArray *
+safeguard_caseload_list_published (const SafeguardCaseload *self, guint threshold)
+{
+  Publication publication;
+
+  publication_init (&publication, self, threshold);
+
+  GArray *rows = list_measures (&publication, threshold);
+
+  publication_clear (&publication);
+
+  return rows;
+}
+
+/* --- JSON */
+
+static void
+write_number (SafeguardJson *builder, const char *name, gint64 number)
+{
+  safeguard_json_set_name (builder, name);
+  if (number != SAFEGUARD_ACTIVITY_SUPPRESSED)
+    safeguard_json_put_integer (builder, number);
+  else
+    safeguard_json_put_null (builder);
+}
+
+static void
+write_measures (const Publication *self, guint threshold, SafeguardJson *builder)
+{
+  g_autoptr (GArray) rows = list_measures (self, threshold);
+
+  safeguard_json_begin_list (builder, "measures");
+  for (guint i = 0; i < rows->len; i++)
+    {
+      const SafeguardPublishedMeasure *row = &g_array_index (rows, SafeguardPublishedMeasure, i);
+
+      safeguard_json_begin_object (builder);
+      safeguard_json_add_text (builder, "id", safeguard_measure_entries[row->kind].id);
+      safeguard_json_add_text (builder, "name", safeguard_measure_entries[row->kind].name);
+      if (row->group != NULL)
+        safeguard_json_add_text (builder, "group", row->group);
+      write_number (builder, "numerator", row->numerator);
+      write_number (builder, "denominator", row->denominator);
+      safeguard_json_end_object (builder);
+    }
   safeguard_json_end_array (builder);
 }
 

@@ -6,9 +6,9 @@
 
 #include "safeguard-case-activity-private.h"
 #include "safeguard-case-listed-private.h"
+#include "safeguard-caseload-publish-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-ledger-private.h"
-#include "safeguard-node-private.h"
 #include "safeguard-workbook-writer-private.h"
 
 /* A caseload as a workbook: the measures, and behind each of them its children. */
@@ -209,49 +209,28 @@ write_activity (Writer *self, guint threshold)
 
 /* --- to be published */
 
-/* SAFEGUARD_ACTIVITY_SUPPRESSED where it is null. */
-static double
-get_published (const SafeguardNode *measure, const char *member, SafeguardIssueLog *log)
+static void
+write_published_rows (Writer *self, guint threshold)
 {
-  gint64 number = SAFEGUARD_ACTIVITY_SUPPRESSED;
+  g_autoptr (GArray) rows = safeguard_caseload_list_published (self->caseload, threshold);
 
-  safeguard_node_as_integer (safeguard_node_get (measure, member), 0, G_MAXINT64, log, &number);
-
-  return (double)number;
-}
-
-/* The rows are those of safeguard_caseload_publish(), so that the two never differ. */
-static gboolean
-write_published_rows (Writer *self, guint threshold, GError **error)
-{
-  g_autofree char *text = safeguard_caseload_publish (self->caseload, threshold);
-  g_autoptr (SafeguardDocument) published = safeguard_document_read_request (text, error);
-  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
-
-  if (published == NULL)
-    return FALSE;
-  SAFEGUARD_NODE_FOREACH (measure,
-                          safeguard_node_get (safeguard_document_get_root (published), "measures"))
+  for (guint i = 0; i < rows->len; i++)
     {
-      const char *group = safeguard_node_as_text (safeguard_node_get (measure, "group"), log);
-      double numerator = get_published (measure, "numerator", log);
-      double denominator = get_published (measure, "denominator", log);
+      const SafeguardPublishedMeasure *row = &g_array_index (rows, SafeguardPublishedMeasure, i);
+      double numerator = (double)row->numerator, denominator = (double)row->denominator;
 
       begin_row (self);
-      safeguard_workbook_put_text (
-          self->book, safeguard_node_as_text (safeguard_node_get (measure, "name"), log));
-      safeguard_workbook_put_text (self->book, group != NULL ? group : "All");
+      safeguard_workbook_put_text (self->book, safeguard_measure_entries[row->kind].name);
+      safeguard_workbook_put_text (self->book, row->group != NULL ? row->group : "All");
       put_count (self, numerator, SAFEGUARD_SHOWN_PLAIN);
       put_count (self, denominator, SAFEGUARD_SHOWN_PLAIN);
       put_share (self, numerator, numerator >= 0 ? denominator : 0);
       safeguard_workbook_end_row (self->book);
     }
-
-  return safeguard_issue_log_check (log, error);
 }
 
-static gboolean
-write_published (Writer *self, guint threshold, GError **error)
+static void
+write_published (Writer *self, guint threshold)
 {
   static const SafeguardWorkbookHeading headings[]
       = {{"Measure", 52},     {"Group", 18},      {"Numerator", 13},
@@ -259,12 +238,9 @@ write_published (Writer *self, guint threshold, GError **error)
 
   begin_sheet (self, "Measures", headings);
   for (guint period = 0; turn_to (self, period); period++)
-    if (!write_published_rows (self, threshold, error))
-      return FALSE;
+    write_published_rows (self, threshold);
   safeguard_workbook_add_filter (self->book);
   write_activity (self, threshold);
-
-  return TRUE;
 }
 
 /* --- children */
@@ -524,11 +500,8 @@ safeguard_case_periods_to_workbook (const GPtrArray *periods,
       write_all_counted (&writer);
       write_faults (&writer);
     }
-  else if (!write_published (&writer, threshold, error))
-    {
-      g_bytes_unref (safeguard_workbook_writer_finish (writer.book, NULL));
-      return NULL;
-    }
+  else
+    write_published (&writer, threshold);
   write_notes (&writer, threshold);
 
   return safeguard_workbook_writer_finish (writer.book, error);
