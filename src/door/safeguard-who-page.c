@@ -191,6 +191,16 @@ add_sentence (GString *page, const char *label, const char *text)
   add_element (page, "p", whole);
 }
 
+/* What is said after its name, which may itself have a colon; or NULL. */
+static const char *
+find_what_it_is (const SafeguardNode *who)
+{
+  const char *says = text_of (who, "says");
+  g_autofree char *lead = g_strconcat (text_of (who, "name"), ": ", NULL);
+
+  return g_str_has_prefix (says, lead) ? says + strlen (lead) : NULL;
+}
+
 static void
 add_article (GString *page,
              const SafeguardNode *answer,
@@ -198,7 +208,7 @@ add_article (GString *page,
              const char *notice)
 {
   g_autofree char *name = begin_sentence (text_of (who, "name"));
-  const char *led_by = text_of (who, "asked"), *says = strstr (text_of (who, "says"), ": ");
+  const char *led_by = text_of (who, "asked"), *says = find_what_it_is (who);
   g_autofree char *asked = led_by != NULL ? begin_sentence (led_by) : NULL;
 
   g_string_append (page, "<article>\n");
@@ -206,7 +216,7 @@ add_article (GString *page,
   add_element (page, "p", asked);
   if (says != NULL && length_of (who, "seats") == 0)
     {
-      g_autofree char *sentence = begin_sentence (says + 2);
+      g_autofree char *sentence = begin_sentence (says);
       add_element (page, "p", sentence);
     }
   add_element (page, "p class=\"notice\"", notice);

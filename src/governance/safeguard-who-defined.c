@@ -24,9 +24,9 @@ static void
 write_term (const SafeguardRule *rule, SafeguardJson *builder)
 {
   /* What is wrong with it was told when the policy was compiled. */
-  g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
+  g_autoptr (SafeguardIssueLog) ignored = safeguard_issue_log_new (FALSE);
   g_autoptr (GListModel) citations
-      = safeguard_pack_read_citations (rule->pack, rule->node, unheard);
+      = safeguard_pack_read_citations (rule->pack, rule->node, ignored);
   const char *said = safeguard_node_say (rule->node, "name");
   const char *name = said != NULL ? said : rule->id;
   g_autofree char *says = g_strconcat (name, ": ", safeguard_node_say (rule->node, "says"), NULL);

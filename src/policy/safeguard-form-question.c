@@ -385,10 +385,11 @@ write_answer (const SafeguardFormQuestion *self, SafeguardJson *builder)
       write_bound ("least", self->least != G_MININT64, self->least, builder);
       write_bound ("most", self->most != G_MAXINT64, self->most, builder);
     }
+  safeguard_json_set_name (builder, "answer");
   if (is_number && self->answer != NULL)
-    safeguard_json_add_integer (builder, "answer", g_ascii_strtoll (self->answer, NULL, 10));
+    safeguard_json_put_plain (builder, self->answer);
   else
-    safeguard_json_add_text (builder, "answer", self->answer);
+    safeguard_json_put_text (builder, self->answer);
 }
 
 void

@@ -33,7 +33,7 @@ begin_change (SafeguardJson *builder, const char *to, gboolean numeric)
   safeguard_json_begin_object (builder);
   safeguard_json_set_name (builder, "to");
   if (numeric)
-    safeguard_json_put_integer (builder, g_ascii_strtoll (to, NULL, 10));
+    safeguard_json_put_plain (builder, to);
   else
     safeguard_json_put_text (builder, to);
   safeguard_json_begin_list (builder, "change");

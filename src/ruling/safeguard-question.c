@@ -162,7 +162,7 @@ write_answer (SafeguardQuestion *self, const char *answer, SafeguardJson *builde
   if (answer == NULL)
     safeguard_json_put_null (builder);
   else if (self->numeric)
-    safeguard_json_put_integer (builder, g_ascii_strtoll (answer, NULL, 10));
+    safeguard_json_put_plain (builder, answer);
   else
     safeguard_json_put_text (builder, answer);
 }

@@ -187,6 +187,14 @@ class Print(CommandTest):
         for text in ('The panel "A" & <i>B</i>', 'the <first> seat', 'the council <script>alert(1)</script>'):
             self.assertIn(text, ''.join(page.texts))
 
+    def test_a_name_with_a_colon(self):
+        self.file('markup-2024.yaml', TOWN + 'definitions:\n  step-2: {name: "Step 2: early help", says: help that is '
+                  'offered, cite: {document: it}}\n')
+        page = Page(self.text('who', '--packs', '.', '--policy', 'markup', '--on', '2024-06-01', 'step-2',
+                              '--format', 'html'))
+        self.assertIn('Step 2: early help', page.texts)
+        self.assertIn('Help that is offered', page.texts)
+
     def test_no_page_for_a_matter(self):
         self.assert_refused(['who', '--decides', 'budget', '--format', 'html'], 'wrong-value')
 
