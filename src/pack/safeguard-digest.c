@@ -3,8 +3,20 @@
 
 #include <openssl/evp.h>
 
-/* By libcrypto, which takes a third of the time that GLib takes: a digest of every pack is made
- * whenever a catalogue is opened. GLib's where a provider of libcrypto has none. */
+/* libcrypto takes a fifth of the time that GLib takes, but as long to start as GLib takes for some
+ * hundred kilobytes. A process with a few short packs of its own never starts it. */
+#define BYTES_BY_GLIB (64 * 1024)
+
+static gboolean
+is_for_libcrypto (gsize length)
+{
+  static gint seen = 0;
+
+  return length > BYTES_BY_GLIB || g_atomic_int_get (&seen) > BYTES_BY_GLIB
+         || g_atomic_int_add (&seen, (gint)length) + (gint)length > BYTES_BY_GLIB;
+}
+
+/* By GLib too where a provider of libcrypto has no such digest. */
 char *
 safeguard_digest_of (const char *text, gsize length)
 {
@@ -12,7 +24,7 @@ safeguard_digest_of (const char *text, gsize length)
   guchar digest[EVP_MAX_MD_SIZE];
   unsigned int n = 0;
 
-  if (EVP_Digest (text, length, digest, &n, EVP_sha256 (), NULL) != 1)
+  if (!is_for_libcrypto (length) || EVP_Digest (text, length, digest, &n, EVP_sha256 (), NULL) != 1)
     {
       g_autofree char *other
           = g_compute_checksum_for_data (G_CHECKSUM_SHA256, (const guchar *)text, length);

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-foreach name : ['document', 'editions', 'json']
+foreach name : ['digest', 'document', 'editions', 'json']
   test('pack-' + name,
     executable('test-' + name, 'test-' + name + '.c', dependencies: internal_dep),
     suite: ['unit', 'pack'], protocol: 'tap')
