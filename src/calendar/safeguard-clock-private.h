@@ -133,6 +133,10 @@ gboolean safeguard_clock_find_last_change (const SafeguardClock *self, gint64 *o
 /* The clock as it stood before that instant; NULL if it could not be worked out then. (transfer
  * full) */
 SafeguardClock *safeguard_clock_as_before (const SafeguardClock *self, gint64 change);
+/* The first due day on or after @from, among the first @most of safeguard_clock_get_occurrences();
+ * 0 if there is none. */
+SafeguardDayNumber
+safeguard_clock_find_occurrence (const SafeguardClock *self, SafeguardDayNumber from, guint most);
 /* Whether @day, on which it is due, only follows from a first day that nobody knows. */
 gboolean safeguard_clock_is_assumed (const SafeguardClock *self, SafeguardDayNumber day);
 /* Whether somebody can be late by @day, on which it is due: not if it is assumed, or if its source

@@ -259,6 +259,28 @@ safeguard_clock_as_before (const SafeguardClock *self, gint64 change)
   return clock;
 }
 
+/* Moves @due to the one after it. FALSE if the clock does not repeat, or the calendar ends. */
+static gboolean
+find_next_due (const SafeguardClock *self, SafeguardDue *due)
+{
+  return self->rule->repeats.kind != SAFEGUARD_REPEATS_NEVER
+         && safeguard_reckon_next (self->rule,
+                                   safeguard_timescales_peek_calendar (self->circumstances->set),
+                                   &self->started, due, NULL);
+}
+
+SafeguardDayNumber
+safeguard_clock_find_occurrence (const SafeguardClock *self, SafeguardDayNumber from, guint most)
+{
+  SafeguardDue due = self->dates.due;
+
+  for (guint i = 1; due.day != 0 && due.day < from; i++)
+    if (i >= most || !find_next_due (self, &due))
+      return 0;
+
+  return due.day;
+}
+
 /**
  * safeguard_clock_get_occurrences:
  * @self: a clock
@@ -287,10 +309,7 @@ safeguard_clock_get_occurrences (SafeguardClock *self, guint n_occurrences)
       g_autofree char *text = safeguard_moment_to_iso (&moment);
 
       g_strv_builder_add (days, text);
-      if (self->rule->repeats.kind == SAFEGUARD_REPEATS_NEVER
-          || !safeguard_reckon_next (self->rule,
-                                     safeguard_timescales_peek_calendar (self->circumstances->set),
-                                     &self->started, &due, NULL))
+      if (!find_next_due (self, &due))
         break;
     }
 

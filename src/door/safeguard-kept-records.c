@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-kept-records-private.h"
 
+#include "safeguard-funding-private.h"
 #include "safeguard-ledger-private.h"
 
 #include <string.h>
@@ -91,7 +92,6 @@ safeguard_judge_fund (const SafeguardSubject *subject, GError **error)
   SafeguardFunding *funding = safeguard_policy_get_funding (subject->policy, error);
   const SafeguardNode *events = safeguard_node_require (subject->record, "events", request->log);
   g_autoptr (SafeguardFund) fund = NULL;
-  g_autofree char *year = NULL;
 
   if (subject->at == NULL)
     safeguard_node_require (request->root, "at", request->log);
@@ -100,10 +100,11 @@ safeguard_judge_fund (const SafeguardSubject *subject, GError **error)
   fund = safeguard_record_read_fund (request, events, funding, error);
   if (fund == NULL)
     return NULL;
-  year = safeguard_financial_year_to_text (
-      safeguard_day_number_get_financial_year (safeguard_moment_from_date_time (subject->at).day));
 
-  return (SafeguardRuling *)safeguard_funding_assess_at (funding, fund, year, subject->at, error);
+  gint year
+      = safeguard_day_number_get_financial_year (safeguard_moment_from_date_time (subject->at).day);
+
+  return (SafeguardRuling *)safeguard_funding_assess_year (funding, fund, year, subject->at, error);
 }
 
 SafeguardDiary *

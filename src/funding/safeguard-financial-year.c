@@ -70,6 +70,18 @@ is_year_text (const char *text)
 }
 
 gboolean
+safeguard_financial_year_check (gint year, GError **error)
+{
+  if (year >= SAFEGUARD_LEDGER_FIRST_YEAR && year <= SAFEGUARD_LEDGER_LAST_YEAR)
+    return TRUE;
+  safeguard_error_set (error, SAFEGUARD_ERROR_OUTSIDE_CALENDAR, NULL, NULL,
+                       "found %04d-%02d, expected a financial year from 1978-79 to 2098-99", year,
+                       (year + 1) % 100);
+
+  return FALSE;
+}
+
+gboolean
 safeguard_financial_year_parse (const char *text, gint *year, GError **error)
 {
   gint first = is_year_text (text) ? atoi (text) : 0;
@@ -80,12 +92,8 @@ safeguard_financial_year_parse (const char *text, gint *year, GError **error)
                            "expected a financial year such as 2017-18");
       return FALSE;
     }
-  if (first < SAFEGUARD_LEDGER_FIRST_YEAR || first > SAFEGUARD_LEDGER_LAST_YEAR)
-    {
-      safeguard_error_set (error, SAFEGUARD_ERROR_OUTSIDE_CALENDAR, NULL, NULL,
-                           "found %s, expected a financial year from 1978-79 to 2098-99", text);
-      return FALSE;
-    }
+  if (!safeguard_financial_year_check (first, error))
+    return FALSE;
   *year = first;
 
   return TRUE;

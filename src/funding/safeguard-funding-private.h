@@ -165,6 +165,9 @@ SafeguardFunding *safeguard_funding_compile (SafeguardLayers *layers,
                                              SafeguardIssueLog *log);
 /* The same on the day of @layers; (transfer full). */
 SafeguardFunding *safeguard_funding_on (SafeguardFunding *self, SafeguardLayers *layers);
+/* As safeguard_funding_assess_at(), of the financial year that begins in @year. */
+SafeguardFundRuling *safeguard_funding_assess_year (
+    SafeguardFunding *self, SafeguardFund *fund, gint year, GDateTime *at, GError **error);
 void safeguard_funding_compile_rules (SafeguardFunding *self, SafeguardIssueLog *log);
 /* An error, for a statement would go round for ever. */
 void safeguard_funding_refuse_circles (SafeguardFunding *self, SafeguardIssueLog *log);

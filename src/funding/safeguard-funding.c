@@ -437,11 +437,20 @@ safeguard_funding_assess_at (
 
   gint parsed;
 
-  if (!safeguard_financial_year_parse (year, &parsed, error)
+  return safeguard_financial_year_parse (year, &parsed, error)
+             ? safeguard_funding_assess_year (self, fund, parsed, at, error)
+             : NULL;
+}
+
+SafeguardFundRuling *
+safeguard_funding_assess_year (
+    SafeguardFunding *self, SafeguardFund *fund, gint year, GDateTime *at, GError **error)
+{
+  if (!safeguard_financial_year_check (year, error)
       || !safeguard_fund_check_policy (fund, self->layers, error))
     return NULL;
 
   SAFEGUARD_HOLD_RECORD (fund);
 
-  return safeguard_fund_ruling_new (self, fund, parsed, safeguard_moment_from_date_time (at));
+  return safeguard_fund_ruling_new (self, fund, year, safeguard_moment_from_date_time (at));
 }

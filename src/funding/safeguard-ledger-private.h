@@ -62,6 +62,8 @@ typedef struct
 gboolean safeguard_ledger_quarter_of (SafeguardDayNumber day, guint *quarter);
 /* The first quarter of the financial year that begins in @year. */
 guint safeguard_ledger_first_quarter (gint year);
+/* FALSE with OUTSIDE_CALENDAR if the ledger has no such year. */
+gboolean safeguard_financial_year_check (gint year, GError **error);
 /* "2017-18". FALSE with IMPOSSIBLE_DATE or OUTSIDE_CALENDAR. */
 gboolean safeguard_financial_year_parse (const char *text, gint *year, GError **error);
 char *safeguard_financial_year_to_text (gint year);

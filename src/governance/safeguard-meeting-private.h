@@ -49,6 +49,12 @@ struct _SafeguardMeetingClass
   SafeguardRecordClass parent_class;
 };
 
+/* As safeguard_meeting_new(), of a moment that is known already. */
+SafeguardMeeting *safeguard_meeting_make (SafeguardGovernance *governance,
+                                          const char *body,
+                                          SafeguardMoment moment,
+                                          GError **error);
+
 /* What somebody's being there counts for. */
 typedef enum
 {

@@ -194,6 +194,39 @@ safeguard_meeting_init (SafeguardMeeting *self)
   self->item_ids = safeguard_index_new ();
 }
 
+static const SafeguardBody *
+find_body (SafeguardGovernance *governance, const char *body, GError **error)
+{
+  g_autofree char *id = safeguard_offices_understand (governance, body);
+
+  return safeguard_governance_find_body (governance, id, error);
+}
+
+static SafeguardMeeting *
+make (SafeguardGovernance *governance, const SafeguardBody *body, SafeguardMoment moment)
+{
+  SafeguardMeeting *self = g_object_new (SAFEGUARD_TYPE_MEETING, NULL);
+
+  self->governance = g_object_ref (governance);
+  self->body = body;
+  self->moment = moment;
+
+  return self;
+}
+
+SafeguardMeeting *
+safeguard_meeting_make (SafeguardGovernance *governance,
+                        const char *body,
+                        SafeguardMoment moment,
+                        GError **error)
+{
+  const SafeguardBody *found = find_body (governance, body, error);
+
+  return found != NULL && safeguard_day_number_check (moment.day, error)
+             ? make (governance, found, moment)
+             : NULL;
+}
+
 /**
  * safeguard_meeting_new:
  * @governance: the rules of the policy
@@ -219,26 +252,12 @@ safeguard_meeting_new (SafeguardGovernance *governance,
   g_return_val_if_fail (when != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  const SafeguardBody *found;
+  const SafeguardBody *found = find_body (governance, body, error);
   SafeguardMoment moment;
-  GError *failure = NULL;
 
-  g_autofree char *id = safeguard_offices_understand (governance, body);
-
-  found = safeguard_governance_find_body (governance, id, &failure);
-  if (found == NULL || !safeguard_moment_parse (when, NULL, &moment, &failure))
-    {
-      g_propagate_error (error, failure);
-      return NULL;
-    }
-
-  SafeguardMeeting *self = g_object_new (SAFEGUARD_TYPE_MEETING, NULL);
-
-  self->governance = g_object_ref (governance);
-  self->body = found;
-  self->moment = moment;
-
-  return self;
+  return found != NULL && safeguard_moment_parse (when, NULL, &moment, error)
+             ? make (governance, found, moment)
+             : NULL;
 }
 
 #define IS_FILLED(meeting) (SAFEGUARD_IS_MEETING (meeting) && (meeting)->governance != NULL)

@@ -9,7 +9,6 @@
 #include "safeguard-event-private.h"
 #include "safeguard-funding-private.h"
 #include "safeguard-governance-private.h"
-#include "safeguard-ledger-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-office-beside-private.h"
 
@@ -373,9 +372,10 @@ read_fund (Reader *self, const SafeguardNode *entries, GError **error)
   SafeguardFunding *funding = policy != NULL ? safeguard_policy_get_funding (policy, error) : NULL;
   g_autoptr (SafeguardFund) fund
       = funding != NULL ? make_fund (self, funding, entries, error) : NULL;
-  g_autofree char *year = safeguard_financial_year_to_text ((gint)making->report->year);
   g_autoptr (SafeguardFundRuling) ruling
-      = fund != NULL ? safeguard_funding_assess (funding, fund, year, error) : NULL;
+      = fund != NULL
+            ? safeguard_funding_assess_year (funding, fund, (gint)making->report->year, NULL, error)
+            : NULL;
 
   if (ruling == NULL)
     return FALSE;

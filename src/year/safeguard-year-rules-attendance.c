@@ -38,6 +38,14 @@ list_seats (const Group *group, const char *agency)
   return ids;
 }
 
+static void
+write_present (gpointer seats, SafeguardJson *builder)
+{
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_texts (builder, "present", seats);
+  safeguard_json_end_object (builder);
+}
+
 static gboolean
 add_meeting (const Group *group,
              SafeguardAttendance *record,
@@ -49,20 +57,15 @@ add_meeting (const Group *group,
   static const char *const nobody[] = {NULL};
 
   if (meeting->day > group->asked->on)
-    return safeguard_year_append_event (record, "planned", meeting->day, NULL, error);
+    return safeguard_year_append_event (record, "planned", meeting->day, NULL, NULL, error);
   for (guint i = 0; i < meeting->seats->len; i++)
     {
       const SafeguardYearSeat *seat = &g_array_index (meeting->seats, SafeguardYearSeat, i);
 
-      if (g_strcmp0 (seat->agency, agency) != 0)
-        continue;
-
-      g_autoptr (SafeguardJson) payload = safeguard_json_new_line ();
-
-      safeguard_json_begin_object (payload);
-      safeguard_json_add_texts (payload, "present",
-                                seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY ? seats : nobody);
-      return safeguard_year_append_event (record, "held", meeting->day, payload, error);
+      if (g_strcmp0 (seat->agency, agency) == 0)
+        return safeguard_year_append_event (
+            record, "held", meeting->day, write_present,
+            (gpointer)(seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY ? seats : nobody), error);
     }
 
   return TRUE;

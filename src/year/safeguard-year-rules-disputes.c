@@ -45,8 +45,9 @@ assess (const SafeguardYearAsked *asked,
 
   if (record == NULL
       || (dispute->raised > SAFEGUARD_SOME_DAY
-          && !safeguard_year_append_event (record, "raised", dispute->raised, NULL, error))
-      || (settled != 0 && !safeguard_year_append_event (record, "resolved", settled, NULL, error)))
+          && !safeguard_year_append_event (record, "raised", dispute->raised, NULL, NULL, error))
+      || (settled != 0
+          && !safeguard_year_append_event (record, "resolved", settled, NULL, NULL, error)))
     return NULL;
 
   return (SafeguardProceedingRuling *)safeguard_escalation_assess_at (escalation, record, at,

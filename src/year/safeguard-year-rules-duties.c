@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-year-rules-private.h"
 
+#include "safeguard-clock-private.h"
 #include "safeguard-governance-private.h"
 #include "safeguard-list-private.h"
 
@@ -19,27 +20,6 @@ typedef struct
 } Duty;
 
 typedef void (*TellDuty) (const Duty *duty, gpointer to);
-
-static SafeguardDayNumber
-find_next_day (SafeguardClock *clock, SafeguardDayNumber on)
-{
-  SafeguardDayNumber day = safeguard_year_step_of_clock (clock).due;
-
-  if (day == 0 || day >= on)
-    return day;
-
-  g_auto (GStrv) days = safeguard_clock_get_occurrences (clock, MOST_OCCURRENCES);
-
-  for (guint i = 0; days != NULL && days[i] != NULL; i++)
-    {
-      SafeguardMoment moment;
-
-      if (safeguard_moment_parse (days[i], NULL, &moment, NULL) && moment.day >= on)
-        return moment.day;
-    }
-
-  return 0;
-}
 
 static gboolean
 is_asked_for (const SafeguardYearAsked *asked, SafeguardGovernance *governance, const char *holder)
@@ -79,7 +59,8 @@ tell_duties (const SafeguardYearAsked *asked, TellDuty tell, gpointer to)
       const char *const *assumed = safeguard_clock_get_assumed (clock);
       Duty duty
           = {clock, holder != NULL ? safeguard_actors_name (governance->actors, holder) : NULL,
-             find_next_day (clock, asked->on), assumed != NULL && assumed[0] != NULL};
+             safeguard_clock_find_occurrence (clock, asked->on, MOST_OCCURRENCES),
+             assumed != NULL && assumed[0] != NULL};
       gboolean is_past = duty.next == 0 && safeguard_year_step_of_clock (clock).due != 0;
 
       if (!is_past && is_asked_for (asked, governance, holder))

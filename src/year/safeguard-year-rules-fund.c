@@ -44,6 +44,24 @@ put_line (
   safeguard_listing_put_text (listing, NULL);
 }
 
+typedef struct
+{
+  gint64 pence;
+  const char *from, *heading; /* one of them */
+} Payment;
+
+static void
+write_payment (gpointer item, SafeguardJson *builder)
+{
+  const Payment *self = item;
+
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_integer (builder, "pence", self->pence);
+  safeguard_json_add_text (builder, "from", self->from);
+  safeguard_json_add_text (builder, "heading", self->heading);
+  safeguard_json_end_object (builder);
+}
+
 /* What the rules have no place for is a line of its own, so that no money goes missing. */
 static void
 enter (SafeguardListing *listing,
@@ -58,22 +76,18 @@ enter (SafeguardListing *listing,
   for (guint i = 0; i < sums->len; i++)
     {
       const SafeguardYearSum *sum = &g_array_index (sums, SafeguardYearSum, i);
-      g_autoptr (SafeguardJson) payload = safeguard_json_new_line ();
+      Payment payment = {sum->pence};
       g_autoptr (GError) error = NULL;
 
-      safeguard_json_begin_object (payload);
-      safeguard_json_add_integer (payload, "pence", sum->pence);
       if (kind == SAFEGUARD_ENTRY_CONTRIBUTION)
-        safeguard_json_add_text (payload, "from", sum->name);
+        payment.from = sum->name;
       else
-        safeguard_json_add_text (
-            payload, "heading",
-            find_heading (funding,
-                          is_spent ? SAFEGUARD_ACCOUNT_EXPENDITURE : SAFEGUARD_ACCOUNT_INCOME,
-                          sum->name));
+        payment.heading = find_heading (
+            funding, is_spent ? SAFEGUARD_ACCOUNT_EXPENDITURE : SAFEGUARD_ACCOUNT_INCOME,
+            sum->name);
       if (sum->pence != 0
-          && !safeguard_year_append_event (record, is_spent ? "spent" : "received", day, payload,
-                                           &error))
+          && !safeguard_year_append_event (record, is_spent ? "spent" : "received", day,
+                                           write_payment, &payment, &error))
         put_line (listing, is_spent ? "Spending without a heading" : "Income without a heading",
                   sum->name, sum->pence, safeguard_year_say_why (error));
     }
@@ -110,13 +124,13 @@ put_statement (SafeguardListing *listing, const SafeguardYearAsked *asked, GErro
     return FALSE;
 
   g_autoptr (SafeguardYearFund) fund = safeguard_year_fund_new (asked->records, year, asked->on);
-  g_autofree char *name = safeguard_financial_year_to_text ((gint)year);
 
   enter (listing, funding, record, fund->contributions, SAFEGUARD_ENTRY_CONTRIBUTION, first);
   enter (listing, funding, record, fund->income, SAFEGUARD_ENTRY_OTHER_INCOME, first);
   enter (listing, funding, record, fund->spending, SAFEGUARD_ENTRY_SPENDING, first);
 
-  g_autoptr (SafeguardFundRuling) ruling = safeguard_funding_assess (funding, record, name, error);
+  g_autoptr (SafeguardFundRuling) ruling
+      = safeguard_funding_assess_year (funding, record, (gint)year, NULL, error);
 
   if (ruling == NULL)
     return FALSE;

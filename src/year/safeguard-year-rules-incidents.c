@@ -54,7 +54,7 @@ follow (const SafeguardYearAsked *asked,
     return NULL;
   for (guint i = 0; i < G_N_ELEMENTS (events); i++)
     if (day_by (events[i].day, asked->on) != 0
-        && !safeguard_year_append_event (review, events[i].type, events[i].day, NULL, error))
+        && !safeguard_year_append_event (review, events[i].type, events[i].day, NULL, NULL, error))
       return NULL;
 
   return (SafeguardRuling *)safeguard_reviews_follow_at (reviews, review, at, error);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-year-rules-private.h"
 
-#include "safeguard-governance-private.h"
+#include "safeguard-meeting-private.h"
 
 /* Whether meetings were quorate, as the governance room has it. */
 
@@ -80,8 +80,8 @@ assess (SafeguardGovernance *governance,
         gboolean at_best,
         GError **error)
 {
-  g_autofree char *day = safeguard_day_number_to_iso (meeting->day);
-  g_autoptr (SafeguardMeeting) record = safeguard_meeting_new (governance, body, day, error);
+  g_autoptr (SafeguardMeeting) record
+      = safeguard_meeting_make (governance, body, safeguard_moment_from_day (meeting->day), error);
   guint n_people = 0;
 
   if (record == NULL)

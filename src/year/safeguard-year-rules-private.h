@@ -26,11 +26,12 @@ const char *safeguard_year_find_actor (SafeguardGovernance *governance, const ch
 gboolean safeguard_year_is_statutory (const SafeguardYearRecords *records, const char *agency);
 /* What belongs to no group is the first one's business. */
 gboolean safeguard_year_asks_for_partnership (const SafeguardYearAsked *asked);
-/* @payload, an object that is still open, may be NULL. */
+/* Its payload is the object that @write, which may be NULL, writes of @item. */
 gboolean safeguard_year_append_event (gpointer record,
                                       const char *type,
                                       SafeguardDayNumber day,
-                                      SafeguardJson *payload,
+                                      SafeguardWriteItem write,
+                                      gpointer item,
                                       GError **error);
 /* The first day is not counted. NOT_COUNTED if a day is not known, or outside the calendar. */
 int safeguard_year_count_working_days (SafeguardPolicy *policy,

@@ -2,6 +2,7 @@
 #include "safeguard-year-rules-private.h"
 
 #include "safeguard-catalogue-private.h"
+#include "safeguard-document-write-private.h"
 #include "safeguard-event-private.h"
 #include "safeguard-offices-private.h"
 
@@ -93,20 +94,19 @@ gboolean
 safeguard_year_append_event (gpointer record,
                              const char *type,
                              SafeguardDayNumber day,
-                             SafeguardJson *payload,
+                             SafeguardWriteItem write,
+                             gpointer item,
                              GError **error)
 {
-  g_autofree char *text = NULL;
+  g_autoptr (SafeguardDocument) payload
+      = write != NULL ? safeguard_document_write_record ("payload", write, item, error) : NULL;
 
-  if (payload != NULL)
-    {
-      safeguard_json_end_object (payload);
-      text = safeguard_json_to_text (payload);
-    }
+  if (write != NULL && payload == NULL)
+    return FALSE;
 
   g_autoptr (SafeguardEvent) event = safeguard_event_make (
       &(SafeguardEventParts){
-          .type = type, .when = safeguard_moment_from_day (day), .payload = text},
+          .type = type, .when = safeguard_moment_from_day (day), .read = payload},
       error);
 
   return event != NULL && safeguard_record_append (SAFEGUARD_RECORD (record), event, error);

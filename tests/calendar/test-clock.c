@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "clock-fixture.h"
 
+#include "safeguard-clock-private.h"
 #include "safeguard-reckoning-private.h"
 
 static void
@@ -488,8 +489,17 @@ test_occurrences (void)
       g_autoptr (SafeguardClock) clock = clock_of (set, rows[i].id, rows[i].events, NULL);
       g_auto (GStrv) days = safeguard_clock_get_occurrences (clock, rows[i].n);
       g_autofree char *text = g_strjoinv (" ", days);
+      SafeguardDayNumber from = 1, day;
 
       g_assert_cmpstr (text, ==, rows[i].expected);
+      for (guint k = 0; days[k] != NULL; k++, from = day + 1)
+        {
+          g_assert_true (safeguard_day_number_parse (days[k], NULL, &day, NULL));
+          g_assert_cmpuint (safeguard_clock_find_occurrence (clock, from, rows[i].n), ==, day);
+          g_assert_cmpuint (safeguard_clock_find_occurrence (clock, day, rows[i].n), ==, day);
+        }
+      if (rows[i].n > 0)
+        g_assert_cmpuint (safeguard_clock_find_occurrence (clock, from, rows[i].n), ==, 0);
     }
 }
 
