@@ -79,11 +79,12 @@ safeguard_office_each (SafeguardOffice *self,
 
       SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
         {
-          SafeguardOfficeLine line = {
-              self,
-              table,
-              row,
-              {table->sheet->month_first, year, 0, g_hash_table_lookup (self->meeting_days, "")}};
+          SafeguardOfficeLine line
+              = {self,
+                 table,
+                 row,
+                 {table->sheet->month_first, year, 0, g_hash_table_lookup (self->meeting_days, ""),
+                  table->sheet->held}};
 
           n += read (&line, data) ? 1 : 0;
         }
@@ -282,13 +283,14 @@ safeguard_office_get_day (const SafeguardOfficeLine *line,
                           SafeguardYearDoubt *doubt)
 {
   const char *text = safeguard_office_get (line, field);
+  SafeguardDayNumber held = safeguard_office_get_held_day (line->days.held, text);
 
-  if (*text == '\0')
-    return 0;
+  if (held != 0 || *text == '\0')
+    return held;
 
   const SafeguardYearMeeting *meeting = safeguard_office_find_meeting (line->office, text);
   SafeguardDayNumber other = 0;
-  SafeguardDayNumber day = meeting != NULL && !safeguard_office_is_day (text)
+  SafeguardDayNumber day = meeting != NULL && !safeguard_office_is_day (line->days.held, text)
                                ? meeting->day
                                : safeguard_office_read_day (text, &line->days, &other);
 
@@ -320,10 +322,10 @@ SafeguardDayNumber
 safeguard_office_get_end (const SafeguardOfficeLine *line, const char *field)
 {
   const char *text = safeguard_office_get (line, field);
-  SafeguardDayNumber day;
+  SafeguardDayNumber day = safeguard_office_get_held_day (line->days.held, text);
 
-  if (*text == '\0')
-    return 0;
+  if (day != 0 || *text == '\0')
+    return day;
   if (safeguard_office_read_ending (text, "removed", &line->days, &day) != SAFEGUARD_ENDING_NONE)
     return day != 0 ? day : SAFEGUARD_SOME_DAY;
   if (safeguard_office_begins ("yes", text))
@@ -504,7 +506,7 @@ describe_record (const SafeguardOfficeLine *line)
   for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
     {
       const char *cell = safeguard_office_get (line, fields[i]);
-      SafeguardDayNumber day = safeguard_office_is_day (cell)
+      SafeguardDayNumber day = safeguard_office_is_day (line->days.held, cell)
                                    ? safeguard_office_read_day (cell, &line->days, NULL)
                                    : 0;
 

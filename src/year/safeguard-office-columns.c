@@ -113,8 +113,8 @@ fits_cell (SafeguardOffice *self,
   int a, b;
 
   if (strcmp (field->name, "ref") == 0)
-    return safeguard_office_measure_ref (text) == strlen (text) && !safeguard_office_is_day (text)
-           && strlen (text) < 10;
+    return safeguard_office_measure_ref (text) == strlen (text)
+           && !safeguard_office_is_day (table->sheet->held, text) && strlen (text) < 10;
   if (field->type == SAFEGUARD_FIELD_GROUP)
     return strlen (text) < 60 && safeguard_office_find_group (self, text) != NULL;
   if (field->type == SAFEGUARD_FIELD_AGENCY)
@@ -128,7 +128,7 @@ fits_cell (SafeguardOffice *self,
     return safeguard_office_read_product (text, &a, &b);
   if (strcmp (field->name, "likelihood") == 0 || strcmp (field->name, "impact") == 0)
     return !safeguard_office_read_product (text, &a, &b) && strlen (text) < 24
-           && !safeguard_office_is_day (text)
+           && !safeguard_office_is_day (table->sheet->held, text)
            && (guint)safeguard_office_read_scale (field->name, text) <= 5;
   if (strcmp (field->name, "limit") == 0)
     return safeguard_office_table_is (table, "groups") && safeguard_office_is_number (text);
@@ -139,7 +139,8 @@ fits_cell (SafeguardOffice *self,
            || safeguard_office_says ("no-review", text);
 
   return field->is_needed && field->type == SAFEGUARD_FIELD_TEXT && strlen (text) > 7
-         && !safeguard_office_is_day (text) && !safeguard_office_is_number (text);
+         && !safeguard_office_is_day (table->sheet->held, text)
+         && !safeguard_office_is_number (text);
 }
 
 /* The share of its cells that fit; where most are empty, 0. */
@@ -224,7 +225,8 @@ survey_days (SafeguardOffice *self,
              const SafeguardOfficeTable *table,
              SafeguardOfficeColumn *column)
 {
-  SafeguardDayContext context = {table->sheet->month_first, self->records->year};
+  SafeguardDayContext context
+      = {table->sheet->month_first, self->records->year, .held = table->sheet->held};
   guint n = MIN (table->rows->len, SAMPLE_ROWS), n_filled = 0, n_days = 0;
   double sum = 0;
 
@@ -232,7 +234,7 @@ survey_days (SafeguardOffice *self,
     {
       const char *text = safeguard_office_cell (&g_array_index (table->rows, SafeguardOfficeRow, i),
                                                 column->index);
-      SafeguardDayNumber end, day = safeguard_office_is_day (text)
+      SafeguardDayNumber end, day = safeguard_office_is_day (table->sheet->held, text)
                                         ? safeguard_office_read_day (text, &context, NULL)
                                         : 0;
 
@@ -335,7 +337,7 @@ place_deadline (SafeguardOffice *self, SafeguardOfficeTable *table)
       || safeguard_office_find_column (table, "due") != NULL)
     return;
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
-    if (safeguard_office_is_day (safeguard_office_cell (row, finished->index))
+    if (safeguard_office_is_day (table->sheet->held, safeguard_office_cell (row, finished->index))
         && safeguard_office_is_said_open (&(SafeguardOfficeLine){self, table, row}))
       {
         place (self, table, finished, safeguard_office_find_field (table->kind, "due"));

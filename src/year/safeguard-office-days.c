@@ -13,6 +13,23 @@
 #define NEAR_YEARS 4
 #define LONGEST_DAY 48
 
+void
+safeguard_office_hold_day (GHashTable *held, const char *text, SafeguardDayNumber day)
+{
+  guint year, month, of_month;
+
+  /* One that is further away is a slip, and is told as it would be in a text. */
+  safeguard_day_number_to_ymd (day, &year, &month, &of_month);
+  if (year >= FIRST_YEAR && year <= LAST_YEAR)
+    g_hash_table_insert (held, (gpointer)text, GUINT_TO_POINTER (day));
+}
+
+SafeguardDayNumber
+safeguard_office_get_held_day (GHashTable *held, const char *text)
+{
+  return held != NULL ? GPOINTER_TO_UINT (g_hash_table_lookup (held, text)) : 0;
+}
+
 static gboolean
 is (const SafeguardToken *token, const char *word)
 {
@@ -370,14 +387,18 @@ safeguard_office_read_day (const char *text,
                            const SafeguardDayContext *context,
                            SafeguardDayNumber *other)
 {
-  g_autoptr (GArray) split = safeguard_office_split (text);
-  const SafeguardToken *tokens = &g_array_index (split, SafeguardToken, 0);
-  SafeguardTypedDay best = {0}, typed;
-  SafeguardDayNumber unused = 0;
-  int best_rank = 0;
+  SafeguardDayNumber held = safeguard_office_get_held_day (context->held, text), unused = 0;
 
   other = other != NULL ? other : &unused;
   *other = 0;
+  if (held != 0)
+    return held;
+
+  g_autoptr (GArray) split = safeguard_office_split (text);
+  const SafeguardToken *tokens = &g_array_index (split, SafeguardToken, 0);
+  SafeguardTypedDay best = {0}, typed;
+  int best_rank = 0;
+
   /* Of several the last holds, as a deadline is moved; but not "was 3/3/26". */
   for (guint i = 0; i < split->len; i++)
     if (safeguard_office_spot_day (tokens, i, context->month_first, &typed))
@@ -413,6 +434,11 @@ safeguard_office_read_day (const char *text,
 SafeguardDayNumber
 safeguard_office_find_day (const char *text, const char *list, const SafeguardDayContext *context)
 {
+  SafeguardDayNumber held = safeguard_office_get_held_day (context->held, text);
+
+  if (held != 0)
+    return list == NULL ? held : 0;
+
   g_autoptr (GArray) split = safeguard_office_split (text);
   const SafeguardToken *tokens = &g_array_index (split, SafeguardToken, 0);
   guint until = list == NULL ? G_MAXUINT : 0;
@@ -433,8 +459,10 @@ safeguard_office_find_day (const char *text, const char *list, const SafeguardDa
 }
 
 gboolean
-safeguard_office_is_day (const char *text)
+safeguard_office_is_day (GHashTable *held, const char *text)
 {
+  if (safeguard_office_get_held_day (held, text) != 0)
+    return TRUE;
   if (*text == '\0' || strlen (text) > LONGEST_DAY)
     return FALSE;
 
@@ -464,9 +492,27 @@ safeguard_office_find_year (const char *text)
   return 0;
 }
 
-gboolean
-safeguard_office_read_quarter (const char *text, gboolean month_first, SafeguardQuarter *out)
+static guint
+find_quarter (guint month)
 {
+  return (month + 12 - APRIL) % 12 / 3 + 1;
+}
+
+gboolean
+safeguard_office_read_quarter (const char *text,
+                               const SafeguardDayContext *context,
+                               SafeguardQuarter *out)
+{
+  SafeguardDayNumber held = safeguard_office_get_held_day (context->held, text);
+
+  if (held != 0)
+    {
+      guint year, month, day;
+
+      safeguard_day_number_to_ymd (held, &year, &month, &day);
+      *out = (SafeguardQuarter){year - (month < APRIL ? 1 : 0), find_quarter (month)};
+      return TRUE;
+    }
   if (strlen (text) > LONGEST_DAY)
     return FALSE;
 
@@ -475,8 +521,8 @@ safeguard_office_read_quarter (const char *text, gboolean month_first, Safeguard
   SafeguardTypedDay typed, last = {0};
 
   for (guint i = 0; i < split->len; i++)
-    if (safeguard_office_spot_day (&g_array_index (split, SafeguardToken, 0), i, month_first,
-                                   &typed))
+    if (safeguard_office_spot_day (&g_array_index (split, SafeguardToken, 0), i,
+                                   context->month_first, &typed))
       {
         if (typed.quarter != 0)
           {
@@ -491,7 +537,7 @@ safeguard_office_read_quarter (const char *text, gboolean month_first, Safeguard
     return last.quarter != 0;
   if (year == 0 && last.year != 0)
     year = last.year - (last.month < APRIL ? 1 : 0);
-  *out = (SafeguardQuarter){year, (last.month + 12 - APRIL) % 12 / 3 + 1};
+  *out = (SafeguardQuarter){year, find_quarter (last.month)};
 
   return TRUE;
 }

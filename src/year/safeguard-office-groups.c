@@ -30,7 +30,7 @@ list_words (const char *key, gboolean is_title)
         && !(is_title
              && (safeguard_office_says ("filler", *word)
                  || safeguard_office_says ("cancelled", *word)
-                 || (strlen (*word) > 2 && safeguard_office_is_day (*word)))))
+                 || (strlen (*word) > 2 && safeguard_office_is_day (NULL, *word)))))
       g_strv_builder_add (kept, *word);
 
   return g_strv_builder_end (kept);

@@ -42,7 +42,7 @@ look_at (SafeguardOffice *self,
         continue;
 
       gboolean is_number = safeguard_office_is_number (text);
-      gboolean is_day = !is_number && safeguard_office_is_day (text);
+      gboolean is_day = !is_number && safeguard_office_is_day (sheet->held, text);
       int count = safeguard_office_read_count (text);
       int scale = MAX (safeguard_office_read_scale ("likelihood", text),
                        safeguard_office_read_scale ("impact", text));
@@ -274,13 +274,14 @@ try_kind (SafeguardOffice *self,
 }
 
 static gboolean
-heads_a_meeting (const SafeguardOfficeColumn *column)
+heads_a_meeting (const SafeguardOfficeSheet *sheet, const SafeguardOfficeColumn *column)
 {
   /* 1 and 0 below a quarter are figures. */
   if (column->look.number > 0 && safeguard_office_mentions ("quarter", column->heading))
     return FALSE;
 
-  return safeguard_office_is_day (column->heading) || safeguard_office_is_day (column->top)
+  return safeguard_office_is_day (sheet->held, column->heading)
+         || safeguard_office_is_day (sheet->held, column->top)
          || (*column->heading != '\0'
              && safeguard_office_measure_ref (column->heading) == strlen (column->heading)
              && !safeguard_office_is_number (column->heading));
@@ -293,26 +294,27 @@ has_marks (const SafeguardOfficeColumn *column)
 }
 
 static gboolean
-heads_a_quarter (const SafeguardOfficeColumn *column)
+heads_a_quarter (const SafeguardOfficeSheet *sheet, const SafeguardOfficeColumn *column)
 {
+  SafeguardDayContext context = {.held = sheet->held};
   SafeguardQuarter quarter;
 
   return (column->look.day < 0.3 || column->look.length < 9 || column->look.number > 0.3)
          && (column->look.length < 20 || column->look.number > 0)
-         && ((safeguard_office_is_day (column->heading)
-              && safeguard_office_read_quarter (column->heading, FALSE, &quarter))
-             || (safeguard_office_is_day (column->top)
+         && ((safeguard_office_is_day (sheet->held, column->heading)
+              && safeguard_office_read_quarter (column->heading, &context, &quarter))
+             || (safeguard_office_is_day (sheet->held, column->top)
                  && safeguard_office_find_year (column->heading) != 0));
 }
 
 static gboolean
-heads_a_year (const SafeguardOfficeColumn *column)
+heads_a_year (const SafeguardOfficeSheet *sheet, const SafeguardOfficeColumn *column)
 {
   return column->look.number > 0.5 && safeguard_office_find_year (column->heading) != 0;
 }
 
 static gboolean
-heads_an_agency (const SafeguardOfficeColumn *column)
+heads_an_agency (const SafeguardOfficeSheet *sheet, const SafeguardOfficeColumn *column)
 {
   return *column->heading != '\0' && has_marks (column)
          && !safeguard_office_is_usual_heading (column->heading)
@@ -320,27 +322,28 @@ heads_an_agency (const SafeguardOfficeColumn *column)
 }
 
 static gboolean
-heads_an_indicator (const SafeguardOfficeColumn *column)
+heads_an_indicator (const SafeguardOfficeSheet *sheet, const SafeguardOfficeColumn *column)
 {
   return column->look.number > 0.3 && strlen (column->heading) > 3
          && !safeguard_office_says ("total", column->heading);
 }
 
 static gboolean
-heads_a_question (const SafeguardOfficeColumn *column)
+heads_a_question (const SafeguardOfficeSheet *sheet, const SafeguardOfficeColumn *column)
 {
   return (column->look.number > 0 || column->look.count == 0) && column->look.length < 10
          && strlen (column->heading) > 8 && !safeguard_office_is_usual_heading (column->heading);
 }
 
 static guint
-mark_series (SafeguardOfficeTable *table, gboolean (*heads) (const SafeguardOfficeColumn *))
+mark_series (SafeguardOfficeTable *table,
+             gboolean (*heads) (const SafeguardOfficeSheet *, const SafeguardOfficeColumn *))
 {
   guint n = 0;
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
-      column->is_series = heads (column);
+      column->is_series = heads (table->sheet, column);
       n += column->is_series ? 1 : 0;
     }
 

@@ -58,7 +58,7 @@ safeguard_office_name_table (SafeguardOffice *self, const SafeguardOfficeTable *
   /* Next quarter there is a column more. */
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (*safeguard_office_key (self, column->heading) != '\0'
-        && !safeguard_office_is_day (column->heading))
+        && !safeguard_office_is_day (table->sheet->held, column->heading))
       g_ptr_array_add (keys, (gpointer)safeguard_office_key (self, column->heading));
 
   return join_sorted (self, keys);

@@ -75,6 +75,7 @@ typedef struct
   GArray *rows;       /* of SafeguardOfficeRow; none is empty */
   GPtrArray *notes;   /* the texts that stand beside its tables */
   GHashTable *legend; /* "Y = attended": what they say of a folded word */
+  GHashTable *held;   /* the days that a workbook has as such, by their texts */
 } SafeguardOfficeSheet;
 
 /* The shares of a column's first cells that look like something. */

@@ -117,8 +117,8 @@ read_value (const SafeguardOfficeLine *line, const SafeguardOfficeColumn *column
       || safeguard_office_mentions ("not-sent", text))
     return SAFEGUARD_FIGURE_MISSING;
   if (safeguard_office_says ("nought", text)
-      || (!safeguard_office_is_day (text) && safeguard_office_read_numbers (text, value, 1) == 1
-          && ABS (*value) < 1e12))
+      || (!safeguard_office_is_day (line->days.held, text)
+          && safeguard_office_read_numbers (text, value, 1) == 1 && ABS (*value) < 1e12))
     return SAFEGUARD_FIGURE_GIVEN;
   safeguard_office_tell_unread (line, column, "a figure");
 
@@ -150,7 +150,7 @@ read_quarter (const SafeguardOfficeLine *line,
               const char *beside,
               SafeguardQuarter *quarter)
 {
-  if (!safeguard_office_read_quarter (text, line->days.month_first, quarter))
+  if (!safeguard_office_read_quarter (text, &line->days, quarter))
     return FALSE;
   if (quarter->year == 0)
     quarter->year = safeguard_office_find_year (beside);

@@ -206,7 +206,9 @@ read_agency_row (SafeguardOfficeLine *line)
         continue;
 
       const char *cell = safeguard_office_cell (line->row, column->index);
-      const char *dated = safeguard_office_is_day (column->heading) ? column->heading : column->top;
+      const char *dated = safeguard_office_is_day (line->days.held, column->heading)
+                              ? column->heading
+                              : column->top;
       const char *ref = safeguard_office_print (
           self, "%.*s",
           g_ascii_isalpha (*column->heading) ? (int)safeguard_office_measure_ref (column->heading)

@@ -74,7 +74,7 @@ read_risk (SafeguardOfficeLine *line, gpointer data)
     risk.opened = safeguard_office_get_noted_day (line, "begun");
   line->days.after = risk.opened;
   /* Its column may hold notes too. */
-  if (safeguard_office_is_day (safeguard_office_get (line, "reviewed")))
+  if (safeguard_office_is_day (line->days.held, safeguard_office_get (line, "reviewed")))
     risk.reviewed = safeguard_office_get_day (line, "reviewed", NULL);
   if (risk.reviewed == 0)
     risk.reviewed = safeguard_office_get_noted_day (line, "looked-at");

@@ -81,7 +81,8 @@ is_record_alone (const SafeguardOfficeTable *table,
     return FALSE;
   if (safeguard_office_table_is (table, "meetings")
       || safeguard_office_table_is (table, "attendance"))
-    return safeguard_office_column_is (column, "day") && safeguard_office_is_day (text)
+    return safeguard_office_column_is (column, "day")
+           && safeguard_office_is_day (table->sheet->held, text)
            && (table->shape != SAFEGUARD_SHAPE_LIST
                || safeguard_office_find_column (table, "agency") == NULL);
   if (safeguard_office_column_is (column, "name"))
@@ -100,7 +101,7 @@ is_total (const SafeguardOfficeTable *table, const SafeguardOfficeRow *row, cons
       const char *text = safeguard_office_cell (row, column->index);
 
       if (!safeguard_office_table_is (table, "fund") && text != first && strlen (first) < 40
-          && (safeguard_office_is_day (text)
+          && (safeguard_office_is_day (table->sheet->held, text)
               || (safeguard_office_column_is (column, "title") && *text != '\0'
                   && !safeguard_office_is_number (text))))
         return FALSE;
@@ -132,7 +133,7 @@ is_key (const SafeguardOfficeTable *table,
       const char *text = safeguard_office_cell (row, column->index);
 
       if ((column == ref && g_ascii_isalpha (*text) && safeguard_office_measure_ref (text) > 0)
-          || safeguard_office_is_day (text))
+          || safeguard_office_is_day (table->sheet->held, text))
         return FALSE;
     }
 
@@ -282,7 +283,7 @@ static Copy
 describe_copy (SafeguardOffice *self, SafeguardOfficeTable *table)
 {
   const SafeguardOfficeSheet *sheet = table->sheet;
-  SafeguardDayContext context = {sheet->month_first, self->records->year};
+  SafeguardDayContext context = {sheet->month_first, self->records->year, .held = sheet->held};
   Copy copy = {table, safeguard_office_mentions ("older", sheet->sheet != NULL && !sheet->is_alone
                                                               ? sheet->sheet
                                                               : sheet->stem)};

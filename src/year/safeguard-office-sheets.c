@@ -20,11 +20,13 @@ safeguard_office_sheet_free (SafeguardOfficeSheet *sheet)
   g_array_unref (sheet->rows);
   g_ptr_array_unref (sheet->notes);
   g_hash_table_unref (sheet->legend);
+  g_hash_table_unref (sheet->held);
   g_free (sheet);
 }
 
 static const char *
 read_cell (SafeguardOffice *self,
+           SafeguardOfficeSheet *sheet,
            const SafeguardExtractRow *row,
            guint column,
            SafeguardCellPlace at)
@@ -45,7 +47,11 @@ read_cell (SafeguardOffice *self,
       /* A 4 in a cell that is formatted as a day comes as 4 January 1900. */
       if (year == 1900 && month <= 2)
         return safeguard_office_print (self, "%u", (month - 1) * 31 + day);
-      return safeguard_office_print (self, "%04u-%02u-%02u", year, month, day);
+
+      const char *text = safeguard_office_print (self, "%04u-%02u-%02u", year, month, day);
+
+      safeguard_office_hold_day (sheet->held, text, value.day);
+      return text;
     }
   /* A text of rows has no formulas: what begins with a sign was typed so. */
   if (cell.kind == SAFEGUARD_CELL_NOT_CALCULATED && !row->has_types)
@@ -85,6 +91,7 @@ add_sheet (SafeguardOffice *self,
                                   FALSE,
                                   g_array_new (FALSE, FALSE, sizeof (SafeguardOfficeRow)),
                                   g_ptr_array_new (),
+                                  g_hash_table_new (NULL, NULL),
                                   g_hash_table_new (NULL, NULL)};
   g_ptr_array_add (self->sheets, sheet);
   for (guint i = 0; i < safeguard_extract_get_n_rows (extract) && self->refusal == NULL; i++)
@@ -114,7 +121,7 @@ add_sheet (SafeguardOffice *self,
 
       for (at.column = 1; at.column <= n_held; at.column++)
         {
-          row.cells[at.column - 1] = read_cell (self, from, at.column - 1, at);
+          row.cells[at.column - 1] = read_cell (self, sheet, from, at.column - 1, at);
           if (*row.cells[at.column - 1] != '\0')
             row.n_cells = at.column;
         }
@@ -222,8 +229,26 @@ safeguard_office_add_file (SafeguardOffice *self, const char *name, GBytes *byte
 }
 
 static void
-survey_cell (const char *text, guint *proofs, guint *years)
+count_year (guint *years, guint year, guint month)
 {
+  year -= month != 0 && month < 4 ? 1 : 0;
+  if (year >= 2000 && year < 2000 + N_YEARS)
+    years[year - 2000]++;
+}
+
+static void
+survey_cell (const SafeguardOfficeSheet *sheet, const char *text, guint *proofs, guint *years)
+{
+  SafeguardDayNumber held = safeguard_office_get_held_day (sheet->held, text);
+
+  if (held != 0)
+    {
+      guint year, month, day;
+
+      safeguard_day_number_to_ymd (held, &year, &month, &day);
+      count_year (years, year, month);
+      return;
+    }
   if (strpbrk (text, "0123456789") == NULL)
     return;
 
@@ -233,11 +258,9 @@ survey_cell (const char *text, guint *proofs, guint *years)
   for (guint i = 0; i < tokens->len; i++)
     if (safeguard_office_spot_day (&g_array_index (tokens, SafeguardToken, 0), i, FALSE, &typed))
       {
-        guint year = typed.year - (typed.month != 0 && typed.month < 4 ? 1 : 0);
-
         proofs[typed.proves]++;
-        if (typed.year != 0 && typed.two_digits == 0 && year >= 2000 && year < 2000 + N_YEARS)
-          years[year - 2000]++;
+        if (typed.year != 0 && typed.two_digits == 0)
+          count_year (years, typed.year, typed.month);
         i += typed.n_tokens - 1;
       }
 }
@@ -258,7 +281,7 @@ safeguard_office_survey_days (SafeguardOffice *self)
       SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, sheet->rows)
         for (guint k = 0; k < row->n_cells; k++)
           {
-            survey_cell (row->cells[k], proofs, years);
+            survey_cell (sheet, row->cells[k], proofs, years);
             if (named == 0 && row->number <= 3)
               named = safeguard_office_find_year (row->cells[k]);
           }

@@ -77,7 +77,7 @@ goes_on_with_marks (const Area *area, guint r)
   for (guint c = area->left; follows_directly (area, r) && c < get_end (area, r); c++)
     n_marks += safeguard_office_read_mark (get_cell (area, r, c)) >= 0
                && (safeguard_office_read_mark (get_cell (area, r - 1, c)) >= 0
-                   || safeguard_office_is_day (get_cell (area, r - 1, c)));
+                   || safeguard_office_is_day (area->sheet->held, get_cell (area, r - 1, c)));
 
   return n_marks > 0 && n_marks + 1 >= count_cells (area, r, NULL) - 1
          && count_cells (area, r, NULL) > 2;
@@ -98,7 +98,7 @@ is_clearly_headings (const Area *area, guint r)
       n++;
       if (safeguard_office_is_number (text))
         n_numbers++;
-      else if (safeguard_office_is_day (text))
+      else if (safeguard_office_is_day (area->sheet->held, text))
         {
           n_days++;
           n_above_marks += *below != '\0'
@@ -133,8 +133,8 @@ may_be_headings (const Area *area, guint r)
       n_long += strlen (text) > 70 ? 1 : 0;
       if (safeguard_office_is_number (text))
         n_values++;
-      else if (safeguard_office_is_day (text))
-        n_values += safeguard_office_is_day (below) ? 1 : 0;
+      else if (safeguard_office_is_day (area->sheet->held, text))
+        n_values += safeguard_office_is_day (area->sheet->held, below) ? 1 : 0;
       else if (safeguard_office_measure_ref (text) == strlen (text)
                && safeguard_office_find_year (text) == 0)
         n_values += *below != '\0' && !safeguard_office_is_number (below)
@@ -161,8 +161,10 @@ has_second_row (const Area *area, guint r)
       const char *below = get_cell (area, r + 1, c);
 
       if (*below != '\0' && *get_cell (area, r, c) == '\0')
-        n_beside
-            += safeguard_office_is_day (below) || safeguard_office_is_usual_heading (below) ? 1 : 0;
+        n_beside += safeguard_office_is_day (area->sheet->held, below)
+                            || safeguard_office_is_usual_heading (below)
+                        ? 1
+                        : 0;
     }
 
   return first_below > first && n_beside > 0;

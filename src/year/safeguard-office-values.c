@@ -64,11 +64,14 @@ safeguard_office_read_ending (const char *text,
                               const SafeguardDayContext *context,
                               SafeguardDayNumber *day)
 {
+  *day = 0;
+  if (safeguard_office_get_held_day (context->held, text) != 0)
+    return SAFEGUARD_ENDING_NONE;
+
   g_autoptr (GArray) split = safeguard_office_split (text);
   const SafeguardToken *tokens = &g_array_index (split, SafeguardToken, 0);
   SafeguardEnding ending = SAFEGUARD_ENDING_NONE;
 
-  *day = 0;
   for (guint i = 0; i < split->len; i++)
     {
       guint n_dropped = safeguard_office_match ("dropped", tokens + i);

@@ -39,6 +39,12 @@ gboolean safeguard_office_mentions (const char *list, const char *text);
 
 /* --- days */
 
+/* A cell that a workbook holds as a day has a text too, for keys and remarks. Its day is not read
+ * from that: a table, @held, has it by the address of the text. */
+void safeguard_office_hold_day (GHashTable *held, const char *text, SafeguardDayNumber day);
+/* 0 of any other text. @held may be NULL. */
+SafeguardDayNumber safeguard_office_get_held_day (GHashTable *held, const char *text);
+
 /* What is known when a day is read. */
 typedef struct
 {
@@ -46,6 +52,7 @@ typedef struct
   guint year;               /* of the records, from April */
   SafeguardDayNumber after; /* when the matter was raised; 0: not known */
   const GArray *meetings;   /* the days on which its group meets, in order; may be NULL */
+  GHashTable *held;         /* of its sheet; may be NULL */
 } SafeguardDayContext;
 
 /* A day, a month or a quarter as it stands among tokens; what it does not say is 0. */
@@ -76,12 +83,13 @@ SafeguardDayNumber safeguard_office_read_day (const char *text,
 SafeguardDayNumber
 safeguard_office_find_day (const char *text, const char *list, const SafeguardDayContext *context);
 /* Whether it is short and names a day, a month or a quarter. */
-gboolean safeguard_office_is_day (const char *text);
+gboolean safeguard_office_is_day (GHashTable *held, const char *text);
 /* 2025 of "2025-26", "2025/2026" or "25/26"; 0 if it has none. */
 guint safeguard_office_find_year (const char *text);
 /* "Q3 2025/26", "Oct-Dec 25", or a day in it. The year is 0 where it is not said. */
-gboolean
-safeguard_office_read_quarter (const char *text, gboolean month_first, SafeguardQuarter *out);
+gboolean safeguard_office_read_quarter (const char *text,
+                                        const SafeguardDayContext *context,
+                                        SafeguardQuarter *out);
 
 /* --- values */
 

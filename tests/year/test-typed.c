@@ -110,11 +110,35 @@ test_marks (void)
     }
 }
 
+/* The text says nothing here, so that the day can only have come from the workbook. */
+static void
+test_held (void)
+{
+  static const char text[] = "?", slip[] = "??";
+  g_autoptr (GHashTable) held = g_hash_table_new (NULL, NULL);
+  SafeguardDayContext context = {.year = 2025, .held = held};
+  SafeguardDayNumber other = 1;
+  SafeguardQuarter quarter;
+
+  safeguard_office_hold_day (held, text, day (20260203));
+  safeguard_office_hold_day (held, slip, day (19260203));
+  g_assert_true (safeguard_office_is_day (held, text));
+  g_assert_false (safeguard_office_is_day (held, slip));
+  g_assert_cmpuint (safeguard_office_read_day (text, &context, &other), ==, day (20260203));
+  g_assert_cmpuint (other, ==, 0);
+  g_assert_cmpuint (safeguard_office_find_day (text, NULL, &context), ==, day (20260203));
+  g_assert_cmpuint (safeguard_office_find_day (text, "done", &context), ==, 0);
+  g_assert_true (safeguard_office_read_quarter (text, &context, &quarter));
+  g_assert_cmpuint (quarter.year, ==, 2025);
+  g_assert_cmpuint (quarter.number, ==, 4);
+}
+
 int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/year/typed/days", test_days);
+  g_test_add_func ("/year/typed/held", test_held);
   g_test_add_func ("/year/typed/endings", test_endings);
   g_test_add_func ("/year/typed/marks", test_marks);
 
