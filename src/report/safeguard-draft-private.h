@@ -20,7 +20,8 @@ typedef struct
   GStringChunk *texts;
   GPtrArray *grids;   /* of SafeguardGrid; the file of one in a document is "draft.docx, table 3" */
   GHashTable *tables; /* that 3, by that very text */
-  GArray *faults;     /* of SafeguardYearRemark */
+  GHashTable *numbers; /* of the grids of workbooks */
+  GArray *faults;      /* of SafeguardYearRemark */
   guint n_tables, n_figures;
   const char *reported; /* the name of last year's report.json; NULL: none was given */
   guint n_compared;     /* with that */

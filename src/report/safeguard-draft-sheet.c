@@ -27,7 +27,11 @@ keep_field (SafeguardDrafting *self, const SafeguardExtractRow *row, guint field
     end--;
   *(end[-1] == '.' ? end - 1 : end) = '\0';
 
-  return safeguard_drafting_keep (self, digits);
+  const char *text = safeguard_drafting_keep (self, digits);
+
+  safeguard_numbers_add (self->draft->numbers, text, value.number, FALSE, FALSE);
+
+  return text;
 }
 
 /* How many of its cells have a text, and the last of them. */
@@ -74,7 +78,7 @@ add_tables (
       for (guint j = 0; j < row->len; j++)
         {
           is_used[j] |= *(const char *)row->pdata[j] != '\0';
-          has_figures[j] |= safeguard_text_is_figure (row->pdata[j]);
+          has_figures[j] |= safeguard_grid_is_figure (sheet, i, j);
         }
     }
   if (!safeguard_drafting_count (self, (gsize)(to - from) * width, width))
@@ -89,6 +93,7 @@ add_tables (
       SafeguardCellPlace at = {sheet->at.file, sheet->at.sheet, from + 1, left + 1};
       SafeguardGrid *grid = safeguard_grid_new (at, g_steal_pointer (&title));
 
+      grid->numbers = sheet->numbers;
       g_ptr_array_add (self->draft->grids, grid);
       for (guint i = from; i < to; i++)
         {
@@ -120,7 +125,7 @@ divide (SafeguardDrafting *self, const SafeguardGrid *sheet)
       for (guint i = to; n > 1 && i < rows->len; i++)
         if (count_texts (rows->pdata[i], &text) > 0)
           {
-            if (i > to && !safeguard_grid_row_has_figures (rows->pdata[i]))
+            if (i > to && !safeguard_grid_row_has_figures (sheet, i))
               break;
             to = i + 1;
           }
@@ -141,6 +146,7 @@ read_extract (SafeguardDrafting *self,
   SafeguardDrafting held = *self;
   guint line = 1;
 
+  sheet->numbers = self->draft->numbers;
   for (guint i = 0; i < safeguard_extract_get_n_rows (extract) && broken == NULL; i++)
     {
       const SafeguardExtractRow *row = safeguard_extract_get_row (extract, i);

@@ -292,7 +292,7 @@ read_file (SafeguardDraft *draft, const char *name, GBytes *bytes, gboolean is_l
 
       grid->is_last_year = is_last;
       for (guint j = 0; j < grid->rows->len && !has_figures; j++)
-        has_figures = safeguard_grid_row_has_figures (grid->rows->pdata[j]);
+        has_figures = safeguard_grid_row_has_figures (grid, j);
       n_tables += has_figures;
     }
   if (!is_last)
@@ -312,6 +312,7 @@ draft_new (void)
   self->texts = g_string_chunk_new (64 * 1024);
   self->grids = g_ptr_array_new_with_free_func (safeguard_grid_free);
   self->tables = g_hash_table_new (NULL, NULL);
+  self->numbers = safeguard_numbers_new ();
   self->faults = g_array_new (FALSE, FALSE, sizeof (SafeguardYearRemark));
 
   return self;
@@ -387,6 +388,7 @@ safeguard_draft_free (SafeguardDraft *self)
     return;
   g_array_unref (self->faults);
   g_hash_table_unref (self->tables);
+  g_hash_table_unref (self->numbers);
   g_ptr_array_unref (self->grids);
   g_string_chunk_free (self->texts);
   g_free (self);

@@ -13,15 +13,24 @@ typedef struct
   const char *title;     /* "": it has none */
   GPtrArray *rows;       /* of GPtrArray of texts, of any length */
   gboolean is_last_year; /* it is of last year's report: only compared, and told of nothing */
+  GHashTable *numbers;   /* borrowed, or NULL: of safeguard_numbers_new() */
 } SafeguardGrid;
 
 SafeguardGrid *safeguard_grid_new (SafeguardCellPlace at, const char *title);
 void safeguard_grid_free (gpointer self);
 /* (transfer none) */
 GPtrArray *safeguard_grid_add_row (SafeguardGrid *self);
-gboolean safeguard_text_is_figure (const char *text);
+gboolean safeguard_grid_is_figure (const SafeguardGrid *self, guint row, guint column);
 /* Behind its first cell, and other than years. */
-gboolean safeguard_grid_row_has_figures (const GPtrArray *row);
+gboolean safeguard_grid_row_has_figures (const SafeguardGrid *self, guint row);
+
+/* The figures that were numbers before they were printed, by the address of their texts: they are
+ * not read from these. (transfer full) */
+GHashTable *safeguard_numbers_new (void);
+/* @text shows @value, in pounds if it @is_money; it is as precise as the decimals that are shown.
+ */
+void safeguard_numbers_add (
+    GHashTable *numbers, const char *text, double value, gboolean is_percent, gboolean is_money);
 
 /* Adds a SafeguardYearRemark for each figure of these SafeguardGrid that disagrees with others.
  * Returns how many figures they have, without those of last year's report. */

@@ -142,10 +142,56 @@ read_figure (const char *text)
   return *at == '\0' ? self : none;
 }
 
-gboolean
-safeguard_text_is_figure (const char *text)
+GHashTable *
+safeguard_numbers_new (void)
 {
-  return read_figure (text).is_known;
+  return g_hash_table_new_full (NULL, NULL, NULL, g_free);
+}
+
+/* To so many @parts of 1, as printf() does it: what only the product makes a half is none. */
+static double
+round_as_printed (double number, double parts)
+{
+  double whole, fraction = modf (number, &whole);
+  double scaled = fraction * parts, lost = fma (fraction, parts, -scaled);
+
+  if (lost != 0 && fabs (scaled - rint (scaled)) == 0.5)
+    scaled += copysign (0.25, lost);
+
+  return whole + rint (scaled) / parts;
+}
+
+void
+safeguard_numbers_add (
+    GHashTable *numbers, const char *text, double value, gboolean is_percent, gboolean is_money)
+{
+  const char *point = strchr (text, '.');
+  double parts = pow (10, point != NULL ? (double)strspn (point + 1, "0123456789") : 0);
+  SafeguardCellFigure figure = {.text = text,
+                                .value = round_as_printed (value, parts),
+                                .slack = 0.5 / parts,
+                                .is_known = TRUE,
+                                .is_percent = is_percent,
+                                .is_money = is_money,
+                                .is_whole = point == NULL,
+                                .direction = *text == '-' ? -1 : 0};
+
+  g_hash_table_insert (numbers, (gpointer)text, g_memdup2 (&figure, sizeof figure));
+}
+
+static SafeguardCellFigure
+get_figure (const SafeguardGrid *grid, const char *text)
+{
+  const SafeguardCellFigure *known
+      = grid->numbers != NULL ? g_hash_table_lookup (grid->numbers, text) : NULL;
+
+  return known != NULL ? *known : read_figure (text);
+}
+
+gboolean
+safeguard_grid_is_figure (const SafeguardGrid *self, guint row, guint column)
+{
+  return get_figure (self, get_text (self, row, column)).is_known;
 }
 
 /* --- a label */
@@ -269,13 +315,15 @@ read_line (const SafeguardFigures *self, guint way, guint place, guint n)
 
 /* The first column from @from on that has a figure in this row, or G_MAXUINT. */
 static guint
-find_figure (const GPtrArray *row, guint from, gboolean but_years)
+find_figure (const SafeguardGrid *grid, guint row, guint from, gboolean but_years)
 {
-  for (guint i = from; i < row->len; i++)
-    {
-      const char *text = row->pdata[i];
+  const GPtrArray *cells = grid->rows->pdata[row];
 
-      if (read_figure (text).is_known && !(but_years && take_year (&text) != 0))
+  for (guint i = from; i < cells->len; i++)
+    {
+      const char *text = cells->pdata[i];
+
+      if (get_figure (grid, text).is_known && !(but_years && take_year (&text) != 0))
         return i;
     }
 
@@ -294,9 +342,9 @@ is_subheading (const GPtrArray *row)
 }
 
 gboolean
-safeguard_grid_row_has_figures (const GPtrArray *row)
+safeguard_grid_row_has_figures (const SafeguardGrid *self, guint row)
 {
-  return find_figure (row, 1, TRUE) != G_MAXUINT;
+  return find_figure (self, row, 1, TRUE) != G_MAXUINT;
 }
 
 /* Below the first row of headings, more of them have an empty corner or divide a merged cell. */
@@ -306,7 +354,7 @@ is_heading (const SafeguardGrid *grid, guint row, gboolean is_first)
   const GPtrArray *cells = grid->rows->pdata[row];
   gboolean has_name = FALSE, divides = FALSE;
 
-  if (safeguard_grid_row_has_figures (cells) || is_subheading (cells))
+  if (safeguard_grid_row_has_figures (grid, row) || is_subheading (cells))
     return FALSE;
   for (guint i = 1; i < cells->len; i++)
     {
@@ -337,7 +385,7 @@ safeguard_figures_read (const SafeguardGrid *grid, GStringChunk *texts, GArray *
     top++;
   for (guint i = top; i < rows->len; i++)
     {
-      guint first = find_figure (rows->pdata[i], 1, FALSE);
+      guint first = find_figure (grid, i, 1, FALSE);
 
       left = MIN (left, first);
       width = MAX (width, ((const GPtrArray *)rows->pdata[i])->len);
@@ -365,7 +413,7 @@ safeguard_figures_read (const SafeguardGrid *grid, GStringChunk *texts, GArray *
           SafeguardFigureLine *row = &self->lines[0][i], *column = &self->lines[1][j];
           SafeguardCellFigure *figure = safeguard_figures_get (self, 0, i, j);
 
-          *figure = read_figure (heads ? "" : get_text (grid, top + i, left + j));
+          *figure = get_figure (grid, heads ? "" : get_text (grid, top + i, left + j));
           figure->is_money |= row->is_money || column->is_money;
           if (figure->is_known)
             row->has_figures = column->has_figures = TRUE;

@@ -173,10 +173,32 @@ safeguard_grids_check (const GPtrArray *grids, GStringChunk *texts, GArray *faul
   return n_figures;
 }
 
+/* As it is printed, since that is what readers add up. */
+static const char *
+keep_cell (const SafeguardListing *listing,
+           guint row,
+           guint column,
+           GStringChunk *texts,
+           GHashTable *numbers)
+{
+  const SafeguardListingCell *cell = safeguard_listing_get_cell (listing, row, column);
+  SafeguardColumnType type = g_array_index (listing->columns, SafeguardListingColumn, column).type;
+  gboolean is_money = type == SAFEGUARD_COLUMN_PENCE;
+  g_autofree char *said = safeguard_listing_say_cell (listing, row, column);
+  const char *text = g_string_chunk_insert_const (texts, said);
+
+  if (cell->text == NULL && cell->has_number && type != SAFEGUARD_COLUMN_DAY)
+    safeguard_numbers_add (numbers, text, is_money ? cell->number / 100 : cell->number,
+                           type == SAFEGUARD_COLUMN_PERCENT, is_money);
+
+  return text;
+}
+
 void
 safeguard_report_check_listings (const GPtrArray *listings, GStringChunk *texts, GArray *faults)
 {
   g_autoptr (GPtrArray) grids = g_ptr_array_new_with_free_func (safeguard_grid_free);
+  g_autoptr (GHashTable) numbers = safeguard_numbers_new ();
 
   for (guint i = 0; i < listings->len; i++)
     {
@@ -185,6 +207,7 @@ safeguard_report_check_listings (const GPtrArray *listings, GStringChunk *texts,
       SafeguardGrid *grid = safeguard_grid_new ((SafeguardCellPlace){NULL, title, 1, 1}, title);
       GPtrArray *row = safeguard_grid_add_row (grid);
 
+      grid->numbers = numbers;
       g_ptr_array_add (grids, grid);
       for (guint j = 0; j < listing->columns->len; j++)
         g_ptr_array_add (
@@ -193,11 +216,7 @@ safeguard_report_check_listings (const GPtrArray *listings, GStringChunk *texts,
         {
           row = safeguard_grid_add_row (grid);
           for (guint j = 0; j < listing->columns->len; j++)
-            {
-              g_autofree char *text = safeguard_listing_say_cell (listing, r, j);
-
-              g_ptr_array_add (row, g_string_chunk_insert_const (texts, text));
-            }
+            g_ptr_array_add (row, (gpointer)keep_cell (listing, r, j, texts, numbers));
         }
     }
   safeguard_grids_check (grids, texts, faults);

@@ -315,6 +315,8 @@ read_events (Reader *self, const SafeguardNode *root, const SafeguardNode *event
 static SafeguardFund *
 make_fund (Reader *self, SafeguardFunding *funding, const SafeguardNode *entries, GError **error)
 {
+  /* The keys of "event" in the schema of requests. The list that is made of them belongs to the
+   * JSON interface, which calls this room. */
   static const char *const frame[] = {"type", "at", "id", "by", "recorded", NULL};
   g_autoptr (SafeguardFund) fund = safeguard_fund_new (funding, "fund", error);
 

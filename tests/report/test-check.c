@@ -153,12 +153,54 @@ test_listings (void)
                    "Money: Total, Paid is £3,500.00, but its parts come to £3,500.50");
 }
 
+/* A number that is carried beside its text is the figure that a reader takes from the text. */
+static void
+test_numbers (void)
+{
+  static const SafeguardColumnType types[]
+      = {SAFEGUARD_COLUMN_NUMBER, SAFEGUARD_COLUMN_PERCENT, SAFEGUARD_COLUMN_PENCE};
+  g_autoptr (GStringChunk) texts = g_string_chunk_new (1024);
+
+  for (guint t = 0; t < G_N_ELEMENTS (types); t++)
+    for (int i = -400; i <= 400; i++)
+      {
+        gboolean is_money = types[t] == SAFEGUARD_COLUMN_PENCE;
+        double number = is_money ? i * 1025 : i / 200.0 + (i % 3) * 1000;
+        g_autofree char *text = safeguard_listing_say_number (number, types[t]);
+        g_autofree char *copy = g_strdup (text);
+        SafeguardGrid *grid = safeguard_grid_new ((SafeguardCellPlace){0}, NULL);
+        g_autoptr (GHashTable) numbers = safeguard_numbers_new ();
+        GPtrArray *row = safeguard_grid_add_row (grid);
+
+        grid->numbers = numbers;
+        safeguard_numbers_add (numbers, text, is_money ? number / 100 : number,
+                               types[t] == SAFEGUARD_COLUMN_PERCENT, is_money);
+        g_ptr_array_add (row, (gpointer) "A");
+        g_ptr_array_add (row, text);
+        g_ptr_array_add (row, copy);
+
+        SafeguardFigures *table = safeguard_figures_read (grid, texts, NULL);
+        const SafeguardCellFigure *carried = &table->figures[0], *read = &table->figures[1];
+
+        g_assert_true (carried->is_known && read->is_known);
+        g_assert_cmpfloat_with_epsilon (carried->value, read->value, 1e-9);
+        g_assert_cmpfloat_with_epsilon (carried->slack, read->slack, 1e-12);
+        g_assert_cmpint (carried->direction, ==, read->direction);
+        g_assert_cmpint (carried->is_whole, ==, read->is_whole);
+        g_assert_cmpint (carried->is_percent, ==, read->is_percent);
+        g_assert_cmpint (carried->is_money, ==, read->is_money);
+        safeguard_figures_free (table);
+        safeguard_grid_free (grid);
+      }
+}
+
 int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/report/check/cases", test_cases);
   g_test_add_func ("/report/check/worked-out", test_worked_out);
+  g_test_add_func ("/report/check/numbers", test_numbers);
   g_test_add_func ("/report/check/listings", test_listings);
 
   return g_test_run ();
