@@ -31,7 +31,8 @@ SLOW = os.environ.get('SAFEGUARD_SLOW')
 FRAME = {'safeguard-pack', 'id', 'area', 'overlays', 'in-force', 'sources'}
 # What the check calls a key that is missing.
 MISSING = {'missing-key', 'no-citation'}
-
+# What it says of a map that is empty without the key, or has another that needs it.
+INCOMPLETE = {'wrong-value'}
 
 # In a layer of its own, or in a lower one: no file shows whether it is missing.
 OF_ANY_LAYER = {('attendance', 'cite'), ('ladder', 'by-reference'), ('risks', 'cite')}
@@ -93,18 +94,16 @@ class Required(unittest.TestCase):
         cls.addClassCleanup(cls.folder.cleanup)
         cls.seen = set(OF_ANY_LAYER)
 
-    def missing(self, pack):
-        """What the check says is missing."""
+    def complaints(self, pack):
         path = pathlib.Path(self.folder.name, 'pack.yaml')
         path.write_text(json.dumps(pack))
-        return {(issue.path, issue.message) for issue in self.catalogue.check_pack(str(path))
-                if issue.code.value_nick in MISSING}
+        return {(issue.code.value_nick, issue.path, issue.message) for issue in self.catalogue.check_pack(str(path))}
 
     def compare(self, path):
         pack = test_schema.load(path.read_text())
         # How a time limit is told is read with the edition that has it.
         pack.pop('timescale-words', None)
-        before = self.missing(pack)
+        before = self.complaints(pack)
         for name, key, is_required, place in keys(SCHEMA, 'pack', pack):
             if (name, key) in self.seen or not (SLOW or is_required):
                 continue
@@ -112,7 +111,8 @@ class Required(unittest.TestCase):
             less = without(pack, place)
             marked = not VALIDATOR.is_valid({top: held for top, held in less.items() if top in {*FRAME, place[0]}})
             with self.subTest(path.name, place=place):
-                self.assertEqual(marked, bool(self.missing(less) - before))
+                codes = {code for code, *_where in self.complaints(less) - before}
+                self.assertEqual(marked, bool(codes & (MISSING | INCOMPLETE if marked else MISSING)), codes)
 
     def test_packs(self):
         for path in (ROOT / 'tests' / 'partnerships' / 'mereshire-2024.yaml',
