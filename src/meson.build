@@ -19,7 +19,7 @@ foreach room : rooms
     reader_generated = safeguard_generated
     safeguard_sources = []
     # The texts of the packs: only the library has them, so that a word in one compiles no reader.
-    safeguard_generated += pack_resources
+    safeguard_generated += [pack_resources, request_keys]
     subdir('packs/releases')
   endif
 endforeach

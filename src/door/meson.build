@@ -47,12 +47,6 @@ safeguard_sources += files(
   'safeguard-scenarios.c',
   'safeguard-who-page.c',
 )
-request_schema = files('safeguard-request.schema.json')
-safeguard_generated += custom_target('request-keys',
-  input: request_schema,
-  output: ['safeguard-request-keys-private.h', 'safeguard-request-keys.c'],
-  command: [python, keys_script, '@OUTPUT@', '@INPUT@'],
-)
+ruling_schema = files('safeguard-ruling.schema.json')
 # For editors, and for programs that make types of them.
-install_data(request_schema, 'safeguard-ruling.schema.json',
-  install_dir: get_option('datadir') / 'safeguard-' + api_version)
+install_data(request_schema, ruling_schema, install_dir: schemas_folder)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-record-kinds-private.h"
+#include "safeguard-request-keys-private.h"
 
 /* One record under two policies. Each judges it by its own rules, as the verb of that name does;
  * what only one of them has a place for is told, and what neither has is refused. */
@@ -181,10 +182,9 @@ compare_concern (const SafeguardSubject *subject, SafeguardPolicyDiff *diff, GEr
 static void
 check_shape (SafeguardRequest *request, const SafeguardNode *node, const SafeguardRecordKind *kind)
 {
-  static const char *const request_keys[] = {"verb", "input", NULL};
-
   safeguard_issue_log_let_be (request->log, node);
-  safeguard_node_check_keys (node, is_request (node) ? request_keys : kind->keys, request->log);
+  safeguard_node_check_keys (
+      node, is_request (node) ? safeguard_request_compared_request_keys : kind->keys, request->log);
   if (is_request (node))
     safeguard_node_check_keys (safeguard_node_get (node, "input"), kind->keys, request->log);
 }

@@ -2,6 +2,7 @@
 #include "safeguard-fund-private.h"
 
 #include "safeguard-nearest-private.h"
+#include "safeguard-request-keys-private.h"
 
 #include <errno.h>
 #include <string.h>
@@ -68,10 +69,6 @@ static const struct
     [SAFEGUARD_FUND_UPLIFT_AGREED] = {"uplift-agreed", YEAR | UPLIFT, 0, NULL},
     [SAFEGUARD_FUND_CONTRIBUTIONS_AGREED] = {"contributions-agreed", 0, YEAR, NULL},
 };
-
-/* Keys that any event may have; what they say is kept in the record and nowhere else. */
-static const char *const anywhere[]
-    = {"currency", "note", "generated", "source", "digest", "outcome", NULL};
 
 static const struct
 {
@@ -281,7 +278,6 @@ clear_posting (SafeguardNamedPosting *posting)
 static void
 read_postings (Reading *reading)
 {
-  static const char *const keys[] = {"account", "pence", "currency", NULL};
   const SafeguardNode *list = get (reading, "postings");
 
   if (list == NULL || !safeguard_node_is_list (list, reading->log))
@@ -292,7 +288,7 @@ read_postings (Reading *reading)
     {
       SafeguardNamedPosting posting = {NULL, 0};
 
-      if (!safeguard_node_check_keys (child, keys, reading->log))
+      if (!safeguard_node_check_keys (child, safeguard_request_posting_keys, reading->log))
         continue;
       read_pence (reading, safeguard_node_require (child, "pence", reading->log), G_MININT64,
                   &posting.pence);
@@ -323,12 +319,11 @@ read_text (Reading *reading, const char *key)
 static void
 read_ruling (Reading *reading)
 {
-  static const char *const keys[] = {"subject", "answer", "at", "area", "edition", "digest", NULL};
   static const char *const answers[] = {"yes", "no", "undetermined", "undecided", NULL};
   const SafeguardNode *node = get (reading, "ruling");
 
   if (node == NULL || !safeguard_node_is_map (node, reading->log)
-      || !safeguard_node_check_keys (node, keys, reading->log))
+      || !safeguard_node_check_keys (node, safeguard_request_fund_event_ruling_keys, reading->log))
     return;
   reading->act->ruling_subject = g_strdup (safeguard_node_as_text (
       safeguard_node_require (node, "subject", reading->log), reading->log));
@@ -425,7 +420,8 @@ takes_key (const Reading *reading, const char *key)
     if ((takes & names[i].key) != 0 && strcmp (names[i].name, key) == 0)
       return TRUE;
 
-  return g_strv_contains (anywhere, key) || g_str_has_prefix (key, "x-");
+  return g_strv_contains (safeguard_request_any_fund_event_keys, key)
+         || g_str_has_prefix (key, "x-");
 }
 
 static gboolean

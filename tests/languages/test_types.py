@@ -16,7 +16,7 @@ TYPES = {'Citation': 'citation', 'Finding': 'finding', 'Lapsed': 'lapsed', 'Cloc
          'Duty': 'duty', 'Question': 'question', 'LevelOfNeed': 'assess', 'Notifying': 'incident', 'Summary': 'summary',
          'Ruling': 'ruling'}
 # In every answer; those that somebody stored with an earlier version have none.
-SINCE_1_2 = {'summary', 'library_version', 'packs_version'}
+SINCE_1_2 = {'summary', 'library_version', 'packs_version', 'headline', 'short'}
 STRICT = [os.environ['TSC'], '--strict', '--noEmit', '--skipLibCheck', '--target', 'es2022', '--lib', 'es2022']
 
 
