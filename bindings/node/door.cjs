@@ -20,7 +20,7 @@ const AMOUNTS = new Set([
   'pledged', 'previous', 'promised', 'put_by', 'received', 'released', 'reserves', 'surplus', 'uncommitted',
   'uplifted',
 ]);
-// What may stand beside a question.
+// What may stand beside a question. The library would answer in spite of some other keys, and only tell of them.
 const OPTIONS = ['on', 'at', 'known-on', 'today', 'explain', 'readings', 'lapsed', 'leave-out-unknown', 'svg'];
 // More than the library reads, so that a circle ends.
 const TOO_DEEP = 1000;
@@ -151,16 +151,25 @@ function checkText(text) {
 }
 
 /**
- * The members of options: what is no object, such as a date too many, would have none or strange ones.
+ * What is no object, such as a date too many, would have no members or strange ones.
+ * @template {object} Options
+ * @param {Options} options
+ * @returns {Options}
+ */
+function checkObject(options) {
+  if (typeof options !== 'object' || options === null || Array.isArray(options))
+    refuse('wrong-type', `found ${options === null ? 'null' : `a ${typeof options}`}, expected an object with options`);
+  return options;
+}
+
+/**
  * @template {object} Options
  * @param {Options} options
  * @param {string[]} known
  * @returns {Options}
  */
 function checkOptions(options, known) {
-  if (typeof options !== 'object' || options === null || Array.isArray(options))
-    refuse('wrong-type', `found ${options === null ? 'null' : `a ${typeof options}`}, expected an object with options`);
-  const unknown = Object.keys(options).find(name => !known.includes(name));
+  const unknown = Object.keys(checkObject(options)).find(name => !known.includes(name));
   if (unknown)
     refuse('unknown-key', `there is no option '${unknown}', only ${known.join(', ')}`);
   return options;
@@ -318,7 +327,7 @@ class Door {
   }
 
   /**
-   * @param {keyof typeof FILE_OPTIONS} verb
+   * @param {string} verb
    * @param {readonly {name: string, data: Uint8Array}[]} files
    * @param {object} options
    */
@@ -330,12 +339,12 @@ class Door {
 
   /**
    * The bytes are copied: the caller may change them while another thread reads.
-   * @param {keyof typeof FILE_OPTIONS} verb
+   * @param {string} verb
    * @param {readonly {name: string, data: Uint8Array}[]} files
    * @param {{signal?: import('./index').Signal}} options
    */
   async #answerFilesLater(verb, files, options) {
-    const {signal, ...others} = checkOptions(options, [...FILE_OPTIONS[verb], 'signal']);
+    const {signal, ...others} = checkObject(options);
     const request = filesRequest(verb, files, others);
     const stopped = new Uint8Array([Number(signal?.aborted ?? false)]);
     const stop = () => stopped.fill(1);
@@ -364,25 +373,20 @@ class Door {
   }
 }
 
-/** Of each verb that reads files. */
-const FILE_OPTIONS = {
-  caseload: ['year', 'by', 'policy', 'on', 'rows', 'measure', 'period', 'rolling', 'population', 'publish', 'threshold', 'workbook'],
-  year: ['on', 'policy', 'owner', 'group', 'csv', 'html', 'workbook', 'new'],
-  report: ['on', 'year', 'policy', 'returns', 'beside', 'csv', 'html', 'workbook'],
-};
-
 /**
- * @param {keyof typeof FILE_OPTIONS} verb
+ * The library knows which options the verb takes, and refuses any other.
+ * @param {string} verb
  * @param {readonly {name: string, data: Uint8Array}[]} files
  * @param {object} options
  */
 function filesRequest(verb, files, options) {
   if (!Array.isArray(files) || files.some(file => typeof file?.name !== 'string' || !(file.data instanceof Uint8Array)))
     refuse('wrong-type', 'expected a list of files, each with its name and, as data, a Uint8Array');
-  return write({
-    'safeguard-request': 1, verb, files: files.map(file => file.name), on: today(),
-    ...checkOptions(options, FILE_OPTIONS[verb]),
-  });
+  const own = {'safeguard-request': 1, verb, files: files.map(file => file.name)};
+  const taken = Object.keys(checkObject(options)).find(name => Object.keys(own).includes(name));
+  if (taken)
+    refuse('unknown-key', `there is no option '${taken}'`);
+  return write({...own, on: today(), ...options});
 }
 
 /** @param {readonly {data: Uint8Array}[]} files */

@@ -6,7 +6,7 @@ export type Moment = string | Date;
 /** An amount in whole pence. Answers always have a `bigint`. */
 export type Pence = number | bigint;
 
-/** A request of the JSON door; each verb has members of its own. */
+/** A request of the JSON interface; each verb has members of its own. */
 export interface Request {
   'safeguard-request': 1;
   verb: string;
@@ -17,13 +17,17 @@ export interface Request {
   [member: string]: unknown;
 }
 
+/** What a professional decided: a level, or a duty after weighing signs of harm. */
+export type Judgement = ({level: number | string} | {duty: string; signs?: readonly string[]}) &
+  {by: string; when: Moment; reason: string};
+
 /** What is known of a child. What is in neither list is unknown, not absent. */
 export interface Contact {
   present?: Iterable<string> | null;
   absent?: Iterable<string> | null;
   facts?: Record<string, unknown> | null;
   events?: Record<string, Moment> | null;
-  judgements?: readonly {level: number | string; by: string; when: Moment; reason: string}[] | null;
+  judgements?: readonly Judgement[] | null;
   date?: string | null;
   id?: string | null;
 }
@@ -242,6 +246,8 @@ export interface CaseloadOptions {
   rows?: number;
   /** The id of a measure whose children are listed too, under `counted`. */
   measure?: string;
+  /** The answer has every deadline of every child too, as columns. */
+  deadlines?: boolean;
   /** In place of the year: a quarter such as "2024-25 Q3", a year, a day, or "rolling". */
   period?: string;
   /** The twelve months up to the last day are counted. */
@@ -253,7 +259,7 @@ export interface CaseloadOptions {
 }
 
 /** For figures that may be published. */
-export interface PublishOptions extends Omit<CaseloadOptions, 'measure'> {
+export interface PublishOptions extends Omit<CaseloadOptions, 'measure' | 'deadlines'> {
   publish: true;
   /** The least number that is shown; 6 if left out. */
   threshold?: number;
@@ -492,6 +498,8 @@ export interface Caseload {
   due_soon: Deadlines;
   /** Behind the measure that was asked for, the latest first. */
   counted?: {measure: string; number: number; rows: Counted[]};
+  /** By column, if they were asked for: numbers, days since 1 January 1970, or codes that count the categories from 0. */
+  deadlines?: Record<string, {numbers?: (number | null)[]; days?: (number | null)[]; categories?: string[]; codes?: (number | null)[]}>;
   /** A file of .xlsx in base64, if it was asked for. */
   workbook?: string;
   /** Why the workbook lacks last year's measures though the files have that year. */
@@ -508,7 +516,7 @@ export class SafeguardError extends Error {
   readonly code: string;
   /** Where in the request, such as "input.present[0]". */
   readonly path: string | null;
-  /** The whole error as the JSON door gives it. */
+  /** The whole error as the JSON interface gives it. */
   readonly details: Record<string, unknown>;
   /** Immediate danger to a child that was read in what could not be answered: show it before all else. */
   readonly danger: Danger | null;

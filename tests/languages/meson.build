@@ -19,6 +19,8 @@ test('python', python, args: files('test_python.py'), depends: libsafeguard, env
   timeout: 120)
 test('python-plain-year', python, args: files('test_python_year.py'), depends: libsafeguard, env: language_env,
   suite: 'languages', timeout: 120)
+test('languages-keys', python, args: files('test_keys.py'), depends: libsafeguard, env: language_env, suite: 'languages',
+  timeout: 120)
 report_env = language_env
 report_env.set('SAFEGUARD', safeguard_cli.full_path())
 test('python-plain-report', python, args: files('test_python_report.py'), depends: [libsafeguard, safeguard_cli],

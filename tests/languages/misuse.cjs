@@ -102,6 +102,8 @@ const {overdue, to} = door.caseload([census], {rows: 1});
 assert.deepEqual([to, overdue.number, overdue.rows.length, overdue.rows[0].child, overdue.rows[0].days_late],
   ['2024-03-31', 3, 1, 'C-07', 54]);
 assert.deepEqual(door.caseload([census, list]).files.map(({name}) => name), ['census.xml', 'list.csv']);
+assert.ok(door.caseload([census], {deadlines: true, rows: 0}).deadlines.child.categories.includes('C-07'));
+assert.throws(() => door.caseload([census], {signal: AbortSignal.abort()}), {code: 'unknown-key'});
 const actions = {name: 'Actions.csv', data: Buffer.from('Ref,Action,Owner,Raised,Due\nA1,Plan,Police,01/09/2025,31/10/2025\n')};
 assert.match(door.report([actions], {year: '2025-26', html: true}).html, /<h1>Yearly report 2025-26/);
 const wrongFiles = [
@@ -114,6 +116,9 @@ const wrongFiles = [
   ['unknown-column', [{name: 'empty', data: new Uint8Array()}]],
   ['wrong-type', [list], null],
   ['unknown-key', [list], {years: '2023-24'}],
+  ['unknown-key', [list], {owner: 'Police'}],
+  ['unknown-key', [list], {verb: 'year'}],
+  ['unknown-key', [list], {files: ['other.csv']}],
   ['wrong-value', [list], {on: '2020-01-01'}],
 ];
 

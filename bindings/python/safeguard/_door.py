@@ -18,7 +18,7 @@ Record = Union[Mapping[str, Any], 'os.PathLike[str]']
 class Door:
     """Answers by the packs that come with the library, those that are installed, and these files or folders.
 
-    Any number of threads may ask at once. The functions of the module are those of a door without packs of yours.
+    Any number of threads may ask at once. The functions of the module are those of a `Door` without packs of yours.
     """
     __module__ = 'safeguard'
 
