@@ -22,7 +22,7 @@ namespace Safeguard
         /// <summary>Where in the request, such as "input.present[0]"; null if it is no one place.</summary>
         public string Path { get; private set; }
 
-        /// <summary>The whole error as the JSON door gives it.</summary>
+        /// <summary>The whole error as the JSON interface gives it.</summary>
         public string Json { get; private set; }
 
         internal SafeguardException(Refusal refusal, string json)
@@ -185,7 +185,7 @@ namespace Safeguard
         [DataMember(Name = "clocks")] public IList<Clock> Clocks { get; private set; }
         [DataMember(Name = "findings")] public IList<Finding> Findings { get; private set; }
 
-        /// <summary>The ruling as the JSON door gives it: store this beside the case.</summary>
+        /// <summary>The ruling as the JSON interface gives it: store this beside the case.</summary>
         public string Json { get; internal set; }
     }
 
@@ -273,7 +273,7 @@ namespace Safeguard
             handle.Dispose();
         }
 
-        /// <summary>Answers any request of the JSON door, as JSON.</summary>
+        /// <summary>Answers any request of the JSON interface, as JSON.</summary>
         public string Answer(string request)
         {
             return Take(Native.Answer(handle.Number, Utf8.Bytes(request)));

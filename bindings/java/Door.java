@@ -40,7 +40,7 @@ public final class Door implements AutoCloseable {
             return code;
         }
 
-        /** The whole error as the JSON door gives it. */
+        /** The whole error as the JSON interface gives it. */
         public String json() {
             return json;
         }
@@ -101,7 +101,7 @@ public final class Door implements AutoCloseable {
         return text(PLAIN.safeguard_plain_version());
     }
 
-    /** Answers any request of the JSON door. */
+    /** Answers any request of the JSON interface. */
     public String answer(String request) {
         return take(PLAIN.safeguard_plain_answer(number, request == null ? null : bytes(request)));
     }

@@ -118,7 +118,7 @@ function listToArray(list) {
 function fromGlib(value) {
     // GJS has no BigInt for what comes out.
     if (Number.isInteger(value) && !Number.isSafeInteger(value))
-        throw new RangeError('JavaScript cannot have a number of this size exactly; the JSON door gives it as text');
+        throw new RangeError('JavaScript cannot have a number of this size exactly; the JSON interface gives it as text');
     if (value instanceof GLib.Date) {
         const pad = (number, width) => String(number).padStart(width, '0');
         return value.valid()
