@@ -45,11 +45,13 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardDanger, safeguard_danger_clear)
 void safeguard_danger_keep (SafeguardDanger *self,
                             const SafeguardVocabulary *words,
                             const SafeguardNode *node);
-/* TRUE if @text names it, and @out says where. */
+/* TRUE if @text names it, and @out says where. @document is the record that was read of it; NULL:
+ * it cannot be read. */
 gboolean safeguard_danger_read (const SafeguardVocabulary *words,
                                 const char *name,
                                 const char *text,
                                 gsize length,
+                                const SafeguardDocument *document,
                                 SafeguardDanger *out);
 /* What to do, as one JSON value. */
 void safeguard_danger_write (const SafeguardDanger *self, SafeguardJson *builder);

@@ -362,11 +362,9 @@ safeguard_danger_read (const SafeguardVocabulary *words,
                        const char *name,
                        const char *text,
                        gsize length,
+                       const SafeguardDocument *document,
                        SafeguardDanger *out)
 {
-  g_autoptr (SafeguardDocument) document
-      = safeguard_document_read_record (name, text, length, NULL);
-
   return (document != NULL && read_input_text (words, safeguard_document_get_root (document), out))
          || read_text (words, name, text, length, document, out);
 }

@@ -308,11 +308,11 @@ add_picture (SafeguardJson *answer, const SafeguardRequest *request)
   safeguard_json_add_text (answer, "no_svg", why);
 }
 
-/* The text of @answer, which is an object, with "lapsed" where something stood in, "taken" where it
+/* Adds to @answer, which is an object, "lapsed" where something stood in, "taken" where it
  * rests on people's own words, "left_out" where it is silent on facts that nobody knows,
  * "cut_short" where on lines that were not written to their end, "unread" where the request has
  * keys that are of other verbs, and "danger" that stands in what it is silent on. */
-static char *
+static void
 end_answer (SafeguardJson *answer, const SafeguardRequest *request, SafeguardCatalogue *catalogue)
 {
   add_stand_in (answer, request->stand_ins);
@@ -334,8 +334,6 @@ end_answer (SafeguardJson *answer, const SafeguardRequest *request, SafeguardCat
     add_picture (answer, request);
   safeguard_newest_write (request->newest, catalogue, answer);
   add_versions (catalogue, answer);
-
-  return safeguard_json_to_text (answer);
 }
 
 const SafeguardVocabulary *
@@ -363,76 +361,139 @@ find_id (const SafeguardRequest *request)
   return id != NULL && id->kind == SAFEGUARD_NODE_SCALAR ? g_strdup (id->text) : NULL;
 }
 
-static char *
+/* A request while one catalogue answers it. */
+typedef struct
+{
+  const char *text;
+  const SafeguardAside *aside;
+  SafeguardCatalogue *catalogue;
+  SafeguardRequest read;
+  GError *error;
+  gboolean good;
+} Asking;
+
+static void
+write_answer (gpointer item, SafeguardJson *answer)
+{
+  Asking *self = item;
+
+  self->good = answer_verb (&self->read, answer, &self->error);
+  if (self->good)
+    end_answer (answer, &self->read, self->catalogue);
+}
+
+static void
+write_refusal (gpointer item, SafeguardJson *refusal)
+{
+  const Asking *self = item;
+  const SafeguardRequest *read = &self->read;
+
+  safeguard_refusal_begin (refusal, self->catalogue, self->error);
+  /* Cases by which policies are compared are of any year, and nobody waits for the police. */
+  if (read->verb == NULL || !g_str_has_prefix (read->verb, "policy-"))
+    safeguard_refusal_add_danger (read->door, self->text, strlen (self->text), self->aside,
+                                  refusal);
+  /* Of an area that was read in part what is refused as unknown may not have been read. */
+  if (read->in_part != NULL)
+    safeguard_edition_write_in_part (
+        safeguard_layers_get_own (safeguard_policy_peek_layers (read->in_part)), refusal);
+  add_stand_in (refusal, read->stand_ins);
+}
+
+/* @malformed says why @aside has no request; else it is NULL. */
+static gpointer
 answer_by (SafeguardDoor *self,
            SafeguardNewest *newest,
            const char *request,
+           const GError *malformed,
            const SafeguardAside *aside,
-           SafeguardJson *(*begin) (void))
+           const SafeguardAnswerFormat *format,
+           GError **error)
 {
-  SafeguardCatalogue *catalogue = newest->set_aside != NULL
-                                      ? safeguard_catalogue_peek_newest (self->catalogue)
-                                      : self->catalogue;
-  SafeguardRequest read;
-  g_autoptr (GError) error = NULL;
-  g_autoptr (SafeguardJson) answer = begin ();
-  gboolean good = safeguard_request_read (&read, catalogue, request, aside->request, &error);
-  char *text;
+  Asking asking
+      = {.text = request,
+         .aside = aside,
+         .catalogue = newest->set_aside != NULL ? safeguard_catalogue_peek_newest (self->catalogue)
+                                                : self->catalogue,
+         .error = malformed != NULL ? g_error_copy (malformed) : NULL};
+  SafeguardRequest *read = &asking.read;
+  gpointer answer = NULL;
 
-  read.door = self;
-  read.newest = newest;
-  read.beside = aside->beside;
-  read.n_beside = aside->n_beside;
-  read.progress = aside->progress;
-  read.progress_data = aside->progress_data;
-  read.headline = aside->headline;
-  read.first_screen = aside->first_screen;
-  good = good && answer_verb (&read, answer, &error);
+  asking.good = safeguard_request_read (read, asking.catalogue, aside->request, &asking.error);
+  read->door = self;
+  read->newest = newest;
+  read->beside = aside->beside;
+  read->n_beside = aside->n_beside;
+  read->progress = aside->progress;
+  read->progress_data = aside->progress_data;
+  read->headline = aside->headline;
+  read->first_screen = aside->first_screen;
+  if (asking.good)
+    answer = format->make (write_answer, &asking, error);
   if (aside->id != NULL)
-    *aside->id = find_id (&read);
-  if (good)
-    text = end_answer (answer, &read, catalogue);
-  else
+    *aside->id = find_id (read);
+  if (!asking.good)
     {
       /* What was begun is no answer. */
-      g_autoptr (SafeguardJson) refusal = begin ();
-
-      safeguard_refusal_begin (refusal, catalogue, error);
-      /* Cases by which policies are compared are of any year, and nobody waits for the police. */
-      if (read.verb == NULL || !g_str_has_prefix (read.verb, "policy-"))
-        safeguard_refusal_add_danger (self, request, strlen (request), aside, refusal);
-      /* Of an area that was read in part what is refused as unknown may not have been read. */
-      if (read.in_part != NULL)
-        safeguard_edition_write_in_part (
-            safeguard_layers_get_own (safeguard_policy_peek_layers (read.in_part)), refusal);
-      add_stand_in (refusal, read.stand_ins);
-      text = safeguard_json_to_text (refusal);
+      g_clear_pointer (&answer, format->free);
+      g_clear_error (error);
+      answer = format->make (write_refusal, &asking, error);
     }
-  safeguard_request_clear (&read);
+  safeguard_request_clear (read);
+  g_clear_error (&asking.error);
 
-  return text;
+  return answer;
 }
 
 /* No pin hides danger: where only the newest packs see it, they answer. */
-static char *
-answer_request (SafeguardDoor *self,
-                const char *request,
-                const SafeguardAside *aside,
-                SafeguardJson *(*begin) (void))
+gpointer
+safeguard_door_answer_as (SafeguardDoor *self,
+                          const char *request,
+                          const SafeguardAside *aside,
+                          const SafeguardAnswerFormat *format,
+                          GError **error)
 {
   g_auto (SafeguardNewest) newest = {0};
+  g_autoptr (GError) malformed = NULL;
+  g_autoptr (SafeguardDocument) document
+      = aside->request != NULL ? safeguard_document_ref (aside->request)
+                               : safeguard_document_read_request (request, &malformed);
+  SafeguardAside read = *aside;
 
-  safeguard_newest_ask (&newest, self, request, aside);
+  read.request = document;
+  safeguard_newest_ask (&newest, self, &read);
 
-  g_autofree char *text = answer_by (self, &newest, request, aside, begin);
+  gpointer answer = answer_by (self, &newest, request, malformed, &read, format, error);
 
   if (!newest.misses_danger)
-    return g_steal_pointer (&text);
+    return answer;
+  g_clear_pointer (&answer, format->free);
+  g_clear_error (error);
   if (aside->id != NULL)
     g_clear_pointer (aside->id, g_free);
   safeguard_newest_take_over (&newest, self->catalogue);
 
-  return answer_by (self, &newest, request, aside, begin);
+  return answer_by (self, &newest, request, malformed, &read, format, error);
+}
+
+static gpointer
+make_text (SafeguardWriteItem write, gpointer item, GError **error)
+{
+  g_autoptr (SafeguardJson) json = safeguard_json_new ();
+
+  write (item, json);
+
+  return safeguard_json_to_text (json);
+}
+
+static gpointer
+make_line (SafeguardWriteItem write, gpointer item, GError **error)
+{
+  g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
+
+  write (item, json);
+
+  return safeguard_json_to_text (json);
 }
 
 char *
@@ -440,7 +501,9 @@ safeguard_door_answer_in_a_line (SafeguardDoor *self,
                                  const char *request,
                                  const SafeguardAside *aside)
 {
-  return answer_request (self, request, aside, safeguard_json_new_line);
+  static const SafeguardAnswerFormat line = {make_line, g_free};
+
+  return safeguard_door_answer_as (self, request, aside, &line, NULL);
 }
 
 /**
@@ -462,7 +525,8 @@ safeguard_door_answer (SafeguardDoor *self, const char *request)
   g_return_val_if_fail (SAFEGUARD_IS_DOOR (self) && self->catalogue != NULL, NULL);
   g_return_val_if_fail (request != NULL, NULL);
 
+  static const SafeguardAnswerFormat text = {make_text, g_free};
   const SafeguardAside nothing = {0};
 
-  return answer_request (self, request, &nothing, safeguard_json_new);
+  return safeguard_door_answer_as (self, request, &nothing, &text, NULL);
 }

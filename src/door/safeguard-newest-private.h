@@ -16,11 +16,8 @@ struct _SafeguardNewest
 
 void safeguard_newest_clear (SafeguardNewest *self);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardNewest, safeguard_newest_clear)
-/* Asks them, if the door has older packs pinned and @request is of one child. */
-void safeguard_newest_ask (SafeguardNewest *self,
-                           SafeguardDoor *door,
-                           const char *request,
-                           const SafeguardAside *aside);
+/* Asks them, if the door has older packs pinned and the request of @aside is of one child. */
+void safeguard_newest_ask (SafeguardNewest *self, SafeguardDoor *door, const SafeguardAside *aside);
 /* Holds the ruling that is to be the answer against what they said, and has its summary tell. */
 void safeguard_newest_compare (SafeguardNewest *self, SafeguardRuling *ruling);
 /* From now on they answer in the place of @pinned. */

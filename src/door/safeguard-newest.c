@@ -55,10 +55,7 @@ judge (SafeguardNewest *self, SafeguardRequest *request)
 }
 
 void
-safeguard_newest_ask (SafeguardNewest *self,
-                      SafeguardDoor *door,
-                      const char *request,
-                      const SafeguardAside *aside)
+safeguard_newest_ask (SafeguardNewest *self, SafeguardDoor *door, const SafeguardAside *aside)
 {
   SafeguardCatalogue *newest
       = safeguard_catalogue_peek_newest (safeguard_door_peek_catalogue (door));
@@ -66,7 +63,7 @@ safeguard_newest_ask (SafeguardNewest *self,
 
   if (newest == NULL)
     return;
-  if (safeguard_request_read (&read, newest, request, aside->request, NULL))
+  if (safeguard_request_read (&read, newest, aside->request, NULL))
     {
       read.door = door;
       read.beside = aside->beside;

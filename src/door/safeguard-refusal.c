@@ -50,8 +50,14 @@ look_beside (const SafeguardVocabulary *words, const SafeguardAside *aside, Safe
       gsize length;
       const char *text = g_bytes_get_data (aside->beside[i].bytes, &length);
 
-      if (text != NULL)
-        safeguard_danger_read (words, aside->beside[i].name, text, length, danger);
+      if (text == NULL)
+        continue;
+
+      const char *name = aside->beside[i].name;
+      g_autoptr (SafeguardDocument) record
+          = safeguard_document_read_record (name, text, length, NULL);
+
+      safeguard_danger_read (words, name, text, length, record, danger);
     }
 }
 
@@ -68,7 +74,8 @@ safeguard_refusal_add_danger (SafeguardDoor *door,
   if (aside->id != NULL && *aside->id != NULL)
     safeguard_json_add_text (answer, "id", *aside->id);
   look_beside (words, aside, &danger);
-  if (!danger.is_named && !safeguard_danger_read (words, "request", request, length, &danger))
+  if (!danger.is_named
+      && !safeguard_danger_read (words, "request", request, length, aside->request, &danger))
     return;
 
   safeguard_json_set_name (answer, "danger");
@@ -85,6 +92,27 @@ safeguard_door_error_to_line (SafeguardCatalogue *catalogue, const GError *error
   return safeguard_json_to_text (answer);
 }
 
+void
+safeguard_door_write_refusal (SafeguardDoor *self,
+                              SafeguardCatalogue *catalogue,
+                              const GError *error,
+                              const char *request,
+                              gsize length,
+                              const SafeguardAside *aside,
+                              SafeguardJson *answer)
+{
+  g_autoptr (SafeguardDocument) document
+      = aside->request != NULL ? safeguard_document_ref (aside->request)
+                               : safeguard_document_read_record ("request", request, length, NULL);
+  SafeguardAside read = *aside;
+
+  read.request = document;
+  if (aside->id != NULL)
+    *aside->id = safeguard_refusal_find_id (aside->beside[0].bytes);
+  safeguard_refusal_begin (answer, catalogue, error);
+  safeguard_refusal_add_danger (self, request, length, &read, answer);
+}
+
 char *
 safeguard_door_refuse_in_a_line (SafeguardDoor *self,
                                  SafeguardCatalogue *catalogue,
@@ -95,10 +123,7 @@ safeguard_door_refuse_in_a_line (SafeguardDoor *self,
 {
   g_autoptr (SafeguardJson) answer = safeguard_json_new_line ();
 
-  if (aside->id != NULL)
-    *aside->id = safeguard_refusal_find_id (aside->beside[0].bytes);
-  safeguard_refusal_begin (answer, catalogue, error);
-  safeguard_refusal_add_danger (self, request, length, aside, answer);
+  safeguard_door_write_refusal (self, catalogue, error, request, length, aside, answer);
 
   return safeguard_json_to_text (answer);
 }

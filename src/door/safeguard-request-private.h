@@ -94,11 +94,10 @@ typedef struct
 gboolean safeguard_request_check_unread (SafeguardRequest *request,
                                          const SafeguardVerbKeys *own,
                                          GError **error);
-/* FALSE, with an error, if the request cannot be read. @document is what was read of @text before;
- * NULL: nothing was. */
+/* FALSE, with an error, if the request cannot be read; without one if @document is NULL, as its
+ * text could not. It is to be cleared either way. */
 gboolean safeguard_request_read (SafeguardRequest *request,
                                  SafeguardCatalogue *catalogue,
-                                 const char *text,
                                  SafeguardDocument *document,
                                  GError **error);
 /* Reads "input" or "input-text" into the request; a map with @keys, which end in NULL. */
@@ -302,14 +301,28 @@ typedef struct
   gboolean headline;
   /* Of a ruling no more is read than its first screen shows. */
   gboolean first_screen;
-  /* The text beside the request is one case of many, of all of which the same is asked: the request
-   * as it was read for them, or NULL, ... */
+  /* The request where it is a document already, as when the same is asked of many cases. Its text
+   * may be empty then. */
   SafeguardDocument *request;
-  /* ... and where the id of the case goes, which a refusal has too; it is NULL if the case has
-   * none. (transfer full) */
+  /* The text beside the request is one case of many: where its id goes, which a refusal has too; it
+   * is NULL if the case has none. (transfer full) */
   char **id;
 } SafeguardAside;
 
+/* What an answer is made as: a text, or a tree for whoever would only read that text again. */
+typedef struct
+{
+  /* Of what @write writes of @item; NULL with an error. */
+  gpointer (*make) (SafeguardWriteItem write, gpointer item, GError **error);
+  GDestroyNotify free;
+} SafeguardAnswerFormat;
+
+/* As safeguard_door_answer; NULL with an error only where @format has one. (transfer full) */
+gpointer safeguard_door_answer_as (SafeguardDoor *self,
+                                   const char *request,
+                                   const SafeguardAside *aside,
+                                   const SafeguardAnswerFormat *format,
+                                   GError **error);
 /* As safeguard_door_answer, without line breaks. (transfer full) */
 char *safeguard_door_answer_in_a_line (SafeguardDoor *self,
                                        const char *request,
@@ -325,6 +338,14 @@ char *safeguard_door_refuse_in_a_line (SafeguardDoor *self,
                                        const char *request,
                                        gsize length,
                                        const SafeguardAside *aside);
+/* The same into @answer. */
+void safeguard_door_write_refusal (SafeguardDoor *self,
+                                   SafeguardCatalogue *catalogue,
+                                   const GError *error,
+                                   const char *request,
+                                   gsize length,
+                                   const SafeguardAside *aside,
+                                   SafeguardJson *answer);
 gboolean safeguard_door_line_is_error (const char *line);
 /* The words that name danger, collected when something is refused for the first time. Borrowed. */
 const SafeguardVocabulary *safeguard_door_get_danger (SafeguardDoor *self);
@@ -334,7 +355,7 @@ void safeguard_door_add_version (SafeguardCatalogue *catalogue, SafeguardJson *b
 void
 safeguard_refusal_begin (SafeguardJson *answer, SafeguardCatalogue *catalogue, const GError *error);
 /* ... `,"id":"..."` of one case of many, and `,"danger":{...}`, if any text of what was asked names
- * it. */
+ * it. @aside has the request as it was read; NULL: it cannot be. */
 void safeguard_refusal_add_danger (SafeguardDoor *door,
                                    const char *request,
                                    gsize length,

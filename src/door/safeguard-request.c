@@ -54,7 +54,6 @@ read_times (SafeguardRequest *request)
 gboolean
 safeguard_request_read (SafeguardRequest *request,
                         SafeguardCatalogue *catalogue,
-                        const char *text,
                         SafeguardDocument *document,
                         GError **error)
 {
@@ -68,11 +67,10 @@ safeguard_request_read (SafeguardRequest *request,
   request->cut = g_ptr_array_new_with_free_func (g_object_unref);
   request->taken = g_ptr_array_new_with_free_func ((GDestroyNotify)g_ptr_array_unref);
   request->unread = safeguard_issue_log_new (TRUE);
-  request->document = document != NULL ? safeguard_document_ref (document)
-                                       : safeguard_document_read_request (text, error);
-  if (request->document == NULL)
+  if (document == NULL)
     return FALSE;
 
+  request->document = safeguard_document_ref (document);
   request->root = safeguard_document_get_root (request->document);
   if (safeguard_node_check_keys (request->root, safeguard_request_keys, request->log))
     {

@@ -3,12 +3,12 @@
 
 #include <string.h>
 
+#include "safeguard-document-write-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-keys-private.h"
 #include "safeguard-list-private.h"
 
-/* The scenarios that stand beside a pack: requests to the door, and what is to be in the answer.
- * They go through it as text, so that they try what a program would get. */
+/* The scenarios that stand beside a pack: requests to the door, and what is to be in the answer. */
 
 #define SCENARIOS_FORMAT 1
 
@@ -29,25 +29,31 @@ is_own (const char *key)
   return g_strv_contains (own_keys, key);
 }
 
-/* The request that a scenario is, as JSON. */
-static char *
-make_request (const Run *run, const SafeguardNode *scenario)
+typedef struct
 {
-  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+  const Run *run;
+  const SafeguardNode *scenario;
+} Asked;
+
+/* The request that a scenario is. */
+static void
+write_request (gpointer item, SafeguardJson *builder)
+{
+  const Asked *asked = item;
+  const SafeguardNode *scenario = asked->scenario;
   const SafeguardNode *day = safeguard_node_get (scenario, "day");
-  g_autofree char *today = safeguard_day_number_to_iso (run->first_day);
 
   safeguard_json_begin_object (builder);
   safeguard_json_add_integer (builder, "safeguard-request", 1);
   if (safeguard_node_get (scenario, "policy") == NULL)
-    safeguard_json_add_text (builder, "policy", run->area);
+    safeguard_json_add_text (builder, "policy", asked->run->area);
   if (day != NULL)
     {
       safeguard_json_set_name (builder, "on");
       safeguard_node_append_json (day, builder);
     }
   if (safeguard_node_get (scenario, "today") == NULL)
-    safeguard_json_add_text (builder, "today", today);
+    safeguard_json_add_day (builder, "today", asked->run->first_day);
   SAFEGUARD_NODE_FOREACH (child, scenario)
     if (!is_own (child->key))
       {
@@ -55,8 +61,38 @@ make_request (const Run *run, const SafeguardNode *scenario)
         safeguard_node_append_json (child, builder);
       }
   safeguard_json_end_object (builder);
+}
 
-  return safeguard_json_to_text (builder);
+/* A scenario may expect a member to be null. */
+static gpointer
+make_answer (SafeguardWriteItem write, gpointer item, GError **error)
+{
+  return safeguard_document_write_with_nulls ("answer", write, item, error);
+}
+
+/* NULL with an error past the limits of a document. */
+static SafeguardDocument *
+ask (const Run *run, const SafeguardNode *scenario, GError **error)
+{
+  static const SafeguardAnswerFormat format
+      = {make_answer, (GDestroyNotify)safeguard_document_unref};
+  Asked asked = {run, scenario};
+  g_autoptr (SafeguardDocument) request
+      = safeguard_document_write_request (write_request, &asked, NULL);
+
+  if (request != NULL)
+    return safeguard_door_answer_as (run->door, "", &(SafeguardAside){.request = request}, &format,
+                                     error);
+
+  /* With both `day` and `on` it has a key twice, which only a text can. The door refuses that, and
+   * looks through it for danger. */
+  g_autoptr (SafeguardJson) json = safeguard_json_new ();
+
+  write_request (&asked, json);
+
+  g_autofree char *text = safeguard_json_to_text (json);
+
+  return safeguard_door_answer_as (run->door, text, &(SafeguardAside){0}, &format, error);
 }
 
 static SafeguardError
@@ -97,14 +133,13 @@ complain_of_refusal (const SafeguardNode *scenario,
 }
 
 static void
-compare_answer (const SafeguardNode *scenario,
+compare_answer (const Run *run,
+                const SafeguardNode *scenario,
                 const SafeguardNode *expect,
-                const char *answer,
                 SafeguardIssueLog *log)
 {
   GError *error = NULL;
-  g_autoptr (SafeguardDocument) document
-      = safeguard_document_read ("answer", answer, strlen (answer), &error);
+  g_autoptr (SafeguardDocument) document = ask (run, scenario, &error);
 
   if (document == NULL)
     {
@@ -132,12 +167,7 @@ run_scenario (const Run *run, const SafeguardNode *scenario)
   if (expect != NULL)
     safeguard_node_is_map (expect, log);
   if (safeguard_issue_log_get_n_errors (log) == 0)
-    {
-      g_autofree char *request = make_request (run, scenario);
-      g_autofree char *answer = safeguard_door_answer (run->door, request);
-
-      compare_answer (scenario, expect, answer, log);
-    }
+    compare_answer (run, scenario, expect, log);
 
   return safeguard_scenario_new (scenario, safeguard_issue_log_to_list (log));
 }

@@ -37,6 +37,8 @@ SafeguardDocument *safeguard_document_read_decoded_record (const char *name,
                                                            const char *text,
                                                            gsize length,
                                                            GError **error);
+/* Returns @document, which may be NULL, as a request: what says nothing in it is left out. */
+SafeguardDocument *safeguard_document_make_request (SafeguardDocument *document);
 /* @text for as long as the document lives. */
 const char *safeguard_document_keep_text (SafeguardDocument *self, const char *text, gsize length);
 SafeguardNode *safeguard_document_add_node (SafeguardDocument *self);

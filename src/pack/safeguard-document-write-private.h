@@ -10,8 +10,17 @@ SafeguardDocument *safeguard_document_write (const char *name,
                                              SafeguardWriteItem write,
                                              gpointer item,
                                              GError **error);
-/* The same of an object that tells what happened, in as little memory as
- * safeguard_document_excerpt() takes; @name has to outlive it. */
+/* The same with what is null in an object. */
+SafeguardDocument *safeguard_document_write_with_nulls (const char *name,
+                                                        SafeguardWriteItem write,
+                                                        gpointer item,
+                                                        GError **error);
+/* As safeguard_document_read_request() of the text that safeguard_json_new() lays out, with the
+ * places in that: answers name them. */
+SafeguardDocument *
+safeguard_document_write_request (SafeguardWriteItem write, gpointer item, GError **error);
+/* As safeguard_document_write(), of an object that tells what happened, in as little
+ * memory as safeguard_document_excerpt() takes; @name has to outlive it. */
 SafeguardDocument *safeguard_document_write_record (const char *name,
                                                     SafeguardWriteItem write,
                                                     gpointer item,

@@ -2,6 +2,7 @@
 #include "safeguard-document-write-private.h"
 
 #include "safeguard-document-builder-private.h"
+#include "safeguard-document-private.h"
 #include "safeguard-json-taker-private.h"
 
 #include <string.h>
@@ -65,18 +66,79 @@ take_value (gpointer data, const char *text, gboolean quoted)
                    == NULL;
 }
 
-SafeguardDocument *
-safeguard_document_write (const char *name, SafeguardWriteItem write, gpointer item, GError **error)
+static SafeguardDocument *
+write_for (const SafeguardJsonTaker *taker,
+           const char *name,
+           SafeguardWriteItem write,
+           gpointer item,
+           GError **error)
 {
-  static const SafeguardJsonTaker taker = {begin_node, end_node, take_name, take_value};
   g_autoptr (SafeguardDocument) document = safeguard_document_new (name);
   Writing self = {.builder = {.document = document, .error = error}};
-  g_autoptr (SafeguardJson) json = safeguard_json_new_for (&taker, &self);
+  g_autoptr (SafeguardJson) json = safeguard_json_new_for (taker, &self);
 
   write (item, json);
   safeguard_document_builder_clear (&self.builder);
 
   return self.failed ? NULL : g_steal_pointer (&document);
+}
+
+SafeguardDocument *
+safeguard_document_write (const char *name, SafeguardWriteItem write, gpointer item, GError **error)
+{
+  static const SafeguardJsonTaker taker = {begin_node, end_node, take_name, take_value};
+
+  return write_for (&taker, name, write, item, error);
+}
+
+/* A message may have been cut within a character. */
+static void
+take_any_value (gpointer data, const char *text, gboolean quoted)
+{
+  g_autofree char *valid = g_utf8_make_valid (text != NULL ? text : "null", -1);
+
+  take_value (data, valid, quoted);
+}
+
+SafeguardDocument *
+safeguard_document_write_with_nulls (const char *name,
+                                     SafeguardWriteItem write,
+                                     gpointer item,
+                                     GError **error)
+{
+  static const SafeguardJsonTaker taker = {begin_node, end_node, take_name, take_any_value};
+
+  return write_for (&taker, name, write, item, error);
+}
+
+/* Where @node and all in it stand once they are laid out: each item on a line of its own, two
+ * blanks further in. Returns the last line. */
+static guint
+lay_out (SafeguardNode *node, guint line, guint column)
+{
+  node->line = line;
+  node->column = column;
+  if (node->key != NULL)
+    {
+      node->key_line = line;
+      node->key_column = column;
+      node->column += (guint)g_utf8_strlen (node->key, -1) + (guint)strlen ("\"\" : ");
+    }
+  SAFEGUARD_NODE_FOREACH (child, node)
+    line = lay_out ((SafeguardNode *)child, line + 1, column + 2);
+
+  return node->n_children > 0 ? line + 1 : line;
+}
+
+SafeguardDocument *
+safeguard_document_write_request (SafeguardWriteItem write, gpointer item, GError **error)
+{
+  SafeguardDocument *document = safeguard_document_write_with_nulls ("request", write, item, error);
+
+  if (document != NULL)
+    lay_out (document->root, 1, 1);
+
+  return safeguard_document_make_request (document);
 }
 
 SafeguardDocument *

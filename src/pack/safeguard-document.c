@@ -143,15 +143,19 @@ safeguard_document_read_decoded_record (const char *name,
 }
 
 SafeguardDocument *
-safeguard_document_read_request (const char *text, GError **error)
+safeguard_document_make_request (SafeguardDocument *document)
 {
-  SafeguardDocument *document
-      = safeguard_document_read_record ("request", text, strlen (text), error);
-
   if (document != NULL)
     document->is_request = TRUE;
 
-  return document;
+  return make_record (document);
+}
+
+SafeguardDocument *
+safeguard_document_read_request (const char *text, GError **error)
+{
+  return safeguard_document_make_request (
+      safeguard_document_read ("request", text, strlen (text), error));
 }
 
 SafeguardDocument *

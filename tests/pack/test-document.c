@@ -393,6 +393,67 @@ test_excerpt (void)
     }
 }
 
+static void
+assert_same_places (const SafeguardNode *a, const SafeguardNode *b)
+{
+  const SafeguardNode *next = b->first;
+
+  g_assert_cmpuint (a->line, ==, b->line);
+  g_assert_cmpuint (a->column, ==, b->column);
+  if (a->key != NULL)
+    {
+      g_assert_cmpuint (a->key_line, ==, b->key_line);
+      g_assert_cmpuint (a->key_column, ==, b->key_column);
+    }
+  SAFEGUARD_NODE_FOREACH (child, a)
+    {
+      assert_same_places (child, next);
+      next = next->next;
+    }
+}
+
+/* A request that never was a text is read like one, places and all. */
+static void
+test_written_request (void)
+{
+  static const char text[] = "verb: a\ngone: ~\ninput: {é: [], none: {}, list: [1, ~, [b], {c: "
+                             "Null}], d: 007}\nlast: true\n";
+  g_autoptr (SafeguardDocument) source
+      = safeguard_document_read ("source", text, strlen (text), NULL);
+  gpointer root = (gpointer)safeguard_document_get_root (source);
+  g_autoptr (SafeguardJson) json = safeguard_json_new ();
+
+  write_node (root, json);
+
+  g_autofree char *written = safeguard_json_to_text (json);
+  g_autoptr (SafeguardDocument) read = safeguard_document_read_request (written, NULL);
+  g_autoptr (SafeguardDocument) taken = safeguard_document_write_request (write_node, root, NULL);
+
+  assert_same (safeguard_document_get_root (read), safeguard_document_get_root (taken));
+  assert_same_places (safeguard_document_get_root (read), safeguard_document_get_root (taken));
+}
+
+static void
+write_null_and_half (gpointer item, SafeguardJson *json)
+{
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "none", NULL);
+  safeguard_json_add_text (json, "cut", "Zo\xc3");
+  safeguard_json_end_object (json);
+}
+
+static void
+test_written_with_nulls (void)
+{
+  static const char text[] = "{\"none\": null, \"cut\": \"Zo\\ufffd\"}";
+  g_autoptr (SafeguardDocument) read
+      = safeguard_document_read ("answer", text, strlen (text), NULL);
+  g_autoptr (SafeguardDocument) taken
+      = safeguard_document_write_with_nulls ("answer", write_null_and_half, NULL, NULL);
+
+  assert_same (safeguard_document_get_root (read), safeguard_document_get_root (taken));
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -420,6 +481,8 @@ main (int argc, char *argv[])
   g_test_add_func ("/document/days", test_days);
   g_test_add_func ("/document/excerpt", test_excerpt);
   g_test_add_func ("/document/written-deep", test_written_deep);
+  g_test_add_func ("/document/written-request", test_written_request);
+  g_test_add_func ("/document/written-with-nulls", test_written_with_nulls);
 
   return g_test_run ();
 }

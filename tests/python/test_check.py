@@ -110,6 +110,27 @@ class Scenarios(unittest.TestCase):
         scenarios = Safeguard.Door.new(catalogue).run_scenarios(path)
         self.assertEqual([list(scenario.get_issues()) for scenario in scenarios], [[]] * 5)
 
+    def test_what_is_null_or_refused(self):
+        due = 'verb: due, timescale: rapid-review, from: 2022-10-03'
+        danger = 'danger: {at: {path: "input.present[0]"}}'
+        present = 'input: {present: [immediate-danger]}'
+        rows = [
+            ('verb: nothing-like-it, expect: {error: {nearest: null, at: {line: 5, column: 12}}}', None),
+            ('verb: nothing-like-it, expect: {error: {nearest: due}}',
+             "error.nearest is null, expected due"),
+            (due + ', explian: null, expect: {error: {code: unknown-key}}', None),
+            (f'verb: assess, day: 2022-02-30, {present}, expect: {{error: {{}}, {danger}}}', None),
+            (f'verb: assess, day: 2022-10-03, on: 2022-10-03, {present}, '
+             'expect: {error: {code: duplicate-key}, danger: {fact: immediate-danger}}', None),
+        ]
+        with tempfile.TemporaryDirectory() as folder:
+            path = pathlib.Path(folder, 'salford-2022.scenarios.yaml')
+            path.write_text('safeguard-scenarios: 1\npack: salford-2022\nscenarios:\n' + ''.join(
+                f'  - {{name: s{i}, {row}}}\n' for i, (row, _) in enumerate(rows)), encoding='utf-8')
+            scenarios = Safeguard.Door.new(Safeguard.Catalogue.new(None)).run_scenarios(str(path))
+        self.assertEqual([[issue.message for issue in one.get_issues()] for one in scenarios],
+                         [[said] if said else [] for _, said in rows])
+
     def test_a_pack_in_the_place_of_the_one_with_its_id(self):
         with tempfile.TemporaryDirectory() as folder:
             path = pathlib.Path(folder, 'salford-2022.yaml')
