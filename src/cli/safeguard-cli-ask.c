@@ -3,6 +3,7 @@
 #include "safeguard-cli-deadline-private.h"
 #include "safeguard-cli-first-private.h"
 #include "safeguard-cli-input-private.h"
+#include "safeguard-cli-json-private.h"
 #include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
 #include "safeguard-cli-system-private.h"
@@ -156,7 +157,7 @@ answer (SafeguardCommand *self, const char *request, const char *const *files)
 {
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardDoor) door = safeguard_command_open (self, &error);
-  g_autofree char *line = NULL;
+  JsonNode *tree;
   Files read;
 
   if (door == NULL)
@@ -171,16 +172,13 @@ answer (SafeguardCommand *self, const char *request, const char *const *files)
              .first_screen = self->first_screen,
              .progress = self->verb->long_work && isatty (STDERR_FILENO) ? show_progress : NULL};
 
-      line = error == NULL
-                 ? safeguard_door_answer_in_a_line (door, request, &aside)
-                 : safeguard_door_refuse_in_a_line (door, safeguard_cli_peek_packs (), error,
-                                                    request, strlen (request), &aside);
+      tree = safeguard_json_ask (door, error, request, &aside);
     }
   else
-    line = safeguard_door_error_to_line (safeguard_cli_peek_packs (), error);
+    tree = safeguard_json_read_error (error);
   files_clear (&read);
 
-  return safeguard_json_read (line);
+  return tree;
 }
 
 /* Whether no pack is held of @area, which is a local authority: its first one can be begun. */

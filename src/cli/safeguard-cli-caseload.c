@@ -3,8 +3,10 @@
 #include <unistd.h>
 
 #include "safeguard-case-periods-private.h"
+#include "safeguard-caseload-publish-private.h"
 #include "safeguard-cli-caseload-private.h"
 #include "safeguard-cli-day-private.h"
+#include "safeguard-cli-json-private.h"
 #include "safeguard-cli-output-private.h"
 #include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
@@ -399,11 +401,21 @@ print_text (const char *text)
 
 /* --- to be published */
 
-/* (transfer full) */
-static char *
-publish (const SafeguardCommand *command, SafeguardCaseload *caseload)
+typedef struct
 {
-  return safeguard_caseload_publish (caseload, find_threshold (command));
+  const SafeguardCommand *command;
+  SafeguardCaseload *caseload;
+} Totals;
+
+static void
+write_totals (gpointer item, SafeguardJson *json)
+{
+  const Totals *self = item;
+
+  if (self->command->publish)
+    safeguard_caseload_write_published (self->caseload, find_threshold (self->command), json);
+  else
+    safeguard_caseload_write (self->caseload, json);
 }
 
 static char *
@@ -422,8 +434,7 @@ print_published (const SafeguardCommand *command, SafeguardPage *page, Safeguard
                                             {"Number", "numerator", to_count},
                                             {"Of", "denominator", to_count},
                                             {NULL, NULL, NULL}};
-  g_autofree char *text = publish (command, caseload);
-  g_autoptr (JsonNode) root = safeguard_json_read (text);
+  g_autoptr (JsonNode) root = safeguard_json_build (write_totals, &(Totals){command, caseload});
   g_autoptr (GPtrArray) rows = g_ptr_array_new ();
   g_autofree char *day = safeguard_day_number_to_text (caseload->year.to);
   g_autofree char *from = safeguard_day_number_to_text (caseload->year.from);
@@ -454,7 +465,8 @@ print_calendar (SafeguardCaseload *caseload)
 static char *
 to_json (const SafeguardCommand *command, SafeguardCaseload *caseload)
 {
-  return command->publish ? publish (command, caseload) : safeguard_caseload_to_json (caseload);
+  return command->publish ? safeguard_caseload_publish (caseload, find_threshold (command))
+                          : safeguard_caseload_to_json (caseload);
 }
 
 static int
@@ -484,8 +496,7 @@ to_csv (const SafeguardCommand *command, SafeguardCaseload *caseload, SafeguardM
   if (!command->publish && !command->measures)
     return safeguard_cli_caseload_deadlines_to_csv (caseload, SAFEGUARD_CASE_SOON);
 
-  g_autofree char *text = to_json (command, caseload);
-  g_autoptr (JsonNode) root = safeguard_json_read (text);
+  g_autoptr (JsonNode) root = safeguard_json_build (write_totals, &(Totals){command, caseload});
 
   return safeguard_cli_caseload_measures_to_csv (json_node_get_object (root));
 }

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "safeguard-cli-input-private.h"
+#include "safeguard-cli-json-private.h"
 #include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
 #include "safeguard-encoding-private.h"
@@ -210,15 +211,8 @@ print_notice (Asked *asked, JsonObject *answer)
 
 /* FALSE if the case was refused. @id may be NULL. */
 static gboolean
-print_one (Asked *asked, const char *id, guint number, const char *text)
+print_one (Asked *asked, const char *id, guint number, JsonNode *node)
 {
-  if (asked->command->json)
-    {
-      puts (text);
-      return !safeguard_door_line_is_error (text);
-    }
-
-  g_autoptr (JsonNode) node = safeguard_json_read (text);
   JsonObject *answer = json_node_get_object (node);
   JsonObject *error = safeguard_json_object (answer, "error");
   /* "case-17", as the line has it, or "line 4" */
@@ -276,13 +270,24 @@ judge_line (Asked *asked, char *line, gsize length, guint number)
                                 .headline = !asked->command->json,
                                 .request = asked->read,
                                 .id = &id};
-  g_autofree char *answer
+
+  if (!asked->command->json)
+    {
+      g_autoptr (JsonNode) answer
+          = safeguard_json_ask (asked->door, asked->failure, request, &aside);
+
+      return print_one (asked, id, number, answer);
+    }
+
+  g_autofree char *text
       = asked->failure == NULL
             ? safeguard_door_answer_in_a_line (asked->door, request, &aside)
             : safeguard_door_refuse_in_a_line (asked->door, safeguard_cli_peek_packs (),
                                                asked->failure, request, 0, &aside);
 
-  return print_one (asked, id, number, answer);
+  puts (text);
+
+  return !safeguard_door_line_is_error (text);
 }
 
 /* Where a value of a list ends: at the comma or the bracket behind it. */

@@ -5,6 +5,7 @@
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-deadline-private.h"
 #include "safeguard-cli-first-private.h"
+#include "safeguard-cli-json-private.h"
 #include "safeguard-cli-note-parts-private.h"
 #include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
@@ -236,16 +237,20 @@ follow_child (SafeguardCommand *command, GError **error)
   return journey != NULL ? safeguard_journeys_follow_at (journeys, journey, at, error) : NULL;
 }
 
+static void
+write_ruling (gpointer ruling, SafeguardJson *json)
+{
+  safeguard_ruling_write (ruling, json, FALSE);
+  safeguard_door_add_version (safeguard_cli_peek_packs (), json);
+}
+
 static int
 run_child (SafeguardCommand *command)
 {
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardJourneyRuling) ruling = follow_child (command, &error);
-  g_autofree char *written
-      = ruling != NULL ? safeguard_ruling_to_json (SAFEGUARD_RULING (ruling)) : NULL;
-  g_autofree char *text = written != NULL ? safeguard_cli_add_versions (written) : NULL;
-  g_autoptr (JsonNode) answer
-      = text != NULL ? safeguard_json_read (text) : safeguard_json_read_error (error);
+  g_autoptr (JsonNode) answer = ruling != NULL ? safeguard_json_build (write_ruling, ruling)
+                                               : safeguard_json_read_error (error);
 
   return safeguard_command_print (command, answer, print);
 }

@@ -3,30 +3,151 @@
 
 #include <string.h>
 
+#include "safeguard-cli-json-private.h"
 #include "safeguard-cli-packs-private.h"
-#include "safeguard-json-private.h"
-#include "safeguard-request-private.h"
+#include "safeguard-json-taker-private.h"
 
 /* --- texts and trees */
 
-JsonNode *
-safeguard_json_read (const char *text)
+/* A tree that takes what is written, without a text between. */
+typedef struct
 {
-  g_autoptr (GError) error = NULL;
-  JsonNode *root = json_from_string (text, &error);
+  JsonNode *root;
+  GPtrArray *open; /* of JsonNode, the innermost last; borrowed */
+  GString *name;   /* of the next member */
+} Building;
 
-  if (root == NULL)
-    g_error ("an answer is no JSON: %s", error != NULL ? error->message : "it is empty");
+/* Takes @node. */
+static void
+attach (Building *self, JsonNode *node)
+{
+  JsonNode *around = self->open->len > 0 ? self->open->pdata[self->open->len - 1] : NULL;
 
-  return root;
+  if (around == NULL)
+    self->root = node;
+  else if (JSON_NODE_HOLDS_OBJECT (around))
+    json_object_set_member (json_node_get_object (around), self->name->str, node);
+  else
+    json_array_add_element (json_node_get_array (around), node);
+}
+
+static void
+begin_node (gpointer data, gboolean is_object)
+{
+  Building *self = data;
+  JsonNode *node = json_node_new (is_object ? JSON_NODE_OBJECT : JSON_NODE_ARRAY);
+
+  if (is_object)
+    json_node_take_object (node, json_object_new ());
+  else
+    json_node_take_array (node, json_array_new ());
+  attach (self, node);
+  g_ptr_array_add (self->open, node);
+}
+
+static void
+end_node (gpointer data)
+{
+  Building *self = data;
+
+  g_ptr_array_remove_index (self->open, self->open->len - 1);
+}
+
+/* A file may have a name that is no UTF-8, and a message may have been cut within a character.
+ * (transfer full) (nullable): NULL if @text is as it should be. */
+static char *
+mend (const char *text)
+{
+  return g_utf8_validate (text, -1, NULL) ? NULL : g_utf8_make_valid (text, -1);
+}
+
+static void
+take_name (gpointer data, const char *name)
+{
+  g_autofree char *mended = mend (name);
+
+  g_string_assign (((Building *)data)->name, mended != NULL ? mended : name);
+}
+
+static void
+take_value (gpointer data, const char *text, gboolean quoted)
+{
+  JsonNode *node = json_node_alloc ();
+  g_autofree char *mended = quoted ? mend (text) : NULL;
+
+  if (quoted)
+    json_node_init_string (node, mended != NULL ? mended : text);
+  else if (text == NULL || strcmp (text, "null") == 0)
+    json_node_init_null (node);
+  else if (strcmp (text, "true") == 0 || strcmp (text, "false") == 0)
+    json_node_init_boolean (node, *text == 't');
+  else if (strpbrk (text, ".eE") != NULL)
+    json_node_init_double (node, g_ascii_strtod (text, NULL));
+  else
+    json_node_init_int (node, g_ascii_strtoll (text, NULL, 10));
+  attach (data, node);
+}
+
+JsonNode *
+safeguard_json_build (SafeguardWriteItem write, gpointer item)
+{
+  static const SafeguardJsonTaker taker = {begin_node, end_node, take_name, take_value};
+  g_autoptr (GPtrArray) open = g_ptr_array_new ();
+  g_autoptr (GString) name = g_string_new (NULL);
+  Building self = {NULL, open, name};
+  g_autoptr (SafeguardJson) json = safeguard_json_new_for (&taker, &self);
+
+  write (item, json);
+
+  return self.root;
+}
+
+static gpointer
+make_tree (SafeguardWriteItem write, gpointer item, GError **error)
+{
+  return safeguard_json_build (write, item);
+}
+
+typedef struct
+{
+  SafeguardDoor *door;
+  const GError *failure;
+  const char *request;
+  const SafeguardAside *aside;
+} Refused;
+
+static void
+write_refusal (gpointer item, SafeguardJson *json)
+{
+  const Refused *self = item;
+
+  safeguard_door_write_refusal (self->door, safeguard_cli_peek_packs (), self->failure,
+                                self->request, strlen (self->request), self->aside, json);
+}
+
+JsonNode *
+safeguard_json_ask (SafeguardDoor *door,
+                    const GError *failure,
+                    const char *request,
+                    const SafeguardAside *aside)
+{
+  static const SafeguardAnswerFormat tree = {make_tree, (GDestroyNotify)json_node_unref};
+
+  return failure == NULL
+             ? safeguard_door_answer_as (door, request, aside, &tree, NULL)
+             : safeguard_json_build (write_refusal, &(Refused){door, failure, request, aside});
+}
+
+static void
+write_error (gpointer error, SafeguardJson *json)
+{
+  safeguard_refusal_begin (json, safeguard_cli_peek_packs (), error);
 }
 
 JsonNode *
 safeguard_json_read_error (const GError *error)
 {
-  g_autofree char *line = safeguard_door_error_to_line (safeguard_cli_peek_packs (), error);
-
-  return safeguard_json_read (line);
+  return safeguard_json_build (write_error, (gpointer)error);
 }
 
 static void

@@ -67,8 +67,6 @@ const char *safeguard_or_dash (const char *text);
 
 /* --- answers */
 
-/* What the library wrote, which is JSON. (transfer full) */
-JsonNode *safeguard_json_read (const char *text);
 /* @error as an answer; (transfer full) */
 JsonNode *safeguard_json_read_error (const GError *error);
 /* Laid out, or without line breaks; (transfer full) */

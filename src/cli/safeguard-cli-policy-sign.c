@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include <string.h>
 
+#include "safeguard-cli-json-private.h"
 #include "safeguard-cli-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-request-private.h"
@@ -17,28 +18,33 @@ print_signed (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page
   safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, first, text);
 }
 
+typedef struct
+{
+  const char *file;
+  const char *key;
+} Signed;
+
+static void
+write_signed (gpointer item, SafeguardJson *builder)
+{
+  const Signed *self = item;
+
+  safeguard_door_begin_answer (builder);
+  safeguard_json_add_text (builder, "file", self->file);
+  safeguard_json_add_text (builder, "key", self->key);
+  safeguard_door_add_version (NULL, builder);
+  safeguard_json_end_object (builder);
+}
+
 /* Prints the fingerprint (transfer full), or the error. */
 static int
 conclude (SafeguardCommand *command, const char *file, char *fingerprint, GError *error)
 {
   g_autofree char *key = fingerprint;
   g_autofree char *name = g_filename_display_name (file);
-  g_autoptr (JsonNode) answer = error != NULL ? safeguard_json_read_error (error) : NULL;
-
-  if (answer == NULL)
-    {
-      g_autoptr (SafeguardJson) builder = safeguard_json_new ();
-
-      safeguard_json_begin_object (builder);
-      safeguard_json_add_integer (builder, "safeguard-answer", 1);
-      safeguard_json_add_text (builder, "file", name);
-      safeguard_json_add_text (builder, "key", key);
-      safeguard_door_add_version (NULL, builder);
-      safeguard_json_end_object (builder);
-
-      g_autofree char *text = safeguard_json_to_text (builder);
-      answer = safeguard_json_read (text);
-    }
+  g_autoptr (JsonNode) answer = error != NULL
+                                    ? safeguard_json_read_error (error)
+                                    : safeguard_json_build (write_signed, &(Signed){name, key});
 
   return safeguard_command_print (command, answer, print_signed);
 }

@@ -85,18 +85,18 @@ save_text (
 
 /* Whether it is an earlier draft of this year's report. Last year's is needed for this one. */
 static gboolean
-is_draft (const char *path, const char *json)
+is_draft (const char *path, const SafeguardReport *report)
 {
   g_autoptr (JsonParser) parser = json_parser_new ();
-  g_autoptr (JsonNode) own = safeguard_json_read (json);
+  g_autofree char *text = safeguard_financial_year_to_text ((gint)report->year);
+  g_autoptr (JsonNode) own = json_node_init_string (json_node_alloc (), text);
   JsonNode *root
       = json_parser_load_from_file (parser, path, NULL) ? json_parser_get_root (parser) : NULL;
   JsonObject *old
       = root != NULL && JSON_NODE_HOLDS_OBJECT (root) ? json_node_get_object (root) : NULL;
   JsonNode *year = old != NULL ? json_object_get_member (old, "year") : NULL;
 
-  return year != NULL && json_object_has_member (old, "contents")
-         && json_node_equal (year, json_object_get_member (json_node_get_object (own), "year"));
+  return year != NULL && json_object_has_member (old, "contents") && json_node_equal (year, own);
 }
 
 #define OTHER_FOLDER "Name another folder, or move this file away."
@@ -154,7 +154,7 @@ save_tables (const SafeguardCommand *command, const SafeguardReport *report, GEr
   g_autoptr (GPtrArray) listings = safeguard_report_list_public (report);
   g_autofree char *json = to_json (report);
   g_autofree char *mark = g_build_filename (command->output, "report.json", NULL);
-  gboolean is_ours = is_draft (mark, json);
+  gboolean is_ours = is_draft (mark, report);
 
   if (!safeguard_cli_year_check_apart (mark, command->rest, error))
     return FALSE;
