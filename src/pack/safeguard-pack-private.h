@@ -18,6 +18,9 @@ typedef struct
 
 SafeguardPack *
 safeguard_pack_read (const char *name, const char *text, gsize length, SafeguardIssueLog *log);
+/* The same for a pack that never was a text. Its digest is that of its name, so no ruling by it is
+ * to leave the library. */
+SafeguardPack *safeguard_pack_read_document (SafeguardDocument *document, SafeguardIssueLog *log);
 /* The same for a pack whose text was read when the library was built: @image has a digest. */
 SafeguardPack *
 safeguard_pack_read_image (const char *name, GVariant *image, SafeguardIssueLog *log);

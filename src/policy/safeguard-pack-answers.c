@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-decides-private.h"
+#include "safeguard-document-write-private.h"
 #include "safeguard-list-private.h"
 
 /* What an answer of a gap would bring is in no rule before somebody decides the gap so, and then
@@ -38,34 +39,59 @@ id_of (const SafeguardNode *gap)
   return id != NULL ? id->text : gap->key;
 }
 
+/* Decides each gap by its nth answer, if it has so many. */
+typedef struct
+{
+  const Trial *trial;
+  guint n;
+  const SafeguardNode *only; /* the one gap that is decided; NULL: all are */
+} Overlay;
+
 static void
-decide (GString *overlay, const SafeguardNode *gap, const SafeguardNode *answer, const char *day)
+write_overlay (gpointer item, SafeguardJson *json)
 {
-  g_string_append_printf (overlay,
-                          "  %s: {as: %s, by: the check, decided: %s, because: it is tried}\n",
-                          id_of (gap), answer->key, day);
+  const Overlay *self = item;
+  SafeguardDayNumber day = safeguard_layers_get_on (self->trial->layers);
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_integer (json, "safeguard-pack", 1);
+  safeguard_json_add_text (json, "id", "the-check");
+  safeguard_json_add_text (json, "overlays", safeguard_layers_get_area (self->trial->layers));
+  safeguard_json_set_name (json, "in-force");
+  safeguard_json_begin_object (json);
+  safeguard_json_add_day (json, "from", day);
+  safeguard_json_end_object (json);
+  safeguard_json_set_name (json, "decides");
+  safeguard_json_begin_object (json);
+  for (guint i = 0; i < self->trial->gaps->len; i++)
+    {
+      const SafeguardNode *gap = g_ptr_array_index (self->trial->gaps, i);
+      const SafeguardNode *answer
+          = self->only == NULL || self->only == gap ? nth_answer (gap, self->n) : NULL;
+
+      if (answer == NULL)
+        continue;
+      safeguard_json_set_name (json, id_of (gap));
+      safeguard_json_begin_object (json);
+      safeguard_json_add_text (json, "as", answer->key);
+      safeguard_json_add_text (json, "by", "the check");
+      safeguard_json_add_day (json, "decided", day);
+      safeguard_json_add_text (json, "because", "it is tried");
+      safeguard_json_end_object (json);
+    }
+  safeguard_json_end_object (json);
+  safeguard_json_end_object (json);
 }
 
-static GString *
-begin_overlay (const Trial *self, const char *day)
-{
-  GString *overlay = g_string_new (NULL);
-
-  g_string_printf (overlay,
-                   "safeguard-pack: 1\nid: the-check\noverlays: %s\n"
-                   "in-force: {from: %s}\ndecides:\n",
-                   safeguard_layers_get_area (self->layers), day);
-
-  return overlay;
-}
-
-/* The layers with the overlay upon them; NULL if it cannot be read. */
+/* The layers with the overlay upon them; NULL if it is no pack. */
 static SafeguardLayers *
-put_on (const Trial *self, const GString *overlay)
+put_on (const Trial *self, Overlay *overlay)
 {
-  g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
+  g_autoptr (SafeguardIssueLog) ignored = safeguard_issue_log_new (FALSE);
+  g_autoptr (SafeguardDocument) document
+      = safeguard_document_write ("the check", write_overlay, overlay, NULL);
   g_autoptr (SafeguardPack) pack
-      = safeguard_pack_read ("the check", overlay->str, overlay->len, unheard);
+      = document != NULL ? safeguard_pack_read_document (document, ignored) : NULL;
   g_autoptr (GPtrArray) packs = g_ptr_array_new ();
 
   if (pack == NULL)
@@ -81,10 +107,10 @@ put_on (const Trial *self, const GString *overlay)
 
 /* The first error that the decisions bring; NULL if they bring none. (transfer full) */
 static SafeguardIssue *
-try_overlay (const Trial *self, const GString *overlay)
+try_overlay (const Trial *self, guint n, const SafeguardNode *only)
 {
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
-  SafeguardLayers *layers = put_on (self, overlay);
+  SafeguardLayers *layers = put_on (self, &(Overlay){self, n, only});
   g_autoptr (SafeguardPolicy) policy
       = layers != NULL ? safeguard_policy_compile (layers, log) : NULL;
   g_autoptr (GListModel) found = safeguard_issue_log_to_list (log);
@@ -101,13 +127,11 @@ try_overlay (const Trial *self, const GString *overlay)
 }
 
 static void
-try_one (const Trial *self, const SafeguardNode *gap, const SafeguardNode *answer, const char *day)
+try_one (const Trial *self, const SafeguardNode *gap, guint n)
 {
-  GString *overlay = begin_overlay (self, day);
+  const SafeguardNode *answer = nth_answer (gap, n);
+  g_autoptr (SafeguardIssue) issue = answer != NULL ? try_overlay (self, n, gap) : NULL;
 
-  decide (overlay, gap, answer, day);
-  g_autoptr (SafeguardIssue) issue = try_overlay (self, overlay);
-  g_string_free (overlay, TRUE);
   if (issue == NULL)
     return;
 
@@ -120,32 +144,17 @@ try_one (const Trial *self, const SafeguardNode *gap, const SafeguardNode *answe
 
 /* The nth answers of all gaps at once, which is as good where nothing is wrong; else one by one. */
 static gboolean
-try_round (const Trial *self, guint n, const char *day)
+try_round (const Trial *self, guint n)
 {
-  GString *overlay = begin_overlay (self, day);
   gboolean any = FALSE;
 
-  for (guint i = 0; i < self->gaps->len; i++)
-    {
-      const SafeguardNode *gap = g_ptr_array_index (self->gaps, i);
-      const SafeguardNode *answer = nth_answer (gap, n);
+  for (guint i = 0; !any && i < self->gaps->len; i++)
+    any = nth_answer (g_ptr_array_index (self->gaps, i), n) != NULL;
 
-      if (answer == NULL)
-        continue;
-      decide (overlay, gap, answer, day);
-      any = TRUE;
-    }
+  g_autoptr (SafeguardIssue) issue = any ? try_overlay (self, n, NULL) : NULL;
 
-  g_autoptr (SafeguardIssue) issue = any ? try_overlay (self, overlay) : NULL;
-  g_string_free (overlay, TRUE);
   for (guint i = 0; issue != NULL && i < self->gaps->len; i++)
-    {
-      const SafeguardNode *gap = g_ptr_array_index (self->gaps, i);
-      const SafeguardNode *answer = nth_answer (gap, n);
-
-      if (answer != NULL)
-        try_one (self, gap, answer, day);
-    }
+    try_one (self, g_ptr_array_index (self->gaps, i), n);
 
   return any;
 }
@@ -157,13 +166,12 @@ safeguard_pack_check_answers (const SafeguardNode *root,
 {
   const SafeguardNode *gaps = safeguard_node_get (root, "gaps");
   g_autoptr (GPtrArray) with_means = g_ptr_array_new ();
-  g_autofree char *day = safeguard_day_number_to_iso (safeguard_layers_get_on (layers));
   const Trial self = {layers, with_means, log};
 
   if (gaps != NULL)
     SAFEGUARD_NODE_FOREACH (gap, gaps)
       if (id_of (gap) != NULL && safeguard_node_get (gap, "means") != NULL)
         g_ptr_array_add (with_means, (gpointer)gap);
-  for (guint n = 0; with_means->len > 0 && try_round (&self, n, day); n++)
+  for (guint n = 0; with_means->len > 0 && try_round (&self, n); n++)
     ;
 }
