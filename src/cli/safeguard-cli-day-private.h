@@ -10,6 +10,8 @@
 char *safeguard_cli_today (void);
 char *safeguard_cli_in_years (int years);
 char *safeguard_cli_now (void);
+/* No moment if the clock is set outside the calendar. */
+SafeguardMoment safeguard_cli_this_minute (void);
 /* Today as a number; 0 where the time zone is not installed. */
 SafeguardDayNumber safeguard_cli_today_number (void);
 /* Which day a weekday is, or a day without its year. */

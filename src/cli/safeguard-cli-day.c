@@ -19,13 +19,19 @@ safeguard_cli_today (void)
   return write_now ("%Y-%m-%d", 0);
 }
 
+SafeguardMoment
+safeguard_cli_this_minute (void)
+{
+  SafeguardMoment now = safeguard_moment_from_instant (g_get_real_time () / G_TIME_SPAN_MINUTE
+                                                       * G_TIME_SPAN_MINUTE);
+
+  return safeguard_day_number_check (now.day, NULL) ? now : SAFEGUARD_MOMENT_NONE;
+}
+
 SafeguardDayNumber
 safeguard_cli_today_number (void)
 {
-  g_autofree char *today = safeguard_cli_today ();
-  SafeguardMoment moment = SAFEGUARD_MOMENT_NONE;
-
-  return today != NULL && safeguard_moment_parse (today, NULL, &moment, NULL) ? moment.day : 0;
+  return safeguard_cli_this_minute ().day;
 }
 
 char *

@@ -237,7 +237,6 @@ gboolean
 safeguard_note_read (SafeguardNote *self, SafeguardCommand *command)
 {
   g_autofree char *joined = g_strjoinv (" ", command->rest);
-  g_autofree char *now = safeguard_cli_now ();
 
   if (!safeguard_command_check_policy (command, 1, G_MAXUINT))
     return FALSE;
@@ -256,9 +255,8 @@ safeguard_note_read (SafeguardNote *self, SafeguardCommand *command)
                           .left_out = json_array_new ()};
   g_array_set_clear_func (self->events, clear_event);
   /* A moment that cannot be is refused by the door, which tells of danger too. */
-  if ((command->at == NULL || !safeguard_moment_parse (command->at, NULL, &self->now, NULL))
-      && now != NULL)
-    safeguard_moment_parse (now, NULL, &self->now, NULL);
+  if (command->at == NULL || !safeguard_moment_parse (command->at, NULL, &self->now, NULL))
+    self->now = safeguard_cli_this_minute ();
 
   g_auto (GStrv) clauses
       = g_regex_split_simple ("[;\\n]|,(?! *\\d{4} *(?:[,;.]|$))|[.!?] |\\b(?:and )?then\\b| but ",

@@ -112,19 +112,19 @@ static void
 date_doors (SafeguardPack *pack, SafeguardAmendment *amendment, const char *section)
 {
   const SafeguardNode *node = find_section (amendment, section);
-  g_autofree char *from = safeguard_day_number_to_iso (safeguard_pack_get_from (pack));
+  guint year, month, day;
 
   if (node == NULL)
     return;
 
+  safeguard_day_number_to_ymd (safeguard_pack_get_from (pack), &year, &month, &day);
   SAFEGUARD_NODE_FOREACH (door, node)
     {
       const SafeguardNode *name = safeguard_node_get (door, "name");
 
       if (is_emergency (door) || name == NULL || name->kind != SAFEGUARD_NODE_SCALAR)
         continue;
-      g_autofree char *text
-          = g_strdup_printf ("%s (as printed in %.4s; check it)", name->text, from);
+      g_autofree char *text = g_strdup_printf ("%s (as printed in %u; check it)", name->text, year);
       safeguard_amendment_reword (amendment, (SafeguardNode *)name, text);
     }
 }

@@ -107,10 +107,12 @@ tell_ended (const SafeguardLayers *layers)
 {
   const SafeguardPack *own = safeguard_layers_get_own (layers);
   g_autofree char *name = safeguard_area_to_name (safeguard_layers_get_area (layers));
-  g_autofree char *from = safeguard_day_number_to_iso (safeguard_pack_get_from (own));
   g_autofree char *to = day_to_text (safeguard_pack_get_to (own));
+  guint year, month, day;
 
-  return g_strdup_printf ("%s: its own arrangements of %.4s ran out %s %s", name, from,
+  safeguard_day_number_to_ymd (safeguard_pack_get_from (own), &year, &month, &day);
+
+  return g_strdup_printf ("%s: its own arrangements of %u ran out %s %s", name, year,
                           safeguard_pack_is_in_force_verified (own) ? "on" : "by", to);
 }
 

@@ -139,15 +139,19 @@ static SafeguardDayNumber
 read_years (const char *first, const char *last)
 {
   guint64 from, to;
+  SafeguardDayNumber day;
 
   if (!g_ascii_string_to_unsigned (first, 10, 1000, 9999, &from, NULL)
       || !g_ascii_string_to_unsigned (last, 10, 0, 9999, &to, NULL))
     return 0;
   to += to < 100 ? from - from % 100 : 0;
 
-  g_autofree char *month = g_strconcat (to == from + 1 ? "April " : "", first, NULL);
-
-  return to > from ? safeguard_pack_read_beginning (month) : 0;
+  return to > from
+                 && safeguard_day_number_from_ymd (
+                     (guint)from, to == from + 1 ? G_DATE_APRIL : G_DATE_JANUARY, 1, &day)
+                 && safeguard_day_number_check (day, NULL)
+             ? day
+             : 0;
 }
 
 /* The first day of "April 2025 - March 2027"; 0 unless a later end can be read too. */
@@ -235,7 +239,7 @@ static const char *
 make_id (SafeguardNewPack *self, const char *area, SafeguardDayNumber from, const char *iso)
 {
   const GPtrArray *editions = list_editions (self->interview, area);
-  const char *id = safeguard_new_pack_print (self, "%s-%.4s", area, iso);
+  const char *id = safeguard_new_pack_print (self, "%s-%u", area, year_of (from));
 
   for (guint i = 0; i < editions->len; i++)
     if (is_earlier_go (g_ptr_array_index (editions, i), from))
@@ -329,12 +333,12 @@ safeguard_new_pack_write_frame (SafeguardNewPack *self, GString *text)
   if (by != NULL)
     g_string_append_printf (text, "    by: %s\n", safeguard_new_pack_quote (self, by));
 
-  g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
+  g_autoptr (SafeguardIssueLog) ignored = safeguard_issue_log_new (FALSE);
 
   self->from = from;
   self->national = safeguard_editions_resolve (
       safeguard_catalogue_peek_editions (interview->catalogue), NATIONAL, from, NULL);
-  self->actors = self->national != NULL ? safeguard_actors_compile (self->national, unheard) : NULL;
+  self->actors = self->national != NULL ? safeguard_actors_compile (self->national, ignored) : NULL;
 
   return id;
 }

@@ -154,25 +154,61 @@ safeguard_reply_read_money (const SafeguardInterview *interview,
   safeguard_reply_take (reply, said, said);
 }
 
-/* "five working days", "48hrs", "a fortnight" as a pack has them. (transfer full) */
-static char *
-spell_limit (const char *text, gboolean *is_bare)
+/* Fills @limit with so many of what @word names; FALSE if that is no unit. */
+static gboolean
+count_units (guint count, const char *word, SafeguardLimit *limit)
 {
-  static const char *const same[][2] = {
-      {"", "days"},
-      {"day", "days"},
-      {"h", "hours"},
-      {"hr", "hours"},
-      {"hrs", "hours"},
-      {"wks", "weeks"},
-      {"wd", "working days"},
-      {"working", "working days"},
-      {"business days", "working days"},
-      {"business day", "working days"},
+  static const struct
+  {
+    const char *word;
+    SafeguardLimit one;
+  } others[] = {
+      {"", {SAFEGUARD_UNIT_DAYS, 1}},
+      {"calendar day", {SAFEGUARD_UNIT_DAYS, 1}},
+      {"calendar days", {SAFEGUARD_UNIT_DAYS, 1}},
+      {"h", {SAFEGUARD_UNIT_HOURS, 1}},
+      {"hr", {SAFEGUARD_UNIT_HOURS, 1}},
+      {"hrs", {SAFEGUARD_UNIT_HOURS, 1}},
+      {"clock hour", {SAFEGUARD_UNIT_HOURS, 1}},
+      {"clock hours", {SAFEGUARD_UNIT_HOURS, 1}},
+      {"wks", {SAFEGUARD_UNIT_WEEKS, 1}},
+      {"fortnight", {SAFEGUARD_UNIT_WEEKS, 2}},
+      {"wd", {SAFEGUARD_UNIT_WORKING_DAYS, 1}},
+      {"working", {SAFEGUARD_UNIT_WORKING_DAYS, 1}},
+      {"business day", {SAFEGUARD_UNIT_WORKING_DAYS, 1}},
+      {"business days", {SAFEGUARD_UNIT_WORKING_DAYS, 1}},
+      {"working week", {SAFEGUARD_UNIT_WORKING_DAYS, 5}},
+      {"working weeks", {SAFEGUARD_UNIT_WORKING_DAYS, 5}},
   };
 
+  for (guint i = 0; i < G_N_ELEMENTS (others); i++)
+    if (strcmp (word, others[i].word) == 0)
+      {
+        *limit = (SafeguardLimit){others[i].one.unit, count * others[i].one.count};
+        return TRUE;
+      }
+  for (SafeguardUnit unit = SAFEGUARD_UNIT_HOURS; unit <= SAFEGUARD_UNIT_YEARS; unit++)
+    if (strcmp (word, safeguard_unit_to_text (unit, 1)) == 0
+        || strcmp (word, safeguard_unit_to_text (unit, 2)) == 0)
+      {
+        *limit = (SafeguardLimit){unit, count};
+        return TRUE;
+      }
+
+  return FALSE;
+}
+
+/* "five working days", "48hrs", "a fortnight"; FALSE if @text is no limit. */
+static gboolean
+read_length (const char *text, SafeguardLimit *limit, gboolean *is_bare)
+{
+  static const char *const bare[] = {"", "day", "days", NULL};
+
   if (safeguard_written_take (&text, "immediately") || strcmp (text, "at once") == 0)
-    return *text == '\0' || strcmp (text, "at once") == 0 ? g_strdup ("at once") : NULL;
+    {
+      *limit = (SafeguardLimit){SAFEGUARD_UNIT_AT_ONCE, 0};
+      return *text == '\0' || strcmp (text, "at once") == 0;
+    }
 
   int count = safeguard_written_take (&text, "a") || safeguard_written_take (&text, "an")
                       || safeguard_written_take (&text, "next")
@@ -180,15 +216,9 @@ spell_limit (const char *text, gboolean *is_bare)
                   : take_number (&text);
   const char *unit = text + strspn (text, " ");
 
-  for (guint i = 0; i < G_N_ELEMENTS (same); i++)
-    if (strcmp (unit, same[i][0]) == 0)
-      unit = same[i][1];
-  *is_bare = strcmp (unit, "days") == 0;
-  if (strcmp (unit, "working weeks") == 0 || strcmp (unit, "working week") == 0)
-    return g_strdup_printf ("%d working days", 5 * count);
+  *is_bare = g_strv_contains (bare, unit);
 
-  return strcmp (unit, "fortnight") == 0 ? g_strdup_printf ("%d weeks", 2 * count)
-                                         : g_strdup_printf ("%d %s", count, unit);
+  return count > 0 && count_units ((guint)count, unit, limit);
 }
 
 /* @text without the words round it that only say that it is a limit. */
@@ -237,7 +267,6 @@ safeguard_reply_read_limit (const SafeguardInterview *interview,
   g_autofree char *small = g_ascii_strdown (text, -1);
   const char *length = strip_limit (small);
   gboolean is_bare = FALSE;
-  g_autofree char *spelt = spell_limit (length, &is_bare);
   SafeguardLimit limit;
 
   /* Every other limit that a pack can hold would run into the next day. */
@@ -247,8 +276,7 @@ safeguard_reply_read_limit (const SafeguardInterview *interview,
                             "at once, the nearest to the same day that is not later");
       return;
     }
-  if (spelt == NULL || !safeguard_limit_parse (spelt, &limit)
-      || safeguard_limit_estimate_hours (&limit) > 366 * 24)
+  if (!read_length (length, &limit, &is_bare) || safeguard_limit_estimate_hours (&limit) > 366 * 24)
     {
       safeguard_reply_refuse (reply, "Type a time of a year at most, such as 5 working days, two "
                                      "weeks, 48 hours or at once.");

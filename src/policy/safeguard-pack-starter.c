@@ -109,14 +109,16 @@ safeguard_pack_read_beginning (const char *text)
   for (guint i = 0; i < G_N_ELEMENTS (round); i++)
     {
       g_autofree char *whole = g_strconcat (round[i][0], text, round[i][1], NULL);
-      g_autofree char *year = NULL;
+      guint year, month, day_of_month;
 
       if (!safeguard_day_number_parse (whole, NULL, &day, NULL))
         continue;
+      safeguard_day_number_to_ymd (day, &year, &month, &day_of_month);
+
+      g_autofree char *in_full = g_strdup_printf ("%u", year);
+
       /* "April 27" may be a day. */
-      year = safeguard_day_number_to_iso (day);
-      year[strcspn (year, "-")] = '\0';
-      if (strstr (text, year) != NULL)
+      if (strstr (text, in_full) != NULL)
         return day;
     }
 
@@ -125,9 +127,9 @@ safeguard_pack_read_beginning (const char *text)
 
 /* "stockport-2025"; with the whole day if there is an edition of that year already. */
 static char *
-make_id (const SafeguardEditions *editions, const char *area, const char *from)
+make_id (const SafeguardEditions *editions, const char *area, guint year, const char *from)
 {
-  char *id = g_strdup_printf ("%s-%.4s", area, from);
+  char *id = g_strdup_printf ("%s-%04u", area, year);
 
   if (safeguard_editions_find (editions, id) == NULL)
     return id;
@@ -299,7 +301,7 @@ safeguard_catalogue_start_pack_with (SafeguardCatalogue *self,
 
   g_autofree char *iso = safeguard_day_number_to_iso (day);
   g_autofree char *to = g_strdup_printf ("%d-03-31", g_date_get_year (from) + 2);
-  g_autofree char *id = make_id (editions, area, iso);
+  g_autofree char *id = make_id (editions, area, g_date_get_year (from), iso);
   g_autofree char *layers = list_layers (last, area);
   g_autofree char *title = name != NULL ? quote (name) : NULL;
   g_autofree char *called = safeguard_area_to_name (area);
