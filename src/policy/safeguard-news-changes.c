@@ -92,7 +92,7 @@ add_said (GPtrArray *out,
   if (g_strcmp0 (was, is) == 0)
     return;
 
-  g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
+  g_autoptr (SafeguardIssueLog) ignored = safeguard_issue_log_new (FALSE);
   SafeguardNewsItem *change
       = safeguard_news_item_new (topic, g_strdup (about), say_values (about, was, is));
 
@@ -102,7 +102,7 @@ add_said (GPtrArray *out,
   for (guint side = 0; side < 2; side++)
     if (said[side].node != NULL)
       change->citations[side]
-          = safeguard_pack_read_contact_citations (said[side].pack, said[side].node, unheard);
+          = safeguard_pack_read_contact_citations (said[side].pack, said[side].node, ignored);
   g_ptr_array_add (out, change);
 }
 
@@ -191,9 +191,9 @@ compare_held (SafeguardLayers *const sides[2],
               GPtrArray *out)
 {
   static const char *const name[] = {"name", NULL};
-  g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
-  g_autoptr (GArray) first = safeguard_layers_collect (sides[0], section, unheard);
-  g_autoptr (GArray) second = safeguard_layers_collect (sides[1], section, unheard);
+  g_autoptr (SafeguardIssueLog) ignored = safeguard_issue_log_new (FALSE);
+  g_autoptr (GArray) first = safeguard_layers_collect (sides[0], section, ignored);
+  g_autoptr (GArray) second = safeguard_layers_collect (sides[1], section, ignored);
   const GArray *const rules[2] = {first, second};
 
   for (guint side = 2; side-- > 0;)

@@ -11,7 +11,7 @@ struct _SafeguardNewsSteps
   SafeguardLayers *layers[2];
   GHashTable *stages[2]; /* from "procedure/stage", and from "stage", to its node */
   GHashTable *events[2]; /* from an id to its name */
-  SafeguardIssueLog *unheard;
+  SafeguardIssueLog *ignored;
 };
 
 /* Its key, or its id in a list; "" if it has neither. */
@@ -47,7 +47,7 @@ safeguard_news_steps_new (SafeguardLayers *const sides[2])
 {
   SafeguardNewsSteps *self = g_new0 (SafeguardNewsSteps, 1);
 
-  self->unheard = safeguard_issue_log_new (FALSE);
+  self->ignored = safeguard_issue_log_new (FALSE);
   for (guint side = 0; side < 2; side++)
     {
       self->layers[side] = sides[side];
@@ -64,7 +64,7 @@ safeguard_news_steps_new (SafeguardLayers *const sides[2])
 void
 safeguard_news_steps_free (SafeguardNewsSteps *self)
 {
-  g_autoptr (SafeguardIssueLog) unheard = self->unheard;
+  g_autoptr (SafeguardIssueLog) ignored = self->ignored;
 
   for (guint side = 0; side < 2; side++)
     {
@@ -95,7 +95,7 @@ has_text (const SafeguardNode *texts, const char *text)
 static const SafeguardNode *
 find_rule (const SafeguardNewsSteps *self, guint side, const char *section, const char *id)
 {
-  g_autoptr (GArray) rules = safeguard_layers_collect (self->layers[side], section, self->unheard);
+  g_autoptr (GArray) rules = safeguard_layers_collect (self->layers[side], section, self->ignored);
 
   for (guint i = 0; i < rules->len; i++)
     if (g_strcmp0 (g_array_index (rules, SafeguardRule, i).id, id) == 0)
@@ -144,7 +144,7 @@ add_takers (SafeguardNewsSteps *self,
     {
       change->values[side] = g_strdup (name_of (named[side]));
       change->citations[side] = safeguard_pack_read_contact_citations (
-          ladders[side]->pack, ladders[side]->node, self->unheard);
+          ladders[side]->pack, ladders[side]->node, self->ignored);
       g_hash_table_add (told, g_strconcat (id_of (named[side]), "/name", NULL));
     }
   g_ptr_array_add (out, change);
@@ -205,9 +205,9 @@ void
 safeguard_news_steps_compare_takers (SafeguardNewsSteps *self, GHashTable *told, GPtrArray *out)
 {
   g_autoptr (GArray) first
-      = safeguard_layers_collect (self->layers[0], "escalation.ladders", self->unheard);
+      = safeguard_layers_collect (self->layers[0], "escalation.ladders", self->ignored);
   g_autoptr (GArray) second
-      = safeguard_layers_collect (self->layers[1], "escalation.ladders", self->unheard);
+      = safeguard_layers_collect (self->layers[1], "escalation.ladders", self->ignored);
 
   for (guint i = 0; i < first->len; i++)
     for (guint j = 0; j < second->len; j++)

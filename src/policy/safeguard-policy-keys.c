@@ -265,8 +265,8 @@ compare_items (const SafeguardComparedRule *rule,
 static GPtrArray *
 list_items (SafeguardLayers *layers, const Section *section)
 {
-  g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
-  g_autoptr (GArray) rules = safeguard_layers_collect (layers, section->section, unheard);
+  g_autoptr (SafeguardIssueLog) ignored = safeguard_issue_log_new (FALSE);
+  g_autoptr (GArray) rules = safeguard_layers_collect (layers, section->section, ignored);
   GPtrArray *items = g_ptr_array_new_with_free_func (item_free);
 
   for (guint i = 0; i < rules->len; i++)
@@ -275,7 +275,7 @@ list_items (SafeguardLayers *layers, const Section *section)
       Item *item = g_new (Item, 1);
 
       *item = (Item){section, g_array_ref (rules), rule,
-                     safeguard_pack_read_citations (rule->pack, rule->node, unheard)};
+                     safeguard_pack_read_citations (rule->pack, rule->node, ignored)};
       g_ptr_array_add (items, item);
     }
 
@@ -317,7 +317,7 @@ compare_section (const Section *section, SafeguardLayers *const sides[2], Safegu
 static GPtrArray *
 find_single (SafeguardLayers *layers, const Single *single, GListModel **places)
 {
-  g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
+  g_autoptr (SafeguardIssueLog) ignored = safeguard_issue_log_new (FALSE);
   g_autoptr (GPtrArray) citations = g_ptr_array_new_with_free_func (g_object_unref);
   GPtrArray *found = g_ptr_array_new ();
 
@@ -333,7 +333,7 @@ find_single (SafeguardLayers *layers, const Single *single, GListModel **places)
       while (cited != NULL && safeguard_node_get (cited, "cite") == NULL)
         cited = cited->parent;
       if (cited != NULL)
-        g_ptr_array_add (citations, safeguard_pack_read_citations (pack, cited, unheard));
+        g_ptr_array_add (citations, safeguard_pack_read_citations (pack, cited, ignored));
     }
   *places = safeguard_citations_gather (citations);
 
