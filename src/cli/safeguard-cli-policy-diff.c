@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "safeguard-cli-first-private.h"
+#include "safeguard-policy-diff-private.h"
 
 /* What changes for practice comes first; of each part so many differences stand on the first
  * screen. A difference is of the first part that has its room, and a rule that begins like its own.
@@ -10,26 +11,22 @@ static const struct
 {
   const char *room;
   const char *rules;
-  const char *heading;
   guint first;
+  const char *heading; /* NULL: that of the room */
 } parts[] = {
-    {"thresholds", "", "Levels of need", 3},
-    {"reviews", "", "Serious incidents and reviews", 2},
-    {"timescales", "", "Time limits", 3},
-    {"particulars", "contacts", "Whom to ring, and where to write", 1},
-    {"governance", "", "Who sits, decides and scrutinises", 2},
-    {"escalation", "", "Disagreements", 1},
-    {"funding", "", "The pooled fund", 1},
-    {"gaps", "", "What is left open", 0},
-    {"particulars", "", "Beside the rules", 0},
+    {"thresholds", "", 3},  {"reviews", "", 2},
+    {"timescales", "", 3},  {"particulars", "contacts", 1, "Whom to ring, and where to write"},
+    {"governance", "", 2},  {"escalation", "", 1},
+    {"funding", "", 1},     {"gaps", "", 0},
+    {"particulars", "", 0},
 };
 
 static const char *
 heading_of (const char *room)
 {
-  for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
-    if (g_strcmp0 (room, parts[i].room) == 0 && *parts[i].rules == '\0')
-      return parts[i].heading;
+  for (const SafeguardDiffPart *part = safeguard_policy_diff_parts; part->room != NULL; part++)
+    if (g_strcmp0 (room, part->room) == 0)
+      return part->heading;
 
   return room;
 }
@@ -216,7 +213,9 @@ print_part (JsonObject *answer, guint part, SafeguardPage *page)
   if (n == 0)
     return 0;
 
-  g_autofree char *heading = g_strdup_printf ("%s: %u", parts[part].heading, n);
+  g_autofree char *heading = g_strdup_printf (
+      "%s: %u", parts[part].heading != NULL ? parts[part].heading : heading_of (parts[part].room),
+      n);
   safeguard_page_line (page, SAFEGUARD_TONE_STRONG, heading);
   for (guint i = 0; i < lines->len; i++)
     safeguard_page_short (page, "  - ", g_ptr_array_index (lines, i));

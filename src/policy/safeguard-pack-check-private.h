@@ -3,6 +3,9 @@
 
 #include "safeguard-policy-private.h"
 
+/* Adds the sections of a pack in which the rules of a room stand; borrowed. */
+void safeguard_policy_add_room_sections (GPtrArray *names);
+
 /* What is found in the text of a pack, over the layers that it stands on, beside what the rooms
  * find in the rules. */
 

@@ -176,14 +176,6 @@ stands_in (const SafeguardNode *root, char **keys, GPtrArray *names)
   return node != NULL;
 }
 
-/* A whole section may be what a document is silent about, and then stands nowhere. What lies deeper
- * names a rule, which does. */
-static const char *const sections[]
-    = {"actors",     "facts",       "timescales",     "thresholds", "reviews",
-       "escalation", "governance",  "funding",        "contacts",   "definitions",
-       "priorities", "commitments", "not-shown",      "figures",    "calendar",
-       "sources",    "in-force",    "whistleblowing", NULL};
-
 static const char *const *
 sections_of (const char *section)
 {
@@ -204,15 +196,35 @@ add_names (const char *const *from, GPtrArray *names)
     g_ptr_array_add (names, (gpointer)from[i]);
 }
 
+/* A whole section may be what a document is silent about, and then stands nowhere. What lies deeper
+ * names a rule, which does. */
+static void
+add_sections (GPtrArray *names)
+{
+  static const char *const ground[] = {"actors", "facts", "timescales", NULL};
+  static const char *const others[]
+      = {"figures", "calendar", "sources", "in-force", "whistleblowing", NULL};
+
+  add_names (ground, names);
+  safeguard_policy_add_room_sections (names);
+  add_names (safeguard_particulars_sections, names);
+  add_names (others, names);
+}
+
 static gboolean
 may_be_absent (char **keys, GPtrArray *names)
 {
-  guint n = g_strv_length (keys);
-  const char *const *from = n == 1 ? sections : n == 2 ? sections_of (keys[0]) : NULL;
+  guint n = g_strv_length (keys), first = names->len;
 
-  add_names (from, names);
+  if (n == 1)
+    add_sections (names);
+  else if (n == 2)
+    add_names (sections_of (keys[0]), names);
+  for (guint i = first; i < names->len; i++)
+    if (strcmp (g_ptr_array_index (names, i), keys[n - 1]) == 0)
+      return TRUE;
 
-  return from != NULL && g_strv_contains (from, keys[n - 1]);
+  return FALSE;
 }
 
 /* Quorums go by the body, wherever their rows stand. */

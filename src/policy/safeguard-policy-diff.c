@@ -3,10 +3,8 @@
 
 #include <string.h>
 
-#include "safeguard-governance-diff-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-phrase-private.h"
 #include "safeguard-told-differences-private.h"
 
 /**
@@ -108,55 +106,17 @@ make_labels (SafeguardPolicy *first, SafeguardPolicy *second)
   return labels;
 }
 
-/* A whole part that only one of them has. */
-static void
-add_part (SafeguardDifferences *out,
-          gboolean first,
-          gboolean second,
-          const char *room,
-          SafeguardAspect aspect,
-          const char *name)
-{
-  SafeguardComparedRule rule = {room, room, aspect, name};
-
-  if (first != second)
-    safeguard_differences_add_only (out, &rule, first ? 0 : 1, NULL);
-}
-
-static void
-compare_rooms (SafeguardPolicy *first, SafeguardPolicy *second, SafeguardDifferences *out)
-{
-  SafeguardThresholds *thresholds[] = {safeguard_policy_get_thresholds (first, NULL),
-                                       safeguard_policy_get_thresholds (second, NULL)};
-  SafeguardReviews *reviews[]
-      = {safeguard_policy_get_reviews (first, NULL), safeguard_policy_get_reviews (second, NULL)};
-  SafeguardGovernance *governance[] = {safeguard_policy_get_governance (first, NULL),
-                                       safeguard_policy_get_governance (second, NULL)};
-  SafeguardEscalation *escalation[] = {safeguard_policy_get_escalation (first, NULL),
-                                       safeguard_policy_get_escalation (second, NULL)};
-  SafeguardFunding *funding[]
-      = {safeguard_policy_get_funding (first, NULL), safeguard_policy_get_funding (second, NULL)};
-
-  add_part (out, thresholds[0] != NULL, thresholds[1] != NULL, "thresholds", SAFEGUARD_ASPECT_LEVEL,
-            NULL);
-  if (thresholds[0] != NULL && thresholds[1] != NULL)
-    safeguard_thresholds_diff (thresholds[0], thresholds[1], out);
-  add_part (out, reviews[0] != NULL, reviews[1] != NULL, "reviews", SAFEGUARD_ASPECT_NOTIFIABLE,
-            NULL);
-  if (reviews[0] != NULL && reviews[1] != NULL)
-    safeguard_reviews_diff (reviews[0], reviews[1], out);
-  add_part (out, governance[0] != NULL, governance[1] != NULL, "governance", SAFEGUARD_ASPECT_BODY,
-            safeguard_phrase ("part-governance"));
-  if (governance[0] != NULL && governance[1] != NULL)
-    safeguard_governance_diff (governance[0], governance[1], out);
-  add_part (out, escalation[0] != NULL, escalation[1] != NULL, "escalation",
-            SAFEGUARD_ASPECT_PROCEDURE, safeguard_phrase ("part-escalation"));
-  if (escalation[0] != NULL && escalation[1] != NULL)
-    safeguard_escalation_diff (escalation[0], escalation[1], out);
-  add_part (out, funding[0] != NULL, funding[1] != NULL, "funding", SAFEGUARD_ASPECT_FUND, NULL);
-  if (funding[0] != NULL && funding[1] != NULL)
-    safeguard_funding_diff (funding[0], funding[1], out);
-}
+const SafeguardDiffPart safeguard_policy_diff_parts[] = {
+    {"thresholds", "Levels of need"},
+    {"reviews", "Serious incidents and reviews"},
+    {"timescales", "Time limits"},
+    {"governance", "Who sits, decides and scrutinises"},
+    {"escalation", "Disagreements"},
+    {"funding", "The pooled fund"},
+    {"gaps", "What is left open"},
+    {"particulars", "Beside the rules"},
+    {NULL, NULL},
+};
 
 static SafeguardDayNumber
 day_of (SafeguardPolicy *policy)
@@ -251,7 +211,8 @@ safeguard_policy_diff_new (SafeguardPolicy *first, SafeguardPolicy *second)
   self->second = g_object_ref (second);
   self->labels = make_labels (first, second);
   safeguard_differences_init (&found, self->labels[0], self->labels[1]);
-  compare_rooms (first, second, &found);
+  for (const SafeguardDiffPart *part = safeguard_policy_diff_parts; part->room != NULL; part++)
+    safeguard_policy_compare_room (first, second, part->room, &found);
   self->gaps[0] = gaps_of (first);
   self->gaps[1] = gaps_of (second);
   compare_rest (self, &found);

@@ -2,8 +2,11 @@
 #include "safeguard-policy-private.h"
 
 #include "safeguard-calendar-private.h"
+#include "safeguard-governance-diff-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-pack-check-private.h"
+#include "safeguard-phrase-private.h"
+#include "safeguard-policy-diff-private.h"
 
 typedef enum
 {
@@ -101,8 +104,8 @@ has (const SafeguardPolicy *self, const char *section)
 
 /* --- the rooms */
 
-/* Of a room whose rules stand in a section of the packs: itself on another day, and what its own
- * check finds beyond what compiling it does. */
+/* Of a room whose rules stand in a section of the packs: itself on another day, what its own check
+ * finds beyond what compiling it does, and what another has differently. */
 #define DEFINE_ROOM(name, NAME)                                                                    \
   static GObject *name##_on (GObject *whole, SafeguardLayers *layers)                              \
   {                                                                                                \
@@ -112,6 +115,11 @@ has (const SafeguardPolicy *self, const char *section)
   static void name##_check (GObject *room, SafeguardIssueLog *log)                                 \
   {                                                                                                \
     safeguard_##name##_check (SAFEGUARD_##NAME (room), log);                                       \
+  }                                                                                                \
+                                                                                                   \
+  static void name##_diff (GObject *first, GObject *second, SafeguardDifferences *out)             \
+  {                                                                                                \
+    safeguard_##name##_diff (SAFEGUARD_##NAME (first), SAFEGUARD_##NAME (second), out);            \
   }
 
 DEFINE_ROOM (thresholds, THRESHOLDS)
@@ -176,16 +184,23 @@ static const struct
   GObject *(*compile) (SafeguardPolicy *self, SafeguardIssueLog *log);
   GObject *(*on) (GObject *whole, SafeguardLayers *layers);
   void (*check) (GObject *room, SafeguardIssueLog *log);
+  void (*diff) (GObject *first, GObject *second, SafeguardDifferences *out);
+  /* How it is told where only one of two policies has it; @phrase may be NULL. */
+  SafeguardAspect aspect;
+  const char *phrase;
 } rooms[N_ROOMS] = {
-    [THRESHOLDS]
-    = {"thresholds", "levels of need", thresholds_compile, thresholds_on, thresholds_check},
-    [REVIEWS]
-    = {"reviews", "rules for serious incidents", reviews_compile, reviews_on, reviews_check},
-    [ESCALATION] = {"escalation", "ladders for disagreements", escalation_compile, escalation_on,
-                    escalation_check},
-    [FUNDING] = {"funding", "rules of a pooled fund", funding_compile, funding_on, funding_check},
-    [GOVERNANCE] = {"governance", "rules of who sits where and who decides what",
-                    governance_compile, governance_on, governance_check},
+    [THRESHOLDS] = {"thresholds", "levels of need", thresholds_compile, thresholds_on,
+                    thresholds_check, thresholds_diff, SAFEGUARD_ASPECT_LEVEL},
+    [REVIEWS] = {"reviews", "rules for serious incidents", reviews_compile, reviews_on,
+                 reviews_check, reviews_diff, SAFEGUARD_ASPECT_NOTIFIABLE},
+    [ESCALATION]
+    = {"escalation", "ladders for disagreements", escalation_compile, escalation_on,
+       escalation_check, escalation_diff, SAFEGUARD_ASPECT_PROCEDURE, "part-escalation"},
+    [FUNDING] = {"funding", "rules of a pooled fund", funding_compile, funding_on, funding_check,
+                 funding_diff, SAFEGUARD_ASPECT_FUND},
+    [GOVERNANCE]
+    = {"governance", "rules of who sits where and who decides what", governance_compile,
+       governance_on, governance_check, governance_diff, SAFEGUARD_ASPECT_BODY, "part-governance"},
     [JOURNEYS] = {NULL, "all time limits of a child's way", journeys_compile, journeys_on, NULL},
 };
 
@@ -353,6 +368,38 @@ get_room (SafeguardPolicy *self, Room room)
   g_mutex_unlock (&self->lock);
 
   return made;
+}
+
+void
+safeguard_policy_compare_room (SafeguardPolicy *first,
+                               SafeguardPolicy *second,
+                               const char *section,
+                               SafeguardDifferences *out)
+{
+  Room room = 0;
+
+  while (room < N_ROOMS && g_strcmp0 (rooms[room].section, section) != 0)
+    room++;
+  if (room == N_ROOMS)
+    return;
+
+  GObject *one = get_room (first, room), *two = get_room (second, room);
+  const char *phrase = rooms[room].phrase;
+  SafeguardComparedRule whole = {rooms[room].section, rooms[room].section, rooms[room].aspect,
+                                 phrase != NULL ? safeguard_phrase (phrase) : NULL};
+
+  if (one != NULL && two != NULL)
+    rooms[room].diff (one, two, out);
+  else if (one != NULL || two != NULL)
+    safeguard_differences_add_only (out, &whole, one != NULL ? 0 : 1, NULL);
+}
+
+void
+safeguard_policy_add_room_sections (GPtrArray *names)
+{
+  for (Room room = 0; room < N_ROOMS; room++)
+    if (rooms[room].section != NULL)
+      g_ptr_array_add (names, (gpointer)rooms[room].section);
 }
 
 static void

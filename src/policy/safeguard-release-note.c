@@ -10,17 +10,6 @@
 
 /* A difference between two editions as those read it who work by them: Markdown, part by part. */
 
-static const struct
-{
-  const char *room;
-  const char *heading;
-} parts[] = {
-    {"thresholds", "Levels of need"}, {"reviews", "Serious incidents and reviews"},
-    {"timescales", "Time limits"},    {"governance", "Who sits, decides and scrutinises"},
-    {"escalation", "Disagreements"},  {"funding", "The pooled fund"},
-    {"gaps", "What is left open"},    {"particulars", "Beside the rules"},
-};
-
 /* What Markdown would take for something else stands for itself. */
 static void
 append_plain (GString *out, const char *text)
@@ -155,8 +144,8 @@ safeguard_policy_diff_get_release_note (SafeguardPolicyDiff *self)
   append_heading (out, self);
   if (told->len == 0)
     g_string_append (out, "\nNothing is decided differently.\n");
-  for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
-    append_part (out, self, told, parts[i].room, parts[i].heading);
+  for (const SafeguardDiffPart *part = safeguard_policy_diff_parts; part->room != NULL; part++)
+    append_part (out, self, told, part->room, part->heading);
 
   return g_string_free (out, FALSE);
 }
