@@ -10,6 +10,7 @@
 #include "safeguard-funding-private.h"
 #include "safeguard-governance-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-request-keys-private.h"
 #include "safeguard-office-beside-private.h"
 
 typedef struct
@@ -315,9 +316,6 @@ read_events (Reader *self, const SafeguardNode *root, const SafeguardNode *event
 static SafeguardFund *
 make_fund (Reader *self, SafeguardFunding *funding, const SafeguardNode *entries, GError **error)
 {
-  /* The keys of "event" in the schema of requests. The list that is made of them belongs to the
-   * JSON interface, which calls this room. */
-  static const char *const frame[] = {"type", "at", "id", "by", "recorded", NULL};
   g_autoptr (SafeguardFund) fund = safeguard_fund_new (funding, "fund", error);
 
   if (fund == NULL)
@@ -325,7 +323,7 @@ make_fund (Reader *self, SafeguardFunding *funding, const SafeguardNode *entries
   SAFEGUARD_NODE_FOREACH (node, entries)
     {
       g_autoptr (SafeguardDocument) payload = safeguard_document_excerpt (
-          self->file, node->kind == SAFEGUARD_NODE_MAP ? node : NULL, frame);
+          self->file, node->kind == SAFEGUARD_NODE_MAP ? node : NULL, safeguard_request_event_keys);
       const char *type = safeguard_report_get_text (node, "type"),
                  *at = safeguard_report_get_text (node, "at");
       SafeguardEventParts parts = {.type = type != NULL ? type : "",
