@@ -1,10 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-schema_env = python_debug_env
-schema_env.set('SAFEGUARD_SCENARIOS_SCHEMA', scenarios_schema.full_path())
 test('packs-schema', python,
   args: [files('test_schema.py'), meson.project_source_root()],
-  depends: [safeguard_gir, scenarios_schema],
-  env: schema_env,
+  depends: safeguard_gir,
+  env: python_debug_env,
   suite: 'packs',
   timeout: 120,
 )
