@@ -23,6 +23,7 @@ struct _SafeguardVocabulary
   guint n_others;
   SafeguardFactDeclaration *facts;
   guint *slots;
+  guint *flags, *others; /* the fact in each slot */
   SafeguardFactRange *ranges;
   char **ids;
   GHashTable *by_id; /* id -> index + 1 */
@@ -58,6 +59,7 @@ declare (SafeguardVocabulary *self, const SafeguardFactDeclaration *from)
   if (from->type != SAFEGUARD_FACT_FLAG)
     self->ranges[self->n_others] = range_of (from);
   self->slots[fact] = from->type == SAFEGUARD_FACT_FLAG ? self->n_flags++ : self->n_others++;
+  (from->type == SAFEGUARD_FACT_FLAG ? self->flags : self->others)[self->slots[fact]] = fact;
   g_hash_table_insert (self->by_id, self->ids[fact], GUINT_TO_POINTER (fact + 1));
 }
 
@@ -80,6 +82,8 @@ safeguard_vocabulary_new (const SafeguardFactDeclaration *facts, guint n_facts)
   g_atomic_ref_count_init (&self->references);
   self->facts = g_new0 (SafeguardFactDeclaration, n_facts + 1);
   self->slots = g_new0 (guint, n_facts + 1);
+  self->flags = g_new0 (guint, n_facts + 1);
+  self->others = g_new0 (guint, n_facts + 1);
   self->ranges = g_new0 (SafeguardFactRange, n_facts + 1);
   self->ids = g_new0 (char *, n_facts + 1);
   self->by_id = g_hash_table_new (g_str_hash, g_str_equal);
@@ -184,6 +188,8 @@ safeguard_vocabulary_unref (SafeguardVocabulary *self)
   g_hash_table_unref (self->by_id);
   g_strfreev (self->ids);
   g_free (self->slots);
+  g_free (self->flags);
+  g_free (self->others);
   g_free (self->ranges);
   g_free (self->facts);
   g_free (self);
@@ -635,12 +641,14 @@ safeguard_facts_clear (SafeguardFacts *self, guint fact)
 void
 safeguard_facts_close (SafeguardFacts *self)
 {
-  guint n_facts = self->vocabulary->n_facts;
+  guint n_flags = self->vocabulary->n_flags;
 
-  for (guint fact = 0; fact < n_facts; fact++)
-    if (declaration_of (self, fact)->type == SAFEGUARD_FACT_FLAG
-        && !safeguard_facts_is_known (self, fact))
-      safeguard_facts_set_flag (self, fact, FALSE, NULL);
+  for (guint slot = 0; slot < n_flags; slot += 64)
+    {
+      guint64 all = n_flags - slot >= 64 ? G_MAXUINT64 : BIT (n_flags) - 1;
+
+      absent_words (self)[WORD (slot)] |= all & ~present_words (self)[WORD (slot)];
+    }
 }
 
 static inline gboolean
@@ -660,13 +668,40 @@ safeguard_facts_is_known (const SafeguardFacts *self, guint fact)
   return is_known (self, fact);
 }
 
+/* The first slot from @slot on that is set in either, or @n_slots. */
+static guint
+find_slot (const guint64 *one, const guint64 *other, guint slot, guint n_slots)
+{
+  for (; slot < n_slots; slot = (WORD (slot) + 1) * 64)
+    {
+      guint64 rest = (one[WORD (slot)] | other[WORD (slot)]) >> (slot % 64);
+
+      if (rest != 0)
+        return slot + (guint)__builtin_ctzll (rest);
+    }
+
+  return n_slots;
+}
+
+/* Flags have their slots in the order of the facts, and so have the others. */
 guint
 safeguard_facts_find_known (const SafeguardFacts *self, guint fact)
 {
-  while (fact < self->vocabulary->n_facts && !is_known (self, fact))
-    fact++;
+  const SafeguardVocabulary *vocabulary = self->vocabulary;
 
-  return fact;
+  if (fact >= vocabulary->n_facts)
+    return fact;
+
+  guint slot = vocabulary->slots[fact];
+  guint flags_before
+      = declaration_of (self, fact)->type == SAFEGUARD_FACT_FLAG ? slot : fact - slot;
+  guint flag
+      = find_slot (present_words (self), absent_words (self), flags_before, vocabulary->n_flags);
+  guint other = find_slot (known_words (self), known_words (self), fact - flags_before,
+                           vocabulary->n_others);
+
+  return MIN (flag < vocabulary->n_flags ? vocabulary->flags[flag] : vocabulary->n_facts,
+              other < vocabulary->n_others ? vocabulary->others[other] : vocabulary->n_facts);
 }
 
 SafeguardTruth

@@ -390,6 +390,30 @@ safeguard_table_match (const SafeguardTable *self,
   safeguard_table_match_words (self, safeguard_facts_peek_words (facts), match);
 }
 
+gboolean
+safeguard_table_is_met (const SafeguardTable *self, const SafeguardFacts *facts)
+{
+  const SafeguardEngine *engine = &self->engine;
+
+  g_return_val_if_fail (safeguard_facts_get_vocabulary (facts) == self->vocabulary, FALSE);
+
+  /* One small condition holds if one of its terms does. */
+  if (engine->few != NULL && engine->counted->len == 0)
+    {
+      guint64 killed = 0, open = 0;
+
+      gather (engine, safeguard_facts_peek_words (facts), &killed, &open, 1, engine->step);
+
+      return (~(killed | open) & engine->real[0]) != 0;
+    }
+
+  SafeguardMatch *match = g_alloca (safeguard_table_get_match_size (self));
+
+  safeguard_table_match (self, facts, match);
+
+  return match->winner != SAFEGUARD_NO_ROW;
+}
+
 gsize
 safeguard_table_get_match_size (const SafeguardTable *self)
 {

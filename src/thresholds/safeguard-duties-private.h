@@ -30,8 +30,17 @@ SafeguardDuties *safeguard_duties_compile (SafeguardLayers *layers,
 void safeguard_duties_free (SafeguardDuties *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardDuties, safeguard_duties_free)
 
-/* The most serious duty that the known facts bring for certain; borrowed, or NULL. */
-SafeguardDuty *safeguard_duties_match (const SafeguardDuties *self, const SafeguardFacts *facts);
+/* The policy's @facts as the law means them, without what is over: what is called @in_law below.
+ * (transfer full); NULL where no layer has facts. */
+SafeguardFacts *safeguard_duties_project (const SafeguardDuties *self, const SafeguardFacts *facts);
+/* The most serious duty that the known facts bring for certain; borrowed, or NULL. @staying, unless
+ * NULL, gets those of all that they bring which stay owed beside a more serious one; borrowed too.
+ */
+SafeguardDuty *safeguard_duties_match (const SafeguardDuties *self,
+                                       const SafeguardFacts *in_law,
+                                       GSList **staying);
+/* An empty list of duties. */
+GListModel *safeguard_duties_peek_none (const SafeguardDuties *self);
 /* Borrowed, or NULL. */
 SafeguardDuty *safeguard_duties_find (const SafeguardDuties *self, const char *id);
 /* Where the duty stands, from 0, the most serious first; behind them all for NULL. */
@@ -48,12 +57,6 @@ safeguard_duties_pick (const SafeguardDuties *self, SafeguardDuty *one, Safeguar
 gboolean safeguard_duties_is_statutory (const char *id);
 /* Which facts ask about harm, and which are signs of it. Borrowed. */
 const SafeguardSigns *safeguard_duties_peek_signs (const SafeguardDuties *self);
-/* Adds what stays owed beside a more serious duty, @but which is told already; (transfer container)
- * of references. */
-void safeguard_duties_add_staying (const SafeguardDuties *self,
-                                   const SafeguardFacts *facts,
-                                   SafeguardDuty *but,
-                                   GPtrArray *out);
 /* Of a packed case over the vocabulary that the duties were compiled with; @decided as for
  * safeguard_signs_judge(). */
 SafeguardHarm safeguard_duties_get_harm (const SafeguardDuties *self,
@@ -66,11 +69,11 @@ gboolean safeguard_duties_is_told (const SafeguardDuties *self, const char *id);
 /* (transfer full): the ids of the known facts that bring the duty, ending in NULL; none if it rests
  * on something else, such as an area's level. */
 char **safeguard_duties_list_reasons (const SafeguardDuties *self,
-                                      const SafeguardFacts *facts,
+                                      const SafeguardFacts *in_law,
                                       const SafeguardDuty *duty);
 /* A SafeguardQuestion for each unknown fact on which the duty depends. */
 void safeguard_duties_add_questions (const SafeguardDuties *self,
-                                     const SafeguardFacts *facts,
+                                     const SafeguardFacts *in_law,
                                      GPtrArray *out);
 
 /* How a duty is told. */
@@ -80,15 +83,9 @@ typedef enum
   SAFEGUARD_TOLD_ONCE_REFERRED, /* to children's social care, which has the contact */
 } SafeguardTold;
 
-/* The duty in the words that fit what is known; borrowed. */
-SafeguardDuty *safeguard_duties_tell (const SafeguardDuties *self,
-                                      SafeguardDuty *duty,
-                                      const SafeguardFacts *facts,
-                                      SafeguardTold how);
-
 /* Adds what signs ask for beside whatever duty comes first; see safeguard_sign_advice_give(). */
 void safeguard_duties_advise (const SafeguardDuties *self,
-                              const SafeguardFacts *facts,
+                              const SafeguardFacts *in_law,
                               SafeguardFindClock find,
                               gpointer of,
                               const char *contact,
@@ -97,7 +94,7 @@ void safeguard_duties_advise (const SafeguardDuties *self,
 
 /* The ids of the time limits of what is asked for there; borrowed. (transfer container) */
 GPtrArray *safeguard_duties_list_clocks_beside (const SafeguardDuties *self,
-                                                const SafeguardFacts *facts);
+                                                const SafeguardFacts *in_law);
 
 /* What a duty says; NULL stays unsaid. */
 typedef struct
@@ -150,7 +147,7 @@ SafeguardDuty *safeguard_duty_peek_told (SafeguardDuty *self, SafeguardTold how)
 /* How it is told where @when, of one row, is met; takes both. Of those that are the most urgent
  * counts, and then the first. */
 void safeguard_duty_take_case (SafeguardDuty *self, SafeguardTable *when, SafeguardDuty *told);
-/* @known are facts as the law means them. Borrowed. */
+/* The duty in the words that fit what is @known, as the law means it. Borrowed. */
 SafeguardDuty *
 safeguard_duty_tell (SafeguardDuty *self, const SafeguardFacts *known, SafeguardTold how);
 const SafeguardDutyTexts *safeguard_duty_peek_texts (SafeguardDuty *self);

@@ -43,7 +43,7 @@ add_danger (SafeguardLevelRuling *self, GPtrArray *out)
   SafeguardDuty *duty = self->harm.danger == SAFEGUARD_ANSWER_YES ? self->duty : NULL;
   const char *act = duty != NULL ? safeguard_duty_get_act (duty) : route->name;
   g_auto (GStrv) facts
-      = duty != NULL ? safeguard_duties_list_reasons (self->thresholds->duties, self->facts, duty)
+      = duty != NULL ? safeguard_duties_list_reasons (self->thresholds->duties, self->in_law, duty)
                      : facts_of (self, self->thresholds->danger, 0);
   add (out, safeguard_finding_new (
                 self->harm.danger == SAFEGUARD_ANSWER_YES ? "immediate-danger"
@@ -74,7 +74,7 @@ add_duty (SafeguardLevelRuling *self, SafeguardDuty *duty, GPtrArray *out)
     return;
 
   g_auto (GStrv) reasons
-      = safeguard_duties_list_reasons (self->thresholds->duties, self->facts, duty);
+      = safeguard_duties_list_reasons (self->thresholds->duties, self->in_law, duty);
 
   add (out, safeguard_finding_new (
                 "duty-owed", safeguard_duty_get_citations (duty), (const char *const *)reasons,
@@ -111,7 +111,7 @@ reasons_of_level (SafeguardLevelRuling *self)
   return safeguard_match_get_state (self->match, position) == SAFEGUARD_ROW_STATE_YES
                  || duty == NULL
              ? facts_of (self, self->thresholds->table, position)
-             : safeguard_duties_list_reasons (self->thresholds->duties, self->facts, duty);
+             : safeguard_duties_list_reasons (self->thresholds->duties, self->in_law, duty);
 }
 
 static void

@@ -12,13 +12,14 @@ struct _SafeguardLevelRuling
 
   SafeguardThresholds *thresholds;
   SafeguardFacts *facts;
+  SafeguardFacts *in_law; /* see safeguard_duties_project() */
   SafeguardMatch *match;
   GListModel *judgements; /* NULL: none */
   SafeguardStartedClocks clocks;
   SafeguardHarm harm;
-  SafeguardDuty *duty;       /* as it is told here; NULL: none is certain */
-  GListModel *also_owed;     /* of SafeguardDuty: what stays owed beside it */
-  GPtrArray *ended;          /* of SafeguardJudgement: decisions that ended all of their signs */
+  SafeguardDuty *duty;   /* as it is told here; NULL: none is certain */
+  GListModel *also_owed; /* of SafeguardDuty: what stays owed beside it */
+  GSList *ended; /* of SafeguardJudgement, the last first: those that ended all their signs */
   char **not_understood;     /* what else the record said, as people are told of it */
   char **doubted;            /* facts that it speaks of without saying that they are so */
   SafeguardLevel *points_to; /* borrowed; NULL: what is known points to none */

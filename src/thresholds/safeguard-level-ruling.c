@@ -24,11 +24,12 @@ safeguard_level_ruling_finalize (GObject *object)
 
   g_clear_object (&self->thresholds);
   g_clear_pointer (&self->facts, safeguard_facts_free);
+  g_clear_pointer (&self->in_law, safeguard_facts_free);
   g_clear_pointer (&self->match, g_free);
   g_clear_object (&self->judgements);
   g_clear_object (&self->duty);
   g_clear_object (&self->also_owed);
-  g_clear_pointer (&self->ended, g_ptr_array_unref);
+  g_slist_free_full (self->ended, g_object_unref);
   g_clear_pointer (&self->not_understood, g_strfreev);
   g_clear_pointer (&self->doubted, g_strfreev);
   safeguard_started_clocks_clear (&self->clocks);
@@ -71,7 +72,7 @@ safeguard_level_ruling_add_questions (SafeguardRuling *ruling, GPtrArray *out)
   if (safeguard_table_get_n_rows (self->thresholds->table) > 0)
     safeguard_explained_add_questions (&explained, from, others);
   else
-    safeguard_duties_add_questions (self->thresholds->duties, self->facts, others);
+    safeguard_duties_add_questions (self->thresholds->duties, self->in_law, others);
 
   guint first = out->len;
   for (guint i = 0; i < others->len; i++)
@@ -156,7 +157,7 @@ static void
 start_clocks_beside (SafeguardLevelRuling *self, SafeguardRecord *record)
 {
   g_autoptr (GPtrArray) beside
-      = safeguard_duties_list_clocks_beside (self->thresholds->duties, self->facts);
+      = safeguard_duties_list_clocks_beside (self->thresholds->duties, self->in_law);
 
   for (guint i = 0; i < g_list_model_get_n_items (self->also_owed); i++)
     {
@@ -208,6 +209,7 @@ safeguard_level_ruling_new (SafeguardThresholds *thresholds,
   self->facts = facts;
   self->match = g_malloc (safeguard_table_get_match_size (thresholds->table));
   safeguard_level_ruling_add_dated_signs (self, concern);
+  self->in_law = safeguard_duties_project (thresholds->duties, facts);
   safeguard_table_match (thresholds->table, facts, self->match);
   safeguard_level_ruling_judge_safety (self, concern);
   if (concern->judgements->len > 0)

@@ -257,7 +257,7 @@ take_decisions (SafeguardLevelRuling *self, SafeguardConcern *concern, guint64 *
                 safeguard_duties_find (duties, safeguard_judgement_get_duty (judgement)));
           }
       if (all)
-        g_ptr_array_add (self->ended, g_object_ref (judgement));
+        self->ended = g_slist_prepend (self->ended, g_object_ref (judgement));
     }
 
   return most;
@@ -281,7 +281,7 @@ only_family_decided (SafeguardLevelRuling *self, SafeguardConcern *concern)
 gboolean
 safeguard_level_ruling_is_ended (SafeguardLevelRuling *self, SafeguardJudgement *judgement)
 {
-  return g_ptr_array_find (self->ended, judgement, NULL);
+  return g_slist_find (self->ended, judgement) != NULL;
 }
 
 gboolean
@@ -320,15 +320,15 @@ find_duty_of_signs (SafeguardLevelRuling *self)
  * what was decided on. Nothing low is told of a child of whom something is known that nobody has
  * weighed, or that nobody understands. */
 static SafeguardDuty *
-find_duty (SafeguardLevelRuling *self, SafeguardDuty *decided)
+find_duty (SafeguardLevelRuling *self, SafeguardDuty *brought, SafeguardDuty *decided)
 {
   const SafeguardDuties *duties = self->thresholds->duties;
   const SafeguardLevelRow *row = safeguard_level_ruling_peek_row (self);
   const char *carried = row == NULL            ? NULL
                         : row->statute != NULL ? row->statute
                                                : safeguard_level_get_duty (row->level);
-  SafeguardDuty *duty = safeguard_duties_pick (duties, safeguard_duties_match (duties, self->facts),
-                                               safeguard_duties_find (duties, carried));
+  SafeguardDuty *duty
+      = safeguard_duties_pick (duties, brought, safeguard_duties_find (duties, carried));
 
   duty = safeguard_duties_pick (duties, duty, find_duty_of_signs (self));
   duty = safeguard_duties_pick (duties, duty, decided);
@@ -360,7 +360,7 @@ tell_duty (SafeguardLevelRuling *self, SafeguardConcern *concern, SafeguardDuty 
       = self->harm.answer == SAFEGUARD_ANSWER_UNDETERMINED ? "ask-of-harm" : "ask-of-danger";
 
   if (!is_low (self->thresholds->duties, duty) || !safeguard_level_ruling_is_open (self))
-    return g_object_ref (safeguard_duties_tell (self->thresholds->duties, duty, self->facts, how));
+    return g_object_ref (safeguard_duty_tell (duty, self->in_law, how));
 
   g_autofree char *act
       = safeguard_phrase_fill ("ask-first", "question", safeguard_phrase (question), "act",
@@ -440,12 +440,12 @@ find_not_understood (SafeguardLevelRuling *self, const GPtrArray *texts)
   gboolean settled
       = first != SAFEGUARD_NO_FACT
         && safeguard_facts_get_flag (self->facts, (guint)first) == SAFEGUARD_TRUTH_ABSENT;
-  g_autoptr (GStrvBuilder) copy = g_strv_builder_new ();
+  char **copy = g_new0 (char *, texts->len + 1);
 
   for (guint i = 0; !settled && i < texts->len; i++)
-    g_strv_builder_add (copy, g_ptr_array_index (texts, i));
+    copy[i] = g_strdup (g_ptr_array_index (texts, i));
 
-  return g_strv_builder_end (copy);
+  return copy;
 }
 
 /* What is still unknown of what somebody's words deny, date or doubt: it is asked about, and
@@ -453,7 +453,8 @@ find_not_understood (SafeguardLevelRuling *self, const GPtrArray *texts)
 static char **
 find_doubted (SafeguardLevelRuling *self, const GPtrArray *facts)
 {
-  g_autoptr (GStrvBuilder) open = g_strv_builder_new ();
+  char **open = g_new0 (char *, facts->len + 1);
+  guint n = 0;
 
   for (guint i = 0; i < facts->len; i++)
     {
@@ -461,10 +462,34 @@ find_doubted (SafeguardLevelRuling *self, const GPtrArray *facts)
           = safeguard_vocabulary_find (self->thresholds->vocabulary, g_ptr_array_index (facts, i));
 
       if (fact != SAFEGUARD_NO_FACT && !safeguard_facts_is_known (self->facts, (guint)fact))
-        g_strv_builder_add (open, g_ptr_array_index (facts, i));
+        open[n++] = g_strdup (g_ptr_array_index (facts, i));
     }
 
-  return g_strv_builder_end (open);
+  return open;
+}
+
+/* What is owed beside @duty; (transfer full). */
+static GListModel *
+list_also_owed (SafeguardLevelRuling *self, SafeguardDuty *duty, const GSList *staying)
+{
+  const SafeguardDuties *duties = self->thresholds->duties;
+  /* A doctor does not stand in for social care; enquiries do. */
+  SafeguardDuty *of_signs
+      = duty != NULL && safeguard_duty_stays (duty) ? find_duty_of_signs (self) : duty;
+  gboolean has_signs = of_signs != duty && !is_low (duties, of_signs);
+
+  if (!has_signs && staying == NULL)
+    return g_object_ref (safeguard_duties_peek_none (duties));
+
+  GPtrArray *also = g_ptr_array_new ();
+
+  if (has_signs)
+    g_ptr_array_add (also, g_object_ref (of_signs));
+  for (; staying != NULL; staying = staying->next)
+    if (staying->data != duty)
+      g_ptr_array_add (also, g_object_ref (staying->data));
+
+  return safeguard_list_new_take (SAFEGUARD_TYPE_DUTY, also);
 }
 
 /* Before the level is told: whether it may be. */
@@ -473,10 +498,9 @@ safeguard_level_ruling_judge_safety (SafeguardLevelRuling *self, SafeguardConcer
 {
   SafeguardThresholds *thresholds = self->thresholds;
   g_autofree guint64 *decided
-      = g_new0 (guint64, safeguard_vocabulary_get_n_flag_words (thresholds->vocabulary) + 1);
-
-  self->ended = g_ptr_array_new_with_free_func (g_object_unref);
-
+      = concern->judgements->len > 0
+            ? g_new0 (guint64, safeguard_vocabulary_get_n_flag_words (thresholds->vocabulary) + 1)
+            : NULL;
   SafeguardDuty *named = take_decisions (self, concern, decided);
 
   self->not_understood = find_not_understood (self, concern->not_understood);
@@ -506,17 +530,12 @@ safeguard_level_ruling_judge_safety (SafeguardLevelRuling *self, SafeguardConcer
         safeguard_level_get_number (safeguard_level_ruling_peek_row (self)->level));
   self->points_to = find_pointed_to (self);
 
-  SafeguardDuty *duty = find_duty (self, named);
-  self->duty = duty != NULL ? tell_duty (self, concern, duty) : NULL;
+  g_autoptr (GSList) staying = NULL;
+  SafeguardDuty *brought = safeguard_duties_match (thresholds->duties, self->in_law, &staying);
+  SafeguardDuty *duty = find_duty (self, brought, named);
 
-  GPtrArray *also = g_ptr_array_new ();
-  SafeguardDuty *of_signs = find_duty_of_signs (self);
-  /* A doctor does not stand in for social care; enquiries do. */
-  if (duty != NULL && safeguard_duty_stays (duty) && of_signs != duty
-      && !is_low (thresholds->duties, of_signs))
-    g_ptr_array_add (also, g_object_ref (of_signs));
-  safeguard_duties_add_staying (thresholds->duties, self->facts, duty, also);
-  self->also_owed = safeguard_list_new_take (SAFEGUARD_TYPE_DUTY, also);
+  self->duty = duty != NULL ? tell_duty (self, concern, duty) : NULL;
+  self->also_owed = list_also_owed (self, duty, staying);
 }
 
 gboolean
@@ -554,6 +573,8 @@ must_go (SafeguardLevelRuling *self, guint fact, gboolean universal)
     return FALSE;
 
   gboolean present = safeguard_facts_get_flag (self->facts, fact) == SAFEGUARD_TRUTH_PRESENT;
+  if (!present && (universal || !self->harm.sign))
+    return FALSE;
   if (thresholds->danger != NULL && safeguard_table_uses (thresholds->danger, fact))
     return present || (self->harm.sign && !universal);
 

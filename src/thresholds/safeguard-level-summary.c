@@ -71,10 +71,9 @@ add_step (SafeguardLevelRuling *self,
 /* Who answers at that hour; by day the area's own door, with a number where one is held.
  * (transfer full) */
 static char *
-whom_to_contact (SafeguardLevelRuling *self)
+whom_to_contact (SafeguardLevelRuling *self, const SafeguardWhomToRing *ring)
 {
   const SafeguardRoute *route = safeguard_level_ruling_peek_route (self);
-  g_autoptr (SafeguardWhomToRing) ring = safeguard_level_ruling_find_ring (self);
 
   /* What cannot wait is told by telephone. */
   if (ring->hours == SAFEGUARD_HOURS_OUT_OF_OFFICE || route == NULL
@@ -141,10 +140,9 @@ add_also (SafeguardLevelRuling *self,
 }
 
 static void
-add_steps (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
+add_steps (SafeguardLevelRuling *self, const char *contact, SafeguardSummaryParts *out)
 {
   const GPtrArray *steps = safeguard_duty_peek_steps (self->duty);
-  g_autofree char *contact = whom_to_contact (self);
 
   for (guint i = 0; steps != NULL && i < steps->len; i++)
     add_step (self, g_ptr_array_index (steps, i), NULL, contact, out);
@@ -226,7 +224,7 @@ name_known (SafeguardLevelRuling *self)
 {
   const SafeguardDuties *duties = self->thresholds->duties;
   g_auto (GStrv) signs = safeguard_signs_list (safeguard_duties_peek_signs (duties), self->facts);
-  g_auto (GStrv) reasons = safeguard_duties_list_reasons (duties, self->facts, self->duty);
+  g_auto (GStrv) reasons = safeguard_duties_list_reasons (duties, self->in_law, self->duty);
   g_autoptr (GPtrArray) known = g_ptr_array_new ();
 
   for (guint i = 0; reasons[i] != NULL; i++)
@@ -269,7 +267,7 @@ say_why (SafeguardLevelRuling *self)
 static gboolean
 keeps_to_decision (SafeguardLevelRuling *self)
 {
-  return self->harm.weighed && self->ended->len > 0;
+  return self->harm.weighed && self->ended != NULL;
 }
 
 /* Whether, with no duty certain yet, only the child's needs are left to ask about. */
@@ -308,7 +306,7 @@ say_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
     }
   else if (keeps_to_decision (self))
     {
-      SafeguardJudgement *last = g_ptr_array_index (self->ended, self->ended->len - 1);
+      SafeguardJudgement *last = self->ended->data;
       g_autofree char *day
           = safeguard_day_number_to_text (safeguard_judgement_peek_when (last)->day);
 
@@ -324,14 +322,12 @@ say_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 
 /* A step that comes before those of the duty; the three are names of phrases. */
 static void
-add_first_step (SafeguardLevelRuling *self,
-                const char *act,
+add_first_step (const char *act,
                 const char *who,
                 const char *by,
+                const char *contact,
                 SafeguardSummaryParts *out)
 {
-  g_autofree char *contact = whom_to_contact (self);
-
   g_ptr_array_add (out->steps,
                    safeguard_summary_step_new (safeguard_phrase (act), safeguard_phrase (who),
                                                safeguard_phrase (by), 0, contact));
@@ -365,11 +361,10 @@ add_judgements (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 
 /* Until when nobody is in the office who would look at what was sent. */
 static void
-ask_until (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
+ask_until (SafeguardLevelRuling *self, const SafeguardWhomToRing *ring, SafeguardSummaryParts *out)
 {
   const SafeguardMoment *at = &SAFEGUARD_RULING (self)->at;
   SafeguardCalendar *calendar = safeguard_timescales_peek_calendar (self->thresholds->timescales);
-  g_autoptr (SafeguardWhomToRing) ring = safeguard_level_ruling_find_ring (self);
   SafeguardDayNumber until = safeguard_whom_to_ring_find_return (ring, calendar, at);
 
   if (until == 0)
@@ -421,12 +416,11 @@ may_wait (SafeguardLevelRuling *self, const SafeguardSummaryParts *out)
 
 /* What is known beside the duty asks for something too, also where no duty is certain yet. */
 static void
-advise (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
+advise (SafeguardLevelRuling *self, const char *contact, SafeguardSummaryParts *out)
 {
-  g_autofree char *contact = whom_to_contact (self);
   Timing timing = {self, out};
 
-  safeguard_duties_advise (self->thresholds->duties, self->facts, time_step, &timing, contact,
+  safeguard_duties_advise (self->thresholds->duties, self->in_law, time_step, &timing, contact,
                            self->harm.sign || !self->harm.weighed, out);
 }
 
@@ -434,6 +428,8 @@ static void
 summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
   SafeguardLevelRuling *self = SAFEGUARD_LEVEL_RULING (ruling);
+  g_autoptr (SafeguardWhomToRing) ring = safeguard_level_ruling_find_ring (self);
+  g_autofree char *contact = whom_to_contact (self, ring);
 
   say_headline (self, out);
   if (self->harm.danger == SAFEGUARD_ANSWER_UNDETERMINED)
@@ -442,7 +438,7 @@ summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
     {
       if (is_safe (self))
         safeguard_summary_add_notice (out, safeguard_phrase ("summary-worried"));
-      advise (self, out);
+      advise (self, contact, out);
       return;
     }
 
@@ -450,11 +446,12 @@ summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 
   /* What is low waits for the question of harm, which a child can answer. */
   if (safeguard_level_ruling_asks_before_low (self))
-    add_first_step (self, "summary-not-ruled-out", "summary-whoever-knows", "summary-today", out);
+    add_first_step ("summary-not-ruled-out", "summary-whoever-knows", "summary-today", contact,
+                    out);
   else if (keeps_to_decision (self))
-    add_first_step (self, "summary-new-sign", "summary-whoever-sees", "summary-same-day", out);
+    add_first_step ("summary-new-sign", "summary-whoever-sees", "summary-same-day", contact, out);
   if (may_wait (self, out))
-    ask_until (self, out);
+    ask_until (self, ring, out);
   tell_document (self, out);
   add_judgements (self, out);
   if (self->harm.sign && self->harm.answer == SAFEGUARD_ANSWER_NO && !self->harm.stands
@@ -462,8 +459,8 @@ summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
     safeguard_summary_add_notice (out, safeguard_phrase ("summary-ruled-out"));
   out->family = g_strdup (texts->family != NULL ? texts->family : texts->agreement);
   out->why = say_why (self);
-  add_steps (self, out);
-  advise (self, out);
+  add_steps (self, contact, out);
+  advise (self, contact, out);
   if (out->urgency == SAFEGUARD_URGENCY_NEXT)
     safeguard_summary_add_notice (out, safeguard_phrase ("summary-worried"));
 }

@@ -37,7 +37,7 @@ safeguard_signs_judge (const SafeguardSigns *self, const guint64 *words, const g
 /* The flags of word @i that are present and not over: an overdose is over once a hospital has seen
  * the child. */
 guint64 safeguard_signs_get_present (const SafeguardSigns *self, const guint64 *words, guint i);
-/* Forgets in @facts, of whatever vocabulary, what is over. */
+/* Forgets in @facts, which are those of the lowest layers, what is over. */
 void safeguard_signs_end_over (const SafeguardSigns *self, SafeguardFacts *facts);
 /* Whether the fact is a sign of harm, ... */
 gboolean safeguard_signs_has (const SafeguardSigns *self, guint fact);
@@ -51,7 +51,8 @@ int safeguard_signs_get_first (const SafeguardSigns *self);
 const GArray *safeguard_signs_get_asks (const SafeguardSigns *self);
 /* The ids of all signs that are present or absent, the first of them asking for all. Borrowed. */
 const GPtrArray *safeguard_signs_get_ids (const SafeguardSigns *self);
-/* (transfer full): the ids of the signs that are known, those that stand first; ends in NULL. */
+/* (transfer full): the ids of the signs that are known among the policy's @facts, those that stand
+ * first; ends in NULL. */
 char **safeguard_signs_list (const SafeguardSigns *self, const SafeguardFacts *facts);
 /* Whether the fact is asked about only once a sign is known that leads to it. */
 gboolean safeguard_signs_is_asked_next (const SafeguardSigns *self, guint fact);

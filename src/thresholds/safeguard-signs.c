@@ -29,6 +29,7 @@ struct _SafeguardSigns
   GArray *valued;        /* of ValuedSign */
   GArray *kinds;         /* of Pair: a wide sign, and one of its grave kinds */
   GArray *over;          /* of Pair: a sign, and what ends it */
+  GArray *over_in_law;   /* the same among the facts of the lowest layers */
   GArray *needs;         /* of Pair: a sign, and what a decision on it rests on */
   GArray *next;          /* of Pair: a sign, and what is asked next */
   guint n_flag_words;
@@ -39,6 +40,7 @@ struct _SafeguardSigns
   guint64 *wide_words;  /* those that stand until their grave kinds are known to be absent */
   int first;            /* which asks for all others; SAFEGUARD_NO_FACT: there is none */
   GPtrArray *ids;       /* of the signs, borrowed from the vocabulary */
+  GArray *slots;        /* guint: of the same */
   GPtrArray *social_care, *family; /* what roles of either kind are called */
 };
 
@@ -54,6 +56,7 @@ safeguard_signs_free (SafeguardSigns *self)
   g_array_unref (self->valued);
   g_array_unref (self->kinds);
   g_array_unref (self->over);
+  g_array_unref (self->over_in_law);
   g_array_unref (self->needs);
   g_array_unref (self->next);
   g_free (self->ask_words);
@@ -61,6 +64,7 @@ safeguard_signs_free (SafeguardSigns *self)
   g_free (self->stand_words);
   g_free (self->wide_words);
   g_ptr_array_unref (self->ids);
+  g_array_unref (self->slots);
   g_ptr_array_unref (self->social_care);
   g_ptr_array_unref (self->family);
   g_free (self);
@@ -120,9 +124,14 @@ add_sign (SafeguardSigns *self, const char *id, guint64 *words)
         add_valued_sign (self, (guint)fact);
       return;
     }
-  if (add_flag (self, fact, words) && words == self->sign_words)
-    g_ptr_array_add (self->ids,
-                     (gpointer)safeguard_vocabulary_get_fact (self->vocabulary, (guint)fact)->id);
+  if (!add_flag (self, fact, words) || words != self->sign_words)
+    return;
+
+  guint slot = safeguard_vocabulary_get_slot (self->vocabulary, (guint)fact);
+
+  g_ptr_array_add (self->ids,
+                   (gpointer)safeguard_vocabulary_get_fact (self->vocabulary, (guint)fact)->id);
+  g_array_append_val (self->slots, slot);
 }
 
 /* A sign under another name is a sign, also where an area declares that name as a fact of its own.
@@ -141,17 +150,16 @@ add_named (SafeguardSigns *self, const char *id, guint64 *words)
 }
 
 static void
-add_pair (SafeguardSigns *self, const char *id, const char *other, GArray *pairs)
+add_pair (const SafeguardVocabulary *vocabulary, const char *id, const char *other, GArray *pairs)
 {
-  int fact = safeguard_vocabulary_find (self->vocabulary, id);
-  int second = safeguard_vocabulary_find (self->vocabulary, other);
+  int fact = safeguard_vocabulary_find (vocabulary, id);
+  int second = safeguard_vocabulary_find (vocabulary, other);
 
-  if (!is_flag (self->vocabulary, fact) || !is_flag (self->vocabulary, second))
+  if (!is_flag (vocabulary, fact) || !is_flag (vocabulary, second))
     return;
 
-  Pair pair
-      = {(guint)fact, (guint)second, safeguard_vocabulary_get_slot (self->vocabulary, (guint)fact),
-         safeguard_vocabulary_get_slot (self->vocabulary, (guint)second)};
+  Pair pair = {(guint)fact, (guint)second, safeguard_vocabulary_get_slot (vocabulary, (guint)fact),
+               safeguard_vocabulary_get_slot (vocabulary, (guint)second)};
   g_array_append_val (pairs, pair);
 }
 
@@ -167,7 +175,7 @@ read_pairs (SafeguardSigns *self, const SafeguardNode *map, GArray *pairs, Safeg
       g_autofree const char **others = safeguard_node_as_texts (child, log);
 
       for (guint i = 0; others != NULL && others[i] != NULL; i++)
-        add_pair (self, child->key, others[i], pairs);
+        add_pair (self->vocabulary, child->key, others[i], pairs);
     }
 }
 
@@ -256,6 +264,7 @@ safeguard_signs_compile (SafeguardLayers *layers,
   self->valued = g_array_new (FALSE, FALSE, sizeof (ValuedSign));
   self->kinds = g_array_new (FALSE, FALSE, sizeof (Pair));
   self->over = g_array_new (FALSE, FALSE, sizeof (Pair));
+  self->over_in_law = g_array_new (FALSE, FALSE, sizeof (Pair));
   self->needs = g_array_new (FALSE, FALSE, sizeof (Pair));
   self->next = g_array_new (FALSE, FALSE, sizeof (Pair));
   self->n_flag_words = safeguard_vocabulary_get_n_flag_words (vocabulary);
@@ -266,6 +275,7 @@ safeguard_signs_compile (SafeguardLayers *layers,
   self->wide_words = g_new0 (guint64, self->n_flag_words + 1);
   self->first = SAFEGUARD_NO_FACT;
   self->ids = g_ptr_array_new ();
+  self->slots = g_array_new (FALSE, FALSE, sizeof (guint));
   self->social_care = g_ptr_array_new_with_free_func (g_free);
   self->family = g_ptr_array_new_with_free_func (g_free);
 
@@ -280,6 +290,13 @@ safeguard_signs_compile (SafeguardLayers *layers,
     }
   for (guint i = 0; i < self->kinds->len; i++)
     add_flag (self, (int)g_array_index (self->kinds, Pair, i).fact, self->wide_words);
+  for (guint i = 0; i < self->over->len; i++)
+    {
+      const Pair *pair = &g_array_index (self->over, Pair, i);
+
+      add_pair (lowest, safeguard_vocabulary_get_fact (vocabulary, pair->fact)->id,
+                safeguard_vocabulary_get_fact (vocabulary, pair->other)->id, self->over_in_law);
+    }
 
   return self;
 }
@@ -375,19 +392,12 @@ safeguard_signs_judge (const SafeguardSigns *self, const guint64 *words, const g
 void
 safeguard_signs_end_over (const SafeguardSigns *self, SafeguardFacts *facts)
 {
-  SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (facts);
-
-  for (guint i = 0; i < self->over->len; i++)
+  for (guint i = 0; i < self->over_in_law->len; i++)
     {
-      const Pair *pair = &g_array_index (self->over, Pair, i);
-      int sign = safeguard_vocabulary_find (
-          vocabulary, safeguard_vocabulary_get_fact (self->vocabulary, pair->fact)->id);
-      int end = safeguard_vocabulary_find (
-          vocabulary, safeguard_vocabulary_get_fact (self->vocabulary, pair->other)->id);
+      const Pair *pair = &g_array_index (self->over_in_law, Pair, i);
 
-      if (is_flag (vocabulary, sign) && is_flag (vocabulary, end)
-          && safeguard_facts_get_flag (facts, (guint)end) == SAFEGUARD_TRUTH_PRESENT)
-        safeguard_facts_clear (facts, (guint)sign);
+      if (safeguard_facts_get_flag (facts, pair->other) == SAFEGUARD_TRUTH_PRESENT)
+        safeguard_facts_clear (facts, pair->fact);
     }
 }
 
@@ -444,19 +454,15 @@ add_known (const SafeguardSigns *self,
            gboolean standing,
            GStrvBuilder *out)
 {
-  SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (facts);
+  const guint64 *present = safeguard_facts_peek_words (facts);
 
-  for (guint i = 0; i < self->ids->len; i++)
+  for (guint i = 0; i < self->slots->len; i++)
     {
-      const char *id = g_ptr_array_index (self->ids, i);
-      int fact = safeguard_vocabulary_find (vocabulary, id);
+      guint slot = g_array_index (self->slots, guint, i);
 
-      if (is_flag (vocabulary, fact)
-          && safeguard_facts_get_flag (facts, (guint)fact) == SAFEGUARD_TRUTH_PRESENT
-          && safeguard_signs_is_standing (self,
-                                          (guint)safeguard_vocabulary_find (self->vocabulary, id))
-                 == standing)
-        g_strv_builder_add (out, id);
+      if (has_flag (present, slot)
+          && (has_flag (self->stand_words, slot) || has_flag (self->wide_words, slot)) == standing)
+        g_strv_builder_add (out, g_ptr_array_index (self->ids, i));
     }
 }
 

@@ -211,6 +211,53 @@ test_record (void)
   g_assert_false (safeguard_facts_is_known (copy, 1));
 }
 
+/* Flags and numbers in any order, and of either kind more than fit into a word. */
+static void
+test_known_in_order (void)
+{
+  g_autoptr (GRand) random = g_rand_new_with_seed (28);
+
+  for (guint round = 0; round < 300; round++)
+    {
+      guint n = round, next = n;
+      g_autofree SafeguardFactDeclaration *declared = g_new0 (SafeguardFactDeclaration, n + 1);
+      g_autoptr (GPtrArray) ids = g_ptr_array_new_with_free_func (g_free);
+      gint one_in = g_rand_int_range (random, 1, 100), flags = g_rand_int_range (random, 0, 11);
+
+      for (guint i = 0; i < n; i++)
+        {
+          g_ptr_array_add (ids, g_strdup_printf ("fact-%u", i));
+          declared[i].id = ids->pdata[i];
+          declared[i].type = g_rand_int_range (random, 0, 10) < flags ? SAFEGUARD_FACT_FLAG
+                                                                      : SAFEGUARD_FACT_NUMBER;
+        }
+
+      g_autoptr (SafeguardVocabulary) vocabulary = safeguard_vocabulary_new (declared, n);
+      g_autoptr (SafeguardFacts) facts = safeguard_facts_new (vocabulary);
+
+      for (guint i = n; i-- > 0;)
+        {
+          if (g_rand_int_range (random, 0, one_in) == 0)
+            {
+              g_assert_true (
+                  declared[i].type == SAFEGUARD_FACT_FLAG
+                      ? safeguard_facts_set_flag (facts, i, g_rand_boolean (random), NULL)
+                      : safeguard_facts_set_number (facts, i, 0, NULL));
+              next = i;
+            }
+          g_assert_cmpuint (safeguard_facts_find_known (facts, i), ==, next);
+        }
+
+      g_autoptr (SafeguardFacts) closed = safeguard_facts_copy (facts);
+
+      safeguard_facts_close (closed);
+      for (guint i = 0; i < n; i++)
+        if (declared[i].type == SAFEGUARD_FACT_FLAG && !safeguard_facts_is_known (facts, i))
+          g_assert_true (safeguard_facts_set_flag (facts, i, FALSE, NULL));
+      g_assert_true (safeguard_facts_equal (closed, facts));
+    }
+}
+
 static void
 test_texts (void)
 {
@@ -352,6 +399,7 @@ main (int argc, char **argv)
       g_test_add_data_func (path, &refusals[i], test_refusal);
     }
   g_test_add_func ("/condition/facts/record", test_record);
+  g_test_add_func ("/condition/facts/known-in-order", test_known_in_order);
   g_test_add_func ("/condition/facts/texts", test_texts);
   g_test_add_func ("/condition/facts/refused", test_refused_values);
   g_test_add_func ("/condition/facts/rebind", test_rebind);

@@ -24,6 +24,7 @@ check_match (const Sample *sample, const GArray *cases, const SafeguardFacts *fa
     }
   g_assert_cmpint (match->outcome, ==, verdict.outcome);
   g_assert_cmpint (match->winner >= 0, ==, verdict.winner >= 0);
+  g_assert_cmpint (safeguard_table_is_met (sample->table, facts), ==, verdict.winner >= 0);
   if (match->winner >= 0)
     g_assert_cmpuint (safeguard_table_get_row (sample->table, (guint)match->winner)->index, ==,
                       (guint)verdict.winner);
