@@ -6,9 +6,17 @@
 
 #include <string.h>
 
+/* Room for a line; and, when that is full, for a ruling, which is then not moved again. */
+#define FIRST_SIZE 1024
+#define SECOND_SIZE 32768
+
+/* Blanks and texts are written so many characters at a time. */
+#define WORD sizeof (guint64)
+
 struct _SafeguardJson
 {
-  GString *text; /* NULL once it is taken */
+  char *text;     /* NULL once it is taken; ends in no NUL until then */
+  char *at, *end; /* of what is written, and of the room for it */
   guint depth;
   gboolean in_a_line;
   gboolean named;                  /* the name of the next value is written */
@@ -21,7 +29,8 @@ json_new (gboolean in_a_line)
 {
   SafeguardJson *self = g_new0 (SafeguardJson, 1);
 
-  self->text = g_string_sized_new (1024);
+  self->text = self->at = g_malloc (FIRST_SIZE);
+  self->end = self->text + FIRST_SIZE;
   self->in_a_line = in_a_line;
 
   return self;
@@ -53,76 +62,84 @@ safeguard_json_new_for (const SafeguardJsonTaker *taker, gpointer data)
 void
 safeguard_json_free (SafeguardJson *self)
 {
-  if (self->text != NULL)
-    g_string_free (self->text, TRUE);
+  g_free (self->text);
   g_free (self);
 }
 
-/* Room for so many more characters, which the caller writes. */
-static char *
-extend (GString *out, gsize length)
+static void
+grow (SafeguardJson *self, gsize more)
 {
-  gsize begin = out->len;
+  gsize length = (gsize)(self->at - self->text), size = SECOND_SIZE;
 
-  if (begin + length >= out->allocated_len)
-    g_string_set_size (out, begin + length);
-  else
-    {
-      out->len += length;
-      out->str[out->len] = '\0';
-    }
+  while (size - MIN (size, length) < more)
+    if (!g_size_checked_mul (&size, size, 2))
+      g_error ("the JSON is larger than memory can be");
+  self->text = g_realloc (self->text, size);
+  self->at = self->text + length;
+  self->end = self->text + size;
+}
 
-  return out->str + begin;
+/* Where the caller may write so many characters. It then sets @at behind those that count. */
+static inline char *
+reserve (SafeguardJson *self, gsize length)
+{
+  if (G_UNLIKELY ((gsize)(self->end - self->at) < length))
+    grow (self, length);
+
+  return self->at;
 }
 
 static void
-append (GString *out, const char *text, gsize length)
+append (SafeguardJson *self, const char *text, gsize length)
 {
-  memcpy (extend (out, length), text, length);
+  memcpy (reserve (self, length), text, length);
+  self->at += length;
 }
 
 /* --- the layout */
-
-/* After a comma, if one is due. */
-static void
-break_line (SafeguardJson *self, gboolean comma)
-{
-  gsize blanks = self->in_a_line ? 0 : 1 + 2 * (gsize)self->depth;
-  char *line = extend (self->text, comma + blanks);
-
-  if (comma)
-    *line++ = ',';
-  if (blanks > 0)
-    {
-      *line = '\n';
-      memset (line + 1, ' ', blanks - 1);
-    }
-}
 
 /* Whether nothing was written yet in the object or the list: a bracket within a text is never the
  * last character. */
 static gboolean
 is_at_start (const SafeguardJson *self)
 {
-  char last = self->text->str[self->text->len - 1];
+  return self->at[-1] == '{' || self->at[-1] == '[';
+}
 
-  return last == '{' || last == '[';
+/* Each of these three returns where the caller may write @length characters, as reserve() does. */
+
+static inline char *
+break_line (SafeguardJson *self, gboolean comma, gsize length)
+{
+  gsize blanks = 2 * (gsize)self->depth;
+  char *at = reserve (self, 2 + blanks + WORD + length);
+
+  *at = ',';
+  at += comma;
+  if (self->in_a_line)
+    return at;
+  *at++ = '\n';
+  for (gsize i = 0; i < blanks; i += WORD)
+    memcpy (at + i, "        ", WORD);
+
+  return at + blanks;
 }
 
 /* Before a name, or a value in a list. */
-static void
-begin_item (SafeguardJson *self)
+static inline char *
+begin_item (SafeguardJson *self, gsize length)
 {
-  break_line (self, !is_at_start (self));
+  return break_line (self, !is_at_start (self), length);
 }
 
-static void
-begin_value (SafeguardJson *self)
+static inline char *
+begin_value (SafeguardJson *self, gsize length)
 {
-  if (self->named)
-    self->named = FALSE;
-  else if (self->text->len > 0)
-    begin_item (self);
+  if (!self->named && self->at > self->text)
+    return begin_item (self, length);
+  self->named = FALSE;
+
+  return reserve (self, length);
 }
 
 static void
@@ -132,8 +149,8 @@ open_bracket (SafeguardJson *self, char bracket)
     self->taker->begin (self->data, bracket == '{');
   else
     {
-      begin_value (self);
-      g_string_append_c (self->text, bracket);
+      self->at = begin_value (self, 1);
+      *self->at++ = bracket;
     }
   self->depth++;
 }
@@ -141,17 +158,14 @@ open_bracket (SafeguardJson *self, char bracket)
 static void
 close_bracket (SafeguardJson *self, char bracket)
 {
-  gboolean empty = self->taker == NULL && is_at_start (self);
-
   self->depth--;
   if (self->taker != NULL)
     {
       self->taker->end (self->data);
       return;
     }
-  if (!empty)
-    break_line (self, FALSE);
-  g_string_append_c (self->text, bracket);
+  self->at = is_at_start (self) ? reserve (self, 1) : break_line (self, FALSE, 1);
+  *self->at++ = bracket;
 }
 
 /* The outermost is closed when the text is taken. */
@@ -166,114 +180,128 @@ char *
 safeguard_json_to_text (SafeguardJson *self)
 {
   if (self->depth == 1)
-    close_bracket (self, *self->text->str == '{' ? '}' : ']');
+    close_bracket (self, *self->text == '{' ? '}' : ']');
+  append (self, "", 1);
 
-  return g_string_free (g_steal_pointer (&self->text), FALSE);
+  gsize size = (gsize)(self->at - self->text);
+
+  return g_realloc (g_steal_pointer (&self->text), size);
 }
 
 /* --- values */
 
 /* What stands for a character that cannot stand in a text. */
 static void
-append_escape (GString *out, char c)
+append_escape (SafeguardJson *self, char c)
 {
   static const char written[] = "\"\\\b\f\n\r\t", letters[] = "\"\\bfnrt";
+  static const char digits[] = "0123456789abcdef";
   const char *found = strchr (written, c);
 
   if (found != NULL)
-    {
-      g_string_append_c (out, '\\');
-      g_string_append_c (out, letters[found - written]);
-    }
+    append (self, (const char[]){'\\', letters[found - written]}, 2);
   else
-    g_string_append_printf (out, "\\u%04x", (guint)c);
+    append (self, (const char[]){'\\', 'u', '0', '0', digits[c / 16], digits[c % 16]}, 6);
 }
 
-/* Returns FALSE if there is something beyond ASCII in @text. */
-static gboolean
-append_escaped (GString *out, const char *text)
+static void
+append_escaped (SafeguardJson *self, const char *text)
 {
-  guint8 letters = 0;
+  /* A caller in C may have given what is no UTF-8. */
+  g_autofree char *mended = g_utf8_validate (text, -1, NULL) ? NULL : g_utf8_make_valid (text, -1);
 
-  for (const char *from = text;; from++)
+  for (const char *from = mended != NULL ? mended : text;; from++)
     {
       const char *plain = from;
 
-      for (; (guint8)*from >= 0x20 && *from != '"' && *from != '\\' && *from != 0x7f; from++)
-        letters |= (guint8)*from;
-      append (out, plain, (gsize)(from - plain));
+      while ((guint8)*from >= 0x20 && *from != '"' && *from != '\\' && *from != 0x7f)
+        from++;
+      append (self, plain, (gsize)(from - plain));
       if (*from == '\0')
-        return letters < 0x80;
-      append_escape (out, *from);
+        return;
+      append_escape (self, *from);
     }
 }
 
-/* Whether there is a character in these eight that is not ASCII, or that is written otherwise: a
- * control character, a quotation mark or a backslash. Each character is a byte of its own in every
- * sum, since none of them carries over. */
-static gboolean
-has_special (const char *eight)
+#define EACH(byte) ((byte)*G_GUINT64_CONSTANT (0x0101010101010101))
+
+/* Has the top bit of some byte set if, and only if, one of these eight characters is not ASCII or
+ * is written otherwise. Nothing carries over from a byte but where that is so. */
+static inline guint64
+mark_special (guint64 eight)
 {
-  const guint64 each = G_GUINT64_CONSTANT (0x0101010101010101), top = 0x80 * each;
-  guint64 letters, plain;
-
-  memcpy (&letters, eight, sizeof letters);
-  if ((letters & top) != 0)
-    return TRUE;
-  plain = (letters + 0x60 * each)                     /* not below a blank */
-          & ((letters ^ ('"' * each)) + 0x7f * each)  /* another character */
-          & ((letters ^ ('\\' * each)) + 0x7f * each) /* another character */
-          & ~(letters + each);                        /* not the last, which is DEL */
-
-  return (plain & top) != top;
+  return ((eight ^ EACH (2)) - EACH (0x21))   /* control characters, the quotation mark, 0xff */
+         | ((eight ^ EACH ('\\')) - EACH (1)) /* the backslash */
+         | (eight + EACH (1));                /* DEL, and what is above it */
 }
 
-/* Whether the text can be written as it stands; nearly all can. */
-static gboolean
-is_plain (const char *text, gsize length)
+/* Copies @size characters, and returns them as a number. */
+static inline guint64
+copy_piece (char *to, const char *from, gsize size)
 {
-  char few[8] = "        ";
+  union
+  {
+    guint64 eight;
+    guint32 four;
+  } piece;
 
-  if (length < sizeof few)
-    {
-      memcpy (few, text, length);
-      return !has_special (few);
-    }
-  for (gsize i = 0; i + sizeof few < length; i += sizeof few)
-    if (has_special (text + i))
-      return FALSE;
+  memcpy (&piece, from, size);
+  memcpy (to, &piece, size);
 
-  return !has_special (text + length - sizeof few);
+  return size == WORD ? piece.eight : piece.four;
 }
 
-/* In quotation marks, and with what follows them. */
-static void
-append_quoted (GString *out, const char *text, const char *after, gsize n_after)
+/* Copies the text in pieces, of which the last may overlap the one before. Returns whether it can
+ * stand as it is; nearly all can. */
+static inline gboolean
+copy_plain (char *to, const char *text, gsize length)
 {
-  gsize length = strlen (text), begin = out->len + 1;
+  guint64 marks = 0;
 
-  if (is_plain (text, length))
+  if (length >= WORD)
     {
-      char *quoted = extend (out, length + 2 + n_after);
+      for (gsize i = 0; i < length - WORD; i += WORD)
+        marks |= mark_special (copy_piece (to + i, text + i, WORD));
+      marks |= mark_special (copy_piece (to + length - WORD, text + length - WORD, WORD));
+    }
+  else if (length >= 4)
+    marks = mark_special (copy_piece (to, text, 4) << 32
+                          | copy_piece (to + length - 4, text + length - 4, 4));
+  else
+    {
+      guint64 few = EACH (' ');
 
-      *quoted = '"';
-      memcpy (quoted + 1, text, length);
-      quoted[length + 1] = '"';
-      memcpy (quoted + length + 2, after, n_after);
-      return;
+      for (gsize i = 0; i < length; i++)
+        {
+          to[i] = text[i];
+          few = few << 8 | (guint8)text[i];
+        }
+      marks = mark_special (few);
     }
 
-  append (out, "\"", 1);
-  /* A caller in C may have given what is no UTF-8. */
-  if (!append_escaped (out, text) && !g_utf8_validate (text, -1, NULL))
-    {
-      g_autofree char *valid = g_utf8_make_valid (text, -1);
+  return (marks & EACH (0x80)) == 0;
+}
 
-      g_string_truncate (out, begin);
-      append_escaped (out, valid);
+/* A text takes so much more room: its quotation marks, and the " : " after a name. */
+#define AROUND 5
+
+/* Writes the text in quotation marks at @at, where there is room for @length and AROUND. Returns
+ * its end, where the rest of that room is. */
+__attribute__ ((always_inline)) static inline char *
+quote (SafeguardJson *self, char *at, const char *text, gsize length)
+{
+  *at++ = '"';
+  if (G_LIKELY (copy_plain (at, text, length)))
+    at += length;
+  else
+    {
+      self->at = at;
+      append_escaped (self, text);
+      at = reserve (self, AROUND);
     }
-  append (out, "\"", 1);
-  append (out, after, n_after);
+  *at++ = '"';
+
+  return at;
 }
 
 void
@@ -308,11 +336,15 @@ safeguard_json_set_name (SafeguardJson *self, const char *name)
       self->taker->name (self->data, name);
       return;
     }
-  begin_item (self);
+
+  gsize length = strlen (name);
+  char *at = quote (self, begin_item (self, length + AROUND), name, length);
+
   if (self->in_a_line)
-    append_quoted (self->text, name, ":", 1);
+    *at = ':';
   else
-    append_quoted (self->text, name, " : ", 3);
+    memcpy (at, " : ", 3);
+  self->at = at + (self->in_a_line ? 1 : 3);
   self->named = TRUE;
 }
 
@@ -320,15 +352,15 @@ void
 safeguard_json_put_text (SafeguardJson *self, const char *text)
 {
   if (self->taker != NULL)
-    {
-      self->taker->value (self->data, text, text != NULL);
-      return;
-    }
-  begin_value (self);
-  if (text != NULL)
-    append_quoted (self->text, text, "", 0);
+    self->taker->value (self->data, text, text != NULL);
+  else if (text == NULL)
+    safeguard_json_put_plain (self, "null");
   else
-    g_string_append (self->text, "null");
+    {
+      gsize length = strlen (text);
+
+      self->at = quote (self, begin_value (self, length + AROUND), text, length);
+    }
 }
 
 void
@@ -339,8 +371,12 @@ safeguard_json_put_plain (SafeguardJson *self, const char *written)
       self->taker->value (self->data, written, FALSE);
       return;
     }
-  begin_value (self);
-  append (self->text, written, strlen (written));
+
+  gsize length = strlen (written);
+  char *at = begin_value (self, length);
+
+  memcpy (at, written, length);
+  self->at = at + length;
 }
 
 void

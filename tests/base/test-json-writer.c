@@ -110,7 +110,7 @@ test_texts (void)
 static void
 test_one_letter (void)
 {
-  for (guint letter = 1; letter <= 0x80; letter++)
+  for (guint letter = 1; letter <= 0xff; letter++)
     for (guint length = 1; length <= 17; length++)
       for (guint at = 0; at < length; at++)
         {
@@ -132,6 +132,82 @@ test_one_letter (void)
         }
 }
 
+/* The same, a character at a time. */
+static void
+append_slowly (GString *out, const char *text)
+{
+  g_autofree char *valid = g_utf8_make_valid (text, -1);
+
+  g_string_append_c (out, '"');
+  for (const char *c = valid; *c != '\0'; c++)
+    if (*c == '"' || *c == '\\')
+      g_string_append_printf (out, "\\%c", *c);
+    else if (*c >= '\b' && *c <= '\r' && *c != '\v')
+      g_string_append_printf (out, "\\%c", "btn fr"[*c - '\b']);
+    else if ((guint8)*c < 0x20 || *c == 0x7f)
+      g_string_append_printf (out, "\\u%04x", (guint)*c);
+    else
+      g_string_append_c (out, *c);
+  g_string_append_c (out, '"');
+}
+
+/* Printable, but for some bytes of any kind; now and then longer than the writer has room for. */
+static char *
+draw_text (GRand *draw)
+{
+  gint length = g_rand_int_range (draw, 0, g_rand_int_range (draw, 0, 500) == 0 ? 100000 : 30);
+  char *text = g_malloc0 ((gsize)length + 1);
+
+  for (gint i = 0; i < length; i++)
+    text[i] = (char)g_rand_int_range (draw, ' ', '~' + 1);
+  for (gint n = g_rand_int_range (draw, 0, 3); n > 0 && length > 0; n--)
+    text[g_rand_int_range (draw, 0, length)] = (char)g_rand_int_range (draw, 1, 0x100);
+
+  return text;
+}
+
+/* Byte for byte, at any depth, and wherever the room for the text ends. */
+static void
+test_any_bytes (void)
+{
+  g_autoptr (GRand) draw = g_rand_new_with_seed (20261226);
+
+  for (guint round = 0; round < 300; round++)
+    {
+      g_autoptr (SafeguardJson) json = safeguard_json_new ();
+      g_autoptr (GString) expected = g_string_new (NULL);
+      gint depth = g_rand_int_range (draw, 1, 12);
+
+      for (gint i = 1; i < depth; i++)
+        {
+          safeguard_json_begin_array (json);
+          g_string_append_printf (expected, "[\n%*s", 2 * i, "");
+        }
+      safeguard_json_begin_object (json);
+      for (guint i = 0; i < 60; i++)
+        {
+          g_autofree char *name = draw_text (draw);
+          g_autofree char *text = draw_text (draw);
+
+          safeguard_json_add_text (json, name, text);
+          g_string_append_printf (expected, "%c\n%*s", i == 0 ? '{' : ',', 2 * depth, "");
+          append_slowly (expected, name);
+          g_string_append (expected, " : ");
+          append_slowly (expected, text);
+        }
+      safeguard_json_end_object (json);
+      g_string_append_printf (expected, "\n%*s}", 2 * (depth - 1), "");
+      for (gint i = depth - 2; i >= 0; i--)
+        {
+          safeguard_json_end_array (json);
+          g_string_append_printf (expected, "\n%*s]", 2 * i, "");
+        }
+      g_autofree char *written = safeguard_json_to_text (json);
+
+      g_assert_cmpstr (written, ==, expected->str);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -141,6 +217,7 @@ main (int argc, char **argv)
   g_test_add_func ("/json/depth", test_depth);
   g_test_add_func ("/json/texts", test_texts);
   g_test_add_func ("/json/one-letter", test_one_letter);
+  g_test_add_func ("/json/any-bytes", test_any_bytes);
 
   return g_test_run ();
 }
