@@ -27,21 +27,43 @@ safeguard_phrase (const char *id)
   return registry[place].text;
 }
 
-char **
-safeguard_template_arguments (const char *name, va_list rest)
+/* How many names and texts there are. */
+static guint
+count_arguments (const char *name, va_list rest)
 {
-  GPtrArray *arguments = g_ptr_array_new ();
+  va_list copy;
+  guint n = 0;
 
+  va_copy (copy, rest);
+  for (; name != NULL; name = va_arg (copy, const char *), n += 2)
+    (void)va_arg (copy, const char *);
+  va_end (copy);
+
+  return n;
+}
+
+/* Puts them into @arguments as they are, and NULL after them. */
+static void
+list_arguments (const char *name, va_list rest, const char **arguments)
+{
   for (; name != NULL; name = va_arg (rest, const char *))
     {
       const char *value = va_arg (rest, const char *);
 
-      g_ptr_array_add (arguments, g_strdup (name));
-      g_ptr_array_add (arguments, g_strdup (value != NULL ? value : ""));
+      *arguments++ = name;
+      *arguments++ = value != NULL ? value : "";
     }
-  g_ptr_array_add (arguments, NULL);
+  *arguments = NULL;
+}
 
-  return (char **)g_ptr_array_free (arguments, FALSE);
+char **
+safeguard_template_arguments (const char *name, va_list rest)
+{
+  const char **arguments = g_newa (const char *, count_arguments (name, rest) + 1);
+
+  list_arguments (name, rest, arguments);
+
+  return g_strdupv ((char **)arguments);
 }
 
 static const char *
@@ -57,20 +79,22 @@ find_argument (const char *const *arguments, const char *name, gsize length)
 char *
 safeguard_template_fill (const char *template_text, const char *const *arguments)
 {
-  GString *text = g_string_new (NULL);
+  const char *rest = template_text, *open, *close;
+  gsize size = strlen (template_text);
 
-  for (const char *c = template_text; *c != '\0'; c++)
+  /* Enough, unless an argument is used twice. */
+  for (const char *const *argument = arguments; *argument != NULL; argument += 2)
+    size += argument[1] != NULL ? strlen (argument[1]) : 0;
+
+  GString *text = g_string_sized_new (size);
+
+  while ((open = strchr (rest, '{')) != NULL && (close = strchr (open, '}')) != NULL)
     {
-      const char *end = *c == '{' ? strchr (c, '}') : NULL;
-
-      if (end == NULL)
-        {
-          g_string_append_c (text, *c);
-          continue;
-        }
-      g_string_append (text, find_argument (arguments, c + 1, (gsize)(end - c - 1)));
-      c = end;
+      g_string_append_len (text, rest, open - rest);
+      g_string_append (text, find_argument (arguments, open + 1, (gsize)(close - open - 1)));
+      rest = close + 1;
     }
+  g_string_append (text, rest);
 
   return g_string_free (text, FALSE);
 }
@@ -83,8 +107,9 @@ safeguard_phrase_fill (const char *id, ...)
 
   va_start (args, id);
   first = va_arg (args, const char *);
-  g_auto (GStrv) arguments = safeguard_template_arguments (first, args);
+  const char **arguments = g_newa (const char *, count_arguments (first, args) + 1);
+  list_arguments (first, args, arguments);
   va_end (args);
 
-  return safeguard_template_fill (safeguard_phrase (id), (const char *const *)arguments);
+  return safeguard_template_fill (safeguard_phrase (id), arguments);
 }
