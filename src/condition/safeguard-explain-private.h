@@ -18,7 +18,8 @@ typedef struct
 
 /* One row. For a row that fires, @needs are the facts that made it; else the nearest alternative of
  * its condition, the one with fewest needs not met. @readings are the states under each reading
- * (SafeguardTableReadingState; empty if the row has none). */
+ * (SafeguardTableReadingState; empty if the row has none), and NULL but from
+ * safeguard_table_trace_row(). */
 typedef struct
 {
   guint position;

@@ -27,9 +27,10 @@ typedef struct
   const guint *alike; /* see safeguard_table_list_alike() */
   guint64 *domains;
   gboolean *changed;
-  GArray *steps;    /* of SafeguardStep: the changes on the way here */
+  SafeguardStep *steps; /* the changes on the way here: at most one a fact */
+  guint n_steps;
   GPtrArray *found; /* as for safeguard_ways_write_out() */
-  GHashTable *seen; /* the same, as keys */
+  GHashTable *seen; /* the same, as a set; NULL while there is at most one */
   gint64 budget;
   gboolean cut; /* the limit on changes ended some branch */
   SafeguardMatch *match;
@@ -40,9 +41,7 @@ static void deepen (Changer *changer, guint left);
 static void
 change (Changer *changer, guint32 fact, guint64 cell)
 {
-  SafeguardStep step = {fact, cell};
-
-  g_array_append_val (changer->steps, step);
+  changer->steps[changer->n_steps++] = (SafeguardStep){fact, cell};
   changer->changed[fact] = TRUE;
   changer->domains[fact] = cell;
 }
@@ -50,42 +49,39 @@ change (Changer *changer, guint32 fact, guint64 cell)
 static void
 change_back (Changer *changer, guint64 before)
 {
-  guint32 fact = g_array_index (changer->steps, SafeguardStep, changer->steps->len - 1).fact;
+  guint32 fact = changer->steps[--changer->n_steps].fact;
 
-  g_array_set_size (changer->steps, changer->steps->len - 1);
   changer->changed[fact] = FALSE;
   changer->domains[fact] = before;
 }
 
-static char *
-key_of (const GArray *steps)
+static gboolean
+is_new (Changer *changer, GArray *way)
 {
-  GString *key = g_string_new (NULL);
+  if (changer->found->len == 0)
+    return TRUE;
+  if (changer->seen == NULL)
+    {
+      changer->seen = g_hash_table_new (safeguard_way_hash, safeguard_way_equal);
+      g_hash_table_add (changer->seen, g_ptr_array_index (changer->found, 0));
+    }
 
-  for (guint i = 0; i < steps->len; i++)
-    g_string_append_printf (key, "%u:%" G_GINT64_MODIFIER "x ",
-                            g_array_index (steps, SafeguardStep, i).fact,
-                            g_array_index (steps, SafeguardStep, i).cells);
-
-  return g_string_free (key, FALSE);
+  return !g_hash_table_contains (changer->seen, way) && g_hash_table_add (changer->seen, way);
 }
 
 static void
 record (Changer *changer)
 {
-  GArray *solution = g_array_copy (changer->steps);
+  GArray *way = g_array_new (FALSE, FALSE, sizeof (SafeguardStep));
 
-  for (guint i = 0; i < solution->len; i++)
-    {
-      guint32 *fact = &g_array_index (solution, SafeguardStep, i).fact;
-
-      *fact = changer->alike[*fact];
-    }
-  safeguard_way_sort (solution);
-  if (g_hash_table_add (changer->seen, key_of (solution)))
-    g_ptr_array_add (changer->found, solution);
+  g_array_append_vals (way, changer->steps, changer->n_steps);
+  for (guint i = 0; i < way->len; i++)
+    g_array_index (way, SafeguardStep, i).fact = changer->alike[changer->steps[i].fact];
+  safeguard_way_sort (way);
+  if (is_new (changer, way))
+    g_ptr_array_add (changer->found, way);
   else
-    g_array_unref (solution);
+    g_array_unref (way);
 }
 
 /* Whether what is known leaves the literal in at least that state. */
@@ -416,29 +412,49 @@ find_yes (const Changer *changer)
   return -1;
 }
 
-static void
-deepen (Changer *changer, guint left)
+/* How the table stands with the changes so far. */
+typedef struct
+{
+  gboolean prevails; /* the rank */
+  gint yes;          /* as find_yes() */
+} Standing;
+
+static Standing
+judge (Changer *changer)
 {
   const SafeguardTable *table = changer->table;
   SafeguardVerdict verdict;
-  gint yes;
-
-  if (--changer->budget <= 0 || changer->found->len >= MAX_FOUND)
-    return;
 
   safeguard_table_judge (table, table->terms, changer->domains, changer->match);
   verdict = safeguard_table_get_verdict (table, changer->match);
-  yes = find_yes (changer);
-  if (verdict.outcome == SAFEGUARD_OUTCOME_DECIDED && verdict.rank == changer->rank)
+
+  return (Standing){verdict.outcome == SAFEGUARD_OUTCOME_DECIDED && verdict.rank == changer->rank,
+                    find_yes (changer)};
+}
+
+static void
+go_on (Changer *changer, Standing standing, guint left)
+{
+  const SafeguardTable *table = changer->table;
+
+  if (standing.prevails)
     record (changer);
-  else if (yes < 0)
+  else if (standing.yes < 0)
     make_yes (changer, table->n_rows, left);
   else if (table->pick == SAFEGUARD_PICK_HIGHEST)
     lower_higher (changer, left);
   else if (table->pick == SAFEGUARD_PICK_FIRST)
     clear_first (changer, left);
   else
-    clear_others (changer, (guint)yes, left);
+    clear_others (changer, (guint)standing.yes, left);
+}
+
+static void
+deepen (Changer *changer, guint left)
+{
+  changer->budget--;
+  if (!is_done (changer))
+    go_on (changer, judge (changer), left);
 }
 
 static void
@@ -463,7 +479,7 @@ safeguard_table_steps_new (void)
 static GArray *
 describe (const SafeguardTable *self, const SafeguardFacts *facts, const GArray *steps)
 {
-  GArray *changes = safeguard_table_steps_new ();
+  GArray *changes = g_array_set_size (safeguard_table_steps_new (), steps->len);
 
   for (guint i = 0; i < steps->len; i++)
     {
@@ -475,7 +491,7 @@ describe (const SafeguardTable *self, const SafeguardFacts *facts, const GArray 
       done.cells = step->cells;
       done.example = safeguard_partition_get_example (self->partition, step->fact,
                                                       (guint)__builtin_ctzll (step->cells));
-      g_array_append_val (changes, done);
+      g_array_index (changes, SafeguardTableChange, i) = done;
     }
 
   return changes;
@@ -519,17 +535,18 @@ safeguard_table_smallest_changes (const SafeguardTable *self,
   g_autofree guint *alike = safeguard_table_list_alike (self, domains);
   g_autofree gboolean *changed = g_new0 (gboolean, self->partition->n_facts + 1);
   g_autofree SafeguardMatch *match = safeguard_table_new_match (self);
-  g_autoptr (GArray) steps = g_array_new (FALSE, FALSE, sizeof (SafeguardStep));
+  g_autofree SafeguardStep *steps = g_new (SafeguardStep, self->partition->n_facts + 1);
   g_autoptr (GPtrArray) found = g_ptr_array_new_with_free_func ((GDestroyNotify)g_array_unref);
-  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   Changer changer
-      = {self, rank, alike, domains, changed, steps, found, seen, NODE_BUDGET, TRUE, match};
+      = {self, rank, alike, domains, changed, steps, 0, found, NULL, NODE_BUDGET, TRUE, match};
+  Standing at_first = judge (&changer);
 
-  for (guint limit = 0; changer.cut && found->len == 0 && changer.budget > 0; limit++)
+  for (guint limit = 0; changer.cut && found->len == 0 && --changer.budget > 0; limit++)
     {
       changer.cut = FALSE;
-      deepen (&changer, limit);
+      go_on (&changer, at_first, limit);
     }
+  g_clear_pointer (&changer.seen, g_hash_table_unref);
 
   return report (&changer, facts);
 }

@@ -15,14 +15,11 @@ clear_need (gpointer data)
 static SafeguardTableTrace *
 row_trace_new (const SafeguardTable *self, guint position)
 {
-  SafeguardTableTrace *trace = g_new0 (SafeguardTableTrace, 1);
+  SafeguardTableTrace *trace = g_new (SafeguardTableTrace, 1);
 
-  trace->position = position;
-  trace->id = self->rows[position].id;
-  trace->rank = self->rows[position].rank;
+  *trace = (SafeguardTableTrace){position, self->rows[position].id, self->rows[position].rank};
   trace->needs = g_array_new (FALSE, TRUE, sizeof (SafeguardTableNeed));
   g_array_set_clear_func (trace->needs, clear_need);
-  trace->readings = g_array_new (FALSE, TRUE, sizeof (SafeguardTableReadingState));
 
   return trace;
 }
@@ -34,7 +31,7 @@ safeguard_table_trace_free (SafeguardTableTrace *self)
     return;
 
   g_array_unref (self->needs);
-  g_array_unref (self->readings);
+  g_clear_pointer (&self->readings, g_array_unref);
   g_free (self);
 }
 
@@ -161,6 +158,7 @@ add_readings (SafeguardTableTrace *trace, const SafeguardTable *self, const guin
   const SafeguardTableRow *row = &self->rows[trace->position];
   const SafeguardRowTerms *terms = &self->terms[trace->position];
 
+  trace->readings = g_array_new (FALSE, TRUE, sizeof (SafeguardTableReadingState));
   for (guint i = 0; i < terms->n_readings; i++)
     {
       SafeguardTableReadingState reading
@@ -211,7 +209,6 @@ trace_row (const SafeguardTable *self,
     add_reasons (trace, self, facts, domains, terms->maybe);
   else
     add_nearest (trace, self, facts, domains, unmet_only);
-  add_readings (trace, self, domains);
 
   return trace;
 }
@@ -223,7 +220,11 @@ safeguard_table_trace_row (const SafeguardTable *self, const SafeguardFacts *fac
 
   g_return_val_if_fail (position < self->n_rows, NULL);
 
-  return trace_row (self, facts, domains, position, FALSE);
+  SafeguardTableTrace *trace = trace_row (self, facts, domains, position, FALSE);
+
+  add_readings (trace, self, domains);
+
+  return trace;
 }
 
 GPtrArray *

@@ -19,10 +19,48 @@ compare_steps (gconstpointer a, gconstpointer b)
   return 0;
 }
 
+static int
+compare_ways (gconstpointer a, gconstpointer b)
+{
+  const GArray *one = *(GArray *const *)a, *two = *(GArray *const *)b;
+  int order = 0;
+
+  for (guint i = 0; i < one->len && order == 0; i++)
+    order = compare_steps (&g_array_index (one, SafeguardStep, i),
+                           &g_array_index (two, SafeguardStep, i));
+
+  return order;
+}
+
 void
 safeguard_way_sort (GArray *way)
 {
-  g_array_sort (way, compare_steps);
+  if (way->len > 1)
+    g_array_sort (way, compare_steps);
+}
+
+guint
+safeguard_way_hash (gconstpointer way)
+{
+  const GArray *steps = way;
+  guint64 hash = 0;
+
+  for (guint i = 0; i < steps->len; i++)
+    {
+      const SafeguardStep *step = &g_array_index (steps, SafeguardStep, i);
+
+      hash = (hash * 1000003 + step->fact) * 1000003 + step->cells;
+    }
+
+  return (guint)(hash ^ hash >> 32);
+}
+
+gboolean
+safeguard_way_equal (gconstpointer a, gconstpointer b)
+{
+  const GArray *one = a, *two = b;
+
+  return one->len == two->len && compare_ways (&one, &two) == 0;
 }
 
 /* --- with facts of their own */
@@ -175,7 +213,7 @@ write_ways (const GPtrArray *found, const guint *alike, guint n_facts, guint eac
       /* Nearly every way has facts of its own, and stands for itself. */
       if (!is_shared (way, shared))
         {
-          g_ptr_array_add (ways, g_array_copy (way));
+          g_ptr_array_add (ways, g_array_ref (way));
           continue;
         }
 
@@ -232,19 +270,6 @@ merge_all (GPtrArray *ways)
               again = TRUE;
             }
     }
-}
-
-static int
-compare_ways (gconstpointer a, gconstpointer b)
-{
-  const GArray *one = *(GArray *const *)a, *two = *(GArray *const *)b;
-  int order = 0;
-
-  for (guint i = 0; i < one->len && order == 0; i++)
-    order = compare_steps (&g_array_index (one, SafeguardStep, i),
-                           &g_array_index (two, SafeguardStep, i));
-
-  return order;
 }
 
 GPtrArray *

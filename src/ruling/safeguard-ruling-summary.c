@@ -326,7 +326,7 @@ add_age (SafeguardRuling *self, SafeguardSummaryParts *parts)
 {
   g_autoptr (GListModel) findings = safeguard_ruling_get_findings (self);
 
-  for (guint i = 0; i < g_list_model_get_n_items (findings); i++)
+  for (guint i = 0, n = g_list_model_get_n_items (findings); i < n; i++)
     {
       SafeguardFinding *finding = safeguard_list_peek (findings, i);
 
@@ -353,8 +353,8 @@ first_questions (SafeguardRuling *self, gboolean danger)
   g_autoptr (GListModel) questions = safeguard_ruling_get_questions (self);
   GPtrArray *first = g_ptr_array_new ();
 
-  for (guint i = 0;
-       !danger && i < g_list_model_get_n_items (questions) && first->len < MOST_QUESTIONS; i++)
+  for (guint i = 0, n = g_list_model_get_n_items (questions);
+       !danger && i < n && first->len < MOST_QUESTIONS; i++)
     if (safeguard_question_get_ask (safeguard_list_peek (questions, i)) != NULL)
       g_ptr_array_add (first, g_object_ref (safeguard_list_peek (questions, i)));
 
