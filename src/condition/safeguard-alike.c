@@ -147,46 +147,53 @@ compare_places_and_facts (gconstpointer a, gconstpointer b)
   return order != 0 ? order : one->fact < two->fact ? -1 : 1;
 }
 
-/* For each fact the next one with the same places and values, or none: 0, since it is a later one.
- */
+/* For each fact the first with the same places and values. */
 static guint *
-chain_alike (const SafeguardTable *table)
+list_first_alike (const SafeguardTable *table)
 {
   const SafeguardPartition *partition = table->partition;
   g_autofree guint *classes = list_classes (table);
   g_autofree Place *places = g_new (Place, (gsize)partition->n_facts + 1);
-  guint *next = g_new0 (guint, (gsize)partition->n_facts + 1);
+  guint *first = g_new0 (guint, (gsize)partition->n_facts + 1);
 
   for (guint fact = 0; fact < partition->n_facts; fact++)
     places[fact] = (Place){classes[fact], fact, partition->facts[fact].full};
   qsort (places, partition->n_facts, sizeof (Place), compare_places_and_facts);
-  for (guint i = 1; i < partition->n_facts; i++)
-    if (compare_places (&places[i - 1], &places[i]) == 0)
-      next[places[i - 1].fact] = places[i].fact;
+  for (guint i = 0, run = 0; i < partition->n_facts; i++)
+    {
+      if (compare_places (&places[run], &places[i]) != 0)
+        run = i;
+      first[places[i].fact] = places[run].fact;
+    }
 
-  return next;
+  return first;
 }
 
 guint *
 safeguard_table_list_alike (const SafeguardTable *table, const guint64 *domains)
 {
   guint n_facts = table->partition->n_facts;
-  guint *alike = g_new (guint, (gsize)n_facts + 1);
-  gsize *chain = &((SafeguardTable *)table)->alike;
+  guint *alike = g_new (guint, 2 * (gsize)n_facts + 1);
+  /* Of facts that stand alike, the next that may be something else than all before it; or none: 0,
+   * since it is a later one. */
+  guint *next = alike + n_facts;
+  gsize *kept = &((SafeguardTable *)table)->alike;
 
-  if (g_once_init_enter (chain))
-    g_once_init_leave (chain, (gsize)chain_alike (table));
+  if (g_once_init_enter (kept))
+    g_once_init_leave (kept, (gsize)list_first_alike (table));
 
-  const guint *next = (const guint *)*chain;
+  const guint *first = (const guint *)*kept;
 
   for (guint fact = 0; fact < n_facts; fact++)
-    alike[fact] = fact;
-  /* Those of a chain that may be the same go with the first of them. */
-  for (guint fact = 0; fact < n_facts; fact++)
-    if (alike[fact] == fact)
-      for (guint other = next[fact]; other != 0; other = next[other])
-        if (alike[other] == other && domains[other] == domains[fact])
-          alike[other] = fact;
+    {
+      guint like = first[fact];
+
+      next[fact] = 0;
+      for (; domains[like] != domains[fact]; like = next[like])
+        if (next[like] == 0)
+          next[like] = fact;
+      alike[fact] = like;
+    }
 
   return alike;
 }

@@ -534,7 +534,7 @@ safeguard_table_smallest_changes (const SafeguardTable *self,
   g_autofree guint64 *domains = safeguard_partition_get_domains (self->partition, facts);
   g_autofree guint *alike = safeguard_table_list_alike (self, domains);
   g_autofree gboolean *changed = g_new0 (gboolean, self->partition->n_facts + 1);
-  g_autofree SafeguardMatch *match = safeguard_table_new_match (self);
+  SafeguardMatch *match = g_alloca (safeguard_table_get_match_size (self));
   g_autofree SafeguardStep *steps = g_new (SafeguardStep, self->partition->n_facts + 1);
   g_autoptr (GPtrArray) found = g_ptr_array_new_with_free_func ((GDestroyNotify)g_array_unref);
   Changer changer

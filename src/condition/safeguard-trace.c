@@ -68,27 +68,24 @@ count_unmet (const SafeguardTerm *term, const guint64 *domains)
   return unmet;
 }
 
-/* The alternative with fewest literals not met; of several, the first in the order of the set.
- * (transfer full) */
-static SafeguardTerm *
-find_nearest (const SafeguardTable *self, const SafeguardTerms *terms, const guint64 *domains)
+/* The alternative with fewest literals not met; of several, the first in the order of the set. */
+static const SafeguardTerm *
+find_nearest (const SafeguardTerms *terms, const guint64 *domains)
 {
-  SafeguardTerm *nearest = NULL;
+  const SafeguardTerm *nearest = NULL;
   guint least = G_MAXUINT;
 
   for (guint i = 0; i < terms->len; i++)
     {
       const SafeguardTerm *term = g_ptr_array_index (terms, i);
-      gboolean plain = safeguard_term_is_plain (term);
-      guint unmet = plain ? count_unmet (term, domains)
-                          : safeguard_term_count_missing (term, domains, SAFEGUARD_TERM_SATISFIED);
+      guint unmet = safeguard_term_is_plain (term)
+                        ? count_unmet (term, domains)
+                        : safeguard_term_count_missing (term, domains, SAFEGUARD_TERM_SATISFIED);
 
       if (unmet >= least)
         continue;
       least = unmet;
-      g_free (nearest);
-      nearest = plain ? safeguard_term_copy (term)
-                      : safeguard_term_get_nearest (self->partition, term, domains);
+      nearest = term;
     }
 
   return nearest;
@@ -101,9 +98,11 @@ add_nearest (SafeguardTableTrace *trace,
              const guint64 *domains,
              gboolean unmet_only)
 {
-  g_autofree SafeguardTerm *nearest
-      = find_nearest (self, self->terms[trace->position].sure, domains);
+  const SafeguardTerm *nearest = find_nearest (self->terms[trace->position].sure, domains);
+  g_autofree SafeguardTerm *picked = NULL;
 
+  if (nearest != NULL && !safeguard_term_is_plain (nearest))
+    nearest = picked = safeguard_term_get_nearest (self->partition, nearest, domains);
   for (guint i = 0; nearest != NULL && i < nearest->n_literals; i++)
     {
       gboolean met = is_met (&nearest->literals[i], domains);
