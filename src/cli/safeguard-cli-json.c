@@ -15,6 +15,9 @@ typedef struct
   JsonNode *root;
   GPtrArray *open; /* of JsonNode, the innermost last; borrowed */
   GString *name;   /* of the next member */
+  /* What is written -> its JsonNode, of texts and of all else. An answer of many records says the
+   * same over and over, and is built while they are held: equal values are one node. */
+  GHashTable *texts, *words;
 } Building;
 
 /* Takes @node. */
@@ -69,15 +72,15 @@ take_name (gpointer data, const char *name)
   g_string_assign (((Building *)data)->name, mended != NULL ? mended : name);
 }
 
-static void
-take_value (gpointer data, const char *text, gboolean quoted)
+static JsonNode *
+make_value (const char *text, gboolean quoted)
 {
   JsonNode *node = json_node_alloc ();
   g_autofree char *mended = quoted ? mend (text) : NULL;
 
   if (quoted)
     json_node_init_string (node, mended != NULL ? mended : text);
-  else if (text == NULL || strcmp (text, "null") == 0)
+  else if (strcmp (text, "null") == 0)
     json_node_init_null (node);
   else if (strcmp (text, "true") == 0 || strcmp (text, "false") == 0)
     json_node_init_boolean (node, *text == 't');
@@ -85,7 +88,25 @@ take_value (gpointer data, const char *text, gboolean quoted)
     json_node_init_double (node, g_ascii_strtod (text, NULL));
   else
     json_node_init_int (node, g_ascii_strtoll (text, NULL, 10));
-  attach (data, node);
+
+  return node;
+}
+
+static void
+take_value (gpointer data, const char *text, gboolean quoted)
+{
+  Building *self = data;
+  GHashTable *known = quoted ? self->texts : self->words;
+  const char *written = text != NULL ? text : "null";
+  JsonNode *node = g_hash_table_lookup (known, written);
+
+  if (node == NULL)
+    {
+      node = make_value (written, quoted);
+      g_hash_table_replace (
+          known, quoted ? (char *)json_node_get_string (node) : g_strdup (written), node);
+    }
+  attach (self, json_node_ref (node));
 }
 
 JsonNode *
@@ -94,7 +115,11 @@ safeguard_json_build (SafeguardWriteItem write, gpointer item)
   static const SafeguardJsonTaker taker = {begin_node, end_node, take_name, take_value};
   g_autoptr (GPtrArray) open = g_ptr_array_new ();
   g_autoptr (GString) name = g_string_new (NULL);
-  Building self = {NULL, open, name};
+  g_autoptr (GHashTable) texts
+      = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify)json_node_unref);
+  g_autoptr (GHashTable) words
+      = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify)json_node_unref);
+  Building self = {NULL, open, name, texts, words};
   g_autoptr (SafeguardJson) json = safeguard_json_new_for (&taker, &self);
 
   write (item, json);

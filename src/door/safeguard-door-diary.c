@@ -112,7 +112,22 @@ has_open_clock (SafeguardProceedingRuling *ruling)
   return FALSE;
 }
 
-/* What is open and has no time limit is somebody's move all the same: an action plan, an audit. */
+/* What is open and has no time limit is somebody's move all the same: an action plan, an audit.
+ * NULL if the record is no such matter. */
+static SafeguardProceedingRuling *
+find_matter (const SafeguardKeptRecord *record)
+{
+  SafeguardProceedingRuling *ruling = SAFEGUARD_IS_PROCEEDING_RULING (record->ruling)
+                                          ? SAFEGUARD_PROCEEDING_RULING (record->ruling)
+                                          : NULL;
+
+  if (ruling == NULL || ruling->progress->outcome != NULL
+      || ruling->progress->stage == SAFEGUARD_NO_STAGE || has_open_clock (ruling))
+    return NULL;
+
+  return ruling;
+}
+
 static void
 write_matters (const GPtrArray *records, SafeguardJson *builder)
 {
@@ -120,12 +135,9 @@ write_matters (const GPtrArray *records, SafeguardJson *builder)
   for (guint i = 0; i < records->len; i++)
     {
       const SafeguardKeptRecord *record = g_ptr_array_index (records, i);
-      SafeguardProceedingRuling *ruling = SAFEGUARD_IS_PROCEEDING_RULING (record->ruling)
-                                              ? SAFEGUARD_PROCEEDING_RULING (record->ruling)
-                                              : NULL;
+      SafeguardProceedingRuling *ruling = find_matter (record);
 
-      if (ruling == NULL || ruling->progress->outcome != NULL
-          || ruling->progress->stage == SAFEGUARD_NO_STAGE || has_open_clock (ruling))
+      if (ruling == NULL)
         continue;
 
       const GArray *visits = ruling->progress->visits;
@@ -281,32 +293,78 @@ say_alarm (const GPtrArray *findings, SafeguardFinding *alarm)
 }
 
 /* Danger, signs of harm and what two areas or the police have to say today have no date, and come
- * before all that has one. */
-static void
-write_alarms (const GPtrArray *records, SafeguardJson *builder)
+ * before all that has one; in this order. */
+static const char *const alarm_codes[]
+    = {"immediate-danger", "harm-comes-first", "whereabouts-not-known", "enquiry-between-areas"};
+
+typedef struct
 {
-  static const char *const codes[]
-      = {"immediate-danger", "harm-comes-first", "whereabouts-not-known", "enquiry-between-areas"};
+  const char *record;
+  guint code; /* its place among them */
+  char *message;
+} Alarm;
 
-  safeguard_json_begin_list (builder, "alarms");
-  for (guint code = 0; code < G_N_ELEMENTS (codes); code++)
-    for (guint i = 0; i < records->len; i++)
+static void
+alarm_clear (gpointer alarm)
+{
+  g_free (((Alarm *)alarm)->message);
+}
+
+static void
+add_alarms (GArray *alarms, const SafeguardKeptRecord *record)
+{
+  const GPtrArray *findings = safeguard_ruling_peek_own_findings (record->ruling);
+
+  for (guint i = 0; i < findings->len; i++)
+    for (guint code = 0; code < G_N_ELEMENTS (alarm_codes); code++)
       {
-        const SafeguardKeptRecord *record = g_ptr_array_index (records, i);
-        const GPtrArray *findings = safeguard_ruling_peek_own_findings (record->ruling);
+        SafeguardFinding *finding = g_ptr_array_index (findings, i);
 
-        for (guint j = 0; j < findings->len; j++)
-          {
-            SafeguardFinding *finding = g_ptr_array_index (findings, j);
+        if (strcmp (safeguard_finding_get_code (finding), alarm_codes[code]) != 0)
+          continue;
 
-            if (strcmp (safeguard_finding_get_code (finding), codes[code]) != 0)
-              continue;
-            safeguard_json_begin_object (builder);
-            safeguard_json_add_text (builder, "record", record->id);
-            safeguard_json_add_text (builder, "code", codes[code]);
-            safeguard_json_add_text (builder, "message", say_alarm (findings, finding));
-            safeguard_json_end_object (builder);
-          }
+        Alarm alarm = {record->id, code, g_strdup (say_alarm (findings, finding))};
+
+        g_array_append_val (alarms, alarm);
+      }
+}
+
+/* A ruling keeps its findings once it is asked for them, and is twice as large then. So each is let
+ * go of as soon as it was asked, unless there is more to tell of it than the diary holds. */
+static GArray *
+take_alarms (const GPtrArray *records)
+{
+  GArray *alarms = g_array_new (FALSE, FALSE, sizeof (Alarm));
+
+  g_array_set_clear_func (alarms, alarm_clear);
+  for (guint i = 0; i < records->len; i++)
+    {
+      SafeguardKeptRecord *record = g_ptr_array_index (records, i);
+
+      add_alarms (alarms, record);
+      if (find_matter (record) == NULL && !SAFEGUARD_IS_DUTIES_RULING (record->ruling))
+        g_clear_object (&record->ruling);
+    }
+
+  return alarms;
+}
+
+static void
+write_alarms (const GArray *alarms, SafeguardJson *builder)
+{
+  safeguard_json_begin_list (builder, "alarms");
+  for (guint code = 0; code < G_N_ELEMENTS (alarm_codes); code++)
+    for (guint i = 0; i < alarms->len; i++)
+      {
+        const Alarm *alarm = &g_array_index (alarms, Alarm, i);
+
+        if (alarm->code != code)
+          continue;
+        safeguard_json_begin_object (builder);
+        safeguard_json_add_text (builder, "record", alarm->record);
+        safeguard_json_add_text (builder, "code", alarm_codes[code]);
+        safeguard_json_add_text (builder, "message", alarm->message);
+        safeguard_json_end_object (builder);
       }
   safeguard_json_end_array (builder);
 }
@@ -348,6 +406,7 @@ write_diary (SafeguardRequest *request,
              SafeguardJson *builder,
              GError **error)
 {
+  g_autoptr (GArray) alarms = take_alarms (records);
   g_autoptr (GPtrArray) policies = list_policies (records);
   g_autoptr (GDateTime) stamp = read_stamp (request);
   SafeguardMoment moment
@@ -361,7 +420,7 @@ write_diary (SafeguardRequest *request,
   safeguard_json_add_text (builder, "at", text);
   add_day (builder, "from", window->from);
   add_day (builder, "to", window->to);
-  write_alarms (records, builder);
+  write_alarms (alarms, builder);
   write_entries ("entries", entries, at, builder);
   write_entries ("undated", undated, at, builder);
   write_matters (records, builder);

@@ -111,6 +111,18 @@ write_moves (GListModel *moves, GDateTime *recorded, SafeguardJson *builder, GEr
   return TRUE;
 }
 
+/* The diary holds all that is re-dated, and the answer needs the room of the rulings. */
+static SafeguardDiary *
+take_diary (const GPtrArray *records, GError **error)
+{
+  SafeguardDiary *diary = safeguard_kept_records_make_diary (records, error);
+
+  for (guint i = 0; i < records->len; i++)
+    g_clear_object (&((SafeguardKeptRecord *)g_ptr_array_index (records, i))->ruling);
+
+  return diary;
+}
+
 static gboolean
 redate (SafeguardRequest *request,
         const GPtrArray *records,
@@ -118,7 +130,7 @@ redate (SafeguardRequest *request,
         SafeguardJson *builder,
         GError **error)
 {
-  g_autoptr (SafeguardDiary) diary = safeguard_kept_records_make_diary (records, error);
+  g_autoptr (SafeguardDiary) diary = take_diary (records, error);
   g_autoptr (GDateTime) recorded = safeguard_request_get_moment (request);
   const SafeguardKeptRecord *first = records->len > 0 ? g_ptr_array_index (records, 0) : NULL;
   SafeguardCalendar *before = first != NULL && diary != NULL

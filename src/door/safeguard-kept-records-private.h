@@ -9,7 +9,7 @@ typedef struct
 {
   const char *id;          /* borrowed from the request */
   SafeguardPolicy *policy; /* of the day of the first thing that happened */
-  SafeguardRuling *ruling;
+  SafeguardRuling *ruling; /* NULL once the answer has all that it needs of it */
 } SafeguardKeptRecord;
 
 /* Judges each of the records that the request gives, for its moment. Two records of one id are

@@ -56,6 +56,13 @@ class DiaryTest(CommandTest):
         self.assertEqual([alarm['code'] for alarm in alarms], ['harm-comes-first'])
         self.assertIn('Hold a strategy discussion today', alarms[0]['message'])
 
+    def test_an_id_that_is_spelt_like_another_value_stays_a_text(self):
+        ids = ['0', '1', 'false', 'null']
+        records = self.record('r.json', [{**REVIEW, 'id': one} for one in ids])
+        diary = self.answer('diary', *STOCKPORT, '--at', '2019-10-16T09:00', records)
+        self.assertEqual(sorted({entry['record'] for entry in diary['entries']}), ids)
+        self.assertEqual((diary['outside'], diary['to'], diary['entries'][-1]['assumed']), (0, None, False))
+
     def test_what_is_overdue_stands_out(self):
         text = self.text('diary', *STOCKPORT, '--at', '2019-11-04T09:00',
                          self.record('r.json', REVIEW))
