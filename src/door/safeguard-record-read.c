@@ -45,6 +45,18 @@ safeguard_record_require_day (SafeguardRequest *request, const SafeguardNode *ma
 
 /* --- events */
 
+/* Small letters, with single hyphens between them: as programs write it. */
+static gboolean
+is_id (const char *type)
+{
+  for (const char *letter = type; *letter != '\0'; letter++)
+    if (!g_ascii_islower (*letter)
+        && (*letter != '-' || letter == type || !g_ascii_islower (letter[1])))
+      return FALSE;
+
+  return TRUE;
+}
+
 /* "Rapid review done" as "rapid-review-done", "C&F" as "c-and-f": people write events as they speak
  * of them. (transfer full) (nullable) */
 static char *
@@ -52,6 +64,8 @@ hyphenate (const char *type)
 {
   if (type == NULL)
     return NULL;
+  if (is_id (type))
+    return g_strdup (type);
 
   GString *id = g_string_new (NULL);
 

@@ -25,8 +25,8 @@ safeguard_scan_line (const char *c, const char *end)
   return found != NULL ? found : end;
 }
 
-gboolean
-safeguard_scan_step (SafeguardScan *scan, char letter)
+static inline gboolean
+step (SafeguardScan *scan, char letter)
 {
   if (scan->in_text)
     {
@@ -54,6 +54,12 @@ safeguard_scan_step (SafeguardScan *scan, char letter)
   return TRUE;
 }
 
+gboolean
+safeguard_scan_step (SafeguardScan *scan, char letter)
+{
+  return step (scan, letter);
+}
+
 /* Up to where more than @deepest brackets are open. */
 static const char *
 find_end (const char *from, const char *end, guint deepest)
@@ -66,7 +72,7 @@ find_end (const char *from, const char *end, guint deepest)
       if (scan.in_text && !scan.escaped)
         while (c + 1 < end && *c != '"' && *c != '\\' && *c != '\n')
           c++;
-      if (!safeguard_scan_step (&scan, *c) || scan.depth > deepest)
+      if (!step (&scan, *c) || scan.depth > deepest)
         return NULL;
       if (scan.depth == 0)
         return c + 1;

@@ -70,12 +70,20 @@ skip_blanks (Reading *reading)
 static gboolean
 is_line_of_ascii (const char *text, const char *end)
 {
-  gboolean other = FALSE;
+  gsize length = (gsize)(end - text);
+  guint64 all = 0, eight;
 
-  for (const char *c = text; c < end; c++)
-    other |= (guint8)*c >= 0x80 || *c == '\n' || *c == '\r';
+  if (memchr (text, '\n', length) != NULL || memchr (text, '\r', length) != NULL)
+    return FALSE;
+  for (; end - text >= (gssize)sizeof eight; text += sizeof eight)
+    {
+      memcpy (&eight, text, sizeof eight);
+      all |= eight;
+    }
+  for (; text < end; text++)
+    all |= (guint8)*text;
 
-  return !other;
+  return (all & G_GUINT64_CONSTANT (0x8080808080808080)) == 0;
 }
 
 /* Moves the mark on to @to. */

@@ -66,6 +66,19 @@ test_numbers_stay_as_written (void)
   g_assert_cmpuint (i, ==, 6);
 }
 
+/* Wherever in one line its only letter of two bytes stands, up to the last few. */
+static void
+test_places_in_a_line (void)
+{
+  for (guint n = 0; n < 20; n++)
+    {
+      g_autofree char *text = g_strdup_printf ("[\"%*s\xc3\xa9\",1]", (int)n, "");
+      g_autoptr (SafeguardDocument) document = read_text (text);
+
+      g_assert_cmpuint (safeguard_document_get_root (document)->first->next->column, ==, n + 6);
+    }
+}
+
 /* Columns count characters; a line ends with any of the three marks. */
 static void
 test_places (void)
@@ -282,6 +295,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/json/escapes", test_escapes);
   g_test_add_func ("/json/numbers-stay-as-written", test_numbers_stay_as_written);
   g_test_add_func ("/json/places", test_places);
+  g_test_add_func ("/json/places-in-a-line", test_places_in_a_line);
   g_test_add_func ("/json/nearly-json", test_nearly_json);
   g_test_add_func ("/json/malformed", test_malformed);
   g_test_add_func ("/json/encodings", test_encodings);
