@@ -12,13 +12,13 @@
 typedef struct
 {
   const char *name;
-  const SafeguardNode *node; /* NULL: declared, and right as it is */
+  const SafeguardNode *node; /* NULL: declared or used again, and right as it is */
 } Use;
 
 typedef struct
 {
   SafeguardLayers *layers;
-  GArray *uses; /* of Use */
+  GArray *uses; /* of Use, one a name */
   SafeguardIssueLog *log;
 } Kind;
 
@@ -27,6 +27,16 @@ use (const Kind *self, const char *name, const SafeguardNode *node)
 {
   Use one = {name, node};
 
+  for (guint i = 0; i < self->uses->len; i++)
+    {
+      Use *before = &g_array_index (self->uses, Use, i);
+
+      if (*before->name == *name && strcmp (before->name, name) == 0)
+        {
+          before->node = NULL;
+          return;
+        }
+    }
   g_array_append_val (self->uses, one);
 }
 
@@ -48,18 +58,6 @@ use_all (const Kind *self, const SafeguardNode *node)
     use_scalar (self, child);
 }
 
-static guint
-count (const Kind *self, const char *name)
-{
-  guint n = 0;
-
-  for (guint i = 0; i < self->uses->len; i++)
-    if (strcmp (g_array_index (self->uses, Use, i).name, name) == 0)
-      n++;
-
-  return n;
-}
-
 static void
 compare (const Kind *self)
 {
@@ -67,7 +65,7 @@ compare (const Kind *self)
     {
       const Use *one = &g_array_index (self->uses, Use, i);
 
-      if (one->node == NULL || count (self, one->name) > 1)
+      if (one->node == NULL)
         continue;
       for (guint j = 0; j < self->uses->len; j++)
         {
