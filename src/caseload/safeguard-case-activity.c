@@ -41,15 +41,21 @@ typedef struct
   SafeguardCaseYear period;
   SafeguardActivityCount *counts;
   const SafeguardCaseChild *child;
-  const guint32 *places; /* of its rows as the files have them, ... */
-  guint n_places;
-  GArray *rows; /* ... and what happened to it */
+  const guint32 *order;
+  guint first, n_places; /* in it: its rows as the files have them, ... */
+  GArray *rows;          /* ... and what happened to it */
 } Counter;
+
+static guint32
+place_at (const Counter *self, guint i)
+{
+  return safeguard_case_order_get (self->order, self->first + i);
+}
 
 static const SafeguardCaseRow *
 row_at (const Counter *self, guint i)
 {
-  return &g_array_index (self->all->rows, SafeguardCaseRow, self->places[i]);
+  return &g_array_index (self->all->rows, SafeguardCaseRow, place_at (self, i));
 }
 
 /* The place of the file that has a row of the child. */
@@ -58,7 +64,7 @@ file_of (const Counter *self, guint i)
 {
   guint file = 0;
 
-  while (((const SafeguardCaseFile *)self->all->files->pdata[file])->end_row <= self->places[i])
+  while (((const SafeguardCaseFile *)self->all->files->pdata[file])->end_row <= place_at (self, i))
     file++;
 
   return file;
@@ -74,6 +80,14 @@ has_last_day (const Counter *self, guint file, SafeguardActivityKind kind)
          || safeguard_case_year_has (&cover->sure, self->period.to);
 }
 
+/* The calendar is asked only in the days around that birthday. */
+static gboolean
+has_turned (SafeguardDayNumber birth, guint years, SafeguardDayNumber day)
+{
+  return birth + 366 * years <= day
+         || (birth + 365 * years <= day && safeguard_case_add_months (birth, 12 * years) <= day);
+}
+
 static guint
 find_age (const SafeguardCaseChild *child, SafeguardDayNumber day)
 {
@@ -82,8 +96,7 @@ find_age (const SafeguardCaseChild *child, SafeguardDayNumber day)
 
   if (child->birth == 0)
     return child->is_expected ? SAFEGUARD_ACTIVITY_AGES : NO_AGE;
-  while (band < G_N_ELEMENTS (birthdays)
-         && safeguard_case_add_months (child->birth, 12 * birthdays[band]) <= day)
+  while (band < G_N_ELEMENTS (birthdays) && has_turned (child->birth, birthdays[band], day))
     band++;
 
   return SAFEGUARD_ACTIVITY_AGES + band;
@@ -115,7 +128,7 @@ find_category (const Counter *self, const SafeguardCaseRow *plan, SafeguardActiv
       if (row_at (self, i)->kind != SAFEGUARD_CASE_PLAN || row_at (self, i)->from != plan->from)
         continue;
 
-      guint said = safeguard_case_rows_get_category (self->all, self->places[i],
+      guint said = safeguard_case_rows_get_category (self->all, place_at (self, i),
                                                      kind != SAFEGUARD_ACTIVITY_PLANS_BEGUN);
       guint file = file_of (self, i);
       guint rank = ((const SafeguardCaseFile *)self->all->files->pdata[file])->year
@@ -233,10 +246,11 @@ count_children (Counter *self)
   g_autofree guint32 *starts = NULL;
   g_autofree guint32 *order = safeguard_case_rows_order (all, &starts);
 
+  self->order = order;
   for (guint32 child = 0; child < all->ids->len; child++)
     {
       self->child = &g_array_index (all->children, SafeguardCaseChild, child);
-      self->places = order + starts[child];
+      self->first = starts[child];
       self->n_places = starts[child + 1] - starts[child];
       g_array_set_size (self->rows, self->n_places);
       for (guint i = 0; i < self->n_places; i++)

@@ -87,10 +87,17 @@ check_day (SafeguardCaseRows *self,
 static void
 check_days (SafeguardCaseRows *self, SafeguardCaseFrame *frame, const SafeguardCaseSpot *spot)
 {
-  for (guint i = 0; i < SAFEGUARD_CASE_FIELD_REFERENCE_DAY; i++)
-    if (safeguard_case_frame_get (frame, (SafeguardCaseField)i) != 0
-        && safeguard_case_field_says ((SafeguardCaseField)i) == SAFEGUARD_CASE_SAYS_DAY)
-      check_day (self, frame, spot, (SafeguardCaseField)i);
+  guint64 left = frame->has & (SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_REFERENCE_DAY) - 1);
+
+  /* It has few of them. */
+  for (; left != 0; left &= left - 1)
+    {
+      SafeguardCaseField field = (SafeguardCaseField)__builtin_ctzll (left);
+
+      if (safeguard_case_frame_get (frame, field) != 0
+          && safeguard_case_field_says (field) == SAFEGUARD_CASE_SAYS_DAY)
+        check_day (self, frame, spot, field);
+    }
 }
 
 /* --- one after another */

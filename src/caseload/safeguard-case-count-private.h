@@ -30,9 +30,16 @@ void safeguard_case_rows_judge (SafeguardCaseRows *self,
                                 GArray *tallies,
                                 const guint32 *group_of,
                                 SafeguardCaseCounting *counting);
-/* The places of the rows, those of each child together; @starts: where each child's begin in that
- * order. Both (transfer full). */
+/* The places of the rows, those of each child together; NULL where they stand so, as in one return.
+ * @starts: where each child's begin in that order. Both (transfer full). */
 guint32 *safeguard_case_rows_order (const SafeguardCaseRows *self, guint32 **starts);
+
+static inline guint32
+safeguard_case_order_get (const guint32 *order, guint32 i)
+{
+  return order != NULL ? order[i] : i;
+}
+
 /* From which on the files have every review of a looked-after child. */
 SafeguardDayNumber safeguard_case_rows_find_reviews (const SafeguardCaseRows *self);
 /* The latest visit or review of a child, if it came after @until, hides those before it: @reach, as

@@ -293,18 +293,26 @@ count (const SafeguardCaseRow *row, guint first, gpointer data)
 guint32 *
 safeguard_case_rows_order (const SafeguardCaseRows *self, guint32 **starts)
 {
+  const SafeguardCaseRow *rows = (const SafeguardCaseRow *)(void *)self->rows->data;
   guint32 n_children = self->ids->len;
-  guint32 *order = g_new (guint32, (gsize)self->rows->len + 1);
-  g_autofree guint32 *next = g_new (guint32, (gsize)n_children + 1);
+  gboolean in_order = TRUE;
 
   *starts = g_new0 (guint32, (gsize)n_children + 2);
   for (guint i = 0; i < self->rows->len; i++)
-    (*starts)[g_array_index (self->rows, SafeguardCaseRow, i).child + 1]++;
+    {
+      (*starts)[rows[i].child + 1]++;
+      in_order = in_order && (i == 0 || rows[i - 1].child <= rows[i].child);
+    }
   for (guint i = 0; i < n_children; i++)
     (*starts)[i + 1] += (*starts)[i];
-  memcpy (next, *starts, sizeof (guint32) * ((gsize)n_children + 1));
+  if (in_order)
+    return NULL;
+
+  guint32 *order = g_new (guint32, self->rows->len);
+  g_autofree guint32 *next = g_memdup2 (*starts, sizeof (guint32) * n_children);
+
   for (guint i = 0; i < self->rows->len; i++)
-    order[next[g_array_index (self->rows, SafeguardCaseRow, i).child]++] = i;
+    order[next[rows[i].child]++] = i;
 
   return order;
 }
@@ -418,7 +426,9 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
     {
       g_array_set_size (rows, 0);
       for (guint32 i = starts[child]; i < starts[child + 1]; i++)
-        g_array_append_vals (rows, &g_array_index (self->rows, SafeguardCaseRow, order[i]), 1);
+        g_array_append_vals (
+            rows,
+            &g_array_index (self->rows, SafeguardCaseRow, safeguard_case_order_get (order, i)), 1);
       memcpy (counter.reach, reach, sizeof reach);
       safeguard_case_rows_find_hidden (self, rows, year->to, counter.reach);
       n_lost[safeguard_case_rows_gather (self, child, rows, year->to)]++;

@@ -84,7 +84,8 @@ safeguard_case_rows_gather (const SafeguardCaseRows *self,
                             SafeguardDayNumber until)
 {
   const SafeguardCaseChild *known = &g_array_index (self->children, SafeguardCaseChild, child);
-  SafeguardDayNumber adult = known->birth != 0 ? safeguard_case_add_months (known->birth, 216) : 0;
+  gboolean may_be_adult = known->birth != 0 && known->birth + 18 * 365 <= until;
+  SafeguardDayNumber adult = may_be_adult ? safeguard_case_add_months (known->birth, 216) : 0;
   gboolean in_need = is_lost (known->told, self->need_year, until);
   gboolean lost = !in_need && end_lost (self, rows, until);
 

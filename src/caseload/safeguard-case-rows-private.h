@@ -33,11 +33,11 @@ typedef struct
   SafeguardDayNumber ended_by_death; /* a case or care did, which is then or later */
   guint16 authority;                 /* of the return that has it first; 0: no file says */
   guint16 told;                      /* the last financial year of which a file tells of it */
-  guint16 in_return;                 /* the latest return that has it, from 1, ... */
-  guint16 referrals;                 /* ... and how many of its referrals were read there */
-  guint8 shares_id;                  /* with a child of another authority */
-  guint8 has_two_births;
-  guint8 is_expected; /* a file has the day on which it is to be born */
+  guint16 referrals;                 /* how many of them were read ... */
+  guint8 in_return;                  /* ... in the latest return that has it, from 1 */
+  guint shares_id : 1;               /* with a child of another authority */
+  guint has_two_births : 1;
+  guint is_expected : 1; /* a file has the day on which it is to be born */
 } SafeguardCaseChild;
 
 /* Under the column by which children are put together. */
@@ -89,7 +89,7 @@ typedef struct
   char *by;               /* the column by which children are put together; NULL: none */
   gboolean has_by;        /* some file has it */
   GPtrArray *names;       /* of the columns that files have, for one that none has */
-  GArray *marks;          /* of SafeguardCaseMark */
+  GArray *marks;          /* of SafeguardCaseMark; NULL once all is checked */
   SafeguardCaseSpot spot; /* of the frame that was checked last */
   guint told_line;        /* of the file that is read: the last of which something was told */
   GArray *groups;         /* of SafeguardCaseGroup, by child */

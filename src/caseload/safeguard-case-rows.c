@@ -70,7 +70,7 @@ safeguard_case_rows_free (SafeguardCaseRows *self)
   g_hash_table_unref (self->lives);
   g_ptr_array_unref (self->broken);
   g_ptr_array_unref (self->names);
-  g_array_unref (self->marks);
+  g_clear_pointer (&self->marks, g_array_unref);
   g_string_chunk_free (self->texts);
   g_free (self->authority);
   g_free (self->by);

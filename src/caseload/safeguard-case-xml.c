@@ -246,7 +246,7 @@ take_id (Reading *self)
   self->is_again = known->in_return == self->rows->n_returns + 1;
   if (!self->is_again)
     {
-      known->in_return = (guint16)(self->rows->n_returns + 1);
+      known->in_return = (guint8)(self->rows->n_returns + 1);
       known->referrals = 0;
       self->n_children++;
     }

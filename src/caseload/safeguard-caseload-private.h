@@ -89,6 +89,9 @@ GPtrArray *safeguard_caseload_list_uncovered (const SafeguardCaseload *self);
 /* What "soon" is wherever it is not asked for, in working days. */
 #define SAFEGUARD_CASE_SOON 10
 
+/* The first @most of the duties that were @found, as SafeguardDeadline; (transfer full). */
+GListModel *
+safeguard_caseload_list_deadlines (SafeguardCaseload *self, const GPtrArray *found, guint most);
 /* Of borrowed SafeguardCaseDuty, the earliest due first; (transfer container). */
 GPtrArray *safeguard_caseload_find_overdue (SafeguardCaseload *self);
 GPtrArray *safeguard_caseload_find_due_within (SafeguardCaseload *self, guint working_days);

@@ -364,7 +364,9 @@ static void
 judge (SafeguardCaseload *self)
 {
   self->groups = g_ptr_array_new ();
-  self->duties = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseDuty));
+  /* With room for most from the start: what grows by doubling leaves holes behind. */
+  self->duties
+      = g_array_sized_new (FALSE, FALSE, sizeof (SafeguardCaseDuty), self->rows->rows->len / 2);
   self->tallies = g_array_new (FALSE, TRUE, sizeof (SafeguardTally));
 
   g_autofree guint32 *group_of = find_groups (self, self->groups);
@@ -532,6 +534,8 @@ finish (SafeguardCaseload *self, const SafeguardCaseSaid *said, GError **error)
   if (self->rows->by != NULL)
     g_array_set_size (self->rows->groups, self->rows->ids->len);
   safeguard_case_rows_check_whole (self->rows, said->year == NULL ? self->year.to : 0);
+  /* All faults are told, and the duties need the room. */
+  g_clear_pointer (&self->rows->marks, g_array_unref);
   judge (self);
 
   return TRUE;
@@ -883,12 +887,12 @@ safeguard_caseload_find_counted (SafeguardCaseload *self, SafeguardMeasureKind k
   return counting.found[kind];
 }
 
-static GListModel *
-list_deadlines (SafeguardCaseload *self, GPtrArray *found)
+GListModel *
+safeguard_caseload_list_deadlines (SafeguardCaseload *self, const GPtrArray *found, guint most)
 {
   GPtrArray *deadlines = g_ptr_array_new_with_free_func (g_object_unref);
 
-  for (guint i = 0; i < found->len; i++)
+  for (guint i = 0; i < MIN (found->len, most); i++)
     {
       const SafeguardCaseDuty *duty = g_ptr_array_index (found, i);
       const char *child = g_ptr_array_index (self->rows->ids, duty->child);
@@ -918,7 +922,7 @@ safeguard_caseload_get_overdue (SafeguardCaseload *self)
 
   g_autoptr (GPtrArray) overdue = safeguard_caseload_find_overdue (self);
 
-  return list_deadlines (self, overdue);
+  return safeguard_caseload_list_deadlines (self, overdue, G_MAXUINT);
 }
 
 /**
@@ -939,7 +943,7 @@ safeguard_caseload_get_due_within (SafeguardCaseload *self, guint working_days)
 
   g_autoptr (GPtrArray) soon = safeguard_caseload_find_due_within (self, working_days);
 
-  return list_deadlines (self, soon);
+  return safeguard_caseload_list_deadlines (self, soon, G_MAXUINT);
 }
 
 /**

@@ -111,12 +111,16 @@ static const SafeguardColumn deadline_columns[]
 /* --- pages */
 
 static void
-print_deadlines (SafeguardPage *page, const char *heading, GListModel *deadlines, guint most)
+print_deadlines (SafeguardPage *page,
+                 const char *heading,
+                 SafeguardCaseload *caseload,
+                 const GPtrArray *duties,
+                 guint most)
 {
   g_autoptr (GPtrArray) rows = g_ptr_array_new_with_free_func ((GDestroyNotify)json_object_unref);
-  guint n = g_list_model_get_n_items (deadlines);
+  g_autoptr (GListModel) deadlines = safeguard_caseload_list_deadlines (caseload, duties, most);
 
-  for (guint i = 0; i < MIN (n, most); i++)
+  for (guint i = 0; i < g_list_model_get_n_items (deadlines); i++)
     add_deadline (rows, safeguard_list_peek (deadlines, i));
   safeguard_page_table (page, heading, deadline_columns, rows);
 }
@@ -354,9 +358,9 @@ print_activity (const SafeguardCommand *command, SafeguardCaseload *caseload, Sa
 static void
 print_page (SafeguardCommand *command, SafeguardCaseload *caseload, SafeguardPage *page)
 {
-  g_autoptr (GListModel) overdue = safeguard_caseload_get_overdue (caseload);
-  g_autoptr (GListModel) soon = safeguard_caseload_get_due_within (caseload, SAFEGUARD_CASE_SOON);
-  guint n = g_list_model_get_n_items (overdue);
+  g_autoptr (GPtrArray) overdue = safeguard_caseload_find_overdue (caseload);
+  g_autoptr (GPtrArray) soon = safeguard_caseload_find_due_within (caseload, SAFEGUARD_CASE_SOON);
+  guint n = overdue->len;
 
   print_heading (page, caseload);
   print_unknown (page, caseload, FALSE);
@@ -366,14 +370,14 @@ print_page (SafeguardCommand *command, SafeguardCaseload *caseload, SafeguardPag
     print_activity (command, caseload, page);
   if (command->overdue)
     {
-      print_deadlines (page, "Overdue", overdue, G_MAXUINT);
-      print_deadlines (page, "Due within ten working days", soon, G_MAXUINT);
+      print_deadlines (page, "Overdue", caseload, overdue, G_MAXUINT);
+      print_deadlines (page, "Due within ten working days", caseload, soon, G_MAXUINT);
     }
   if (!command->measures && !command->activity && !command->overdue)
     {
       print_summary (page, caseload);
       print_deadlines (page, n > A_FEW ? "Longest overdue (--overdue lists all)" : "Overdue",
-                       overdue, A_FEW);
+                       caseload, overdue, A_FEW);
     }
 }
 

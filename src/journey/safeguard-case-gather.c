@@ -10,6 +10,18 @@ row_at (GArray *rows, guint i)
   return &g_array_index (rows, SafeguardCaseRow, i);
 }
 
+/* Most steps leave the rows of most children in order. */
+static void
+sort (GArray *rows, GCompareFunc compare)
+{
+  for (guint i = 1; i < rows->len; i++)
+    if (compare (row_at (rows, i - 1), row_at (rows, i)) > 0)
+      {
+        g_array_sort (rows, compare);
+        return;
+      }
+}
+
 /* What comes later is not known yet. */
 static void
 leave_out_later (GArray *rows, SafeguardDayNumber until)
@@ -174,16 +186,16 @@ safeguard_case_gather (GArray *rows, SafeguardDayNumber until)
 {
   leave_out_later (rows, until);
   safeguard_case_join_returns (rows);
-  g_array_sort (rows, compare_things);
+  sort (rows, compare_things);
   safeguard_case_find_copies (rows);
   safeguard_case_find_starts (rows);
-  g_array_sort (rows, compare_things);
+  sort (rows, compare_things);
   merge_alike (rows);
   join_episodes (rows);
-  g_array_sort (rows, compare_things);
+  sort (rows, compare_things);
   merge_alike (rows);
   safeguard_case_join_overlaps (rows);
-  g_array_sort (rows, compare_things);
+  sort (rows, compare_things);
   number_referrals (rows);
   for (guint i = 0; i < rows->len; i++)
     {
@@ -193,5 +205,5 @@ safeguard_case_gather (GArray *rows, SafeguardDayNumber until)
         row->episode = find_referral (rows, row->from);
     }
   safeguard_case_join_conferences (rows);
-  g_array_sort (rows, compare_episodes);
+  sort (rows, compare_episodes);
 }

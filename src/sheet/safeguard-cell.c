@@ -471,6 +471,10 @@ safeguard_cell_read_day (const char *text,
                          gboolean month_first,
                          SafeguardDayNumber *out)
 {
+  /* Most are written as 2023-09-11. */
+  if (length == 10 && text[4] == '-' && text[7] == '-'
+      && read_date (text, length, month_first, out))
+    return TRUE;
   length = measure_without_london (text, length);
 
   return read_day_and_time (text, length, month_first, out)

@@ -169,15 +169,37 @@ parse (SafeguardMarkup *self, const char *text, gsize length)
   return self->error == NULL;
 }
 
+/* Past ASCII without a NUL, eight bytes at a time: a return is little else. */
+static const char *
+skip_ascii (const char *text, const char *end)
+{
+  const guint64 each = G_GUINT64_CONSTANT (0x0101010101010101);
+
+  for (guint64 eight; end - text >= (gssize)sizeof eight; text += sizeof eight)
+    {
+      memcpy (&eight, text, sizeof eight);
+      if (((eight | (eight - each)) & (0x80 * each)) != 0)
+        break;
+    }
+
+  return text;
+}
+
 /* How much of the text is whole characters of UTF-8. GLib's reader may only be given those: of a
  * name that has others it complains twice, which is an error of the program. */
 static gsize
 measure_whole (const char *text, gsize length, gboolean *good)
 {
-  const char *end;
+  const char *end = text, *last = text + length;
 
-  *good = g_utf8_validate (text, (gssize)length, &end)
-          || (*end != '\0' && g_utf8_get_char_validated (end, text + length - end) == (gunichar)-2);
+  /* A little at a time, so that one accent does not slow down all behind it. */
+  for (const char *from = NULL; end != from;)
+    {
+      from = skip_ascii (end, last);
+      g_utf8_validate (from, MIN (last - from, 64), &end);
+    }
+  *good = end == last
+          || (*end != '\0' && g_utf8_get_char_validated (end, last - end) == (gunichar)-2);
 
   return (gsize)(end - text);
 }

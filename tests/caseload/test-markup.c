@@ -196,6 +196,32 @@ test_encodings (void)
     }
 }
 
+/* Text is checked many bytes at a time: wherever among them a letter or a NUL stands. */
+static void
+test_each_place (void)
+{
+  static const char *const letters[][2]
+      = {{"\xf0\x9f\x8c\xb3", "\xf0\x9f\x8c\xb3"}, {"\xeb", "\xc3\xab"}, {"\x80", "\xe2\x82\xac"}};
+
+  for (gsize n = 0; n < 140; n++)
+    for (guint i = 0; i < G_N_ELEMENTS (letters); i++)
+      {
+        g_autofree char *between = g_strnfill (n, 'a');
+        g_autofree char *text
+            = g_strdup_printf (RETURN_OF ("\xc3\xa9%s%s1"), between, letters[i][0]);
+        g_autofree char *expected = g_strdup_printf ("\xc3\xa9%s%s1 :5", between, letters[i][1]);
+        gsize length = strlen (text);
+        g_autofree char *found = read_return (text, length);
+
+        g_assert_cmpstr (found, ==, expected);
+        *strstr (text, letters[i][0]) = '\0';
+
+        g_autofree char *refused = read_return (text, length);
+
+        g_assert_cmpstr (refused, ==, "malformed-text");
+      }
+}
+
 /* --- size */
 
 /* A return that has @n times @part before its child, between @before and @behind. */
@@ -289,6 +315,7 @@ main (int argc, char **argv)
       g_test_add_data_func (name, &written[i], test_written);
     }
   g_test_add_func ("/caseload/markup/encodings", test_encodings);
+  g_test_add_func ("/caseload/markup/each-place", test_each_place);
   g_test_add_func ("/caseload/markup/long", test_long);
   g_test_add_func ("/caseload/markup/deep", test_deep);
   g_test_add_func ("/caseload/markup/lines", test_lines);

@@ -156,6 +156,16 @@ class Activity(unittest.TestCase):
             csv.writer(file).writerows(rows)
         return path
 
+    def test_the_days_around_each_birthday(self):
+        days = ('2024-02-28', '2024-02-29', '2023-06-01')
+        born = [(day, str(datetime.date(int(day[:4]) - years, int(day[5:7]), 1) + datetime.timedelta(n)))
+                for day in days for years in (0, 1, 5, 10, 16) for n in range(-20, 45)]
+        path = self.folder / 'census.xml'
+        path.write_text(write_census([
+            {'id': f'C{i}', 'born': birth, 'referred': day, 'closed': day, 'assessed': day, 'enquiry': None,
+             'plan': None} for i, (day, birth) in enumerate(born) if not birth.endswith('02-29')], 2024))
+        self.assertEqual(self.numbers(self.rows(path)), dict(recount([path], '2023-04-01', '2024-03-31')))
+
     @unittest.skipUnless(SAMPLE.is_dir(), 'the sample files are not there')
     def test_the_sample(self):
         census = SAMPLE / 'cin-census.xml'
