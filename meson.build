@@ -69,6 +69,11 @@ add_project_arguments(cc.get_supported_arguments([
   language: 'c',
 )
 
+# As GLib 2.76 and later do by themselves. Public functions check their arguments all the same, and the sanitizers' build
+# keeps every check.
+if get_option('buildtype') != 'debug' and get_option('b_sanitize') == 'none'
+  add_project_arguments('-DG_DISABLE_CAST_CHECKS', language: 'c')
+endif
 # GLib's macro for an error with private data casts its bytes.
 if cc.get_id() == 'clang'
   add_project_arguments('-Wno-cast-align', language: 'c')
