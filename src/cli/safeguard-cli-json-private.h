@@ -5,7 +5,8 @@
 
 #include "safeguard-request-private.h"
 
-/* What @write writes of @item, as a tree. (transfer full) */
+/* What @write writes of @item, as a tree. Equal values are one node, here and below: replace a
+ * member, and never change its node. (transfer full) */
 JsonNode *safeguard_json_build (SafeguardWriteItem write, gpointer item);
 /* The answer to @request, or its refusal for @failure unless that is NULL. (transfer full) */
 JsonNode *safeguard_json_ask (SafeguardDoor *door,

@@ -28,10 +28,13 @@ attach (Building *self, JsonNode *node)
 
   if (around == NULL)
     self->root = node;
-  else if (JSON_NODE_HOLDS_OBJECT (around))
-    json_object_set_member (json_node_get_object (around), self->name->str, node);
-  else
+  else if (JSON_NODE_HOLDS_ARRAY (around))
     json_array_add_element (json_node_get_array (around), node);
+  /* json-glib would not take it a second time. */
+  else if (json_object_get_member (json_node_get_object (around), self->name->str) == node)
+    json_node_unref (node);
+  else
+    json_object_set_member (json_node_get_object (around), self->name->str, node);
 }
 
 static void

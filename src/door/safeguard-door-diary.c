@@ -536,10 +536,16 @@ write_duties (SafeguardRequest *request,
 
   if (duties == NULL)
     return FALSE;
+  /* A record owns its ruling, and may be made to let go of it. */
+  g_object_ref (record.ruling);
   g_ptr_array_add (records, &record);
 
-  return safeguard_diary_put (diary, record.id, duties, error)
-         && write_diary (request, diary, records, window, at, builder, error);
+  gboolean good = safeguard_diary_put (diary, record.id, duties, error)
+                  && write_diary (request, diary, records, window, at, builder, error);
+
+  g_clear_object (&record.ruling);
+
+  return good;
 }
 
 gboolean
