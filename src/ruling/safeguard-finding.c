@@ -241,10 +241,10 @@ safeguard_finding_is_verified (SafeguardFinding *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_FINDING (self), FALSE);
 
-  SafeguardCitation *citation;
+  guint n = g_list_model_get_n_items (self->citations);
 
-  for (guint i = 0; (citation = safeguard_list_peek (self->citations, i)) != NULL; i++)
-    if (!safeguard_citation_is_verified (citation))
+  for (guint i = 0; i < n; i++)
+    if (!safeguard_citation_is_verified (safeguard_list_peek (self->citations, i)))
       return FALSE;
 
   return TRUE;
