@@ -11,10 +11,10 @@
 #include <string.h>
 #include <unistd.h>
 
-/* The command is linked with the inside of the library, for this one file: what a user's FILE holds
- * has to reach the reader as the bytes that they are. The reader alone knows its limits and says at
- * which byte a text stops being UTF-8, and JSON, which is what the public door takes, can carry no
- * such text. */
+/* The command is linked with the inside of the library, above all for this: what a user's FILE
+ * holds has to reach the reader as the bytes that they are. The reader alone knows its limits and
+ * says at which byte a text stops being UTF-8, and JSON, which is what the public door takes, can
+ * carry no such text. */
 #include "safeguard-authorities-private.h"
 #include "safeguard-catalogue-private.h"
 #include "safeguard-file-private.h"

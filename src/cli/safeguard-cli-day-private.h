@@ -5,14 +5,13 @@
 #include "safeguard-moment-private.h"
 
 /* The only clock that is read, which is London's, for questions that name no day: "2026-12-18", the
- * same day in so many years, and "2026-12-18T14:30+00:00". (transfer full); NULL where the time
- * zone is not installed */
+ * same day in so many years, and "2026-12-18T14:30+00:00". (transfer full) */
 char *safeguard_cli_today (void);
 char *safeguard_cli_in_years (int years);
 char *safeguard_cli_now (void);
 /* No moment if the clock is set outside the calendar. */
 SafeguardMoment safeguard_cli_this_minute (void);
-/* Today as a number; 0 where the time zone is not installed. */
+/* Today as a number; 0 if the clock is set outside the calendar. */
 SafeguardDayNumber safeguard_cli_today_number (void);
 /* Which day a weekday is, or a day without its year. */
 typedef enum
