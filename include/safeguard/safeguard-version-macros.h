@@ -44,3 +44,12 @@
  * Since: 1.2
  */
 #define SAFEGUARD_AVAILABLE_IN_1_2 SAFEGUARD_EXTERN
+
+/**
+ * SAFEGUARD_AVAILABLE_IN_1_3:
+ *
+ * Marks a symbol that was added in version 1.3 of the library.
+ *
+ * Since: 1.3
+ */
+#define SAFEGUARD_AVAILABLE_IN_1_3 SAFEGUARD_EXTERN

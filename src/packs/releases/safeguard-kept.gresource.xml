@@ -4,5 +4,6 @@
 <gresources>
   <gresource prefix="/org/safeguard/releases">
     <file alias="2026.12.23">2026.12.23.zip</file>
+    <file alias="2026.12.26">2026.12.26.zip</file>
   </gresource>
 </gresources>
