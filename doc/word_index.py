@@ -25,7 +25,7 @@ those of the looked-after return.
 
 '''
 STEPS = {
-    'danger': 'Ring 999', 'enquiries': 'Significant harm is likely', 'sign': 'Ask about harm',
+    'danger': 'Ring 999', 'enquiries': 'Refer at once', 'sign': 'Ask about harm',
     'need': 'A child in need', 'help': 'Early help', 'none': 'Starts nothing by itself',
 }
 EITHER = '''
@@ -88,8 +88,8 @@ def page(lexicon: typing.Any, lists: Lists) -> str:
     text, taken = HEAD, {}
     for step, title in STEPS.items():
         text += f'## {title}\n\n| Taken for | For example | Short words | Codes |\n| --- | --- | --- | --- |\n'
-        for fact, leads, _, words in lists.facts:
-            if leads != step:
+        for fact, leads, _, _, words in lists.facts:
+            if leads != step or fact.startswith('hint-'):
                 continue
             codes = codes_of(lists, fact)
             short = codes.pop('short', [])

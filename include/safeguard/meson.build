@@ -56,6 +56,7 @@ safeguard_headers = files(
   'safeguard-shares.h',
   'safeguard-stage.h',
   'safeguard-statistics.h',
+  'safeguard-suggestion.h',
   'safeguard-summary.h',
   'safeguard-thresholds.h',
   'safeguard-timescale.h',

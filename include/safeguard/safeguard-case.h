@@ -23,6 +23,9 @@ gboolean safeguard_case_add_absent (SafeguardCase *self, const char *fact, GErro
 SAFEGUARD_AVAILABLE_IN_1_2
 gboolean safeguard_case_add_note (SafeguardCase *self, const char *note, GError **error);
 
+SAFEGUARD_AVAILABLE_IN_1_3
+gboolean safeguard_case_reject_suggestion (SafeguardCase *self, const char *fact, GError **error);
+
 SAFEGUARD_AVAILABLE_IN_1_0
 gboolean
 safeguard_case_set_number (SafeguardCase *self, const char *fact, gint64 value, GError **error);

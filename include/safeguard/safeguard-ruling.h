@@ -72,4 +72,7 @@ char *safeguard_ruling_to_json (SafeguardRuling *self) G_GNUC_WARN_UNUSED_RESULT
 SAFEGUARD_AVAILABLE_IN_1_1
 char *safeguard_ruling_to_svg (SafeguardRuling *self) G_GNUC_WARN_UNUSED_RESULT;
 
+SAFEGUARD_AVAILABLE_IN_1_3
+GListModel *safeguard_ruling_get_suggestions (SafeguardRuling *self) G_GNUC_WARN_UNUSED_RESULT;
+
 G_END_DECLS

@@ -32,6 +32,7 @@
 #include <safeguard/safeguard-judgement.h>
 #include <safeguard/safeguard-concern.h>
 #include <safeguard/safeguard-level-ruling.h>
+#include <safeguard/safeguard-suggestion.h>
 #include <safeguard/safeguard-summary.h>
 #include <safeguard/safeguard-thresholds.h>
 #include <safeguard/safeguard-local-decision.h>
@@ -102,6 +103,7 @@
 #include <safeguard/safeguard-shares.h>
 #include <safeguard/safeguard-stage.h>
 #include <safeguard/safeguard-statistics.h>
+#include <safeguard/safeguard-suggestion.h>
 #include <safeguard/safeguard-summary.h>
 #include <safeguard/safeguard-thresholds.h>
 #include <safeguard/safeguard-timescale.h>

@@ -371,7 +371,7 @@ safeguard_note_tell_harm (SafeguardNote *self, const char *text)
 
       if ((one->said == SAFEGUARD_SAID_PRESENT || one->said == SAFEGUARD_SAID_DOUBTED)
           && one->meaning->leads_to >= SAFEGUARD_LEADS_TO_SIGN)
-        safeguard_note_tell (self, one->words, one->meaning->name, one->meaning->counts_as[0]);
+        safeguard_note_tell (self, one->words, one->meaning->name, one->meaning->fact);
     }
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-facts-private.h"
+#include "safeguard-notes-private.h"
 #include "safeguard-record-private.h"
 
 struct _SafeguardCase
@@ -9,12 +9,14 @@ struct _SafeguardCase
   SafeguardRecord parent_instance;
 
   SafeguardFacts *facts;
-  GPtrArray *doubted; /* facts that it speaks of without saying that they are so: their ids */
+  SafeguardNotes *notes; /* NULL until there is a note or a rejection */
 };
 
 struct _SafeguardCaseClass
 {
   SafeguardRecordClass parent_class;
+
+  gboolean answers_any_note; /* a note is accepted even if nothing in it is understood */
 };
 
 /* For a room's constructor. */

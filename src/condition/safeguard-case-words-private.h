@@ -4,11 +4,14 @@
 #include "safeguard-case-private.h"
 #include "safeguard-words-private.h"
 
-/* Records what a text in people's own words says: of SafeguardTaken. NULL with UNKNOWN_FACT if
- * nothing is understood, or the policy has no fact for some of it; with TOO_LARGE. (transfer full)
+/* Adds the suggestions of a note, and returns what the reader found: of SafeguardTaken. NULL with
+ * UNKNOWN_FACT if nothing is understood, or the policy has no fact for some of it; with TOO_LARGE.
+ * (transfer full)
  */
 GPtrArray *safeguard_case_take_words (SafeguardCase *self, const char *text, GError **error);
 /* The name of a fact, or else people's own words: then @taken is what was taken of them, and else
  * NULL. A name with a slip in it is refused. */
 gboolean
 safeguard_case_add_said (SafeguardCase *self, const char *said, GPtrArray **taken, GError **error);
+/* Records that there was a note in which nothing was understood. */
+void safeguard_case_add_unread_note (SafeguardCase *self);

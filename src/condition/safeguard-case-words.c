@@ -5,11 +5,13 @@
 
 #include "safeguard-nearest-private.h"
 
-/* What people write in their own words, as facts of whatever policy the case is judged by. */
+/* Adds people's own words to a case, as suggestions. */
 
 #define MOST_OF_A_PHRASE 5
+/* A shorter text that is not understood may be the wrong name for a fact. */
+#define MIN_WORDS_OF_A_NOTE 5
 
-/* What a meaning counts as where the policy has none of its facts. */
+/* A policy can act on a hint only if it has this fact. */
 static const char *
 get_stand_in (SafeguardLeadsTo leads_to)
 {
@@ -36,17 +38,23 @@ is_held (const SafeguardVocabulary *vocabulary, const char *fact)
   return fact != NULL && safeguard_vocabulary_find (vocabulary, fact) != SAFEGUARD_NO_FACT;
 }
 
+static guint
+count_words (const char *text)
+{
+  guint n = 0;
+
+  for (const char *c = text; *c != '\0'; c++)
+    n += !g_ascii_isspace (*c) && (c == text || g_ascii_isspace (c[-1]));
+
+  return n;
+}
+
 /* A few words that start nothing by themselves, "lives with nan", are understood; a note in which
  * nothing else was found is not. */
 static gboolean
 is_phrase (const char *text)
 {
-  guint n = 1;
-
-  for (const char *c = text; *c != '\0'; c++)
-    n += *c == ' ';
-
-  return n <= MOST_OF_A_PHRASE;
+  return count_words (text) <= MOST_OF_A_PHRASE;
 }
 
 /* "Toddler" is understood; "toddler" beside unknown words is not, nor "3A", which may be a code. */
@@ -64,71 +72,53 @@ static gboolean
 can_take (SafeguardCase *self, const char *text, const GPtrArray *taken)
 {
   const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (self->facts);
-  gboolean understood = FALSE;
+  const SafeguardCaseClass *klass = (SafeguardCaseClass *)G_OBJECT_GET_CLASS (self);
+  gboolean understood = klass->answers_any_note && count_words (text) >= MIN_WORDS_OF_A_NOTE;
 
   for (guint i = 0; i < taken->len; i++)
     {
       const SafeguardTaken *one = g_ptr_array_index (taken, i);
       const SafeguardMeaning *meaning = one->meaning;
 
-      if (meaning->leads_to != SAFEGUARD_LEADS_TO_NONE
-          && !is_held (vocabulary, meaning->counts_as[0])
+      if (meaning->leads_to != SAFEGUARD_LEADS_TO_NONE && !is_held (vocabulary, meaning->fact)
           && !is_held (vocabulary, get_stand_in (meaning->leads_to)))
         return FALSE;
       understood = understood || meaning->leads_to != SAFEGUARD_LEADS_TO_NONE
+                   || is_held (vocabulary, meaning->fact)
                    || (strcmp (meaning->id, "age") == 0 ? is_an_age (text, one) : is_phrase (text));
     }
 
   return understood;
 }
 
-/* What the text denies, dates or doubts counts neither way, and is asked about. */
-static void
-take_fact (SafeguardCase *self, const char *fact, SafeguardSaid said)
+static SafeguardNotes *
+ensure_notes (SafeguardCase *self)
 {
-  const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (self->facts);
-  int index = safeguard_vocabulary_find (vocabulary, fact);
+  if (self->notes == NULL)
+    self->notes = safeguard_notes_new ();
 
-  if (index == SAFEGUARD_NO_FACT
-      || safeguard_vocabulary_get_fact (vocabulary, (guint)index)->type != SAFEGUARD_FACT_FLAG)
-    return;
-  if (said != SAFEGUARD_SAID_PRESENT)
-    g_ptr_array_add (self->doubted, g_strdup (fact));
-  else
-    {
-      /* What somebody tells stands against a "no": what is feared counts. */
-      safeguard_facts_clear (self->facts, (guint)index);
-      safeguard_facts_set_flag (self->facts, (guint)index, TRUE, NULL);
-    }
+  return self->notes;
 }
 
 static void
-take_meaning (SafeguardCase *self, const SafeguardTaken *taken)
+add_reading (SafeguardCase *self,
+             const char *text,
+             const GPtrArray *taken,
+             const SafeguardNoteTraits *traits)
 {
-  const char *const *facts = taken->meaning->counts_as;
-  const char *stand_in = get_stand_in (taken->meaning->leads_to);
+  SafeguardNotes *notes = ensure_notes (self);
+  int age = notes->age < 0 ? safeguard_words_read_age (text) : -1;
 
-  if (taken->said == SAFEGUARD_SAID_IN_A_TALE)
-    return;
-  for (guint i = 0; facts[i] != NULL; i++)
-    take_fact (self, facts[i], taken->said);
-  if (stand_in != NULL && !is_held (safeguard_facts_get_vocabulary (self->facts), facts[0]))
-    take_fact (self, stand_in, taken->said);
-}
-
-/* Who is grown up may be a parent: an age that would speak of no child is not taken from a text. */
-static void
-take_age (SafeguardCase *self, const char *text)
-{
-  const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (self->facts);
-  int fact = safeguard_vocabulary_find (vocabulary, "age"), age;
-
-  if (fact == SAFEGUARD_NO_FACT || safeguard_facts_is_known (self->facts, (guint)fact)
-      || safeguard_vocabulary_get_fact (vocabulary, (guint)fact)->type != SAFEGUARD_FACT_NUMBER)
-    return;
-  age = safeguard_words_read_age (text);
+  safeguard_notes_add (notes, safeguard_facts_get_vocabulary (self->facts), taken, traits);
+  /* An adult's age is probably a parent's. */
   if (age >= 0 && age < 18)
-    safeguard_facts_set_number (self->facts, (guint)fact, age, NULL);
+    notes->age = age;
+}
+
+void
+safeguard_case_add_unread_note (SafeguardCase *self)
+{
+  ensure_notes (self)->has_text = TRUE;
 }
 
 GPtrArray *
@@ -142,7 +132,8 @@ safeguard_case_take_words (SafeguardCase *self, const char *text, GError **error
       return NULL;
     }
 
-  g_autoptr (GPtrArray) taken = safeguard_words_read (text);
+  SafeguardNoteTraits traits;
+  g_autoptr (GPtrArray) taken = safeguard_words_read_note (text, &traits);
 
   if (!can_take (self, text, taken))
     {
@@ -150,9 +141,7 @@ safeguard_case_take_words (SafeguardCase *self, const char *text, GError **error
                            "nothing in these words is a fact that the policy declares");
       return NULL;
     }
-  for (guint i = 0; i < taken->len; i++)
-    take_meaning (self, g_ptr_array_index (taken, i));
-  take_age (self, text);
+  add_reading (self, text, taken, &traits);
 
   return g_steal_pointer (&taken);
 }
@@ -188,14 +177,16 @@ refuse_words (const char *said, GError *unread, GError *failure, GError **error)
     g_propagate_error (error, g_error_copy (failure));
 }
 
-/* "baby with a bruise" is what a policy calls one of its facts too. (transfer full); NULL: @said is
- * an id, however it is spelt, or one word. */
+/* Suggests the fact for which a pack lists @said as another name, such as "baby with a bruise".
+ * Returns NULL if @said is one word, or an id in any spelling. (transfer full) */
 static GPtrArray *
-tell_other_name (const SafeguardVocabulary *vocabulary, const char *said)
+take_other_name (SafeguardCase *self, const char *said)
 {
+  const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (self->facts);
   int fact = strchr (said, ' ') != NULL ? safeguard_vocabulary_understand (vocabulary, said) : -1;
 
-  if (fact < 0)
+  if (fact < 0
+      || safeguard_vocabulary_get_fact (vocabulary, (guint)fact)->type != SAFEGUARD_FACT_FLAG)
     return NULL;
 
   const char *id = safeguard_vocabulary_get_ids (vocabulary)[fact];
@@ -205,8 +196,15 @@ tell_other_name (const SafeguardVocabulary *vocabulary, const char *said)
     return NULL;
 
   g_autofree char *name = safeguard_vocabulary_name_fact (vocabulary, (guint)fact);
+  GPtrArray *taken = safeguard_words_take_as_name (said, id, name);
+  SafeguardNoteTraits traits;
+  g_autoptr (GPtrArray) read = safeguard_words_read_note (said, &traits);
 
-  return safeguard_words_take_as_name (said, id, name);
+  traits.is_plain_danger = ((SafeguardTaken *)g_ptr_array_index (taken, 0))->meaning->leads_to
+                           == SAFEGUARD_LEADS_TO_DANGER;
+  add_reading (self, said, taken, &traits);
+
+  return taken;
 }
 
 gboolean
@@ -215,18 +213,13 @@ safeguard_case_add_said (SafeguardCase *self, const char *said, GPtrArray **take
   const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (self->facts);
   g_autoptr (GError) failure = NULL, unread = NULL;
 
-  *taken = NULL;
+  *taken = take_other_name (self, said);
   /* To look for the nearest name takes longer than to read a note. */
   if ((strchr (said, ' ') != NULL || (strchr (said, '-') == NULL && safeguard_words_have (said)))
       && safeguard_vocabulary_understand (vocabulary, said) < 0)
     *taken = safeguard_case_take_words (self, said, &unread);
-  if (*taken != NULL)
+  if (*taken != NULL || safeguard_case_add_present (self, said, &failure))
     return TRUE;
-  if (safeguard_case_add_present (self, said, &failure))
-    {
-      *taken = tell_other_name (vocabulary, said);
-      return TRUE;
-    }
   if (unread == NULL && !is_name (said, failure)
       && g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_FACT))
     *taken = safeguard_case_take_words (self, said, &unread);
@@ -243,14 +236,18 @@ safeguard_case_add_said (SafeguardCase *self, const char *said, GPtrArray **take
  *   baby, mum's boyfriend is violent"
  * @error: return location for an error
  *
- * Records as present what a note says to be so. What it denies, dates or doubts
- * is neither present nor absent: of a concern it is asked about.
+ * Reads a note and keeps the facts that it suggests. They stay unknown until a
+ * person confirms them with [method@Case.add_present]. In the meantime the result
+ * gives cautious advice and its summary is provisional.
+ * [method@Ruling.get_suggestions] lists the suggestions.
  *
- * Errors: %SAFEGUARD_ERROR_UNKNOWN_FACT if nothing in it is understood;
- * %SAFEGUARD_ERROR_TOO_LARGE if it is too long to be read. Nothing is recorded
- * then.
+ * A concern accepts any note of five or more words.
  *
- * Returns: %TRUE if something was understood
+ * Errors: %SAFEGUARD_ERROR_UNKNOWN_FACT if nothing in any other note is
+ * understood; %SAFEGUARD_ERROR_TOO_LARGE if the note is too long to be read. The
+ * case is then unchanged.
+ *
+ * Returns: %TRUE if the note was added
  *
  * Since: 1.2
  */
@@ -265,4 +262,41 @@ safeguard_case_add_note (SafeguardCase *self, const char *note, GError **error)
   g_autoptr (GPtrArray) taken = safeguard_case_take_words (self, note, error);
 
   return taken != NULL;
+}
+
+/**
+ * safeguard_case_reject_suggestion:
+ * @self: a case
+ * @fact: the id of a fact that a note suggests
+ * @error: return location for an error
+ *
+ * Records that the notes do not mean @fact. The fact stays unknown. To record
+ * that it is not true, use [method@Case.add_absent] as well.
+ *
+ * A note can raise the urgency without suggesting a fact. Reject "signs-of-harm"
+ * or "immediate-danger" to set that aside. A fact that is recorded as present
+ * stays present.
+ *
+ * Errors: %SAFEGUARD_ERROR_UNKNOWN_FACT if the policy has no such fact.
+ *
+ * Returns: %TRUE if the rejection was recorded
+ *
+ * Since: 1.3
+ */
+gboolean
+safeguard_case_reject_suggestion (SafeguardCase *self, const char *fact, GError **error)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_CASE (self) && self->facts != NULL, FALSE);
+  g_return_val_if_fail (fact != NULL, FALSE);
+  g_return_val_if_fail (error == NULL || *error == NULL, FALSE);
+
+  SAFEGUARD_HOLD_RECORD (self);
+  const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (self->facts);
+  int index = safeguard_vocabulary_require (vocabulary, fact, error);
+
+  if (index == SAFEGUARD_NO_FACT)
+    return FALSE;
+  safeguard_notes_reject (ensure_notes (self), safeguard_vocabulary_get_ids (vocabulary)[index]);
+
+  return TRUE;
 }

@@ -19,7 +19,7 @@ static void
 safeguard_case_finalize (GObject *object)
 {
   g_clear_pointer (&SAFEGUARD_CASE (object)->facts, safeguard_facts_free);
-  g_clear_pointer (&SAFEGUARD_CASE (object)->doubted, g_ptr_array_unref);
+  g_clear_pointer (&SAFEGUARD_CASE (object)->notes, safeguard_notes_free);
 
   G_OBJECT_CLASS (safeguard_case_parent_class)->finalize (object);
 }
@@ -33,7 +33,6 @@ safeguard_case_class_init (SafeguardCaseClass *klass)
 static void
 safeguard_case_init (SafeguardCase *self)
 {
-  self->doubted = g_ptr_array_new_with_free_func (g_free);
 }
 
 void
@@ -47,8 +46,9 @@ safeguard_case_copy_facts (SafeguardCase *self, SafeguardCase *other)
 {
   safeguard_facts_free (self->facts);
   self->facts = safeguard_facts_copy (other->facts);
-  for (guint i = 0; i < other->doubted->len; i++)
-    g_ptr_array_add (self->doubted, g_strdup (g_ptr_array_index (other->doubted, i)));
+  g_clear_pointer (&self->notes, safeguard_notes_free);
+  if (other->notes != NULL)
+    self->notes = safeguard_notes_copy (other->notes);
 }
 
 void

@@ -60,11 +60,9 @@ is_denied_beside (const SafeguardNode *node)
 static gboolean
 is_among (const SafeguardVocabulary *words, const SafeguardMeaning *danger)
 {
-  for (guint i = 0; danger->counts_as[i] != NULL; i++)
-    if (safeguard_vocabulary_find (words, danger->counts_as[i]) != SAFEGUARD_NO_FACT)
-      return TRUE;
-
-  return safeguard_vocabulary_find (words, SAFEGUARD_DANGER) != SAFEGUARD_NO_FACT;
+  return (danger->fact != NULL
+          && safeguard_vocabulary_find (words, danger->fact) != SAFEGUARD_NO_FACT)
+         || safeguard_vocabulary_find (words, SAFEGUARD_DANGER) != SAFEGUARD_NO_FACT;
 }
 
 /* "baby not breathing": in people's own words. */
@@ -372,7 +370,7 @@ safeguard_danger_read (const SafeguardVocabulary *words,
 void
 safeguard_danger_write (const SafeguardDanger *self, SafeguardJson *builder)
 {
-  static const char *const steps[] = {"danger-police", "danger-ambulance", "danger-social-care"};
+  static const char *const steps[] = {"danger-call", "danger-ambulance", "danger-social-care"};
 
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "fact", SAFEGUARD_DANGER);

@@ -179,6 +179,34 @@ keep_undated_signs (SafeguardRequest *request,
     }
 }
 
+/* The record's own reporter comes before the request's. */
+static gboolean
+add_reporter (SafeguardRequest *request,
+              const SafeguardNode *record,
+              SafeguardCase *concern,
+              GError **error)
+{
+  const SafeguardNode *own = safeguard_node_get (record, SAFEGUARD_FACT_REPORTER);
+  const SafeguardNode *node
+      = own != NULL ? own : safeguard_node_get (request->root, SAFEGUARD_FACT_REPORTER);
+  const char *role = safeguard_node_as_text (node, request->log);
+  int fact = safeguard_vocabulary_find (safeguard_facts_get_vocabulary (concern->facts),
+                                        SAFEGUARD_FACT_REPORTER);
+
+  if (role == NULL)
+    return safeguard_request_check_or_spare (request, error);
+  if (own == NULL && fact != SAFEGUARD_NO_FACT
+      && safeguard_facts_is_known (concern->facts, (guint)fact))
+    return TRUE;
+  if (safeguard_request_set_reporter (concern, role, error))
+    return TRUE;
+  if (own != NULL)
+    return safeguard_request_leave_out (request, node, error);
+  safeguard_request_locate (node, error);
+
+  return FALSE;
+}
+
 SafeguardRuling *
 safeguard_judge_concern (const SafeguardSubject *subject, GError **error)
 {
@@ -192,6 +220,7 @@ safeguard_judge_concern (const SafeguardSubject *subject, GError **error)
   g_autoptr (SafeguardConcern) concern = safeguard_concern_new (thresholds);
 
   if (!safeguard_request_fill_case (request, record, SAFEGUARD_CASE (concern), error)
+      || !add_reporter (request, record, SAFEGUARD_CASE (concern), error)
       || !safeguard_request_fill_events (request, safeguard_node_get (record, "events"),
                                          subject->policy, SAFEGUARD_RECORD (concern), error)
       || !add_judgements (request, record, thresholds, concern, error)

@@ -80,10 +80,9 @@ find_sign_in (const SafeguardStepEntry *entry)
 static const char *
 find_step_of (const SafeguardMeaning *meaning)
 {
-  const SafeguardStepEntry *entry = NULL;
+  const SafeguardStepEntry *entry
+      = meaning->fact != NULL ? safeguard_step_find_id (meaning->fact) : NULL;
 
-  for (guint i = 0; entry == NULL && meaning->counts_as[i] != NULL; i++)
-    entry = safeguard_step_find_id (meaning->counts_as[i]);
   if (entry != NULL)
     return entry->id;
 

@@ -232,6 +232,8 @@ void safeguard_request_tell_taken (SafeguardRequest *request, GPtrArray *taken);
  * nobody knows. */
 gboolean safeguard_request_read_flag (const char *text, int *answer);
 /* As "taken", if there is anything. */
+/* Records who reports the concern, from a role as people write it. */
+gboolean safeguard_request_set_reporter (SafeguardCase *record, const char *role, GError **error);
 void safeguard_request_write_taken (const SafeguardRequest *request, SafeguardJson *builder);
 /* Looks for danger in @node, on which the ruling will be silent: it is told beside the answer. */
 void safeguard_request_hear (SafeguardRequest *request, const SafeguardNode *node);

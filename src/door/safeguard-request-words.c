@@ -8,6 +8,7 @@
 #include "safeguard-document-write-private.h"
 #include "safeguard-encoding-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-reporter-private.h"
 
 /* What a record says in people's own words, as facts of the policy. */
 
@@ -35,6 +36,9 @@ safeguard_request_add_said (SafeguardRequest *request,
       && (!request->spares || strpbrk (said, "- ") != NULL
           || (taken = safeguard_case_take_words (record, said, NULL)) == NULL))
     {
+      /* Words that are left out are still a note, unless they are a misspelt id. */
+      if (request->spares && (strchr (said, ' ') != NULL || strchr (said, '-') == NULL))
+        safeguard_case_add_unread_note (record);
       g_propagate_error (error, g_steal_pointer (&failure));
       return FALSE;
     }
@@ -42,6 +46,15 @@ safeguard_request_add_said (SafeguardRequest *request,
     safeguard_request_tell_taken (request, taken);
 
   return TRUE;
+}
+
+gboolean
+safeguard_request_set_reporter (SafeguardCase *record, const char *role, GError **error)
+{
+  /* A pack's own value comes before our names for the same role. */
+  return safeguard_case_set_choice (record, SAFEGUARD_FACT_REPORTER, role, NULL)
+         || safeguard_case_set_choice (record, SAFEGUARD_FACT_REPORTER,
+                                       safeguard_reporter_understand (role), error);
 }
 
 /* --- forms and exports */
@@ -148,8 +161,8 @@ gboolean
 safeguard_request_is_told (const SafeguardNode *node)
 {
   static const char *const keys[]
-      = {"present", "absent", "facts",    "events", "judgements", "date", "id",
-         "kind",    "aware",  "notified", "score",  "at",         NULL};
+      = {"present",  "absent",   "facts", "events",   "judgements", "date", "id", "kind",
+         "rejected", "reporter", "aware", "notified", "score",      "at",   NULL};
 
   if (node->key == NULL || node->kind != SAFEGUARD_NODE_SCALAR || g_strv_contains (keys, node->key)
       || strchr (node->text, ' ') == NULL || safeguard_danger_is_denied (node->text))
@@ -201,7 +214,7 @@ says_nothing (const SafeguardTaken *taken, const GPtrArray *all)
   if (strcmp (taken->meaning->id, "age") == 0)
     return all->len > 1 && safeguard_words_read_age (taken->words) < 0;
   for (guint i = 0; i < all->len && strcmp (taken->meaning->id, "known") == 0; i++)
-    if (((SafeguardTaken *)g_ptr_array_index (all, i))->meaning->counts_as[0] != NULL)
+    if (((SafeguardTaken *)g_ptr_array_index (all, i))->meaning->fact != NULL)
       return TRUE;
 
   return FALSE;
@@ -216,7 +229,7 @@ write_taken (const SafeguardTaken *taken, SafeguardJson *builder)
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "words", taken->words);
   safeguard_json_add_text (builder, "for", taken->meaning->name);
-  safeguard_json_add_text (builder, "fact", taken->meaning->counts_as[0]);
+  safeguard_json_add_text (builder, "fact", taken->meaning->fact);
   safeguard_json_add_text (builder, "said", said[taken->said]);
   if (taken->or_else != NULL)
     safeguard_json_add_text (builder, "or_else", taken->or_else);

@@ -631,6 +631,9 @@ fill_fact (SafeguardRequest *request,
       return FALSE;
     }
 
+  if (strcmp (fact->key, SAFEGUARD_FACT_REPORTER) == 0)
+    return safeguard_request_set_reporter (record, text, error);
+
   return safeguard_case_set_choice (record, fact->key, text, error);
 }
 
@@ -643,7 +646,8 @@ fill_case (SafeguardRequest *request,
   const SafeguardNode *facts = safeguard_node_get (node, "facts");
 
   if (!fill_flags (request, node, record, "present", safeguard_case_add_present, error)
-      || !fill_flags (request, node, record, "absent", safeguard_case_add_absent, error))
+      || !fill_flags (request, node, record, "absent", safeguard_case_add_absent, error)
+      || !fill_flags (request, node, record, "rejected", safeguard_case_reject_suggestion, error))
     return FALSE;
   if (facts != NULL && safeguard_node_is_map (facts, request->log))
     SAFEGUARD_NODE_FOREACH (fact, facts)

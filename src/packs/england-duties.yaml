@@ -522,7 +522,7 @@ facts:
     name: who reports it
     ask: Who reports the concern?
     type: choice
-    values: [professional, public, teacher, nurse, police-officer, parent]
+    values: [professional, public, teacher, nurse, police-officer, parent, social-worker]
     cite: {document: working-together}
 
 thresholds:
@@ -639,6 +639,7 @@ thresholds:
       who: safeguarding lead or social worker
       by: today
       contact: true
+      not-for: public
     strategy-discussion:
       do: "Hold a strategy discussion: agree with the police and health how to keep the child safe."
       who: social worker
@@ -659,27 +660,39 @@ thresholds:
     open: >-
       Tell the parents what you will pass on and why, unless that could put anyone at risk. Do not wait for them to agree.
     quiet: Do not ask or tell the family first. It could put the child at risk.
+    not-first: Do not ask or tell the parents first. Children's social care decides who tells them, and when.
     agree: The family can say yes or no to help. You can share a worry either way.
   # Whatever comes first: what the family is told where they may be the danger, the most careful words first, and what
   # nobody may forget.
   beside-any-duty:
     - when: {any: [harmful-practice, fgm-found, forced-marriage, honour-based-abuse]}
       family: quiet
+      tell-family: not-first
       in-danger: true
     - when: harm-of-long-ago
       family: Tell the child who will hear of it. Do not ask or tell the family first.
+      tell-family: not-first
     - when: child-told
       family: Tell the child who will know; the parents, once social care agrees.
+      tell-family: not-first
       in-danger: true
     - when: sexual-abuse
-      family: Do not ask or tell the parents first. Agree with children's social care who tells them.
+      family: not-first
+      tell-family: not-first
+      in-danger: true
+    - when: {any: [abuse, non-accidental-injury, abuse-linked-to-faith-or-belief]}
+      family: not-first
+      tell-family: not-first
       in-danger: true
     - when: {any: [domestic-abuse, hurt-in-domestic-abuse, high-risk-domestic-abuse]}
       family: Speak only to the parent who is being hurt, alone.
+      tell-family: victim-only
     - when: {any: [child-sexual-exploitation, criminal-exploitation, modern-slavery, exploitation]}
       family: Tell the parents, unless they may be part of it.
+      tell-family: "yes"
     - when: self-harm
       family: Tell the parents, unless home may be the cause. Ask the child how.
+      tell-family: "yes"
       steps:
         - {do: Listen. Have the wounds seen to., who: an adult whom the child trusts, by: now}
     - when:
@@ -734,7 +747,7 @@ thresholds:
           by: now
     - when: privately-fostered
       steps:
-        - {do: Tell the council who cares for the child. Do not assume that others have., who: "carer, parent or whoever finds out", by: today, contact: true}
+        - {do: Tell the council who cares for the child. Do not assume that others have., who: "carer, parent or whoever finds out", by: today, contact: true, not-for: social-worker}
         - {do: Visit the home and see the child., who: the council, by: within seven working days}
     - when: {any: [homeless-at-16-or-17, {all: [family-without-a-home, {age: {at-least: 16, at-most: 17}}]}]}
       steps: [safe-bed]
@@ -742,7 +755,7 @@ thresholds:
       steps: [assess-disabled-child]
     - when: unborn-child
       steps:
-        - {do: Say what worries you and when the baby is due., who: "midwife, or whoever knows", by: as soon as anything worries you, contact: true}
+        - {do: Say what worries you and when the baby is due., who: "midwife, or whoever knows", by: as soon as anything worries you, contact: true, not-for: social-worker}
     - when: nobody-to-care
       steps:
         - {do: Stay with the child until somebody comes., who: whoever is there, by: now}
@@ -760,6 +773,7 @@ thresholds:
           who: whoever knows
           by: today
           contact: true
+          not-for: social-worker
         - &new-discussion {do: Weigh whether a new strategy discussion is needed., who: the child's social worker, by: today}
     - when: family-without-a-home
       steps:
@@ -814,6 +828,7 @@ thresholds:
         - do: Does the parent think of suicide, or see the child as part of a delusion? Tell children's social care at once.
           who: whoever knows the parent
           by: now
+          not-for: social-worker
     - when:
         any:
           - mental-health-problems-in-the-family
@@ -839,30 +854,28 @@ thresholds:
       name: Immediate protection
       when: {any: [immediate-danger, overdose]}
       urgency: now
-      headline: Call 999 now. Ask for the police.
+      headline: Call 999 now
       short: Call 999 now
       steps:
-        - do: >-
-            Call 999. Ask for an ambulance too if the child is hurt, ill or has taken something. Stay with the child if
-            you safely can.
+        - do: Call 999. Say where the child is and what has happened. Stay with the child if you safely can.
           who: whoever knows of it
           by: now
-        - {do: "Tell children's social care too.", who: whoever called, by: once help is coming, contact: true}
+        - {do: "Tell children's social care too.", who: whoever called, by: once help is coming, contact: true, not-for: social-worker}
       family: Tell the child that help is coming; the family, once the child is safe.
+      tell-family: not-first
       in-case:
-        - when: {all: [overdose, immediate-danger]}
-          headline: Call 999 now. Ask for an ambulance and the police.
-          short: Call 999 now
         - when: overdose
           headline: Call 999 now. Ask for an ambulance, even if the child feels well.
           short: Call 999 now. Ask for an ambulance.
+          emergency-service: ambulance
           steps:
             - {do: "Call 999. Say what was taken, how much and when. Stay there.", who: whoever is there, by: now}
-            - {do: "Tell children's social care too.", who: whoever called, by: today, contact: true}
+            - {do: "Tell children's social care too.", who: whoever called, by: today, contact: true, not-for: social-worker}
           family: Tell the parents where the child is, unless that could put anyone at risk.
+          tell-family: "yes"
       do: >-
-        ring 999 and ask for the police, and for an ambulance first if the child is hurt, ill or has swallowed
-        something; then tell children's social care at once
+        call 999; ask for an ambulance first if the child is hurt, ill or has swallowed something, and for the police if
+        someone is a threat; then tell children's social care at once
       who: whoever knows of the danger
       by: now
       agreement: nobody's agreement is needed
@@ -884,6 +897,7 @@ thresholds:
           contact: true
         - strategy-discussion
       family: open
+      tell-family: "yes"
       in-case:
         - when: suicidal
           headline: "Stay with the child, and tell children's social care at once"
@@ -895,7 +909,7 @@ thresholds:
               by: now
               contact: true
             - do: Nobody answers? Keep the child with you; call 999 if home may be unsafe.
-              who: safeguarding lead
+              who: safeguarding lead, or whoever is with the child
               by: before the child goes home
             - strategy-discussion
         # The council must make enquiries, with no further test.
@@ -907,7 +921,7 @@ thresholds:
           once-referred: {why: *order}
       once-referred:
         steps: [strategy-discussion, {do: Begin the section 47 enquiries., who: social worker, by: today}]
-        headline: "Child protection enquiries (section 47): hold the strategy discussion today"
+        headline: Hold the strategy discussion today, and begin child protection enquiries (section 47)
         short: "Today: strategy discussion"
         do: hold a strategy discussion with health and the police today, and begin the enquiries
         who: children's social care
@@ -927,14 +941,22 @@ thresholds:
             child safe.
           who: whoever is with the child
           by: now
-        - {do: "Tell children's social care too.", who: whoever knows of it, by: now, contact: true}
+        - {do: "Tell children's social care too.", who: whoever knows of it, by: now, contact: true, not-for: social-worker}
       family: "Tell the parents, unless that could put anyone at risk."
+      tell-family: "yes"
       do: >-
         stay with the child and get medical help today, from a doctor, NHS 111 or a hospital; ring 999 if you cannot
         keep the child safe
       who: whoever is with the child
       by: today
       agreement: tell the parents, unless that could put anyone at risk
+      once-referred:
+        headline: Get the child medical help now, then decide what follows
+        steps:
+          - do: See that someone stays with the child and gets medical help. Call 999 if the child cannot be kept safe.
+            who: social worker
+            by: now
+          - reply
       clocks: [referral-decision, assessment]
       verified: false
       because: no guidance on suicide was read for this
@@ -950,6 +972,7 @@ thresholds:
         - {do: "Pass on what you know, in the child's own words. You do not need to be sure.", who: whoever knows of it, by: today, contact: true}
         - strategy-discussion
       family: open
+      tell-family: "yes"
       in-case:
         - when: {any: [non-mobile-baby-with-bruise, {all: [unexplained-injury, {age: {under: 1}}]}]}
           urgency: now
@@ -979,7 +1002,7 @@ thresholds:
           steps:
             - {do: "Pass on the child's own words. Ask if home is safe.", who: whoever was told, by: now, contact: true}
             - do: Nobody answers? Keep the child with you; call 999 if home may be unsafe.
-              who: safeguarding lead
+              who: safeguarding lead, or whoever is with the child
               by: before the child goes home
         # The child who is born and hurt comes first.
         - &born-and-hurt
@@ -1026,6 +1049,7 @@ thresholds:
         - {do: Say what you know., who: whoever knows of it, by: today, contact: true}
         - weigh-harm
       family: open
+      tell-family: "yes"
       in-case:
         - when: nobody-to-care
           urgency: now
@@ -1038,7 +1062,7 @@ thresholds:
           headline: Tell children's social care today, even though the parents said no
           short: "Today: tell children's social care"
           steps:
-            - {do: "Say what you see, how often, and what was refused.", who: safeguarding lead, by: today, contact: true}
+            - {do: "Say what you see, how often, and what was refused.", who: "safeguarding lead, or whoever knows", by: today, contact: true}
             - reply
         - when: allegation-against-staff
           headline: See that no child is left with that person, and tell social care today
@@ -1048,6 +1072,7 @@ thresholds:
             - *designated-officer
             - weigh-harm
           family: Agree with the designated officer who tells them.
+          tell-family: not-first
         - when: neglect
           headline: Tell children's social care today. You do not need to be sure.
           short: "Today: tell children's social care"
@@ -1134,6 +1159,7 @@ thresholds:
         - reply
         - {do: Finish the assessment., who: children's social care, clock: assessment}
       family: agree
+      tell-family: "yes"
       in-case:
         - when: nobody-to-care
           urgency: now
@@ -1158,6 +1184,7 @@ thresholds:
             - reply
             - {do: Finish the assessment., who: children's social care, clock: assessment}
           family: Ask the child first if it is safe to call the family.
+          tell-family: not-first
           once-referred:
             urgency: today
             headline: Get the child a safe home for tonight
@@ -1166,6 +1193,7 @@ thresholds:
               - reply
               - {do: Finish the assessment., who: children's social care, clock: assessment}
             family: Ask the child first if it is safe to call the family.
+            tell-family: not-first
         - when: child-protection-plan
           urgency: today
           headline: Tell the child's social worker today what is new
@@ -1180,6 +1208,7 @@ thresholds:
             - {do: "Call together; do not just send them to housing.", who: whoever is there, by: now, contact: true}
             - safe-bed
           family: Ask them first if it is safe to call home.
+          tell-family: not-first
           once-referred:
             urgency: today
             headline: Find a safe bed for tonight
@@ -1187,6 +1216,7 @@ thresholds:
               - safe-bed
               - reply
             family: Ask them first if it is safe to call home.
+            tell-family: not-first
         - when: privately-fostered
           urgency: today
           headline: Tell the council today who cares for the child
@@ -1220,7 +1250,7 @@ thresholds:
               - assess-disabled-child
         - when: family-without-a-home
           urgency: today
-          headline: Is there a bed for tonight? If not, call social care now.
+          headline: Check that there is a bed for tonight. If there is none, call social care now.
           short: "Today: is there a bed for tonight?"
         - when: young-carer
           headline: Ask the council for a young carer's assessment
@@ -1263,13 +1293,15 @@ thresholds:
           who: "school, health or another service"
           by: today
           contact: true
+          not-for: public
       family: agree
+      tell-family: "yes"
       in-case:
         - when: help-refused
           headline: Ask why the family said no, and offer help again
           steps:
             - {do: Find out what would make it easier to say yes., who: whoever knows the family, by: today}
-            - {do: "Still no, and the child goes without? Tell children's social care.", who: whoever knows the family, by: today, contact: true}
+            - {do: "Still no, and the child goes without? Tell children's social care.", who: whoever knows the family, by: today, contact: true, not-for: social-worker}
       do: begin an early help assessment
       who: a lead practitioner from any agency that knows the family
       agreement: the family agrees to the service; sharing the concern does not wait for that
@@ -1286,6 +1318,7 @@ thresholds:
       steps:
         - {do: "Agree who helps, and choose a day to look again.", who: whoever knows the child, by: today}
       family: agree
+      tell-family: "yes"
       do: go on with the services that every child has, and look again if anything changes
       who: those who know the child, such as the school or the health visitor
       clocks: [referral-decision]
@@ -1334,7 +1367,7 @@ thresholds:
     emergency:
       when: immediate-danger
       id: police-999
-      name: ring 999 and ask for the police, and tell children's social care at once
+      name: call 999, and tell children's social care at once
       cite: {document: working-together}
     professional:
       id: childrens-social-care

@@ -867,7 +867,7 @@ facts:
   reporter:
     ask: Who reports the concern?
     type: choice
-    values: [professional, public, teacher, nurse, police-officer, parent]
+    values: [professional, public, teacher, nurse, police-officer, parent, social-worker]
     cite: {document: arrangements, section: How to report a concern about a child}
   # Of a representative.
   speaks-with-authority:

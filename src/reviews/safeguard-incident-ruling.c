@@ -92,6 +92,7 @@ safeguard_incident_ruling_add_questions (SafeguardRuling *ruling, GPtrArray *out
       = safeguard_incident_ruling_get_notifiable (self) == SAFEGUARD_ANSWER_YES ? "yes" : NULL;
 
   safeguard_incident_ruling_ask_of_danger (self, out);
+  safeguard_ruling_ask_to_confirm (ruling, out);
   for (guint i = 0; i < self->reviews->criteria->len; i++)
     {
       SafeguardExplained explained = explain (self, i);
@@ -238,6 +239,8 @@ safeguard_incident_ruling_new (SafeguardReviews *reviews,
   safeguard_ruling_set_up (SAFEGUARD_RULING (self), reviews->layers, at);
   self->reviews = g_object_ref (reviews);
   self->facts = facts;
+  safeguard_ruling_assume_notes (SAFEGUARD_RULING (self), SAFEGUARD_CASE (incident), facts);
+  safeguard_reviews_add_shown (reviews, facts);
   self->chronology = make_chronology (reviews, SAFEGUARD_RECORD (incident), &at);
   self->states = g_new (SafeguardRowState, MAX (reviews->criteria->len, 1));
   for (guint i = 0; i < reviews->criteria->len; i++)

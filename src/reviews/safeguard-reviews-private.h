@@ -171,3 +171,5 @@ gboolean safeguard_incident_ruling_is_harm_ruled_out (SafeguardIncidentRuling *s
 void safeguard_review_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out);
 /* What may happen in any review without a pack saying so. */
 const SafeguardCommonAct *safeguard_review_common_acts (guint *n_acts);
+/* Adds to @facts those that other facts show. */
+void safeguard_reviews_add_shown (const SafeguardReviews *self, SafeguardFacts *facts);

@@ -102,8 +102,8 @@ safeguard_reviews_get_facts (SafeguardReviews *self)
 
 /* What other facts show of those that the criteria ask for. One that is recorded as absent against
  * its own signs becomes unknown: a contradiction is asked about, and lowers no child. */
-static void
-add_shown (const SafeguardReviews *self, SafeguardFacts *facts)
+void
+safeguard_reviews_add_shown (const SafeguardReviews *self, SafeguardFacts *facts)
 {
   g_autoptr (SafeguardFacts) recorded = safeguard_facts_copy (facts);
 
@@ -177,7 +177,6 @@ safeguard_reviews_assess_at (SafeguardReviews *self,
 
   if (facts == NULL)
     return NULL;
-  add_shown (self, facts);
 
   return safeguard_incident_ruling_new (self, incident, facts,
                                         safeguard_moment_from_date_time (at));

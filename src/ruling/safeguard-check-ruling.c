@@ -254,6 +254,7 @@ join (const SafeguardAnswer *answers, guint n)
 
 SafeguardCheckRuling *
 safeguard_check_ruling_new (SafeguardChecklist *checklist,
+                            SafeguardCase *check,
                             SafeguardFacts *facts,
                             SafeguardMoment at)
 {
@@ -262,6 +263,7 @@ safeguard_check_ruling_new (SafeguardChecklist *checklist,
   safeguard_ruling_set_up (SAFEGUARD_RULING (self), checklist->layers, at);
   self->checklist = g_object_ref (checklist);
   self->facts = facts;
+  safeguard_ruling_assume_notes (SAFEGUARD_RULING (self), check, facts);
   self->answers = g_new (SafeguardAnswer, checklist->tests->len);
   for (guint i = 0; i < checklist->tests->len; i++)
     self->answers[i] = judge (test_at (self, i)->table, facts);

@@ -63,6 +63,7 @@ void safeguard_checklist_check (const SafeguardChecklist *self, SafeguardIssueLo
 
 /* Takes @facts. */
 SafeguardCheckRuling *safeguard_check_ruling_new (SafeguardChecklist *checklist,
+                                                  SafeguardCase *check,
                                                   SafeguardFacts *facts,
                                                   SafeguardMoment at);
 

@@ -160,7 +160,8 @@ safeguard_checklist_assess (SafeguardChecklist *self,
   if (facts == NULL)
     return NULL;
 
-  return safeguard_check_ruling_new (self, facts, safeguard_moment_from_date_time (at));
+  return safeguard_check_ruling_new (self, SAFEGUARD_CASE (check), facts,
+                                     safeguard_moment_from_date_time (at));
 }
 
 /* --- what is known */

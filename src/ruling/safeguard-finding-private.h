@@ -20,3 +20,5 @@ SafeguardFinding *safeguard_finding_new (const char *code,
                                          const char *const *facts,
                                          ...) G_GNUC_NULL_TERMINATED;
 void safeguard_finding_write (gpointer finding, SafeguardJson *builder);
+/* Marks a new finding as depending on a note that nobody has confirmed. It is then not verified. */
+void safeguard_finding_make_provisional (SafeguardFinding *self);

@@ -28,6 +28,7 @@ struct _SafeguardFinding
   char **arguments; /* names and texts by turns */
   char **facts;
   GListModel *citations;
+  gboolean is_provisional;
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardFinding, safeguard_finding, G_TYPE_OBJECT)
@@ -109,6 +110,15 @@ safeguard_finding_new (const char *code, GListModel *citations, const char *cons
                                       : safeguard_list_new_empty (SAFEGUARD_TYPE_CITATION);
 
   return self;
+}
+
+void
+safeguard_finding_make_provisional (SafeguardFinding *self)
+{
+  g_autofree char *message = g_steal_pointer (&self->message);
+
+  self->message = safeguard_phrase_fill ("note-not-confirmed", "message", message, (char *)NULL);
+  self->is_provisional = TRUE;
 }
 
 /**
@@ -240,6 +250,9 @@ gboolean
 safeguard_finding_is_verified (SafeguardFinding *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_FINDING (self), FALSE);
+
+  if (self->is_provisional)
+    return FALSE;
 
   guint n = g_list_model_get_n_items (self->citations);
 

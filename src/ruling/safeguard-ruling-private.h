@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-case-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-finding-private.h"
 #include "safeguard-layers-private.h"
@@ -17,6 +18,8 @@ struct _SafeguardRuling
   SafeguardMoment at; /* no day: no moment was named */
   char **places;   /* in the place of the class's sections, where only some of their rules count */
   char *by_newest; /* before it is shared: that newer packs than its own ask for more; or NULL */
+  SafeguardNotes *notes; /* settled; NULL if the record has no note */
+  gboolean assumes;      /* the whole result assumes that the notes were read correctly */
 
   /* What it says, of which each is NULL until somebody asks. Threads that ask at once may each work
    * it out, alike; the first list stays, so there is no lock. */
@@ -84,3 +87,22 @@ void safeguard_ruling_write (SafeguardRuling *self, SafeguardJson *builder, gboo
 /* No more than whose rules answered and for when, the summary, the breaches, and that the rules
  * were read long ago. */
 void safeguard_ruling_write_first_screen (SafeguardRuling *self, SafeguardJson *builder);
+
+/* --- results that depend on notes */
+
+/* For a result that is worked out once, cautiously: settles the notes of @record, and adds what
+ * they suggest to @facts. The findings and the summary then say that they are not confirmed. */
+void
+safeguard_ruling_assume_notes (SafeguardRuling *self, SafeguardCase *record, SafeguardFacts *facts);
+/* Adds a question for each suggestion that is waiting to be checked, unless @out has one. */
+void safeguard_ruling_ask_to_confirm (SafeguardRuling *self, GPtrArray *out);
+/* Rewords a summary whose advice depends on @notes, so that it states no guess as a fact. @advice
+ * follows "If so,"; NULL means the summary's own headline. */
+void safeguard_summary_depend_on_notes (SafeguardSummaryParts *self,
+                                        const SafeguardNotes *notes,
+                                        const char *advice);
+/* Words the headline of an emergency from what @notes say. It is conditional unless the danger
+ * @is_certain. */
+void safeguard_summary_word_emergency (SafeguardSummaryParts *self,
+                                       const SafeguardNotes *notes,
+                                       gboolean is_certain);

@@ -164,9 +164,8 @@ add_edition (SafeguardSummaryParts *parts, const SafeguardLayers *layers)
       year, "newer", year_of_newer, (char *)NULL);
 }
 
-/* Under 50 letters, and no word torn. */
-static char *
-shorten (const char *headline)
+char *
+safeguard_summary_shorten (const char *headline)
 {
   if (g_utf8_strlen (headline, -1) <= SAFEGUARD_BRIEF_MAX_LETTERS)
     return g_strdup (headline);
@@ -204,7 +203,7 @@ settle_headline (SafeguardSummaryParts *parts)
   if (parts->danger)
     parts->urgency = SAFEGUARD_URGENCY_NOW;
   if (parts->brief == NULL)
-    parts->brief = shorten (parts->headline);
+    parts->brief = safeguard_summary_shorten (parts->headline);
 }
 
 SafeguardSummary *
@@ -386,6 +385,10 @@ safeguard_ruling_get_summary (SafeguardRuling *self)
   if (SAFEGUARD_RULING_GET_CLASS (self)->summarise != NULL)
     SAFEGUARD_RULING_GET_CLASS (self)->summarise (self, &parts);
   fill (self, &parts);
+  if (self->notes != NULL && safeguard_notes_has_pending (self->notes))
+    parts.provisional = TRUE;
+  if (self->assumes)
+    safeguard_summary_depend_on_notes (&parts, self->notes, NULL);
   add_sooner (self, &parts);
   add_edition (&parts, self->layers);
   g_clear_object (&parts.limits);

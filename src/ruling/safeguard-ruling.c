@@ -37,6 +37,7 @@ safeguard_ruling_finalize (GObject *object)
   g_clear_pointer (&self->layers, safeguard_layers_unref);
   g_clear_pointer (&self->places, g_strfreev);
   g_clear_pointer (&self->by_newest, g_free);
+  g_clear_pointer (&self->notes, safeguard_notes_free);
   g_clear_object (&self->clocks);
   g_clear_object (&self->own_findings);
   g_clear_object (&self->findings);
@@ -314,7 +315,12 @@ peek_clocks (SafeguardRuling *self)
 static GPtrArray *
 make_own_findings (SafeguardRuling *self)
 {
-  return collect (self, SAFEGUARD_RULING_GET_CLASS (self)->add_findings);
+  GPtrArray *findings = collect (self, SAFEGUARD_RULING_GET_CLASS (self)->add_findings);
+
+  for (guint i = 0; self->assumes && i < findings->len; i++)
+    safeguard_finding_make_provisional (g_ptr_array_index (findings, i));
+
+  return findings;
 }
 
 GPtrArray *
@@ -588,6 +594,9 @@ write_head (SafeguardRuling *self, SafeguardJson *builder)
   g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (self);
   safeguard_json_set_name (builder, "summary");
   safeguard_summary_write (summary, builder);
+  if (self->notes != NULL)
+    safeguard_json_add_items (builder, "suggested", self->notes->suggestions,
+                              safeguard_suggestion_write);
 }
 
 void

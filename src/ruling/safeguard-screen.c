@@ -189,6 +189,8 @@ show (const SafeguardScreen *screen,
   out->headline = fill_day (screen, "headline", clock);
   out->brief = fill_day (screen, "short", clock);
   out->family = g_strdup (safeguard_node_say (screen->said, "family"));
+  out->tell_family
+      = safeguard_tell_family_read (safeguard_node_get (screen->said, "tell-family"), NULL);
   out->why = why != NULL ? safeguard_summary_cite (why, screen->citations) : NULL;
   add_steps (subject, screen->steps, out);
 }

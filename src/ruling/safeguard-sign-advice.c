@@ -12,7 +12,8 @@
 typedef struct
 {
   SafeguardTable *when;
-  char *family;     /* or NULL */
+  char *family; /* or NULL */
+  SafeguardTellFamily tell_family;
   gboolean always;  /* that is told while the child is in danger too */
   GPtrArray *steps; /* of SafeguardNode */
 } Advice;
@@ -42,7 +43,10 @@ read_step (const SafeguardNode *node, const GArray *common, GPtrArray *out, Safe
       }
   if (safeguard_node_check_keys (node, safeguard_pack_duty_step_keys, log)
       && safeguard_node_require_text (node, "do", log) != NULL)
-    g_ptr_array_add (out, (gpointer)node);
+    {
+      safeguard_step_read_not_for (node, log);
+      g_ptr_array_add (out, (gpointer)node);
+    }
 }
 
 static void
@@ -62,7 +66,9 @@ read_advice (SafeguardSignAdvice *self,
   if (when == NULL)
     return;
 
-  Advice advice = {when, g_strdup (shared != NULL ? shared : said), FALSE, g_ptr_array_new ()};
+  Advice advice = {when, g_strdup (shared != NULL ? shared : said),
+                   safeguard_tell_family_read (safeguard_node_get (node, "tell-family"), log),
+                   FALSE, g_ptr_array_new ()};
 
   safeguard_node_as_boolean (safeguard_node_get (node, "in-danger"), log, &advice.always);
 
@@ -156,7 +162,9 @@ add_step (const SafeguardNode *step,
   else if (!safeguard_node_as_boolean (safeguard_node_get (step, "contact"), NULL, &contacts)
            || !contacts)
     contact = NULL;
-  if (act == NULL || is_there (out->steps, act))
+  if (act == NULL || is_there (out->steps, act)
+      || (out->audience != SAFEGUARD_AUDIENCE_ANYONE
+          && safeguard_step_read_not_for (step, NULL) == out->audience))
     return;
 
   g_autoptr (SafeguardClock) clock = id != NULL && find != NULL ? find (of, id, by != NULL) : NULL;
@@ -192,8 +200,7 @@ safeguard_sign_advice_give (const SafeguardSignAdvice *self,
         continue;
       if (advice->family != NULL && !said)
         {
-          g_free (out->family);
-          out->family = g_strdup (advice->family);
+          safeguard_summary_set_family (out, advice->family, advice->tell_family);
           said = TRUE;
         }
       place.next = 0;

@@ -6,6 +6,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-layers-private.h"
 #include "safeguard-moment-private.h"
+#include "safeguard-reporter-private.h"
 
 /* What a room fills in; the base adds what every ruling says. Texts are owned, and NULL where there
  * is nothing to say. */
@@ -13,7 +14,13 @@ typedef struct
 {
   gboolean danger; /* 999 is the act */
   SafeguardUrgency urgency;
-  char *brief; /* under 50 letters; NULL: the headline is */
+  SafeguardAction action;
+  SafeguardEmergencyService service;
+  SafeguardTellFamily tell_family;
+  gboolean provisional;       /* the answer depends on a note that nobody has confirmed */
+  gboolean conditional;       /* and the headline applies only if the note was read correctly */
+  SafeguardAudience audience; /* steps that are not for them are left out */
+  char *brief;                /* under 50 letters; NULL: the headline is */
   char *headline;
   GPtrArray *notices; /* of char *, what changes what somebody does */
   GPtrArray *steps;   /* of SafeguardSummaryStep */
@@ -41,6 +48,19 @@ void safeguard_summary_add_step (SafeguardSummaryParts *self,
 void safeguard_summary_add_notice (SafeguardSummaryParts *self, const char *notice);
 /* A notice of what a gap @says; nothing if that is NULL. */
 void safeguard_summary_add_open (SafeguardSummaryParts *self, const char *says);
+/* Replaces the headline with a phrase, and its short form with another, or with none if @brief is
+ * NULL. */
+void safeguard_summary_set_headline (SafeguardSummaryParts *self,
+                                     const char *headline,
+                                     const char *brief);
+/* Replaces the advice about the family. */
+void safeguard_summary_set_family (SafeguardSummaryParts *self,
+                                   const char *text,
+                                   SafeguardTellFamily tell);
+/* Read the values of the pack keys `tell-family` and `emergency-service`. @node may be NULL. */
+SafeguardTellFamily safeguard_tell_family_read (const SafeguardNode *node, SafeguardIssueLog *log);
+SafeguardEmergencyService safeguard_emergency_service_read (const SafeguardNode *node,
+                                                            SafeguardIssueLog *log);
 /* Whether somebody still has to do it by a day. */
 gboolean safeguard_summary_is_owed (SafeguardClock *clock);
 /* "by Tue 5 Jan 2027", or "today: it was due on ..."; (transfer full) */
@@ -57,6 +77,8 @@ char *safeguard_summary_cite (const char *text, GListModel *citations);
 void safeguard_summary_rest_on (SafeguardSummaryParts *self,
                                 const SafeguardLayers *layers,
                                 SafeguardClock *clock);
+/* Under 50 letters, and no word torn. (transfer full) */
+char *safeguard_summary_shorten (const char *headline);
 /* @text, beginning with a capital letter. (transfer full) */
 char *safeguard_summary_make_sentence (const char *text);
 /* A finding is the answer: headline, and its source as the reason. */

@@ -2,6 +2,7 @@
 #include "safeguard-summary-private.h"
 
 #include "safeguard-list-private.h"
+#include "safeguard-nick-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-question-private.h"
 
@@ -12,6 +13,53 @@ G_DEFINE_ENUM_TYPE (SafeguardUrgency,
                     G_DEFINE_ENUM_VALUE (SAFEGUARD_URGENCY_BY, "by"),
                     G_DEFINE_ENUM_VALUE (SAFEGUARD_URGENCY_TODAY, "today"),
                     G_DEFINE_ENUM_VALUE (SAFEGUARD_URGENCY_NOW, "now"))
+
+G_DEFINE_ENUM_TYPE (SafeguardAction,
+                    safeguard_action,
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_ACTION_NONE, "none"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_ACTION_RECORD, "record"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_ACTION_EARLY_HELP, "early-help"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_ACTION_CHILD_IN_NEED, "child-in-need"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_ACTION_REFER_TODAY, "refer-today"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_ACTION_REFER_NOW, "refer-now"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_ACTION_EMERGENCY, "emergency"))
+
+G_DEFINE_ENUM_TYPE (SafeguardEmergencyService,
+                    safeguard_emergency_service,
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_EMERGENCY_SERVICE_NONE, "none"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_EMERGENCY_SERVICE_AMBULANCE, "ambulance"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_EMERGENCY_SERVICE_POLICE, "police"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_EMERGENCY_SERVICE_FIRE, "fire"))
+
+G_DEFINE_ENUM_TYPE (SafeguardTellFamily,
+                    safeguard_tell_family,
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_TELL_FAMILY_NOT_STATED, "not-stated"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_TELL_FAMILY_YES, "yes"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_TELL_FAMILY_VICTIM_ONLY, "victim-only"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_TELL_FAMILY_NOT_FIRST, "not-first"))
+
+/* The first value of each enumeration is the one that a pack cannot name. */
+static int
+read_nick (const SafeguardNode *node, const char *const *nicks, SafeguardIssueLog *log)
+{
+  return node != NULL ? safeguard_node_as_choice (node, nicks, log) + 1 : 0;
+}
+
+SafeguardTellFamily
+safeguard_tell_family_read (const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  static const char *const nicks[] = {"yes", "victim-only", "not-first", NULL};
+
+  return (SafeguardTellFamily)read_nick (node, nicks, log);
+}
+
+SafeguardEmergencyService
+safeguard_emergency_service_read (const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  static const char *const nicks[] = {"ambulance", "police", "fire", NULL};
+
+  return (SafeguardEmergencyService)read_nick (node, nicks, log);
+}
 
 /**
  * SafeguardSummaryStep:
@@ -198,6 +246,11 @@ struct _SafeguardSummary
 
   gboolean danger;
   SafeguardUrgency urgency;
+  SafeguardAction action;
+  SafeguardEmergencyService service;
+  SafeguardTellFamily tell_family;
+  gboolean provisional;
+  gboolean conditional;
   char *brief;
   char *headline;
   char **notices;
@@ -261,6 +314,27 @@ safeguard_summary_add_open (SafeguardSummaryParts *self, const char *says)
                      safeguard_phrase_fill ("summary-left-open", "says", says, (char *)NULL));
 }
 
+void
+safeguard_summary_set_headline (SafeguardSummaryParts *self,
+                                const char *headline,
+                                const char *brief)
+{
+  g_free (self->headline);
+  g_free (self->brief);
+  self->headline = g_strdup (safeguard_phrase (headline));
+  self->brief = brief != NULL ? g_strdup (safeguard_phrase (brief)) : NULL;
+}
+
+void
+safeguard_summary_set_family (SafeguardSummaryParts *self,
+                              const char *text,
+                              SafeguardTellFamily tell)
+{
+  g_free (self->family);
+  self->family = g_strdup (text);
+  self->tell_family = tell;
+}
+
 SafeguardSummary *
 safeguard_summary_new_take (SafeguardSummaryParts *parts, GListModel *questions)
 {
@@ -269,6 +343,11 @@ safeguard_summary_new_take (SafeguardSummaryParts *parts, GListModel *questions)
   g_ptr_array_add (parts->notices, NULL);
   self->danger = parts->danger;
   self->urgency = parts->urgency;
+  self->action = parts->danger ? SAFEGUARD_ACTION_EMERGENCY : parts->action;
+  self->service = parts->danger ? parts->service : SAFEGUARD_EMERGENCY_SERVICE_NONE;
+  self->tell_family = parts->tell_family;
+  self->provisional = parts->provisional;
+  self->conditional = parts->conditional;
   self->headline = parts->headline;
   self->brief = parts->brief;
   self->notices = (char **)g_ptr_array_free (parts->notices, FALSE);
@@ -314,6 +393,103 @@ safeguard_summary_get_urgency (SafeguardSummary *self)
   g_return_val_if_fail (SAFEGUARD_IS_SUMMARY (self), SAFEGUARD_URGENCY_UNKNOWN);
 
   return self->urgency;
+}
+
+/**
+ * safeguard_summary_get_action:
+ * @self: a summary
+ *
+ * Gets the response to a concern for a child. Use it to sort or route answers,
+ * rather than searching the headline. For an answer on another subject it is
+ * %SAFEGUARD_ACTION_NONE, unless a child is in danger.
+ *
+ * Returns: the action
+ *
+ * Since: 1.3
+ */
+SafeguardAction
+safeguard_summary_get_action (SafeguardSummary *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_SUMMARY (self), SAFEGUARD_ACTION_NONE);
+
+  return self->action;
+}
+
+/**
+ * safeguard_summary_get_emergency_service:
+ * @self: a summary
+ *
+ * Gets the service to ask for when calling 999.
+ *
+ * Returns: the service, or %SAFEGUARD_EMERGENCY_SERVICE_NONE if there is no
+ *   emergency or it is not clear which service is needed
+ *
+ * Since: 1.3
+ */
+SafeguardEmergencyService
+safeguard_summary_get_emergency_service (SafeguardSummary *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_SUMMARY (self), SAFEGUARD_EMERGENCY_SERVICE_NONE);
+
+  return self->service;
+}
+
+/**
+ * safeguard_summary_get_tell_family:
+ * @self: a summary
+ *
+ * Gets whether the family may be told. [method@Summary.get_family] gives the
+ * advice in words.
+ *
+ * Returns: whether to tell the family
+ *
+ * Since: 1.3
+ */
+SafeguardTellFamily
+safeguard_summary_get_tell_family (SafeguardSummary *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_SUMMARY (self), SAFEGUARD_TELL_FAMILY_NOT_STATED);
+
+  return self->tell_family;
+}
+
+/**
+ * safeguard_summary_is_provisional:
+ * @self: a summary
+ *
+ * Checks whether the answer depends on a note that nobody has confirmed.
+ * [method@Ruling.get_suggestions] lists the facts to confirm.
+ *
+ * Returns: %TRUE if the answer is provisional
+ *
+ * Since: 1.3
+ */
+gboolean
+safeguard_summary_is_provisional (SafeguardSummary *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_SUMMARY (self), FALSE);
+
+  return self->provisional;
+}
+
+/**
+ * safeguard_summary_is_conditional:
+ * @self: a summary
+ *
+ * Checks whether the headline applies only if the note was read correctly, as in
+ * "If this is happening now, call 999". Danger that a note states plainly is
+ * provisional, but never conditional.
+ *
+ * Returns: %TRUE if the headline is conditional
+ *
+ * Since: 1.3
+ */
+gboolean
+safeguard_summary_is_conditional (SafeguardSummary *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_SUMMARY (self), FALSE);
+
+  return self->conditional;
 }
 
 /**
@@ -445,12 +621,25 @@ safeguard_summary_get_questions (SafeguardSummary *self)
   return self->questions;
 }
 
+/* The first value of the enumeration is written as null. */
+static void
+add_nick_or_null (SafeguardJson *builder, const char *name, GType type, int value)
+{
+  safeguard_json_add_text (builder, name, value != 0 ? safeguard_nick (type, value) : NULL);
+}
+
 void
 safeguard_summary_write (SafeguardSummary *self, SafeguardJson *builder)
 {
   safeguard_json_begin_object (builder);
   safeguard_json_add_boolean (builder, "danger", self->danger);
   safeguard_json_add_nick (builder, "urgency", SAFEGUARD_TYPE_URGENCY, (int)self->urgency);
+  safeguard_json_add_nick (builder, "action", SAFEGUARD_TYPE_ACTION, (int)self->action);
+  add_nick_or_null (builder, "emergency_service", SAFEGUARD_TYPE_EMERGENCY_SERVICE,
+                    (int)self->service);
+  add_nick_or_null (builder, "tell_family", SAFEGUARD_TYPE_TELL_FAMILY, (int)self->tell_family);
+  safeguard_json_add_boolean (builder, "provisional", self->provisional);
+  safeguard_json_add_boolean (builder, "conditional", self->conditional);
   safeguard_json_add_text (builder, "short", self->brief);
   safeguard_json_add_text (builder, "headline", self->headline);
   safeguard_json_add_texts (builder, "notices", (const char *const *)self->notices);

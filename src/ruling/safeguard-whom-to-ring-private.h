@@ -4,6 +4,7 @@
 #include "safeguard-calendar-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-layers-private.h"
+#include "safeguard-reporter-private.h"
 
 typedef enum
 {
@@ -16,9 +17,10 @@ typedef enum
 typedef struct
 {
   SafeguardHours hours;
-  char *says;      /* "the council's main number; ask for the emergency duty team" */
-  char *telephone; /* NULL: no number is held */
-  char *no_answer; /* what to do if nobody answers */
+  char *says;           /* who it is, with the number or where to find it */
+  char *telephone;      /* NULL: no number is held */
+  char *no_answer;      /* what to do if nobody answers */
+  const char *helpline; /* for the public; otherwise NULL */
   GListModel *citations;
 } SafeguardWhomToRing;
 
@@ -34,8 +36,6 @@ SafeguardWhomToRing *safeguard_whom_to_ring_for (const SafeguardLayers *layers,
                                                  SafeguardCalendar *calendar,
                                                  const SafeguardMoment *at,
                                                  const char *reporter);
-/* Whether that is a member of the public, a parent too; everybody else is a professional. */
-gboolean safeguard_reporter_is_public (const char *reporter);
 void safeguard_whom_to_ring_free (SafeguardWhomToRing *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardWhomToRing, safeguard_whom_to_ring_free)
 

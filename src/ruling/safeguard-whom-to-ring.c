@@ -91,10 +91,10 @@ list_contacts (const SafeguardLayers *layers)
                                                (GDestroyNotify)g_array_unref);
 }
 
-gboolean
-safeguard_reporter_is_public (const char *reporter)
+static gboolean
+is_public (const char *reporter)
 {
-  return g_strcmp0 (reporter, "public") == 0 || g_strcmp0 (reporter, "parent") == 0;
+  return safeguard_reporter_get_audience (reporter) == SAFEGUARD_AUDIENCE_PUBLIC;
 }
 
 /* How well a contact fits who asks: 0 it is for others, 1 for professionals where it is not known
@@ -112,10 +112,7 @@ fit_reporter (const SafeguardRule *contact, const char *reporter)
   if (g_strv_contains (reporters, reporter))
     return 4;
 
-  return g_strv_contains (reporters,
-                          safeguard_reporter_is_public (reporter) ? "public" : "professional")
-             ? 3
-             : 0;
+  return g_strv_contains (reporters, is_public (reporter) ? "public" : "professional") ? 3 : 0;
 }
 
 /* A number from a page beside arrangements that have run out, which nobody has rung. */
@@ -267,11 +264,12 @@ safeguard_whom_to_ring_for (const SafeguardLayers *layers,
   else if (self->hours == SAFEGUARD_HOURS_OFFICE)
     self->says = g_strdup (office);
   else if (by_day == NULL && by_night == NULL)
-    self->says = g_strdup (safeguard_phrase ("ring-main-number"));
+    self->says = g_strdup (safeguard_phrase ("ring-find-number"));
   else
     self->says
         = safeguard_phrase_fill ("ring-either", "office", office, "night", night, (char *)NULL);
-  /* Whoever was told to ring the main number has no other to try. */
+  self->helpline = is_public (reporter) ? safeguard_phrase ("ring-helpline") : NULL;
+  /* Someone who was already sent to the emergency duty team has no other number to try. */
   self->no_answer = g_strdup (safeguard_phrase (
       self->hours != SAFEGUARD_HOURS_OFFICE && by_night == NULL ? "ring-emergency-else"
                                                                 : "ring-duty-team-else"));
@@ -361,6 +359,8 @@ safeguard_whom_to_ring_write (const SafeguardWhomToRing *self,
   safeguard_json_add_text (builder, "says", self->says);
   safeguard_json_add_text (builder, "telephone", self->telephone);
   safeguard_json_add_text (builder, "no_answer", self->no_answer);
+  if (self->helpline != NULL)
+    safeguard_json_add_text (builder, "helpline", self->helpline);
   safeguard_json_add_text (builder, "in_danger", safeguard_phrase ("ring-emergency"));
   safeguard_json_add_list (builder, "citations", self->citations, safeguard_citation_write);
   safeguard_json_end_object (builder);

@@ -5,6 +5,8 @@ safeguard_sources += files(
   'safeguard-duty-read.c',
   'safeguard-duty.c',
   'safeguard-judgement.c',
+  'safeguard-level-audience.c',
+  'safeguard-level-notes.c',
   'safeguard-level-ruling-findings.c',
   'safeguard-level-ruling-result.c',
   'safeguard-level-ruling.c',

@@ -69,6 +69,7 @@ static void
 safeguard_concern_class_init (SafeguardConcernClass *klass)
 {
   G_OBJECT_CLASS (klass)->finalize = safeguard_concern_finalize;
+  ((SafeguardCaseClass *)klass)->answers_any_note = TRUE;
   ((SafeguardRecordClass *)klass)->copy_as_known = safeguard_concern_copy_as_known;
   ((SafeguardRecordClass *)klass)->accepts_event = safeguard_concern_accepts_event;
 }

@@ -18,6 +18,7 @@ typedef struct _SafeguardDuties SafeguardDuties;
 #define SAFEGUARD_DUTY_ENQUIRIES "section-47"
 #define SAFEGUARD_DUTY_SUSPECTED_HARM "suspected-harm" /* a sign that is reason by itself */
 #define SAFEGUARD_DUTY_POSSIBLE_HARM "possible-harm"   /* a sign that nobody has weighed */
+#define SAFEGUARD_DUTY_CHILD_IN_NEED "section-17"
 #define SAFEGUARD_DUTY_EARLY_HELP "early-help"
 
 /* Never NULL; without a section `duties` it holds none. Duties that cannot be read are told in
@@ -51,6 +52,8 @@ safeguard_duties_understand (const SafeguardDuties *self, const char *said, GErr
 /* The one that comes first, being the more serious; either may be NULL. */
 SafeguardDuty *
 safeguard_duties_pick (const SafeguardDuties *self, SafeguardDuty *one, SafeguardDuty *other);
+/* The response that @duty calls for, by its rank and its urgency. */
+SafeguardAction safeguard_duties_get_action (const SafeguardDuties *self, SafeguardDuty *duty);
 /* Whether the law itself lays it on the authority or the police: protection, section 47,
  * section 17.
  */
@@ -107,6 +110,8 @@ typedef struct
   const char *agreement;
   const char *family; /* what the family is told, or asked */
   const char *why;
+  SafeguardTellFamily tell_family;
+  SafeguardEmergencyService service;
 } SafeguardDutyTexts;
 
 /* One thing to do for a duty. */
@@ -118,6 +123,7 @@ typedef struct
   char *clock;         /* the time limit that says when, or NULL */
   gboolean contacts;   /* children's social care is contacted */
   gboolean to_officer; /* the designated officer is */
+  SafeguardAudience not_for;
 } SafeguardDutyStep;
 
 void safeguard_duty_step_free (SafeguardDutyStep *self);

@@ -77,10 +77,16 @@ static SafeguardDutyTexts
 read_texts (const SafeguardDutyReader *self, const SafeguardRule *rule)
 {
   return (SafeguardDutyTexts){
-      text_of (self, rule, "headline"), text_of (self, rule, "short"),
-      text_of (self, rule, "do"),       text_of (self, rule, "who"),
-      text_of (self, rule, "by"),       text_of (self, rule, "agreement"),
-      family_of (self, rule),           text_of (self, rule, "why"),
+      text_of (self, rule, "headline"),
+      text_of (self, rule, "short"),
+      text_of (self, rule, "do"),
+      text_of (self, rule, "who"),
+      text_of (self, rule, "by"),
+      text_of (self, rule, "agreement"),
+      family_of (self, rule),
+      text_of (self, rule, "why"),
+      safeguard_tell_family_read (find_said (rule, "tell-family", NULL), self->log),
+      safeguard_emergency_service_read (find_said (rule, "emergency-service", NULL), self->log),
   };
 }
 
@@ -128,6 +134,7 @@ add_step (const SafeguardDutyReader *self, const SafeguardNode *node, GPtrArray 
   step->who = g_strdup (safeguard_node_as_text (safeguard_node_get (node, "who"), self->log));
   step->by = g_strdup (safeguard_node_as_text (safeguard_node_get (node, "by"), self->log));
   step->clock = g_strdup (safeguard_node_as_id (safeguard_node_get (node, "clock"), self->log));
+  step->not_for = safeguard_step_read_not_for (node, self->log);
   step->to_officer = g_strcmp0 (safeguard_node_say (node, "contact"), SAFEGUARD_ALLEGATIONS) == 0;
   if (!step->to_officer)
     safeguard_node_as_boolean (safeguard_node_get (node, "contact"), self->log, &step->contacts);

@@ -103,9 +103,11 @@ safeguard_duty_new (const char *id,
   self->urgency = urgency;
   self->steps = steps != NULL ? g_ptr_array_ref (steps) : NULL;
   self->texts = (SafeguardDutyTexts){
-      g_strdup (texts->headline), g_strdup (texts->brief), g_strdup (texts->act),
-      g_strdup (texts->who),      g_strdup (texts->by),    g_strdup (texts->agreement),
+      g_strdup (texts->headline), g_strdup (texts->brief),
+      g_strdup (texts->act),      g_strdup (texts->who),
+      g_strdup (texts->by),       g_strdup (texts->agreement),
       g_strdup (texts->family),   g_strdup (texts->why),
+      texts->tell_family,         texts->service,
   };
 
   return self;
@@ -133,6 +135,9 @@ safeguard_duty_new_reworded (SafeguardDuty *self,
       first_of (texts->agreement, own->agreement),
       first_of (texts->family, own->family),
       first_of (texts->why, own->why),
+      texts->tell_family != SAFEGUARD_TELL_FAMILY_NOT_STATED ? texts->tell_family
+                                                             : own->tell_family,
+      texts->service != SAFEGUARD_EMERGENCY_SERVICE_NONE ? texts->service : own->service,
   };
   SafeguardDuty *other = safeguard_duty_new (
       self->id, self->name, urgency != SAFEGUARD_URGENCY_UNKNOWN ? urgency : self->urgency, &all,

@@ -2,6 +2,7 @@
 #include "safeguard-level-ruling-private.h"
 
 #include "safeguard-list-private.h"
+#include "safeguard-phrase-private.h"
 
 static void
 add (GPtrArray *out, SafeguardFinding *finding)
@@ -58,7 +59,9 @@ find_of_signs (SafeguardLevelRuling *self, const char *code)
   const SafeguardDuties *duties = self->thresholds->duties;
   g_auto (GStrv) signs = safeguard_signs_list (safeguard_duties_peek_signs (duties), self->facts);
   g_autofree char *ids = g_strjoinv (", ", signs);
-  g_autofree char *words = g_strdelimit (g_strdup (ids), "-", ' ');
+  /* A note can hint at harm without naming a sign. */
+  g_autofree char *words = g_strdelimit (
+      g_strdup (signs[0] != NULL ? ids : safeguard_phrase ("note-possible-harm")), "-", ' ');
   SafeguardDuty *enquiries = safeguard_duties_find (duties, SAFEGUARD_DUTY_ENQUIRIES);
 
   return safeguard_finding_new (code,
@@ -99,6 +102,45 @@ add_owed (SafeguardLevelRuling *self, GPtrArray *out)
   add_duty (self, self->duty, out);
   for (guint i = 0; i < g_list_model_get_n_items (self->also_owed); i++)
     add_duty (self, safeguard_list_peek (self->also_owed, i), out);
+}
+
+static SafeguardFinding *
+find_same (const GPtrArray *findings, SafeguardFinding *finding)
+{
+  for (guint i = 0; i < findings->len; i++)
+    if (g_str_equal (safeguard_finding_get_message (g_ptr_array_index (findings, i)),
+                     safeguard_finding_get_message (finding)))
+      return g_ptr_array_index (findings, i);
+
+  return NULL;
+}
+
+/* Danger and duties come from the cautious result. A finding is verified only if the confirmed
+ * facts give it too. */
+static void
+add_advice (SafeguardLevelRuling *self, GPtrArray *out)
+{
+  g_autoptr (GPtrArray) confirmed
+      = self->cautious != NULL ? g_ptr_array_new_with_free_func (g_object_unref) : NULL;
+
+  add_danger (self, confirmed != NULL ? confirmed : out);
+  add_owed (self, confirmed != NULL ? confirmed : out);
+  if (confirmed == NULL)
+    return;
+
+  g_autoptr (GPtrArray) cautious = g_ptr_array_new_with_free_func (g_object_unref);
+
+  add_danger (self->cautious, cautious);
+  add_owed (self->cautious, cautious);
+  for (guint i = 0; i < cautious->len; i++)
+    {
+      SafeguardFinding *finding = g_ptr_array_index (cautious, i);
+      SafeguardFinding *same = find_same (confirmed, finding);
+
+      if (same == NULL)
+        safeguard_finding_make_provisional (finding);
+      add (out, g_object_ref (same != NULL ? same : finding));
+    }
 }
 
 /* What the level rests on; where harm that is likely raised it, that. */
@@ -236,7 +278,7 @@ add_route (SafeguardLevelRuling *self, GPtrArray *out)
 {
   const SafeguardRoute *route = safeguard_level_ruling_peek_route (self);
 
-  if (route != NULL && self->harm.danger != SAFEGUARD_ANSWER_YES)
+  if (route != NULL && !safeguard_level_ruling_is_emergency (self))
     add (out, safeguard_finding_new ("route", route->citations, NULL, "route", route->name, NULL));
 }
 
@@ -344,10 +386,9 @@ safeguard_level_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
   SafeguardLevelRuling *self = SAFEGUARD_LEVEL_RULING (ruling);
   guint n_judgements = self->judgements != NULL ? g_list_model_get_n_items (self->judgements) : 0;
 
-  add_danger (self, out);
-  add_owed (self, out);
+  add_advice (self, out);
   add_level (self, out);
-  safeguard_started_clocks_add_failures (&self->clocks, out);
+  safeguard_started_clocks_add_failures (&safeguard_level_ruling_peek_advice (self)->clocks, out);
   add_disputes (self, out);
   add_route (self, out);
   for (guint i = 0; i < n_judgements; i++)

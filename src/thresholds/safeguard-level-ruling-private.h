@@ -21,9 +21,15 @@ struct _SafeguardLevelRuling
   GListModel *also_owed; /* of SafeguardDuty: what stays owed beside it */
   GSList *ended; /* of SafeguardJudgement, the last first: those that ended all their signs */
   char **not_understood;     /* what else the record said, as people are told of it */
-  char **doubted;            /* facts that it speaks of without saying that they are so */
   SafeguardLevel *points_to; /* borrowed; NULL: what is known points to none */
   gboolean held_back;        /* a low level is not told before harm is asked */
+  SafeguardAction action;    /* the response that the duty calls for */
+
+  /* A concern with a note is assessed twice. This result uses only confirmed facts, and gives the
+   * level and the harm. The cautious one also assumes what the note suggests, and gives the advice.
+   */
+  SafeguardLevelRuling *cautious; /* NULL if there is no note, or if this is the cautious one */
+  const SafeguardNotes *assumed;  /* only in the cautious one; borrowed from the other */
 };
 
 struct _SafeguardLevelRulingClass
@@ -36,6 +42,9 @@ SafeguardLevelRuling *safeguard_level_ruling_new (SafeguardThresholds *threshold
                                                   SafeguardConcern *concern,
                                                   SafeguardFacts *facts,
                                                   SafeguardMoment at);
+/* The result that gives the advice: the cautious one if there is one, otherwise @self. Borrowed. */
+SafeguardLevelRuling *safeguard_level_ruling_peek_advice (SafeguardLevelRuling *self);
+SafeguardAudience safeguard_level_ruling_get_audience (SafeguardLevelRuling *self);
 /* The row that prevails, borrowed, or NULL. */
 const SafeguardLevelRow *safeguard_level_ruling_peek_row (SafeguardLevelRuling *self);
 /* The row at that position, if it is met and of the level that prevails; borrowed, or NULL. */
@@ -55,6 +64,8 @@ gboolean safeguard_level_ruling_is_ended (SafeguardLevelRuling *self,
 gboolean safeguard_level_ruling_asks_before_low (SafeguardLevelRuling *self);
 /* Whether the record says something of which nobody knows yet whether it is a sign. */
 gboolean safeguard_level_ruling_is_unclear (SafeguardLevelRuling *self);
+/* Whether danger and harm are both ruled out. */
+gboolean safeguard_level_ruling_is_safe (SafeguardLevelRuling *self);
 /* Whether danger or harm is not answered, so that nothing low may be told. */
 gboolean safeguard_level_ruling_is_open (SafeguardLevelRuling *self);
 /* Whether there is a sign of harm, and it is not known yet whether the child is harmed. */
@@ -81,3 +92,29 @@ const char *safeguard_level_ruling_peek_level_code (SafeguardLevelRuling *self);
 void safeguard_level_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *builder);
 /* Of the whole ruling what one line about it is made of, and its place among others. */
 void safeguard_level_ruling_write_headline (SafeguardRuling *ruling, SafeguardJson *builder);
+/* "Known: neglect", from the facts behind the duty; NULL if there are none. (transfer full) */
+char *safeguard_level_ruling_name_known (SafeguardLevelRuling *self);
+
+/* --- safeguard-level-notes.c */
+
+/* Raises the harm of the cautious result to what its notes hint at. Returns the least duty that the
+ * hint calls for; borrowed, or NULL. */
+SafeguardDuty *safeguard_level_ruling_take_hint (SafeguardLevelRuling *self);
+/* Whether the notes leave a question about harm open, so that "no concerns" cannot be the answer.
+ */
+gboolean safeguard_level_ruling_has_doubts (SafeguardLevelRuling *self);
+void safeguard_level_ruling_ask_about_notes (SafeguardLevelRuling *self, GPtrArray *out);
+/* Rewords @out, which the cautious result filled in, to say what is not confirmed. */
+void safeguard_level_ruling_summarise_notes (SafeguardLevelRuling *self,
+                                             SafeguardSummaryParts *out);
+
+/* --- safeguard-level-audience.c. @contact is how to reach children's social care. */
+
+/* Fills in the lowest answer to a note: write it down and tell someone. */
+void safeguard_summary_advise_record (SafeguardSummaryParts *out, const char *contact);
+/* Adds a second opinion today, for a serious note whose suggestions were rejected. */
+void safeguard_summary_advise_second_opinion (SafeguardSummaryParts *out);
+/* Adds what the person who asks has to do. @duty is the id of the duty, or NULL. */
+void safeguard_summary_address_audience (SafeguardSummaryParts *out,
+                                         const char *duty,
+                                         const char *contact);

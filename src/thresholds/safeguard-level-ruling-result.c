@@ -45,12 +45,14 @@ write_one_duty (gpointer duty, SafeguardJson *builder)
 static void
 write_duty (SafeguardLevelRuling *self, SafeguardJson *builder)
 {
+  SafeguardLevelRuling *advice = safeguard_level_ruling_peek_advice (self);
+
   safeguard_json_set_name (builder, "duty");
-  if (self->duty != NULL)
-    write_one_duty (self->duty, builder);
+  if (advice->duty != NULL)
+    write_one_duty (advice->duty, builder);
   else
     safeguard_json_put_null (builder);
-  safeguard_json_add_list (builder, "also_owed", self->also_owed, write_one_duty);
+  safeguard_json_add_list (builder, "also_owed", advice->also_owed, write_one_duty);
 }
 
 /* Whom to ring now, and until when the child has to be safe if nobody does. */
@@ -204,11 +206,13 @@ safeguard_level_ruling_write_headline (SafeguardRuling *ruling, SafeguardJson *b
       = safeguard_level_ruling_get_headline (SAFEGUARD_LEVEL_RULING (ruling));
 
   safeguard_json_begin_object (builder);
-  safeguard_json_add_integer (builder, "place",
-                              find_place (SAFEGUARD_LEVEL_RULING (ruling), summary));
+  safeguard_json_add_integer (
+      builder, "place",
+      find_place (safeguard_level_ruling_peek_advice (SAFEGUARD_LEVEL_RULING (ruling)), summary));
   safeguard_json_set_name (builder, "summary");
   safeguard_json_begin_object (builder);
   safeguard_json_add_boolean (builder, "danger", safeguard_summary_is_danger (summary));
+  safeguard_json_add_boolean (builder, "provisional", safeguard_summary_is_provisional (summary));
   safeguard_json_add_text (builder, "short", safeguard_summary_get_short (summary));
   safeguard_json_add_text (builder, "headline", safeguard_summary_get_headline (summary));
   safeguard_json_end_object (builder);
@@ -230,8 +234,9 @@ safeguard_level_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *bui
   safeguard_json_add_text (builder, "coordinator", safeguard_level_ruling_get_coordinator (self));
   safeguard_json_add_text (builder, "route", route != NULL ? route->id : NULL);
   safeguard_json_add_text (builder, "route_name", route != NULL ? route->name : NULL);
-  safeguard_json_add_boolean (builder, "emergency", self->harm.danger == SAFEGUARD_ANSWER_YES);
-  safeguard_json_add_nick (builder, "danger", SAFEGUARD_TYPE_ANSWER, (int)self->harm.danger);
+  safeguard_json_add_boolean (builder, "emergency", safeguard_level_ruling_is_emergency (self));
+  safeguard_json_add_nick (builder, "danger", SAFEGUARD_TYPE_ANSWER,
+                           (int)safeguard_level_ruling_get_danger (self));
   safeguard_json_add_text (builder, "consent", self->thresholds->consent);
   safeguard_json_add_text (builder, "sharing", self->thresholds->sharing);
   safeguard_json_add_nick (builder, "harm", SAFEGUARD_TYPE_ANSWER, (int)self->harm.answer);

@@ -31,7 +31,7 @@ safeguard_level_ruling_finalize (GObject *object)
   g_clear_object (&self->also_owed);
   g_slist_free_full (self->ended, g_object_unref);
   g_clear_pointer (&self->not_understood, g_strfreev);
-  g_clear_pointer (&self->doubted, g_strfreev);
+  g_clear_object (&self->cautious);
   safeguard_started_clocks_clear (&self->clocks);
 
   G_OBJECT_CLASS (safeguard_level_ruling_parent_class)->finalize (object);
@@ -55,13 +55,12 @@ safeguard_level_ruling_add_clocks (SafeguardRuling *ruling, GPtrArray *out)
 {
   SafeguardLevelRuling *self = SAFEGUARD_LEVEL_RULING (ruling);
 
-  safeguard_started_clocks_add_clocks (&self->clocks, out);
+  safeguard_started_clocks_add_clocks (&safeguard_level_ruling_peek_advice (self)->clocks, out);
 }
 
 static void
-safeguard_level_ruling_add_questions (SafeguardRuling *ruling, GPtrArray *out)
+add_own_questions (SafeguardLevelRuling *self, GPtrArray *out)
 {
-  SafeguardLevelRuling *self = SAFEGUARD_LEVEL_RULING (ruling);
   SafeguardExplained explained = safeguard_level_ruling_explain (self);
   const SafeguardLevelRow *row = safeguard_level_ruling_peek_row (self);
   g_autoptr (GPtrArray) others = g_ptr_array_new_with_free_func (g_object_unref);
@@ -85,6 +84,16 @@ safeguard_level_ruling_add_questions (SafeguardRuling *ruling, GPtrArray *out)
                                         safeguard_question_get_fact (question)))
         g_ptr_array_add (out, g_object_ref (question));
     }
+}
+
+static void
+safeguard_level_ruling_add_questions (SafeguardRuling *ruling, GPtrArray *out)
+{
+  SafeguardLevelRuling *self = SAFEGUARD_LEVEL_RULING (ruling);
+
+  add_own_questions (safeguard_level_ruling_peek_advice (self), out);
+  if (self->cautious != NULL)
+    safeguard_level_ruling_ask_about_notes (self, out);
 }
 
 /* Whether the document leaves open a row that could still prevail: how one below it reads leads
@@ -196,11 +205,12 @@ start_clocks (SafeguardLevelRuling *self, SafeguardRecord *record)
   start_clocks_beside (self, record);
 }
 
-SafeguardLevelRuling *
-safeguard_level_ruling_new (SafeguardThresholds *thresholds,
-                            SafeguardConcern *concern,
-                            SafeguardFacts *facts,
-                            SafeguardMoment at)
+/* Takes @facts. */
+static SafeguardLevelRuling *
+begin (SafeguardThresholds *thresholds,
+       SafeguardConcern *concern,
+       SafeguardFacts *facts,
+       SafeguardMoment at)
 {
   SafeguardLevelRuling *self = g_object_new (SAFEGUARD_TYPE_LEVEL_RULING, NULL);
 
@@ -209,14 +219,49 @@ safeguard_level_ruling_new (SafeguardThresholds *thresholds,
   self->facts = facts;
   self->match = g_malloc (safeguard_table_get_match_size (thresholds->table));
   safeguard_level_ruling_add_dated_signs (self, concern);
-  self->in_law = safeguard_duties_project (thresholds->duties, facts);
-  safeguard_table_match (thresholds->table, facts, self->match);
+
+  return self;
+}
+
+static void
+evaluate (SafeguardLevelRuling *self, SafeguardConcern *concern)
+{
+  self->in_law = safeguard_duties_project (self->thresholds->duties, self->facts);
+  safeguard_table_match (self->thresholds->table, self->facts, self->match);
   safeguard_level_ruling_judge_safety (self, concern);
   if (concern->judgements->len > 0)
     self->judgements = safeguard_concern_get_judgements (concern);
   start_clocks (self, SAFEGUARD_RECORD (concern));
+}
+
+SafeguardLevelRuling *
+safeguard_level_ruling_new (SafeguardThresholds *thresholds,
+                            SafeguardConcern *concern,
+                            SafeguardFacts *facts,
+                            SafeguardMoment at)
+{
+  SafeguardLevelRuling *self = begin (thresholds, concern, facts, at);
+  SafeguardNotes *notes = safeguard_notes_settle (SAFEGUARD_CASE (concern)->notes, facts);
+
+  if (notes != NULL)
+    {
+      SafeguardFacts *assumed = safeguard_facts_copy (facts);
+
+      SAFEGUARD_RULING (self)->notes = notes;
+      safeguard_notes_assume (notes, assumed);
+      self->cautious = begin (thresholds, concern, assumed, at);
+      self->cautious->assumed = notes;
+      evaluate (self->cautious, concern);
+    }
+  evaluate (self, concern);
 
   return self;
+}
+
+SafeguardLevelRuling *
+safeguard_level_ruling_peek_advice (SafeguardLevelRuling *self)
+{
+  return self->cautious != NULL ? self->cautious : self;
 }
 
 const SafeguardLevelRow *
@@ -263,6 +308,12 @@ find_reporter (SafeguardLevelRuling *self)
              : NULL;
 }
 
+SafeguardAudience
+safeguard_level_ruling_get_audience (SafeguardLevelRuling *self)
+{
+  return safeguard_reporter_get_audience (find_reporter (self));
+}
+
 SafeguardWhomToRing *
 safeguard_level_ruling_find_ring (SafeguardLevelRuling *self)
 {
@@ -276,9 +327,10 @@ safeguard_level_ruling_peek_route (SafeguardLevelRuling *self)
 {
   SafeguardThresholds *thresholds = self->thresholds;
 
-  if (self->harm.danger == SAFEGUARD_ANSWER_YES)
+  if (safeguard_level_ruling_is_emergency (self))
     return &thresholds->emergency;
-  if (thresholds->public_route.id != NULL && safeguard_reporter_is_public (find_reporter (self)))
+  if (thresholds->public_route.id != NULL
+      && safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_PUBLIC)
     return &thresholds->public_route;
 
   return thresholds->professional.id != NULL ? &thresholds->professional : NULL;
@@ -454,8 +506,8 @@ safeguard_level_ruling_get_consent (SafeguardLevelRuling *self)
  * safeguard_level_ruling_is_emergency:
  * @self: a ruling
  *
- * Tells whether immediate danger is recorded. Then the emergency route comes
- * before everything else in the ruling.
+ * Tells whether immediate danger is recorded, or suggested by a note. Then the emergency route
+ * comes before everything else in the ruling.
  *
  * Returns: %TRUE if it is
  *
@@ -466,7 +518,7 @@ safeguard_level_ruling_is_emergency (SafeguardLevelRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_LEVEL_RULING (self) && self->match != NULL, FALSE);
 
-  return self->harm.danger == SAFEGUARD_ANSWER_YES;
+  return safeguard_level_ruling_get_danger (self) == SAFEGUARD_ANSWER_YES;
 }
 
 /**
@@ -486,7 +538,7 @@ safeguard_level_ruling_get_danger (SafeguardLevelRuling *self)
   g_return_val_if_fail (SAFEGUARD_IS_LEVEL_RULING (self) && self->match != NULL,
                         SAFEGUARD_ANSWER_UNDETERMINED);
 
-  return self->harm.danger;
+  return safeguard_level_ruling_peek_advice (self)->harm.danger;
 }
 
 /**
@@ -494,8 +546,8 @@ safeguard_level_ruling_get_danger (SafeguardLevelRuling *self)
  * @self: a ruling
  *
  * Gets whether the child suffers or is likely to suffer significant harm, as far
- * as it is recorded. That no harm was suffered does not answer whether it is
- * likely.
+ * as it is recorded. A note never makes this "yes". That no harm was suffered does not answer
+ * whether it is likely.
  *
  * Returns: %SAFEGUARD_ANSWER_UNDETERMINED if that is not recorded,
  *   %SAFEGUARD_ANSWER_UNDECIDED if no document held here asks it
@@ -516,7 +568,8 @@ safeguard_level_ruling_get_harm (SafeguardLevelRuling *self)
  * @self: a ruling
  *
  * Gets what is owed to the child whatever the area's own levels are: the most
- * serious duty that the known facts bring.
+ * serious duty that the known facts bring. If the concern has a note, this is the
+ * cautious duty, which assumes the facts that the note suggests.
  *
  * Returns: (transfer none) (nullable): the duty, or %NULL if none is certain; a
  *   low one is not told before a known sign of harm has been looked into
@@ -528,7 +581,7 @@ safeguard_level_ruling_get_duty (SafeguardLevelRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_LEVEL_RULING (self) && self->match != NULL, NULL);
 
-  return self->duty;
+  return safeguard_level_ruling_peek_advice (self)->duty;
 }
 
 /**
@@ -547,7 +600,7 @@ safeguard_level_ruling_get_also_owed (SafeguardLevelRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_LEVEL_RULING (self) && self->match != NULL, NULL);
 
-  return self->also_owed;
+  return safeguard_level_ruling_peek_advice (self)->also_owed;
 }
 
 /**

@@ -82,15 +82,7 @@ ask_what_it_means (SafeguardLevelRuling *self, const char *from, GPtrArray *out)
 gboolean
 safeguard_level_ruling_is_unclear (SafeguardLevelRuling *self)
 {
-  return self->not_understood[0] != NULL || self->doubted[0] != NULL;
-}
-
-static void
-ask_what_is_doubted (SafeguardLevelRuling *self, const char *from, GPtrArray *out)
-{
-  for (guint i = 0; self->doubted[i] != NULL; i++)
-    ask (self, (guint)safeguard_vocabulary_find (self->thresholds->vocabulary, self->doubted[i]),
-         from, NULL, out);
+  return self->not_understood[0] != NULL;
 }
 
 /* Danger, then signs of harm, then harm itself: whatever else is open, these come first. */
@@ -110,8 +102,6 @@ safeguard_level_ruling_ask_of_safety (SafeguardLevelRuling *self, const char *fr
         ask (self, i, from, NULL, out);
   if (self->harm.answer != SAFEGUARD_ANSWER_YES)
     ask_what_it_means (self, from, out);
-  /* Where there is harm, its kind still changes what is done and what the family is told. */
-  ask_what_is_doubted (self, from, out);
   if (self->harm.answer == SAFEGUARD_ANSWER_YES)
     return;
   if (!self->harm.sign && safeguard_signs_get_first (signs) != SAFEGUARD_NO_FACT)
@@ -284,10 +274,24 @@ safeguard_level_ruling_is_ended (SafeguardLevelRuling *self, SafeguardJudgement 
   return g_slist_find (self->ended, judgement) != NULL;
 }
 
+/* "No sign of harm", as a fact or in a note. */
+static gboolean
+has_no_sign (SafeguardLevelRuling *self)
+{
+  int first = safeguard_signs_get_first (safeguard_duties_peek_signs (self->thresholds->duties));
+  const SafeguardSuggestion *noted
+      = self->assumed != NULL ? safeguard_notes_find (self->assumed, SAFEGUARD_FACT_ANY_SIGN)
+                              : NULL;
+
+  return !self->harm.sign && first != SAFEGUARD_NO_FACT
+         && (safeguard_facts_get_flag (self->facts, (guint)first) == SAFEGUARD_TRUTH_ABSENT
+             || (noted != NULL && noted->said == SAFEGUARD_MENTION_DENIED));
+}
+
 gboolean
 safeguard_level_ruling_is_open (SafeguardLevelRuling *self)
 {
-  return !self->harm.weighed
+  return !self->harm.weighed && !has_no_sign (self)
          && (self->harm.answer == SAFEGUARD_ANSWER_UNDETERMINED
              || self->harm.danger == SAFEGUARD_ANSWER_UNDETERMINED);
 }
@@ -317,8 +321,7 @@ find_duty_of_signs (SafeguardLevelRuling *self)
 }
 
 /* The most serious of what the facts bring, what the level carries, what signs of harm call for and
- * what was decided on. Nothing low is told of a child of whom something is known that nobody has
- * weighed, or that nobody understands. */
+ * what was decided on. */
 static SafeguardDuty *
 find_duty (SafeguardLevelRuling *self, SafeguardDuty *brought, SafeguardDuty *decided)
 {
@@ -331,10 +334,45 @@ find_duty (SafeguardLevelRuling *self, SafeguardDuty *brought, SafeguardDuty *de
       = safeguard_duties_pick (duties, brought, safeguard_duties_find (duties, carried));
 
   duty = safeguard_duties_pick (duties, duty, find_duty_of_signs (self));
-  duty = safeguard_duties_pick (duties, duty, decided);
 
-  return duty != NULL && is_low (duties, duty) && safeguard_level_ruling_is_unclear (self) ? NULL
-                                                                                           : duty;
+  return safeguard_duties_pick (duties, duty, decided);
+}
+
+/* Nothing low is told of a child of whom something is known that nobody understands. A doubt in a
+ * note rules out only "universal services", and never takes early help away. */
+static gboolean
+holds_duty_back (SafeguardLevelRuling *self, SafeguardDuty *duty)
+{
+  const SafeguardDuties *duties = self->thresholds->duties;
+
+  return is_low (duties, duty)
+         && (safeguard_level_ruling_is_unclear (self)
+             || (safeguard_level_ruling_has_doubts (self)
+                 && safeguard_duties_get_action (duties, duty) == SAFEGUARD_ACTION_NONE));
+}
+
+/* Whether, with no duty certain yet, only the child's needs are left to ask about. */
+gboolean
+safeguard_level_ruling_is_safe (SafeguardLevelRuling *self)
+{
+  return self->harm.answer == SAFEGUARD_ANSWER_NO && self->harm.danger == SAFEGUARD_ANSWER_NO
+         && !safeguard_level_ruling_is_unclear (self);
+}
+
+/* @duty is the one that the facts bring, even if it is held back; it may be NULL. */
+static SafeguardAction
+find_action (SafeguardLevelRuling *self, SafeguardDuty *duty)
+{
+  SafeguardDuty *told = self->duty != NULL ? self->duty : duty;
+  SafeguardAction action = told != NULL
+                               ? safeguard_duties_get_action (self->thresholds->duties, told)
+                               : SAFEGUARD_ACTION_NONE;
+  gboolean is_open = self->duty == NULL && !safeguard_level_ruling_is_safe (self);
+
+  if (self->harm.danger == SAFEGUARD_ANSWER_YES)
+    return SAFEGUARD_ACTION_EMERGENCY;
+
+  return is_open || self->assumed != NULL ? MAX (action, SAFEGUARD_ACTION_RECORD) : action;
 }
 
 gboolean
@@ -352,10 +390,11 @@ static SafeguardDuty *
 tell_duty (SafeguardLevelRuling *self, SafeguardConcern *concern, SafeguardDuty *duty)
 {
   SafeguardMoment received;
-  SafeguardTold how
-      = safeguard_record_find_first (SAFEGUARD_RECORD (concern), "referral-received", &received)
-            ? SAFEGUARD_TOLD_ONCE_REFERRED
-            : SAFEGUARD_TOLD_TO_ALL;
+  SafeguardTold how = safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_SOCIAL_WORKER
+                              || safeguard_record_find_first (SAFEGUARD_RECORD (concern),
+                                                              "referral-received", &received)
+                          ? SAFEGUARD_TOLD_ONCE_REFERRED
+                          : SAFEGUARD_TOLD_TO_ALL;
   const char *question
       = self->harm.answer == SAFEGUARD_ANSWER_UNDETERMINED ? "ask-of-harm" : "ask-of-danger";
 
@@ -448,26 +487,6 @@ find_not_understood (SafeguardLevelRuling *self, const GPtrArray *texts)
   return copy;
 }
 
-/* What is still unknown of what somebody's words deny, date or doubt: it is asked about, and
- * nothing low is told before. (transfer full); ends in NULL. */
-static char **
-find_doubted (SafeguardLevelRuling *self, const GPtrArray *facts)
-{
-  char **open = g_new0 (char *, facts->len + 1);
-  guint n = 0;
-
-  for (guint i = 0; i < facts->len; i++)
-    {
-      int fact
-          = safeguard_vocabulary_find (self->thresholds->vocabulary, g_ptr_array_index (facts, i));
-
-      if (fact != SAFEGUARD_NO_FACT && !safeguard_facts_is_known (self->facts, (guint)fact))
-        open[n++] = g_strdup (g_ptr_array_index (facts, i));
-    }
-
-  return open;
-}
-
 /* What is owed beside @duty; (transfer full). */
 static GListModel *
 list_also_owed (SafeguardLevelRuling *self, SafeguardDuty *duty, const GSList *staying)
@@ -492,6 +511,27 @@ list_also_owed (SafeguardLevelRuling *self, SafeguardDuty *duty, const GSList *s
   return safeguard_list_new_take (SAFEGUARD_TYPE_DUTY, also);
 }
 
+/* A low level waits while something is unclear, or while a note suggests more. */
+static gboolean
+holds_level_back (SafeguardLevelRuling *self)
+{
+  SafeguardThresholds *thresholds = self->thresholds;
+  const SafeguardLevelRow *row = safeguard_level_ruling_peek_row (self);
+  gint32 winner = self->match->winner;
+
+  if (row == NULL)
+    return FALSE;
+  if (safeguard_thresholds_holds_back (thresholds, self->harm, winner)
+      || (safeguard_level_ruling_is_unclear (self)
+          && safeguard_thresholds_is_cautious (thresholds, winner)))
+    return TRUE;
+  if (row->caution == SAFEGUARD_CAUTION_UNIVERSAL && safeguard_level_ruling_has_doubts (self))
+    return TRUE;
+
+  return self->cautious != NULL
+         && safeguard_thresholds_holds_back (thresholds, self->cautious->harm, winner);
+}
+
 /* Before the level is told: whether it may be. */
 void
 safeguard_level_ruling_judge_safety (SafeguardLevelRuling *self, SafeguardConcern *concern)
@@ -504,11 +544,17 @@ safeguard_level_ruling_judge_safety (SafeguardLevelRuling *self, SafeguardConcer
   SafeguardDuty *named = take_decisions (self, concern, decided);
 
   self->not_understood = find_not_understood (self, concern->not_understood);
-  self->doubted = find_doubted (self, SAFEGUARD_CASE (concern)->doubted);
   self->harm = safeguard_thresholds_get_harm (thresholds, safeguard_facts_peek_words (self->facts),
                                               decided);
   if (self->harm.answer == SAFEGUARD_ANSWER_NO && only_family_decided (self, concern))
     self->harm.answer = SAFEGUARD_ANSWER_UNDETERMINED;
+  /* A "no" to harm may be older than a note that calls for a referral. */
+  if (self->harm.answer == SAFEGUARD_ANSWER_NO && self->cautious != NULL
+      && self->cautious->action >= SAFEGUARD_ACTION_REFER_TODAY
+      && safeguard_notes_has_pending (SAFEGUARD_RULING (self)->notes))
+    self->harm.answer = SAFEGUARD_ANSWER_UNDETERMINED;
+  named
+      = safeguard_duties_pick (thresholds->duties, named, safeguard_level_ruling_take_hint (self));
 
   gint32 winner = safeguard_thresholds_raise (thresholds, self->harm, self->match->winner);
   if (winner != self->match->winner)
@@ -516,9 +562,7 @@ safeguard_level_ruling_judge_safety (SafeguardLevelRuling *self, SafeguardConcer
       self->match->winner = winner;
       self->match->outcome = SAFEGUARD_OUTCOME_DECIDED;
     }
-  self->held_back = safeguard_thresholds_holds_back (thresholds, self->harm, self->match->winner)
-                    || (safeguard_level_ruling_is_unclear (self)
-                        && safeguard_thresholds_is_cautious (thresholds, self->match->winner));
+  self->held_back = holds_level_back (self);
   if (self->held_back)
     {
       self->match->winner = SAFEGUARD_NO_ROW;
@@ -534,8 +578,10 @@ safeguard_level_ruling_judge_safety (SafeguardLevelRuling *self, SafeguardConcer
   SafeguardDuty *brought = safeguard_duties_match (thresholds->duties, self->in_law, &staying);
   SafeguardDuty *duty = find_duty (self, brought, named);
 
-  self->duty = duty != NULL ? tell_duty (self, concern, duty) : NULL;
-  self->also_owed = list_also_owed (self, duty, staying);
+  if (duty != NULL && !holds_duty_back (self, duty))
+    self->duty = tell_duty (self, concern, duty);
+  self->also_owed = list_also_owed (self, self->duty != NULL ? duty : NULL, staying);
+  self->action = find_action (self, duty);
 }
 
 gboolean

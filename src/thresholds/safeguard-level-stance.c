@@ -28,6 +28,7 @@ safeguard_level_ruling_take_stance (SafeguardRuling *ruling, SafeguardStance *ou
   };
   SafeguardLevelRuling *self = SAFEGUARD_LEVEL_RULING (ruling);
   SafeguardThresholds *thresholds = self->thresholds;
+  SafeguardDuty *duty = safeguard_level_ruling_get_duty (self);
   gint32 winner = self->match->winner;
   gboolean so_far = thresholds->in_part && self->match->outcome == SAFEGUARD_OUTCOME_DISPUTED;
   const char *outcome
@@ -50,7 +51,7 @@ safeguard_level_ruling_take_stance (SafeguardRuling *ruling, SafeguardStance *ou
                                            : g_strdup (outcome));
   g_free (out->answer);
   out->answer = describe (open, decided, text);
-  out->duty = self->duty != NULL ? g_strdup (safeguard_duty_get_name (self->duty)) : NULL;
+  out->duty = duty != NULL ? g_strdup (safeguard_duty_get_name (duty)) : NULL;
   safeguard_stance_add_clocks (out, self->clocks.clocks);
   if (prevails != NULL)
     safeguard_stance_set_rule (out, prevails->id, prevails->citations);

@@ -58,6 +58,9 @@ add_step (SafeguardLevelRuling *self,
           const char *contact,
           SafeguardSummaryParts *out)
 {
+  if (step->not_for != SAFEGUARD_AUDIENCE_ANYONE && step->not_for == out->audience)
+    return;
+
   Timing timing = {self, out};
   g_autoptr (SafeguardClock) clock
       = step->clock != NULL ? time_step (&timing, step->clock, step->by != NULL) : NULL;
@@ -75,6 +78,9 @@ whom_to_contact (SafeguardLevelRuling *self, const SafeguardWhomToRing *ring)
 {
   const SafeguardRoute *route = safeguard_level_ruling_peek_route (self);
 
+  /* A social worker is the person whom others call. */
+  if (safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_SOCIAL_WORKER)
+    return NULL;
   /* What cannot wait is told by telephone. */
   if (ring->hours == SAFEGUARD_HOURS_OUT_OF_OFFICE || route == NULL
       || self->harm.danger == SAFEGUARD_ANSWER_YES
@@ -86,10 +92,12 @@ whom_to_contact (SafeguardLevelRuling *self, const SafeguardWhomToRing *ring)
       && ring->says[strlen (route->name)] == ',')
     return g_strdup (ring->says);
 
-  return ring->telephone != NULL && strstr (route->name, ring->telephone) == NULL
-             ? safeguard_phrase_fill ("summary-contact", "route", route->name, "ring", ring->says,
-                                      (char *)NULL)
-             : g_strdup (route->name);
+  if (ring->telephone == NULL)
+    return safeguard_phrase_fill ("ring-route-without-number", "route", route->name, (char *)NULL);
+
+  return strstr (route->name, ring->telephone) == NULL ? safeguard_phrase_fill (
+             "summary-contact", "route", route->name, "ring", ring->says, (char *)NULL)
+                                                       : g_strdup (route->name);
 }
 
 /* What stands after a colon elsewhere is a sentence here. (transfer full) */
@@ -219,12 +227,14 @@ name_level (SafeguardLevelRuling *self)
 
 /* What speaks for the answer: what the duty rests on, and signs of harm. What is absent was asked,
  * and is no reason. (transfer full), or NULL */
-static char *
-name_known (SafeguardLevelRuling *self)
+char *
+safeguard_level_ruling_name_known (SafeguardLevelRuling *self)
 {
   const SafeguardDuties *duties = self->thresholds->duties;
   g_auto (GStrv) signs = safeguard_signs_list (safeguard_duties_peek_signs (duties), self->facts);
-  g_auto (GStrv) reasons = safeguard_duties_list_reasons (duties, self->in_law, self->duty);
+  g_auto (GStrv) reasons = self->duty != NULL
+                               ? safeguard_duties_list_reasons (duties, self->in_law, self->duty)
+                               : g_new0 (char *, 1);
   g_autoptr (GPtrArray) known = g_ptr_array_new ();
 
   for (guint i = 0; reasons[i] != NULL; i++)
@@ -249,7 +259,7 @@ say_why (SafeguardLevelRuling *self)
   const char *said = safeguard_duty_peek_texts (self->duty)->why;
   const SafeguardLevelRow *row = safeguard_level_ruling_peek_row (self);
   g_autofree char *level = name_level (self);
-  g_autofree char *known = name_known (self);
+  g_autofree char *known = safeguard_level_ruling_name_known (self);
   g_autofree char *both
       = level != NULL && known != NULL ? g_strconcat (level, ". ", known, NULL) : NULL;
   const char *text = both != NULL ? both : level != NULL ? level : known;
@@ -270,22 +280,15 @@ keeps_to_decision (SafeguardLevelRuling *self)
   return self->harm.weighed && self->ended != NULL;
 }
 
-/* Whether, with no duty certain yet, only the child's needs are left to ask about. */
-static gboolean
-is_safe (SafeguardLevelRuling *self)
-{
-  return self->harm.answer == SAFEGUARD_ANSWER_NO && self->harm.danger == SAFEGUARD_ANSWER_NO
-         && !safeguard_level_ruling_is_unclear (self);
-}
-
 /* How soon, and the answer in a line. */
 static void
 say_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 {
   out->danger = self->harm.danger == SAFEGUARD_ANSWER_YES;
+  out->action = self->action;
   if (self->duty == NULL)
     {
-      gboolean safe = is_safe (self);
+      gboolean safe = safeguard_level_ruling_is_safe (self);
 
       out->urgency = safe ? SAFEGUARD_URGENCY_NEXT : SAFEGUARD_URGENCY_TODAY;
       out->headline = g_strdup (safeguard_phrase (
@@ -299,10 +302,20 @@ say_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
   const SafeguardDutyTexts *texts = safeguard_duty_peek_texts (self->duty);
 
   out->urgency = safeguard_duty_peek_urgency (self->duty);
+  out->service = texts->service;
   if (safeguard_level_ruling_asks_before_low (self))
     {
+      /* The writer of a note has already said what is going on. */
+      SafeguardDuty *plain
+          = safeguard_duties_find (self->thresholds->duties, safeguard_duty_get_id (self->duty));
+      const char *own = self->assumed != NULL
+                            ? safeguard_duty_peek_texts (
+                                  safeguard_duty_tell (plain, self->in_law, SAFEGUARD_TOLD_TO_ALL))
+                                  ->headline
+                            : NULL;
+
       out->urgency = SAFEGUARD_URGENCY_NEXT;
-      out->headline = g_strdup (safeguard_phrase ("summary-ask-the-child"));
+      out->headline = g_strdup (own != NULL ? own : safeguard_phrase ("summary-ask-the-child"));
     }
   else if (keeps_to_decision (self))
     {
@@ -405,7 +418,8 @@ may_wait (SafeguardLevelRuling *self, const SafeguardSummaryParts *out)
 {
   const GPtrArray *steps = safeguard_duty_peek_steps (self->duty);
 
-  if (out->urgency == SAFEGUARD_URGENCY_NOW || out->danger)
+  if (out->urgency == SAFEGUARD_URGENCY_NOW || out->danger
+      || out->audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER)
     return FALSE;
   for (guint i = 0; steps != NULL && i < steps->len; i++)
     if (((const SafeguardDutyStep *)g_ptr_array_index (steps, i))->contacts)
@@ -425,44 +439,67 @@ advise (SafeguardLevelRuling *self, const char *contact, SafeguardSummaryParts *
 }
 
 static void
-summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+add_still_worried (SafeguardSummaryParts *out)
 {
-  SafeguardLevelRuling *self = SAFEGUARD_LEVEL_RULING (ruling);
-  g_autoptr (SafeguardWhomToRing) ring = safeguard_level_ruling_find_ring (self);
-  g_autofree char *contact = whom_to_contact (self, ring);
+  if (out->audience != SAFEGUARD_AUDIENCE_SOCIAL_WORKER)
+    safeguard_summary_add_notice (out, safeguard_phrase ("summary-worried"));
+}
 
-  say_headline (self, out);
-  if (self->harm.danger == SAFEGUARD_ANSWER_UNDETERMINED)
-    safeguard_summary_add_notice (out, safeguard_phrase ("summary-danger"));
-  if (self->duty == NULL)
-    {
-      if (is_safe (self))
-        safeguard_summary_add_notice (out, safeguard_phrase ("summary-worried"));
-      advise (self, contact, out);
-      return;
-    }
-
+static void
+summarise_duty (SafeguardLevelRuling *self,
+                const SafeguardWhomToRing *ring,
+                const char *contact,
+                SafeguardSummaryParts *out)
+{
   const SafeguardDutyTexts *texts = safeguard_duty_peek_texts (self->duty);
+  gboolean refers = out->audience != SAFEGUARD_AUDIENCE_SOCIAL_WORKER;
 
   /* What is low waits for the question of harm, which a child can answer. */
-  if (safeguard_level_ruling_asks_before_low (self))
+  if (refers && safeguard_level_ruling_asks_before_low (self))
     add_first_step ("summary-not-ruled-out", "summary-whoever-knows", "summary-today", contact,
                     out);
-  else if (keeps_to_decision (self))
+  else if (refers && keeps_to_decision (self))
     add_first_step ("summary-new-sign", "summary-whoever-sees", "summary-same-day", contact, out);
   if (may_wait (self, out))
     ask_until (self, ring, out);
-  tell_document (self, out);
+  /* The cautious result's level is a guess. */
+  if (self->assumed == NULL)
+    tell_document (self, out);
   add_judgements (self, out);
   if (self->harm.sign && self->harm.answer == SAFEGUARD_ANSWER_NO && !self->harm.stands
       && self->judgements == NULL)
     safeguard_summary_add_notice (out, safeguard_phrase ("summary-ruled-out"));
-  out->family = g_strdup (texts->family != NULL ? texts->family : texts->agreement);
-  out->why = say_why (self);
+  safeguard_summary_set_family (out, texts->family != NULL ? texts->family : texts->agreement,
+                                texts->tell_family);
   add_steps (self, contact, out);
+}
+
+static void
+summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
+{
+  SafeguardLevelRuling *self = safeguard_level_ruling_peek_advice (confirmed);
+  g_autoptr (SafeguardWhomToRing) ring = safeguard_level_ruling_find_ring (self);
+  g_autofree char *contact = whom_to_contact (self, ring);
+  gboolean only_records = self->assumed != NULL && self->action == SAFEGUARD_ACTION_RECORD;
+
+  out->audience = safeguard_level_ruling_get_audience (self);
+  say_headline (self, out);
+  if (self->harm.danger == SAFEGUARD_ANSWER_UNDETERMINED)
+    safeguard_summary_add_notice (out, safeguard_phrase ("summary-danger"));
+  if (only_records)
+    safeguard_summary_advise_record (out, contact);
+  else if (self->duty != NULL)
+    summarise_duty (self, ring, contact, out);
   advise (self, contact, out);
-  if (out->urgency == SAFEGUARD_URGENCY_NEXT)
-    safeguard_summary_add_notice (out, safeguard_phrase ("summary-worried"));
+  if (!only_records && out->urgency == SAFEGUARD_URGENCY_NEXT)
+    add_still_worried (out);
+  if (!only_records)
+    safeguard_summary_address_audience (
+        out, self->duty != NULL ? safeguard_duty_get_id (self->duty) : NULL, contact);
+  if (confirmed->duty != NULL)
+    out->why = say_why (confirmed);
+  if (confirmed != self)
+    safeguard_level_ruling_summarise_notes (confirmed, out);
 }
 
 SafeguardSummary *
@@ -470,8 +507,9 @@ safeguard_level_ruling_get_headline (SafeguardLevelRuling *self)
 {
   SafeguardSummaryParts parts = {0};
 
-  /* A time limit that runs may make it more urgent. */
-  if (self->clocks.clocks->len > 0)
+  /* A time limit that runs may make it more urgent. A note or a reporter changes the wording. */
+  if (self->clocks.clocks->len > 0 || self->cautious != NULL
+      || safeguard_level_ruling_get_audience (self) != SAFEGUARD_AUDIENCE_ANYONE)
     return safeguard_ruling_get_summary (SAFEGUARD_RULING (self));
   say_headline (self, &parts);
 
@@ -486,6 +524,6 @@ safeguard_level_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts
                                  : NULL;
 
   out->officer = officer;
-  summarise (ruling, out);
+  summarise (SAFEGUARD_LEVEL_RULING (ruling), out);
   out->officer = NULL;
 }

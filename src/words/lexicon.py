@@ -20,7 +20,7 @@ codes.txt      codes of records and short words; it says itself how it is read
 points.txt     sign concern grave danger need   small signs of a text as a whole, added up
 spelling.txt   typed = meant
 not-slips.txt  words that are not mended
-facts.txt      fact, how far it leads, what it counts as, what it is called
+facts.txt      the meanings; its heading describes the columns
 """
 from __future__ import annotations
 
@@ -127,7 +127,7 @@ class Lists:
         self.labels: dict[str, int] = {name: number for number, name in enumerate(KNOWN)}
         self.members: dict[tuple[str, ...], set[int]] = {}
         self.vocabulary: set[str] = set()
-        self.facts = [line.split(None, 3) for line in self.lines('facts.txt')]
+        self.facts = [line.split(None, 4) for line in self.lines('facts.txt')]
         self.fact = {fact[0]: number for number, fact in enumerate(self.facts)} | {'ordinary': len(self.facts)}
         self.classes = {'NUMBER'}
         self.codes = Codes(list(self.lines('codes.txt')))
@@ -331,9 +331,9 @@ def tables(lists: Lists) -> Iterator[str]:
     yield from texts('kept', sorted(lists.lines('not-slips.txt'), key=str.encode))
 
     yield 'static const SafeguardMeaning meanings[] = {'
-    for fact, leads, counts_as, name in lists.facts:
-        as_facts = ''.join(f'"{one}", ' for one in counts_as.split(',') if one != '-')
-        yield f'  {{"{fact}", "{name}", SAFEGUARD_LEADS_TO_{leads.upper()}, {{{as_facts}NULL}}}},'
+    for meaning, leads, fact, kind, name in lists.facts:
+        suggests = 'NULL' if fact == '-' else f'"{fact}"'
+        yield f'  {{"{meaning}", "{name}", SAFEGUARD_LEADS_TO_{leads.upper()}, {suggests}, {int(kind == "abuse")}}},'
     yield '};'
     yield 'const SafeguardLexicon safeguard_lexicon = {'
     for name in ('words', 'typed', 'meant', 'kept', 'either', 'or_else', 'stems', 'members', 'labels', 'frames',

@@ -23,7 +23,8 @@ typedef struct
   const char *id;
   const char *name; /* "an injury that needs explaining" */
   SafeguardLeadsTo leads_to;
-  const char *counts_as[4]; /* the facts of a record that it stands for; ends in NULL */
+  const char *fact;  /* the fact that it suggests; NULL if it only raises the urgency */
+  gboolean is_abuse; /* a parent may be responsible, so the family is not told first */
 } SafeguardMeaning;
 
 /* How the text speaks of it. Only what is said to be so counts; the rest is asked about. */
@@ -48,12 +49,22 @@ typedef struct
   gboolean is_all; /* nothing else is in the text but small words and persons */
 } SafeguardTaken;
 
+/* How to act on a note as a whole. */
+typedef struct
+{
+  gboolean is_plain_danger;          /* the note states the danger, rather than hinting at it */
+  SafeguardEmergencyService service; /* none if there is no danger, or if the note is unclear */
+  gboolean implicates_family;        /* telling the parents first could put the child at risk */
+} SafeguardNoteTraits;
+
 /* Longer texts are not read: they are no note. In bytes. */
 #define SAFEGUARD_WORDS_MAX_LENGTH 200000
 
 /* (transfer full): of SafeguardTaken, each meaning once, what is said to be so first. Empty if
  * nothing is understood. */
 GPtrArray *safeguard_words_read (const char *text);
+/* As safeguard_words_read(), and fills in @traits. */
+GPtrArray *safeguard_words_read_note (const char *text, SafeguardNoteTraits *traits);
 /* (transfer full): of SafeguardTaken: that @words are another name of the fact @id, called @name.
  */
 GPtrArray *safeguard_words_take_as_name (const char *words, const char *id, const char *name);

@@ -421,13 +421,13 @@ add_small_signs (const SafeguardWords *words, const GArray *found, Points points
   for (guint i = 0; i < out->len; i++)
     highest = MAX (highest, get_taken (out, i)->meaning->leads_to);
   if (points.of[SAFEGUARD_POINTS_OF_CONCERN] <= 0)
-    id = highest < SAFEGUARD_LEADS_TO_HELP ? "additional-need" : NULL;
+    id = highest < SAFEGUARD_LEADS_TO_HELP ? "hint-of-help" : NULL;
   else if (points.of[SAFEGUARD_POINTS_OF_DANGER] > 0)
-    id = highest < SAFEGUARD_LEADS_TO_DANGER ? "immediate-danger" : NULL;
+    id = highest < SAFEGUARD_LEADS_TO_DANGER ? "hint-of-danger" : NULL;
   else if (points.of[SAFEGUARD_POINTS_OF_HARM] > 0)
-    id = highest < SAFEGUARD_LEADS_TO_ENQUIRIES ? "likely-significant-harm" : NULL;
+    id = highest < SAFEGUARD_LEADS_TO_ENQUIRIES ? "hint-of-grave-harm" : NULL;
   else
-    id = highest < SAFEGUARD_LEADS_TO_SIGN ? "signs-of-harm" : NULL;
+    id = highest < SAFEGUARD_LEADS_TO_SIGN ? "hint-of-harm" : NULL;
   if (id == NULL || is_all_denied (words, found))
     return;
 
@@ -525,8 +525,8 @@ ask_about_small_signs (const SafeguardWords *words, GPtrArray *out)
   g_autofree char *signs = name_small_signs (words, SAFEGUARD_POINTS_OF_CONCERN);
 
   if (signs[0] != '\0')
-    add_taken (out, get_meaning ("signs-of-harm"), SAFEGUARD_SAID_DOUBTFUL,
-               g_steal_pointer (&signs), NULL);
+    add_taken (out, get_meaning ("hint-of-harm"), SAFEGUARD_SAID_DOUBTFUL, g_steal_pointer (&signs),
+               NULL);
 }
 
 /* (transfer full): of SafeguardTaken. @note is filled from a whole text, and used when one of its
@@ -664,6 +664,24 @@ safeguard_words_read (const char *text)
   return out;
 }
 
+GPtrArray *
+safeguard_words_read_note (const char *text, SafeguardNoteTraits *traits)
+{
+  GPtrArray *taken = safeguard_words_read (text);
+
+  *traits = (SafeguardNoteTraits){0};
+  for (guint i = 0; i < taken->len; i++)
+    {
+      const SafeguardTaken *one = get_taken (taken, i);
+
+      if (one->said == SAFEGUARD_SAID_PRESENT && one->meaning->leads_to == SAFEGUARD_LEADS_TO_DANGER
+          && one->meaning->fact != NULL)
+        traits->is_plain_danger = TRUE;
+    }
+
+  return taken;
+}
+
 typedef struct
 {
   SafeguardTaken taken;
@@ -689,7 +707,10 @@ safeguard_words_take_as_name (const char *words, const char *id, const char *nam
 
   one->id = g_strdup (id);
   one->name = g_strdup (name);
-  one->meaning = (SafeguardMeaning){.id = one->id, .name = one->name, .counts_as = {one->id}};
+  one->meaning = (SafeguardMeaning){.id = one->id, .name = one->name, .fact = one->id};
+  for (guint i = 0; i < LEX->n_meanings; i++)
+    if (g_strcmp0 (LEX->meanings[i].fact, id) == 0 && strcmp (LEX->meanings[i].id, id) == 0)
+      one->meaning = LEX->meanings[i];
   one->taken
       = (SafeguardTaken){.meaning = &one->meaning, .words = g_strdup (words), .is_all = TRUE};
   g_ptr_array_add (out, one);

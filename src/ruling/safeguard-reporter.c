@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-reporter-private.h"
+
+#include <string.h>
+
+#define MAX_OTHER_NAMES 12
+
+static const struct
+{
+  const char *value;
+  SafeguardAudience audience;
+  const char *also[MAX_OTHER_NAMES];
+} reporters[] = {
+    {"teacher",
+     SAFEGUARD_AUDIENCE_STAFF,
+     {"school", "school-staff", "teaching-assistant", "nursery", "college", "education"}},
+    {"nurse",
+     SAFEGUARD_AUDIENCE_STAFF,
+     {"health", "health-staff", "doctor", "gp", "midwife", "health-visitor", "school-nurse",
+      "dentist", "paramedic"}},
+    {"professional", SAFEGUARD_AUDIENCE_STAFF, {"staff", "youth-worker", "volunteer"}},
+    {"police-officer", SAFEGUARD_AUDIENCE_ANYONE, {"police", "pcso"}},
+    {"social-worker", SAFEGUARD_AUDIENCE_SOCIAL_WORKER, {"duty-social-worker", "social-care"}},
+    {"public",
+     SAFEGUARD_AUDIENCE_PUBLIC,
+     {"member-of-the-public", "neighbour", "relative", "grandparent", "friend"}},
+    {"parent", SAFEGUARD_AUDIENCE_PUBLIC, {"mother", "father", "carer"}},
+};
+
+SafeguardAudience
+safeguard_reporter_get_audience (const char *reporter)
+{
+  for (guint i = 0; reporter != NULL && i < G_N_ELEMENTS (reporters); i++)
+    if (strcmp (reporters[i].value, reporter) == 0)
+      return reporters[i].audience;
+
+  return SAFEGUARD_AUDIENCE_ANYONE;
+}
+
+const char *
+safeguard_reporter_understand (const char *role)
+{
+  g_autofree char *id = g_strdelimit (g_strstrip (g_ascii_strdown (role, -1)), " _", '-');
+
+  for (guint i = 0; i < G_N_ELEMENTS (reporters); i++)
+    if (strcmp (reporters[i].value, id) == 0 || g_strv_contains (reporters[i].also, id))
+      return reporters[i].value;
+
+  return role;
+}
+
+SafeguardAudience
+safeguard_step_read_not_for (const SafeguardNode *step, SafeguardIssueLog *log)
+{
+  static const char *const names[] = {"public", "social-worker", NULL};
+  const SafeguardNode *node = safeguard_node_get (step, "not-for");
+  int choice = node != NULL ? safeguard_node_as_choice (node, names, log) : -1;
+
+  return safeguard_reporter_get_audience (choice >= 0 ? names[choice] : NULL);
+}

@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-ruling-private.h"
+
+#include "safeguard-list-private.h"
+#include "safeguard-phrase-private.h"
+#include "safeguard-question-private.h"
+
+/* What every result does when its record has a note: it lists the suggestions, asks for them to be
+ * confirmed, and says that its advice is provisional. */
+
+/**
+ * safeguard_ruling_get_suggestions:
+ * @self: a ruling
+ *
+ * Gets the facts that the record's notes suggest, including those that a person
+ * has already confirmed or rejected. See [method@Case.add_note].
+ *
+ * Returns: (transfer full): a list of [class@Suggestion]; empty if there is no
+ *   note, or if its words suggest no fact
+ *
+ * Since: 1.3
+ */
+GListModel *
+safeguard_ruling_get_suggestions (SafeguardRuling *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_RULING (self) && self->layers != NULL, NULL);
+
+  return self->notes == NULL
+             ? safeguard_list_new_empty (SAFEGUARD_TYPE_SUGGESTION)
+             : safeguard_list_new_take (
+                 SAFEGUARD_TYPE_SUGGESTION,
+                 g_ptr_array_copy (self->notes->suggestions, safeguard_list_copy_object, NULL));
+}
+
+/* Returns whether the fact had to be assumed. */
+static gboolean
+assume (SafeguardFacts *facts, const SafeguardNotes *notes, const char *id)
+{
+  int fact = safeguard_vocabulary_find (safeguard_facts_get_vocabulary (facts), id);
+
+  if (fact == SAFEGUARD_NO_FACT || safeguard_notes_is_rejected (notes, id)
+      || safeguard_facts_get_flag (facts, (guint)fact) == SAFEGUARD_TRUTH_PRESENT)
+    return FALSE;
+  safeguard_facts_clear (facts, (guint)fact);
+
+  return safeguard_facts_set_flag (facts, (guint)fact, TRUE, NULL);
+}
+
+void
+safeguard_ruling_assume_notes (SafeguardRuling *self, SafeguardCase *record, SafeguardFacts *facts)
+{
+  SafeguardNotes *notes = self->notes = safeguard_notes_settle (record->notes, facts);
+  int danger
+      = safeguard_vocabulary_find (safeguard_facts_get_vocabulary (facts), SAFEGUARD_FACT_DANGER);
+
+  if (notes == NULL)
+    return;
+  if (danger != SAFEGUARD_NO_FACT
+      && safeguard_facts_get_flag (facts, (guint)danger) == SAFEGUARD_TRUTH_PRESENT)
+    notes->traits.is_plain_danger = TRUE;
+  self->assumes = safeguard_notes_assume (notes, facts);
+  if (notes->hints_at_abuse && assume (facts, notes, "abuse"))
+    self->assumes = TRUE;
+  if (notes->hint == SAFEGUARD_LEADS_TO_DANGER && assume (facts, notes, SAFEGUARD_FACT_DANGER))
+    self->assumes = TRUE;
+}
+
+void
+safeguard_ruling_ask_to_confirm (SafeguardRuling *self, GPtrArray *out)
+{
+  static const char *const to[] = {NULL};
+
+  for (guint i = 0; self->notes != NULL && i < self->notes->suggestions->len; i++)
+    {
+      const SafeguardSuggestion *one = g_ptr_array_index (self->notes->suggestions, i);
+      g_autoptr (SafeguardQuestion) question
+          = safeguard_suggestion_is_pending (one) && !one->is_contradicted
+                ? safeguard_question_new (one->fact, one->ask, NULL, to, TRUE)
+                : NULL;
+
+      if (question != NULL && !safeguard_question_is_among (out, question))
+        g_ptr_array_add (out, g_steal_pointer (&question));
+    }
+}
+
+void
+safeguard_summary_word_emergency (SafeguardSummaryParts *self,
+                                  const SafeguardNotes *notes,
+                                  gboolean is_certain)
+{
+  static const char *const services[] = {
+      [SAFEGUARD_EMERGENCY_SERVICE_AMBULANCE] = "summary-service-ambulance",
+      [SAFEGUARD_EMERGENCY_SERVICE_POLICE] = "summary-service-police",
+      [SAFEGUARD_EMERGENCY_SERVICE_FIRE] = "summary-service-fire",
+  };
+  gboolean is_worded = self->service != SAFEGUARD_EMERGENCY_SERVICE_NONE;
+
+  if (is_worded && is_certain)
+    return;
+  if (!is_worded)
+    self->service = notes->traits.service;
+  self->conditional = !is_certain;
+
+  const char *call = is_certain ? "summary-call-999" : "summary-call-999-if";
+
+  safeguard_summary_set_headline (self, call, call);
+  if (self->service != SAFEGUARD_EMERGENCY_SERVICE_NONE)
+    {
+      g_free (self->headline);
+      self->headline = safeguard_phrase_fill (
+          is_certain ? "summary-call-999-for" : "summary-call-999-if-for", "service",
+          safeguard_phrase (services[self->service]), (char *)NULL);
+    }
+  if (!is_certain)
+    g_ptr_array_insert (
+        self->notices, 0,
+        g_strdup (safeguard_phrase (self->audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER
+                                        ? "summary-if-not-now-decide"
+                                        : "summary-if-not-now")));
+}
+
+/* Makes a headline into the end of a sentence. (transfer full) */
+static char *
+continue_sentence (const char *headline)
+{
+  char *text = g_strconcat (headline, g_str_has_suffix (headline, ".") ? "" : ".", NULL);
+
+  if (!g_ascii_isupper (text[1]))
+    text[0] = g_ascii_tolower (text[0]);
+
+  return text;
+}
+
+void
+safeguard_summary_depend_on_notes (SafeguardSummaryParts *self,
+                                   const SafeguardNotes *notes,
+                                   const char *advice)
+{
+  g_autofree char *what = safeguard_notes_describe (notes);
+
+  self->provisional = TRUE;
+  if (self->danger)
+    {
+      safeguard_summary_word_emergency (self, notes, notes->traits.is_plain_danger);
+      return;
+    }
+  if (what == NULL)
+    return;
+
+  g_autofree char *headline = g_steal_pointer (&self->headline);
+  g_autofree char *own = continue_sentence (headline);
+
+  self->conditional = TRUE;
+  self->headline = safeguard_phrase_fill ("note-suggests", "what", what, "advice",
+                                          advice != NULL ? advice : own, (char *)NULL);
+  if (self->brief == NULL)
+    self->brief = safeguard_summary_shorten (headline);
+}

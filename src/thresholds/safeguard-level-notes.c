@@ -1,0 +1,237 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-level-ruling-private.h"
+
+#include <string.h>
+
+#include "safeguard-list-private.h"
+#include "safeguard-phrase-private.h"
+#include "safeguard-question-private.h"
+
+/* How a note changes the answer to a concern. It can raise the advice, but it cannot decide a level
+ * or establish harm. */
+
+/* A suggested fact brings its own duty. Harm whose fact brings none, such as a child's death,
+ * counts as a hint, whether or not it is confirmed. */
+static SafeguardLeadsTo
+find_hint (SafeguardLevelRuling *self)
+{
+  const SafeguardNotes *notes = self->assumed;
+  SafeguardLeadsTo hint = notes->hint;
+
+  for (guint i = 0; i < notes->suggestions->len; i++)
+    {
+      const SafeguardSuggestion *one = g_ptr_array_index (notes->suggestions, i);
+      int fact = safeguard_vocabulary_find (self->thresholds->vocabulary, one->fact);
+
+      if (one->said == SAFEGUARD_MENTION_STATED && one->leads_to == SAFEGUARD_LEADS_TO_SIGN
+          && one->state != SAFEGUARD_SUGGESTION_STATE_REJECTED
+          && (fact == SAFEGUARD_NO_FACT
+              || !safeguard_duties_is_grave (self->thresholds->duties, (guint)fact)))
+        hint = MAX (hint, SAFEGUARD_LEADS_TO_SIGN);
+    }
+
+  return hint;
+}
+
+SafeguardDuty *
+safeguard_level_ruling_take_hint (SafeguardLevelRuling *self)
+{
+  static const char *const duties[] = {
+      [SAFEGUARD_LEADS_TO_HELP] = SAFEGUARD_DUTY_EARLY_HELP,
+      [SAFEGUARD_LEADS_TO_NEED] = SAFEGUARD_DUTY_CHILD_IN_NEED,
+      [SAFEGUARD_LEADS_TO_SIGN] = SAFEGUARD_DUTY_POSSIBLE_HARM,
+      [SAFEGUARD_LEADS_TO_ENQUIRIES] = SAFEGUARD_DUTY_ENQUIRIES,
+      [SAFEGUARD_LEADS_TO_DANGER] = SAFEGUARD_DUTY_PROTECTION,
+  };
+  SafeguardLeadsTo hint = self->assumed != NULL ? find_hint (self) : SAFEGUARD_LEADS_TO_NONE;
+
+  if (hint == SAFEGUARD_LEADS_TO_DANGER)
+    self->harm.danger = SAFEGUARD_ANSWER_YES;
+  if (hint >= SAFEGUARD_LEADS_TO_SIGN)
+    {
+      self->harm.sign = TRUE;
+      self->harm.weighed = FALSE;
+    }
+
+  return safeguard_duties_find (self->thresholds->duties, duties[hint]);
+}
+
+gboolean
+safeguard_level_ruling_has_doubts (SafeguardLevelRuling *self)
+{
+  const SafeguardNotes *notes
+      = self->assumed != NULL ? self->assumed : SAFEGUARD_RULING (self)->notes;
+
+  if (notes == NULL)
+    return FALSE;
+  for (guint i = 0; i < notes->suggestions->len; i++)
+    {
+      const SafeguardSuggestion *one = g_ptr_array_index (notes->suggestions, i);
+
+      if (safeguard_suggestion_is_pending (one) && one->leads_to != SAFEGUARD_LEADS_TO_NONE)
+        return TRUE;
+    }
+
+  return notes->doubts_harm || notes->is_set_aside || notes->hint != SAFEGUARD_LEADS_TO_NONE;
+}
+
+/* --- questions */
+
+/* A note that denies something has answered it. Danger is always asked about. */
+static gboolean
+is_answered (const SafeguardNotes *notes, const char *fact)
+{
+  const SafeguardSuggestion *one = safeguard_notes_find (notes, fact);
+
+  return one != NULL && one->said == SAFEGUARD_MENTION_DENIED
+         && strcmp (fact, SAFEGUARD_FACT_DANGER) != 0;
+}
+
+/* Harm that only the points found is checked with the question about any sign of harm. */
+static void
+ask_about_hint (SafeguardLevelRuling *self, GPtrArray *out)
+{
+  static const char *const to[] = {NULL};
+  const SafeguardNotes *notes = SAFEGUARD_RULING (self)->notes;
+  int fact = safeguard_vocabulary_find (self->thresholds->vocabulary, SAFEGUARD_FACT_ANY_SIGN);
+  g_auto (GStrv) signs = safeguard_signs_list (
+      safeguard_duties_peek_signs (self->thresholds->duties), self->cautious->facts);
+
+  if ((notes->doubts_harm || notes->hint >= SAFEGUARD_LEADS_TO_SIGN) && signs[0] == NULL
+      && fact != SAFEGUARD_NO_FACT && !safeguard_facts_is_known (self->facts, (guint)fact)
+      && !safeguard_level_ruling_is_asked (out, out->len, SAFEGUARD_FACT_ANY_SIGN))
+    g_ptr_array_add (
+        out, safeguard_question_new (
+                 SAFEGUARD_FACT_ANY_SIGN,
+                 safeguard_vocabulary_get_fact (self->thresholds->vocabulary, (guint)fact)->ask,
+                 NULL, to, TRUE));
+}
+
+/* Danger comes first, then the suggestions, then the rest of the cautious result's questions. */
+void
+safeguard_level_ruling_ask_about_notes (SafeguardLevelRuling *self, GPtrArray *out)
+{
+  g_autoptr (GPtrArray) rest = g_ptr_array_new_with_free_func (g_object_unref);
+  guint n_first
+      = safeguard_level_ruling_is_asked (out, MIN (out->len, 1), SAFEGUARD_FACT_DANGER) ? 1 : 0;
+
+  for (guint i = n_first; i < out->len; i++)
+    g_ptr_array_add (rest, g_object_ref (g_ptr_array_index (out, i)));
+  g_ptr_array_set_size (out, (int)n_first);
+  safeguard_ruling_ask_to_confirm (SAFEGUARD_RULING (self), out);
+  ask_about_hint (self, out);
+
+  guint n_own = out->len;
+
+  for (guint i = 0; i < rest->len; i++)
+    {
+      SafeguardQuestion *question = g_ptr_array_index (rest, i);
+      const char *fact = safeguard_question_get_fact (question);
+
+      if (!safeguard_level_ruling_is_asked (out, n_own, fact)
+          && !is_answered (SAFEGUARD_RULING (self)->notes, fact))
+        g_ptr_array_add (out, g_object_ref (question));
+    }
+}
+
+/* --- the summary */
+
+/* Whether the note makes the advice stronger than the confirmed facts alone would. */
+static gboolean
+is_raised (SafeguardLevelRuling *self)
+{
+  const SafeguardDuties *duties = self->thresholds->duties;
+  SafeguardLevelRuling *cautious = self->cautious;
+
+  return cautious->action > self->action
+         || (cautious->duty != NULL
+             && safeguard_duties_find_place (duties, cautious->duty)
+                    < safeguard_duties_find_place (duties, self->duty));
+}
+
+/* The words that follow "If so,". Returns NULL where the duty's own headline says it better. */
+static const char *
+word_referral (SafeguardLevelRuling *cautious, const SafeguardSummaryParts *out)
+{
+  static const char *const of_harm[] = {SAFEGUARD_DUTY_ENQUIRIES, SAFEGUARD_DUTY_SUSPECTED_HARM,
+                                        SAFEGUARD_DUTY_POSSIBLE_HARM, NULL};
+
+  if (cautious->duty == NULL || out->audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER
+      || !g_strv_contains (of_harm, safeguard_duty_get_id (cautious->duty)))
+    return NULL;
+  for (guint i = 0; i < g_list_model_get_n_items (cautious->also_owed); i++)
+    if (safeguard_duty_peek_urgency (safeguard_list_peek (cautious->also_owed, i))
+        == SAFEGUARD_URGENCY_NOW)
+      return safeguard_phrase ("note-stay-and-refer");
+
+  return safeguard_phrase (out->action == SAFEGUARD_ACTION_REFER_NOW ? "note-refer-now"
+                                                                     : "note-refer-today");
+}
+
+/* (transfer full) */
+static char *
+say_why (SafeguardLevelRuling *self)
+{
+  const SafeguardNotes *notes = SAFEGUARD_RULING (self)->notes;
+  SafeguardDuty *duty = self->cautious->duty;
+
+  if (self->cautious->action == SAFEGUARD_ACTION_RECORD && notes->is_set_aside)
+    return NULL;
+  if (self->cautious->action == SAFEGUARD_ACTION_RECORD)
+    return g_strdup (
+        safeguard_phrase (notes->is_understood ? "summary-record-why" : "summary-record-unread"));
+
+  g_autofree char *known = safeguard_level_ruling_name_known (self);
+  g_autofree char *named = safeguard_notes_describe (notes);
+  g_autofree char *text = safeguard_phrase_fill (
+      known != NULL ? "note-why-known" : "note-why", "known", known != NULL ? known : "", "what",
+      named != NULL ? named : safeguard_phrase ("note-possible-harm"), (char *)NULL);
+
+  return safeguard_summary_cite (text, duty != NULL ? safeguard_duty_get_citations (duty) : NULL);
+}
+
+static void
+advise_on_family (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
+{
+  const SafeguardNotes *notes = SAFEGUARD_RULING (self)->notes;
+
+  if (safeguard_notes_implicate_family (notes))
+    {
+      if (out->danger || out->tell_family != SAFEGUARD_TELL_FAMILY_NOT_FIRST)
+        safeguard_summary_set_family (out,
+                                      safeguard_phrase (out->action >= SAFEGUARD_ACTION_REFER_TODAY
+                                                            ? "note-family"
+                                                            : "note-family-wait"),
+                                      SAFEGUARD_TELL_FAMILY_NOT_FIRST);
+    }
+  else if (out->service == SAFEGUARD_EMERGENCY_SERVICE_AMBULANCE)
+    {
+      g_auto (GStrv) signs = safeguard_signs_list (
+          safeguard_duties_peek_signs (self->thresholds->duties), self->cautious->facts);
+
+      if (signs[0] == NULL)
+        safeguard_summary_set_family (out, safeguard_phrase ("note-family-medical"),
+                                      SAFEGUARD_TELL_FAMILY_YES);
+    }
+}
+
+void
+safeguard_level_ruling_summarise_notes (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
+{
+  const SafeguardNotes *notes = SAFEGUARD_RULING (self)->notes;
+  gboolean raised = is_raised (self);
+
+  out->provisional = raised || self->duty == NULL;
+  if (raised || out->action == SAFEGUARD_ACTION_RECORD)
+    {
+      g_free (out->why);
+      out->why = say_why (self);
+    }
+  if (notes->is_set_aside && out->action < SAFEGUARD_ACTION_REFER_TODAY)
+    safeguard_summary_advise_second_opinion (out);
+  else if (out->danger)
+    safeguard_summary_word_emergency (out, notes, !raised || notes->traits.is_plain_danger);
+  else if (raised && out->action > SAFEGUARD_ACTION_RECORD)
+    safeguard_summary_depend_on_notes (out, notes, word_referral (self->cautious, out));
+  advise_on_family (self, out);
+}
