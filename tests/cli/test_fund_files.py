@@ -6,6 +6,7 @@ import os
 import stat
 import subprocess
 
+import unprivileged
 from command import PROGRAM, CommandTest
 
 POLICY = ('--policy', 'stockport')
@@ -344,16 +345,16 @@ class Append(CommandTest):
     def test_a_folder_that_takes_no_file(self):
         self.file('fund.jsonl', LINES[0])
         self.file('april.csv', 'Date,Details,Amount\n03/04/2017,GMP,1.00\n')
-        (self.folder / 'fund.jsonl').chmod(0o666)
-        self.folder.chmod(0o555)
-        self.addCleanup(self.folder.chmod, 0o755)
-        # The administrator may write anywhere.
-        user = {'user': 65534, 'group': 65534, 'extra_groups': []} if os.geteuid() == 0 else {}
-        done = subprocess.run([PROGRAM, 'fund', 'import', *POLICY, '--mapping', 'bank.yaml', '--append', 'fund.jsonl',
-                               'april.csv'], cwd=self.folder, capture_output=True, text=True, check=False, **user)
+        with unprivileged.public_folder() as folder:
+            for path in self.folder.iterdir():
+                unprivileged.copy(path, folder, 0o666)
+            folder.chmod(0o555)
+            done = unprivileged.run(PROGRAM, 'fund', 'import', *POLICY, '--mapping', 'bank.yaml',
+                                    '--append', 'fund.jsonl', 'april.csv', cwd=folder)
+            after = (folder / 'fund.jsonl').read_text()
         self.assertEqual((done.returncode, done.stdout), (1, ''))
         self.assertIn('its folder takes no file', ' '.join(done.stderr.split()))
-        self.assertEqual((self.folder / 'fund.jsonl').read_text(), LINES[0])
+        self.assertEqual(after, LINES[0])
 
     def test_several_at_once_lose_nothing(self):
         sums = [1 << n for n in range(12)]

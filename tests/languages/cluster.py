@@ -28,7 +28,7 @@ def cluster(library):
     """What a client's environment needs to reach it. The server finds the library in a folder that it may read."""
     with contextlib.ExitStack() as stack:
         name = stack.enter_context(tempfile.TemporaryDirectory(prefix='pg-', dir='/tmp'))
-        shutil.copy(library, f'{name}/libsafeguard-1.so.0')
+        os.chmod(shutil.copy(library, f'{name}/libsafeguard-1.so.0'), 0o755)
         if os.getuid() == 0:
             shutil.chown(name, 'postgres')
         run(f'{BIN}/initdb', '--pgdata', f'{name}/data', '--username=postgres', '--auth=trust', '--encoding=UTF8',

@@ -5,10 +5,13 @@ SAFEGUARD_PAGES lists those whose tools are on this machine. A block whose first
 name of a file is that file; commands run as they are printed, and the block after them is what they print, where
 "..." stands for anything.
 """
+import atexit
 import datetime
+import functools
 import os
 import pathlib
 import re
+import shutil
 import subprocess
 import tempfile
 import unittest
@@ -26,8 +29,30 @@ CLOCK = next(pathlib.Path('/usr/lib').glob('*/faketime/libfaketime.so.1'), None)
 IN_A_YEAR = datetime.date.today() + datetime.timedelta(days=365)
 
 
+@functools.cache
+def pkg_config_environment():
+    """Makes pkg-config name the uninstalled library through links whose paths have no spaces.
+
+    The pages are written for an installed library. Their $(pkg-config ...) would split a path that has a space.
+    """
+    original = pathlib.Path(os.environ.get('PKG_CONFIG_PATH', ''), 'safeguard-1-uninstalled.pc')
+    if not original.exists():
+        return {}
+    links = pathlib.Path(tempfile.mkdtemp())
+    atexit.register(shutil.rmtree, links)
+    names = {}
+    for name, target in {'build': original.parents[1], 'source': ROOT}.items():
+        (links / name).symlink_to(target)
+        names[str(target).replace(' ', r'\ ')] = str(links / name)
+    # One folder may be inside the other, so the longer path is tried first.
+    paths = '|'.join(map(re.escape, sorted(names, key=len, reverse=True)))
+    text = re.sub(f'(?<==)({paths})', lambda path: names[path[0]], original.read_text(encoding='utf-8'))
+    (links / original.name).write_text(text, encoding='utf-8')
+    return {'PKG_CONFIG_PATH': str(links)}
+
+
 def run(commands, folder, **clock):
-    environment = {**os.environ, **NPM, 'HOME': str(folder), 'LC_ALL': 'C.UTF-8', **clock}
+    environment = {**os.environ, **NPM, **pkg_config_environment(), 'HOME': str(folder), 'LC_ALL': 'C.UTF-8', **clock}
     return subprocess.run(['sh', '-eu', '-c', commands], cwd=folder, env=environment, stdin=subprocess.DEVNULL,
                           capture_output=True, encoding='utf-8', timeout=120, check=False)
 

@@ -17,7 +17,7 @@ TEXTS = {'.c', '.h', '.py', '.js', '.json', '.yaml'}
 
 def read(folder):
     return '\n'.join(path.read_text(errors='replace') for path in sorted(folder.rglob('*'))
-                     if path.suffix in TEXTS and 'corpus' not in path.parts)
+                     if path.suffix in TEXTS and 'corpus' not in path.relative_to(folder).parts)
 
 
 def main(root):

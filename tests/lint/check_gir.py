@@ -122,7 +122,7 @@ def complaints_about(space, blocks):
 
 def main(gir_path, argument):
     root = house.root_of(argument)
-    paths = [path for path in house.files(root, '.c', '.h') if 'tests' not in path.parts]
+    paths = [path for path in house.files(root, '.c', '.h') if 'tests' not in path.relative_to(root).parts]
     space = gir.namespace(gir_path)
     complaints = list(complaints_about(space, doc_blocks(map(house.text_of, paths))))
     house.finish(complaints, len(list(gir.callables(space))), 'functions')

@@ -20,7 +20,7 @@ def files(root, *endings):
     found = [root / name for name in TOP if (root / name).is_file()]
     for room in ROOMS:
         found += (path for path in (root / room).rglob('*')
-                  if path.is_file() and not {'__pycache__', 'node_modules'} & set(path.parts))
+                  if path.is_file() and not {'__pycache__', 'node_modules'} & set(path.relative_to(root).parts))
     return sorted(path for path in found if not endings or path.name.endswith(endings))
 
 

@@ -7,6 +7,7 @@ import textwrap
 import unittest
 import xml.etree.ElementTree as ElementTree
 
+import check_codes
 import check_enums
 import check_floors
 import check_gir
@@ -15,6 +16,7 @@ import check_linters
 import check_links
 import check_symbols
 import check_texts
+import house
 
 
 class Floors(unittest.TestCase):
@@ -197,6 +199,17 @@ class Texts(unittest.TestCase):
             (tests / 'test_b.py').touch()
             (tests / 'meson.build').write_text("python_tests = ['a']\n")
             self.assertEqual(len(list(check_texts.unregistered(pathlib.Path(folder)))), 1)
+
+
+class Files(unittest.TestCase):
+    def test_the_folders_above_the_tree_hide_nothing(self):
+        with tempfile.TemporaryDirectory() as folder:
+            root = pathlib.Path(folder, 'node_modules', 'corpus')
+            for name in ('src/a.c', 'bindings/node_modules/b.c', 'src/corpus/c.json'):
+                (root / name).parent.mkdir(parents=True, exist_ok=True)
+                (root / name).write_text(name)
+            self.assertEqual(house.files(root, '.c'), [root / 'src/a.c'])
+            self.assertEqual(check_codes.read(root / 'src'), 'src/a.c')
 
 
 class Limits(unittest.TestCase):
