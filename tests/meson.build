@@ -45,3 +45,4 @@ if get_option('benchmarks')
 endif
 subdir('installed')
 subdir('packages')
+subdir('run')

@@ -1,0 +1,193 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The verbs of ./run work in a fresh clone and after each other.
+
+The script runs in a tiny project, with the real Meson and Ninja. Programs that install, download or take long are
+replaced by stand-ins.
+"""
+import os
+import pathlib
+import shutil
+import subprocess
+import tarfile
+import tempfile
+import unittest
+
+ROOT = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'])
+OPTIONS = {'cli': 'true', 'tests': 'true', 'introspection': 'true', 'docs': 'false', 'fuzzing': 'false'}
+PROJECT = {
+    'meson.build': """project('tiny',
+  version: '1.0',
+)
+assert(not import('fs').exists('broken'), 'broken on purpose')
+if get_option('cli')
+  subdir('src/cli')
+endif
+if get_option('tests')
+  test('always', find_program('true'), suite: 'tiny')
+  if run_command('dpkg-query', '-W', '-f=', 'chromium', check: false).returncode() == 0
+    test('page', find_program('true'), suite: 'page')
+  endif
+endif
+""",
+    'meson_options.txt': ''.join(f"option('{name}', type: 'boolean', value: {value})\n"
+                                 for name, value in OPTIONS.items()),
+    'src/cli/meson.build': """custom_target(input: 'safeguard.sh', output: 'safeguard',
+  command: ['cp', '@INPUT@', '@OUTPUT@'], build_by_default: true)
+""",
+    'src/pack/scenario_keys.py': 'raise SystemExit(1)\n',
+    'src/packs/safeguard-scenarios.schema.json': '{}\n',
+    'tests/web/test_web.py': '',
+}
+SCRIPTS = {
+    'src/cli/safeguard.sh': 'echo answer',
+    'src/packs/make-package.sh': 'mkdir -p "$2" && touch "$2/safeguard-packs_1_all.deb"',
+    'src/packs/releases/keep.py': '',
+    'examples/stockport/run-demo': '"$SAFEGUARD" >"$DEMO_OUTPUT/answer.txt"',
+    '.ci/web/dependencies': '',
+    '.ci/web/package': 'mkdir -p "$2" "$3" && touch "$3/inline.mjs"',
+}
+STAND_INS = {
+    'id': 'echo 0',
+    'cc': 'echo 12',
+    'git': 'exit 1',
+    'npm': 'mkdir -p "$3/node_modules" && touch "$3/node_modules/other.c"',
+    'chromium': '',
+    'node': 'case $1 in */build.mjs) touch "$2" ;; */run.mjs) test -f "$SAFEGUARD_PAGE" && "$SAFEGUARD" ;; esac',
+    'dpkg-buildpackage': 'touch ../safeguard_1.0_all.deb',
+    'apt-get': 'for name; do touch "$INSTALLED/${name#--}"; done',
+    'dpkg-query': """if [ $# = 2 ]; then ls "$INSTALLED" | sed 's/^/installed /'
+else test -f "$INSTALLED/$3" && printf installed; fi""",
+}
+# What each verb leaves in build/ for the user.
+RESULTS = {
+    'demo': 'demo/answer.txt',
+    'web': 'web/safeguard.html',
+    'deb': 'packages/safeguard_1.0_all.deb',
+    'packs key.pem': 'packages/safeguard-packs_1_all.deb',
+    'tarball': 'packages/libsafeguard-1.0.tar.gz',
+    'build': 'src/cli/safeguard',
+}
+
+
+def write(folder, files, script=False):
+    for name, text in files.items():
+        path = folder / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(f'#!/bin/sh\n{text}\n' if script else text)
+        path.chmod(0o755 if script else 0o644)
+
+
+class RunTest(unittest.TestCase):
+    def setUp(self):
+        top = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.clone = top / 'a clone'
+        self.installed = top / 'installed'
+        self.installed.mkdir()
+        write(self.clone, PROJECT)
+        write(self.clone, SCRIPTS, script=True)
+        write(top / 'bin', STAND_INS, script=True)
+        for name in ('run', '.ci/tally.py'):
+            shutil.copy(ROOT / name, self.clone / name)
+        # Without the alternatives after the names, the programs on this machine make no difference.
+        lines = (ROOT / '.ci/packages.txt').read_text().splitlines()
+        write(self.clone, {'.ci/packages.txt': ''.join(line.partition(' ')[0] + '\n' for line in lines)})
+        self.environment = {**os.environ, 'PATH': f'{top / "bin"}:{os.environ["PATH"]}',
+                            'INSTALLED': str(self.installed)}
+
+    def call(self, command, status=0):
+        done = subprocess.run(command.split(), cwd=self.clone, env=self.environment, stdin=subprocess.DEVNULL,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+        self.assertEqual(done.returncode, status, f'{command}\n{done.stdout}')
+        return done.stdout
+
+    def built(self, name):
+        return self.clone / 'build' / name
+
+    def check_results_stay(self, *verbs):
+        for count, verb in enumerate(verbs, 1):
+            self.call(f'./run {verb}')
+            lost = [RESULTS[earlier] for earlier in verbs[:count] if not self.built(RESULTS[earlier]).exists()]
+            self.assertEqual(lost, [], f'after ./run {verb}')
+
+    def test_web_in_a_fresh_clone(self):
+        self.check_results_stay('web', 'build')
+
+    def test_demo_and_build_keep_the_packages(self):
+        self.check_results_stay('tarball', 'deb', 'demo', 'build')
+
+    def test_deb_replaces_only_its_own_packages(self):
+        write(self.clone, {'build/packages/safeguard_0.9_all.deb': ''})
+        self.check_results_stay('packs key.pem', 'deb')
+        self.assertFalse(self.built('packages/safeguard_0.9_all.deb').exists())
+
+    def test_shell_in_a_fresh_clone(self):
+        self.assertNotIn('No such file', self.call('./run shell test -x build/src/cli/safeguard'))
+
+    def test_nothing_is_built_or_set_up_twice(self):
+        self.call('./run demo')
+        compiled = self.built('src/cli/safeguard').stat().st_mtime_ns
+        self.call('./run test always')
+        set_up = self.built('build.ninja').stat().st_mtime_ns
+        for verb in ('demo', 'build'):
+            self.call(f'./run {verb}')
+        self.assertEqual(self.built('src/cli/safeguard').stat().st_mtime_ns, compiled)
+        self.assertEqual(self.built('build.ninja').stat().st_mtime_ns, set_up)
+
+    def test_a_package_installed_later_adds_its_test(self):
+        self.call('./run build')
+        self.assertIn('2 passed, 0 failed', self.call('./run test'))
+
+    def test_options_set_by_hand(self):
+        self.call('meson setup build -Dcli=false')
+        self.check_results_stay('demo')
+        self.call('./run test')
+        self.call('meson configure build -Dtests=false')
+        self.assertIn('2 passed, 0 failed', self.call('./run test'))
+
+    def test_an_unrelated_option_set_by_hand_stays(self):
+        self.call('./run build')
+        self.call('meson configure build -Doptimization=1')
+        self.call('./run build')
+        self.assertIn('optimization = 1', self.built('meson-private/cmd_line.txt').read_text())
+
+    def test_an_interrupted_setup(self):
+        self.check_results_stay('tarball', 'build')
+        for lost, verb in (('build.ninja', 'shell true'), ('meson-private/coredata.dat', 'test')):
+            self.built(lost).unlink()
+            self.call(f'./run {verb}')
+            self.assertTrue(self.built(RESULTS['tarball']).exists())
+
+    def test_a_failed_setup(self):
+        write(self.clone, {'broken': ''})
+        self.assertIn('broken on purpose', self.call('./run demo', status=1))
+        (self.clone / 'broken').unlink()
+        self.check_results_stay('demo')
+
+    def test_a_clone_that_has_moved(self):
+        self.call('./run test')
+        self.clone = self.clone.rename(self.clone.with_name('moved'))
+        self.assertIn('2 passed, 0 failed', self.call('./run test'))
+        self.assertIn(str(self.clone.resolve()), self.call('meson introspect build --buildsystem-files --targets'))
+
+    def test_verbs_that_compile_nothing_install_their_tools(self):
+        for verb, status, package in (('packs key.pem', 0, 'openssl'), ('keep-packs', 0, 'python3'),
+                                      ('scenarios-schema', 1, 'python3')):
+            with self.subTest(verb):
+                self.call(f'./run {verb}', status)
+                self.assertTrue((self.installed / package).exists())
+                (self.installed / package).unlink()
+
+    def test_a_failed_script_leaves_the_schema(self):
+        self.call('./run scenarios-schema', status=1)
+        self.assertEqual((self.clone / 'src/packs/safeguard-scenarios.schema.json').read_text(), '{}\n')
+
+    def test_the_tarball_has_only_sources(self):
+        sources = {str(path.relative_to(self.clone)) for path in self.clone.rglob('*') if path.is_file()}
+        write(self.clone, {'.git/config': ''})
+        self.check_results_stay('web', 'tarball')
+        with tarfile.open(self.built(RESULTS['tarball'])) as archive:
+            self.assertEqual({name.partition('/')[2] for name in archive.getnames()}, sources)
+
+
+if __name__ == '__main__':
+    unittest.main()
