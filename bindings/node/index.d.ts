@@ -25,6 +25,10 @@ export type Judgement = ({level: number | string} | {duty: string; signs?: reado
 export interface Contact {
   present?: Iterable<string> | null;
   absent?: Iterable<string> | null;
+  /** Suggested facts that a person has rejected. To confirm one, add it to `present`. */
+  rejected?: Iterable<string> | null;
+  /** Who reports the concern, such as "teacher", "public" or "social-worker". */
+  reporter?: string | null;
   facts?: Record<string, unknown> | null;
   events?: Record<string, Moment> | null;
   judgements?: readonly Judgement[] | null;
@@ -32,7 +36,7 @@ export interface Contact {
   id?: string | null;
 }
 
-export interface Incident extends Omit<Contact, 'judgements'> {
+export interface Incident extends Omit<Contact, 'judgements' | 'reporter'> {
   /** Since when the local authority and the partners know. */
   aware?: {'local-authority'?: Moment | null; partners?: Moment | null} | null;
   notified?: Moment | null;
@@ -157,6 +161,8 @@ export interface Ruling<Result = Record<string, unknown>> {
   at: string | null;
   /** The first screen, ready to be shown. */
   summary: Summary;
+  /** Only in an answer to a note: the facts that its words suggest. */
+  suggested?: Suggestion[];
   result: Result;
   clocks: Clock[];
   findings: Finding[];
@@ -177,6 +183,15 @@ export interface Summary {
   /** Whether ringing 999 is what to do. */
   danger: boolean;
   urgency: 'now' | 'today' | 'by' | 'next' | 'unknown';
+  /** The response to a concern for a child, in rising order. */
+  action: 'none' | 'record' | 'early-help' | 'child-in-need' | 'refer-today' | 'refer-now' | 'emergency';
+  /** Null if there is no emergency, or if the service is not clear. */
+  emergency_service: 'ambulance' | 'police' | 'fire' | null;
+  tell_family: 'yes' | 'not-first' | 'victim-only' | null;
+  /** Whether the answer depends on a note that nobody has confirmed. */
+  provisional: boolean;
+  /** Whether the headline applies only if the note was read correctly. */
+  conditional: boolean;
   /** The headline for a line of a list. */
   short: string;
   headline: string;
@@ -186,6 +201,17 @@ export interface Summary {
   why: string | null;
   /** What could change the answer, at most three. */
   questions: Question[];
+}
+
+/** A fact that the words of a note may mean. It is a guess until a person confirms it. */
+export interface Suggestion {
+  fact: string;
+  /** A name that can follow "Your note suggests". */
+  name: string;
+  words: string;
+  ask: string | null;
+  said: 'stated' | 'doubted' | 'denied';
+  state: 'open' | 'confirmed' | 'rejected';
 }
 
 export interface SummaryStep {
@@ -202,6 +228,7 @@ export interface SummaryStep {
 export interface Form {
   questions: FormQuestion[];
   summary: Summary;
+  suggested?: Suggestion[];
   lapsed?: Lapsed;
   [member: string]: unknown;
 }

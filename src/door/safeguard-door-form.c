@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-form-private.h"
 #include "safeguard-record-kinds-private.h"
+#include "safeguard-ruling-private.h"
 
 /* What to ask of a contact or an incident, with what was answered so far. */
 
@@ -40,6 +41,7 @@ safeguard_door_form (SafeguardRequest *request, SafeguardJson *builder, GError *
     return FALSE;
   safeguard_door_begin_answer_of (policy, builder);
   safeguard_form_write (form, builder);
+  safeguard_ruling_write_suggestions (ruling, builder);
   safeguard_json_end_object (builder);
 
   return TRUE;

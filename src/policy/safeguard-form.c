@@ -290,6 +290,9 @@ drop_others (Filling *self, SafeguardRuling *ruling, GError **error)
   g_autoptr (GHashTable) kinds = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GListModel) questions = safeguard_ruling_get_questions (ruling);
 
+  /* The order was made without the notes, which bring questions of their own. */
+  if (ruling->notes != NULL)
+    add_questions (self, questions);
   keep_all (kept, questions, NULL);
   for (guint i = 0; i < self->order->len; i++)
     {
@@ -368,8 +371,10 @@ safeguard_form_new_of_ruling (SafeguardPolicy *policy,
                               GError **error)
 {
   gboolean is_contact = SAFEGUARD_IS_LEVEL_RULING (ruling);
-  const SafeguardFacts *facts = is_contact ? SAFEGUARD_LEVEL_RULING (ruling)->facts
-                                           : SAFEGUARD_INCIDENT_RULING (ruling)->facts;
+  /* A suggestion is a question, not an answer. */
+  const SafeguardFacts *facts = ruling->confirmed != NULL ? ruling->confirmed
+                                : is_contact              ? SAFEGUARD_LEVEL_RULING (ruling)->facts
+                                             : SAFEGUARD_INCIDENT_RULING (ruling)->facts;
   const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (facts);
   g_autofree gboolean *told = g_new0 (gboolean, safeguard_vocabulary_get_n_facts (vocabulary) + 1);
   g_autoptr (GPtrArray) order = g_ptr_array_new_with_free_func (g_object_unref);

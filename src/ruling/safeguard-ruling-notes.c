@@ -32,6 +32,14 @@ safeguard_ruling_get_suggestions (SafeguardRuling *self)
                  g_ptr_array_copy (self->notes->suggestions, safeguard_list_copy_object, NULL));
 }
 
+void
+safeguard_ruling_write_suggestions (SafeguardRuling *self, SafeguardJson *builder)
+{
+  if (self->notes != NULL)
+    safeguard_json_add_items (builder, "suggested", self->notes->suggestions,
+                              safeguard_suggestion_write);
+}
+
 /* Returns whether the fact had to be assumed. */
 static gboolean
 assume (SafeguardFacts *facts, const SafeguardNotes *notes, const char *id)
@@ -55,6 +63,7 @@ safeguard_ruling_assume_notes (SafeguardRuling *self, SafeguardCase *record, Saf
 
   if (notes == NULL)
     return;
+  self->confirmed = safeguard_facts_copy (facts);
   if (danger != SAFEGUARD_NO_FACT
       && safeguard_facts_get_flag (facts, (guint)danger) == SAFEGUARD_TRUTH_PRESENT)
     notes->traits.is_plain_danger = TRUE;
@@ -101,14 +110,14 @@ safeguard_summary_word_emergency (SafeguardSummaryParts *self,
     self->service = notes->traits.service;
   self->conditional = !is_certain;
 
-  const char *call = is_certain ? "summary-call-999" : "summary-call-999-if";
+  const char *call = is_certain ? "summary-call-emergency" : "summary-call-emergency-if";
 
   safeguard_summary_set_headline (self, call, call);
   if (self->service != SAFEGUARD_EMERGENCY_SERVICE_NONE)
     {
       g_free (self->headline);
       self->headline = safeguard_phrase_fill (
-          is_certain ? "summary-call-999-for" : "summary-call-999-if-for", "service",
+          is_certain ? "summary-call-emergency-for" : "summary-call-emergency-if-for", "service",
           safeguard_phrase (services[self->service]), (char *)NULL);
     }
   if (!is_certain)

@@ -18,8 +18,9 @@ struct _SafeguardRuling
   SafeguardMoment at; /* no day: no moment was named */
   char **places;   /* in the place of the class's sections, where only some of their rules count */
   char *by_newest; /* before it is shared: that newer packs than its own ask for more; or NULL */
-  SafeguardNotes *notes; /* settled; NULL if the record has no note */
-  gboolean assumes;      /* the whole result assumes that the notes were read correctly */
+  SafeguardNotes *notes;     /* settled; NULL if the record has no note */
+  gboolean assumes;          /* the whole result assumes that the notes were read correctly */
+  SafeguardFacts *confirmed; /* the facts before safeguard_ruling_assume_notes() added to them */
 
   /* What it says, of which each is NULL until somebody asks. Threads that ask at once may each work
    * it out, alike; the first list stays, so there is no lock. */
@@ -94,6 +95,8 @@ void safeguard_ruling_write_first_screen (SafeguardRuling *self, SafeguardJson *
  * they suggest to @facts. The findings and the summary then say that they are not confirmed. */
 void
 safeguard_ruling_assume_notes (SafeguardRuling *self, SafeguardCase *record, SafeguardFacts *facts);
+/* Writes the member "suggested", if the record has a note. */
+void safeguard_ruling_write_suggestions (SafeguardRuling *self, SafeguardJson *builder);
 /* Adds a question for each suggestion that is waiting to be checked, unless @out has one. */
 void safeguard_ruling_ask_to_confirm (SafeguardRuling *self, GPtrArray *out);
 /* Rewords a summary whose advice depends on @notes, so that it states no guess as a fact. @advice

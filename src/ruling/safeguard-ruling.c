@@ -38,6 +38,7 @@ safeguard_ruling_finalize (GObject *object)
   g_clear_pointer (&self->places, g_strfreev);
   g_clear_pointer (&self->by_newest, g_free);
   g_clear_pointer (&self->notes, safeguard_notes_free);
+  g_clear_pointer (&self->confirmed, safeguard_facts_free);
   g_clear_object (&self->clocks);
   g_clear_object (&self->own_findings);
   g_clear_object (&self->findings);
@@ -594,9 +595,7 @@ write_head (SafeguardRuling *self, SafeguardJson *builder)
   g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (self);
   safeguard_json_set_name (builder, "summary");
   safeguard_summary_write (summary, builder);
-  if (self->notes != NULL)
-    safeguard_json_add_items (builder, "suggested", self->notes->suggestions,
-                              safeguard_suggestion_write);
+  safeguard_ruling_write_suggestions (self, builder);
 }
 
 void

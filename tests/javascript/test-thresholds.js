@@ -86,9 +86,18 @@ await test('a contact of today in any area', () => {
 await test('a note in people\'s own words', () => {
     const concern = Safeguard.Concern.new(thresholds);
     assert(concern.add_note('his stepdad hit him with a belt'));
-    assertEqual(concern.get_fact('significant-harm'), 'present');
+    assertEqual(concern.get_fact('abuse'), 'unknown');
+    const abuse = () => thresholds.assess(concern).get_suggestions().find(one => one.get_fact() === 'abuse');
+    assertEqual([abuse().get_said(), abuse().get_state(), abuse().get_ask()],
+        [Safeguard.Mention.STATED, Safeguard.SuggestionState.OPEN, 'Are there signs of abuse?']);
+    assert(abuse().get_name().includes('abuse') && abuse().get_words().includes('hit him'));
+    assert(concern.reject_suggestion('abuse'));
+    assertEqual(abuse().state, Safeguard.SuggestionState.REJECTED);
     const {summary} = Safeguard.assess_contact('leeds', ['his stepdad hit him with a belt']);
-    assert(summary.to_text().startsWith("Tell children's social care at once"));
+    assert(summary.to_text().startsWith('Your note suggests'));
+    assert(summary.get_action() >= Safeguard.Action.REFER_TODAY && summary.is_provisional() && summary.is_conditional());
+    assertEqual([summary.get_tell_family(), summary.get_emergency_service()],
+        [Safeguard.TellFamily.NOT_FIRST, Safeguard.EmergencyService.NONE]);
 });
 
 await test('a form has what to ask and what was answered', () => {

@@ -17,6 +17,7 @@ TYPES = {'Citation': 'citation', 'Finding': 'finding', 'Lapsed': 'lapsed', 'Cloc
          'Ruling': 'ruling'}
 # In every answer; those that somebody stored with an earlier version have none.
 SINCE_1_2 = {'summary', 'library_version', 'packs_version', 'headline', 'short'}
+SINCE_1_3 = {'action', 'emergency_service', 'tell_family', 'provisional', 'conditional'}
 STRICT = [os.environ['TSC'], '--strict', '--noEmit', '--skipLibCheck', '--target', 'es2022', '--lib', 'es2022']
 
 
@@ -44,8 +45,9 @@ class TypesTest(unittest.TestCase):
                     value = schema['properties'][member]
                     kinds = [one.get('type') for one in value.get('anyOf', [value])]
                     nullable = 'null' in kinds or any(isinstance(kind, list) and 'null' in kind for kind in kinds)
+                    nullable = nullable or None in value.get('enum', [])
                     self.assertEqual((bool(optional), type_.endswith('| null')),
-                                     (member not in {*schema['required'], *SINCE_1_2}, nullable))
+                                     (member not in {*schema['required'], *SINCE_1_2, *SINCE_1_3}, nullable))
 
     def test_a_caller(self):
         with tempfile.TemporaryDirectory() as name:

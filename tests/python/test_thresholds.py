@@ -49,7 +49,21 @@ class Concerns(ThresholdsCase):
     def test_in_ones_own_words(self):
         concern = Safeguard.Concern.new(self.thresholds)
         self.assertTrue(concern.add_note('his stepdad hit him with a belt'))
-        self.assertEqual(concern.get_fact('significant-harm'), 'present')
+        self.assertEqual(concern.get_fact('abuse'), 'unknown')
+        ruling = self.thresholds.assess(concern)
+        summary = ruling.get_summary()
+        self.assertGreaterEqual(summary.get_action(), Safeguard.Action.REFER_TODAY)
+        self.assertEqual((summary.is_provisional(), summary.is_conditional()), (True, True))
+        self.assertEqual((summary.get_tell_family(), summary.get_emergency_service()),
+                         (Safeguard.TellFamily.NOT_FIRST, Safeguard.EmergencyService.NONE))
+        abuse, = (one for one in ruling.get_suggestions() if one.get_fact() == 'abuse')
+        self.assertEqual((abuse.get_said(), abuse.get_state(), abuse.get_ask()),
+                         (Safeguard.Mention.STATED, Safeguard.SuggestionState.OPEN, 'Are there signs of abuse?'))
+        self.assertIn('abuse', abuse.get_name())
+        self.assertIn('hit him', abuse.get_words())
+        self.assertTrue(concern.reject_suggestion('abuse'))
+        self.assertIn(('abuse', Safeguard.SuggestionState.REJECTED),
+                      [(one.fact, one.state) for one in self.thresholds.assess(concern).suggestions])
         with self.assertRaises(GLib.Error) as caught:
             concern.add_note('bananas')
         self.assertEqual(caught.exception.nick, 'unknown-fact')

@@ -5,3 +5,7 @@ foreach name : ['levels', 'properties', 'areas', 'concern', 'safety', 'signs', '
       include_directories: test_inc, dependencies: safeguard_dep),
     env: fatal_env, suite: ['unit', 'thresholds'], protocol: 'tap')
 endforeach
+test('thresholds-suggestions',
+  executable('test-suggestions', 'test-suggestions.c', include_directories: test_inc, dependencies: safeguard_dep),
+  args: [files('../words/notes-for-tuning.txt')],
+  env: fatal_env, suite: ['unit', 'thresholds'], protocol: 'tap', timeout: 120)
