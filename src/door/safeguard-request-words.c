@@ -37,7 +37,9 @@ safeguard_request_add_said (SafeguardRequest *request,
           || (taken = safeguard_case_take_words (record, said, NULL)) == NULL))
     {
       /* Words that are left out are still a note, unless they are a misspelt id. */
-      if (request->spares && (strchr (said, ' ') != NULL || strchr (said, '-') == NULL))
+      if (request->spares
+          && g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_FACT)
+          && (strchr (said, ' ') != NULL || strchr (said, '-') == NULL))
         safeguard_case_add_unread_note (record);
       g_propagate_error (error, g_steal_pointer (&failure));
       return FALSE;

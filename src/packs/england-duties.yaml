@@ -644,6 +644,7 @@ thresholds:
       do: "Hold a strategy discussion: agree with the police and health how to keep the child safe."
       who: social worker
       by: today
+      not-for: public
     assess-disabled-child:
       do: Finish the assessment of what the disabled child needs.
       who: children's social care
@@ -857,7 +858,9 @@ thresholds:
       headline: Call 999 now
       short: Call 999 now
       steps:
-        - do: Call 999. Say where the child is and what has happened. Stay with the child if you safely can.
+        - do: >-
+            Call 999. Ask for an ambulance if the child is hurt, ill or has taken something. Stay with the child if you
+            safely can.
           who: whoever knows of it
           by: now
         - {do: "Tell children's social care too.", who: whoever called, by: once help is coming, contact: true, not-for: social-worker}

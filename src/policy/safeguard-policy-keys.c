@@ -35,6 +35,7 @@ static const Section sections[] = {
       {"urgency", "urgency"},
       {"in-case", "urgency-in-case"},
       {"once-referred", "urgency-once-referred"},
+      {"tell-family", "tell-family"},
       {"stays", "stays-owed"}}},
     {"facts",
      "thresholds",

@@ -234,6 +234,37 @@ evaluate (SafeguardLevelRuling *self, SafeguardConcern *concern)
   start_clocks (self, SAFEGUARD_RECORD (concern));
 }
 
+/* The result that assumes @notes, which must outlive it, as well as the facts of @self. */
+static SafeguardLevelRuling *
+assume_notes (SafeguardLevelRuling *self, SafeguardConcern *concern, const SafeguardNotes *notes)
+{
+  SafeguardFacts *facts = safeguard_facts_copy (self->facts);
+
+  safeguard_notes_assume (notes, facts);
+
+  SafeguardLevelRuling *cautious
+      = begin (self->thresholds, concern, facts, SAFEGUARD_RULING (self)->at);
+
+  cautious->assumed = notes;
+  evaluate (cautious, concern);
+
+  return cautious;
+}
+
+/* Whether the notes would call for a referral if nothing had been rejected. */
+static gboolean
+reads_as_serious (SafeguardLevelRuling *self, SafeguardConcern *concern)
+{
+  g_autoptr (SafeguardNotes) unchecked = safeguard_notes_copy (SAFEGUARD_CASE (concern)->notes);
+
+  g_ptr_array_set_size (unchecked->rejected, 0);
+
+  g_autoptr (SafeguardNotes) settled = safeguard_notes_settle (unchecked, self->facts);
+  g_autoptr (SafeguardLevelRuling) cautious = assume_notes (self, concern, settled);
+
+  return cautious->action >= SAFEGUARD_ACTION_REFER_TODAY;
+}
+
 SafeguardLevelRuling *
 safeguard_level_ruling_new (SafeguardThresholds *thresholds,
                             SafeguardConcern *concern,
@@ -245,13 +276,11 @@ safeguard_level_ruling_new (SafeguardThresholds *thresholds,
 
   if (notes != NULL)
     {
-      SafeguardFacts *assumed = safeguard_facts_copy (facts);
-
       SAFEGUARD_RULING (self)->notes = notes;
-      safeguard_notes_assume (notes, assumed);
-      self->cautious = begin (thresholds, concern, assumed, at);
-      self->cautious->assumed = notes;
-      evaluate (self->cautious, concern);
+      /* The policy may refer on a fact that the reader does not rank as harm. */
+      if (notes->rejected->len > 0 && !notes->is_set_aside)
+        notes->is_set_aside = reads_as_serious (self, concern);
+      self->cautious = assume_notes (self, concern, notes);
     }
   evaluate (self, concern);
 

@@ -709,7 +709,7 @@ safeguard_words_take_as_name (const char *words, const char *id, const char *nam
   one->name = g_strdup (name);
   one->meaning = (SafeguardMeaning){.id = one->id, .name = one->name, .fact = one->id};
   for (guint i = 0; i < LEX->n_meanings; i++)
-    if (g_strcmp0 (LEX->meanings[i].fact, id) == 0 && strcmp (LEX->meanings[i].id, id) == 0)
+    if (strcmp (LEX->meanings[i].id, id) == 0)
       one->meaning = LEX->meanings[i];
   one->taken
       = (SafeguardTaken){.meaning = &one->meaning, .words = g_strdup (words), .is_all = TRUE};

@@ -43,7 +43,7 @@ class DangerTest(CommandTest):
                 status, out, err = self.assess(record)
                 self.assertEqual(status, 1)
                 self.assertTrue(out.startswith(ALARM), out)
-                self.assertIn('Ring 999 now and ask for the police.', out)
+                self.assertIn('Call 999 now.', out)
                 self.assertRegex(err, r'\[[a-z-]+\]$')
 
     def test_peoples_words(self):

@@ -48,10 +48,11 @@ class AdviceTest(CommandTest):
 
 class EveryFact(AdviceTest):
     def find_words(self, facts, verb):
-        """For each fact, the answer to the first listed phrase that states it as a suggestion."""
+        """For each fact, the listed phrases that state it as a suggestion, with their answers."""
         suggests = {meaning: fact for meaning, _, fact, *_ in map(str.split, lines('facts.txt'))}
-        phrases = [(suggests.get(head), phrase.strip()) for head, _, rest in (line.partition(':') for line in lines('phrases.txt'))
-                   for phrase in rest.split(',')[:12] if suggests.get(head) in facts]
+        listed = [line.split(':', 1) for line in lines('phrases.txt')]
+        phrases = [(suggests[meaning], phrase.strip()) for head, rest in listed for meaning in head.split()
+                   for phrase in rest.split(',')[:12] if suggests.get(meaning) in facts]
         answers = self.ask_all([{'present': [phrase]} for _, phrase in phrases], verb)
         found = {}
         for (fact, phrase), answer in zip(phrases, answers):
@@ -107,11 +108,12 @@ class Members(AdviceTest):
     def test_a_child_who_is_doing_well_needs_no_action(self):
         safe = ['immediate-danger', 'likely-significant-harm', 'significant-harm']
         self.assertEqual(self.ask('good-progress', absent=safe)['summary']['action'], 'none')
-        self.assertEqual(self.ask('good-progress', 'Took part in the school concert on Friday', absent=safe)['summary']['action'],
-                         'record')
+        noted = self.ask('good-progress', 'Took part in the school concert on Friday', absent=safe)
+        self.assertEqual(noted['summary']['action'], 'record')
 
     def test_the_emergency_service(self):
-        for note, service in (('not breathing', 'ambulance'), ('toddler has stopped breathing and is blue', 'ambulance'),
+        for note, service in (('not breathing', 'ambulance'),
+                              ('toddler has stopped breathing and is blue', 'ambulance'),
                               ('she has swallowed a packet of paracetamol', 'ambulance'),
                               ('Dad is outside with a knife, trying to break the door down', 'police'),
                               ('the house is on fire and the children are upstairs', 'fire')):
@@ -127,7 +129,8 @@ class Members(AdviceTest):
             self.assertEqual((summary['emergency_service'], summary['headline']), (None, 'Call 999 now'))
 
     def test_a_note_that_is_not_understood_is_recorded(self):
-        for note, options in (('Zorblat quenched the frimble twice over', {}), ('frimble zorblat', {'leave-out-unknown': True})):
+        for note, options in (('Zorblat quenched the frimble twice over', {}),
+                              ('frimble zorblat', {'leave-out-unknown': True})):
             answer = self.ask(note, options=options)
             self.assertEqual((answer['summary']['action'], answer['summary']['provisional'], answer['suggested']),
                              ('record', True, []))
@@ -153,18 +156,21 @@ class Suggestions(AdviceTest):
 
     def test_a_doubt_adds_a_question_and_keeps_early_help(self):
         answer = self.ask('additional-need', 'old scar')
-        self.assertEqual([(one['fact'], one['said']) for one in answer['suggested']], [('unexplained-injury', 'doubted')])
+        self.assertEqual([(one['fact'], one['said']) for one in answer['suggested']],
+                         [('unexplained-injury', 'doubted')])
         self.assertEqual((answer['summary']['action'], answer['result']['duty']['id']), ('early-help', 'early-help'))
         self.assertIn('unexplained-injury', [question['fact'] for question in answer['summary']['questions']])
 
     def test_no_sign_of_harm_is_an_answer(self):
-        for answer in (self.ask('additional-need', 'no sign of harm'), self.ask('additional-need', absent=['signs-of-harm'])):
+        for answer in (self.ask('additional-need', 'no sign of harm'),
+                       self.ask('additional-need', absent=['signs-of-harm'])):
             self.assertEqual(answer['summary']['headline'], answer['result']['duty']['headline'])
             self.assertEqual(answer['summary']['action'], 'early-help')
             self.assertNotIn('signs-of-harm', [question['fact'] for question in answer['questions']])
 
     def test_a_form_does_not_answer_for_the_person(self):
-        for about, note, fact in (('contact', 'no food in the house', 'neglect'), ('incident', 'the child died', 'child-died')):
+        for about, note, fact in (('contact', 'no food in the house', 'neglect'),
+                                  ('incident', 'the child died', 'child-died')):
             form = self.ask(note, verb='form', options={'about': about})
             self.assertEqual([question['answer'] for question in form['questions'] if question['id'] == fact], [None])
             self.assertIn(fact, stated(form))
@@ -199,7 +205,7 @@ class Reporters(AdviceTest):
         for reporter in ('teacher', 'GP'):
             for present, answer in self.ask_about_everything(reporter):
                 with self.subTest(present):
-                    self.assertTrue([step for step in answer['summary']['steps'] if 'your safeguarding lead' in step['do']])
+                    self.assertIn('your safeguarding lead', ' '.join(step['do'] for step in answer['summary']['steps']))
 
     def test_the_public_get_someone_to_call(self):
         for present, answer in self.ask_about_everything('neighbour'):
@@ -235,8 +241,8 @@ class Reporters(AdviceTest):
         authorities = (ROOT / 'src/packs/authorities/england.yaml').read_text()
         councils = re.findall(r'(?m)^  ([a-z-]+): \{name:', authorities)
         self.assertEqual(len(councils), 153)
-        requests = ''.join(json.dumps({'safeguard-request': 1, 'verb': 'assess', 'policy': council, 'at': at, 'lapsed': True,
-                                       'input': {'present': ['neglect']}}) + '\n'
+        requests = ''.join(json.dumps({'safeguard-request': 1, 'verb': 'assess', 'policy': council, 'at': at,
+                                       'lapsed': True, 'input': {'present': ['neglect']}}) + '\n'
                            for council in councils for at in ('2026-12-15T10:00', '2026-12-15T22:00'))
         for line in self.text('serve', given=requests.encode()).splitlines():
             self.assertRegex(contacts(json.loads(line)), rf'{FINDER}|\d{{3}} ?\d{{3}}')

@@ -4,8 +4,8 @@ import unittest
 
 from command import CommandTest
 
-NIGHT = "the council's main number; ask for the emergency duty team"
-DAY = "children's social care, through the council's main number"
+NIGHT = "the emergency duty team (find the number at https://www.gov.uk/report-child-abuse-to-local-council)"
+DAY = "children's social care (find the number at https://www.gov.uk/report-child-abuse-to-local-council)"
 # What is asked, and when; the first line; whom to ring.
 ASKED = (
     ('strategy discussion', '24 Dec 2026 21:00', 'Hold the strategy discussion tonight', NIGHT),
@@ -84,7 +84,7 @@ class Tonight(CommandTest):
         self.assertEqual(ring['hours'], 'office-hours')
         self.assertEqual(ring['telephone'], '0161 217 6028')
         self.assertIn('as printed in 2019', ring['says'])
-        self.assertIn('main number', ring['no_answer'])
+        self.assertIn('call the council', ring['no_answer'])
 
     def test_the_duty_team_of_an_area(self):
         overlay = self.file('night.yaml', '''safeguard-pack: 1

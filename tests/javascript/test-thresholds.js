@@ -146,7 +146,7 @@ await test('immediate danger comes first', () => {
     assertEqual([danger.code, danger.severity],
         ['immediate-danger', Safeguard.FindingSeverity.DUTY]);
     assert(danger.message.includes('999'));
-    assert(danger.get_arguments().route.startsWith('ring 999 and ask for the police'));
+    assert(danger.get_arguments().route.startsWith('call 999; ask for an ambulance first'));
     assertEqual(danger.facts, ['immediate-danger']);
     assertEqual([ruling.get_danger(), ruling.emergency], [Safeguard.Answer.YES, true]);
     assertEqual([danger.citations.length, danger.is_verified(), ruling.is_emergency()],

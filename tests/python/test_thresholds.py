@@ -202,7 +202,7 @@ class Rulings(ThresholdsCase):
         self.assertEqual((danger.code, danger.severity),
                          ('immediate-danger', Safeguard.FindingSeverity.DUTY))
         self.assertIn('999', danger.message)
-        self.assertRegex(danger.arguments['route'], '^ring 999 and ask for the police, and for an ambulance first')
+        self.assertRegex(danger.arguments['route'], '^call 999; ask for an ambulance first')
         self.assertEqual(danger.facts, ['immediate-danger'])
         self.assertEqual(len(danger.citations), 1)
         self.assertTrue(danger.is_verified())

@@ -83,12 +83,17 @@ test_none_held (void)
   g_autoptr (SafeguardWhomToRing) night = ask (NULL, "2026-12-24T21:00");
   g_autoptr (SafeguardWhomToRing) either = ask (NULL, "2026-12-24");
 
-  g_assert_cmpstr (day->says, ==, "children's social care, through the council's main number");
+  g_assert_cmpstr (day->says, ==,
+                   "children's social care (find the number at "
+                   "https://www.gov.uk/report-child-abuse-to-local-council)");
   g_assert_nonnull (strstr (day->no_answer, "emergency duty team"));
-  g_assert_cmpstr (night->says, ==, "the council's main number; ask for the emergency duty team");
+  g_assert_cmpstr (night->says, ==,
+                   "the emergency duty team (find the number at "
+                   "https://www.gov.uk/report-child-abuse-to-local-council)");
   g_assert_nonnull (strstr (night->no_answer, "999"));
   g_assert_null (night->telephone);
-  g_assert_true (g_str_has_prefix (either->says, "the council's main number"));
+  g_assert_true (strstr (either->says, "https://www.gov.uk/report-child-abuse-to-local-council")
+                 != NULL);
   g_assert_nonnull (strstr (either->says, "emergency duty team"));
 }
 
@@ -113,7 +118,7 @@ test_by_hours (void)
   g_assert_cmpuint (g_list_model_get_n_items (day->citations), ==, 1);
   /* A form is no telephone. */
   g_assert_cmpstr (night->says, ==, "the helpline, 0161 496 0001");
-  g_assert_nonnull (strstr (night->no_answer, "main number"));
+  g_assert_nonnull (strstr (night->no_answer, "call the council"));
 }
 
 /* A council says itself from when until when somebody answers. */
