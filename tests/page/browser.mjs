@@ -42,6 +42,15 @@ export async function type(page, field, text) {
   await answered(page);
 }
 
+/** Goes to the first page and back to the same screen. */
+export async function leaveAndReturn(page) {
+  await page.click('text=All questions');
+  await page.locator('#saved').waitFor();
+  await page.goBack();
+  await page.locator('#saved').waitFor({state: 'detached'});
+  await answered(page);
+}
+
 /** The file that a button saves. */
 export async function saved(page, button) {
   const [download] = await Promise.all([page.waitForEvent('download'), button.click()]);

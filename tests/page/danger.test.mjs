@@ -24,6 +24,7 @@ test('ticked', async () => {
     assert.equal(await page.locator('.sg-999--now').count(), 0);
     await page.check('#q-fact-immediate-danger-q-yes');
     await isTold(page);
+    assert.equal((await page.innerText('#loud')).trim(), 'Call 999 now.', 'no service is known, so none is named');
   }
 });
 
@@ -93,9 +94,7 @@ test('not after somebody said that the words do not mean it', async () => {
   await page.fill('#q-known', 'he is being strangled right now');
   await page.locator('#q-known').blur();
   await isTold(page);
-  await page.locator('.sg-change summary').click();
-  await page.getByLabel('None of these').check();
-  await page.getByText('We do not know these words.').waitFor();
+  await page.check('#q-suggestion-immediate-danger-q-no');
   await page.locator('.sg-999--now').waitFor({state: 'detached'});
   await page.waitForTimeout(200);
   assert.equal(await page.locator('.sg-999--now').count(), 0);

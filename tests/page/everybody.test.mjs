@@ -3,7 +3,7 @@
 // The page for those who use a keyboard, a small screen, paper, an old copy or an old browser.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
-import {AXE, WITH_MODULE, answered, resize, start} from './browser.mjs';
+import {AXE, WITH_MODULE, answered, leaveAndReturn, resize, start, type} from './browser.mjs';
 
 let pages;
 before(async () => {
@@ -17,9 +17,14 @@ const SCREENS = {
   '#year': async () => {},
   '#report': async () => {},
   '#concern/leeds': async page => {
-    await page.fill('#q-known', 'marks on his arm\nflibbertigibbet\nno longer hits him');
-    await page.locator('#q-known').blur();
-    await page.locator('.sg-read li').nth(2).waitFor();
+    await type(page, '#q-known', 'She is neglected at home.\nShe is being bullied at school.\nShe has bruises that nobody can explain.');
+    await page.check('#q-suggestion-neglect-q-no');
+    await page.check('#q-suggestion-bullying-q-yes');
+  },
+  '#concern/york/public': page => type(page, '#q-known', 'She says she is going to the bridge tonight'),
+  '#concern/salford': async page => {
+    await type(page, '#q-known', 'he is being strangled right now');
+    await leaveAndReturn(page);
   },
   '#concern': page => page.check('#q-fact-immediate-danger-q-yes'),
   '#due': async page => {

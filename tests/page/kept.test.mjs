@@ -36,7 +36,7 @@ test('no request, no storage, no address with data', async () => {
     await keepsNothing(page);
     assert.equal(new URL(page.url()).hash, screen);
     for (const address of await page.locator('a').evaluateAll(links => links.map(link => link.getAttribute('href'))))
-      assert.match(address, /^(#[a-z]*|tel:999)$/);
+      assert.match(address, /^(#[a-z]*|tel:999|https:\/\/www\.gov\.uk\/report-child-abuse-to-local-council)$/);
   }
 });
 
@@ -80,17 +80,17 @@ test('copied, saved, and opened again', async () => {
   const page = await pages.open('#concern/leeds', {permissions: ['clipboard-read', 'clipboard-write']});
   await page.fill('#q-known', 'marks on his arm');
   await page.locator('#q-known').blur();
-  await page.locator('.sg-read li').waitFor();
+  await page.locator('.sg-read li').first().waitFor();
   const headline = await page.locator('#answer').innerText();
   await page.click('text=Copy for the case record');
   await page.getByText('Copied. Paste it into the case record. Nobody has been told yet.').waitFor();
   const copied = await page.evaluate(() => navigator.clipboard.readText());
-  for (const part of ['Thursday 24 December 2026 at 05:40', 'Leeds', '“marks on his arm”: taken for: ', headline, 'Leeds, as read in 2026'])
+  for (const part of ['Thursday 24 December 2026 at 05:40', 'Leeds', 'Note: marks on his arm', headline, 'Leeds, as read in 2026'])
     assert.ok(copied.includes(part), `${part} in\n${copied}`);
   const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save to go on later')]);
   assert.equal(download.suggestedFilename(), 'concern-2026-12-24-0540.json');
   const saved = JSON.parse(await readFile(await download.path(), 'utf8'));
-  assert.deepEqual(saved.record, {present: ['marks on his arm'], absent: []});
+  assert.deepEqual(saved.record, {present: ['marks on his arm'], absent: [], rejected: []});
 
   const open = async (change = {}) => {
     const next = await pages.open('');

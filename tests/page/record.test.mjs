@@ -63,12 +63,11 @@ test('a rapid review that was sent is not asked for again, and danger still come
 test('the case record and paper have each answer, and the sources', async () => {
   const page = await pages.open('#concern/leeds', CLIPBOARD);
   await page.check('#q-fact-immediate-danger-q-unknown');
-  await type(page, '#q-known', 'bruise on a baby of 3 months\nflibbertigibbet\nno longer hits him');
-  await page.check('#q-sign-flibbertigibbet-q-no');
+  await type(page, '#q-known', 'She is neglected at home');
   await page.click('text=Copy for the case record');
   const text = await copied(page);
-  for (const part of [/in danger right now\?: Not known\n/, /live in\?: Leeds\n/, /not understood\. Is this a sign of harm\? No\n/,
-    /“no longer hits him”: taken for: .*Is this so now\? Not answered\n/, /Sources: .*Children Act 1989/])
+  for (const part of [/in danger right now\?: Not known\n/, /live in\?: Leeds\n/, /Note: She is neglected at home\n/,
+    /Sources: .*Children Act 1989/])
     assert.match(text, part);
   await page.emulateMedia({media: 'print'});
   assert.match(await page.innerText('main'), /in danger right now\?\s+Not known[^]*live in\?\s+Leeds[^]*Sources: .*Children Act 1989/);
@@ -78,26 +77,15 @@ test('a click straight after typing counts, and has the last words', async () =>
   const page = await pages.open('#concern', CLIPBOARD);
   await page.fill('#q-known', 'marks on his arm');
   await page.getByText('Copy for the case record').click({delay: 50});
-  assert.match(await copied(page), /“marks on his arm”: taken for/);
+  assert.match(await copied(page), /Note: marks on his arm\n/);
   await page.check('#q-fact-immediate-danger-q-no');
   await page.getByText('Copied. Paste it').waitFor({state: 'detached'});
 });
 
-test('lines that differ in no Latin letter are asked about each by itself', async () => {
-  const page = await pages.open('#concern');
-  await type(page, '#q-known', 'синяки\nكدمات');
-  const [one, other] = [0, 1].map(place => page.locator('.sg-read li').nth(place));
-  await one.getByText('Yes', {exact: true}).click();
-  await other.getByText('No', {exact: true}).click();
-  const {text} = await saved(page, page.getByText('Save to go on later'));
-  assert.deepEqual(Object.entries(JSON.parse(text).answers).slice(1), [['sign:синяки', 'yes'], ['sign:كدمات', 'no']]);
-  assert.equal(await page.locator('.sg-read input:checked').count(), 2);
-});
-
 test('an incident that is not saved is asked about on leaving, from any screen', async () => {
-  const page = await pages.open('#concern');
+  const page = await pages.open('#due');
   const asks = () => page.evaluate(() => !dispatchEvent(new Event('beforeunload', {cancelable: true})));
-  await page.check('#q-fact-immediate-danger-q-no');
+  await page.check('#q-event-q-referral-received');
   assert.equal(await asks(), false);
   await page.click('text=All questions');
   await page.click('text=A serious incident');
@@ -106,6 +94,7 @@ test('an incident that is not saved is asked about on leaving, from any screen',
   await page.locator('#saved').waitFor();
   assert.equal(await asks(), true);
   await page.click('text=A serious incident');
+  await page.click('text=Yes, the same child');
   await saved(page, page.getByText('Save to go on later'));
   assert.equal(await asks(), false);
 });
@@ -120,5 +109,5 @@ test('a file that this page did not save', async () => {
   }
   const later = await reopen(JSON.stringify({'safeguard-page': 1, screen: 'year', answers: {}}));
   await later.getByText('This file needs a newer copy of this page.').waitFor();
-  await (await reopen(`\uFEFF${file({known: 'neglect'})}`)).locator('.sg-read li').waitFor();
+  await (await reopen(`\uFEFF${file({known: 'She is neglected at home'})}`)).locator('#q-suggestion-neglect-q-yes').waitFor();
 });

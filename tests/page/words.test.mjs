@@ -36,7 +36,7 @@ const CONCERNS = {
     input: {present: ['marks on his arm'], absent: ['immediate-danger']}, urgency: 'today'},
   'a need': {ticks: ['immediate-danger=no', 'signs-of-harm=no', 'likely-significant-harm=no', 'significant-harm=no'],
     known: 'needs more than school can give', urgency: 'next',
-    input: {present: ['needs more than school can give'],
+    input: {present: ['needs more than school can give'], rejected: ['immediate-danger', 'signs-of-harm'],
       absent: ['immediate-danger', 'signs-of-harm', 'likely-significant-harm', 'significant-harm']}},
 };
 
@@ -46,7 +46,7 @@ for (const [name, {ticks, known, input, urgency}] of Object.entries(CONCERNS)) {
     if (known) {
       await page.fill('#q-known', known);
       await page.locator('#q-known').blur();
-      await page.locator('.sg-read li').waitFor();
+      await page.locator('.sg-read li').first().waitFor();
     }
     for (const [fact, answer] of ticks.map(tick => tick.split('=')))
       await page.check(`#q-fact-${fact}-q-${answer}`);
@@ -180,7 +180,7 @@ test('a day before what it follows is an error, and does not count', async () =>
   await other.fill('#q-day-1', '15/12/2026');
   await other.locator('#q-day-1').blur();
   await other.locator('#answer').getByText('Closed on Tue 15 Dec 2026').waitFor();
-  assert.doesNotMatch(await other.locator('.sg-answer').innerText(), /phone number/);
+  assert.doesNotMatch(await other.locator('.sg-answer').innerText(), /Phone|Contact/);
 });
 
 test('who decides, and what a group does', async () => {
@@ -216,26 +216,25 @@ test('no order of answers ends lower, and "not known" is silence', async () => {
       if (one === 'known') {
         await page.fill('#q-known', 'needs more than school can give\nflibbertigibbet');
         await page.locator('#q-known').blur();
-        await page.getByText('We do not know these words.').waitFor();
+        await page.locator('.sg-read li').first().waitFor();
       } else {
         const [fact, answer] = one.split('=');
         await page.check(`#q-fact-${fact}-q-${answer}`);
       }
     }
     await answered(page);
-    assert.match(await page.innerText('#answer'), /what we did not understand/);
     headlines.add(await page.locator('#answer').innerText());
   }
-  assert.equal(headlines.size, 1);
+  const {summary} = await pages.program.ask({...COMMON, verb: 'assess', policy: 'england',
+    input: {present: ['needs more than school can give\nflibbertigibbet'], absent: ['immediate-danger']}});
+  assert.deepEqual([...headlines], [summary.headline]);
 });
 
-test('words that nobody understands keep a low answer away until they are said to be no sign', async () => {
+test('a note that is not understood is still answered, provisionally', async () => {
   const page = await pages.open('#concern');
-  await page.fill('#q-known', 'needs more than school can give\nflibbertigibbet');
-  await page.locator('#q-known').blur();
-  for (const fact of ['immediate-danger', 'signs-of-harm', 'likely-significant-harm', 'significant-harm'])
-    await page.check(`#q-fact-${fact}-q-no`);
-  await page.locator('#answer').getByText('is what we did not understand a sign of harm?').waitFor();
-  await page.check('#q-sign-flibbertigibbet-q-no');
-  await page.locator('#answer').getByText('Offer the family an early help assessment').waitFor();
+  await type(page, '#q-known', 'flibbertigibbet');
+  const {summary} = await pages.program.ask({...COMMON, verb: 'assess', policy: 'england', input: {present: ['flibbertigibbet']}});
+  assert.deepEqual([summary.action, summary.provisional], ['record', true]);
+  await says(page, summary);
+  assert.equal(await page.locator('.sg-provisional, .sg-told, #q-fact-signs-of-harm-q-yes').count(), 3);
 });

@@ -6,17 +6,44 @@ import {phone} from './numbers.js';
 
 /** @typedef {import('./types').Summary} Summary */
 
-const NO_NUMBER = 'We do not hold the phone number. Look on the council’s website.';
+// Only a plain address on GOV.UK becomes a link, so that no link can carry what somebody typed.
+const ADDRESS = /(https:\/\/www\.gov\.uk\/[a-z0-9/-]+)/;
 
-/** @param {Summary} summary */
-const hasNumber = summary => summary.steps.some(step => /\d{3}/.test(step.contact ?? ''));
+export const PROVISIONAL = 'This answer is based on an automatic reading of your note, which nobody has confirmed.';
 
 /**
- * Whom to ring is said where somebody has to, and where too little is known to say more; not where all is done.
+ * Returns a text with its addresses as links. They open in a new tab, so that the answers are not lost.
+ * @param {string} text
+ */
+const withLinks = text => text.split(ADDRESS).map((part, index) => index % 2 === 0 ? part
+  : element('a', {class: 'govuk-link', href: part, target: '_blank', rel: 'noopener noreferrer',
+    'aria-label': `${part} (opens in a new tab)`}, part));
+
+/** @param {Summary} summary */
+const notices = summary => summary.notices.map(notice => element('p', {class: 'govuk-body'}, ...withLinks(notice)));
+
+/** @param {Summary} summary */
+const provisional = summary => summary.provisional
+  ? element('p', {class: 'govuk-body sg-provisional'}, element('strong', {class: 'sg-tag'}, 'Provisional'), ` ${PROVISIONAL}`) : null;
+
+/**
+ * Returns the advice about the family, in bold if telling them could put somebody at risk.
  * @param {Summary} summary
  */
-const lacksNumber = summary => !hasNumber(summary)
-  && (summary.steps.length === 0 ? summary.urgency !== 'next' : summary.steps.some(step => step.contact));
+const family = summary => summary.tell_family === 'not-first' || summary.tell_family === 'victim-only'
+  ? element('strong', {}, summary.family) : summary.family;
+
+/**
+ * Returns whether the answer is open and has no step that could name a contact.
+ * @param {Summary} summary
+ */
+const isOpen = summary => summary.steps.length === 0 && summary.urgency !== 'next';
+
+/**
+ * Returns the numbers that a council put into this copy, if the answer calls for them.
+ * @param {Summary} summary
+ */
+const ownNumbers = summary => isOpen(summary) || summary.steps.some(step => step.contact) ? phone() : null;
 
 /**
  * How soon, in the words of the strip, and the look that goes with it.
@@ -43,7 +70,7 @@ export function urgency(summary, clocks = []) {
 const fact = (name, ...value) => element('div', {}, element('dt', {}, name), element('dd', {}, ...value));
 
 /** @param {string} text */
-const small = text => element('span', {class: 'sg-small'}, text);
+const small = text => element('span', {class: 'sg-small'}, ...withLinks(text));
 
 /** @param {Summary} summary */
 export function stepList(summary) {
@@ -56,23 +83,27 @@ export function stepList(summary) {
 /**
  * The card with what to do, for every screen: the library's words in its order.
  * @param {Summary} summary
- * @param {any[]} clocks
+ * @param {any} ruling
  * @param {string | null} old
  */
-export function answerCard(summary, clocks, old) {
-  const {words, look} = urgency(summary, clocks);
-  const acts = look === 'today' || summary.urgency === 'by';
+export function answerCard(summary, ruling, old) {
+  const {words, look} = urgency(summary, ruling.clocks);
+  const acts = look === 'today' || summary.urgency === 'by' || summary.action !== 'none';
+  const numbers = ownNumbers(summary);
+  const contact = isOpen(summary) && !numbers ? ruling.result?.ring?.says : null;
   return element('section', {class: `sg-answer sg-answer--${look}`, 'aria-labelledby': 'answer'},
     element('p', {class: 'sg-answer__when'}, words),
     element('div', {class: 'sg-answer__body'},
       element('h2', {class: 'sg-do govuk-body', id: 'answer', tabindex: -1}, summary.headline),
+      provisional(summary),
       old ? paragraph(old) : null,
-      ...summary.notices.map(notice => paragraph(notice)),
+      ...notices(summary),
       acts ? paragraph('This page has told nobody. You have to do it yourself.', 'sg-told') : null,
       summary.steps.length > 0 ? stepList(summary) : null,
       element('dl', {class: 'sg-facts govuk-body'},
-        lacksNumber(summary) ? fact('Phone', phone() ?? NO_NUMBER) : null,
-        summary.family ? fact('The family', summary.family) : null,
+        contact ? fact('Contact', ...withLinks(contact)) : null,
+        numbers ? fact('Phone', `Children’s social care: ${numbers}`) : null,
+        summary.family ? fact('The family', family(summary)) : null,
         summary.why ? fact('Why', summary.why) : null)));
 }
 
@@ -81,16 +112,21 @@ export function answerCard(summary, clocks, old) {
  * @param {Summary} summary
  */
 export function dangerCard(summary) {
+  const {conditional} = summary;
+  const numbers = ownNumbers(summary);
   return element('section', {class: 'sg-answer sg-answer--now', 'aria-labelledby': 'do-this-now'},
     element('div', {class: 'sg-answer__body'},
-      element('h2', {class: 'govuk-heading-l govuk-!-margin-bottom-3', id: 'do-this-now'}, 'Do this now'),
+      element('h2', {class: 'govuk-heading-l govuk-!-margin-bottom-3', id: 'do-this-now'}, conditional ? 'Check this now' : 'Do this now'),
       element('p', {class: 'sg-do govuk-body'}, summary.headline),
+      ...conditional ? [...notices(summary), element('h3', {class: 'govuk-heading-s'}, 'If it is happening now')] : [],
       element('ol', {class: 'sg-999steps'}, ...summary.steps.map(step => element('li', {}, step.do,
-        step.contact ? element('span', {}, `Contact: ${step.contact}. ${hasNumber(summary) ? '' : phone() ?? NO_NUMBER}`) : null))),
-      ...summary.notices.map(notice => paragraph(notice)),
-      summary.family ? paragraph(summary.family) : null,
+        step.contact ? small(`Contact: ${step.contact}`) : null))),
+      numbers ? paragraph(`Children’s social care: ${numbers}`) : null,
+      ...conditional ? [] : notices(summary),
+      summary.family ? element('p', {class: 'govuk-body'}, family(summary)) : null,
       summary.why ? paragraph(summary.why) : null,
-      paragraph('This comes before everything else here. Come back to the questions when the child is safe.')));
+      provisional(summary),
+      conditional ? null : paragraph('This comes before everything else here. Come back to the questions when the child is safe.')));
 }
 
 /**

@@ -47,3 +47,13 @@ export function choice(question, value, changed, size = 'm') {
     element('div', {class: `govuk-radios govuk-radios--small${inline ? ' govuk-radios--inline' : ''}`},
       ...options.map(option => radio(name, option, option.value === value, changed))));
 }
+
+/**
+ * Selects the button that has a value, or none of them.
+ * @param {HTMLElement} place
+ * @param {string | string[] | undefined} value
+ */
+export function showChoice(place, value) {
+  for (const input of place.querySelectorAll('input'))
+    input.checked = input.value === value;
+}

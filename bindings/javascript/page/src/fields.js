@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 import {element, details} from './elements.js';
-import {choice, idOf} from './choice.js';
-import {meaningsField} from './meanings.js';
+import {choice, idOf, showChoice} from './choice.js';
+import {suggestionsField} from './suggestions.js';
 
 /** @typedef {import('./types').Question} Question */
 /** @typedef {(id: string, value: string | string[]) => void} Changed */
@@ -58,7 +58,7 @@ function typed(question, value, changed) {
  */
 function list(question, value, changed) {
   const id = idOf(question.id);
-  const field = element('select', {class: 'govuk-select', id},
+  const field = element('select', {class: 'govuk-select', id, 'aria-describedby': question.hint ? `${id}-hint` : null},
     ...(question.options ?? []).map(option => element('option', {value: option.value}, option.label)));
   field.addEventListener('change', () => changed(question.id, field.value));
   field.value = String(value ?? '');
@@ -79,13 +79,8 @@ function boxes(question, value, changed) {
     element('legend', {class: 'govuk-fieldset__legend govuk-fieldset__legend--s'}, group.name),
     element('div', {class: 'govuk-checkboxes govuk-checkboxes--small'}, ...group.options.map(option => {
       const id = `${idOf(question.id)}-${idOf(option.value)}`;
-      const input = element('input', {class: 'govuk-checkboxes__input', id, type: 'checkbox', change: () => {
-        if (input.checked)
-          ticked.add(option.value);
-        else
-          ticked.delete(option.value);
-        changed(question.id, [...ticked]);
-      }});
+      const input = element('input', {class: 'govuk-checkboxes__input', id, type: 'checkbox', value: option.value,
+        change: () => changed(question.id, [...all.querySelectorAll('input')].filter(box => box.checked).map(box => box.value))});
       input.checked = ticked.has(option.value);
       return element('div', {class: 'govuk-checkboxes__item'}, input,
         element('label', {class: 'govuk-label govuk-checkboxes__label', for: id}, option.label));
@@ -103,8 +98,8 @@ function boxes(question, value, changed) {
  * @returns {Field}
  */
 export function makeField(question, answers, changed) {
-  if (question.kind === 'meanings')
-    return meaningsField(answers, changed);
+  if (question.kind === 'suggestions')
+    return suggestionsField(changed);
   const id = idOf(question.id);
   const value = answers[question.id];
   const error = element('p', {id: `${id}-error`, class: 'govuk-error-message', hidden: true});
@@ -122,8 +117,14 @@ export function makeField(question, answers, changed) {
   return {
     node,
     show(now) {
+      // One answer can change another, as when a suggestion is confirmed.
+      const answer = answers[question.id];
+      if (question.kind === 'choice')
+        showChoice(node, answer);
+      for (const box of question.kind === 'boxes' ? node.querySelectorAll('input') : [])
+        box.checked = Array.isArray(answer) && answer.includes(box.value);
       node.classList.toggle('govuk-form-group--error', Boolean(now.error));
-      node.querySelector('input[type=text]')?.setAttribute('aria-invalid', String(Boolean(now.error)));
+      node.querySelector('input[type=text], textarea')?.setAttribute('aria-invalid', String(Boolean(now.error)));
       error.hidden = !now.error;
       error.replaceChildren(element('span', {class: 'govuk-visually-hidden'}, 'Error: '), now.error ?? '');
       note.hidden = !now.note;

@@ -4,6 +4,8 @@ import {element, paragraph, button, keepInPlace} from './elements.js';
 import {makeField} from './fields.js';
 import {answerCard, restsOn, urgency} from './answer.js';
 import {entered, asText, forPaper, copy} from './record.js';
+import {dangerIn} from './danger.js';
+import {hasCase} from './same-case.js';
 import {save} from './saved.js';
 
 /** @typedef {import('./types').Answers} Answers */
@@ -25,6 +27,12 @@ export const unsaved = new WeakSet();
  * @param {Answers} answers
  */
 export const isUnsaved = answers => unsaved.has(answers);
+
+/**
+ * Returns whether the answers may be deleted. Asks first if they have not been saved.
+ * @param {Answers} answers
+ */
+export const mayDelete = answers => !isUnsaved(answers) || confirm('You have not saved the answers that you entered. Delete them?');
 
 /**
  * A list whose choices are others is another one.
@@ -65,13 +73,18 @@ export function guided(guide, tools, answers, earlier = null) {
   const paper = element('div', {});
   const peek = element('p', {class: 'govuk-body sg-peek', hidden: true});
   const heading = element('h1', {class: 'govuk-heading-l', tabindex: -1}, guide.title);
+  const again = guide.subject ? element('div', {class: 'sg-buttons'}, button('Start again', () => {
+    if (mayDelete(answers))
+      tools.startAgain();
+  })) : null;
   const answer = element('div', {class: 'sg-two__answer'}, card, buttons, told, more);
-  const node = element('div', {}, heading, guide.lead ? paragraph(guide.lead) : null,
+  const node = element('div', {}, element('div', {class: 'sg-title'}, heading, again), guide.lead ? paragraph(guide.lead) : null,
     element('div', {class: 'sg-two'}, element('div', {class: 'sg-screen'}, questions, peek), answer), paper);
   const fields = new Map();
   const pressable = new Map();
   let latest = 0;
   let saying = 0;
+  let isClosed = false;
   /** @type {import('./types').View} */
   let shown = {questions: [], ruling: null};
   const clicked = clicksIn(node);
@@ -80,11 +93,18 @@ export function guided(guide, tools, answers, earlier = null) {
   const changed = (id, value) => {
     if (JSON.stringify(answers[id]) === JSON.stringify(value))
       return;
-    answers[id] = value;
-    if (guide.keeps)
+    if (guide.store)
+      guide.store(answers, id, value, shown);
+    else
+      answers[id] = value;
+    if (guide.keeps && hasCase(answers))
       unsaved.add(answers);
+    else
+      unsaved.delete(answers);
     told.replaceChildren();
-    update().catch(tools.fail);
+    // A field can report its last words after the screen has closed.
+    if (!isClosed)
+      update().catch(tools.fail);
   };
 
   /** @param {import('./types').View} view */
@@ -98,7 +118,7 @@ export function guided(guide, tools, answers, earlier = null) {
       {label: COPY, press: () => copy(asText(guide.title, entered(view.questions, answers), ruling, tools), told)},
       print,
       {label: 'Save to go on later', press() {
-        save({screen: guide.address, answers, headline: ruling.summary.headline}, record, tools);
+        save({screen: guide.address, answers, headline: ruling.summary.headline}, record, tools, ruling);
         unsaved.delete(answers);
       }},
     ];
@@ -134,14 +154,16 @@ export function guided(guide, tools, answers, earlier = null) {
   const showRuling = ruling => {
     const {summary} = ruling;
     const {words, look} = urgency(summary, ruling.clocks);
-    heading.textContent = summary.danger ? 'When the child is safe' : guide.title;
+    heading.textContent = summary.danger && !summary.conditional ? 'When the child is safe' : guide.title;
     tools.showDanger(summary.danger ? summary : null);
     node.classList.toggle('sg-danger', summary.danger);
     card.replaceChildren(summary.danger ? '' : answerCard({...summary,
-      notices: summary.notices.filter((/** @type {string} */ notice) => notice !== guide.lead)}, ruling.clocks, tools.old()));
+      notices: summary.notices.filter((/** @type {string} */ notice) => notice !== guide.lead)}, ruling, tools.old()));
     if (earlier !== null && earlier !== summary.headline)
       card.prepend(paragraph(`The answer has changed since you saved this. It was: ${earlier}`, 'sg-note'));
-    point(summary.danger ? '' : summary.short, look, summary.danger ? '' : `${words}: ${summary.headline}`);
+    const caveat = summary.provisional ? ' (provisional)' : '';
+    point(summary.danger ? '' : summary.short.replace(/\.$/, '') + caveat, look,
+      summary.danger ? '' : `${words}${caveat}: ${summary.headline}`);
   };
 
   /** Asks again after each answer; an older answer never takes the place of a newer one. */
@@ -177,7 +199,7 @@ export function guided(guide, tools, answers, earlier = null) {
       more.replaceChildren();
       heading.textContent = guide.title;
       node.classList.remove('sg-danger');
-      tools.showDanger(view.ruling?.danger ? dangerOf(view.ruling.danger) : null);
+      tools.showDanger(dangerIn(view.ruling));
     }
   }
 
@@ -186,18 +208,9 @@ export function guided(guide, tools, answers, earlier = null) {
     title: guide.title,
     ready: update(),
     close: () => {
+      isClosed = true;
       latest++;
       clearTimeout(saying);
     },
   };
-}
-
-/**
- * Danger that stands beside an error, as the first screen of an answer.
- * @param {{says: string, do: string[]}} danger
- * @returns {import('./types').Summary}
- */
-export function dangerOf(danger) {
-  return {danger: true, urgency: 'now', short: danger.says, headline: danger.says, notices: [],
-    steps: danger.do.map(act => ({do: act, who: null, by: null, due: null, contact: null})), family: null, why: null};
 }

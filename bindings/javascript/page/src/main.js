@@ -3,18 +3,20 @@
 /* global AREAS, VERSION */
 import {ageOf} from './age.js';
 import {dangerCard} from './answer.js';
-import {linesOf} from './contact.js';
-import {dangerOf, guided, isUnsaved} from './guide.js';
+import {cleanText, findDanger, mostCertain} from './danger.js';
+import {guided, isUnsaved, mayDelete} from './guide.js';
 import {dayInWords, londonTime} from './days.js';
 import {element} from './elements.js';
 import {startEngine} from './engine.js';
 import {showAllRows} from './long-table.js';
+import {askIfSame, hasCase, nextCase} from './same-case.js';
 import {readSaved} from './saved.js';
 import {groups, guides} from './screens.js';
 import {about} from './screens/about.js';
 import {caseload} from './screens/caseload.js';
+import {REPORTERS} from './screens/concern.js';
 import {first} from './screens/first.js';
-import {PACK, pack} from './screens/pack.js';
+import {PACK, QUOTED, pack} from './screens/pack.js';
 import {report} from './screens/report.js';
 import {MAPPING, year} from './screens/year.js';
 
@@ -26,6 +28,11 @@ const STOPPED = 'Something went wrong here. What you entered is still on the scr
 
 // The screens whose answers are kept, and can be saved.
 const SAVED = [...Object.keys(guides), PACK];
+
+const SERVICES = {ambulance: 'Ask for an ambulance.', police: 'Ask for the police.', fire: 'Ask for the fire service.'};
+
+/** @param {string} address @returns {import('./types').Guide | undefined} */
+const guideAt = address => Object.values(guides).find(guide => guide.address === address);
 
 /** @param {string} id */
 const place = id => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -59,13 +66,14 @@ let office = null;
 let draft = null;
 
 function showDanger() {
-  const summary = danger.answered ?? danger.typed;
+  const summary = mostCertain([danger.answered, danger.typed]);
   const card = place('danger');
   const words = JSON.stringify(summary);
-  const loudest = summary ?? [...inDanger.values()].pop();
-  const isLoud = loudest !== undefined;
-  // Whom to ask for is the library's to say: after an overdose it is an ambulance.
-  place('ask-for').textContent = /Ask for [^.,]+/.exec(loudest?.headline ?? '')?.[0].concat('.') ?? 'Ask for the police.';
+  const loudest = mostCertain([summary, ...[...inDanger.values()].reverse()]);
+  const isLoud = loudest !== null;
+  for (const call of place('loud').querySelectorAll('.sg-desk, .sg-touch'))
+    call.textContent = loudest?.conditional ? 'If this is happening now, call 999.' : 'Call 999 now.';
+  place('ask-for').textContent = loudest?.emergency_service ? SERVICES[loudest.emergency_service] : '';
   place('emergency').classList.toggle('sg-999--now', isLoud);
   place('quiet').hidden = isLoud;
   place('loud').hidden = !isLoud;
@@ -119,21 +127,26 @@ const tools = {
   say: text => {
     place('status').textContent = text;
   },
+  startAgain: () => {
+    answers.set(shown, nextCase(answers.get(shown) ?? {}));
+    inDanger.delete(shown);
+    display(shown, () => make(shown, null));
+  },
   fail,
 };
 
-/** Danger may be typed into any field, and is told wherever that is, unless somebody chose another meaning for it. */
+/** Checks every field of the screen for danger, apart from words that somebody said were quoted from a document. */
 async function readFields() {
-  const chosen = answers.get(shown) ?? {};
+  const given = answers.get(shown) ?? {};
   const fields = /** @type {NodeListOf<HTMLInputElement>} */ (place('main').querySelectorAll(
     'textarea:not([readonly]), input[type=text]'));
-  const lines = [...fields].flatMap(field => linesOf(field.value)).filter(line => !chosen[`meaning:${line}`]);
+  const texts = [...fields].map(field => cleanText(field.value)).filter(text => text !== '' && !given[QUOTED + text]);
   const screen = open;
-  const answer = lines.length > 0 ? await tools.ask({verb: 'assess', policy: 'england', at: now(), 'leave-out-unknown': true,
-    input: {present: lines}}) : null;
+  const record = texts.length > 0 ? guideAt(shown)?.whileTyping?.(given, texts.join('\n')) : null;
+  const found = await findDanger(record ?? {present: texts}, tools);
   if (screen !== open)
     return;
-  danger.typed = answer?.summary?.danger ? answer.summary : answer?.danger ? dangerOf(answer.danger) : null;
+  danger.typed = found;
   showDanger();
 }
 
@@ -180,18 +193,16 @@ function make(address, earlier) {
 }
 
 /**
- * Shows the screen that the address names, such as #concern or #concern/leeds.
- * @param {string | null} [earlier]
+ * Replaces the open screen.
+ * @param {string} address
+ * @param {() => Open} makeScreen
  */
-function show(earlier = null) {
-  const [address, area] = location.hash.slice(1).split('/');
-  if (area && tools.areas.some(one => one.value === area))
-    answers.set(address, Object.assign(answers.get(address) ?? {}, {area}));
+function display(address, makeScreen) {
   open?.close();
   danger.answered = danger.typed = null;
   tools.say('');
   place('trouble').replaceChildren();
-  open = make(address, earlier);
+  open = makeScreen();
   // What was typed here before, or stands in a saved file, may tell of danger too.
   open.ready.then(watch).catch(fail);
   document.title = `${open.title} - Safeguard`;
@@ -202,6 +213,26 @@ function show(earlier = null) {
     open.node.querySelector('h1')?.focus();
   shown = address || 'first';
   scrollTo(0, 0);
+}
+
+/**
+ * Shows the screen that the address names, such as #concern, #concern/leeds or #concern/leeds/teacher.
+ * If the screen has a case from earlier, it first asks whether this is the same one.
+ */
+function show() {
+  const [address, area, reporter] = location.hash.slice(1).split('/');
+  const given = answers.get(address) ?? {};
+  answers.set(address, given);
+  if (tools.areas.some(one => one.value === area))
+    given.area = area;
+  if (address === 'concern' && REPORTERS.some(one => one.value === reporter))
+    given.reporter = reporter;
+  const guide = guideAt(address);
+  const goOn = () => display(address, () => make(address, null));
+  if (guide?.subject && hasCase(given))
+    display(address, () => askIfSame(guide, tools, given, goOn));
+  else
+    goOn();
 }
 
 /** @param {string} address */
@@ -254,15 +285,25 @@ async function openSaved(file) {
     showTrouble(saved);
     return;
   }
+  if (!mayDelete(answers.get(saved.screen) ?? {}))
+    return;
   answers.set(saved.screen, saved.answers);
   history.pushState(null, '', `#${saved.screen}`);
-  show(saved.headline);
+  display(saved.screen, () => make(saved.screen, saved.headline));
 }
 
 function listen() {
   addEventListener('hashchange', () => show());
+  // The browser's Back button can restore the whole page, with its answers.
+  addEventListener('pageshow', event => {
+    if (event.persisted)
+      show();
+  });
   addEventListener('unhandledrejection', event => fail(event.reason));
   addEventListener('beforeunload', event => {
+    // Words that are still being typed have not been stored yet.
+    if (document.activeElement?.matches('textarea, input[type=text]'))
+      document.activeElement.dispatchEvent(new Event('change'));
     if ([...answers.values()].some(isUnsaved))
       event.preventDefault();
   });

@@ -2,28 +2,16 @@
 /* eslint-env browser */
 import {element} from './elements.js';
 import {dayInWords} from './days.js';
-import {sourcesOf, urgency} from './answer.js';
+import {PROVISIONAL, sourcesOf, urgency} from './answer.js';
 import {YES_NO} from './choice.js';
 import {phone} from './numbers.js';
+import {STATES, quoteWords} from './suggestions.js';
 
 /** @typedef {import('./types').Question} Question */
 /** @typedef {import('./types').Answers} Answers */
 
 /** @param {string} value */
 const yesOrNo = value => YES_NO.find(option => option.value === value)?.label;
-
-/**
- * What a line was taken for, and what somebody answered about it.
- * @param {import('./types').Meaning} meaning
- * @param {Answers} answers
- */
-function takenFor({line, names, doubtful, understood}, answers) {
-  /** @param {string} about @param {string} ask */
-  const asked = (about, ask) => `. ${ask} ${yesOrNo(String(answers[`${about}:${line}`])) ?? 'Not answered'}`;
-  if (!understood)
-    return `not understood${asked('sign', 'Is this a sign of harm?')}`;
-  return `taken for: ${names.join('; ')}${doubtful.length > 0 ? asked('now', 'Is this so now?') : ''}`;
-}
 
 /**
  * What was entered, row by row, in the words of the screen.
@@ -36,16 +24,18 @@ export function entered(questions, answers) {
   const rows = [];
   for (const question of questions) {
     const value = answers[question.id];
-    if (question.kind === 'meanings') {
-      for (const meaning of question.meanings ?? [])
-        rows.push([`“${meaning.line}”`, takenFor(meaning, answers)]);
+    if (question.kind === 'suggestions') {
+      for (const one of question.suggestions ?? [])
+        rows.push([`Suggestion (${one.name})`, `${STATES[one.state]}. ${quoteWords(one)}`]);
     } else if (Array.isArray(value)) {
       const options = (question.groups ?? []).flatMap(group => group.options);
       if (value.length > 0)
         rows.push(['Ticked in the list', value.map(one => options.find(option => option.value === one)?.label ?? one).join('; ')]);
     } else if (value && question.kind === 'text') {
       rows.push([question.ask, question.error ? `${value} (not counted: ${question.error})` : question.note ?? value]);
-    } else if (value && question.kind !== 'lines') {
+    } else if (value && question.kind === 'lines') {
+      rows.push(['Note', value.trim()]);
+    } else if (value) {
       rows.push([question.ask, question.options?.find(option => option.value === value)?.label ?? yesOrNo(value) ?? value]);
     }
   }
@@ -66,9 +56,10 @@ export function asText(title, rows, ruling, tools) {
     `${title}, ${dayInWords(tools.now())}`,
     '',
     'What was entered',
-    ...rows.map(([name, value]) => `- ${name}: ${value}`),
+    ...rows.map(([name, value]) => `- ${name}: ${value.replaceAll('\n', '\n  ')}`),
     '',
     `Answer: ${when}. ${summary.headline}`,
+    ...summary.provisional ? [`Provisional. ${PROVISIONAL}`] : [],
     ...[tools.old() ?? [], summary.notices].flat().map(notice => `- ${notice}`),
     ...summary.steps.map((/** @type {import('./types').Summary['steps'][0]} */ step, /** @type {number} */ index) =>
       `${index + 1}. ${step.do}${step.who ? ` Who: ${step.who}.` : ''}${step.by ? ` When: ${step.by}.` : ''}`
@@ -100,7 +91,7 @@ export function forPaper(rows, grounds, tools) {
     element('h2', {class: 'govuk-heading-m'}, 'What was entered'),
     element('table', {class: 'govuk-table'}, element('tbody', {}, ...rows.map(([name, value]) =>
       element('tr', {class: 'govuk-table__row'}, element('th', {scope: 'row', class: 'govuk-table__header'}, name),
-        element('td', {class: 'govuk-table__cell'}, value))))),
+        element('td', {class: 'govuk-table__cell sg-typed'}, value))))),
     element('p', {class: 'govuk-body'}, restsOn(grounds, tools)),
     element('p', {class: 'govuk-body'}, 'This shows the rules as they were held on that day. It does not replace '
       + 'professional judgement. If you decided otherwise, write here why:'));

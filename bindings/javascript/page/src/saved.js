@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 // The file in which somebody keeps a screen, to go on later.
+import {upgradeAnswers} from './concern-answers.js';
 import {fixedDay} from './days.js';
 import {saveFile} from './record.js';
 
@@ -17,11 +18,13 @@ const DAYS = /^(when|aware|notified|sent|raised|day-\d+)$/;
  * @param {Saved} saved
  * @param {object | undefined} record as the library took it
  * @param {import('./types').Tools} tools
+ * @param {any} [ruling] the library's answer, which says what a note suggests and what has been confirmed
  */
-export function save({screen, answers, headline}, record, tools) {
+export function save({screen, answers, headline}, record, tools, ruling) {
   const now = tools.now();
   saveFile(`${screen}-${now.slice(0, 10)}-${now.slice(11).replace(':', '')}.json`, JSON.stringify({
     'safeguard-page': FORMAT, version: tools.version, screen, saved: now, answers, record: record ?? null, headline,
+    provisional: ruling?.summary.provisional, suggested: ruling?.suggested,
   }, null, 2), 'application/json');
 }
 
@@ -57,9 +60,10 @@ export async function readSaved(file, screens) {
   if (!screens.includes(saved?.screen) || !areAnswers(saved.answers))
     return `“${file.name}” was not saved by this page.`;
   const hasDay = /^\d{4}-\d\d-\d\dT\d\d:\d\d$/.test(saved.saved) && !Number.isNaN(Date.parse(saved.saved));
+  const answers = saved.screen === 'concern' ? upgradeAnswers(saved.answers, saved.record?.present) : saved.answers;
   return {
     screen: saved.screen,
-    answers: Object.fromEntries(Object.entries(saved.answers).map(([id, value]) =>
+    answers: Object.fromEntries(Object.entries(answers).map(([id, value]) =>
       [id, hasDay && DAYS.test(id) ? fixedDay(String(value), saved.saved) : value])),
     headline: isText(saved.headline) ? saved.headline : null,
   };

@@ -13,6 +13,11 @@ export interface Engine {
 
 /** The first screen of a ruling, as the library words it. */
 export interface Summary extends Omit<FirstScreen, 'questions'> {
+  action: 'none' | 'record' | 'early-help' | 'child-in-need' | 'refer-today' | 'refer-now' | 'emergency';
+  emergency_service: 'ambulance' | 'police' | 'fire' | null;
+  tell_family: 'yes' | 'not-first' | 'victim-only' | null;
+  provisional: boolean;
+  conditional: boolean;
   /** What a screen has in place of how soon. */
   strip?: string;
 }
@@ -28,7 +33,7 @@ export interface Option {
 
 export interface Question {
   id: string;
-  kind: 'choice' | 'list' | 'text' | 'lines' | 'boxes' | 'meanings';
+  kind: 'choice' | 'list' | 'text' | 'lines' | 'boxes' | 'suggestions';
   ask: string;
   hint?: string | null;
   options?: Option[];
@@ -37,19 +42,17 @@ export interface Question {
   /** Said below the field: how a day was read. */
   note?: string | null;
   error?: string | null;
-  meanings?: Meaning[];
+  suggestions?: (Suggestion & { answer: string })[];
 }
 
-/** What a line that somebody typed was taken for. */
-export interface Meaning {
-  line: string;
-  names: string[];
-  /** Before somebody chose another meaning. */
-  atFirst: string[];
-  others: string[];
-  /** The facts of what was said of the past, or with doubt. */
-  doubtful: string[];
-  understood: boolean;
+/** A fact that a note suggests, as the library lists it in `suggested`. */
+export interface Suggestion {
+  fact: string;
+  name: string;
+  words: string;
+  ask: string | null;
+  said: 'stated' | 'doubted' | 'denied';
+  state: 'open' | 'confirmed' | 'rejected';
 }
 
 /** What is told of an answer beside the summary. */
@@ -60,6 +63,8 @@ export interface View {
   policy?: { name: string; on: string };
   /** The record as the library took it; kept in a saved file. */
   record?: object;
+  /** The note that the answer is based on. */
+  note?: string;
   /** Below the answer. */
   more?: Node[];
   buttons?: { label: string; press(): Promise<void> | void }[];
@@ -71,6 +76,12 @@ export interface Guide {
   lead?: string;
   /** Ask before leaving what was not saved. */
   keeps?: boolean;
+  /** What one set of answers is about, such as "child". The screen then has "Start again", and asks on return if it is the same. */
+  subject?: string;
+  /** Stores an answer that may change others. `shown` is what was on the screen when the answer was given. */
+  store?(answers: Answers, id: string, value: string | string[], shown: View): void;
+  /** Returns the record to check for danger while the screen's note is being typed. */
+  whileTyping?(answers: Answers, note: string): { present: string[] };
   view(answers: Answers, tools: Tools): Promise<View>;
 }
 
@@ -117,6 +128,8 @@ export interface Tools {
   old(): string | null;
   showDanger(summary: Summary | null): void;
   say(text: string): void;
+  /** Deletes the case on the open screen. */
+  startAgain(): void;
   /** Tells that something here went wrong. */
   fail(error: unknown): void;
 }

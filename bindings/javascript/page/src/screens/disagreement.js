@@ -65,6 +65,7 @@ export const disagreement = {
   address: 'disagreement',
   title: 'Professionals disagree',
   lead: 'A disagreement never holds up help for the child. If the child is in danger, call 999.',
+  subject: 'disagreement',
   keeps: true,
   async view(answers, tools) {
     const raised = await answeredDay(answers, 'raised', tools);

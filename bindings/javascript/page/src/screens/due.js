@@ -62,6 +62,7 @@ async function otherLimits(common, tools) {
 export const due = {
   address: 'due',
   title: 'When is it due?',
+  subject: 'child',
   async view(answers, tools) {
     const common = {policy: answers.area || 'england', lapsed: true, at: tools.now(), explain: true};
     const when = await answeredDay(answers, 'when', tools);

@@ -71,6 +71,7 @@ const reviewBeside = ({summary, error}) => [element('h2', {class: 'govuk-heading
 export const incident = {
   address: 'incident',
   title: 'A serious incident',
+  subject: 'child',
   keeps: true,
   async view(answers, tools) {
     const aware = await answeredDay(answers, 'aware', tools);

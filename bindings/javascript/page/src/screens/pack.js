@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
-import {linesOf} from '../contact.js';
+import {cleanText} from '../danger.js';
 import {button, element, keepInPlace, paragraph} from '../elements.js';
 import {clicksIn, unsaved} from '../guide.js';
 import {noteOf, packField} from '../pack-fields.js';
@@ -12,7 +12,7 @@ import {save} from '../saved.js';
 export const PACK = 'pack';
 const TITLE = 'Our area’s own rules';
 // Words that somebody said are the document's, and of no child, are kept among the answers under this.
-const QUOTED = 'meaning:';
+export const QUOTED = 'meaning:';
 /** @type {PackScreen} */
 const END = {id: '', title: 'Save your pack', questions: []};
 
@@ -183,7 +183,7 @@ export function pack(tools, answers, watch) {
   /** It holds for the words that stand there now, and for no others. */
   async function quote() {
     const fields = /** @type {NodeListOf<HTMLInputElement>} */ (questions.querySelectorAll('input[type=text]'));
-    for (const line of [...fields].flatMap(field => linesOf(field.value)))
+    for (const line of [...fields].map(field => cleanText(field.value)).filter(Boolean))
       answers[QUOTED + line] = 'document';
     heading.focus();
     await watch();
