@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-import type {Summary as FirstScreen} from '../../../node/index';
+import type {Suggestion, Summary as FirstScreen} from '../../../node/index';
+
+export type {Suggestion};
 
 /** What answers: the library in a worker, or in tests the program beside the browser. */
 export interface Engine {
@@ -13,11 +15,6 @@ export interface Engine {
 
 /** The first screen of a ruling, as the library words it. */
 export interface Summary extends Omit<FirstScreen, 'questions'> {
-  action: 'none' | 'record' | 'early-help' | 'child-in-need' | 'refer-today' | 'refer-now' | 'emergency';
-  emergency_service: 'ambulance' | 'police' | 'fire' | null;
-  tell_family: 'yes' | 'not-first' | 'victim-only' | null;
-  provisional: boolean;
-  conditional: boolean;
   /** What a screen has in place of how soon. */
   strip?: string;
 }
@@ -43,16 +40,6 @@ export interface Question {
   note?: string | null;
   error?: string | null;
   suggestions?: (Suggestion & { answer: string })[];
-}
-
-/** A fact that a note suggests, as the library lists it in `suggested`. */
-export interface Suggestion {
-  fact: string;
-  name: string;
-  words: string;
-  ask: string | null;
-  said: 'stated' | 'doubted' | 'denied';
-  state: 'open' | 'confirmed' | 'rejected';
 }
 
 /** What is told of an answer beside the summary. */
