@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-journey-private.h"
 #include "safeguard-record-kinds-private.h"
-#include "safeguard-words-private.h"
 
 /* The day that picks the editions: the one that is asked for, or that of the last event. A day that
  * cannot be is told of when the events are read. */
@@ -30,31 +29,41 @@ safeguard_journey_find_day (SafeguardRequest *request, const SafeguardNode *reco
   return last;
 }
 
+static gboolean
+is_of_date (const GError *failure)
+{
+  return g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_IMPOSSIBLE_DATE)
+         || g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_IMPOSSIBLE_TIME)
+         || g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_OUTSIDE_CALENDAR);
+}
+
+/* "Line 3, events[1].at"; (transfer full) */
+static char *
+describe_place (SafeguardIssue *issue)
+{
+  const char *path = safeguard_issue_get_path (issue);
+
+  return g_strdup_printf ("Line %u%s%s", safeguard_issue_get_line (issue), path != NULL ? ", " : "",
+                          path != NULL ? path : "");
+}
+
 /* TRUE if it is a day that cannot be, or for people something that no rule knows: that costs its
  * event and no other. */
 static gboolean
 leave_out (SafeguardRequest *request, SafeguardJourney *journey, const GError *failure)
 {
-  static const SafeguardError codes[]
-      = {SAFEGUARD_ERROR_IMPOSSIBLE_DATE, SAFEGUARD_ERROR_IMPOSSIBLE_TIME,
-         SAFEGUARD_ERROR_OUTSIDE_CALENDAR};
   SafeguardIssue *issue = safeguard_error_peek_issue (failure);
   gboolean unknown = request->leaves_out
                      && g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_EVENT);
 
-  for (guint i = 0; issue != NULL && i < G_N_ELEMENTS (codes); i++)
-    if (unknown || g_error_matches (failure, SAFEGUARD_ERROR, codes[i]))
-      {
-        const char *path = safeguard_issue_get_path (issue);
-        g_autofree char *place
-            = g_strdup_printf ("Line %u%s%s", safeguard_issue_get_line (issue),
-                               path != NULL ? ", " : "", path != NULL ? path : "");
+  if (issue == NULL || (!unknown && !is_of_date (failure)))
+    return FALSE;
 
-        safeguard_journey_add_unread (journey, place, safeguard_issue_get_message (issue));
-        return TRUE;
-      }
+  g_autofree char *place = describe_place (issue);
 
-  return FALSE;
+  safeguard_journey_add_unread (journey, place, safeguard_issue_get_message (issue));
+
+  return TRUE;
 }
 
 /* What it counts as if nobody can say of when it is; NULL: it can do without. How long a protection
@@ -67,6 +76,7 @@ find_sign_in (const SafeguardStepEntry *entry)
     case SAFEGUARD_STEP_SIGN_OF_HARM:
     case SAFEGUARD_STEP_DANGER:
     case SAFEGUARD_STEP_OVERDOSE:
+    case SAFEGUARD_STEP_HARM_SUSPECTED:
       return entry->id;
     case SAFEGUARD_STEP_POLICE_PROTECTION:
     case SAFEGUARD_STEP_PROTECTION_ORDER:
@@ -76,66 +86,76 @@ find_sign_in (const SafeguardStepEntry *entry)
     }
 }
 
-/* The step that a meaning of somebody's words is on a child's way; NULL: it is none. */
 static const char *
-find_step_of (const SafeguardMeaning *meaning)
+get_text (const SafeguardNode *event, const char *key)
 {
+  const SafeguardNode *node
+      = event->kind == SAFEGUARD_NODE_MAP ? safeguard_node_get (event, key) : NULL;
+
+  return node != NULL && node->kind == SAFEGUARD_NODE_SCALAR ? node->text : NULL;
+}
+
+/* Takes an event that is not a step: the id of another sign of harm, or people's own words. An
+ * event with "suggested-by" is words too. Returns whether it was about harm. */
+static gboolean
+take_words (SafeguardRequest *request,
+            SafeguardJourney *journey,
+            const SafeguardNode *event,
+            const SafeguardMoment *at)
+{
+  const char *type = get_text (event, "type"), *words = get_text (event, "suggested-by");
   const SafeguardStepEntry *entry
-      = meaning->fact != NULL ? safeguard_step_find_id (meaning->fact) : NULL;
+      = type != NULL && words != NULL ? safeguard_step_find (type) : NULL;
 
-  if (entry != NULL)
-    return entry->id;
+  if (type == NULL || !safeguard_journey_check_size (journey, NULL))
+    return FALSE;
+  if (words == NULL && safeguard_journey_add_fact (journey, type, at))
+    return TRUE;
 
-  switch (meaning->leads_to)
-    {
-    case SAFEGUARD_LEADS_TO_DANGER:
-      return "immediate-danger";
-    case SAFEGUARD_LEADS_TO_ENQUIRIES:
-      return "significant-harm-suspected";
-    case SAFEGUARD_LEADS_TO_SIGN:
-      return "signs-of-harm";
-    default:
-      return NULL;
-    }
+  g_autoptr (GPtrArray) taken = safeguard_journey_add_words (
+      journey, words != NULL ? words : type, safeguard_step_is_harm (entry) ? entry : NULL, at);
+
+  if (taken != NULL)
+    safeguard_request_tell_taken (request, taken);
+
+  return taken != NULL;
 }
 
-/* The gravest step that the words of an event tell of; NULL: none. */
-static const char *
-find_sign_of_words (const SafeguardNode *type)
+static gboolean
+is_suggested (const SafeguardNode *event)
 {
-  g_autoptr (GPtrArray) taken = type != NULL && type->kind == SAFEGUARD_NODE_SCALAR
-                                    ? safeguard_words_read (type->text)
-                                    : g_ptr_array_new ();
-  const SafeguardMeaning *gravest = NULL;
+  const char *type = get_text (event, "type");
 
-  for (guint i = 0; i < taken->len; i++)
-    {
-      const SafeguardTaken *one = g_ptr_array_index (taken, i);
-
-      if (one->said == SAFEGUARD_SAID_PRESENT
-          && (gravest == NULL || one->meaning->leads_to > gravest->leads_to))
-        gravest = one->meaning;
-    }
-
-  return gravest != NULL ? find_step_of (gravest) : NULL;
+  return type != NULL && get_text (event, "suggested-by") != NULL
+         && safeguard_step_is_harm (safeguard_step_find (type));
 }
 
-/* A slip in its date makes no sign of harm go away: it counts from today, beside what is told of
- * the date. */
-static void
+static SafeguardDayNumber
+find_request_day (const SafeguardRequest *request)
+{
+  return request->at.day != 0  ? request->at.day
+         : request->today != 0 ? request->today
+         : request->on != 0    ? request->on
+                               : request->judged_on;
+}
+
+/* A missing or wrong date does not make a sign of harm go away. It counts from the request's date.
+ * Returns whether the event was one. */
+static gboolean
 keep_sign (SafeguardRequest *request, SafeguardJourney *journey, const SafeguardNode *event)
 {
-  const SafeguardNode *type
-      = event->kind == SAFEGUARD_NODE_MAP ? safeguard_node_get (event, "type") : NULL;
-  const SafeguardStepEntry *entry = type != NULL && type->kind == SAFEGUARD_NODE_SCALAR
-                                        ? safeguard_step_find (type->text)
-                                        : NULL;
-  const SafeguardMoment when
-      = safeguard_moment_from_day (request->at.day != 0 ? request->at.day : request->today);
-  const char *sign = entry != NULL ? find_sign_in (entry) : find_sign_of_words (type);
+  const char *type = get_text (event, "type");
+  const SafeguardStepEntry *entry = type != NULL ? safeguard_step_find (type) : NULL;
+  const SafeguardMoment when = safeguard_moment_from_day (find_request_day (request));
 
-  if (sign != NULL && when.day != 0)
-    safeguard_record_append_at (SAFEGUARD_RECORD (journey), sign, &when, NULL);
+  if (when.day == 0)
+    return FALSE;
+  if (entry == NULL || is_suggested (event))
+    return take_words (request, journey, event, &when);
+
+  return find_sign_in (entry) != NULL
+         && safeguard_record_append_at (SAFEGUARD_RECORD (journey), find_sign_in (entry), &when,
+                                        NULL);
 }
 
 /* A day after today is a slip as well, where it is of what nobody plans. A sign of harm is asked
@@ -150,33 +170,23 @@ is_still_to_come (const SafeguardRequest *request, SafeguardEvent *event)
          && find_sign_in (entry) != NULL;
 }
 
-/* What happened in people's own words: "came to school with a black eye". TRUE if that is a step or
- * a sign of harm, each of which is an event of that moment. What is doubted counts as a sign here,
- * where nobody can be asked. */
+/* As take_words(), on the event's own date. */
 static gboolean
-take_words (SafeguardRequest *request, SafeguardJourney *journey, const SafeguardNode *event)
+take_dated_words (SafeguardRequest *request,
+                  SafeguardJourney *journey,
+                  const SafeguardNode *event,
+                  GError **error)
 {
-  const SafeguardNode *type = safeguard_node_get (event, "type");
-  const char *at = safeguard_node_as_text (safeguard_node_get (event, "at"), request->log);
-  g_autoptr (GPtrArray) taken = type != NULL && type->kind == SAFEGUARD_NODE_SCALAR
-                                    ? safeguard_words_read (type->text)
-                                    : NULL;
-  gboolean understood = FALSE;
+  const char *text = get_text (event, "at");
+  SafeguardMoment at;
 
-  for (guint i = 0; at != NULL && taken != NULL && i < taken->len; i++)
-    {
-      const SafeguardTaken *one = g_ptr_array_index (taken, i);
-      const char *step = one->said == SAFEGUARD_SAID_PRESENT || one->said == SAFEGUARD_SAID_DOUBTED
-                             ? find_step_of (one->meaning)
-                             : NULL;
+  if (text == NULL)
+    return FALSE;
+  if (safeguard_moment_parse (text, NULL, &at, error))
+    return take_words (request, journey, event, &at);
+  safeguard_request_locate (safeguard_node_get (event, "at"), error);
 
-      if (step != NULL)
-        understood |= safeguard_record_append_event (SAFEGUARD_RECORD (journey), step, at, NULL);
-    }
-  if (understood)
-    safeguard_request_tell_taken (request, taken);
-
-  return understood;
+  return FALSE;
 }
 
 static gboolean
@@ -205,17 +215,29 @@ add_event (SafeguardRequest *request,
   GError *failure = NULL;
   g_autoptr (SafeguardEvent) event = safeguard_record_read_event (request, node, &failure);
 
-  if (event != NULL && safeguard_record_append (SAFEGUARD_RECORD (journey), event, &failure))
+  if (event != NULL
+      && ((is_suggested (node)
+           && take_words (request, journey, node, safeguard_event_peek_moment (event)))
+          || safeguard_record_append (SAFEGUARD_RECORD (journey), event, &failure)))
     {
       if (is_still_to_come (request, event))
         keep_sign (request, journey, node);
       return TRUE;
     }
+
+  GError *of_date = NULL;
+
   if ((event != NULL || g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_WRONG_VALUE))
-      && take_words (request, journey, node))
+      && take_dated_words (request, journey, node, &of_date))
     {
       g_error_free (failure);
       return TRUE;
+    }
+  if (of_date != NULL)
+    {
+      g_error_free (failure);
+      g_propagate_error (error, of_date);
+      return FALSE;
     }
   if (event != NULL)
     safeguard_record_place_error (node, failure, error);
@@ -223,6 +245,32 @@ add_event (SafeguardRequest *request,
     g_propagate_error (error, failure);
 
   return FALSE;
+}
+
+/* Returns FALSE if @failure, which is about the event @node, ends the request. */
+static gboolean
+recover (SafeguardRequest *request,
+         SafeguardJourney *journey,
+         const SafeguardNode *node,
+         const GError *failure)
+{
+  SafeguardIssue *issue = safeguard_error_peek_issue (failure);
+  guint n_notes = safeguard_journey_count_notes (journey);
+
+  if (issue != NULL && is_of_date (failure) && keep_sign (request, journey, node))
+    {
+      g_autofree char *place = has_no_day (node) ? NULL : describe_place (issue);
+
+      safeguard_journey_add_undated (journey, find_request_day (request), place,
+                                     safeguard_issue_get_message (issue));
+    }
+  else if (!leave_out (request, journey, failure))
+    return FALSE;
+  /* The summary already says how sure it is of danger in a note. */
+  if (safeguard_journey_count_notes (journey) == n_notes)
+    safeguard_request_hear (request, node);
+
+  return TRUE;
 }
 
 static gboolean
@@ -241,17 +289,37 @@ read_events (SafeguardRequest *request,
 
       if (add_event (request, journey, node, &failure))
         continue;
-      if (!leave_out (request, journey, failure))
+      if (!recover (request, journey, node, failure))
         {
           g_propagate_error (error, failure);
           return FALSE;
         }
-      safeguard_request_hear (request, node);
-      keep_sign (request, journey, node);
       g_error_free (failure);
     }
 
   return TRUE;
+}
+
+static gboolean
+read_rejected (SafeguardRequest *request,
+               const SafeguardNode *record,
+               SafeguardJourney *journey,
+               GError **error)
+{
+  const SafeguardNode *list = safeguard_node_get (record, "rejected");
+
+  if (list == NULL || !safeguard_node_is_list (list, request->log))
+    return safeguard_request_check (request, error);
+  SAFEGUARD_NODE_FOREACH (node, list)
+    {
+      const char *fact = safeguard_node_as_text (node, request->log);
+
+      if (fact != NULL && !safeguard_journey_reject_suggestion (journey, fact, error)
+          && !safeguard_request_leave_out (request, node, error))
+        return FALSE;
+    }
+
+  return safeguard_request_check (request, error);
 }
 
 /* "holds": [...] and "since": what the record would tell of. */
@@ -289,7 +357,8 @@ safeguard_judge_journey (const SafeguardSubject *subject, GError **error)
     return NULL;
   journey = safeguard_journey_new (journeys, id, error);
   if (journey == NULL || !read_held (request, subject->record, journey, error)
-      || !read_events (request, subject->record, journey, error))
+      || !read_events (request, subject->record, journey, error)
+      || !read_rejected (request, subject->record, journey, error))
     return NULL;
   journey = safeguard_record_view_as_known (request, g_steal_pointer (&journey));
 

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-proceeding-private.h"
 #include "safeguard-record-kinds-private.h"
 
 /* What goes on for weeks: the review of an incident, and a dispute. */
@@ -40,6 +41,35 @@ safeguard_judge_review (const SafeguardSubject *subject, GError **error)
   return (SafeguardRuling *)safeguard_reviews_follow_at (reviews, review, subject->at, error);
 }
 
+/* Makes the result provisional if each "immediate-risk" event has "suggested-by", which gives the
+ * words that suggest it. */
+static void
+assume_danger (const SafeguardSubject *subject, SafeguardRuling *ruling)
+{
+  SafeguardVocabulary *dangers
+      = (SafeguardVocabulary *)safeguard_door_get_danger (subject->request->door);
+  g_autoptr (SafeguardNotes) notes = safeguard_notes_new ();
+  g_autoptr (SafeguardFacts) confirmed = safeguard_facts_new (dangers);
+
+  SAFEGUARD_NODE_FOREACH (event, safeguard_node_get (subject->record, "events"))
+    {
+      const char *type = safeguard_node_say (event, "type");
+      const char *words = safeguard_node_say (event, "suggested-by");
+      SafeguardNoteTraits traits;
+
+      if (words == NULL && type != NULL && safeguard_danger_is_name (dangers, type))
+        return;
+      if (words == NULL)
+        continue;
+
+      g_autoptr (GPtrArray) taken = safeguard_words_read_note (words, &traits);
+
+      safeguard_notes_add (notes, dangers, taken, &traits);
+    }
+  ruling->notes = safeguard_notes_settle (notes, confirmed);
+  ruling->assumes = ruling->notes != NULL;
+}
+
 SafeguardRuling *
 safeguard_judge_dispute (const SafeguardSubject *subject, GError **error)
 {
@@ -52,6 +82,11 @@ safeguard_judge_dispute (const SafeguardSubject *subject, GError **error)
   if (dispute == NULL)
     return NULL;
 
-  return (SafeguardRuling *)safeguard_escalation_assess_at (escalation, dispute, subject->at,
-                                                            error);
+  SafeguardRuling *ruling
+      = (SafeguardRuling *)safeguard_escalation_assess_at (escalation, dispute, subject->at, error);
+
+  if (ruling != NULL && SAFEGUARD_PROCEEDING_RULING (ruling)->progress->risk)
+    assume_danger (subject, ruling);
+
+  return ruling;
 }

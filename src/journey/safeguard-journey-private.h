@@ -3,6 +3,7 @@
 
 #include <safeguard/safeguard.h>
 
+#include "safeguard-journey-notes-private.h"
 #include "safeguard-sign-advice-private.h"
 #include "safeguard-ruling-private.h"
 #include "safeguard-summary-private.h"
@@ -48,9 +49,11 @@ struct _SafeguardJourney
 
   SafeguardJourneys *journeys;
   char *id;
-  guint32 held;             /* 0: nobody said, and the record is taken to tell of everything */
-  SafeguardDayNumber since; /* 0: from the beginning */
-  GPtrArray *unread;        /* of SafeguardFinding: what could not be taken */
+  guint32 held;                 /* 0: nobody said, and the record is taken to tell of everything */
+  SafeguardDayNumber since;     /* 0: from the beginning */
+  GPtrArray *unread;            /* of SafeguardFinding: what could not be taken */
+  gboolean has_undated;         /* a sign of harm without a date has been reported */
+  SafeguardJourneyNotes *notes; /* NULL until it is needed */
 };
 
 struct _SafeguardJourneyClass
@@ -60,6 +63,17 @@ struct _SafeguardJourneyClass
 
 /* Something that cannot be, and costs no other event: @place is where it stands. */
 void safeguard_journey_add_unread (SafeguardJourney *self, const char *place, const char *message);
+/* Reports that a sign of harm counts from @day. @place and @message say what is wrong with its own
+ * date, and are NULL if it has none. */
+void safeguard_journey_add_undated (SafeguardJourney *self,
+                                    SafeguardDayNumber day,
+                                    const char *place,
+                                    const char *message);
+/* Returns FALSE with TOO_LARGE if the journey cannot have another event or note. */
+gboolean safeguard_journey_check_size (SafeguardJourney *self, GError **error);
+guint safeguard_journey_count_notes (const SafeguardJourney *self);
+/* The policy's facts; borrowed. */
+SafeguardVocabulary *safeguard_journeys_peek_vocabulary (SafeguardJourneys *self);
 
 /* --- what is owed */
 
@@ -160,6 +174,8 @@ struct _SafeguardJourneyRuling
   SafeguardProtection protection;
   GPtrArray *unread;
   GPtrArray *episodes, *levels; /* of SafeguardJourneyEpisode */
+  SafeguardJourneyHarm harm;
+  SafeguardJourneyRuling *confirmed; /* the result without open suggestions, if harm.assumes */
 };
 
 struct _SafeguardJourneyRulingClass
@@ -175,6 +191,17 @@ GPtrArray *safeguard_journey_ruling_pick_next (const SafeguardJourneyRuling *sel
 /* What is to be looked into as soon as it is known. */
 gboolean safeguard_owed_is_at_once (const SafeguardOwed *self);
 void safeguard_journey_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out);
+
+/* --- results that depend on words */
+
+/* Marks the new @findings that are not among the @confirmed ones as provisional, and adds the
+ * confirmed ones that a suggestion has hidden. */
+void safeguard_journey_mark_findings (GPtrArray *findings, const GPtrArray *confirmed);
+void safeguard_journey_ruling_ask_about_notes (SafeguardRuling *ruling, GPtrArray *out);
+/* The reason for advice that assumes a suggestion. (transfer full) */
+char *safeguard_journey_ruling_name_assumed (const SafeguardJourneyRuling *self);
+void safeguard_journey_ruling_summarise_notes (const SafeguardJourneyRuling *self,
+                                               SafeguardSummaryParts *out);
 
 /* --- signs of harm that nobody has answered */
 

@@ -38,6 +38,8 @@ safeguard_journey_ruling_finalize (GObject *object)
   g_clear_pointer (&self->unread, g_ptr_array_unref);
   g_clear_pointer (&self->episodes, g_ptr_array_unref);
   g_clear_pointer (&self->levels, g_ptr_array_unref);
+  g_clear_pointer (&self->harm.unanswered, safeguard_notes_free);
+  g_clear_object (&self->confirmed);
 
   G_OBJECT_CLASS (safeguard_journey_ruling_parent_class)->finalize (object);
 }
@@ -200,6 +202,15 @@ get_level (const SafeguardJourneyRuling *self)
 }
 
 static gboolean
+is_level_assumed (const SafeguardJourneyRuling *self)
+{
+  return self->confirmed != NULL
+         && g_strcmp0 (safeguard_journey_episode_get_id (get_level (self)),
+                       safeguard_journey_ruling_get_level (self->confirmed))
+                != 0;
+}
+
+static gboolean
 has_enquiries_to_make (const SafeguardJourneyRuling *self)
 {
   for (guint i = 0; i < self->owed->len; i++)
@@ -217,6 +228,13 @@ safeguard_journey_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
   SafeguardJourneyEpisode *level = get_level (self);
 
   add_harm (self, out);
+  if (self->confirmed != NULL)
+    {
+      g_autoptr (GPtrArray) confirmed = g_ptr_array_new_with_free_func (g_object_unref);
+
+      add_harm (self->confirmed, confirmed);
+      safeguard_journey_mark_findings (out, confirmed);
+    }
   safeguard_protection_add_findings (&self->protection, self->way, has_enquiries_to_make (self),
                                      out);
   if (level != NULL)
@@ -227,6 +245,8 @@ safeguard_journey_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
       g_ptr_array_add (out, safeguard_finding_new ("journey-stands", NULL, NULL, "level",
                                                    safeguard_journey_episode_get_name (level),
                                                    "when", when, (char *)NULL));
+      if (is_level_assumed (self))
+        safeguard_finding_make_provisional (g_ptr_array_index (out, out->len - 1));
     }
   for (guint i = 0; i < self->owed->len; i++)
     if (owed_at (self, i)->missed)
@@ -481,6 +501,7 @@ safeguard_journey_ruling_class_init (SafeguardJourneyRulingClass *klass)
   G_OBJECT_CLASS (klass)->finalize = safeguard_journey_ruling_finalize;
   ruling_class->add_clocks = safeguard_journey_ruling_add_clocks;
   ruling_class->add_findings = safeguard_journey_ruling_add_findings;
+  ruling_class->add_questions = safeguard_journey_ruling_ask_about_notes;
   ruling_class->write_result = safeguard_journey_ruling_write_result;
   ruling_class->kind = "journey";
   ruling_class->take_stance = safeguard_journey_ruling_take_stance;
@@ -513,8 +534,8 @@ find_unanswered (const SafeguardJourneyRuling *self, SafeguardDayNumber today)
   return MIN (since, today);
 }
 
-SafeguardJourneyRuling *
-safeguard_journey_ruling_new (SafeguardJourney *journey, SafeguardMoment at)
+static SafeguardJourneyRuling *
+follow (SafeguardJourney *journey, SafeguardMoment at, gboolean is_cautious)
 {
   SafeguardJourneyRuling *self = g_object_new (SAFEGUARD_TYPE_JOURNEY_RULING, NULL);
   SafeguardDayNumber today;
@@ -522,7 +543,8 @@ safeguard_journey_ruling_new (SafeguardJourney *journey, SafeguardMoment at)
   safeguard_ruling_set_up (SAFEGUARD_RULING (self), journey->journeys->layers, at);
   self->journeys = g_object_ref (journey->journeys);
   self->id = g_strdup (journey->id);
-  self->way = safeguard_way_new (SAFEGUARD_RECORD (journey), at.has_time ? at.instant : G_MAXINT64);
+  self->way = safeguard_journey_make_way (journey, at.has_time ? at.instant : G_MAXINT64,
+                                          is_cautious, &self->harm);
   self->owed = safeguard_journey_find_owed (journey, self->way, &at);
   self->unread = g_ptr_array_new_with_free_func (g_object_unref);
   for (guint i = 0; i < journey->unread->len; i++)
@@ -531,6 +553,18 @@ safeguard_journey_ruling_new (SafeguardJourney *journey, SafeguardMoment at)
   today = at.day != 0 ? at.day : self->way->last;
   self->episodes = safeguard_journey_make_episodes (self->way, self->owed, today);
   self->levels = safeguard_journey_make_levels (self->way, find_unanswered (self, today), today);
+
+  return self;
+}
+
+SafeguardJourneyRuling *
+safeguard_journey_ruling_new (SafeguardJourney *journey, SafeguardMoment at)
+{
+  SafeguardJourneyRuling *self = follow (journey, at, TRUE);
+
+  SAFEGUARD_RULING (self)->notes = safeguard_journey_settle_notes (journey);
+  if (self->harm.assumes)
+    self->confirmed = follow (journey, at, FALSE);
 
   return self;
 }

@@ -112,7 +112,7 @@ safeguard_journey_ruling_find_standing (const SafeguardJourneyRuling *self)
         return sign_at (self, i);
     }
 
-  return NULL;
+  return self->harm.stands && self->way->signs->len > 0 ? sign_at (self, 0) : NULL;
 }
 
 gboolean
@@ -187,6 +187,12 @@ peek_sign_rules (SafeguardJourneys *journeys)
   return journeys->signs;
 }
 
+SafeguardVocabulary *
+safeguard_journeys_peek_vocabulary (SafeguardJourneys *self)
+{
+  return peek_sign_rules (self)->vocabulary;
+}
+
 static void
 set_known (SafeguardFacts *facts, const GArray *signs)
 {
@@ -219,6 +225,23 @@ set_events (SafeguardFacts *facts, const SafeguardWay *way)
     }
 }
 
+/* A suggested fact may have advice of its own, though it has no event of its own. The events alone
+ * say whether there is still danger. */
+static void
+set_suggested (SafeguardFacts *facts, const SafeguardNotes *notes, gboolean assumes)
+{
+  for (guint i = 0; i < notes->suggestions->len; i++)
+    {
+      const SafeguardSuggestion *one = g_ptr_array_index (notes->suggestions, i);
+      int fact = safeguard_vocabulary_find (safeguard_facts_get_vocabulary (facts), one->fact);
+
+      if (one->leads_to != SAFEGUARD_LEADS_TO_DANGER
+          && (one->state == SAFEGUARD_SUGGESTION_STATE_CONFIRMED
+              || (assumes && safeguard_suggestion_is_assumed (one))))
+        safeguard_facts_set_flag (facts, (guint)fact, TRUE, NULL);
+    }
+}
+
 /* (transfer full) */
 static SafeguardFacts *
 list_known (const SafeguardJourneyRuling *self)
@@ -228,6 +251,8 @@ list_known (const SafeguardJourneyRuling *self)
   set_known (facts, self->way->dangers);
   set_known (facts, self->way->signs);
   set_events (facts, self->way);
+  if (self->harm.unanswered != NULL)
+    set_suggested (facts, self->harm.unanswered, self->harm.assumes);
   safeguard_facts_close (facts);
 
   return facts;

@@ -76,6 +76,9 @@ const SafeguardStepEntry *safeguard_step_find (const char *word);
 char *safeguard_step_reword (const char *said);
 /* By its id alone. */
 const SafeguardStepEntry *safeguard_step_find_id (const char *id);
+/* Whether the step is danger, and whether it is danger or a sign of harm. @entry may be NULL. */
+gboolean safeguard_step_is_danger (const SafeguardStepEntry *entry);
+gboolean safeguard_step_is_harm (const SafeguardStepEntry *entry);
 /* What people call it, "Referral"; NULL if it is none. */
 const char *safeguard_step_name_event (const char *id);
 const char *const *safeguard_step_get_ids (void);

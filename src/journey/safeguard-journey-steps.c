@@ -292,6 +292,20 @@ safeguard_step_find_id (const char *id)
   return place != SAFEGUARD_NOWHERE ? &entries[place] : NULL;
 }
 
+gboolean
+safeguard_step_is_danger (const SafeguardStepEntry *entry)
+{
+  return entry != NULL
+         && (entry->step == SAFEGUARD_STEP_DANGER || entry->step == SAFEGUARD_STEP_OVERDOSE);
+}
+
+gboolean
+safeguard_step_is_harm (const SafeguardStepEntry *entry)
+{
+  return safeguard_step_is_danger (entry)
+         || (entry != NULL && entry->step == SAFEGUARD_STEP_SIGN_OF_HARM);
+}
+
 const char *
 safeguard_step_name_event (const char *id)
 {

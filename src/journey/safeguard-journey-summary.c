@@ -85,12 +85,28 @@ add_others (const Screen *screen)
 /* --- what can come first */
 
 /* @told holds other words for some of it, and may be NULL. */
-static const char *
-say_duty (const SafeguardRule *duty, const SafeguardNode *told, const char *key)
+static const SafeguardNode *
+find_said (const SafeguardRule *duty, const SafeguardNode *told, const char *key)
 {
   const SafeguardNode *said = safeguard_node_get (told, key);
 
-  return safeguard_node_as_text (said != NULL ? said : safeguard_duty_rule_say (duty, key), NULL);
+  return said != NULL ? said : safeguard_duty_rule_say (duty, key);
+}
+
+static const char *
+say_duty (const SafeguardRule *duty, const SafeguardNode *told, const char *key)
+{
+  return safeguard_node_as_text (find_said (duty, told, key), NULL);
+}
+
+/* Every duty that a journey names is about harm, so it calls for a referral at least. */
+static void
+raise_action (const Screen *screen, const SafeguardRule *duty, const SafeguardNode *told)
+{
+  gboolean is_now = g_strcmp0 (say_duty (duty, told, "urgency"), "now") == 0;
+
+  screen->out->action = MAX (screen->out->action,
+                             is_now ? SAFEGUARD_ACTION_REFER_NOW : SAFEGUARD_ACTION_REFER_TODAY);
 }
 
 /* What stands after a colon elsewhere is a sentence here. (transfer full), NULL for NULL */
@@ -119,6 +135,9 @@ tell_duty (const Screen *screen, const SafeguardRule *duty, const SafeguardNode 
   out->headline = g_strdup (say_duty (duty, told, "headline"));
   out->brief = g_strdup (say_duty (duty, told, "short"));
   out->family = make_sentence (common != NULL ? common : said);
+  out->tell_family = safeguard_tell_family_read (find_said (duty, told, "tell-family"), NULL);
+  out->service
+      = safeguard_emergency_service_read (find_said (duty, told, "emergency-service"), NULL);
 }
 
 /* Where it has no steps it is one itself. */
@@ -172,9 +191,12 @@ tell_duty_in_case (const Screen *screen, const SafeguardRule *duty)
 
 /* "Known: signs of sexual abuse (Children Act 1989, section 47(1)(b))"; (transfer full) */
 static char *
-say_sign (const char *name, const SafeguardRule *duty)
+say_sign (const Screen *screen, const char *name, const SafeguardRule *duty)
 {
-  g_autofree char *known = safeguard_phrase_fill ("summary-known", "facts", name, (char *)NULL);
+  g_autofree char *known
+      = screen->self->harm.assumes
+            ? safeguard_journey_ruling_name_assumed (screen->self)
+            : safeguard_phrase_fill ("summary-known", "facts", name, (char *)NULL);
   g_autoptr (GListModel) citations = duty != NULL ? safeguard_journeys_cite (duty) : NULL;
 
   return safeguard_summary_cite (known, citations);
@@ -207,7 +229,10 @@ add_discussion (const Screen *screen, gboolean leads)
   if (rule == NULL)
     return;
   if (leads)
-    safeguard_limit_screen_tell (&screen->limits, rule, NULL, screen->when);
+    {
+      safeguard_limit_screen_tell (&screen->limits, rule, NULL, screen->when);
+      screen->out->tell_family = SAFEGUARD_TELL_FAMILY_NOT_FIRST;
+    }
   safeguard_limit_screen_add_steps (&screen->limits, rule, NULL);
   *screen->discussed = TRUE;
 }
@@ -223,7 +248,8 @@ tell_weighing (const Screen *screen)
 
   if (duty == NULL)
     return;
-  screen->out->why = say_sign (screen->self->way->harm_name, duty);
+  raise_action (screen, duty, safeguard_journey_ruling_find_case (screen->self, duty));
+  screen->out->why = say_sign (screen, screen->self->way->harm_name, duty);
   if (!safeguard_journey_ruling_is_open (screen->self) || referred == NULL)
     {
       tell_duty_in_case (screen, duty);
@@ -242,16 +268,22 @@ tell_standing (const Screen *screen, const SafeguardHarmSign *sign)
 {
   const SafeguardJourneyRuling *self = screen->self;
   const SafeguardRule *urgent = safeguard_journey_ruling_find_urgent (self);
-  const SafeguardRule *suspected = safeguard_journeys_find_duty (self->journeys, "suspected-harm");
+  const SafeguardRule *suspected = safeguard_journeys_find_duty (
+      self->journeys, self->harm.is_grave ? "section-47" : "suspected-harm");
 
+  if (suspected != NULL)
+    raise_action (screen, suspected, safeguard_journey_ruling_find_case (self, suspected));
   if (urgent != NULL)
-    tell_duty_in_case (screen, urgent);
+    {
+      raise_action (screen, urgent, NULL);
+      tell_duty_in_case (screen, urgent);
+    }
   if (safeguard_journey_ruling_is_open (self))
     add_discussion (screen, urgent == NULL);
   else if (suspected != NULL)
     tell_duty_in_case (screen, suspected);
   g_free (screen->out->why);
-  screen->out->why = say_sign (sign->name, suspected);
+  screen->out->why = say_sign (screen, sign->name, suspected);
 }
 
 static void
@@ -260,11 +292,13 @@ tell_sign (const Screen *screen)
   const SafeguardHarmSign *sign = safeguard_journey_ruling_find_standing (screen->self);
   g_autoptr (GPtrArray) duties = safeguard_journey_ruling_list_duties (screen->self, FALSE);
 
-  screen->out->urgency = sign != NULL ? SAFEGUARD_URGENCY_NOW : SAFEGUARD_URGENCY_TODAY;
   if (sign != NULL)
     tell_standing (screen, sign);
   else
     tell_weighing (screen);
+  screen->out->urgency = sign != NULL || screen->out->action == SAFEGUARD_ACTION_REFER_NOW
+                             ? SAFEGUARD_URGENCY_NOW
+                             : SAFEGUARD_URGENCY_TODAY;
   for (guint i = 0; i < duties->len; i++)
     add_duty (screen, g_ptr_array_index (duties, i), NULL);
 }
@@ -277,6 +311,7 @@ tell_protection (const Screen *screen)
 
   safeguard_limit_screen_tell_end (&screen->limits, clock,
                                    find_owed (screen, SAFEGUARD_TIMESCALE_PROTECTED) != NULL);
+  screen->out->tell_family = SAFEGUARD_TELL_FAMILY_NOT_FIRST;
   /* Medical help does not wait for what a court says. */
   for (guint i = 0; i < urgent->len; i++)
     tell_duty_in_case (screen, g_ptr_array_index (urgent, i));
@@ -352,6 +387,8 @@ tell_owed (const Screen *screen)
                              ? SAFEGUARD_URGENCY_NOW
                              : safeguard_limit_screen_rate (&screen->limits, clock);
   safeguard_limit_screen_tell (&screen->limits, clock->rule, clock, by);
+  if (safeguard_owed_is_at_once (first))
+    screen->out->tell_family = SAFEGUARD_TELL_FAMILY_NOT_FIRST;
   safeguard_limit_screen_add_steps (&screen->limits, clock->rule, clock);
   if (!safeguard_limit_is_late (clock))
     add_rest (screen, clock->rule);
@@ -405,8 +442,13 @@ fill_screen (const Screen *screen)
   if (self->way->danger.day != 0)
     {
       tell_danger (screen);
+      safeguard_journey_ruling_advise (self, NULL, NULL, screen->out);
       return;
     }
+  if (protects || (soonest != NULL && safeguard_owed_is_at_once (owed_at (screen, 0))))
+    screen->out->action = SAFEGUARD_ACTION_REFER_NOW;
+  else if (self->way->harm.day != 0)
+    screen->out->action = SAFEGUARD_ACTION_REFER_TODAY;
   if (protects)
     tell_protection (screen);
   else
@@ -451,4 +493,5 @@ safeguard_journey_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPar
          .discussed = &discussed};
 
   fill_screen (&screen);
+  safeguard_journey_ruling_summarise_notes (self, out);
 }

@@ -33,6 +33,7 @@ safeguard_journey_finalize (GObject *object)
   g_clear_object (&self->journeys);
   g_free (self->id);
   g_ptr_array_unref (self->unread);
+  g_clear_pointer (&self->notes, safeguard_journey_notes_free);
 
   G_OBJECT_CLASS (safeguard_journey_parent_class)->finalize (object);
 }
@@ -47,10 +48,23 @@ safeguard_journey_copy_as_known (SafeguardRecord *record, GDateTime *known)
   copy->id = g_strdup (self->id);
   copy->held = self->held;
   copy->since = self->since;
+  copy->notes = self->notes != NULL ? safeguard_journey_notes_copy (self->notes) : NULL;
   for (guint i = 0; i < self->unread->len; i++)
     g_ptr_array_add (copy->unread, g_object_ref (g_ptr_array_index (self->unread, i)));
 
   return SAFEGUARD_RECORD (copy);
+}
+
+gboolean
+safeguard_journey_check_size (SafeguardJourney *self, GError **error)
+{
+  if (safeguard_record_get_n_events (SAFEGUARD_RECORD (self)) + safeguard_journey_count_notes (self)
+      < MOST_EVENTS)
+    return TRUE;
+  safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
+                       "the journey of one child has more than %d events", MOST_EVENTS);
+
+  return FALSE;
 }
 
 static gboolean
@@ -62,12 +76,8 @@ safeguard_journey_accepts_event (SafeguardRecord *record, SafeguardEvent *event,
   /* A binding can make an object of the type that no constructor of ours has seen. */
   g_return_val_if_fail (self->journeys != NULL, FALSE);
 
-  if (safeguard_record_get_n_events (record) >= MOST_EVENTS)
-    {
-      safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
-                           "the journey of one child has more than %d events", MOST_EVENTS);
-      return FALSE;
-    }
+  if (!safeguard_journey_check_size (self, error))
+    return FALSE;
   if (safeguard_step_find (type) != NULL
       || safeguard_timescales_check_event (self->journeys->timescales, type, NULL, NULL))
     return TRUE;
@@ -235,6 +245,24 @@ safeguard_journey_set_held (SafeguardJourney *self,
   keep (self, all, since != NULL ? safeguard_day_number_from_date (since) : 0);
 
   return TRUE;
+}
+
+void
+safeguard_journey_add_undated (SafeguardJourney *self,
+                               SafeguardDayNumber day,
+                               const char *place,
+                               const char *message)
+{
+  g_autofree char *when = safeguard_day_number_to_text (day);
+
+  if (place != NULL)
+    g_ptr_array_add (self->unread,
+                     safeguard_finding_new ("sign-date-unreadable", NULL, NULL, "place", place,
+                                            "reason", message, "when", when, (char *)NULL));
+  else if (!self->has_undated)
+    g_ptr_array_add (self->unread, safeguard_finding_new ("sign-without-date", NULL, NULL, "when",
+                                                          when, (char *)NULL));
+  self->has_undated = self->has_undated || place == NULL;
 }
 
 void

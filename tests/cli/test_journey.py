@@ -248,8 +248,8 @@ class JourneyTest(CommandTest):
     def test_danger_is_the_first_screen(self):
         summary = self.summary('2026-12-24T11:00', ('referral', '2026-12-23'), ('immediate danger', '2026-12-24'))
         self.assertEqual((summary['danger'], summary['urgency']), (True, 'now'))
-        self.assertEqual(summary['headline'], 'Call 999 now. Ask for the police.')
-        self.assertIn('ambulance', summary['steps'][0]['do'])
+        self.assertEqual((summary['action'], summary['emergency_service']), ('emergency', None))
+        self.assertEqual(summary['headline'], 'Call 999 now')
         swallowed = self.summary('2026-12-24T11:00', ('referral', '2026-12-23'), ('overdose', '2026-12-24'))
         self.assertIn('Ask for an ambulance, even if the child feels well', swallowed['headline'])
 

@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-journey-steps-private.h"
+#include "safeguard-notes-private.h"
+#include "safeguard-way-private.h"
+
+/* Events in people's own words. They suggest signs of harm, and are kept apart from the recorded
+ * events until an event with the fact's id confirms them. */
+typedef struct _SafeguardJourneyNotes SafeguardJourneyNotes;
+
+SafeguardJourneyNotes *safeguard_journey_notes_copy (const SafeguardJourneyNotes *self);
+void safeguard_journey_notes_free (SafeguardJourneyNotes *self);
+
+/* Adds what @words suggest happened @at. @named is a sign of harm that they are already known to
+ * suggest, or NULL. Returns what the reader found, of SafeguardTaken, or NULL if they suggest no
+ * harm. (transfer full) */
+GPtrArray *safeguard_journey_add_words (SafeguardJourney *self,
+                                        const char *words,
+                                        const SafeguardStepEntry *named,
+                                        const SafeguardMoment *at);
+/* Records a fact of the policy that has no event of its own. Returns FALSE unless @id is the id of
+ * a sign of harm, or of a fact that earlier words suggest. */
+gboolean
+safeguard_journey_add_fact (SafeguardJourney *self, const char *id, const SafeguardMoment *at);
+/* Returns FALSE with UNKNOWN_FACT if the policy has no such fact. */
+gboolean
+safeguard_journey_reject_suggestion (SafeguardJourney *self, const char *fact, GError **error);
+
+/* What a result needs to know about the notes. */
+typedef struct
+{
+  SafeguardNotes *unanswered; /* settled: the notes whose harm nobody has answered; or NULL */
+  gboolean assumes;           /* some of that harm is not confirmed */
+  gboolean stands;            /* it calls for a strategy discussion by itself */
+  gboolean is_grave;          /* and for a referral at once */
+  gboolean is_set_aside;      /* a person rejected the harm in the latest note */
+} SafeguardJourneyHarm;
+
+/* All the notes, settled. Returns NULL if there are none. (transfer full) */
+SafeguardNotes *safeguard_journey_settle_notes (SafeguardJourney *self);
+/* Follows the recorded events and the confirmed suggestions, and the open suggestions too if
+ * @is_cautious. @at is as for safeguard_way_new(). */
+SafeguardWay *safeguard_journey_make_way (SafeguardJourney *self,
+                                          gint64 at,
+                                          gboolean is_cautious,
+                                          SafeguardJourneyHarm *harm);
