@@ -54,6 +54,8 @@ safeguard_command_begin (SafeguardCommand *self)
   safeguard_command_add (request, "today", day);
   safeguard_command_add (request, "at", self->at);
   safeguard_command_add (request, "known-on", self->known_on);
+  if (self->verb->takes_role)
+    safeguard_command_add (request, "reporter", self->as);
   safeguard_json_set_name (request, "explain");
   safeguard_json_put_boolean (request, self->explain);
   /* People are told what has run out; a program is refused unless it asks for that. */

@@ -52,18 +52,25 @@ print_changes (JsonObject *result, SafeguardPage *page)
 }
 
 static void
+print_rest (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+{
+  gboolean may_cut = !command->explain && !json_object_has_member (answer, "suggested");
+
+  /* A summary that exactly fills the screen keeps its last line. */
+  if (!may_cut || safeguard_page_count_lines (page, 0) != SAFEGUARD_FIRST_SCREEN)
+    safeguard_cli_print_ruling (command, answer, page);
+  if (may_cut)
+    safeguard_page_cut (page, 0);
+}
+
+static void
 print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   JsonObject *result = safeguard_json_object (answer, "result");
 
-  safeguard_cli_print_summary (answer, page);
-  safeguard_cli_print_taken (answer, page);
-  safeguard_cli_print_ruling (command, answer, page);
+  safeguard_cli_print_suggestions (command, answer, page, print_rest);
   if (!command->explain)
-    {
-      safeguard_page_cut (page, 0);
-      return;
-    }
+    return;
 
   safeguard_page_heading (page, "The rules that are met");
   safeguard_cli_print_rows (result, "trace", "yes", page);
@@ -76,6 +83,8 @@ run (SafeguardCommand *command)
 {
   const char *file = command->rest != NULL ? command->rest[0] : NULL;
 
+  if (!safeguard_cli_check_answers (command))
+    return SAFEGUARD_EXIT_MISUSED;
   safeguard_cli_speak_for_now (command);
   if (file == NULL && safeguard_cli_can_interview ())
     return safeguard_cli_interview (command, print);
@@ -98,7 +107,9 @@ const SafeguardCliVerb safeguard_cli_assess = {
     = "Without FILE it asks at the terminal, the "
       "most serious first, and keeps nothing.\n"
       "Without --policy the national rules answer, which hold in every area of England.\n\n"
-      "In place of FILE it takes a note, in your own words, and says what it understood.\n\n"
+      "You can give a note in your own words instead of FILE. A note only suggests facts, so the\n"
+      "answer is provisional until you confirm them. At a terminal you are asked about each one.\n"
+      "Otherwise use --confirm and --reject.\n\n"
       "FILE holds what is known of a contact; a fact that it does not name is unknown:\n"
       "  {\"date\": DATE, \"present\": [FACT...], \"absent\": [FACT...], \"facts\": "
       "{FACT: VALUE},\n"
@@ -112,9 +123,12 @@ const SafeguardCliVerb safeguard_cli_assess = {
       "or with a list of cases, each is answered in a line.\n\n"
       "Examples:\n"
       "  safeguard assess \"baby with a bruise, mum's boyfriend is violent\"\n"
+      "  safeguard assess --as teacher --confirm self-harm \"she has been self-harming\"\n"
       "  echo '{\"present\": [\"neglect\"]}' | safeguard assess --policy leeds -\n"
       "  safeguard assess --policy stockport concern.json\n"
       "  safeguard assess --policy stockport --explain concern.json",
     .takes = SAFEGUARD_TAKES_CASE,
+    .takes_role = TRUE,
+    .takes_answers = TRUE,
     .run = run,
 };

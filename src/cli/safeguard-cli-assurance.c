@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-first-private.h"
+#include "safeguard-cli-note-private.h"
 
 /* The verbs of risk, of checklists and of assurance. */
 
@@ -126,11 +127,10 @@ static const struct
 };
 
 static void
-print_check (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+print_tests (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   JsonObject *result = safeguard_json_object (answer, "result");
 
-  safeguard_cli_print_summary (answer, page);
   for (guint i = 0; i < G_N_ELEMENTS (tests); i++)
     for (guint j = 0; j < safeguard_json_length (result, "tests"); j++)
       {
@@ -142,6 +142,12 @@ print_check (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
                                     ask != NULL ? ask : safeguard_json_text (test, "id"));
       }
   safeguard_cli_print_ruling (command, answer, page);
+}
+
+static void
+print_check (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+{
+  safeguard_cli_print_suggestions (command, answer, page, print_tests);
 }
 
 static int

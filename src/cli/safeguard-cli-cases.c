@@ -52,6 +52,15 @@ path_of (JsonObject *error)
   return path != NULL && *path != '\0' ? g_strconcat (path, ": ", NULL) : g_strdup ("");
 }
 
+/* Whether the error is about --as, and so is the same for every case. */
+static gboolean
+is_of_role (JsonObject *error)
+{
+  return g_strcmp0 (safeguard_json_text (safeguard_json_object (error, "at"), "path"), "reporter")
+             == 0
+         && g_strcmp0 (safeguard_json_text (error, "source"), "input") != 0;
+}
+
 static void
 complain (JsonObject *error, guint number)
 {
@@ -72,18 +81,24 @@ say (JsonObject *answer)
 {
   JsonObject *danger = safeguard_json_object (answer, "danger");
   JsonObject *summary = safeguard_json_object (answer, "summary");
-  gboolean refused = safeguard_json_object (answer, "error") != NULL;
+  JsonObject *error = safeguard_json_object (answer, "error");
+  gboolean refused = error != NULL;
 
   if (danger != NULL)
-    return g_strconcat ("IMMEDIATE DANGER: ", safeguard_json_text (danger, "says"),
-                        refused ? " Its record cannot be read to the end." : NULL, NULL);
+    return g_strconcat (
+        "IMMEDIATE DANGER: ", safeguard_json_text (danger, "says"),
+        refused && !is_of_role (error) ? " Its record cannot be read to the end." : NULL, NULL);
 
+  if (is_of_role (error))
+    return g_strdup ("NOT ASSESSED, because the role given with --as is not known. Correct it and "
+                     "run the command again now.");
   if (refused)
     return g_strdup ("LEFT OUT, as its record cannot be read: danger or harm is possible "
                      "until somebody has looked. Look at it now.");
 
   return safeguard_json_boolean (summary, "danger")
-             ? g_strconcat ("IMMEDIATE DANGER: ", safeguard_json_text (summary, "headline"), NULL)
+             ? g_strconcat (safeguard_cli_name_danger (summary), ": ",
+                            safeguard_json_text (summary, "headline"), NULL)
              : g_strdup (safeguard_json_text (summary, "short"));
 }
 
@@ -115,6 +130,7 @@ typedef struct
   gint64 minute;           /* in which the request was written */
   const GError *failure;   /* why no case can be judged; NULL: each can */
   char *notice;            /* that was said last: whose rules answer */
+  gboolean has_told_role;  /* that --as is wrong */
   GPtrArray *lines;        /* of Line, for people */
 } Asked;
 
@@ -217,7 +233,10 @@ print_one (Asked *asked, const char *id, guint number, JsonNode *node)
   JsonObject *error = safeguard_json_object (answer, "error");
   /* "case-17", as the line has it, or "line 4" */
   g_autofree char *name = id != NULL ? g_strdup (id) : g_strdup_printf ("line %u", number);
-  g_autofree char *said = say (answer);
+  g_autofree char *advice = say (answer);
+  gboolean is_provisional
+      = safeguard_json_boolean (safeguard_json_object (answer, "summary"), "provisional");
+  g_autofree char *said = g_strconcat (advice, is_provisional ? " (provisional)" : NULL, NULL);
   g_autofree char *left_out = say_left_out (answer);
   gboolean ended = g_str_has_suffix (said, "?") || g_str_has_suffix (said, ".");
   const char *newest = safeguard_json_text (safeguard_json_object (answer, "pinned"), "newest_say");
@@ -228,8 +247,12 @@ print_one (Asked *asked, const char *id, guint number, JsonNode *node)
       asked, rank_of (answer),
       g_strconcat (name, ": ", said, stop, left_out, newest != NULL ? " " : NULL, newest, NULL));
   /* What refuses all of them is said once. */
-  if (error != NULL && asked->failure == NULL)
+  if (is_of_role (error) && !asked->has_told_role)
+    safeguard_cli_print_line (stderr, "--as: %s [%s]", safeguard_json_text (error, "message"),
+                              safeguard_json_text (error, "code"));
+  else if (error != NULL && asked->failure == NULL && !is_of_role (error))
     complain (error, number);
+  asked->has_told_role = asked->has_told_role || is_of_role (error);
 
   return error == NULL;
 }

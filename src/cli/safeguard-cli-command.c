@@ -255,6 +255,30 @@ static const Option options[] = {
       NULL, NULL}},
 };
 
+/* The options of commands that read notes. */
+static void
+add_note_options (SafeguardCommand *self, gboolean all, GArray *entries)
+{
+  const GOptionEntry role
+      = {"as",
+         0,
+         0,
+         G_OPTION_ARG_STRING,
+         &self->as,
+         "who asks: teacher, nurse, professional, police-officer, social-worker, parent or public",
+         "ROLE"};
+  const GOptionEntry answers[]
+      = {{"confirm", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->confirmed,
+          "confirm a fact that the note suggests; may be repeated", "FACT"},
+         {"reject", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->rejected,
+          "reject a fact that the note suggests; may be repeated", "FACT"}};
+
+  if (self->verb->takes_role)
+    g_array_append_val (entries, role);
+  if (all || self->verb->takes_answers)
+    g_array_append_vals (entries, answers, G_N_ELEMENTS (answers));
+}
+
 /* A verb whose keys are its subject reads no packs. */
 static gboolean
 is_beside_keys (SafeguardCommand *self, const GOptionEntry *entry)
@@ -304,6 +328,7 @@ options_of (SafeguardCommand *self, guint takes)
     }
   if ((takes & SAFEGUARD_TAKES_OFFICE) != 0)
     add_tables (self, entries);
+  add_note_options (self, takes == G_MAXUINT, entries);
 
   return entries;
 }
@@ -464,8 +489,9 @@ safeguard_command_clear (SafeguardCommand *self)
          &self->by,       &self->child,        &self->decides, &self->svg,      &self->against,
          &self->list,     &self->population,   &self->owner,   &self->agenda,   &self->new_workbook,
          &self->since,    &self->packs_version};
-  char ***lists[] = {&self->returns, &self->packs,   &self->keys,    &self->events,
-                     &self->recipes, &self->answers, &self->periods, &self->rest};
+  char ***lists[]
+      = {&self->returns, &self->packs,   &self->keys, &self->events,    &self->recipes,
+         &self->answers, &self->periods, &self->rest, &self->confirmed, &self->rejected};
 
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
     g_clear_pointer (texts[i], g_free);

@@ -16,12 +16,10 @@ print_all (JsonObject *result, SafeguardPage *page)
 }
 
 static void
-print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+print_rest (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   JsonObject *result = safeguard_json_object (answer, "result");
 
-  safeguard_cli_print_summary (answer, page);
-  safeguard_cli_print_taken (answer, page);
   if (command->explain)
     print_all (result, page);
   safeguard_cli_print_ruling (command, answer, page);
@@ -32,9 +30,17 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   safeguard_cli_print_rows (result, "trace", NULL, page);
 }
 
+static void
+print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+{
+  safeguard_cli_print_suggestions (command, answer, page, print_rest);
+}
+
 static int
 run (SafeguardCommand *command)
 {
+  if (!safeguard_cli_check_answers (command))
+    return SAFEGUARD_EXIT_MISUSED;
   safeguard_cli_speak_for_now (command);
   if (command->rest != NULL && safeguard_cli_is_note (command->rest))
     return safeguard_cli_ask_note (command, print);
@@ -48,7 +54,9 @@ const SafeguardCliVerb safeguard_cli_incident = {
     .arguments = "FILE",
     .summary = "whether a serious incident is notifiable, to whom and by when",
     .details
-    = "In place of FILE it takes a note, in your own words, and says what it understood.\n\n"
+    = "You can give a note in your own words instead of FILE. A note only suggests facts, so the\n"
+      "answer is provisional until you confirm them. At a terminal you are asked about each one.\n"
+      "Otherwise use --confirm and --reject.\n\n"
       "FILE holds what is known of the incident; a fact that it does not name is unknown:\n"
       "  {\"aware\": {\"local-authority\": TIME, \"partners\": TIME}, \"notified\": TIME,\n"
       "   \"present\": [FACT...], \"absent\": [FACT...], \"events\": {EVENT: TIME}}\n"
@@ -58,5 +66,6 @@ const SafeguardCliVerb safeguard_cli_incident = {
       "  safeguard incident incident.json\n"
       "  safeguard incident --policy stockport --at 2019-10-11T12:00 --explain incident.json",
     .takes = SAFEGUARD_TAKES_CASE | SAFEGUARD_TAKES_SVG,
+    .takes_answers = TRUE,
     .run = run,
 };

@@ -133,19 +133,34 @@ next_question (JsonObject *form, const Told *told)
   return NULL;
 }
 
+gboolean
+safeguard_cli_read_reply (const char *line, SafeguardAnswer *reply)
+{
+  static const char *const yes[] = {"y", "yes", NULL};
+  static const char *const no[] = {"n", "no", NULL};
+  static const char *const unknown[]
+      = {"", "?", "not known", "unknown", "dont know", "don't know", "not sure", "unsure", NULL};
+  g_autofree char *plain = g_strstrip (g_ascii_strdown (line, -1));
+
+  *reply = g_strv_contains (yes, plain)  ? SAFEGUARD_ANSWER_YES
+           : g_strv_contains (no, plain) ? SAFEGUARD_ANSWER_NO
+                                         : SAFEGUARD_ANSWER_UNDETERMINED;
+
+  return *reply != SAFEGUARD_ANSWER_UNDETERMINED || g_strv_contains (unknown, plain);
+}
+
 /* Where the answer goes; NULL if it was none of those that are taken. */
 static GPtrArray *
 sort_answer (const Told *told, const char *line)
 {
-  static const char *const yes[] = {"y", "yes", NULL}, *const no[] = {"n", "no", NULL},
-                           *const unknown[]
-                           = {"", "?", "not known", "unknown", "dont know", "don't know", NULL};
-  g_autofree char *plain = g_strstrip (g_ascii_strdown (line, -1));
+  SafeguardAnswer reply;
 
-  return g_strv_contains (yes, plain)       ? told->present
-         : g_strv_contains (no, plain)      ? told->absent
-         : g_strv_contains (unknown, plain) ? told->unknown
-                                            : NULL;
+  if (!safeguard_cli_read_reply (line, &reply))
+    return NULL;
+
+  return reply == SAFEGUARD_ANSWER_YES  ? told->present
+         : reply == SAFEGUARD_ANSWER_NO ? told->absent
+                                        : told->unknown;
 }
 
 /* FALSE if it was none that is taken. */
@@ -334,7 +349,7 @@ is_settled (JsonObject *answer)
 {
   JsonObject *result = safeguard_json_object (answer, "result");
 
-  return safeguard_json_boolean (result, "emergency")
+  return json_object_has_member (answer, "error") || safeguard_json_boolean (result, "emergency")
          || g_strcmp0 (safeguard_json_text (result, "harm"), "yes") == 0;
 }
 

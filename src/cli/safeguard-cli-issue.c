@@ -13,7 +13,7 @@ static const struct
     {"known-on", "--known-on"}, {"clock", "--clock"},    {"from", "--from"},
     {"date", "DATE"},           {"days", "N"},           {"code", "--explain"},
     {"profile", "--profile"},   {"recipes", "--recipe"}, {"answers", "--answer"},
-    {"name", "--name"},
+    {"name", "--name"},         {"reporter", "--as"},
 };
 
 static char *

@@ -136,6 +136,8 @@ print_doubts (JsonObject *answer, SafeguardPage *page)
 {
   static const char *const codes[] = {"event-left-out",
                                       "events-dated-later",
+                                      "sign-without-date",
+                                      "sign-date-unreadable",
                                       "moved-in-with-a-plan",
                                       "moved-with-work-open",
                                       "move-guessed",
@@ -157,14 +159,13 @@ print_doubts (JsonObject *answer, SafeguardPage *page)
   safeguard_page_more (page, n > A_FEW ? n - A_FEW : 0, "to check, with --explain");
 }
 
-/* What was understood of a note is its way so far. */
+/* The events of a note take the place of the chronology. */
 static void
-print_note (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+print_rest_of_note (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   JsonObject *result = safeguard_json_object (answer, "result");
 
-  safeguard_cli_print_summary (answer, page);
-  safeguard_cli_print_taken (answer, page);
+  safeguard_cli_print_events (answer, page);
   if (safeguard_json_text (result, "level_name") != NULL)
     {
       g_autofree char *heading = head (result);
@@ -180,12 +181,17 @@ print_note (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 }
 
 static void
-print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+print_note (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+{
+  safeguard_cli_print_suggestions (command, answer, page, print_rest_of_note);
+}
+
+static void
+print_rest (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   JsonObject *result = safeguard_json_object (answer, "result");
   g_autofree char *heading = head (result);
 
-  safeguard_cli_print_summary (answer, page);
   safeguard_page_heading (page, heading);
   print_late (result, page);
   print_unknown (result, page);
@@ -194,6 +200,12 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   if (command->explain)
     print_levels (result, "episodes", G_MAXUINT, page);
   safeguard_cli_print_rest (command, answer, page);
+}
+
+static void
+print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+{
+  safeguard_cli_print_suggestions (command, answer, page, print_rest);
 }
 
 /* --- one child of a council's files */
@@ -258,6 +270,8 @@ run_child (SafeguardCommand *command)
 static int
 run (SafeguardCommand *command)
 {
+  if (!safeguard_cli_check_answers (command))
+    return SAFEGUARD_EXIT_MISUSED;
   if (command->child != NULL)
     return safeguard_command_check_arguments (command, 1, G_MAXUINT) ? run_child (command)
                                                                      : SAFEGUARD_EXIT_MISUSED;
@@ -274,7 +288,8 @@ const SafeguardCliVerb safeguard_cli_journey = {
     .arguments = "FILE",
     .summary = "where a child's case stands, what is next, and what was late",
     .details
-    = "In place of FILE it takes a note of what happened and when, and says what it understood.\n\n"
+    = "In place of FILE it takes a note of what happened and when, and says what it understood.\n"
+      "Harm that the note describes is only a suggestion until you use --confirm or --reject.\n\n"
       "FILE holds what happened:\n"
       "  {\"id\": ID, \"events\": [{\"type\": \"referral-received\", \"at\": DAY}, ...]}\n"
       "Events go by their usual names too: Referral, ICPC, Core group, Looked after, Closed.\n"
@@ -287,5 +302,6 @@ const SafeguardCliVerb safeguard_cli_journey = {
       "  safeguard journey --policy stockport --at 2026-03-20 --explain journey.json\n"
       "  safeguard journey census.xml --child C-07",
     .takes = SAFEGUARD_TAKES_CASE | SAFEGUARD_TAKES_CHILD | SAFEGUARD_TAKES_SVG,
+    .takes_answers = TRUE,
     .run = run,
 };

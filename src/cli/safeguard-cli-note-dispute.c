@@ -148,7 +148,7 @@ take_harm (SafeguardNote *note)
         harm = i;
     }
   if (danger != NULL)
-    safeguard_note_add_event (note, "immediate-risk", &note->now);
+    safeguard_note_suggest_event (note, "immediate-risk", &note->now, danger);
   else if (harm != G_MAXUINT || safeguard_note_weigh (note->text) >= SAFEGUARD_LEADS_TO_SIGN)
     safeguard_note_leave_out (note, harm != G_MAXUINT ? harm : 0,
                               "may tell of harm, which 'safeguard assess' judges");

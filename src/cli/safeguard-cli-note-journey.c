@@ -35,9 +35,7 @@ find_step_in (char *const *words, guint n)
 static gboolean
 is_of_harm (const SafeguardStepEntry *step)
 {
-  return step->step == SAFEGUARD_STEP_DANGER || step->step == SAFEGUARD_STEP_OVERDOSE
-         || step->step == SAFEGUARD_STEP_SIGN_OF_HARM
-         || step->step == SAFEGUARD_STEP_HARM_SUSPECTED;
+  return safeguard_step_is_harm (step) || step->step == SAFEGUARD_STEP_HARM_SUSPECTED;
 }
 
 /* "no further action" has happened, and "case to be closed" has not. */
@@ -85,21 +83,52 @@ find_step (const SafeguardNotePart *part, char ***rest)
   return end < n ? find_step_in (part->words, end) : NULL;
 }
 
-/* The door reads the words of an event. Harm of no day, or of one that cannot be, is of now. */
+/* Harm in the future counts from now. The library dates harm that has no date. */
+static SafeguardMoment
+date_harm (SafeguardNote *note, const SafeguardNotePart *part)
+{
+  SafeguardMoment at = part != NULL && part->moment.day < note->now.day ? part->moment : note->now;
+  const SafeguardMoment *counted = at.day != 0 ? &at : &note->now;
+
+  if (counted->day > note->latest_harm.day)
+    note->latest_harm = *counted;
+
+  return at;
+}
+
+/* The library reads the words of an event. */
 static SafeguardLeadsTo
 take_harm (SafeguardNote *note, const char *text, const SafeguardNotePart *part)
 {
   SafeguardLeadsTo leads_to = safeguard_note_weigh (text);
-  const SafeguardMoment *at
-      = part != NULL && part->moment.day != 0 && part->moment.day < note->now.day ? &part->moment
-                                                                                  : &note->now;
 
   if (leads_to < SAFEGUARD_LEADS_TO_SIGN)
     return SAFEGUARD_LEADS_TO_NONE;
-  safeguard_note_add_event (note, text, at);
+
+  SafeguardMoment at = date_harm (note, part);
+
+  /* Words that are also the name of an event would otherwise count as confirmed. */
+  safeguard_note_suggest_event (note, text, &at, text);
   safeguard_note_tell_harm (note, text);
 
   return leads_to;
+}
+
+/* A part that is only an id, such as "neglect 3 March", records the harm. Any other suggests it. */
+static void
+take_named_harm (SafeguardNote *note, const SafeguardNotePart *part, const SafeguardStepEntry *step)
+{
+  g_autofree char *id = g_strjoinv ("-", part->words);
+  gboolean is_recorded = strcmp (id, step->id) == 0 || step->step == SAFEGUARD_STEP_HARM_SUSPECTED;
+  SafeguardMoment at = date_harm (note, part);
+  g_autofree char *day = safeguard_day_number_to_text (at.day != 0 ? at.day : note->now.day);
+  g_autofree char *meant = g_strdup_printf ("%s, %s", step->name, day);
+
+  safeguard_note_suggest_event (note, step->id, &at, is_recorded ? NULL : part->typed);
+  if (is_recorded)
+    safeguard_note_tell (note, part->typed, meant);
+  else
+    safeguard_note_tell_harm (note, part->typed);
 }
 
 /* How far its words lead. @others gets them if they are no step. */
@@ -124,11 +153,8 @@ take_part (SafeguardNote *note, guint i, GString *others)
         safeguard_note_leave_out (note, i, "is not understood as something that has happened");
       return leads_to;
     }
-  if (is_of_harm (step) && (part->moment.day == 0 || part->moment.day >= note->now.day))
-    {
-      safeguard_note_add_event (note, step->id, &note->now);
-      safeguard_note_tell (note, part->typed, step->name, NULL);
-    }
+  if (is_of_harm (step))
+    take_named_harm (note, part, step);
   else
     safeguard_note_take_part (note, i, step->id, step->name);
 
@@ -136,9 +162,22 @@ take_part (SafeguardNote *note, guint i, GString *others)
 
   leads_to = take_harm (note, more, part);
 
-  return step->step == SAFEGUARD_STEP_DANGER || step->step == SAFEGUARD_STEP_OVERDOSE
-             ? SAFEGUARD_LEADS_TO_DANGER
-             : leads_to;
+  return safeguard_step_is_danger (step) ? SAFEGUARD_LEADS_TO_DANGER : leads_to;
+}
+
+static gboolean
+names_end (const SafeguardNote *note)
+{
+  for (guint i = 0; i < note->parts->len; i++)
+    {
+      char **rest;
+      const SafeguardStepEntry *step = find_step (g_ptr_array_index (note->parts, i), &rest);
+
+      if (step != NULL && step->step == SAFEGUARD_STEP_DANGER_ENDED)
+        return TRUE;
+    }
+
+  return FALSE;
 }
 
 int
@@ -147,24 +186,33 @@ safeguard_cli_ask_journey_note (SafeguardCommand *command, SafeguardCliPrint pri
   g_auto (SafeguardNote) note = {0};
   g_autoptr (GString) others = g_string_new (NULL);
   SafeguardLeadsTo highest = SAFEGUARD_LEADS_TO_NONE;
+  gboolean has_past_danger = FALSE;
 
   if (!safeguard_note_read (&note, command))
     return SAFEGUARD_EXIT_MISUSED;
   for (guint i = 0; i < note.parts->len; i++)
     {
       SafeguardLeadsTo leads_to = take_part (&note, i, others);
+      const SafeguardNotePart *part = g_ptr_array_index (note.parts, i);
 
       highest = MAX (highest, leads_to);
+      if (leads_to == SAFEGUARD_LEADS_TO_DANGER && part->moment.day != 0
+          && part->moment.day < note.now.day)
+        has_past_danger = TRUE;
     }
   /* "dad is outside, he has a knife": parts may say together what none says alone. */
-  if (highest < SAFEGUARD_LEADS_TO_DANGER
+  if ((highest < SAFEGUARD_LEADS_TO_DANGER
+       || (note.parts->len > 1 && !has_past_danger && !names_end (&note)))
       && safeguard_note_weigh (note.text) == SAFEGUARD_LEADS_TO_DANGER)
     take_harm (&note, note.text, NULL);
   else if (safeguard_note_weigh (others->str) > highest)
     take_harm (&note, others->str, NULL);
+  for (guint i = 0; command->confirmed != NULL && command->confirmed[i] != NULL; i++)
+    safeguard_note_add_event (&note, command->confirmed[i], &note.latest_harm);
 
   g_autoptr (SafeguardJson) request = safeguard_note_begin_request (&note, command);
 
+  safeguard_cli_add_facts (request, "rejected", command->rejected);
   safeguard_json_end_object (request);
   safeguard_json_add_boolean (request, "leave-out-unknown", TRUE);
 

@@ -24,7 +24,8 @@ typedef struct
   SafeguardMoment now;
   SafeguardMoment last; /* of the last event */
   GArray *events;
-  JsonArray *taken, *left_out;
+  JsonArray *taken, *harm, *left_out;
+  SafeguardMoment latest_harm; /* when the latest suggested harm happened */
 } SafeguardNote;
 
 /* FALSE, and it is said why, if the arguments of @command cannot be read as a note. */
@@ -38,15 +39,20 @@ gboolean safeguard_note_word_is_open (char *const *words, guint at);
 /* How far what @text says to be so leads. */
 SafeguardLeadsTo safeguard_note_weigh (const char *text);
 
+/* The event has no date if @at has no day. */
 void safeguard_note_add_event (SafeguardNote *self, const char *type, const SafeguardMoment *at);
+/* Adds an event that @words only suggest. */
+void safeguard_note_suggest_event (SafeguardNote *self,
+                                   const char *type,
+                                   const SafeguardMoment *at,
+                                   const char *words);
 /* That @part is the event @type, called @name. Without a day it has that of the event before it,
  * or else today: a time limit is then too early rather than too late. FALSE, and it is left out,
  * if its day cannot be or is still to come. */
 gboolean
 safeguard_note_take_part (SafeguardNote *self, guint part, const char *type, const char *name);
 /* Tells that @words were taken for @meant. */
-void
-safeguard_note_tell (SafeguardNote *self, const char *words, const char *meant, const char *fact);
+void safeguard_note_tell (SafeguardNote *self, const char *words, const char *meant);
 /* Tells of the harm and the danger in @text. */
 void safeguard_note_tell_harm (SafeguardNote *self, const char *text);
 void safeguard_note_leave_out (SafeguardNote *self, guint part, const char *why);
@@ -58,6 +64,9 @@ int safeguard_note_print (SafeguardNote *self,
                           SafeguardCommand *command,
                           JsonNode *answer,
                           SafeguardCliPrint print);
+
+/* Lists the parts of a note that were read as events. */
+void safeguard_cli_print_events (JsonObject *answer, SafeguardPage *page);
 
 int safeguard_cli_ask_journey_note (SafeguardCommand *command, SafeguardCliPrint print);
 int safeguard_cli_ask_dispute_note (SafeguardCommand *command, SafeguardCliPrint print);

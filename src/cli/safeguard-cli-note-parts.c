@@ -18,12 +18,14 @@ typedef struct
 {
   char *type;
   SafeguardMoment at;
+  char *suggested_by; /* NULL if the note names the event */
 } Event;
 
 static void
 clear_event (gpointer event)
 {
   g_free (((Event *)event)->type);
+  g_free (((Event *)event)->suggested_by);
 }
 
 static void
@@ -252,6 +254,7 @@ safeguard_note_read (SafeguardNote *self, SafeguardCommand *command)
                           .parts = g_ptr_array_new_with_free_func (free_part),
                           .events = g_array_new (FALSE, FALSE, sizeof (Event)),
                           .taken = json_array_new (),
+                          .harm = json_array_new (),
                           .left_out = json_array_new ()};
   g_array_set_clear_func (self->events, clear_event);
   /* A moment that cannot be is refused by the door, which tells of danger too. */
@@ -287,6 +290,7 @@ safeguard_note_clear (SafeguardNote *self)
   g_clear_pointer (&self->parts, g_ptr_array_unref);
   g_clear_pointer (&self->events, g_array_unref);
   g_clear_pointer (&self->taken, json_array_unref);
+  g_clear_pointer (&self->harm, json_array_unref);
   g_clear_pointer (&self->left_out, json_array_unref);
 }
 
@@ -341,15 +345,24 @@ safeguard_note_weigh (const char *text)
 /* --- what is made of them */
 
 void
-safeguard_note_add_event (SafeguardNote *self, const char *type, const SafeguardMoment *at)
+safeguard_note_suggest_event (SafeguardNote *self,
+                              const char *type,
+                              const SafeguardMoment *at,
+                              const char *words)
 {
-  Event event = {g_strdup (type), *at};
+  Event event = {g_strdup (type), *at, g_strdup (words)};
 
   g_array_append_val (self->events, event);
 }
 
 void
-safeguard_note_tell (SafeguardNote *self, const char *words, const char *meant, const char *fact)
+safeguard_note_add_event (SafeguardNote *self, const char *type, const SafeguardMoment *at)
+{
+  safeguard_note_suggest_event (self, type, at, NULL);
+}
+
+static void
+tell (JsonArray *list, const char *words, const char *meant, const char *fact)
 {
   JsonObject *taken = json_object_new ();
 
@@ -357,7 +370,13 @@ safeguard_note_tell (SafeguardNote *self, const char *words, const char *meant, 
   json_object_set_string_member (taken, "for", meant);
   json_object_set_string_member (taken, "fact", fact);
   json_object_set_string_member (taken, "said", "present");
-  json_array_add_object_element (self->taken, taken);
+  json_array_add_object_element (list, taken);
+}
+
+void
+safeguard_note_tell (SafeguardNote *self, const char *words, const char *meant)
+{
+  tell (self->taken, words, meant, NULL);
 }
 
 void
@@ -371,7 +390,7 @@ safeguard_note_tell_harm (SafeguardNote *self, const char *text)
 
       if ((one->said == SAFEGUARD_SAID_PRESENT || one->said == SAFEGUARD_SAID_DOUBTED)
           && one->meaning->leads_to >= SAFEGUARD_LEADS_TO_SIGN)
-        safeguard_note_tell (self, one->words, one->meaning->name, one->meaning->fact);
+        tell (self->harm, one->words, one->meaning->name, one->meaning->fact);
     }
 }
 
@@ -409,7 +428,7 @@ safeguard_note_take_part (SafeguardNote *self, guint part, const char *type, con
       one->is_dated ? "%s, %s" : "%s; no day is named, so %s is taken", name, day);
 
   safeguard_note_add_event (self, type, &self->last);
-  safeguard_note_tell (self, one->typed, meant, NULL);
+  safeguard_note_tell (self, one->typed, meant);
 
   return TRUE;
 }
@@ -426,16 +445,32 @@ safeguard_note_begin_request (const SafeguardNote *self, SafeguardCommand *comma
   for (guint i = 0; i < self->events->len; i++)
     {
       const Event *event = &g_array_index (self->events, Event, i);
-      g_autofree char *at = safeguard_moment_to_iso (&event->at);
+      g_autofree char *at = event->at.day != 0 ? safeguard_moment_to_iso (&event->at) : NULL;
 
       safeguard_json_begin_object (request);
       safeguard_json_add_text (request, "type", event->type);
-      safeguard_json_add_text (request, "at", at);
+      safeguard_command_add (request, "at", at);
+      safeguard_command_add (request, "suggested-by", event->suggested_by);
       safeguard_json_end_object (request);
     }
   safeguard_json_end_array (request);
 
   return request;
+}
+
+void
+safeguard_cli_print_events (JsonObject *answer, SafeguardPage *page)
+{
+  for (guint i = 0; i < safeguard_json_length (answer, "taken"); i++)
+    {
+      JsonObject *taken = safeguard_json_element (answer, "taken", i);
+      g_autofree char *text = g_strdup_printf ("'%s': %s", safeguard_json_text (taken, "words"),
+                                               safeguard_json_text (taken, "for"));
+
+      if (i == 0)
+        safeguard_page_heading (page, "Events in the note");
+      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ", text);
+    }
 }
 
 int
@@ -448,8 +483,13 @@ safeguard_note_print (SafeguardNote *self,
 
   if (!json_object_has_member (object, "error"))
     {
+      /* People see the harm in the list of suggestions. */
+      for (guint i = 0; command->json && i < json_array_get_length (self->harm); i++)
+        json_array_add_element (self->taken, json_array_dup_element (self->harm, i));
       if (json_array_get_length (self->taken) > 0)
         json_object_set_array_member (object, "taken", json_array_ref (self->taken));
+      else
+        json_object_remove_member (object, "taken");
       if (json_array_get_length (self->left_out) > 0)
         json_object_set_array_member (object, "left_out", json_array_ref (self->left_out));
     }

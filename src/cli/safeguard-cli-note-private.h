@@ -6,7 +6,20 @@
 
 /* Whether the arguments of a verb are a note in somebody's own words: none of them names a file. */
 gboolean safeguard_cli_is_note (char *const *rest);
-/* Judges a note as the record of the verb. What somebody writes of a child is never refused. */
+/* Answers a note. At a terminal it first asks about each suggestion. Returns the exit status. */
 int safeguard_cli_ask_note (SafeguardCommand *command, SafeguardCliPrint print);
-/* 'marks on his arm': an injury that needs explaining */
-void safeguard_cli_print_taken (JsonObject *answer, SafeguardPage *page);
+/* Returns FALSE, and reports it, if --confirm or --reject is given without a note. */
+gboolean safeguard_cli_check_answers (SafeguardCommand *command);
+/* Adds a list of fact ids to the record that is being written. @facts may be NULL. */
+void safeguard_cli_add_facts (SafeguardJson *request, const char *name, char *const *facts);
+
+/* Whether the note states or doubts the fact, and nobody has confirmed or rejected it. */
+gboolean safeguard_cli_is_pending (JsonObject *suggestion);
+/* The fact that confirms harm or danger which a note only hints at, or NULL if there is none. */
+const char *safeguard_cli_find_hinted (JsonObject *answer);
+/* Prints the summary, what the notes suggest, and then the rest with @print_rest. Without --explain
+ * the list and the rest are shortened to fit the first screen. The advice is never cut. */
+void safeguard_cli_print_suggestions (SafeguardCommand *command,
+                                      JsonObject *answer,
+                                      SafeguardPage *page,
+                                      SafeguardCliPrint print_rest);

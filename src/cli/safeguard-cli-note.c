@@ -39,64 +39,173 @@ safeguard_cli_is_note (char *const *rest)
   return FALSE;
 }
 
-int
-safeguard_cli_ask_note (SafeguardCommand *command, SafeguardCliPrint print)
+gboolean
+safeguard_cli_check_answers (SafeguardCommand *command)
+{
+  if ((command->confirmed == NULL && command->rejected == NULL)
+      || (command->rest != NULL && safeguard_cli_is_note (command->rest)))
+    return TRUE;
+  safeguard_command_misuse (command, "--confirm and --reject need a note. For a file, write the "
+                                     "facts in the file. If a child is in danger, call 999");
+
+  return FALSE;
+}
+
+static void
+put_facts (SafeguardJson *request, char *const *facts)
+{
+  for (guint i = 0; facts != NULL && facts[i] != NULL; i++)
+    safeguard_json_put_text (request, facts[i]);
+}
+
+void
+safeguard_cli_add_facts (SafeguardJson *request, const char *name, char *const *facts)
+{
+  if (facts == NULL)
+    return;
+  safeguard_json_begin_list (request, name);
+  put_facts (request, facts);
+  safeguard_json_end_array (request);
+}
+
+static JsonNode *
+answer_note (SafeguardCommand *command)
 {
   g_autofree char *note = g_strjoinv (" ", command->rest);
-
-  if (!safeguard_command_check_policy (command, 1, G_MAXUINT))
-    return SAFEGUARD_EXIT_MISUSED;
-
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 
-  safeguard_json_set_name (request, "leave-out-unknown");
-  safeguard_json_put_boolean (request, TRUE);
+  safeguard_json_add_boolean (request, "leave-out-unknown", TRUE);
   safeguard_json_set_name (request, "input");
   safeguard_json_begin_object (request);
   safeguard_json_begin_list (request, "present");
   safeguard_json_put_text (request, note);
+  put_facts (request, command->confirmed);
   safeguard_json_end_array (request);
+  safeguard_cli_add_facts (request, "rejected", command->rejected);
   safeguard_json_end_object (request);
 
-  return safeguard_command_ask (command, request, NULL, print);
+  return safeguard_command_answer (command, request, NULL);
 }
 
-/* 'marks on his arm': an injury that needs explaining */
-void
-safeguard_cli_print_taken (JsonObject *answer, SafeguardPage *page)
+/* --- confirming at a terminal */
+
+/* Returns a suggestion or a question, or NULL if nothing is left to ask. Nobody is kept waiting in
+ * an emergency. */
+static JsonObject *
+find_next (JsonObject *answer, GHashTable *asked)
 {
-  guint n = safeguard_json_length (answer, "taken");
-  const char *last = NULL;
-  g_autoptr (GString) text = g_string_new (NULL);
+  const char *hinted = safeguard_cli_find_hinted (answer);
 
-  if (n > 0)
-    safeguard_page_heading (page, "What was understood");
-  for (guint i = 0; i < n; i++)
+  if (json_object_has_member (answer, "danger")
+      || safeguard_json_boolean (safeguard_json_object (answer, "summary"), "danger"))
+    return NULL;
+  for (guint i = 0; i < safeguard_json_length (answer, "suggested"); i++)
     {
-      JsonObject *taken = safeguard_json_element (answer, "taken", i);
-      const char *said = safeguard_json_text (taken, "said");
-      const char *words = safeguard_json_text (taken, "words");
+      JsonObject *suggestion = safeguard_json_element (answer, "suggested", i);
 
-      /* The same words may speak of several things. */
-      if (g_strcmp0 (words, last) != 0 && last != NULL)
-        {
-          safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ", text->str);
-          g_string_truncate (text, 0);
-        }
-      if (text->len == 0)
-        g_string_append_printf (text, "'%s': ", words);
-      else
-        g_string_append (text, "; ");
-      last = words;
-      g_string_append (text, safeguard_json_text (taken, "for"));
-      if (safeguard_json_text (taken, "or_else") != NULL)
-        g_string_append_printf (text, " (if %s is meant, say so)",
-                                safeguard_json_text (taken, "or_else"));
-      if (strcmp (said, "of-something-else") == 0)
-        g_string_append (text, ", in a story; not counted");
-      else if (strcmp (said, "present") != 0)
-        g_string_append (text, ", which is not clear; it is asked about");
+      if (safeguard_cli_is_pending (suggestion)
+          && !g_hash_table_contains (asked, safeguard_json_text (suggestion, "fact")))
+        return suggestion;
     }
-  if (n > 0)
-    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ", text->str);
+  if (hinted == NULL || g_hash_table_contains (asked, hinted))
+    return NULL;
+  for (guint i = 0; i < safeguard_json_length (answer, "questions"); i++)
+    if (g_strcmp0 (safeguard_json_text (safeguard_json_element (answer, "questions", i), "fact"),
+                   hinted)
+        == 0)
+      return safeguard_json_element (answer, "questions", i);
+
+  return NULL;
+}
+
+static void
+print_headline (JsonObject *summary)
+{
+  JsonArray *notices = json_object_get_array_member (summary, "notices");
+  SafeguardPage page;
+
+  safeguard_page_open (&page, stdout);
+  safeguard_page_paragraph (&page, SAFEGUARD_TONE_STRONG, "",
+                            safeguard_json_text (summary, "headline"));
+  for (guint i = 0; i < json_array_get_length (notices); i++)
+    safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "",
+                              json_array_get_string_element (notices, i));
+  safeguard_page_close (&page, stdout);
+}
+
+static void
+append_fact (char ***facts, const char *fact)
+{
+  guint n = *facts != NULL ? g_strv_length (*facts) : 0;
+
+  *facts = g_renew (char *, *facts, n + 2);
+  (*facts)[n] = g_strdup (fact);
+  (*facts)[n + 1] = NULL;
+}
+
+/* Records a yes as --confirm does, and a no as --reject does. Returns FALSE at the end of input. */
+static gboolean
+ask (SafeguardCommand *command, JsonObject *question)
+{
+  static const char *const choices = "yes, no, Enter: not sure";
+  const char *fact = safeguard_json_text (question, "fact");
+  const char *words = safeguard_json_text (question, "words");
+  const char *text = safeguard_json_text (question, "ask");
+  g_autofree char *plain = g_strdup_printf ("Does the note mean %s?", fact);
+
+  putchar ('\n');
+  if (words != NULL)
+    safeguard_cli_print_line (stdout, "You wrote: '%s'", words);
+  for (;;)
+    {
+      g_autofree char *line = safeguard_cli_prompt (text != NULL ? text : plain, choices);
+      SafeguardAnswer reply;
+
+      if (line == NULL)
+        return FALSE;
+      if (safeguard_cli_read_reply (line, &reply))
+        {
+          if (reply != SAFEGUARD_ANSWER_UNDETERMINED)
+            append_fact (reply == SAFEGUARD_ANSWER_YES ? &command->confirmed : &command->rejected,
+                         fact);
+          return TRUE;
+        }
+      printf ("Please type one of these: %s\n", choices);
+    }
+}
+
+/* Takes @answer, and returns the answer that includes the replies. */
+static JsonNode *
+confirm (SafeguardCommand *command, JsonNode *answer)
+{
+  g_autoptr (GHashTable) asked = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  JsonObject *question = find_next (json_node_get_object (answer), asked);
+
+  if (question == NULL)
+    return answer;
+  print_headline (safeguard_json_object (json_node_get_object (answer), "summary"));
+  while (question != NULL && ask (command, question))
+    {
+      g_hash_table_add (asked, g_strdup (safeguard_json_text (question, "fact")));
+      json_node_unref (answer);
+      answer = answer_note (command);
+      question = find_next (json_node_get_object (answer), asked);
+    }
+  putchar ('\n');
+
+  return answer;
+}
+
+int
+safeguard_cli_ask_note (SafeguardCommand *command, SafeguardCliPrint print)
+{
+  if (!safeguard_command_check_policy (command, 1, G_MAXUINT))
+    return SAFEGUARD_EXIT_MISUSED;
+
+  g_autoptr (JsonNode) answer = answer_note (command);
+
+  if (!command->json && safeguard_cli_can_interview ())
+    answer = confirm (command, answer);
+
+  return safeguard_command_print (command, answer, print);
 }

@@ -70,6 +70,8 @@ typedef struct
   gboolean takes_negative; /* -7 is an argument */
   gboolean long_work;      /* its progress is shown on a terminal */
   gboolean takes_key;      /* --key is its own */
+  gboolean takes_role;     /* --as says who asks */
+  gboolean takes_answers;  /* --confirm and --reject answer what a note suggests */
   int (*run) (SafeguardCommand *command);
 } SafeguardCliVerb;
 
@@ -123,6 +125,8 @@ struct _SafeguardCommand
   char *facts;
   char *group;
   char *as;
+  char **confirmed;
+  char **rejected;
   int threshold; /* SAFEGUARD_NO_THRESHOLD: none was given */
   gboolean release_note;
   gboolean measures;
@@ -246,6 +250,8 @@ gboolean safeguard_cli_can_interview (void);
 /* What is typed below @question, without the blanks around it; NULL at the end of what is typed.
  * @answers says what can be typed. (transfer full) */
 char *safeguard_cli_prompt (const char *question, const char *answers);
+/* Reads a typed yes, no or "not sure". Returns FALSE if @line is none of these. */
+gboolean safeguard_cli_read_reply (const char *line, SafeguardAnswer *reply);
 /* ... and asking: what matters most comes first. Returns the exit status. */
 int safeguard_cli_interview (SafeguardCommand *command, SafeguardCliPrint print);
 /* Whether the file holds more than one case, a JSON value a line, ... */
@@ -279,8 +285,13 @@ void safeguard_cli_print_sources (JsonObject *side, const char *label, Safeguard
 void safeguard_cli_print_policy (JsonObject *ruling, SafeguardPage *page);
 /* "stockport, edition stockport-2019, as in force on Tue 1 Oct 2019"; (transfer full) */
 char *safeguard_cli_name_edition (JsonObject *policy);
-/* The answer, as its summary has it; once on a page, and above all else there. */
+/* The answer, as its summary has it; once on a page, and above all else there. The questions of an
+ * answer to a note are left to safeguard_cli_print_suggestions(). */
 void safeguard_cli_print_summary (JsonObject *answer, SafeguardPage *page);
+/* The summary's questions, except those about a suggested fact. */
+void safeguard_cli_print_questions (JsonObject *answer, SafeguardPage *page);
+/* The banner for a summary whose action is to call 999. */
+const char *safeguard_cli_name_danger (JsonObject *summary);
 /* What stands below the answer of a verb. On the first screen: what is not as it should be, and
  * whose policy it is. With --explain: findings, clocks, all questions, what is undecided, and the
  * sources. */

@@ -138,19 +138,24 @@ run (SafeguardCommand *command)
 }
 
 static void
-print_note (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+print_rest_of_note (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   JsonObject *result = safeguard_json_object (answer, "result");
   g_autofree char *kind = safeguard_json_words (result, "kind");
   g_autofree char *where = say_where (result);
 
-  safeguard_cli_print_summary (answer, page);
-  safeguard_cli_print_taken (answer, page);
+  safeguard_cli_print_events (answer, page);
   safeguard_page_field (page, "kind", kind);
   safeguard_page_field (page, "stage", where);
   if (command->explain)
     print_all (result, page);
   safeguard_cli_print_ruling (command, answer, page);
+}
+
+static void
+print_note (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+{
+  safeguard_cli_print_suggestions (command, answer, page, print_rest_of_note);
 }
 
 static int

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-cli-private.h"
+#include "safeguard-cli-note-private.h"
 
 /* The first screen of an answer, laid out as its summary has it. Nothing is decided here. */
 
@@ -44,17 +44,43 @@ print_steps (JsonObject *summary, SafeguardPage *page)
     }
 }
 
-static void
-print_questions (JsonObject *summary, SafeguardPage *page)
+static gboolean
+is_suggested (JsonObject *answer, const char *fact)
 {
-  guint n = safeguard_json_length (summary, "questions");
+  for (guint i = 0; i < safeguard_json_length (answer, "suggested"); i++)
+    if (g_strcmp0 (safeguard_json_text (safeguard_json_element (answer, "suggested", i), "fact"),
+                   fact)
+        == 0)
+      return TRUE;
 
-  if (n > 0)
-    safeguard_page_heading (page, "What would change this");
-  for (guint i = 0; i < n; i++)
-    safeguard_page_paragraph (
-        page, SAFEGUARD_TONE_PLAIN, "  ? ",
-        safeguard_json_text (safeguard_json_element (summary, "questions", i), "ask"));
+  return FALSE;
+}
+
+void
+safeguard_cli_print_questions (JsonObject *answer, SafeguardPage *page)
+{
+  JsonObject *summary = safeguard_json_object (answer, "summary");
+  guint n = 0;
+
+  for (guint i = 0; i < safeguard_json_length (summary, "questions"); i++)
+    {
+      JsonObject *question = safeguard_json_element (summary, "questions", i);
+      const char *fact = safeguard_json_text (question, "fact");
+
+      if (is_suggested (answer, fact)
+          || (fact != NULL && g_strcmp0 (fact, safeguard_cli_find_hinted (answer)) == 0))
+        continue;
+      if (n++ == 0)
+        safeguard_page_heading (page, "What would change this");
+      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ? ",
+                                safeguard_json_text (question, "ask"));
+    }
+}
+
+const char *
+safeguard_cli_name_danger (JsonObject *summary)
+{
+  return safeguard_json_boolean (summary, "conditional") ? "POSSIBLE DANGER" : "IMMEDIATE DANGER";
 }
 
 void
@@ -71,7 +97,8 @@ safeguard_cli_print_summary (JsonObject *answer, SafeguardPage *page)
   if (page->text->len > 0)
     safeguard_page_break (page);
   if (danger)
-    safeguard_page_paragraph (page, SAFEGUARD_TONE_ALARM, "!!! ", "IMMEDIATE DANGER");
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_ALARM, "!!! ",
+                              safeguard_cli_name_danger (summary));
   safeguard_page_paragraph (page, danger ? SAFEGUARD_TONE_ALARM : SAFEGUARD_TONE_STRONG,
                             danger ? "!!! " : "", safeguard_json_text (summary, "headline"));
   page->alarmed = page->alarmed || danger;
@@ -81,5 +108,6 @@ safeguard_cli_print_summary (JsonObject *answer, SafeguardPage *page)
   print_steps (summary, page);
   safeguard_page_field (page, "family", safeguard_json_text (summary, "family"));
   safeguard_page_field (page, "why", safeguard_json_text (summary, "why"));
-  print_questions (summary, page);
+  if (!json_object_has_member (answer, "suggested"))
+    safeguard_cli_print_questions (answer, page);
 }

@@ -53,10 +53,33 @@ safeguard_request_add_said (SafeguardRequest *request,
 gboolean
 safeguard_request_set_reporter (SafeguardCase *record, const char *role, GError **error)
 {
+  const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (record->facts);
+  int fact = safeguard_vocabulary_find (vocabulary, SAFEGUARD_FACT_REPORTER);
+  g_autoptr (GError) failure = NULL;
+
   /* A pack's own value comes before our names for the same role. */
-  return safeguard_case_set_choice (record, SAFEGUARD_FACT_REPORTER, role, NULL)
-         || safeguard_case_set_choice (record, SAFEGUARD_FACT_REPORTER,
-                                       safeguard_reporter_understand (role), error);
+  if (safeguard_case_set_choice (record, SAFEGUARD_FACT_REPORTER, role, NULL)
+      || safeguard_case_set_choice (record, SAFEGUARD_FACT_REPORTER,
+                                    safeguard_reporter_understand (role), &failure))
+    return TRUE;
+
+  const SafeguardFactDeclaration *declared
+      = fact != SAFEGUARD_NO_FACT ? safeguard_vocabulary_get_fact (vocabulary, (guint)fact) : NULL;
+
+  if (declared == NULL || declared->type != SAFEGUARD_FACT_CHOICE
+      || !g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_WRONG_VALUE))
+    {
+      g_propagate_error (error, g_steal_pointer (&failure));
+      return FALSE;
+    }
+
+  g_autofree char *roles = g_strjoinv (", ", (char **)declared->values);
+
+  safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                       safeguard_issue_get_nearest (safeguard_error_peek_issue (failure)),
+                       "this role is not known; the roles are %s", roles);
+
+  return FALSE;
 }
 
 /* --- forms and exports */

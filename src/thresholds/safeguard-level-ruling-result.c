@@ -213,6 +213,7 @@ safeguard_level_ruling_write_headline (SafeguardRuling *ruling, SafeguardJson *b
   safeguard_json_begin_object (builder);
   safeguard_json_add_boolean (builder, "danger", safeguard_summary_is_danger (summary));
   safeguard_json_add_boolean (builder, "provisional", safeguard_summary_is_provisional (summary));
+  safeguard_json_add_boolean (builder, "conditional", safeguard_summary_is_conditional (summary));
   safeguard_json_add_text (builder, "short", safeguard_summary_get_short (summary));
   safeguard_json_add_text (builder, "headline", safeguard_summary_get_headline (summary));
   safeguard_json_end_object (builder);

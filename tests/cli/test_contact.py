@@ -117,7 +117,7 @@ class ContactOfToday(CommandTest):
                 self.assertEqual(question in self.screen({**low, key: value}), asked)
         # What is understood counts.
         told = self.screen({**low, 'concern': 'father hit him with a belt'})
-        self.assertIn("ell children's social care", told.splitlines()[0])
+        self.assertIn("If so, call children's social care now", told.splitlines()[0])
 
     def test_who_ruled_out_harm_is_written_down(self):
         case = {'present': ['domestic-abuse'],
@@ -243,15 +243,12 @@ class ContactOfToday(CommandTest):
 
     def test_a_note_in_place_of_a_file(self):
         bruise = self.text('assess', "baby with a bruise, mum's boyfriend is violent")
-        self.assertRegex(bruise, "^(Call|Tell) children's social care (now|at once)")
+        self.assertRegex(' '.join(bruise.split()), "^Your note suggests .* If so, call children's social care now")
         self.assertIn("Have a children's doctor see the baby", ' '.join(bruise.split()))
-        self.assertIn("'mum's boyfriend is violent': abuse; domestic abuse", bruise)
-        self.assertNotIn('starts nothing', bruise)
+        self.assertRegex(bruise, 'not confirmed .*non-mobile-baby-with-bruise')
         self.assertIn('IMMEDIATE DANGER', self.text('assess', 'he', 'is', 'not', 'breathing'))
-        # What is denied is asked about; what nobody understands is told; nothing is refused.
-        denied = self.text('assess', 'no marks or bruises')
-        self.assertIn('Is there an injury that nobody can explain?', denied)
-        self.assertIn('which is not clear', denied)
+        # What is denied is listed; what nobody understands is told; nothing is refused.
+        self.assertRegex(self.text('assess', 'no marks or bruises'), '(denied|doubted) +unexplained-injury')
         self.assertIn('LEFT OUT', self.text('assess', 'xyzzy plugh'))
         answer = json.loads(self.text('assess', '--json', 'marks on his arm'))
         self.assertEqual(answer['taken'], [{'words': 'marks on his arm', 'for': 'an injury that needs explaining',

@@ -23,7 +23,7 @@ class DangerTest(CommandTest):
         for words, is_overdose in (('immediate danger', False), ('she has taken an overdose', True)):
             told = self.text('assess', '-', given=f'{{"present": ["flibbertigibbet", "{words}"]}}'.encode())
             self.assertIn('Call 999 now', told)
-            self.assertEqual('overdose, or something' in ' '.join(told.split()), is_overdose)
+            self.assertEqual('overdose' in told, is_overdose)
 
     def test_the_alarm_stands_first_and_the_mistake_below_it(self):
         for mistake, named in (('"hair": "red"', "'hair'"), ('"absent": ["immediate-danger"]', 'immediate-danger'),

@@ -14,8 +14,8 @@ CASE = {'--policy', '--lapsed', '--on', '--at', '--known-on', '--explain'}
 # Verbs whose keys are their subject.
 KEYS = ('policy sign', 'policy verify')
 TAKES = {
-    'assess': CASE,
-    'incident': CASE | {'--svg'},
+    'assess': CASE | {'--as', '--confirm', '--reject'},
+    'incident': CASE | {'--svg', '--confirm', '--reject'},
     'dispute': CASE | {'--svg'},
     'review': CASE | {'--svg'},
     'due': CASE | {'--clock', '--from', '--event', '--readings'},

@@ -110,7 +110,7 @@ class Notes(CommandTest):
                 for area in ('leeds', 'nowhere'):
                     with self.subTest(verb=verb, note=note, area=area):
                         out = self.run_command(verb, '--policy', area, *AT, note)[1]
-                        self.assertRegex(out, '^!!! IMMEDIATE DANGER')
+                        self.assertRegex(out, '^!!! (IMMEDIATE|POSSIBLE) DANGER\n!!! .*all 999')
 
     def test_harm_in_a_dispute_is_not_passed_over(self):
         said = ' '.join(self.text('dispute', *IN_LEEDS, 'GP disagrees with MASH about bruises on a baby').split())

@@ -15,9 +15,10 @@ def rows(summary):
 
 def draw(answer):
     summary = answer['summary']
-    alarm = ['!!! IMMEDIATE DANGER', '!!! ' + summary['headline']]
+    alarm = ['!!! POSSIBLE DANGER' if summary['conditional'] else '!!! IMMEDIATE DANGER', '!!! ' + summary['headline']]
     lines = [*(alarm if summary['danger'] else [summary['headline']]), *summary['notices']]
     lines += [f'  {label:<15} {text}' for label, text in rows(summary) if text]
-    if summary['questions']:
+    # An answer to a note goes on with its suggestions.
+    if summary['questions'] and 'suggested' not in answer:
         lines += ['', 'What would change this', *(f'  ? {question["ask"]}' for question in summary['questions'])]
     return '\n'.join(lines)
