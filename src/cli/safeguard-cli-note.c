@@ -87,6 +87,38 @@ answer_note (SafeguardCommand *command)
   return safeguard_command_answer (command, request, NULL);
 }
 
+static gboolean
+is_emergency (JsonObject *answer)
+{
+  return json_object_has_member (answer, "danger")
+         || safeguard_json_boolean (safeguard_json_object (answer, "summary"), "danger");
+}
+
+/* In "present" a misspelt id would be read as a note, and confirm nothing. "rejected" takes only
+ * ids, so the library checks them there. Returns its error, or NULL if the ids are right. */
+static JsonNode *
+check_confirmed (SafeguardCommand *command)
+{
+  if (command->confirmed == NULL)
+    return NULL;
+
+  g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
+
+  safeguard_json_set_name (request, "input");
+  safeguard_json_begin_object (request);
+  safeguard_cli_add_facts (request, "rejected", command->confirmed);
+  safeguard_json_end_object (request);
+
+  g_autoptr (JsonNode) answer = safeguard_command_answer (command, request, NULL);
+  JsonObject *error = safeguard_json_object (json_node_get_object (answer), "error");
+
+  if (g_strcmp0 (safeguard_json_text (error, "code"), "unknown-fact") != 0)
+    return NULL;
+  json_object_set_string_member (safeguard_json_object (error, "at"), "path", "confirm");
+
+  return g_steal_pointer (&answer);
+}
+
 /* --- confirming at a terminal */
 
 /* Returns a suggestion or a question, or NULL if nothing is left to ask. Nobody is kept waiting in
@@ -96,8 +128,7 @@ find_next (JsonObject *answer, GHashTable *asked)
 {
   const char *hinted = safeguard_cli_find_hinted (answer);
 
-  if (json_object_has_member (answer, "danger")
-      || safeguard_json_boolean (safeguard_json_object (answer, "summary"), "danger"))
+  if (is_emergency (answer))
     return NULL;
   for (guint i = 0; i < safeguard_json_length (answer, "suggested"); i++)
     {
@@ -203,7 +234,11 @@ safeguard_cli_ask_note (SafeguardCommand *command, SafeguardCliPrint print)
     return SAFEGUARD_EXIT_MISUSED;
 
   g_autoptr (JsonNode) answer = answer_note (command);
+  g_autoptr (JsonNode) refusal
+      = is_emergency (json_node_get_object (answer)) ? NULL : check_confirmed (command);
 
+  if (refusal != NULL)
+    return safeguard_command_print (command, refusal, print);
   if (!command->json && safeguard_cli_can_interview ())
     answer = confirm (command, answer);
 

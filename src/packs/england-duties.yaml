@@ -685,6 +685,15 @@ thresholds:
       family: not-first
       tell-family: not-first
       in-danger: true
+    - when: allegation-against-staff
+      family: Agree with the designated officer who tells them.
+      tell-family: not-first
+    - when: {any: [unaccompanied-asylum-seeker, age-disputed]}
+      family: Ask the child first if it is safe to call the family.
+      tell-family: not-first
+    - when: {any: [homeless-at-16-or-17, {all: [family-without-a-home, {age: {at-least: 16, at-most: 17}}]}]}
+      family: Ask them first if it is safe to call home.
+      tell-family: not-first
     - when: {any: [domestic-abuse, hurt-in-domestic-abuse, high-risk-domestic-abuse]}
       family: Speak only to the parent who is being hurt, alone.
       tell-family: victim-only
@@ -803,6 +812,7 @@ thresholds:
         - {do: Look again at how every child whom the suspect can reach is kept safe., who: police and social worker, by: "before the release, or else today"}
     - when: allegation-against-staff
       steps:
+        - {do: See that no child is left with the person whom it is about., who: the employer, by: now}
         - &designated-officer
           do: "Tell the council's designated officer, who deals with allegations against people who work with children."
           who: the employer

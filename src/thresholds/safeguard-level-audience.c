@@ -44,9 +44,11 @@ find_after_contact (const SafeguardSummaryParts *out, const char *contact)
 }
 
 void
-safeguard_summary_advise_record (SafeguardSummaryParts *out, const char *contact)
+safeguard_summary_advise_record (SafeguardSummaryParts *out,
+                                 const char *contact,
+                                 gboolean is_left_out)
 {
-  out->urgency = SAFEGUARD_URGENCY_NEXT;
+  out->urgency = is_left_out ? SAFEGUARD_URGENCY_TODAY : SAFEGUARD_URGENCY_NEXT;
   if (out->audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER)
     {
       safeguard_summary_set_headline (out, "summary-decide-headline", NULL);

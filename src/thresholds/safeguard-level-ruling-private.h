@@ -110,8 +110,11 @@ void safeguard_level_ruling_summarise_notes (SafeguardLevelRuling *self,
 
 /* --- safeguard-level-audience.c. @contact is how to reach children's social care. */
 
-/* Fills in the lowest answer to a note: write it down and tell someone. */
-void safeguard_summary_advise_record (SafeguardSummaryParts *out, const char *contact);
+/* Fills in the lowest answer to a note: write it down and tell someone. If part of the record
+ * @is_left_out, it may be a sign of harm, so this is for today. */
+void safeguard_summary_advise_record (SafeguardSummaryParts *out,
+                                      const char *contact,
+                                      gboolean is_left_out);
 /* Adds a second opinion today, for a serious note whose suggestions were rejected. */
 void safeguard_summary_advise_second_opinion (SafeguardSummaryParts *out);
 /* Adds what the person who asks has to do. @duty is the id of the duty, or NULL. */

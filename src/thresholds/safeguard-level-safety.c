@@ -502,6 +502,8 @@ list_also_owed (SafeguardLevelRuling *self, SafeguardDuty *duty, const GSList *s
 
   GPtrArray *also = g_ptr_array_new ();
 
+  if (has_signs && safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_SOCIAL_WORKER)
+    of_signs = safeguard_duty_tell (of_signs, self->in_law, SAFEGUARD_TOLD_ONCE_REFERRED);
   if (has_signs)
     g_ptr_array_add (also, g_object_ref (of_signs));
   for (; staying != NULL; staying = staying->next)

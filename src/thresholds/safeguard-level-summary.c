@@ -487,7 +487,7 @@ summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
   if (self->harm.danger == SAFEGUARD_ANSWER_UNDETERMINED)
     safeguard_summary_add_notice (out, safeguard_phrase ("summary-danger"));
   if (only_records)
-    safeguard_summary_advise_record (out, contact);
+    safeguard_summary_advise_record (out, contact, safeguard_level_ruling_is_unclear (self));
   else if (self->duty != NULL)
     summarise_duty (self, ring, contact, out);
   advise (self, contact, out);

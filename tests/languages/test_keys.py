@@ -41,7 +41,7 @@ class KeysTest(unittest.TestCase):
 
     def test_records(self):
         self.assertEqual(members('Contact'), keys('contact'))
-        self.assertEqual(members('Contact', 'Incident') - {'judgements'}, keys('incident'))
+        self.assertEqual(members('Contact', 'Incident') - {'judgements', 'reporter'}, keys('incident'))
 
     def test_keys_that_take_no_time_of_day(self):
         """Python writes a datetime as its day there."""

@@ -26,7 +26,8 @@ ESLINT = ['eslint', '--no-eslintrc', f'--config={HERE / "eslint.json"}', '--form
 CPPCHECK = ['cppcheck', '--quiet', '--std=c11', '--language=c', '--enable=warning,performance,portability',
             '--library=gtk', '--inline-suppr', '--template=gcc', '--error-exitcode=1', '-j2',
             '--suppress=memleak', '--suppress=leakNoVarFunctionCall', '--suppress=allocaCalled',
-            '--suppress=assignmentInAssert', '-DSAFEGUARD_COMPILATION', '-DG_GNUC_PRINTF(a,b)=', '-Iinclude']
+            '--suppress=assignmentInAssert', '-DSAFEGUARD_COMPILATION', '-DG_GNUC_PRINTF(a,b)=', '-Iinclude',
+            '-DG_DEFINE_ENUM_TYPE(...)=']
 ENDINGS = {'c': ('.c',), 'python': ('.py',), 'javascript': ('.js', '.cjs', '.mjs')}
 
 
