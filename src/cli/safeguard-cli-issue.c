@@ -13,7 +13,7 @@ static const struct
     {"known-on", "--known-on"}, {"clock", "--clock"},    {"from", "--from"},
     {"date", "DATE"},           {"days", "N"},           {"code", "--explain"},
     {"profile", "--profile"},   {"recipes", "--recipe"}, {"answers", "--answer"},
-    {"name", "--name"},         {"reporter", "--as"},
+    {"name", "--name"},         {"reporter", "--as"},    {"confirm", "--confirm"},
 };
 
 static char *

@@ -340,6 +340,16 @@ rank (SafeguardLeadsTo leads_to)
   return leads_to == SAFEGUARD_LEADS_TO_ENQUIRIES ? SAFEGUARD_LEADS_TO_SIGN : leads_to;
 }
 
+/* Whether @general adds nothing to @specific, as "abuse" adds nothing to "sexual abuse". */
+static gboolean
+repeats (const SafeguardSuggestion *general, const SafeguardSuggestion *specific)
+{
+  return strcmp (general->fact, SAFEGUARD_FACT_ANY_SIGN) == 0
+         || strstr (specific->name, general->name) != NULL
+         || strstr (specific->words, general->words) != NULL
+         || strstr (general->words, specific->words) != NULL;
+}
+
 char *
 safeguard_notes_describe (const SafeguardNotes *self)
 {
@@ -357,7 +367,7 @@ safeguard_notes_describe (const SafeguardNotes *self)
           second = NULL;
         }
       else if (second == NULL && rank (one->leads_to) == rank (first->leads_to)
-               && strcmp (one->fact, SAFEGUARD_FACT_ANY_SIGN) != 0)
+               && !repeats (one, first))
         second = one;
     }
   if (first == NULL || rank (self->hint) > rank (first->leads_to))

@@ -176,7 +176,7 @@ say_why (SafeguardLevelRuling *self)
   SafeguardDuty *duty = self->cautious->duty;
 
   if (self->cautious->action == SAFEGUARD_ACTION_RECORD && notes->is_set_aside)
-    return NULL;
+    return g_strdup (safeguard_phrase ("summary-set-aside-why"));
   if (self->cautious->action == SAFEGUARD_ACTION_RECORD)
     return g_strdup (
         safeguard_phrase (notes->is_understood ? "summary-record-why" : "summary-record-unread"));

@@ -145,6 +145,11 @@ class OptionsTest(CommandTest):
         options = each('--confirm', states(answer))
         self.assertFalse(self.answer('assess', *AT, *options, 'domestic abuse at home')['summary']['provisional'])
 
+    def test_a_misspelt_id_is_an_error_unless_there_is_danger(self):
+        error = self.assert_refused(('assess', *AT, '--confirm', 'abuze', HIT), 'unknown-fact', '--confirm')
+        self.assertEqual(error['nearest'], 'abuse')
+        self.assertTrue(self.answer('assess', *AT, '--confirm', 'abuze', NOT_BREATHING)['summary']['danger'])
+
     def test_they_need_a_note(self):
         for verb in ('assess', 'incident', 'journey'):
             self.assert_misused((verb, '--confirm', 'abuse', self.file('c.json', '{}')), '--confirm')
