@@ -29,6 +29,8 @@ gboolean safeguard_danger_is_affirmed (const SafeguardVocabulary *words, const c
  * no other. */
 const SafeguardNode *safeguard_danger_find (const SafeguardVocabulary *words,
                                             const SafeguardNode *node);
+/* Whether @node, which safeguard_danger_find() gave, has danger in words rather than as an id. */
+gboolean safeguard_danger_is_in_words (const SafeguardVocabulary *words, const SafeguardNode *node);
 /* Looks for it in a text, also in one that cannot be read. */
 typedef struct
 {

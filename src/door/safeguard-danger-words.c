@@ -128,9 +128,10 @@ gboolean
 safeguard_danger_is_denied (const char *text)
 {
   static const char *const words[]
-      = {"0",   "absent", "denied",  "don",       "dont",         "excluded", "f",      "false",
-         "n",   "na",     "never",   "nil",       "no",           "none",     "not",    "null",
-         "off", "ruled",  "unclear", "undecided", "undetermined", "unknown",  "unsure", NULL};
+      = {"0",   "absent",   "denied", "don",     "dont",      "excluded",     "f",       "false",
+         "n",   "na",       "never",  "nil",     "no",        "none",         "not",     "null",
+         "off", "rejected", "ruled",  "unclear", "undecided", "undetermined", "unknown", "unsure",
+         NULL};
   gsize length = 0;
 
   while (g_ascii_isalnum (text[length]))

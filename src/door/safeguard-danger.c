@@ -145,6 +145,18 @@ safeguard_danger_find (const SafeguardVocabulary *words, const SafeguardNode *no
   return read_node (words, node, FALSE, &where) == SAYS_DANGER ? where : NULL;
 }
 
+gboolean
+safeguard_danger_is_in_words (const SafeguardVocabulary *words, const SafeguardNode *node)
+{
+  for (const SafeguardNode *at = node; at != NULL; at = at->parent)
+    if (at->key != NULL && safeguard_danger_is_name (words, at->key))
+      return FALSE;
+
+  return strchr (node->text, ' ') != NULL
+         && (safeguard_vocabulary_understand (words, node->text) != SAFEGUARD_NO_FACT
+             || tells_danger (words, node->text));
+}
+
 /* --- in a text */
 
 void

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-case-words-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-nearest-private.h"
 
@@ -198,7 +199,13 @@ safeguard_request_hear_of_case (SafeguardRequest *request,
       const SafeguardFactDeclaration *danger = safeguard_vocabulary_get_fact (dangers, i);
       g_autoptr (SafeguardVocabulary) words = safeguard_vocabulary_new (danger, 1);
 
-      if (safeguard_danger_find (words, node) != NULL)
+      const SafeguardNode *found = safeguard_danger_find (words, node);
+      g_autoptr (GPtrArray) taken = NULL;
+
+      /* Words only suggest danger. Reading a note for a second time changes nothing. */
+      if (found != NULL
+          && !(safeguard_danger_is_in_words (words, found)
+               && safeguard_case_add_said (record, found->text, &taken, NULL)))
         settle (record, danger->id);
     }
 }

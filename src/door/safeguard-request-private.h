@@ -231,9 +231,9 @@ void safeguard_request_tell_taken (SafeguardRequest *request, GPtrArray *taken);
 /* "yes", "0", a tick: FALSE if @text is no answer of that kind. @answer is -1 where it says that
  * nobody knows. */
 gboolean safeguard_request_read_flag (const char *text, int *answer);
-/* As "taken", if there is anything. */
 /* Records who reports the concern, from a role as people write it. */
 gboolean safeguard_request_set_reporter (SafeguardCase *record, const char *role, GError **error);
+/* As "taken", if there is anything. */
 void safeguard_request_write_taken (const SafeguardRequest *request, SafeguardJson *builder);
 /* Looks for danger in @node, on which the ruling will be silent: it is told beside the answer. */
 void safeguard_request_hear (SafeguardRequest *request, const SafeguardNode *node);

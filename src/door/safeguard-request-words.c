@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-case-words-private.h"
+#include "safeguard-concern-private.h"
 #include "safeguard-document-json-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-encoding-private.h"
@@ -62,6 +63,13 @@ safeguard_request_set_reporter (SafeguardCase *record, const char *role, GError 
       || safeguard_case_set_choice (record, SAFEGUARD_FACT_REPORTER,
                                     safeguard_reporter_understand (role), &failure))
     return TRUE;
+  /* Older packs do not have every role. */
+  if (SAFEGUARD_IS_CONCERN (record) && safeguard_reporter_is_known (role)
+      && !g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_CONTRADICTION))
+    {
+      SAFEGUARD_CONCERN (record)->reporter = safeguard_reporter_understand (role);
+      return TRUE;
+    }
 
   const SafeguardFactDeclaration *declared
       = fact != SAFEGUARD_NO_FACT ? safeguard_vocabulary_get_fact (vocabulary, (guint)fact) : NULL;
@@ -108,7 +116,8 @@ take_text (SafeguardRequest *request, const char *text, SafeguardCase *record)
   if (taken != NULL)
     safeguard_request_tell_taken (request, taken);
 
-  return taken != NULL;
+  /* A box in which nothing is understood is reported as left out, however long it is. */
+  return taken != NULL && taken->len > 0;
 }
 
 static gboolean
@@ -166,8 +175,14 @@ safeguard_request_take_box (SafeguardRequest *request,
         return take_text (request, denied, record);
 
       /* A box that is not ticked says that nobody ticked it. */
-      return answer == 1 ? safeguard_request_add_said (request, heading, record, NULL)
-                         : meant->len > 0;
+      if (answer != 1)
+        return meant->len > 0;
+
+      return (meant->len > 0
+              || safeguard_vocabulary_understand (safeguard_facts_get_vocabulary (record->facts),
+                                                  heading)
+                     != SAFEGUARD_NO_FACT)
+             && safeguard_request_add_said (request, heading, record, NULL);
     }
   if (box->kind == SAFEGUARD_NODE_SCALAR)
     return take_value (request, heading, box, record);

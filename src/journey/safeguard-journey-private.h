@@ -194,9 +194,6 @@ void safeguard_journey_ruling_summarise (SafeguardRuling *ruling, SafeguardSumma
 
 /* --- results that depend on words */
 
-/* Marks the new @findings that are not among the @confirmed ones as provisional, and adds the
- * confirmed ones that a suggestion has hidden. */
-void safeguard_journey_mark_findings (GPtrArray *findings, const GPtrArray *confirmed);
 void safeguard_journey_ruling_ask_about_notes (SafeguardRuling *ruling, GPtrArray *out);
 /* The reason for advice that assumes a suggestion. (transfer full) */
 char *safeguard_journey_ruling_name_assumed (const SafeguardJourneyRuling *self);

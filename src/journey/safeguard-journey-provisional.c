@@ -1,39 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-journey-private.h"
 
-#include <string.h>
-
 #include "safeguard-phrase-private.h"
 #include "safeguard-question-private.h"
 #include "safeguard-ruling-findings-private.h"
 
 /* How a journey's result shows that it depends on words which nobody has confirmed. */
-
-static gboolean
-has_finding (const GPtrArray *findings, SafeguardFinding *finding)
-{
-  for (guint i = 0; i < findings->len; i++)
-    if (strcmp (safeguard_finding_get_message (g_ptr_array_index (findings, i)),
-                safeguard_finding_get_message (finding))
-        == 0)
-      return TRUE;
-
-  return FALSE;
-}
-
-void
-safeguard_journey_mark_findings (GPtrArray *findings, const GPtrArray *confirmed)
-{
-  g_autoptr (GPtrArray) hidden = g_ptr_array_new ();
-
-  for (guint i = 0; i < confirmed->len; i++)
-    if (!has_finding (findings, g_ptr_array_index (confirmed, i)))
-      g_ptr_array_add (hidden, g_object_ref (g_ptr_array_index (confirmed, i)));
-  for (guint i = 0; i < findings->len; i++)
-    if (!has_finding (confirmed, g_ptr_array_index (findings, i)))
-      safeguard_finding_make_provisional (g_ptr_array_index (findings, i));
-  g_ptr_array_extend (findings, hidden, NULL, NULL);
-}
 
 void
 safeguard_journey_ruling_ask_about_notes (SafeguardRuling *ruling, GPtrArray *out)
@@ -114,12 +86,9 @@ word_headline (const SafeguardJourneyRuling *self, SafeguardSummaryParts *out)
     }
   else if (out->action > action)
     {
-      g_autofree char *anyway = safeguard_phrase_fill (
-          "note-in-any-case", "headline", safeguard_summary_get_headline (confirmed), (char *)NULL);
-
       safeguard_summary_depend_on_notes (out, notes, NULL);
-      if (safeguard_summary_get_urgency (confirmed) >= SAFEGUARD_URGENCY_TODAY)
-        safeguard_summary_add_notice (out, anyway);
+      safeguard_summary_add_in_any_case (out, safeguard_summary_get_headline (confirmed),
+                                         safeguard_summary_get_urgency (confirmed));
     }
   else
     {

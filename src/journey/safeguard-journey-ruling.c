@@ -233,7 +233,7 @@ safeguard_journey_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
       g_autoptr (GPtrArray) confirmed = g_ptr_array_new_with_free_func (g_object_unref);
 
       add_harm (self->confirmed, confirmed);
-      safeguard_journey_mark_findings (out, confirmed);
+      safeguard_findings_mark_unconfirmed (out, confirmed);
     }
   safeguard_protection_add_findings (&self->protection, self->way, has_enquiries_to_make (self),
                                      out);

@@ -228,26 +228,76 @@ make_chronology (SafeguardReviews *reviews, SafeguardRecord *incident, const Saf
   return chronology;
 }
 
-SafeguardIncidentRuling *
-safeguard_incident_ruling_new (SafeguardReviews *reviews,
-                               SafeguardIncident *incident,
-                               SafeguardFacts *facts,
-                               SafeguardMoment at)
+/* Takes @facts. */
+static SafeguardIncidentRuling *
+begin (SafeguardReviews *reviews, SafeguardFacts *facts, SafeguardMoment at)
 {
   SafeguardIncidentRuling *self = g_object_new (SAFEGUARD_TYPE_INCIDENT_RULING, NULL);
 
   safeguard_ruling_set_up (SAFEGUARD_RULING (self), reviews->layers, at);
   self->reviews = g_object_ref (reviews);
   self->facts = facts;
-  safeguard_ruling_assume_notes (SAFEGUARD_RULING (self), SAFEGUARD_CASE (incident), facts);
-  safeguard_reviews_add_shown (reviews, facts);
-  self->chronology = make_chronology (reviews, SAFEGUARD_RECORD (incident), &at);
+
+  return self;
+}
+
+static void
+evaluate (SafeguardIncidentRuling *self, SafeguardIncident *incident)
+{
+  SafeguardReviews *reviews = self->reviews;
+
+  safeguard_reviews_add_shown (reviews, self->facts);
+  self->chronology
+      = make_chronology (reviews, SAFEGUARD_RECORD (incident), &SAFEGUARD_RULING (self)->at);
   self->states = g_new (SafeguardRowState, MAX (reviews->criteria->len, 1));
   for (guint i = 0; i < reviews->criteria->len; i++)
     {
-      self->states[i] = judge (g_ptr_array_index (reviews->criteria, i), facts);
+      self->states[i] = judge (g_ptr_array_index (reviews->criteria, i), self->facts);
       start_clocks (self, i, self->chronology);
     }
+}
+
+/* An expected death calls for less. That must not be a guess when the death itself is confirmed, or
+ * when someone has said that it was not expected. */
+static void
+keep_death_unexpected (SafeguardIncidentRuling *self, const SafeguardFacts *confirmed)
+{
+  int died = safeguard_vocabulary_find (self->reviews->vocabulary, "child-died");
+  int expected = safeguard_vocabulary_find (self->reviews->vocabulary, "death-expected");
+
+  if (died == SAFEGUARD_NO_FACT || expected == SAFEGUARD_NO_FACT)
+    return;
+
+  SafeguardTruth recorded = safeguard_facts_get_flag (confirmed, (guint)expected);
+
+  if (recorded == SAFEGUARD_TRUTH_UNKNOWN && !safeguard_facts_is_known (confirmed, (guint)died))
+    return;
+  safeguard_facts_clear (self->facts, (guint)expected);
+  if (recorded != SAFEGUARD_TRUTH_UNKNOWN)
+    safeguard_facts_set_flag (self->facts, (guint)expected, recorded == SAFEGUARD_TRUTH_PRESENT,
+                              NULL);
+}
+
+SafeguardIncidentRuling *
+safeguard_incident_ruling_new (SafeguardReviews *reviews,
+                               SafeguardIncident *incident,
+                               SafeguardFacts *facts,
+                               SafeguardMoment at)
+{
+  SafeguardIncidentRuling *self = begin (reviews, facts, at);
+  SafeguardRuling *ruling = SAFEGUARD_RULING (self);
+
+  safeguard_ruling_assume_notes (ruling, SAFEGUARD_CASE (incident), facts);
+  if (ruling->assumes && safeguard_facts_get_n_known (ruling->confirmed) > 0)
+    {
+      SafeguardIncidentRuling *baseline
+          = begin (reviews, safeguard_facts_copy (ruling->confirmed), at);
+
+      evaluate (baseline, incident);
+      ruling->baseline = SAFEGUARD_RULING (baseline);
+      keep_death_unexpected (self, ruling->confirmed);
+    }
+  evaluate (self, incident);
 
   return self;
 }

@@ -146,6 +146,8 @@ safeguard_incident_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPa
       safeguard_screen_show_danger (&subject, out);
       return;
     }
+  if (is_anything_done_at_once (self))
+    out->action = SAFEGUARD_ACTION_REFER_NOW;
   if (danger != SAFEGUARD_TRUTH_ABSENT && is_anything_done_at_once (self))
     safeguard_summary_add_notice (out, safeguard_phrase ("summary-danger"));
   if (safeguard_screens_show (self->reviews->screens, &subject, out) != NULL)

@@ -9,7 +9,7 @@
 
 typedef enum
 {
-  SAFEGUARD_AUDIENCE_ANYONE, /* not known, or the police */
+  SAFEGUARD_AUDIENCE_ANYONE, /* not known, the police, or a safeguarding lead */
   SAFEGUARD_AUDIENCE_STAFF,  /* professionals who have a safeguarding lead */
   SAFEGUARD_AUDIENCE_PUBLIC, /* parents too */
   SAFEGUARD_AUDIENCE_SOCIAL_WORKER,
@@ -20,5 +20,6 @@ SafeguardAudience safeguard_reporter_get_audience (const char *reporter);
 /* The value of the fact for a role as people write it, such as "GP" or "duty social worker".
  * Returns @role itself if it is not a role that we know, because a pack may add values. */
 const char *safeguard_reporter_understand (const char *role);
+gboolean safeguard_reporter_is_known (const char *role);
 /* The audience that a pack's @step is not for, or SAFEGUARD_AUDIENCE_ANYONE if it is for all. */
 SafeguardAudience safeguard_step_read_not_for (const SafeguardNode *step, SafeguardIssueLog *log);

@@ -13,12 +13,14 @@ static const struct
 } reporters[] = {
     {"teacher",
      SAFEGUARD_AUDIENCE_STAFF,
-     {"school", "school-staff", "teaching-assistant", "nursery", "college", "education"}},
+     {"school", "school-staff", "teaching-assistant", "nursery", "college", "education",
+      "headteacher", "head-teacher", "childminder"}},
     {"nurse",
      SAFEGUARD_AUDIENCE_STAFF,
      {"health", "health-staff", "doctor", "gp", "midwife", "health-visitor", "school-nurse",
       "dentist", "paramedic"}},
-    {"professional", SAFEGUARD_AUDIENCE_STAFF, {"staff", "youth-worker", "volunteer"}},
+    {"professional", SAFEGUARD_AUDIENCE_STAFF, {"staff", "youth-worker", "volunteer", "coach"}},
+    {"safeguarding-lead", SAFEGUARD_AUDIENCE_ANYONE, {"dsl", "designated-safeguarding-lead"}},
     {"police-officer", SAFEGUARD_AUDIENCE_ANYONE, {"police", "pcso"}},
     {"social-worker", SAFEGUARD_AUDIENCE_SOCIAL_WORKER, {"duty-social-worker", "social-care"}},
     {"public",
@@ -47,6 +49,18 @@ safeguard_reporter_understand (const char *role)
       return reporters[i].value;
 
   return role;
+}
+
+gboolean
+safeguard_reporter_is_known (const char *role)
+{
+  const char *value = safeguard_reporter_understand (role);
+
+  for (guint i = 0; i < G_N_ELEMENTS (reporters); i++)
+    if (value == reporters[i].value)
+      return TRUE;
+
+  return FALSE;
 }
 
 SafeguardAudience

@@ -92,6 +92,38 @@ safeguard_ruling_ask_to_confirm (SafeguardRuling *self, GPtrArray *out)
     }
 }
 
+/* @findings may be NULL. */
+static gboolean
+has_finding (const GPtrArray *findings, SafeguardFinding *finding)
+{
+  for (guint i = 0; findings != NULL && i < findings->len; i++)
+    if (g_str_equal (safeguard_finding_get_message (g_ptr_array_index (findings, i)),
+                     safeguard_finding_get_message (finding)))
+      return TRUE;
+
+  return FALSE;
+}
+
+void
+safeguard_findings_mark_unconfirmed (GPtrArray *findings, const GPtrArray *confirmed)
+{
+  g_autoptr (GPtrArray) hidden = g_ptr_array_new ();
+
+  /* Advice to find something out is overtaken by the note. */
+  for (guint i = 0; confirmed != NULL && i < confirmed->len; i++)
+    {
+      SafeguardFinding *finding = g_ptr_array_index (confirmed, i);
+
+      if (safeguard_finding_get_severity (finding) >= SAFEGUARD_FINDING_SEVERITY_BREACH
+          && !has_finding (findings, finding))
+        g_ptr_array_add (hidden, g_object_ref (finding));
+    }
+  for (guint i = 0; i < findings->len; i++)
+    if (!has_finding (confirmed, g_ptr_array_index (findings, i)))
+      safeguard_finding_make_provisional (g_ptr_array_index (findings, i));
+  g_ptr_array_extend (findings, hidden, NULL, NULL);
+}
+
 void
 safeguard_summary_word_emergency (SafeguardSummaryParts *self,
                                   const SafeguardNotes *notes,
@@ -164,4 +196,33 @@ safeguard_summary_depend_on_notes (SafeguardSummaryParts *self,
                                           advice != NULL ? advice : own, (char *)NULL);
   if (self->brief == NULL)
     self->brief = safeguard_summary_shorten (headline);
+}
+
+void
+safeguard_summary_add_in_any_case (SafeguardSummaryParts *self,
+                                   const char *headline,
+                                   SafeguardUrgency urgency)
+{
+  if (urgency >= SAFEGUARD_URGENCY_BY)
+    g_ptr_array_add (self->notices, safeguard_phrase_fill ("note-in-any-case", "headline", headline,
+                                                           (char *)NULL));
+}
+
+/* What the confirmed facts call for is never made conditional. */
+void
+safeguard_ruling_summarise_assumed (SafeguardRuling *self, SafeguardSummaryParts *out)
+{
+  g_autoptr (SafeguardSummary) confirmed
+      = self->baseline != NULL ? safeguard_ruling_get_summary (self->baseline) : NULL;
+  const char *headline = confirmed != NULL ? safeguard_summary_get_headline (confirmed) : NULL;
+
+  out->provisional = TRUE;
+  if (out->danger || g_strcmp0 (headline, out->headline) != 0)
+    safeguard_summary_depend_on_notes (out, self->notes, NULL);
+  if (out->conditional && confirmed != NULL)
+    safeguard_summary_add_in_any_case (out, headline, safeguard_summary_get_urgency (confirmed));
+  if (safeguard_notes_implicate_family (self->notes)
+      && out->tell_family != SAFEGUARD_TELL_FAMILY_NOT_FIRST)
+    safeguard_summary_set_family (out, safeguard_phrase ("note-family-agree"),
+                                  SAFEGUARD_TELL_FAMILY_NOT_FIRST);
 }

@@ -21,6 +21,7 @@ struct _SafeguardRuling
   SafeguardNotes *notes;     /* settled; NULL if the record has no note */
   gboolean assumes;          /* the whole result assumes that the notes were read correctly */
   SafeguardFacts *confirmed; /* the facts before safeguard_ruling_assume_notes() added to them */
+  SafeguardRuling *baseline; /* the result of those facts alone; NULL if there is none */
 
   /* What it says, of which each is NULL until somebody asks. Threads that ask at once may each work
    * it out, alike; the first list stays, so there is no lock. */
@@ -95,6 +96,15 @@ void safeguard_ruling_write_first_screen (SafeguardRuling *self, SafeguardJson *
  * they suggest to @facts. The findings and the summary then say that they are not confirmed. */
 void
 safeguard_ruling_assume_notes (SafeguardRuling *self, SafeguardCase *record, SafeguardFacts *facts);
+/* Marks each of @findings that the @confirmed facts do not give as provisional, and adds the
+ * confirmed duties and breaches that a suggestion has hidden. @confirmed may be NULL. */
+void safeguard_findings_mark_unconfirmed (GPtrArray *findings, const GPtrArray *confirmed);
+/* Rewords the summary of a result that assumes its notes. */
+void safeguard_ruling_summarise_assumed (SafeguardRuling *self, SafeguardSummaryParts *out);
+/* Adds the headline of the confirmed facts below a conditional one, if it has a date. */
+void safeguard_summary_add_in_any_case (SafeguardSummaryParts *self,
+                                        const char *headline,
+                                        SafeguardUrgency urgency);
 /* Writes the member "suggested", if the record has a note. */
 void safeguard_ruling_write_suggestions (SafeguardRuling *self, SafeguardJson *builder);
 /* Adds a question for each suggestion that is waiting to be checked, unless @out has one. */

@@ -388,7 +388,7 @@ safeguard_ruling_get_summary (SafeguardRuling *self)
   if (self->notes != NULL && safeguard_notes_has_pending (self->notes))
     parts.provisional = TRUE;
   if (self->assumes)
-    safeguard_summary_depend_on_notes (&parts, self->notes, NULL);
+    safeguard_ruling_summarise_assumed (self, &parts);
   add_sooner (self, &parts);
   add_edition (&parts, self->layers);
   g_clear_object (&parts.limits);

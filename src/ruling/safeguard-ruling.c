@@ -39,6 +39,7 @@ safeguard_ruling_finalize (GObject *object)
   g_clear_pointer (&self->by_newest, g_free);
   g_clear_pointer (&self->notes, safeguard_notes_free);
   g_clear_pointer (&self->confirmed, safeguard_facts_free);
+  g_clear_object (&self->baseline);
   g_clear_object (&self->clocks);
   g_clear_object (&self->own_findings);
   g_clear_object (&self->findings);
@@ -318,8 +319,10 @@ make_own_findings (SafeguardRuling *self)
 {
   GPtrArray *findings = collect (self, SAFEGUARD_RULING_GET_CLASS (self)->add_findings);
 
-  for (guint i = 0; self->assumes && i < findings->len; i++)
-    safeguard_finding_make_provisional (g_ptr_array_index (findings, i));
+  if (self->assumes)
+    safeguard_findings_mark_unconfirmed (
+        findings,
+        self->baseline != NULL ? safeguard_ruling_peek_own_findings (self->baseline) : NULL);
 
   return findings;
 }

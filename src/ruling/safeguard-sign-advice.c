@@ -179,6 +179,19 @@ add_step (const SafeguardNode *step,
   place->next = MAX (place->next, position) + 1;
 }
 
+/* Advice about the family never becomes less cautious, and an emergency does not cancel caution. */
+static gboolean
+replaces_family (const Advice *advice, const SafeguardSummaryParts *out)
+{
+  if (advice->family == NULL)
+    return FALSE;
+  if (advice->tell_family == SAFEGUARD_TELL_FAMILY_NOT_STATED)
+    return advice->always || !out->danger;
+
+  return advice->tell_family >= out->tell_family
+         && (advice->always || !out->danger || advice->tell_family > SAFEGUARD_TELL_FAMILY_YES);
+}
+
 void
 safeguard_sign_advice_give (const SafeguardSignAdvice *self,
                             const SafeguardFacts *facts,
@@ -196,9 +209,9 @@ safeguard_sign_advice_give (const SafeguardSignAdvice *self,
     {
       const Advice *advice = &g_array_index (self->list, Advice, i);
 
-      if ((out->danger && !advice->always) || !safeguard_table_is_met (advice->when, facts))
+      if (!safeguard_table_is_met (advice->when, facts))
         continue;
-      if (advice->family != NULL && !said)
+      if (!said && replaces_family (advice, out))
         {
           safeguard_summary_set_family (out, advice->family, advice->tell_family);
           said = TRUE;

@@ -400,7 +400,8 @@ safeguard_summary_get_urgency (SafeguardSummary *self)
  * @self: a summary
  *
  * Gets the response to a concern for a child. Use it to sort or route answers,
- * rather than searching the headline. For an answer on another subject it is
+ * rather than searching the headline. An incident that needs action at once
+ * is %SAFEGUARD_ACTION_REFER_NOW. On other subjects it is
  * %SAFEGUARD_ACTION_NONE, unless a child is in danger.
  *
  * Returns: the action

@@ -11,6 +11,7 @@ struct _SafeguardConcern
   SafeguardThresholds *thresholds;
   GPtrArray *judgements;
   GPtrArray *not_understood; /* what the record also said, as people are told of it */
+  const char *reporter;      /* a static role that the policy has no value for, or NULL */
 };
 
 struct _SafeguardConcernClass

@@ -40,6 +40,7 @@ safeguard_concern_copy_as_known (SafeguardRecord *record, GDateTime *known)
   SafeguardMoment limit = safeguard_moment_from_date_time (known);
 
   safeguard_case_copy_facts (SAFEGUARD_CASE (copy), SAFEGUARD_CASE (self));
+  copy->reporter = self->reporter;
   for (guint i = 0; i < self->not_understood->len; i++)
     safeguard_concern_add_not_understood (copy, g_ptr_array_index (self->not_understood, i));
   for (guint i = 0; i < self->judgements->len; i++)

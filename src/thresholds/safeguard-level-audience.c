@@ -81,7 +81,14 @@ safeguard_summary_advise_second_opinion (SafeguardSummaryParts *out)
                              : "summary-talk-to-lead";
 
   out->urgency = MAX (out->urgency, SAFEGUARD_URGENCY_TODAY);
-  safeguard_summary_set_headline (out, headline, NULL);
+  /* A child in need keeps their own headline, such as finding a bed for tonight. */
+  if (out->action == SAFEGUARD_ACTION_CHILD_IN_NEED)
+    g_ptr_array_insert (out->notices, 0, g_strconcat (safeguard_phrase (headline), ".", NULL));
+  else
+    {
+      safeguard_summary_set_headline (out, headline, NULL);
+      out->conditional = FALSE;
+    }
   g_ptr_array_insert (out->notices, 0, g_strdup (safeguard_phrase ("summary-set-aside")));
 }
 

@@ -33,6 +33,24 @@ find_hint (SafeguardLevelRuling *self)
   return hint;
 }
 
+static gboolean
+states_a_sign (SafeguardLevelRuling *self)
+{
+  const SafeguardSigns *signs = safeguard_duties_peek_signs (self->thresholds->duties);
+
+  for (guint i = 0; self->assumed != NULL && i < self->assumed->suggestions->len; i++)
+    {
+      const SafeguardSuggestion *one = g_ptr_array_index (self->assumed->suggestions, i);
+      int fact = safeguard_vocabulary_find (self->thresholds->vocabulary, one->fact);
+
+      if (one->said == SAFEGUARD_MENTION_STATED && one->state != SAFEGUARD_SUGGESTION_STATE_REJECTED
+          && fact != SAFEGUARD_NO_FACT && safeguard_signs_has (signs, (guint)fact))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 SafeguardDuty *
 safeguard_level_ruling_take_hint (SafeguardLevelRuling *self)
 {
@@ -52,6 +70,11 @@ safeguard_level_ruling_take_hint (SafeguardLevelRuling *self)
       self->harm.sign = TRUE;
       self->harm.weighed = FALSE;
     }
+  /* A "no" to harm may be older than the note. A recorded decision has a date, and so still counts.
+   */
+  if (self->harm.answer == SAFEGUARD_ANSWER_NO && self->harm.sign
+      && (hint >= SAFEGUARD_LEADS_TO_SIGN || states_a_sign (self)))
+    self->harm.answer = SAFEGUARD_ANSWER_UNDETERMINED;
 
   return safeguard_duties_find (self->thresholds->duties, duties[hint]);
 }
@@ -156,8 +179,10 @@ word_referral (SafeguardLevelRuling *cautious, const SafeguardSummaryParts *out)
   static const char *const of_harm[] = {SAFEGUARD_DUTY_ENQUIRIES, SAFEGUARD_DUTY_SUSPECTED_HARM,
                                         SAFEGUARD_DUTY_POSSIBLE_HARM, NULL};
 
-  if (cautious->duty == NULL || out->audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER
-      || !g_strv_contains (of_harm, safeguard_duty_get_id (cautious->duty)))
+  if (out->action < SAFEGUARD_ACTION_REFER_TODAY
+      || out->audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER
+      || (cautious->duty != NULL
+          && !g_strv_contains (of_harm, safeguard_duty_get_id (cautious->duty))))
     return NULL;
   for (guint i = 0; i < g_list_model_get_n_items (cautious->also_owed); i++)
     if (safeguard_duty_peek_urgency (safeguard_list_peek (cautious->also_owed, i))
@@ -209,10 +234,31 @@ advise_on_family (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
       g_auto (GStrv) signs = safeguard_signs_list (
           safeguard_duties_peek_signs (self->thresholds->duties), self->cautious->facts);
 
-      if (signs[0] == NULL)
+      SafeguardDuty *duty = self->cautious->duty;
+
+      /* The general advice for danger is too cautious for an illness or an accident. */
+      if (signs[0] == NULL && duty != NULL
+          && g_strcmp0 (out->family, safeguard_duty_peek_texts (duty)->family) == 0)
         safeguard_summary_set_family (out, safeguard_phrase ("note-family-medical"),
                                       SAFEGUARD_TELL_FAMILY_YES);
     }
+}
+
+/* A referral that the confirmed facts already call for is never made conditional. */
+static void
+word_raised (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
+{
+  if (self->action >= SAFEGUARD_ACTION_REFER_TODAY || out->action <= SAFEGUARD_ACTION_RECORD)
+    return;
+  safeguard_summary_depend_on_notes (out, SAFEGUARD_RULING (self)->notes,
+                                     word_referral (self->cautious, out));
+
+  const char *headline = self->action == SAFEGUARD_ACTION_CHILD_IN_NEED && self->duty != NULL
+                             ? safeguard_duty_peek_texts (self->duty)->headline
+                             : NULL;
+
+  if (headline != NULL)
+    safeguard_summary_add_in_any_case (out, headline, safeguard_duty_peek_urgency (self->duty));
 }
 
 void
@@ -221,17 +267,19 @@ safeguard_level_ruling_summarise_notes (SafeguardLevelRuling *self, SafeguardSum
   const SafeguardNotes *notes = SAFEGUARD_RULING (self)->notes;
   gboolean raised = is_raised (self);
 
-  out->provisional = raised || self->duty == NULL;
+  out->provisional = raised || self->duty == NULL || !notes->is_understood;
   if (raised || out->action == SAFEGUARD_ACTION_RECORD)
     {
       g_free (out->why);
       out->why = say_why (self);
     }
+  if (!notes->is_understood && out->action > SAFEGUARD_ACTION_RECORD && !out->danger)
+    safeguard_summary_add_notice (out, safeguard_phrase ("summary-record-unread"));
+  if (out->danger)
+    safeguard_summary_word_emergency (out, notes, !raised || notes->traits.is_plain_danger);
+  else if (raised)
+    word_raised (self, out);
   if (notes->is_set_aside && out->action < SAFEGUARD_ACTION_REFER_TODAY)
     safeguard_summary_advise_second_opinion (out);
-  else if (out->danger)
-    safeguard_summary_word_emergency (out, notes, !raised || notes->traits.is_plain_danger);
-  else if (raised && out->action > SAFEGUARD_ACTION_RECORD)
-    safeguard_summary_depend_on_notes (out, notes, word_referral (self->cautious, out));
   advise_on_family (self, out);
 }

@@ -104,43 +104,21 @@ add_owed (SafeguardLevelRuling *self, GPtrArray *out)
     add_duty (self, safeguard_list_peek (self->also_owed, i), out);
 }
 
-static SafeguardFinding *
-find_same (const GPtrArray *findings, SafeguardFinding *finding)
-{
-  for (guint i = 0; i < findings->len; i++)
-    if (g_str_equal (safeguard_finding_get_message (g_ptr_array_index (findings, i)),
-                     safeguard_finding_get_message (finding)))
-      return g_ptr_array_index (findings, i);
-
-  return NULL;
-}
-
 /* Danger and duties come from the cautious result. A finding is verified only if the confirmed
- * facts give it too. */
+ * facts give it too. These are the first findings, so @out is empty. */
 static void
 add_advice (SafeguardLevelRuling *self, GPtrArray *out)
 {
-  g_autoptr (GPtrArray) confirmed
-      = self->cautious != NULL ? g_ptr_array_new_with_free_func (g_object_unref) : NULL;
-
-  add_danger (self, confirmed != NULL ? confirmed : out);
-  add_owed (self, confirmed != NULL ? confirmed : out);
-  if (confirmed == NULL)
+  add_danger (safeguard_level_ruling_peek_advice (self), out);
+  add_owed (safeguard_level_ruling_peek_advice (self), out);
+  if (self->cautious == NULL)
     return;
 
-  g_autoptr (GPtrArray) cautious = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoptr (GPtrArray) confirmed = g_ptr_array_new_with_free_func (g_object_unref);
 
-  add_danger (self->cautious, cautious);
-  add_owed (self->cautious, cautious);
-  for (guint i = 0; i < cautious->len; i++)
-    {
-      SafeguardFinding *finding = g_ptr_array_index (cautious, i);
-      SafeguardFinding *same = find_same (confirmed, finding);
-
-      if (same == NULL)
-        safeguard_finding_make_provisional (finding);
-      add (out, g_object_ref (same != NULL ? same : finding));
-    }
+  add_danger (self, confirmed);
+  add_owed (self, confirmed);
+  safeguard_findings_mark_unconfirmed (out, confirmed);
 }
 
 /* What the level rests on; where harm that is likely raised it, that. */

@@ -23,6 +23,7 @@ struct _SafeguardLevelRuling
   char **not_understood;     /* what else the record said, as people are told of it */
   SafeguardLevel *points_to; /* borrowed; NULL: what is known points to none */
   gboolean held_back;        /* a low level is not told before harm is asked */
+  const char *reporter;      /* as in SafeguardConcern */
   SafeguardAction action;    /* the response that the duty calls for */
 
   /* A concern with a note is assessed twice. This result uses only confirmed facts, and gives the

@@ -217,6 +217,7 @@ begin (SafeguardThresholds *thresholds,
   safeguard_ruling_set_up (SAFEGUARD_RULING (self), thresholds->layers, at);
   self->thresholds = g_object_ref (thresholds);
   self->facts = facts;
+  self->reporter = concern->reporter;
   self->match = g_malloc (safeguard_table_get_match_size (thresholds->table));
   safeguard_level_ruling_add_dated_signs (self, concern);
 
@@ -334,7 +335,7 @@ find_reporter (SafeguardLevelRuling *self)
   return fact != NULL && fact->type == SAFEGUARD_FACT_CHOICE
                  && safeguard_facts_get_value (self->facts, (guint)thresholds->reporter, &value)
              ? fact->values[value]
-             : NULL;
+             : self->reporter;
 }
 
 SafeguardAudience

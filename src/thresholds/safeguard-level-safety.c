@@ -371,6 +371,9 @@ find_action (SafeguardLevelRuling *self, SafeguardDuty *duty)
 
   if (self->harm.danger == SAFEGUARD_ANSWER_YES)
     return SAFEGUARD_ACTION_EMERGENCY;
+  /* The first packs have no duty for a sign of harm. */
+  if (self->harm.sign && self->harm.answer == SAFEGUARD_ANSWER_UNDETERMINED)
+    action = MAX (action, SAFEGUARD_ACTION_REFER_TODAY);
 
   return is_open || self->assumed != NULL ? MAX (action, SAFEGUARD_ACTION_RECORD) : action;
 }
@@ -550,10 +553,9 @@ safeguard_level_ruling_judge_safety (SafeguardLevelRuling *self, SafeguardConcer
                                               decided);
   if (self->harm.answer == SAFEGUARD_ANSWER_NO && only_family_decided (self, concern))
     self->harm.answer = SAFEGUARD_ANSWER_UNDETERMINED;
-  /* A "no" to harm may be older than a note that calls for a referral. */
+  /* A note can reopen the question of harm. */
   if (self->harm.answer == SAFEGUARD_ANSWER_NO && self->cautious != NULL
-      && self->cautious->action >= SAFEGUARD_ACTION_REFER_TODAY
-      && safeguard_notes_has_pending (SAFEGUARD_RULING (self)->notes))
+      && self->cautious->harm.answer != SAFEGUARD_ANSWER_NO)
     self->harm.answer = SAFEGUARD_ANSWER_UNDETERMINED;
   named
       = safeguard_duties_pick (thresholds->duties, named, safeguard_level_ruling_take_hint (self));

@@ -280,6 +280,16 @@ keeps_to_decision (SafeguardLevelRuling *self)
   return self->harm.weighed && self->ended != NULL;
 }
 
+/* Packs before 1.3 ask for an ambulance in their headline, but have no `emergency-service`. */
+static gboolean
+has_overdose (SafeguardLevelRuling *self)
+{
+  int fact = safeguard_vocabulary_find (safeguard_facts_get_vocabulary (self->in_law), "overdose");
+
+  return fact != SAFEGUARD_NO_FACT
+         && safeguard_facts_get_flag (self->in_law, (guint)fact) == SAFEGUARD_TRUTH_PRESENT;
+}
+
 /* How soon, and the answer in a line. */
 static void
 say_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
@@ -302,7 +312,7 @@ say_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
   const SafeguardDutyTexts *texts = safeguard_duty_peek_texts (self->duty);
 
   out->urgency = safeguard_duty_peek_urgency (self->duty);
-  out->service = texts->service;
+  out->service = has_overdose (self) ? SAFEGUARD_EMERGENCY_SERVICE_AMBULANCE : texts->service;
   if (safeguard_level_ruling_asks_before_low (self))
     {
       /* The writer of a note has already said what is going on. */

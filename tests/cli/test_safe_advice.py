@@ -195,6 +195,66 @@ class Suggestions(AdviceTest):
         self.assertNotIn('domestic-abuse', stated(self.ask('He says his mum hits him')))
 
 
+class ConfirmedFacts(AdviceTest):
+    """A note adds to the confirmed facts. It does not weaken them, and it does not become one."""
+
+    LENIENT = {'leave-out-unknown': True}
+
+    def test_a_rejection_is_not_a_report_of_danger(self):
+        for fact in ('immediate-danger', 'overdose'):
+            answer = self.ask('neglect', rejected=[fact], hair='red', options=self.LENIENT)
+            self.assertEqual(answer['summary']['action'], 'refer-today')
+            self.assertNotIn('danger', self.ask('neglect', rejected=[fact], hair='red'))
+
+    def test_input_that_is_left_out_does_not_confirm_danger(self):
+        for record in ({'present': ['the baby is not breathing'], 'hair': 'red'},
+                       {'present': ['in danger'], 'facts': {'age': 'tall'}},
+                       {'remarks': ['the baby is not breathing']}):
+            answer, = self.ask_all([record], **self.LENIENT)
+            self.assertEqual((answer['summary']['danger'], answer['summary']['provisional']), (True, True))
+            self.assertFalse([one for one in answer['findings'] if one['severity'] == 'duty' and one['verified']])
+
+    def test_an_earlier_no_to_harm_does_not_lower_a_note(self):
+        safe = ['immediate-danger', 'likely-significant-harm', 'significant-harm']
+        for confirmed in ((), ('neglect',)):
+            answer = self.ask('no food in the house', *confirmed, absent=safe)
+            self.assertEqual((answer['summary']['action'], answer['result']['harm']), ('refer-today', 'undetermined'))
+
+    def test_a_confirmed_referral_is_not_conditional(self):
+        summary = self.ask('neglect', 'she told me that her dad hits her with a belt')['summary']
+        self.assertEqual((summary['provisional'], summary['conditional']), (True, False))
+
+    def test_an_unread_note_is_mentioned(self):
+        plain, noted = self.ask('neglect'), self.ask('neglect', 'Zorblat quenched the frimble twice over')
+        self.assertTrue(noted['summary']['provisional'])
+        self.assertGreater(len(noted['summary']['notices']), len(plain['summary']['notices']))
+
+    def test_an_emergency_keeps_the_caution_about_the_family(self):
+        for fact, family in (('domestic-abuse', 'victim-only'), ('allegation-against-staff', 'not-first'),
+                             ('homeless-at-16-or-17', 'not-first')):
+            self.assertEqual(self.ask(fact, 'overdose')['summary']['tell_family'], family)
+
+    def test_a_note_does_not_weaken_an_incident(self):
+        facts = ('child-died', 'abuse-or-neglect-known-or-suspected', 'in-area')
+        for present in (facts, facts[::2]):
+            plain = self.ask(*present, verb='incident', aware='2026-12-14T10:00')
+            for note in ('it was an expected death', 'he was being bullied at school'):
+                with self.subTest(present=present, note=note):
+                    noted = self.ask(*present, note, verb='incident', aware='2026-12-14T10:00')
+                    self.assertTrue(stated(noted))
+                    self.assertEqual(noted['summary']['headline'], plain['summary']['headline'])
+                    self.assertEqual(noted['summary']['action'], 'refer-now')
+                    self.assertEqual(noted['findings'], plain['findings'])
+
+    def test_pinned_packs(self):
+        def summary(version, *arguments):
+            return self.answer('assess', '--policy', 'england', '--packs-version', version, *arguments)['summary']
+
+        self.assertEqual(summary('2026.12.26', 'took 20 paracetamol')['emergency_service'], 'ambulance')
+        for version in ('2026.12.23', '2026.12.26'):
+            self.assertEqual(summary(version, '--as', 'social-worker', 'no food in the house')['action'], 'refer-today')
+
+
 class Reporters(AdviceTest):
     def ask_about_everything(self, reporter, at='2026-12-15T10:00'):
         records = [[fact] for fact in national_facts('england-duties') if fact not in ('age', 'reporter')]

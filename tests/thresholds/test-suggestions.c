@@ -269,7 +269,10 @@ test_rejecting_everything (Fixture *fixture, gconstpointer data)
       g_assert_cmpint (safeguard_summary_get_urgency (summary), ==, SAFEGUARD_URGENCY_TODAY);
       g_assert_cmpint (safeguard_summary_get_action (summary), >=, SAFEGUARD_ACTION_RECORD);
       g_assert_cmpint (safeguard_summary_get_action (summary), <, SAFEGUARD_ACTION_REFER_TODAY);
-      g_assert_nonnull (strstr (safeguard_summary_get_headline (summary), "safeguarding lead"));
+
+      g_autofree char *text = safeguard_summary_to_text (summary);
+
+      g_assert_nonnull (strstr (text, "Talk to your safeguarding lead today"));
       n_serious++;
     }
   g_assert_cmpuint (n_serious, >, 100);
