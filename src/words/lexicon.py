@@ -10,12 +10,16 @@ frames.txt     fact: pattern               elements that follow each other, smal
     word       that word                   ~word    any form of that verb or noun
     CLASS      one of a class              a|B      one of these
     element?   may be missing              ..       up to five words between, within the sentence
-    &          both sides in one sentence, in any order; && anywhere in the text
+    &          both sides near each other in one sentence, in any order; && anywhere in the text
+    & !element the frame does not count if the element is in the sentence; && ! if it is anywhere in the text
     =          first: nothing else is in the text but small words and persons; for a sign of harm,
                nothing else in that item of a list
     fact!      no denial or doubt weakens it, and no date but LONG-AGO in the same clause
-    ?fact      the words deny, date or doubt the fact by themselves
-phrases.txt    fact: phrase, phrase ...    in any order, with any ending, and hardly anything beside them
+    ?fact      the words date or doubt the fact by themselves
+    -fact      the words deny the fact by themselves
+    ??fact     the words explain the fact away: every mention of it in the text is doubted
+    fact fact  one pattern for several facts
+phrases.txt    fact: phrase, phrase ...    in any order, with any ending, and hardly anything beside them; also ?fact, -fact
 codes.txt      codes of records and short words; it says itself how it is read
 points.txt     sign concern grave danger need   small signs of a text as a whole, added up
 spelling.txt   typed = meant
@@ -34,7 +38,7 @@ from collections.abc import Iterable, Iterator
 VOWELS = 'aeiou'
 # What the reader asks for by name, in the order of its enumeration.
 KNOWN = ('SKIP', 'ALONE', 'DENIAL', 'NO-DENIAL', 'PAST', 'DOUBT', 'RETRACTED', 'NOW', 'AGAIN', 'RECENT', 'TALE',
-         'LONG-AGO', 'NO-CHILDREN', 'THEN', 'NUMBER')
+         'LONG-AGO', 'NO-CHILDREN', 'THEN', 'NUMBER', 'EARLIER', 'ONGOING')
 SAID = ('present', 'denied', 'past', 'doubted', 'doubtful', 'told')
 SHORT_FORMS_OF_NOT = ('isnt', 'arent', 'wasnt', 'werent')
 MOST_ELEMENTS = 12  # as SAFEGUARD_MOST_ELEMENTS
@@ -99,6 +103,12 @@ def numbers_for(words: list[str]) -> tuple[int, int]:
     return 0, 0
 
 
+def flags_of(fact: str) -> int:
+    """The SAFEGUARD_FRAME flags that the markers around a fact stand for."""
+    return (fact.endswith('!') | fact.startswith(('?', '-')) << 1 | fact.startswith('-') << 3
+            | fact.startswith('??') << 4)
+
+
 class Codes:
     """codes.txt: lists of codes by name, the codes of each fact, and short words with two meanings."""
 
@@ -133,11 +143,13 @@ class Lists:
         self.codes = Codes(list(self.lines('codes.txt')))
         self.read_classes()
         self.n_classes = len(self.labels)
-        self.elements: list[tuple[list[int], bool, bool]] = []
+        self.elements: list[tuple[list[int], int]] = []
         self.parts: list[tuple[int, int]] = []
         self.frames: list[tuple[int, int, int, int]] = []
         for line in itertools.chain(self.lines('frames.txt'), self.lines('incidents.txt'), self.frames_of_codes()):
-            self.read_frame(*(part.strip() for part in line.split(':', 1)))
+            facts, pattern = line.split(':', 1)
+            for fact in facts.split():
+                self.read_frame(fact, pattern.strip())
         self.add_short_forms()
         skip, now = self.labels['SKIP'], self.labels['NOW']
         small = {words[0] for words, labels in self.members.items()
@@ -152,8 +164,7 @@ class Lists:
                 # "being attacked" says more than "attacked".
                 stems = sorted(telling if len(telling) > 1 else {stem(word) for word in words})
                 if stems:
-                    self.phrases.append((self.fact[fact.strip('?! ')], int(fact.startswith('?')), numbers_for(words),
-                                         stems))
+                    self.phrases.append((self.fact[fact.strip('?-! ')], flags_of(fact), numbers_for(words), stems))
         self.points = {sign: tuple(map(int, numbers)) for sign, *numbers in map(str.split, self.lines('points.txt'))}
 
     def take_signs_of(self, notes: pathlib.Path) -> None:
@@ -234,20 +245,22 @@ class Lists:
 
     def read_frame(self, fact: str, pattern: str) -> None:
         first = len(self.parts)
-        flags = fact.endswith('!') | fact.startswith('?') << 1 | pattern.startswith('=') << 2 | ('&&' in pattern) << 3
-        for part in re.split(' &&? ', pattern.lstrip('= ')):
+        flags = flags_of(fact) | pattern.startswith('=') << 2
+        for part in re.split(' &(?=[ &])', pattern.lstrip('= ')):
             begin, gap = len(self.elements), False
-            for item in part.split():
+            of_part = part.startswith('&') << 2 | part.lstrip('& ').startswith('!') << 3
+            for item in part.lstrip('& !').split():
                 if item == '..':
                     gap = True
                     continue
                 names = [name for name in item.rstrip('?').strip('|').split('|') if name]
-                self.elements.append(([self.label_of(name, pattern) for name in names], gap, item.endswith('?')))
+                self.elements.append(([self.label_of(name, pattern) for name in names],
+                                      gap | item.endswith('?') << 1 | of_part))
                 gap = False
             self.parts.append((begin, len(self.elements)))
         if len(self.elements) - self.parts[first][0] > MOST_ELEMENTS:
             raise SystemExit(f'more than {MOST_ELEMENTS} elements in: {pattern}')
-        self.frames.append((self.fact[fact.strip('?!')], int(flags), first, len(self.parts)))
+        self.frames.append((self.fact[fact.strip('?-!')], int(flags), first, len(self.parts)))
 
     def label_of(self, name: str, pattern: str) -> int:
         if name.startswith('~'):
@@ -296,9 +309,9 @@ def tables(lists: Lists) -> Iterator[str]:
             led[label].append(place)
     yield from texts('words', words)
     yield from groups('members', begun)
-    yield from groups('labels', [labels for labels, _, _ in lists.elements])
+    yield from groups('labels', [labels for labels, _ in lists.elements])
     yield from groups('frames', led)
-    yield from numbers('guint8', 'element_flags', (gap | optional << 1 for _, gap, optional in lists.elements))
+    yield from numbers('guint8', 'element_flags', (flags for _, flags in lists.elements))
     yield from numbers('guint16', 'part_from', [begin for begin, _ in lists.parts] + [len(lists.elements)])
     yield from numbers('guint8', 'frame_meaning', (fact for fact, *_ in lists.frames))
     yield from numbers('guint8', 'frame_flags', (flags for _, flags, _, _ in lists.frames))
@@ -313,7 +326,7 @@ def tables(lists: Lists) -> Iterator[str]:
     yield from groups('phrases', hung)
     yield from groups('phrase_stems', [[its_number[part] for part in parts] for *_, parts in lists.phrases])
     yield from numbers('guint8', 'phrase_meaning', (fact for fact, *_ in lists.phrases))
-    yield from numbers('guint8', 'phrase_asks', (asks for _, asks, *_ in lists.phrases))
+    yield from numbers('guint8', 'phrase_flags', (flags for _, flags, *_ in lists.phrases))
     yield from numbers('guint16', 'phrase_numbers', (end for _, _, ends, _ in lists.phrases for end in ends))
 
     yield from numbers('gint8', 'points',
@@ -340,7 +353,7 @@ def tables(lists: Lists) -> Iterator[str]:
                  'phrases', 'phrase_stems'):
         yield f'  .{name} = {name.upper()},'
     for name in ('element_flags', 'part_from', 'frame_meaning', 'frame_flags', 'frame_from', 'phrase_meaning',
-                 'phrase_asks', 'phrase_numbers', 'points', 'first_sign', 'pairs', 'meanings'):
+                 'phrase_flags', 'phrase_numbers', 'points', 'first_sign', 'pairs', 'meanings'):
         yield f'  .{name} = {name},'
     yield f'  .n_classes = {lists.n_classes}, .n_frames = {len(lists.frames)}, .n_phrases = {len(lists.phrases)},'
     yield f'  .n_meanings = {len(lists.facts)},'

@@ -37,20 +37,25 @@ typedef enum
   SAFEGUARD_CLASS_NO_CHILDREN,
   SAFEGUARD_CLASS_THEN, /* what was denied before it is another matter */
   SAFEGUARD_CLASS_NUMBER,
+  SAFEGUARD_CLASS_EARLIER, /* too long ago for the danger to be immediate */
+  SAFEGUARD_CLASS_ONGOING, /* the danger has not ended */
 } SafeguardWordClass;
 
 enum
 {
   SAFEGUARD_ELEMENT_AFTER_A_GAP = 1,
   SAFEGUARD_ELEMENT_OPTIONAL = 2,
+  SAFEGUARD_ELEMENT_ANYWHERE = 4, /* its part may be in any sentence of the text */
+  SAFEGUARD_ELEMENT_ABSENT = 8,   /* its part must not be found */
 };
 
 enum
 {
-  SAFEGUARD_FRAME_STRONG = 1, /* no denial or doubt weakens it */
-  SAFEGUARD_FRAME_ASKS = 2,   /* its words doubt what they name */
-  SAFEGUARD_FRAME_ALONE = 4,  /* hardly anything else is in the text */
-  SAFEGUARD_FRAME_WIDE = 8,   /* its parts stand anywhere in the text, not in one sentence */
+  SAFEGUARD_FRAME_STRONG = 1,    /* no denial or doubt weakens it */
+  SAFEGUARD_FRAME_ASKS = 2,      /* its words doubt what they name */
+  SAFEGUARD_FRAME_ALONE = 4,     /* hardly anything else is in the text */
+  SAFEGUARD_FRAME_DENIES = 8,    /* its words deny what they name */
+  SAFEGUARD_FRAME_EXPLAINS = 16, /* its words put every mention of the meaning in doubt */
 };
 
 /* The small signs of a text, kind after kind, as lexicon.py numbers them. */
@@ -92,7 +97,7 @@ typedef struct
   const guint16 *part_from; /* elements */
   const guint8 *frame_meaning, *frame_flags;
   const guint16 *frame_from; /* parts */
-  const guint8 *phrase_meaning, *phrase_asks;
+  const guint8 *phrase_meaning, *phrase_flags;
   /* Two for each phrase: the least and the most that its number may be. Zero: any. */
   const guint16 *phrase_numbers;
   const gint8 *points;     /* SAFEGUARD_N_POINTS for each sign */
@@ -142,9 +147,10 @@ typedef struct
   GArray *labelled; /* of SafeguardLabelled */
   const char *text; /* as it was typed; borrowed */
   GString *letters;
-  gboolean is_part;     /* the letters are those of a longer text */
-  guint n_written;      /* words between blanks, as people count them */
-  gboolean is_ordinary; /* something ordinary was found in it */
+  gboolean is_part;                    /* the letters are those of a longer text */
+  guint n_written;                     /* words between blanks, as people count them */
+  gboolean is_ordinary;                /* something ordinary was found in it */
+  guint8 is_explained[G_MAXUINT8 + 1]; /* for each meaning: the whole text explains it away */
 } SafeguardWords;
 
 void safeguard_words_init (SafeguardWords *self, const char *text);
@@ -182,7 +188,7 @@ typedef struct
 typedef struct
 {
   guint meaning; /* n_meanings: something ordinary */
-  gboolean strong, asks;
+  gboolean strong, asks, denies, explains;
   gboolean is_alone;  /* it counts only with hardly anything beside it */
   gboolean is_phrase; /* a listed phrase that is all of the text */
   SafeguardSaid said;

@@ -8,7 +8,8 @@
 #define LEX (&safeguard_lexicon)
 /* Words between two elements of a frame that may stand apart. */
 #define GAP 6
-/* So far from each other, in words, the parts of a frame may stand. */
+/* How far apart, in words, the parts of a frame may be: in one sentence, and in the whole text. */
+#define NEAR 8
 #define REACH 100
 /* Other words that may stand beside what has to stand alone. */
 #define SPARE 1
@@ -16,6 +17,11 @@
 #define MOST_OF_PHRASE 8
 /* Of longer texts each sentence is a list by itself. */
 #define MOST_OF_A_LIST 60
+/* In a list, no item has more words that say something. A short text always counts as a list. */
+#define MAX_ITEM_WORDS 4
+#define MAX_SHORT_TEXT 14
+/* One frame is kept for this many clauses, because the text may deny or date some of them. */
+#define MAX_MENTIONS 3
 /* So many words behind what was found may take it back. */
 #define BEHIND 5
 /* So many words before it may deny it. */
@@ -101,14 +107,33 @@ get_item (const SafeguardWords *words, guint at)
   return item;
 }
 
+static gboolean
+is_a_list (const SafeguardWords *words)
+{
+  static const SafeguardRuns nothing = {0};
+  guint n = words->words->len;
+
+  if (n > MOST_OF_A_LIST)
+    return FALSE;
+  for (Span item = {0, 0}; item.to < n && n > MAX_SHORT_TEXT;)
+    {
+      item = get_item (words, item.to);
+      if (stand_in_more (words, item, &nothing, MAX_ITEM_WORDS))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
 /* A sign of harm, or what makes a child one in need, counts as an item of a list as it would alone;
  * but "shooting, tackling" is no emergency. */
 static gboolean
 may_be_an_item (const SafeguardWords *words, guint meaning)
 {
-  return words->words->len <= MOST_OF_A_LIST && meaning < LEX->n_meanings
+  return meaning < LEX->n_meanings
          && (LEX->meanings[meaning].leads_to == SAFEGUARD_LEADS_TO_SIGN
-             || LEX->meanings[meaning].leads_to == SAFEGUARD_LEADS_TO_NEED);
+             || LEX->meanings[meaning].leads_to == SAFEGUARD_LEADS_TO_NEED)
+         && is_a_list (words);
 }
 
 gboolean
@@ -141,16 +166,22 @@ find_part (Search *self, guint part)
 {
   guint from = self->runs.run[0].from, n = self->words->words->len;
   guint sentence = safeguard_words_get (self->words, from)->sentence;
-  gboolean wide = (LEX->frame_flags[self->frame] & SAFEGUARD_FRAME_WIDE) != 0;
+  guint8 flags = LEX->element_flags[LEX->part_from[part]];
+  gboolean wide = (flags & SAFEGUARD_ELEMENT_ANYWHERE) != 0, found = FALSE;
+  gboolean absent = (flags & SAFEGUARD_ELEMENT_ABSENT) != 0;
+  guint reach = wide || absent ? REACH : NEAR, to = self->runs.run[self->runs.n - 1].to;
 
+  /* One sentence cannot show that something is absent from the whole text. */
+  if (wide && absent && self->words->is_part)
+    return FALSE;
   self->part = part;
   self->begun = self->runs.n;
-  for (guint i = from > REACH ? from - REACH : 0; i < MIN (n, from + REACH); i++)
-    if ((wide || safeguard_words_get (self->words, i)->sentence == sentence)
-        && follow (self, LEX->part_from[part], i, TRUE))
-      return TRUE;
+  for (guint i = from > reach ? from - reach : 0; i < MIN (n, MAX (from, to) + reach) && !found;
+       i++)
+    found = (wide || safeguard_words_get (self->words, i)->sentence == sentence)
+            && follow (self, LEX->part_from[part], i, TRUE);
 
-  return FALSE;
+  return found != absent;
 }
 
 /* At the end of a part: TRUE if the search for it is over. All ways of the first part are tried. */
@@ -161,7 +192,8 @@ end_part (Search *self)
   gboolean whole = n > 0;
 
   if (self->part != first)
-    return is_apart (self);
+    return (LEX->element_flags[LEX->part_from[self->part]] & SAFEGUARD_ELEMENT_ABSENT) != 0
+           || is_apart (self);
   for (guint part = first + 1; whole && part < LEX->frame_from[self->frame + 1]; part++)
     whole = find_part (self, part);
   self->part = first;
@@ -208,7 +240,8 @@ take (Search *self, guint element, guint at)
   return FALSE;
 }
 
-/* Small words may stand between two elements, and the end of a sentence may not. */
+/* Small words may stand between two elements. The end of a sentence may not, and a frame does not
+ * skip other words to reach the next clause. */
 static gboolean
 follow (Search *self, guint element, guint at, gboolean first)
 {
@@ -224,7 +257,9 @@ follow (Search *self, guint element, guint at, gboolean first)
     {
       const SafeguardWord *word = safeguard_words_get (self->words, i);
 
-      if (!first && word->pause == SAFEGUARD_PAUSE_END)
+      if (!first
+          && (word->pause == SAFEGUARD_PAUSE_END
+              || (passed > 0 && word->pause != SAFEGUARD_PAUSE_NONE)))
         break;
       if (take (self, element, i))
         return TRUE;
@@ -236,10 +271,21 @@ follow (Search *self, guint element, guint at, gboolean first)
   return (flags & SAFEGUARD_ELEMENT_OPTIONAL) != 0 && follow (self, element + 1, at, first);
 }
 
+static gboolean
+is_in_later_clause (const SafeguardWords *words, const SafeguardRuns *earlier, guint at)
+{
+  for (guint i = earlier->run[0].to; i <= at; i++)
+    if (begins_item (words, i))
+      return TRUE;
+
+  return FALSE;
+}
+
 static void
 find_frames (const SafeguardWords *words, GArray *out)
 {
   g_autofree guint16 *place = g_new0 (guint16, LEX->n_frames); /* in @out, from 1 */
+  g_autofree guint8 *mentions = g_new0 (guint8, LEX->n_frames);
 
   for (guint at = 0; at < words->words->len; at++)
     for (guint i = 0; i < safeguard_words_get (words, at)->n_labels; i++)
@@ -256,16 +302,22 @@ find_frames (const SafeguardWords *words, GArray *out)
             follow (&search, LEX->part_from[search.part], at, TRUE);
             if (search.best.n == 0)
               continue;
-            if (place[frame] == 0)
+            if (place[frame] == 0
+                || (mentions[frame] < MAX_MENTIONS
+                    && is_in_later_clause (
+                        words, &g_array_index (out, SafeguardFound, place[frame] - 1).runs, at)))
               {
                 guint8 flags = LEX->frame_flags[frame];
                 SafeguardFound found = {.meaning = LEX->frame_meaning[frame],
                                         .strong = (flags & SAFEGUARD_FRAME_STRONG) != 0,
                                         .asks = (flags & SAFEGUARD_FRAME_ASKS) != 0,
+                                        .denies = (flags & SAFEGUARD_FRAME_DENIES) != 0,
+                                        .explains = (flags & SAFEGUARD_FRAME_EXPLAINS) != 0,
                                         .is_alone = (flags & SAFEGUARD_FRAME_ALONE) != 0};
 
                 g_array_append_val (out, found);
                 place[frame] = (guint16)out->len;
+                mentions[frame]++;
               }
 
             SafeguardRuns *runs = &g_array_index (out, SafeguardFound, place[frame] - 1).runs;
@@ -318,8 +370,10 @@ has_its_number (const SafeguardWords *words, guint phrase, const SafeguardRuns *
 static void
 try_phrase (const SafeguardWords *words, Span span, guint phrase, GArray *out)
 {
-  SafeguardFound found = {
-      .meaning = LEX->phrase_meaning[phrase], .asks = LEX->phrase_asks[phrase], .is_alone = TRUE};
+  SafeguardFound found = {.meaning = LEX->phrase_meaning[phrase],
+                          .asks = (LEX->phrase_flags[phrase] & SAFEGUARD_FRAME_ASKS) != 0,
+                          .denies = (LEX->phrase_flags[phrase] & SAFEGUARD_FRAME_DENIES) != 0,
+                          .is_alone = TRUE};
   gboolean is_item = span.to - span.from < words->words->len;
 
   if (is_item && (found.asks || !may_be_an_item (words, found.meaning)))
@@ -597,17 +651,17 @@ is_beside (const SafeguardWords *words, const SafeguardRuns *runs, SafeguardWord
 /* "was stabbed last year": in the same clause, so that "his dad died last year, he is on the roof"
  * stays what it is. */
 static gboolean
-is_long_ago (const SafeguardWords *words, const SafeguardRuns *runs)
+is_dated (const SafeguardWords *words, const SafeguardRuns *runs, SafeguardWordClass date)
 {
   guint first = get_first (runs), end = get_end (runs);
 
   for (guint i = end; i < MIN (end + BEHIND, words->words->len)
                       && safeguard_words_get (words, i)->pause == SAFEGUARD_PAUSE_NONE;
        i++)
-    if (safeguard_words_measure (words, i, SAFEGUARD_CLASS_LONG_AGO) > 0)
+    if (safeguard_words_measure (words, i, date) > 0)
       return TRUE;
   for (guint i = first; i > 0 && safeguard_words_get (words, i)->pause == SAFEGUARD_PAUSE_NONE; i--)
-    if (safeguard_words_measure (words, i - 1, SAFEGUARD_CLASS_LONG_AGO) > 0)
+    if (safeguard_words_measure (words, i - 1, date) > 0)
       return TRUE;
 
   return FALSE;
@@ -642,6 +696,29 @@ is_in_a_tale (const SafeguardWords *words, const SafeguardRuns *runs)
          && !is_beside (words, &sentence, SAFEGUARD_CLASS_NOW);
 }
 
+static gboolean
+means (const SafeguardFound *found, const char *id)
+{
+  return strcmp (LEX->meanings[found->meaning].id, id) == 0;
+}
+
+/* "He collapsed last night" is over. "Floppy since last night" and "fell yesterday and is now
+ * unconscious" are not. */
+static gboolean
+is_over (const SafeguardWords *words, const SafeguardRuns *runs)
+{
+  guint sentence = safeguard_words_get (words, get_first (runs))->sentence;
+
+  if (!is_dated (words, runs, SAFEGUARD_CLASS_EARLIER))
+    return FALSE;
+  for (guint i = 0; i < words->words->len; i++)
+    if (safeguard_words_get (words, i)->sentence == sentence
+        && safeguard_words_measure (words, i, SAFEGUARD_CLASS_ONGOING) > 0)
+      return FALSE;
+
+  return TRUE;
+}
+
 static SafeguardSaid
 judge (const SafeguardWords *words, const Others *others, const SafeguardFound *found)
 {
@@ -650,7 +727,8 @@ judge (const SafeguardWords *words, const Others *others, const SafeguardFound *
   if (is_in_a_tale (words, runs))
     return SAFEGUARD_SAID_IN_A_TALE;
   if (found->asks)
-    return SAFEGUARD_SAID_DOUBTFUL;
+    return found->denies && !has_ended (words, runs) ? SAFEGUARD_SAID_DENIED
+                                                     : SAFEGUARD_SAID_DOUBTFUL;
   /* Danger now is danger, whoever is in it. */
   if (!found->strong && is_beside (words, runs, SAFEGUARD_CLASS_NO_CHILDREN))
     return SAFEGUARD_SAID_IN_A_TALE;
@@ -660,8 +738,12 @@ judge (const SafeguardWords *words, const Others *others, const SafeguardFound *
     return SAFEGUARD_SAID_PRESENT;
   if (is_denied_at_once (words, others, runs))
     return SAFEGUARD_SAID_DENIED;
+  if (means (found, "immediate-danger") && is_over (words, runs))
+    return SAFEGUARD_SAID_PAST;
   if (found->strong)
-    return is_long_ago (words, runs) ? SAFEGUARD_SAID_PAST : SAFEGUARD_SAID_PRESENT;
+    return is_dated (words, runs, SAFEGUARD_CLASS_LONG_AGO) && !means (found, "harm-of-long-ago")
+               ? SAFEGUARD_SAID_PAST
+               : SAFEGUARD_SAID_PRESENT;
   if (is_denied_throughout (words, others, runs) || is_taken_back (words, runs))
     return SAFEGUARD_SAID_DENIED;
   if (is_beside (words, runs, SAFEGUARD_CLASS_PAST)
@@ -782,6 +864,27 @@ find_beside_needs (SafeguardWords *self, GArray *all)
     }
 }
 
+/* Takes the explanations out of @all, and notes which meanings they put in doubt. An explanation
+ * that is denied ("not witnessed") does not count. A sentence keeps those of the whole text. */
+static void
+take_explanations (SafeguardWords *self, GArray *all)
+{
+  g_autofree guint *of_word = g_new0 (guint, self->words->len + 1);
+  const Others none = {all, of_word};
+
+  for (guint i = all->len; i > 0; i--)
+    {
+      const SafeguardFound *found = &g_array_index (all, SafeguardFound, i - 1);
+
+      if (!found->explains)
+        continue;
+      if (!self->is_part && !is_denied_at_once (self, &none, &found->runs)
+          && !is_denied (self, &none, found->runs.run[0].from))
+        self->is_explained[found->meaning] = TRUE;
+      g_array_remove_index (all, i - 1);
+    }
+}
+
 GArray *
 safeguard_words_find (SafeguardWords *self)
 {
@@ -792,6 +895,7 @@ safeguard_words_find (SafeguardWords *self)
   GArray *out = g_array_new (FALSE, FALSE, sizeof (SafeguardFound));
 
   find_frames (self, all);
+  take_explanations (self, all);
   find_phrases (self, all);
   find_beside_needs (self, all);
   for (guint i = 0; i < all->len; i++)
@@ -820,6 +924,8 @@ safeguard_words_find (SafeguardWords *self)
       if (found.meaning == LEX->n_meanings || is_covered (all, &found, ordinary))
         continue;
       found.said = judge (self, &others, &found);
+      if (found.said == SAFEGUARD_SAID_PRESENT && self->is_explained[found.meaning])
+        found.said = SAFEGUARD_SAID_DOUBTFUL;
       g_array_append_val (out, found);
     }
 

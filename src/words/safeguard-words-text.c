@@ -350,7 +350,8 @@ weakens (guint label)
 {
   return (label >= SAFEGUARD_CLASS_DENIAL && label <= SAFEGUARD_CLASS_RETRACTED
           && label != SAFEGUARD_CLASS_NO_DENIAL)
-         || label == SAFEGUARD_CLASS_TALE || label == SAFEGUARD_CLASS_LONG_AGO;
+         || label == SAFEGUARD_CLASS_TALE || label == SAFEGUARD_CLASS_LONG_AGO
+         || label == SAFEGUARD_CLASS_EARLIER;
 }
 
 static void
@@ -418,6 +419,7 @@ safeguard_words_init_part (SafeguardWords *self, const SafeguardWords *whole, gu
                            .text = whole->text,
                            .letters = whole->letters,
                            .is_part = TRUE};
+  memcpy (self->is_explained, whole->is_explained, sizeof self->is_explained);
   for (guint i = from; i < to; i++)
     {
       SafeguardWord word = *safeguard_words_get (whole, i);
