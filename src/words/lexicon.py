@@ -18,7 +18,7 @@ frames.txt     fact: pattern               elements that follow each other, smal
     ?fact      the words date or doubt the fact by themselves
     -fact      the words deny the fact by themselves
     ??fact     the words explain the fact away: every mention of it in the text is doubted
-    fact fact  one pattern for several facts
+    fact fact  one pattern for several facts; the markers apply to all of them
 phrases.txt    fact: phrase, phrase ...    in any order, with any ending, and hardly anything beside them; also ?fact, -fact
 codes.txt      codes of records and short words; it says itself how it is read
 points.txt     sign concern grave danger need   small signs of a text as a whole, added up
@@ -148,8 +148,8 @@ class Lists:
         self.frames: list[tuple[int, int, int, int]] = []
         for line in itertools.chain(self.lines('frames.txt'), self.lines('incidents.txt'), self.frames_of_codes()):
             facts, pattern = line.split(':', 1)
-            for fact in facts.split():
-                self.read_frame(fact, pattern.strip())
+            for fact in facts.strip('?-! ').split():
+                self.read_frame(fact, flags_of(facts.strip()), pattern.strip())
         self.add_short_forms()
         skip, now = self.labels['SKIP'], self.labels['NOW']
         small = {words[0] for words, labels in self.members.items()
@@ -243,9 +243,9 @@ class Lists:
             if self.codes.lists[name][0] == 'a':
                 yield f'{fact}: = {"|".join(codes)}'
 
-    def read_frame(self, fact: str, pattern: str) -> None:
+    def read_frame(self, fact: str, flags: int, pattern: str) -> None:
         first = len(self.parts)
-        flags = flags_of(fact) | pattern.startswith('=') << 2
+        flags |= pattern.startswith('=') << 2
         for part in re.split(' &(?=[ &])', pattern.lstrip('= ')):
             begin, gap = len(self.elements), False
             of_part = part.startswith('&') << 2 | part.lstrip('& ').startswith('!') << 3
@@ -260,7 +260,7 @@ class Lists:
             self.parts.append((begin, len(self.elements)))
         if len(self.elements) - self.parts[first][0] > MOST_ELEMENTS:
             raise SystemExit(f'more than {MOST_ELEMENTS} elements in: {pattern}')
-        self.frames.append((self.fact[fact.strip('?-!')], int(flags), first, len(self.parts)))
+        self.frames.append((self.fact[fact], flags, first, len(self.parts)))
 
     def label_of(self, name: str, pattern: str) -> int:
         if name.startswith('~'):
