@@ -17,7 +17,7 @@ frames.txt     fact: pattern               elements that follow each other, smal
     fact!      no denial or doubt weakens it, and no date but LONG-AGO in the same clause
     ?fact      the words date or doubt the fact by themselves
     -fact      the words deny the fact by themselves
-    ??fact     the words explain the fact away: every mention of it in the text is doubted
+    ??fact     the words explain the fact away: its mentions in the text are doubted (of danger, only earlier ones)
     fact fact  one pattern for several facts; the markers apply to all of them
 phrases.txt    fact: phrase, phrase ...    in any order, with any ending, and hardly anything beside them; also ?fact, -fact
 codes.txt      codes of records and short words; it says itself how it is read

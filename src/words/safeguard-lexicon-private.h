@@ -147,10 +147,11 @@ typedef struct
   GArray *labelled; /* of SafeguardLabelled */
   const char *text; /* as it was typed; borrowed */
   GString *letters;
-  gboolean is_part;                    /* the letters are those of a longer text */
-  guint n_written;                     /* words between blanks, as people count them */
-  gboolean is_ordinary;                /* something ordinary was found in it */
-  guint8 is_explained[G_MAXUINT8 + 1]; /* for each meaning: the whole text explains it away */
+  gboolean is_part;     /* the letters are those of a longer text */
+  guint n_written;      /* words between blanks, as people count them */
+  gboolean is_ordinary; /* something ordinary was found in it */
+  /* For each meaning: its mentions before this byte of the text are explained away. */
+  gsize explained_before[G_MAXUINT8 + 1];
 } SafeguardWords;
 
 void safeguard_words_init (SafeguardWords *self, const char *text);

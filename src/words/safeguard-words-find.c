@@ -241,7 +241,7 @@ take (Search *self, guint element, guint at)
 }
 
 /* Small words may stand between two elements. The end of a sentence may not, and a frame does not
- * skip other words to reach the next clause. */
+ * skip other words to reach the next clause, except in a list. */
 static gboolean
 follow (Search *self, guint element, guint at, gboolean first)
 {
@@ -259,7 +259,7 @@ follow (Search *self, guint element, guint at, gboolean first)
 
       if (!first
           && (word->pause == SAFEGUARD_PAUSE_END
-              || (passed > 0 && word->pause != SAFEGUARD_PAUSE_NONE)))
+              || (passed > 0 && word->pause != SAFEGUARD_PAUSE_NONE && !is_a_list (self->words))))
         break;
       if (take (self, element, i))
         return TRUE;
@@ -598,6 +598,19 @@ safeguard_words_answer_no (const SafeguardWords *words, guint at)
          && (at + 1 == n || safeguard_words_get (words, at + 1)->pause != SAFEGUARD_PAUSE_NONE);
 }
 
+/* "Self-harm: nil", as on a form. */
+static gboolean
+is_marked_nil (const SafeguardWords *words, const SafeguardRuns *runs)
+{
+  static const char *const answers[] = {"nil", "no", "none", NULL};
+  guint n = words->words->len, at = get_end (runs);
+
+  return at < n && safeguard_words_get (words, at)->pause <= SAFEGUARD_PAUSE_COMMA
+         && g_strv_contains (answers,
+                             words->letters->str + safeguard_words_get (words, at)->written)
+         && (at + 1 == n || safeguard_words_get (words, at + 1)->pause != SAFEGUARD_PAUSE_NONE);
+}
+
 static gboolean
 is_answered_with_no (const SafeguardWords *words, const SafeguardRuns *runs)
 {
@@ -662,6 +675,41 @@ is_dated (const SafeguardWords *words, const SafeguardRuns *runs, SafeguardWordC
       return TRUE;
   for (guint i = first; i > 0 && safeguard_words_get (words, i)->pause == SAFEGUARD_PAUSE_NONE; i--)
     if (safeguard_words_measure (words, i - 1, date) > 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Whether a new statement begins at the word: "but ...", "and the children ...". */
+static gboolean
+begins_statement (const SafeguardWords *words, guint at)
+{
+  static const char *const subjects[] = {"the", "he", "she", "they", "now", NULL};
+  const SafeguardWord *word = safeguard_words_get (words, at);
+
+  return word->pause >= SAFEGUARD_PAUSE_BUT
+         || (at > 0 && g_strv_contains (subjects, words->letters->str + word->written)
+             && strcmp (words->letters->str + safeguard_words_get (words, at - 1)->written, "and")
+                    == 0);
+}
+
+/* "Mum was abused as a child and the children are left alone" dates only its first statement. */
+static gboolean
+is_past (const SafeguardWords *words, const SafeguardRuns *runs)
+{
+  guint from = get_first (runs);
+
+  if (!is_beside (words, runs, SAFEGUARD_CLASS_PAST)
+      || is_beside (words, runs, SAFEGUARD_CLASS_AGAIN))
+    return FALSE;
+
+  guint sentence = safeguard_words_get (words, from)->sentence;
+
+  while (from > 0 && !begins_statement (words, from))
+    from--;
+  for (; from < words->words->len && safeguard_words_get (words, from)->sentence == sentence;
+       from++)
+    if (safeguard_words_measure (words, from, SAFEGUARD_CLASS_PAST) > 0)
       return TRUE;
 
   return FALSE;
@@ -732,7 +780,7 @@ judge (const SafeguardWords *words, const Others *others, const SafeguardFound *
   /* Danger now is danger, whoever is in it. */
   if (!found->strong && is_beside (words, runs, SAFEGUARD_CLASS_NO_CHILDREN))
     return SAFEGUARD_SAID_IN_A_TALE;
-  if (is_answered_with_no (words, runs))
+  if (is_answered_with_no (words, runs) || is_marked_nil (words, runs))
     return SAFEGUARD_SAID_DENIED;
   if (has_ended (words, runs))
     return SAFEGUARD_SAID_PRESENT;
@@ -746,8 +794,7 @@ judge (const SafeguardWords *words, const Others *others, const SafeguardFound *
                : SAFEGUARD_SAID_PRESENT;
   if (is_denied_throughout (words, others, runs) || is_taken_back (words, runs))
     return SAFEGUARD_SAID_DENIED;
-  if (is_beside (words, runs, SAFEGUARD_CLASS_PAST)
-      && !is_beside (words, runs, SAFEGUARD_CLASS_AGAIN))
+  if (is_past (words, runs))
     return SAFEGUARD_SAID_PAST;
 
   return is_beside (words, runs, SAFEGUARD_CLASS_DOUBT) ? SAFEGUARD_SAID_DOUBTED
@@ -865,7 +912,8 @@ find_beside_needs (SafeguardWords *self, GArray *all)
 }
 
 /* Takes the explanations out of @all, and notes which meanings they put in doubt. An explanation
- * that is denied ("not witnessed") does not count. A sentence keeps those of the whole text. */
+ * that is denied ("not witnessed") does not count. Danger that is mentioned after its explanation
+ * may be new, so it stays. A sentence keeps those of the whole text. */
 static void
 take_explanations (SafeguardWords *self, GArray *all)
 {
@@ -878,9 +926,14 @@ take_explanations (SafeguardWords *self, GArray *all)
 
       if (!found->explains)
         continue;
+
+      gsize *before = &self->explained_before[found->meaning];
+      gboolean is_danger = LEX->meanings[found->meaning].leads_to == SAFEGUARD_LEADS_TO_DANGER;
+
       if (!self->is_part && !is_denied_at_once (self, &none, &found->runs)
           && !is_denied (self, &none, found->runs.run[0].from))
-        self->is_explained[found->meaning] = TRUE;
+        *before = MAX (*before, is_danger ? safeguard_words_get (self, get_first (&found->runs))->to
+                                          : G_MAXSIZE);
       g_array_remove_index (all, i - 1);
     }
 }
@@ -924,7 +977,9 @@ safeguard_words_find (SafeguardWords *self)
       if (found.meaning == LEX->n_meanings || is_covered (all, &found, ordinary))
         continue;
       found.said = judge (self, &others, &found);
-      if (found.said == SAFEGUARD_SAID_PRESENT && self->is_explained[found.meaning])
+      if (found.said == SAFEGUARD_SAID_PRESENT
+          && safeguard_words_get (self, get_first (&found.runs))->from
+                 < self->explained_before[found.meaning])
         found.said = SAFEGUARD_SAID_DOUBTFUL;
       g_array_append_val (out, found);
     }

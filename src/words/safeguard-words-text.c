@@ -419,7 +419,7 @@ safeguard_words_init_part (SafeguardWords *self, const SafeguardWords *whole, gu
                            .text = whole->text,
                            .letters = whole->letters,
                            .is_part = TRUE};
-  memcpy (self->is_explained, whole->is_explained, sizeof self->is_explained);
+  memcpy (self->explained_before, whole->explained_before, sizeof self->explained_before);
   for (guint i = from; i < to; i++)
     {
       SafeguardWord word = *safeguard_words_get (whole, i);

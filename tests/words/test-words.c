@@ -34,13 +34,13 @@ test_said (void)
       {"treatment refused", "neglect", SAFEGUARD_SAID_PRESENT},
       {"mum's boyfriend is violent", "domestic-abuse", SAFEGUARD_SAID_PRESENT},
       {"MUM’S BOYFRIEND IS VIOLENT", "domestic-abuse", SAFEGUARD_SAID_PRESENT},
-      {"he is not in danger", "immediate-danger", SAFEGUARD_SAID_DOUBTFUL},
+      {"he is not in danger", "immediate-danger", SAFEGUARD_SAID_DENIED},
       {"no abuse seen", "abuse", SAFEGUARD_SAID_DENIED},
       {"dad denies hitting her", "abuse", SAFEGUARD_SAID_PRESENT},
       {"old scar", "unexplained-injury", SAFEGUARD_SAID_DOUBTFUL},
       {"she hasn't gone missing", "goes-missing", SAFEGUARD_SAID_DENIED},
       {"no one is hurting him", "immediate-danger", SAFEGUARD_SAID_DENIED},
-      {"no bruises, burns or cuts", "unexplained-injury", SAFEGUARD_SAID_DOUBTFUL},
+      {"no bruises, burns or cuts", "unexplained-injury", SAFEGUARD_SAID_DENIED},
       /* A denial that is a sign itself, or has ended, denies nothing else. */
       {"no food, bruises on legs", "unexplained-injury", SAFEGUARD_SAID_PRESENT},
       {"not in school, bruises on legs", "unexplained-injury", SAFEGUARD_SAID_PRESENT},
@@ -48,8 +48,7 @@ test_said (void)
       {"took 20 paracetamol an hour ago", "overdose", SAFEGUARD_SAID_PRESENT},
       {"mum used to drink heavily", "substance-misuse-in-the-family", SAFEGUARD_SAID_PAST},
       {"a man was stabbed here years ago", "immediate-danger", SAFEGUARD_SAID_PAST},
-      {"his dad died last year, now he has taken 30 tablets", "immediate-danger",
-       SAFEGUARD_SAID_PRESENT},
+      {"his dad died last year, now he has taken 30 tablets", "overdose", SAFEGUARD_SAID_PRESENT},
       {"He watched a film where a man hit a child", "abuse", SAFEGUARD_SAID_IN_A_TALE},
   };
 
@@ -289,6 +288,184 @@ test_circumstances (void)
   assert_says ("she has not had FGM", "fgm-found", FALSE);
 }
 
+typedef struct
+{
+  const char *text;
+  const char *stated;     /* meanings that the text states, separated by spaces */
+  const char *not_stated; /* meanings that it at most doubts */
+} Reading;
+
+static void
+assert_readings (const Reading *readings, gsize n)
+{
+  for (gsize i = 0; i < n; i++)
+    {
+      g_auto (GStrv) stated = g_strsplit (readings[i].stated, " ", -1);
+      g_auto (GStrv) not_stated = g_strsplit (readings[i].not_stated, " ", -1);
+
+      for (guint j = 0; stated[j] != NULL; j++)
+        assert_says (readings[i].text, stated[j], TRUE);
+      for (guint j = 0; not_stated[j] != NULL; j++)
+        assert_says (readings[i].text, not_stated[j], FALSE);
+    }
+}
+
+static void
+test_specific_facts (void)
+{
+  static const Reading readings[] = {
+      {"She said her uncle touches her private parts", "sexual-abuse child-told", ""},
+      {"He told me his stepdad hits him with a belt", "abuse child-told", "domestic-abuse"},
+      {"A neighbour said that dad punches the boy", "abuse", "child-told"},
+      {"She says she wants to kill herself", "suicidal", "self-harm"},
+      {"Mum is suicidal", "", "suicidal"},
+      {"Bruise on the cheek of a 7 week old", "non-mobile-baby-with-bruise", ""},
+      {"Two cigarette burns on his shoulder", "non-accidental-injury", ""},
+      {"Her ex strangled mum on Friday", "high-risk-domestic-abuse domestic-abuse", "abuse"},
+      {"The boy was injured during a domestic incident", "hurt-in-domestic-abuse", ""},
+      {"Parents have declined early help", "help-refused", ""},
+      {"She is making good progress", "good-progress", ""},
+      {"She is being forced to marry a cousin", "forced-marriage", ""},
+      {"Her uncles say she has brought shame on the family", "honour-based-abuse", ""},
+      {"He has taken an overdose", "overdose", ""},
+      {"An adult who is or may be a danger to children lives in the home", "person-posing-a-risk",
+       ""},
+  };
+
+  assert_readings (readings, G_N_ELEMENTS (readings));
+}
+
+static void
+test_wrong_facts (void)
+{
+  static const Reading readings[] = {
+      {"caught with a vape", "child-misuses-substances", "criminal-exploitation exploitation"},
+      {"family using the food bank", "additional-need", "substance-misuse-in-the-family"},
+      {"Baby blue, not breathing", "immediate-danger", "mental-health-problems-in-the-family"},
+      {"mum has the baby blues", "mental-health-problems-in-the-family", "immediate-danger"},
+      {"mum hits her", "abuse", "domestic-abuse"},
+      {"dad hits her mum", "domestic-abuse", "abuse"},
+      {"her husband hits her", "domestic-abuse", "abuse"},
+      {"dad hits mum and the children", "domestic-abuse abuse", ""},
+      {"lives with her grandmother", "kinship-care", "privately-fostered"},
+      {"living with his uncle for six months", "kinship-care", "privately-fostered"},
+      {"lives with his stepdad", "kinship-care", "privately-fostered"},
+      {"16 year old thrown out, has not been home since and has no safe place tonight",
+       "homeless-at-16-or-17", "goes-missing immediate-danger family-without-a-home"},
+      {"looked after child died of cancer", "child-died looked-after death-expected",
+       "immediate-danger"},
+      {"care leaver aged 22 died by suicide", "child-died care-leaver",
+       "immediate-danger suicidal"},
+      {"His dad died by suicide", "", "child-died suicidal"},
+      /* The words are in unrelated clauses. */
+      {"Dad came in early to talk about the trip, somebody hit the fire bell by mistake, and we "
+       "walked her back to class afterwards",
+       "", "abuse"},
+  };
+
+  assert_readings (readings, G_N_ELEMENTS (readings));
+}
+
+/* An explanation puts an injury in doubt, unless something in the note speaks against it. */
+static void
+test_explained_injuries (void)
+{
+  static const Reading readings[] = {
+      {"Black eye from falling off his bicycle", "", "unexplained-injury"},
+      {"She has a bruise on her arm. She fell in the hall and two staff saw it happen.", "",
+       "unexplained-injury"},
+      {"She has a bruise on her arm. The fall was not witnessed.", "unexplained-injury", ""},
+      {"Bruises on his back. He plays rugby.", "unexplained-injury", ""},
+      {"Bruise on his cheek. I witnessed dad punch him at football.", "unexplained-injury abuse",
+       ""},
+      {"Bruise on a 5 week old. The fall was witnessed.", "non-mobile-baby-with-bruise", ""},
+  };
+
+  assert_readings (readings, G_N_ELEMENTS (readings));
+}
+
+static void
+test_own_childhood (void)
+{
+  static const Reading readings[] = {
+      {"mum was sexually abused as a child", "",
+       "abuse sexual-abuse significant-harm harm-of-long-ago"},
+      {"I am 45 and was abused when I was 9", "", "abuse child-told harm-of-long-ago"},
+      {"I am 38 and my coach abused me when I was 11. He still coaches.", "harm-of-long-ago",
+       "abuse"},
+      {"Mum was abused as a child. Dad hits the baby.", "abuse", ""},
+      {"Mum was abused as a child and the children are left alone every night", "neglect", ""},
+  };
+
+  assert_readings (readings, G_N_ELEMENTS (readings));
+}
+
+static void
+test_suspected (void)
+{
+  static const Reading readings[] = {
+      {"suspected sexual abuse", "sexual-abuse", "abuse"},
+      {"possible neglect", "neglect", ""},
+      {"he may be being abused", "abuse", ""},
+      {"I worry that she is being groomed", "exploitation", ""},
+      {"at risk of forced marriage", "forced-marriage", ""},
+      {"bruise to ear ?NAI", "non-accidental-injury", ""},
+      {"query NAI", "non-accidental-injury", ""},
+      {"He joked about killing himself", "suicidal", ""},
+      {"Lesson on fractions. Dad hits her with a belt.", "abuse", ""},
+  };
+
+  assert_readings (readings, G_N_ELEMENTS (readings));
+}
+
+static void
+test_denied (void)
+{
+  static const char *const cases[][2] = {
+      {"no sign of harm", "signs-of-harm"},
+      {"no safeguarding concerns", "signs-of-harm"},
+      {"no bruises or marks seen", "unexplained-injury"},
+      {"routine enquiry re domestic abuse - nothing disclosed", "domestic-abuse"},
+      {"denies any self harm", "self-harm"},
+      {"not suicidal", "suicidal"},
+      {"nil bruising", "unexplained-injury"},
+      {"Self harm: nil", "self-harm"},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (GPtrArray) taken = safeguard_words_read (cases[i][0]);
+      const SafeguardTaken *one = find (taken, cases[i][1]);
+
+      g_test_message ("%s", cases[i][0]);
+      g_assert_nonnull (one);
+      g_assert_cmpint (one->said, ==, SAFEGUARD_SAID_DENIED);
+    }
+}
+
+static void
+test_danger_now_or_over (void)
+{
+  static const Reading readings[] = {
+      {"The toddler is blue", "immediate-danger", ""},
+      {"He is fitting now", "immediate-danger", ""},
+      {"anaphylaxis after peanuts", "immediate-danger", ""},
+      {"A child is drowning", "immediate-danger", ""},
+      {"The flat is on fire", "immediate-danger", ""},
+      {"She is being abducted", "immediate-danger", ""},
+      {"He collapsed yesterday and has been floppy since", "immediate-danger", ""},
+      {"Discharged home this morning. The baby has stopped breathing.", "immediate-danger", ""},
+      {"She collapsed last week, and she has collapsed in the hall", "immediate-danger", ""},
+      {"He took an overdose last night and seems fine now", "overdose", ""},
+      {"He stopped breathing last night", "", "immediate-danger"},
+      {"She was choking at lunch. She is fine now.", "", "immediate-danger"},
+      {"He took an overdose. He was treated in hospital.", "self-harm",
+       "overdose immediate-danger"},
+  };
+
+  assert_readings (readings, G_N_ELEMENTS (readings));
+}
+
 static const struct
 {
   const char *text;
@@ -523,6 +700,13 @@ main (int argc, char **argv)
   g_test_add_func ("/words/beside-a-denial", test_beside_a_denial);
   g_test_add_func ("/words/numbers", test_numbers);
   g_test_add_func ("/words/circumstances", test_circumstances);
+  g_test_add_func ("/words/specific-facts", test_specific_facts);
+  g_test_add_func ("/words/wrong-facts", test_wrong_facts);
+  g_test_add_func ("/words/explained-injuries", test_explained_injuries);
+  g_test_add_func ("/words/own-childhood", test_own_childhood);
+  g_test_add_func ("/words/suspected", test_suspected);
+  g_test_add_func ("/words/denied", test_denied);
+  g_test_add_func ("/words/danger-now-or-over", test_danger_now_or_over);
   g_test_add_func ("/words/among-the-ordinary", test_among_the_ordinary);
   g_test_add_func ("/words/long-and-ordinary", test_long_and_ordinary);
   g_test_add_func ("/words/long-and-grave", test_long_and_grave);
