@@ -17,9 +17,10 @@ frames.txt     fact: pattern               elements that follow each other, smal
     fact!      no denial or doubt weakens it, and no date but LONG-AGO in the same clause
     ?fact      the words date or doubt the fact by themselves
     -fact      the words deny the fact by themselves
-    ??fact     the words explain the fact away: its mentions in the text are doubted (of danger, only earlier ones)
+    ??fact     the words explain the fact away: its mentions are doubted (for danger, only earlier ones)
     fact fact  one pattern for several facts; the markers apply to all of them
-phrases.txt    fact: phrase, phrase ...    in any order, with any ending, and hardly anything beside them; also ?fact, -fact
+phrases.txt    fact: phrase, phrase ...    in any order, with any ending, and hardly anything beside them
+    ?fact and -fact mean the same as in frames.txt
 codes.txt      codes of records and short words; it says itself how it is read
 points.txt     sign concern grave danger need   small signs of a text as a whole, added up
 spelling.txt   typed = meant
