@@ -335,6 +335,26 @@ test_specific_facts (void)
   assert_readings (readings, G_N_ELEMENTS (readings));
 }
 
+/* A note often describes a kind of harm without naming it. */
+static void
+test_described_harm (void)
+{
+  static const Reading readings[] = {
+      {"There were maggots in the cot", "neglect", ""},
+      {"Her ex has hidden a tracker in the car", "domestic-abuse", ""},
+      {"He has breached the injunction", "high-risk-domestic-abuse", ""},
+      {"Dad threw a pan at mum and it caught the baby", "hurt-in-domestic-abuse", ""},
+      {"He has texted his friends goodbye", "suicidal", ""},
+      {"Men send taxis for a girl of 14", "child-sexual-exploitation", ""},
+      {"Y10 is to be married overseas", "forced-marriage", ""},
+      {"She explained that her aunt starves her", "child-told", ""},
+      {"We are starting chest compressions", "immediate-danger", ""},
+      {"The parents let the nurse in", "", "neglect"},
+  };
+
+  assert_readings (readings, G_N_ELEMENTS (readings));
+}
+
 static void
 test_wrong_facts (void)
 {
@@ -701,6 +721,7 @@ main (int argc, char **argv)
   g_test_add_func ("/words/numbers", test_numbers);
   g_test_add_func ("/words/circumstances", test_circumstances);
   g_test_add_func ("/words/specific-facts", test_specific_facts);
+  g_test_add_func ("/words/described-harm", test_described_harm);
   g_test_add_func ("/words/wrong-facts", test_wrong_facts);
   g_test_add_func ("/words/explained-injuries", test_explained_injuries);
   g_test_add_func ("/words/own-childhood", test_own_childhood);
