@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Makes the tables by which the library reads people's words, from the lists in FOLDER.
 
-Usage: lexicon.py FOLDER SOURCE [NOTES]
+Usage: lexicon.py FOLDER SOURCE [NOTES ...]
 
-With NOTES, a file of learn/, all their words are signs, so that points can be learned for them.
+With NOTES, the files of learn/notes/, all their words are signs, so that points can be learned for them.
 
 classes.txt    NAME kind: word, word ...   kind n adds plurals, v the endings of verbs, w none; @NAME is another class
 frames.txt     fact: pattern               elements that follow each other, small words between them:
@@ -22,7 +22,7 @@ frames.txt     fact: pattern               elements that follow each other, smal
 phrases.txt    fact: phrase, phrase ...    in any order, with any ending, and hardly anything beside them
     ?fact and -fact mean the same as in frames.txt
 codes.txt      codes of records and short words; it says itself how it is read
-points.txt     sign concern grave danger need   small signs of a text as a whole, added up
+points.txt     sign, then its points in each of COLUMNS; zeros at the end are left out. See learn/README.md
 spelling.txt   typed = meant
 not-slips.txt  words that are not mended
 facts.txt      the meanings; its heading describes the columns
@@ -39,8 +39,14 @@ from collections.abc import Iterable, Iterator
 VOWELS = 'aeiou'
 # What the reader asks for by name, in the order of its enumeration.
 KNOWN = ('SKIP', 'ALONE', 'DENIAL', 'NO-DENIAL', 'PAST', 'DOUBT', 'RETRACTED', 'NOW', 'AGAIN', 'RECENT', 'TALE',
-         'LONG-AGO', 'NO-CHILDREN', 'THEN', 'NUMBER', 'EARLIER', 'ONGOING')
+         'LONG-AGO', 'NO-CHILDREN', 'THEN', 'NUMBER', 'EARLIER', 'ONGOING',
+         'FOR-AMBULANCE', 'FOR-POLICE', 'FOR-FIRE')
 SAID = ('present', 'denied', 'past', 'doubted', 'doubtful', 'told')
+# In the order of SafeguardColumn.
+COLUMNS = ('help', 'harm', 'grave', 'danger', 'explains', 'family', 'ambulance', 'police', 'fire')
+NO_POINTS = (0,) * len(COLUMNS)
+# "^+hit" is the stem "hit" at the start of a text, and "!+hit" is "hit" after a denial. See SAFEGUARD_PAIR_FIRST.
+MARKERS = {'^': 0xfffe, '!': 0xffff}
 SHORT_FORMS_OF_NOT = ('isnt', 'arent', 'wasnt', 'werent')
 MOST_ELEMENTS = 12  # as SAFEGUARD_MOST_ELEMENTS
 SHORT = ((r"'ll", ' will'), (r"'re", ' are'), (r"'ve", ' have'), (r"'m ", ' am '), (r"'d ", ' had '))
@@ -110,6 +116,10 @@ def flags_of(fact: str) -> int:
             | fact.startswith('??') << 4)
 
 
+def read_points(lines: Iterable[str]) -> dict[str, tuple[int, ...]]:
+    return {sign: (*map(int, points), *NO_POINTS[len(points):]) for sign, *points in map(str.split, lines)}
+
+
 class Codes:
     """codes.txt: lists of codes by name, the codes of each fact, and short words with two meanings."""
 
@@ -166,30 +176,31 @@ class Lists:
                 stems = sorted(telling if len(telling) > 1 else {stem(word) for word in words})
                 if stems:
                     self.phrases.append((self.fact[fact.strip('?-! ')], flags_of(fact), numbers_for(words), stems))
-        self.points = {sign: tuple(map(int, numbers)) for sign, *numbers in map(str.split, self.lines('points.txt'))}
+        self.points = read_points(self.lines('points.txt'))
 
-    def take_signs_of(self, notes: pathlib.Path) -> None:
-        typed = re.findall('[a-z0-9£]+', re.sub(r'(?<=\w)\.(?=\w)', '', plain(notes.read_text(encoding='utf-8'))))
+    def take_signs_of(self, notes: Iterable[pathlib.Path]) -> None:
+        text = ' '.join(path.read_text(encoding='utf-8') for path in notes)
+        typed = set(re.findall('[a-z0-9£]+', re.sub(r'(?<=\w)\.(?=\w)', '', plain(text))))
         meant = {word for one in typed for word in self.spelling.get(one, one).split()}
-        self.points = {stem(word): (0, 0, 0, 0) for word in self.vocabulary | meant}
+        self.points = {stem(word): NO_POINTS for word in self.vocabulary | meant}
 
     def stems(self) -> list[str]:
-        return sorted({part for *_, parts in self.phrases for part in parts}
-                      | {word for sign in self.points if sign not in self.classes and ':' not in sign
-                         for word in sign.split('+')},
-                      key=str.encode)
+        in_points = {word for sign in self.points if ':' not in sign for word in sign.split('+')}.difference(MARKERS)
+        return sorted({part for *_, parts in self.phrases for part in parts} | in_points, key=str.encode)
 
     def signs(self) -> tuple[list[str], ...]:
-        """Small signs by name, kind after kind as in SafeguardSignKind."""
-        return (self.stems(), sorted(self.labels, key=self.labels.__getitem__)[:self.n_classes],
+        """The names of the signs, kind after kind as in SafeguardSignKind."""
+        classes = sorted(self.labels, key=self.labels.__getitem__)[:self.n_classes]
+        return (self.stems(), [f'class:{name}' for name in classes], [f'denied:{name}' for name in classes],
                 [f'fact:{fact}' for fact in self.fact], [f'how:{how}' for how in SAID],
-                [f'length:{n}' for n in range(5)], ['text:any'],
-                [f'{one}+{other}' for one, other in self.pairs()])
+                [f'length:{n}' for n in range(5)], [f'sentences:{n}' for n in range(1, 6)], ['text:any'],
+                [name for _, _, name in self.pairs()])
 
-    def pairs(self) -> list[tuple[str, str]]:
+    def pairs(self) -> list[tuple[int, int, str]]:
+        """The two halves of each pair's key and its name, sorted."""
         number = {text: place for place, text in enumerate(self.stems())}
-        pairs = [(one, other) for one, plus, other in (sign.partition('+') for sign in self.points) if plus]
-        return sorted(pairs, key=lambda pair: (number[pair[0]], number[pair[1]]))
+        return sorted((MARKERS.get(one) or number[one] + 1, number[other], f'{one}+{other}')
+                      for one, plus, other in (sign.partition('+') for sign in self.points) if plus)
 
     def lines(self, name: str) -> Iterator[str]:
         for line in (self.folder / name).read_text(encoding='utf-8').splitlines():
@@ -330,10 +341,11 @@ def tables(lists: Lists) -> Iterator[str]:
     yield from numbers('guint8', 'phrase_flags', (flags for _, flags, *_ in lists.phrases))
     yield from numbers('guint16', 'phrase_numbers', (end for _, _, ends, _ in lists.phrases for end in ends))
 
-    yield from numbers('gint8', 'points',
-                       (point for sign in itertools.chain(*lists.signs())
-                        for point in lists.points.get(sign, (0, 0, 0, 0))))
-    yield from numbers('guint32', 'pairs', (its_number[one] << 16 | its_number[other] for one, other in lists.pairs()))
+    # Similar numbers are kept together, because the tables then compress better.
+    rows = [lists.points.get(sign, NO_POINTS) for sign in itertools.chain(*lists.signs())]
+    yield from numbers('gint8', 'points', itertools.chain(*zip(*rows)))
+    yield from numbers('guint16', 'pair_highs', (high for high, _, _ in lists.pairs()))
+    yield from numbers('guint16', 'pair_lows', (low for _, low, _ in lists.pairs()))
     yield from numbers('guint', 'first_sign', itertools.accumulate(map(len, lists.signs()), initial=0))
 
     spelling = sorted(lists.spelling.items(), key=lambda pair: pair[0].encode())
@@ -354,17 +366,17 @@ def tables(lists: Lists) -> Iterator[str]:
                  'phrases', 'phrase_stems'):
         yield f'  .{name} = {name.upper()},'
     for name in ('element_flags', 'part_from', 'frame_meaning', 'frame_flags', 'frame_from', 'phrase_meaning',
-                 'phrase_flags', 'phrase_numbers', 'points', 'first_sign', 'pairs', 'meanings'):
+                 'phrase_flags', 'phrase_numbers', 'points', 'first_sign', 'pair_highs', 'pair_lows', 'meanings'):
         yield f'  .{name} = {name},'
     yield f'  .n_classes = {lists.n_classes}, .n_frames = {len(lists.frames)}, .n_phrases = {len(lists.phrases)},'
     yield f'  .n_meanings = {len(lists.facts)},'
     yield '};'
 
 
-def main(folder: str, source: str, notes: str = '') -> None:
+def main(folder: str, source: str, *notes: str) -> None:
     lists = Lists(pathlib.Path(folder))
     if notes:
-        lists.take_signs_of(pathlib.Path(notes))
+        lists.take_signs_of(map(pathlib.Path, notes))
     lines = ['/* SPDX-License-Identifier: LGPL-2.1-or-later */', '/* Made from the lists of words. */',
              '#include "safeguard-lexicon-private.h"', *tables(lists)]
     pathlib.Path(source).write_text('\n'.join(lines) + '\n', encoding='utf-8')

@@ -2,8 +2,12 @@
 words_sources = files(
   'safeguard-words-age.c',
   'safeguard-words-find.c',
+  'safeguard-words-points.c',
+  'safeguard-words-quote.c',
   'safeguard-words-signs.c',
   'safeguard-words-text.c',
+  'safeguard-words-traits.c',
+  'safeguard-words-triage.c',
   'safeguard-words.c',
 )
 lexicon_script = files('lexicon.py')

@@ -39,6 +39,9 @@ typedef enum
   SAFEGUARD_CLASS_NUMBER,
   SAFEGUARD_CLASS_EARLIER, /* too long ago for the danger to be immediate */
   SAFEGUARD_CLASS_ONGOING, /* the danger has not ended */
+  SAFEGUARD_CLASS_FOR_AMBULANCE,
+  SAFEGUARD_CLASS_FOR_POLICE,
+  SAFEGUARD_CLASS_FOR_FIRE,
 } SafeguardWordClass;
 
 enum
@@ -58,28 +61,41 @@ enum
   SAFEGUARD_FRAME_EXPLAINS = 16, /* its words put every mention of the meaning in doubt */
 };
 
-/* The small signs of a text, kind after kind, as lexicon.py numbers them. */
+/* A sign is a feature of a text that earns points. These are the kinds, in the order of signs() in
+ * lexicon.py. */
 typedef enum
 {
   SAFEGUARD_SIGN_STEM,
   SAFEGUARD_SIGN_CLASS,
+  SAFEGUARD_SIGN_DENIED_CLASS,
   SAFEGUARD_SIGN_MEANING,
   SAFEGUARD_SIGN_SAID,
   SAFEGUARD_SIGN_LENGTH,
+  SAFEGUARD_SIGN_SENTENCES,
   SAFEGUARD_SIGN_ALWAYS,
-  SAFEGUARD_SIGN_PAIR, /* of words beside each other */
+  SAFEGUARD_SIGN_PAIR, /* two stems next to each other, or a stem and its position */
   SAFEGUARD_N_SIGN_KINDS
 } SafeguardSignKind;
 
-/* For each sign of a text: for concern, for grave harm, for danger now, for help. */
-enum
+/* The key of a pair has its first stem, plus 1, in the high half and its second stem in the low
+ * half. The first stem of a text, and a stem after a denial, have these high halves instead. */
+#define SAFEGUARD_PAIR_FIRST 0xfffeu
+#define SAFEGUARD_PAIR_DENIED 0xffffu
+
+/* Each sign has points in each of these columns, in the order of COLUMNS in lexicon.py. */
+typedef enum
 {
-  SAFEGUARD_POINTS_OF_CONCERN,
-  SAFEGUARD_POINTS_OF_HARM,
-  SAFEGUARD_POINTS_OF_DANGER,
-  SAFEGUARD_POINTS_OF_NEED,
-  SAFEGUARD_N_POINTS
-};
+  SAFEGUARD_COLUMN_HELP,      /* the child needs early help or more */
+  SAFEGUARD_COLUMN_HARM,      /* refer today */
+  SAFEGUARD_COLUMN_GRAVE,     /* refer now */
+  SAFEGUARD_COLUMN_DANGER,    /* call 999 */
+  SAFEGUARD_COLUMN_EXPLAINS,  /* these words explain a worrying sentence near them */
+  SAFEGUARD_COLUMN_FAMILY,    /* do not tell the parents first */
+  SAFEGUARD_COLUMN_AMBULANCE, /* the service to ask for */
+  SAFEGUARD_COLUMN_POLICE,
+  SAFEGUARD_COLUMN_FIRE,
+  SAFEGUARD_N_COLUMNS
+} SafeguardColumn;
 
 typedef struct
 {
@@ -100,9 +116,9 @@ typedef struct
   const guint8 *phrase_meaning, *phrase_flags;
   /* Two for each phrase: the least and the most that its number may be. Zero: any. */
   const guint16 *phrase_numbers;
-  const gint8 *points;     /* SAFEGUARD_N_POINTS for each sign */
-  const guint *first_sign; /* of each kind; one more place than there are kinds */
-  const guint32 *pairs;    /* keys of the signs that are pairs; sorted */
+  const gint8 *points;                   /* column after column, with one number for each sign */
+  const guint *first_sign;               /* of each kind; one more place than there are kinds */
+  const guint16 *pair_highs, *pair_lows; /* the halves of the sorted keys of the pairs */
   const SafeguardMeaning *meanings;
   guint n_classes, n_frames, n_phrases;
   guint n_meanings; /* one more stands for what is ordinary */
@@ -162,10 +178,6 @@ void safeguard_words_clear (SafeguardWords *self);
 const SafeguardWord *safeguard_words_get (const SafeguardWords *self, guint word);
 /* The word of the lexicon that @typed is one slip of typing away from; -1: none. */
 int safeguard_words_mend (const char *typed);
-/* The key of the pair that a word makes with the one before it, small words aside; 0: it makes
- * none.
- */
-guint32 safeguard_words_get_pair (const SafeguardWords *self, guint word);
 /* How many words are of that class from @word on; 0: it is not of it. */
 guint safeguard_words_measure (const SafeguardWords *self, guint word, SafeguardWordClass label);
 /* Where @text is among sorted @texts; -1: nowhere. */
@@ -205,6 +217,3 @@ gboolean safeguard_words_fill_item (const SafeguardWords *self, const SafeguardR
 gboolean safeguard_words_answer_no (const SafeguardWords *self, guint word);
 /* (transfer full): of SafeguardFound, without what is ordinary or better said by another. */
 GArray *safeguard_words_find (SafeguardWords *self);
-/* (transfer full): the numbers of the small signs from one word to another, each once, as guint. */
-GArray *
-safeguard_words_list_signs (const SafeguardWords *self, const GArray *found, guint from, guint to);

@@ -1,121 +1,200 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-lexicon-private.h"
+#include "safeguard-points-private.h"
 
-#include <string.h>
-
-/* The small signs of a text: its words and pairs of them, their classes, what was found and how it
- * is said. */
+/* Lists the signs of a text: its stems, pairs and word classes, its length, and what the frames
+ * found in it. The reader and the learner both use this list. */
 
 #define LEX (&safeguard_lexicon)
-#define LONGEST_LENGTH 4
-
-typedef struct
-{
-  GArray *signs;
-  guint8 *seen;
-} List;
+/* A denial covers this many words, not counting small words. It ends at any pause. */
+#define DENIAL_REACH 9
+/* This many words on each side are the surroundings of a span. */
+#define SURROUNDINGS 40
+/* These must match signs() in lexicon.py. */
+#define N_LENGTHS 5
+#define N_SENTENCE_COUNTS 5
+#define WORDS_PER_LENGTH 5
 
 static void
-add (List *self, SafeguardSignKind kind, guint number)
+add (SafeguardSigns *self, SafeguardSignKind kind, guint number)
 {
-  guint sign = LEX->first_sign[kind] + number;
+  guint32 key = LEX->first_sign[kind] + number;
 
-  if (self->seen[sign])
-    return;
-  self->seen[sign] = TRUE;
-  g_array_append_val (self->signs, sign);
-}
-
-guint32
-safeguard_words_get_pair (const SafeguardWords *self, guint word)
-{
-  const SafeguardWord *one = safeguard_words_get (self, word);
-
-  if (one->is_small || one->stem < 0)
-    return 0;
-  for (guint i = word; i > 0; i--)
-    {
-      const SafeguardWord *before = safeguard_words_get (self, i - 1);
-
-      if (!before->is_small)
-        return before->stem < 0 ? 0 : (guint32)before->stem << 16 | (guint32)one->stem;
-    }
-
-  return 0;
+  g_array_append_val (self->keys, key);
 }
 
 static void
-add_pair (List *self, guint32 key)
+add_pair (SafeguardSigns *self, guint32 high, int stem)
 {
-  guint from = 0,
-        to = LEX->first_sign[SAFEGUARD_N_SIGN_KINDS] - LEX->first_sign[SAFEGUARD_SIGN_PAIR];
+  guint32 key = high << 16 | (guint32)stem;
 
-  while (key != 0 && from < to)
+  if (high > 0 && stem >= 0)
+    g_array_append_val (self->keys, key);
+}
+
+static void
+add_word (SafeguardSigns *self, const SafeguardWords *words, guint at, gboolean is_denied)
+{
+  const SafeguardWord *word = safeguard_words_get (words, at);
+
+  if (is_denied)
+    add_pair (self, SAFEGUARD_PAIR_DENIED, word->stem);
+  else if (word->stem >= 0)
+    add (self, SAFEGUARD_SIGN_STEM, (guint)word->stem);
+  for (guint i = 0; i < word->n_labels; i++)
     {
-      guint middle = (from + to) / 2;
+      guint label = g_array_index (words->labelled, SafeguardLabelled, word->labels + i).label;
 
-      if (LEX->pairs[middle] == key)
-        {
-          add (self, SAFEGUARD_SIGN_PAIR, middle);
-          return;
-        }
-      if (LEX->pairs[middle] < key)
-        from = middle + 1;
-      else
-        to = middle;
+      if (label < LEX->n_classes)
+        add (self, is_denied ? SAFEGUARD_SIGN_DENIED_CLASS : SAFEGUARD_SIGN_CLASS, label);
     }
 }
 
-static gboolean
-begins_within (const SafeguardFound *found, guint from, guint to)
+static void
+add_words (SafeguardSigns *self, const SafeguardWords *words, SafeguardSpan span)
 {
-  return found->runs.run[0].from >= from && found->runs.run[0].from < to;
-}
+  int previous = -1, previous_main = -1;
+  guint denied = 0, not_a_denial_to = 0;
+  gboolean previous_is_denied = FALSE;
 
-/* It says where to report the abuse or the exploitation that is found in the same words, and makes
- * them no graver. */
-static gboolean
-counts_twice (const SafeguardFound *found)
-{
-  return strcmp (LEX->meanings[found->meaning].id, "online-grooming-or-images") == 0;
-}
-
-GArray *
-safeguard_words_list_signs (const SafeguardWords *self, const GArray *found, guint from, guint to)
-{
-  g_autofree guint8 *seen = g_new0 (guint8, LEX->first_sign[SAFEGUARD_N_SIGN_KINDS]);
-  List list = {g_array_new (FALSE, FALSE, sizeof (guint)), seen};
-
-  add (&list, SAFEGUARD_SIGN_ALWAYS, 0);
-  add (&list, SAFEGUARD_SIGN_LENGTH, MIN (LONGEST_LENGTH, (to - from) / 5));
-  for (guint i = from; i < to; i++)
+  for (guint i = span.from; i < span.to; i++)
     {
-      const SafeguardWord *word = safeguard_words_get (self, i);
+      const SafeguardWord *word = safeguard_words_get (words, i);
 
-      if (word->stem >= 0)
-        add (&list, SAFEGUARD_SIGN_STEM, (guint)word->stem);
-      if (i > from)
-        add_pair (&list, safeguard_words_get_pair (self, i));
-      for (guint j = 0; j < word->n_labels; j++)
+      if (word->pause != SAFEGUARD_PAUSE_NONE)
+        denied = 0;
+
+      gboolean is_denied = denied > 0 && !word->is_small;
+
+      add_word (self, words, i, is_denied);
+      /* In "no sign of sexual abuse", the pair "sexual abuse" must not score. */
+      if (!is_denied || !previous_is_denied)
         {
-          guint label = g_array_index (self->labelled, SafeguardLabelled, word->labels + j).label;
-
-          if (label < LEX->n_classes)
-            add (&list, SAFEGUARD_SIGN_CLASS, label);
+          add_pair (self, (guint32)(previous + 1), word->stem);
+          if (!word->is_small)
+            add_pair (self, (guint32)(previous_main + 1), word->stem);
         }
+      previous = word->stem;
+      if (!word->is_small)
+        {
+          previous_main = word->stem;
+          previous_is_denied = is_denied;
+          denied -= is_denied;
+        }
+      not_a_denial_to = MAX (not_a_denial_to,
+                             i + safeguard_words_measure (words, i, SAFEGUARD_CLASS_NO_DENIAL));
+      if (i >= not_a_denial_to && safeguard_words_measure (words, i, SAFEGUARD_CLASS_DENIAL) > 0)
+        denied = DENIAL_REACH;
     }
-  if (self->is_ordinary)
-    add (&list, SAFEGUARD_SIGN_MEANING, LEX->n_meanings);
+  self->n_words += span.to - span.from;
+}
+
+static void
+add_found (SafeguardSigns *self, const GArray *found, SafeguardSpan span)
+{
   for (guint i = 0; i < found->len; i++)
     {
       const SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
 
-      if (!begins_within (one, from, to) || counts_twice (one))
+      if (one->runs.run[0].from < span.from || one->runs.run[0].from >= span.to)
         continue;
-      add (&list, SAFEGUARD_SIGN_SAID, one->said);
+      add (self, SAFEGUARD_SIGN_SAID, one->said);
       if (one->said == SAFEGUARD_SAID_PRESENT)
-        add (&list, SAFEGUARD_SIGN_MEANING, one->meaning);
+        add (self, SAFEGUARD_SIGN_MEANING, one->meaning);
     }
+}
 
-  return list.signs;
+static int
+compare_keys (gconstpointer a, gconstpointer b)
+{
+  guint32 one = *(const guint32 *)a, other = *(const guint32 *)b;
+
+  return one < other ? -1 : one > other;
+}
+
+/* A sign counts once, however often it is repeated. */
+static void
+remove_repeats (GArray *keys)
+{
+  guint n = 0;
+
+  g_array_sort (keys, compare_keys);
+  for (guint i = 0; i < keys->len; i++)
+    if (n == 0 || g_array_index (keys, guint32, i) != g_array_index (keys, guint32, n - 1))
+      g_array_index (keys, guint32, n++) = g_array_index (keys, guint32, i);
+  g_array_set_size (keys, n);
+}
+
+static guint
+count_sentence_ends (const SafeguardWords *words, SafeguardSpan span)
+{
+  if (span.from == span.to)
+    return 0;
+
+  return safeguard_words_get (words, span.to - 1)->sentence
+         - safeguard_words_get (words, span.from)->sentence;
+}
+
+SafeguardSpan
+safeguard_words_get_sentence (const SafeguardWords *words, guint from)
+{
+  guint to = from + 1;
+
+  while (to < words->words->len && safeguard_words_get (words, to)->pause != SAFEGUARD_PAUSE_END)
+    to++;
+
+  return (SafeguardSpan){from, to};
+}
+
+SafeguardSigns
+safeguard_words_list_signs (const SafeguardWords *words, const GArray *found, SafeguardSpan span)
+{
+  SafeguardSigns signs = {g_array_new (FALSE, FALSE, sizeof (guint32)), 0};
+
+  add_words (&signs, words, span);
+  add_found (&signs, found, span);
+  if (span.from < span.to)
+    add_pair (&signs, SAFEGUARD_PAIR_FIRST, safeguard_words_get (words, span.from)->stem);
+  add (&signs, SAFEGUARD_SIGN_LENGTH, MIN (N_LENGTHS - 1, signs.n_words / WORDS_PER_LENGTH));
+  add (&signs, SAFEGUARD_SIGN_SENTENCES,
+       MIN (N_SENTENCE_COUNTS - 1, count_sentence_ends (words, span)));
+  if (words->is_ordinary && signs.n_words == words->words->len)
+    add (&signs, SAFEGUARD_SIGN_MEANING, LEX->n_meanings);
+  remove_repeats (signs.keys);
+
+  return signs;
+}
+
+SafeguardSigns
+safeguard_words_list_signs_around (const SafeguardWords *words,
+                                   const GArray *found,
+                                   SafeguardSpan span)
+{
+  SafeguardSigns signs = {g_array_new (FALSE, FALSE, sizeof (guint32)), 0};
+  const SafeguardSpan sides[] = {
+      {span.from - MIN (span.from, SURROUNDINGS), span.from},
+      {span.to, MIN (span.to + SURROUNDINGS, words->words->len)},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (sides); i++)
+    {
+      add_words (&signs, words, sides[i]);
+      add_found (&signs, found, sides[i]);
+    }
+  remove_repeats (signs.keys);
+
+  return signs;
+}
+
+/* This is 400 divided by the square root of the number of words plus 2, in whole numbers. */
+int
+safeguard_signs_get_scale (const SafeguardSigns *signs)
+{
+  guint64 n = signs->n_words + 2;
+  guint scale = 0;
+
+  for (guint bit = 256; bit > 0; bit /= 2)
+    if (n * (scale + bit) * (scale + bit) <= 400 * 400)
+      scale += bit;
+
+  return (int)scale;
 }

@@ -2,6 +2,14 @@
 test('words',
   executable('test-words', 'test-words.c', include_directories: test_inc, dependencies: internal_dep),
   env: fatal_env, suite: ['unit', 'words'], protocol: 'tap')
+notes_env = environment({
+  'G_DEBUG': 'gc-friendly,fatal-warnings',
+  'MALLOC_CHECK_': '2',
+  'G_TEST_SRCDIR': meson.current_source_dir(),
+})
+test('words-notes',
+  executable('test-notes', 'test-notes.c', include_directories: test_inc, dependencies: internal_dep),
+  env: notes_env, suite: ['unit', 'words'], protocol: 'tap')
 if meson.can_run_host_binaries()
-  test('words-learned', python, args: [learn_points, '--check'], suite: ['unit', 'words'], timeout: 60)
+  test('words-learned', python, args: [points_script, 'check', learn_inputs], suite: ['unit', 'words'], timeout: 60)
 endif

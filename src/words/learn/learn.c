@@ -1,288 +1,496 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-lexicon-private.h"
+#include "safeguard-points-private.h"
 
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-/* words-learn points: of lines "LEAST MOST NOTE", numbers of SafeguardLeadsTo between which the
- * note leads, what each small sign counts words-learn slips:  of lines with a word each those that
- * the reader would take for a slip of typing, if nothing kept them
+/* words-learn points   reads lines of "WEIGHT LEAST MOST FAMILY SERVICE NOTE" and prints the points
+ *                      of each sign
+ * words-learn slips    reads one word per line and prints those that the reader would take for
+ * typos
  *
- * Points are the weights of a logistic regression for each column. The same notes and lists always
- * give the same points. */
+ * Each column of points is a logistic regression. The same notes and lists always give the same
+ * points. README.md describes the labels and the method. */
 
 #define LEX (&safeguard_lexicon)
-#define TIMES 8
-#define RATE 0.3
-#define SHRINK 0.03
-#define SCALE 10
-/* A pair that stands in one note says nothing of others. */
-#define LEAST_SEEN 2
-/* Less is told apart by chance. */
-#define LEAST_OF_A_PAIR 2
-#define PARTS 4
+#define POINTS_PER_UNIT 10
+#define PASSES 20
+/* The share of the signs that the learner sees in each example. */
+#define SEEN 0.5
+#define RATE 0.2
+#define SHRINK 0.002
+#define FIRST_SQUARES 0.3
+/* A sentence with more than this weight for harm sounds worrying. */
+#define WORRYING (-1.5)
+#define MIN_SENTENCE_WORDS 3
+#define SENTENCE_WEIGHT 0.3
+/* Ordinary sentences are joined until they have this many bytes. */
+#define MAX_NEWS 150
 
-/* From where on a note leads each column is learned to tell, and how many of the other notes may be
- * taken for it: measured on notes that the points were not learned from. A sum above 0 counts. */
-static const struct
+/* The scale of the labels. */
+enum
 {
-  SafeguardLeadsTo from;
-  double mistaken;
-} columns[SAFEGUARD_N_POINTS] = {
-    [SAFEGUARD_POINTS_OF_CONCERN] = {SAFEGUARD_LEADS_TO_SIGN, 0.06},
-    [SAFEGUARD_POINTS_OF_HARM] = {SAFEGUARD_LEADS_TO_ENQUIRIES, 0.06},
-    [SAFEGUARD_POINTS_OF_DANGER] = {SAFEGUARD_LEADS_TO_DANGER, 0.03},
-    [SAFEGUARD_POINTS_OF_NEED] = {SAFEGUARD_LEADS_TO_HELP, 0.05},
+  LABEL_RECORD = 1,
+  LABEL_EARLY_HELP = 2,
+  LABEL_REFER_TODAY = 4,
+  LABEL_REFER_NOW = 5,
+  LABEL_EMERGENCY = 6,
 };
+
+/* To keep the tables small, a sign loses its points in a column unless their square, times the
+ * number of notes with the sign, reaches this. */
+static const guint min_worth[SAFEGUARD_N_COLUMNS] = {
+    [SAFEGUARD_COLUMN_HELP] = 170,     [SAFEGUARD_COLUMN_HARM] = 19,
+    [SAFEGUARD_COLUMN_GRAVE] = 400,    [SAFEGUARD_COLUMN_DANGER] = 60,
+    [SAFEGUARD_COLUMN_EXPLAINS] = 110, [SAFEGUARD_COLUMN_FAMILY] = 90,
+    [SAFEGUARD_COLUMN_AMBULANCE] = 24, [SAFEGUARD_COLUMN_POLICE] = 24,
+    [SAFEGUARD_COLUMN_FIRE] = 24,
+};
+
+/* The signs of some words, by their numbers in the Lesson. */
+typedef struct
+{
+  GArray *signs; /* of guint32 */
+  double scale;
+} Text;
 
 typedef struct
 {
+  Text alone, around;
+} Sentence;
+
+typedef struct
+{
+  double weight;
   guint least, most;
-  GArray *signs; /* of guint */
+  char family, service;
+  Text whole;
+  Text news; /* an ordinary sentence joined to some earlier ones; other notes have no signs here */
+  GArray *sentences; /* of Sentence; empty if the note has only one */
 } Note;
 
 typedef struct
 {
-  GArray *notes;
-  GHashTable *pairs; /* key -> number of notes, and then its sign */
-  GArray *keys;      /* of those pairs that are signs */
-  guint n_signs;
+  const Text *text;
+  double weight;
+  gboolean is_yes;
+} Example;
+
+typedef struct
+{
+  guint32 key;
+  guint n_notes;
+} Sign;
+
+typedef struct
+{
+  GArray *notes;       /* of Note */
+  GArray *signs;       /* of Sign; the first is the one that every text has */
+  GHashTable *numbers; /* from a key to its place in @signs */
+  GString *news;       /* the latest ordinary sentences */
+  double *weights[SAFEGUARD_N_COLUMNS];
 } Lesson;
 
+/* --- reading the notes */
+
+static Text
+number_signs (Lesson *self, SafeguardSigns signs)
+{
+  for (guint i = 0; i < signs.keys->len; i++)
+    {
+      guint32 *key = &g_array_index (signs.keys, guint32, i);
+      guint number
+          = GPOINTER_TO_UINT (g_hash_table_lookup (self->numbers, GUINT_TO_POINTER (*key)));
+
+      if (number == 0)
+        {
+          Sign sign = {*key, 0};
+
+          number = self->signs->len;
+          g_array_append_val (self->signs, sign);
+          g_hash_table_insert (self->numbers, GUINT_TO_POINTER (*key), GUINT_TO_POINTER (number));
+        }
+      *key = number;
+    }
+
+  return (Text){signs.keys, safeguard_signs_get_scale (&signs) / 100.0};
+}
+
 static void
+clear_sentence (gpointer data)
+{
+  Sentence *sentence = data;
+
+  g_array_unref (sentence->alone.signs);
+  g_array_unref (sentence->around.signs);
+}
+
+static void
+clear_note (gpointer data)
+{
+  Note *note = data;
+
+  g_array_unref (note->whole.signs);
+  g_clear_pointer (&note->news.signs, g_array_unref);
+  g_array_unref (note->sentences);
+}
+
+/* Joins @text to the latest ordinary sentences, and reads them as the surroundings of a sentence.
+ */
+static Text
+read_news (Lesson *self, const char *text)
+{
+  SafeguardWords words;
+
+  if (self->news->len > MAX_NEWS)
+    g_string_truncate (self->news, 0);
+  g_string_append_printf (self->news, "%s. ", text);
+  safeguard_words_init (&words, self->news->str);
+
+  g_autoptr (GArray) found = safeguard_words_find (&words);
+  SafeguardSpan middle = {words.words->len / 2, words.words->len / 2};
+  Text news = number_signs (self, safeguard_words_list_signs_around (&words, found, middle));
+
+  safeguard_words_clear (&words);
+
+  return news;
+}
+
+static gboolean
 read_note (Lesson *self, const char *line)
 {
   SafeguardWords words;
-  Note note;
-  char *text;
+  Note note = {0};
+  int start;
 
-  note.least = (guint)strtoul (line, &text, 10);
-  note.most = (guint)strtoul (text, &text, 10);
-  safeguard_words_init (&words, text);
+  if (sscanf (line, "%lf %u %u %c %c %n", &note.weight, &note.least, &note.most, &note.family,
+              &note.service, &start)
+      != 5)
+    return FALSE;
+  safeguard_words_init (&words, line + start);
 
   g_autoptr (GArray) found = safeguard_words_find (&words);
-  g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
+  guint n = words.words->len;
 
-  note.signs = safeguard_words_list_signs (&words, found, 0, words.words->len);
-  for (guint i = 0; i < words.words->len; i++)
+  note.whole
+      = number_signs (self, safeguard_words_list_signs (&words, found, (SafeguardSpan){0, n}));
+  for (guint i = 0; i < note.whole.signs->len; i++)
+    g_array_index (self->signs, Sign, g_array_index (note.whole.signs, guint32, i)).n_notes++;
+  note.sentences = g_array_new (FALSE, FALSE, sizeof (Sentence));
+  g_array_set_clear_func (note.sentences, clear_sentence);
+  for (SafeguardSpan span = {0, 0}; span.to < n;)
     {
-      gpointer key = GUINT_TO_POINTER (safeguard_words_get_pair (&words, i));
-
-      if (key == NULL || !g_hash_table_add (seen, key))
+      span = safeguard_words_get_sentence (&words, span.to);
+      if (span.to - span.from == n || span.to - span.from < MIN_SENTENCE_WORDS)
         continue;
-      g_hash_table_insert (
-          self->pairs, key,
-          GUINT_TO_POINTER (GPOINTER_TO_UINT (g_hash_table_lookup (self->pairs, key)) + 1));
-      /* Marked, until it is known which pairs are signs. */
-      guint marked = self->n_signs + GPOINTER_TO_UINT (key);
-      g_array_append_val (note.signs, marked);
+
+      Sentence sentence;
+
+      sentence.alone = number_signs (self, safeguard_words_list_signs (&words, found, span));
+      sentence.around
+          = number_signs (self, safeguard_words_list_signs_around (&words, found, span));
+      g_array_append_val (note.sentences, sentence);
     }
+  if (note.most == LABEL_RECORD && note.sentences->len == 0)
+    note.news = read_news (self, line + start);
   g_array_append_val (self->notes, note);
   safeguard_words_clear (&words);
+
+  return TRUE;
 }
 
-static int
-compare (gconstpointer a, gconstpointer b)
-{
-  guint one = *(const guint *)a, other = *(const guint *)b;
-
-  return one < other ? -1 : one > other;
-}
-
+/* A pair that is in only one note is not worth its place in the tables. */
 static void
-number_pairs (Lesson *self)
+drop_rare_pairs (const Lesson *self, Text *text)
 {
-  GHashTableIter iter;
-  gpointer key, n;
-  guint first = self->n_signs;
+  guint kept = 0;
 
-  g_hash_table_iter_init (&iter, self->pairs);
-  while (g_hash_table_iter_next (&iter, &key, &n))
+  for (guint i = 0; i < text->signs->len; i++)
     {
-      guint number = GPOINTER_TO_UINT (key);
+      guint32 number = g_array_index (text->signs, guint32, i);
+      const Sign *sign = &g_array_index (self->signs, Sign, number);
 
-      if (GPOINTER_TO_UINT (n) >= LEAST_SEEN)
-        g_array_append_val (self->keys, number);
+      if (sign->n_notes > 1 || sign->key < LEX->first_sign[SAFEGUARD_SIGN_PAIR])
+        g_array_index (text->signs, guint32, kept++) = number;
     }
-  g_array_sort (self->keys, compare);
-  g_hash_table_remove_all (self->pairs);
-  for (guint i = 0; i < self->keys->len; i++)
-    g_hash_table_insert (self->pairs, GUINT_TO_POINTER (g_array_index (self->keys, guint, i)),
-                         GUINT_TO_POINTER (first + i + 1));
-  for (guint i = 0; i < self->notes->len; i++)
-    {
-      GArray *signs = g_array_index (self->notes, Note, i).signs;
-      guint kept = 0;
-
-      for (guint j = 0; j < signs->len; j++)
-        {
-          guint sign = g_array_index (signs, guint, j);
-
-          if (sign >= first)
-            sign = GPOINTER_TO_UINT (
-                g_hash_table_lookup (self->pairs, GUINT_TO_POINTER (sign - first)));
-          else
-            sign++;
-          if (sign > 0)
-            g_array_index (signs, guint, kept++) = sign - 1;
-        }
-      g_array_set_size (signs, kept);
-      g_array_sort (signs, compare);
-    }
-  self->n_signs += self->keys->len;
+  g_array_set_size (text->signs, kept);
 }
+
+/* --- choosing the examples for a column */
 
 static double
-add_up (const Note *note, const double *weights)
+add_up (const Text *text, const double *weights)
 {
   double sum = 0;
 
-  for (guint i = 0; i < note->signs->len; i++)
-    sum += weights[g_array_index (note->signs, guint, i)];
+  for (guint i = 0; i < text->signs->len; i++)
+    sum += weights[g_array_index (text->signs, guint32, i)];
 
-  return sum;
-}
-
-/* Learns from all notes but those of @part. (transfer full) */
-static double *
-learn (const Lesson *self, guint column, guint part)
-{
-  g_autofree double *moved = g_new (double, self->n_signs);
-  g_autofree guint *order = g_new (guint, self->notes->len);
-  double *weights = g_new0 (double, self->n_signs);
-  guint from = columns[column].from;
-  guint64 chance = 1;
-
-  for (guint i = 0; i < self->n_signs; i++)
-    moved[i] = 1;
-  for (guint i = 0; i < self->notes->len; i++)
-    order[i] = i;
-  for (guint time = 0; time < TIMES; time++)
-    for (guint i = self->notes->len; i > 0; i--)
-      {
-        chance = chance * G_GUINT64_CONSTANT (6364136223846793005) + 1442695040888963407;
-        guint other = (guint)((chance >> 33) % i), at = order[other];
-        const Note *note = &g_array_index (self->notes, Note, at);
-
-        order[other] = order[i - 1];
-        order[i - 1] = at;
-        if (at % PARTS == part || (note->least < from && note->most >= from))
-          continue;
-
-        double miss = 1 / (1 + exp (-add_up (note, weights))) - (note->least >= from);
-
-        for (guint j = 0; j < note->signs->len; j++)
-          {
-            guint sign = g_array_index (note->signs, guint, j);
-            double step = miss + SHRINK * weights[sign];
-
-            moved[sign] += step * step;
-            weights[sign] -= RATE * step / sqrt (moved[sign]);
-          }
-      }
-
-  return weights;
-}
-
-static int
-compare_sums (gconstpointer a, gconstpointer b)
-{
-  double one = *(const double *)a, other = *(const double *)b;
-
-  return one > other ? -1 : one < other;
-}
-
-/* The sum that no more than the allowed share of the other notes comes to. */
-static double
-find_limit (const Lesson *self, guint column)
-{
-  g_autoptr (GArray) sums = g_array_new (FALSE, FALSE, sizeof (double));
-
-  for (guint part = 0; part < PARTS; part++)
-    {
-      g_autofree double *weights = learn (self, column, part);
-
-      for (guint i = part; i < self->notes->len; i += PARTS)
-        {
-          const Note *note = &g_array_index (self->notes, Note, i);
-          double sum = add_up (note, weights);
-
-          if (note->most < columns[column].from)
-            g_array_append_val (sums, sum);
-        }
-    }
-  g_array_sort (sums, compare_sums);
-
-  return g_array_index (sums, double, (guint)(columns[column].mistaken * sums->len));
-}
-
-static int
-count_points (double weight)
-{
-  return CLAMP ((int)lrint (SCALE * weight), -127, 127);
+  return weights[0] + text->scale * sum;
 }
 
 static void
-print_points (const Lesson *self, double *const *weights)
+add_example (GArray *examples, const Note *note, const Text *text, gboolean is_yes)
 {
-  guint first_pair = self->n_signs - self->keys->len;
+  Example example = {text, note->weight, is_yes};
 
-  for (guint i = 0; i < self->n_signs; i++)
+  g_array_append_val (examples, example);
+}
+
+/* A note whose range of labels includes both answers teaches nothing. */
+static void
+add_response (GArray *examples, const Note *note, guint label)
+{
+  if (note->least >= label || note->most < label)
+    add_example (examples, note, &note->whole, note->least >= label);
+}
+
+/* The reader also scores each sentence alone, so it has to know what ordinary ones look like. */
+static void
+add_ordinary_sentences (GArray *examples, const Note *note)
+{
+  for (guint i = 0; i < note->sentences->len && note->most == LABEL_RECORD; i++)
     {
-      int points[SAFEGUARD_N_POINTS], most = 0;
+      Example example = {&g_array_index (note->sentences, Sentence, i).alone,
+                         SENTENCE_WEIGHT * note->weight, FALSE};
 
-      for (guint j = 0; j < SAFEGUARD_N_POINTS; j++)
+      g_array_append_val (examples, example);
+    }
+}
+
+/* The rest of a lesser note explains its most worrying sentence. Ordinary news does not. */
+static void
+add_explanation (GArray *examples, const Note *note, const double *harm)
+{
+  const Sentence *worst = NULL;
+  double most = WORRYING;
+
+  for (guint i = 0; i < note->sentences->len; i++)
+    {
+      const Sentence *sentence = &g_array_index (note->sentences, Sentence, i);
+      double sum = add_up (&sentence->alone, harm);
+
+      if (sum > most)
         {
-          points[j] = count_points (weights[j][i]);
-          most = MAX (most, abs (points[j]));
+          worst = sentence;
+          most = sum;
         }
-      if (most < (i < first_pair ? 1 : LEAST_OF_A_PAIR))
+    }
+  if (worst != NULL && note->most < LABEL_REFER_TODAY)
+    add_example (examples, note, &worst->around, TRUE);
+  if (note->news.signs != NULL)
+    add_example (examples, note, &note->news, FALSE);
+}
+
+static void
+add_service (GArray *examples, const Note *note, char service)
+{
+  if (note->service != '?' && (note->service != '-' || note->least == LABEL_EMERGENCY))
+    add_example (examples, note, &note->whole, note->service == service);
+}
+
+static void
+add_examples (const Lesson *self, GArray *examples, const Note *note, SafeguardColumn column)
+{
+  switch (column)
+    {
+    case SAFEGUARD_COLUMN_HELP:
+      add_response (examples, note, LABEL_EARLY_HELP);
+      break;
+    case SAFEGUARD_COLUMN_HARM:
+      add_response (examples, note, LABEL_REFER_TODAY);
+      add_ordinary_sentences (examples, note);
+      break;
+    case SAFEGUARD_COLUMN_GRAVE:
+      add_response (examples, note, LABEL_REFER_NOW);
+      break;
+    case SAFEGUARD_COLUMN_DANGER:
+      add_response (examples, note, LABEL_EMERGENCY);
+      add_ordinary_sentences (examples, note);
+      break;
+    case SAFEGUARD_COLUMN_EXPLAINS:
+      add_explanation (examples, note, self->weights[SAFEGUARD_COLUMN_HARM]);
+      break;
+    case SAFEGUARD_COLUMN_FAMILY:
+      if (note->family != '?' && note->most >= LABEL_REFER_TODAY)
+        add_example (examples, note, &note->whole, note->family == 'n');
+      break;
+    case SAFEGUARD_COLUMN_AMBULANCE:
+      add_service (examples, note, 'a');
+      break;
+    case SAFEGUARD_COLUMN_POLICE:
+      add_service (examples, note, 'p');
+      break;
+    case SAFEGUARD_COLUMN_FIRE:
+      add_service (examples, note, 'f');
+      break;
+    case SAFEGUARD_N_COLUMNS:
+      g_assert_not_reached ();
+    }
+}
+
+/* --- learning */
+
+typedef struct
+{
+  double *weights;
+  double *squares; /* the sum of each weight's squared gradients, which slows it down (AdaGrad) */
+  guint64 random;
+} Learner;
+
+static guint32
+draw (Learner *self)
+{
+  self->random = self->random * G_GUINT64_CONSTANT (6364136223846793005) + 1442695040888963407;
+
+  return (guint32)(self->random >> 32);
+}
+
+static void
+move_weight (Learner *self, guint sign, double gradient)
+{
+  gradient += SHRINK * self->weights[sign];
+  self->squares[sign] += gradient * gradient;
+  self->weights[sign] -= RATE * gradient / sqrt (FIRST_SQUARES + self->squares[sign]);
+}
+
+/* Hides some of the signs at random (dropout), so that no answer depends on a single word. @seen
+ * has room for all the signs. */
+static void
+learn_example (Learner *self, const Example *example, guint32 *seen)
+{
+  const Text *text = example->text;
+  double sum = 0;
+  guint n = 0;
+
+  for (guint i = 0; i < text->signs->len; i++)
+    if (draw (self) < SEEN * G_MAXUINT32)
+      {
+        seen[n] = g_array_index (text->signs, guint32, i);
+        sum += self->weights[seen[n++]];
+      }
+
+  double chance = 1 / (1 + exp (-(self->weights[0] + text->scale * sum / SEEN)));
+  double error = example->weight * (chance - example->is_yes);
+
+  move_weight (self, 0, error);
+  for (guint i = 0; i < n; i++)
+    move_weight (self, seen[i], error * text->scale);
+}
+
+/* (transfer full): the weights, averaged over the second half of the passes. Shuffles @examples. */
+static double *
+learn (GArray *examples, guint n_signs)
+{
+  g_autofree double *weights = g_new0 (double, n_signs);
+  g_autofree double *squares = g_new0 (double, n_signs);
+  g_autofree guint32 *seen = g_new (guint32, n_signs);
+  double *average = g_new0 (double, n_signs);
+  Learner learner = {weights, squares, 1};
+
+  for (guint pass = 0; pass < PASSES; pass++)
+    {
+      for (guint i = examples->len; i > 0; i--)
+        {
+          Example *drawn = &g_array_index (examples, Example, draw (&learner) % i);
+          Example example = *drawn;
+
+          *drawn = g_array_index (examples, Example, i - 1);
+          g_array_index (examples, Example, i - 1) = example;
+          learn_example (&learner, &example, seen);
+        }
+      for (guint i = 0; i < n_signs && pass >= PASSES / 2; i++)
+        average[i] += weights[i] / (PASSES / 2);
+    }
+
+  return average;
+}
+
+static void
+learn_column (Lesson *self, SafeguardColumn column)
+{
+  g_autoptr (GArray) examples = g_array_new (FALSE, FALSE, sizeof (Example));
+
+  for (guint i = 0; i < self->notes->len; i++)
+    add_examples (self, examples, &g_array_index (self->notes, Note, i), column);
+  self->weights[column] = learn (examples, self->signs->len);
+}
+
+/* --- printing */
+
+static int
+get_points (const Lesson *self, guint number, SafeguardColumn column)
+{
+  const Sign *sign = &g_array_index (self->signs, Sign, number);
+  double exact = POINTS_PER_UNIT * self->weights[column][number];
+  int points = CLAMP ((int)lrint (exact), -127, 127);
+
+  return exact * exact * sign->n_notes >= min_worth[column] ? points : 0;
+}
+
+/* Prints the key of each sign that has points, and then its points. */
+static void
+print_points (const Lesson *self)
+{
+  for (guint i = 0; i < self->signs->len; i++)
+    {
+      gboolean has_points = FALSE;
+
+      for (guint column = 0; column < SAFEGUARD_N_COLUMNS; column++)
+        has_points = has_points || get_points (self, i, column) != 0;
+      if (!has_points)
         continue;
-      if (i < first_pair)
-        printf ("%u", i);
-      else
-        {
-          guint key = g_array_index (self->keys, guint, i - first_pair);
-
-          printf ("%s+%s", (const char *)LEX->stems.text + LEX->stems.at[key >> 16],
-                  (const char *)LEX->stems.text + LEX->stems.at[key & 0xffff]);
-        }
-      for (guint j = 0; j < SAFEGUARD_N_POINTS; j++)
-        printf (" %d", points[j]);
+      printf ("%u", g_array_index (self->signs, Sign, i).key);
+      for (guint column = 0; column < SAFEGUARD_N_COLUMNS; column++)
+        printf (" %d", get_points (self, i, column));
       printf ("\n");
     }
 }
 
-static void
+static int
 learn_points (void)
 {
-  Lesson lesson
-      = {g_array_new (FALSE, FALSE, sizeof (Note)), g_hash_table_new (NULL, NULL),
-         g_array_new (FALSE, FALSE, sizeof (guint)), LEX->first_sign[SAFEGUARD_SIGN_PAIR]};
-  double *weights[SAFEGUARD_N_POINTS];
+  g_autoptr (GArray) notes = g_array_new (FALSE, FALSE, sizeof (Note));
+  g_autoptr (GArray) signs = g_array_new (FALSE, FALSE, sizeof (Sign));
+  g_autoptr (GHashTable) numbers = g_hash_table_new (NULL, NULL);
+  g_autoptr (GString) news = g_string_new (NULL);
+  Lesson lesson = {notes, signs, numbers, news, {NULL}};
+  Sign always = {LEX->first_sign[SAFEGUARD_SIGN_ALWAYS], G_MAXUINT};
   char line[4096];
 
+  g_array_set_clear_func (notes, clear_note);
+  g_array_append_val (signs, always);
   while (fgets (line, sizeof line, stdin) != NULL)
-    read_note (&lesson, g_strchomp (line));
-  number_pairs (&lesson);
-  for (guint i = 0; i < SAFEGUARD_N_POINTS; i++)
+    if (strchr (line, '\n') == NULL || !read_note (&lesson, g_strchomp (line)))
+      {
+        fprintf (stderr, "words-learn: note %u is too long or has no labels\n", notes->len + 1);
+        return 1;
+      }
+  for (guint i = 0; i < notes->len; i++)
     {
-      weights[i] = learn (&lesson, i, PARTS);
-      weights[i][LEX->first_sign[SAFEGUARD_SIGN_ALWAYS]] -= find_limit (&lesson, i);
+      Note *note = &g_array_index (notes, Note, i);
+
+      drop_rare_pairs (&lesson, &note->whole);
+      if (note->news.signs != NULL)
+        drop_rare_pairs (&lesson, &note->news);
+      for (guint j = 0; j < note->sentences->len; j++)
+        {
+          drop_rare_pairs (&lesson, &g_array_index (note->sentences, Sentence, j).alone);
+          drop_rare_pairs (&lesson, &g_array_index (note->sentences, Sentence, j).around);
+        }
     }
-  print_points (&lesson, weights);
-  for (guint i = 0; i < SAFEGUARD_N_POINTS; i++)
-    g_free (weights[i]);
-  for (guint i = 0; i < lesson.notes->len; i++)
-    g_array_unref (g_array_index (lesson.notes, Note, i).signs);
-  g_array_unref (lesson.notes);
-  g_array_unref (lesson.keys);
-  g_hash_table_unref (lesson.pairs);
+  for (guint column = 0; column < SAFEGUARD_N_COLUMNS; column++)
+    learn_column (&lesson, column);
+  print_points (&lesson);
+  for (guint column = 0; column < SAFEGUARD_N_COLUMNS; column++)
+    g_free (lesson.weights[column]);
+
+  return 0;
 }
 
-static void
+static int
 find_slips (void)
 {
   char line[4096];
@@ -291,20 +499,18 @@ find_slips (void)
     if (safeguard_texts_find (&LEX->words, g_strchomp (line)) < 0
         && safeguard_words_mend (line) >= 0)
       printf ("%s\n", line);
+
+  return 0;
 }
 
 int
 main (int argc, char **argv)
 {
   if (argc == 2 && strcmp (argv[1], "points") == 0)
-    learn_points ();
-  else if (argc == 2 && strcmp (argv[1], "slips") == 0)
-    find_slips ();
-  else
-    {
-      fprintf (stderr, "usage: words-learn points|slips\n");
-      return 2;
-    }
+    return learn_points ();
+  if (argc == 2 && strcmp (argv[1], "slips") == 0)
+    return find_slips ();
+  fprintf (stderr, "usage: words-learn points|slips\n");
 
-  return 0;
+  return 2;
 }

@@ -1,7 +1,15 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # What makes two of the lists anew, after a change of the others or of the notes: first
 # `ninja learn-not-slips`, which needs Debian's package wbritish, then `ninja learn-points`.
-learned_notes = files('notes.txt')
+learned_notes = files(
+  'notes/community.txt',
+  'notes/contrasts.txt',
+  'notes/health.txt',
+  'notes/indicators.txt',
+  'notes/primary-schools.txt',
+  'notes/secondary-schools.txt',
+  'notes/short.txt',
+)
 points_script = files('points.py')
 words_learn = executable('words-learn',
   'learn.c',
@@ -19,5 +27,5 @@ run_target('learn-not-slips',
   command: [python, files('not_slips.py'), '/usr/share/dict/british-english', words_learn,
             lexicon_folder / 'not-slips.txt'],
 )
-learn_points = [points_script, lexicon_folder, learned_notes, words_learn, lexicon_folder / 'points.txt']
-run_target('learn-points', command: [python, learn_points])
+learn_inputs = [lexicon_folder, words_learn, learned_notes]
+run_target('learn-points', command: [python, points_script, 'write', learn_inputs])

@@ -1,69 +1,79 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Learns from labelled notes how much each small sign of a text counts: lists/points.txt.
+"""Learns lists/points.txt from the labelled notes. README.md describes their fields.
 
-Usage: points.py LISTS NOTES LEARN OUTPUT       write it
-       points.py LISTS NOTES LEARN OUTPUT --check   fail if it says something else
+Usage: points.py write LISTS LEARN NOTES ...    write points.txt in the folder LISTS
+       points.py check LISTS LEARN NOTES ...    fail if points.txt does not come from the notes
 
-LEARN is the program made from learn.c, which does the sums.
+LEARN is the program built from learn.c, which does the arithmetic.
 """
 from __future__ import annotations
 
 import pathlib
+import re
 import subprocess
 import sys
+from collections.abc import Iterator
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 import lexicon  # noqa: E402
 
-LADDER = ('none', 'help', 'need', 'harm', 'enquiry', 'danger')
-HEAD = '''# SPDX-License-Identifier: LGPL-2.1-or-later
-# Learned from learn/notes.txt, which a language model wrote and labelled: see learn/learn.c.
-# sign, or two words beside each other  concern  grave  danger  need
+Points = dict[str, tuple[int, ...]]
+
+LINE = re.compile(r'([0-6]) \| ([0-6]) \| ([-nv?]) \| ([-apf?]) \| [^|]+ \| (.+)')
+# The short notes outnumber the others, but are less like real notes.
+WEIGHTS = {'short.txt': 0.4, 'indicators.txt': 1.5}
+# Another processor may round differently.
+TOLERANCE = 2
+HEAD = f'''# SPDX-License-Identifier: LGPL-2.1-or-later
+# Learned from the model-labelled notes in learn/notes. Do not edit: see learn/README.md.
+# sign {' '.join(lexicon.COLUMNS)}
 '''
 
 
-def read_notes(path: pathlib.Path) -> list[str]:
-    notes = []
+def read_notes(path: pathlib.Path) -> Iterator[str]:
+    """Yields the lines that learn.c reads."""
     for number, line in enumerate(path.read_text(encoding='utf-8').splitlines(), 1):
         if line.startswith('#'):
             continue
-        label, colon, note = line.partition(': ')
-        least, _, most = label.partition('-')
-        if not colon or least not in LADDER or (most or least) not in LADDER:
-            raise SystemExit(f'{path}:{number}: not a label, a colon and a note')
-        notes.append(f'{LADDER.index(least)} {LADDER.index(most or least)} {note}\n')
-    return notes
+        fields = LINE.fullmatch(line)
+        if not fields or fields[1] > fields[2]:
+            raise SystemExit(f'{path}:{number}: expected LEAST | MOST | FAMILY | SERVICE | FACTS | NOTE')
+        yield f'{WEIGHTS.get(path.name, 1)} {" ".join(fields.groups())}\n'
 
 
-def make(lists: pathlib.Path, notes: pathlib.Path, program: str) -> dict[str, tuple[int, ...]]:
-    lexicon_lists = lexicon.Lists(lists)
-    lexicon_lists.take_signs_of(notes)
-    names = [name for kind in lexicon_lists.signs() for name in kind]
-    done = subprocess.run([program, 'points'], input=''.join(read_notes(notes)), encoding='utf-8',
-                          stdout=subprocess.PIPE, check=True)
-    rows = (line.split() for line in done.stdout.splitlines())
-    return {names[int(sign)] if sign.isdigit() else sign: tuple(map(int, points)) for sign, *points in rows}
+def learn(lists: lexicon.Lists, program: str, notes: list[pathlib.Path]) -> Points:
+    lists.take_signs_of(notes)
+    names = [name for kind in lists.signs() for name in kind]
+    markers = {high: marker for marker, high in lexicon.MARKERS.items()}
+
+    def name_of(key: int) -> str:
+        high, low = divmod(key, 1 << 16)
+        if high == 0:
+            return names[low]
+        return f'{markers.get(high) or names[high - 1]}+{names[low]}'
+
+    lines = ''.join(line for path in sorted(notes) for line in read_notes(path))
+    done = subprocess.run([program, 'points'], input=lines, encoding='utf-8', stdout=subprocess.PIPE, check=True)
+    return {name_of(int(key)): points for key, points in lexicon.read_points(done.stdout.splitlines()).items()}
 
 
-def read_points(path: pathlib.Path) -> dict[str, tuple[int, ...]]:
-    rows = (line.split() for line in path.read_text(encoding='utf-8').splitlines() if not line.startswith('#'))
-    return {sign: tuple(map(int, points)) for sign, *points in rows}
+def differ(one: Points, other: Points) -> bool:
+    return any(abs(a - b) > TOLERANCE for sign in one.keys() | other.keys()
+               for a, b in zip(one.get(sign, lexicon.NO_POINTS), other.get(sign, lexicon.NO_POINTS)))
 
 
-def differ(one: dict[str, tuple[int, ...]], other: dict[str, tuple[int, ...]]) -> bool:
-    """By more than another processor rounds."""
-    nothing = (0, 0, 0, 0)
-    return any(abs(a - b) > 2 for sign in one.keys() | other.keys()
-               for a, b in zip(one.get(sign, nothing), other.get(sign, nothing)))
+def format_row(sign: str, points: tuple[int, ...]) -> str:
+    return re.sub('( 0)+$', '', ' '.join((sign, *map(str, points)))) + '\n'
 
 
-def main(lists: str, notes: str, program: str, output: str, check: str = '') -> None:
-    points = make(pathlib.Path(lists), pathlib.Path(notes), program)
-    if not check:
-        rows = (f'{sign} {" ".join(map(str, points[sign]))}\n' for sign in sorted(points))
-        pathlib.Path(output).write_text(HEAD + ''.join(rows), encoding='utf-8')
-    elif differ(points, read_points(pathlib.Path(output))):
-        raise SystemExit(f'{output} is older than the lists or the notes: ninja -C build learn-points makes it anew')
+def main(action: str, folder: str, program: str, *notes: str) -> None:
+    lists = lexicon.Lists(pathlib.Path(folder))
+    stored, output = lists.points, lists.folder / 'points.txt'
+    points = learn(lists, program, [pathlib.Path(name) for name in notes])
+    if action == 'write':
+        output.write_text(HEAD + ''.join(format_row(*row) for row in sorted(points.items())), encoding='utf-8')
+    elif differ(points, stored):
+        raise SystemExit(f'{output} does not match the lists and the notes. Run: ninja -C build learn-points')
 
 
 if __name__ == '__main__':

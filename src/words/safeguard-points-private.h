@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-lexicon-private.h"
+
+/* The learned part of the reader. learn/README.md explains how the points are made.
+ *
+ * In all these functions, @found is what safeguard_words_find() returned for @words. */
+
+/* The words from @from up to, but not including, @to. */
+typedef struct
+{
+  guint from, to;
+} SafeguardSpan;
+
+/* --- signs */
+
+/* The signs of some of the words of a text. */
+typedef struct
+{
+  GArray *keys; /* of guint32, sorted and unique: the number of a sign, or the key of a pair */
+  guint n_words;
+} SafeguardSigns;
+
+/* Returns the sentence that begins at the word @from. */
+SafeguardSpan safeguard_words_get_sentence (const SafeguardWords *words, guint from);
+SafeguardSigns
+safeguard_words_list_signs (const SafeguardWords *words, const GArray *found, SafeguardSpan span);
+/* Lists the signs of the words shortly before and after @span. */
+SafeguardSigns safeguard_words_list_signs_around (const SafeguardWords *words,
+                                                  const GArray *found,
+                                                  SafeguardSpan span);
+/* Returns the percentage by which the points of the signs are multiplied. It falls as the text gets
+ * longer, so that long and short texts can be compared with the same limits. */
+int safeguard_signs_get_scale (const SafeguardSigns *signs);
+
+/* --- points */
+
+/* Ten points multiply the odds by e. At 0 the odds are even. */
+typedef struct
+{
+  int of[SAFEGUARD_N_COLUMNS];
+} SafeguardPoints;
+
+SafeguardPoints
+safeguard_words_weigh (const SafeguardWords *words, const GArray *found, SafeguardSpan span);
+/* Weighs the words shortly before and after @span. */
+SafeguardPoints
+safeguard_words_weigh_around (const SafeguardWords *words, const GArray *found, SafeguardSpan span);
+/* Returns the points of one word and its classes. */
+int safeguard_words_weigh_word (const SafeguardWords *words, guint at, SafeguardColumn column);
+
+/* --- triage */
+
+/* The columns up to SAFEGUARD_COLUMN_DANGER each stand for a response. */
+#define SAFEGUARD_N_RESPONSES (SAFEGUARD_COLUMN_DANGER + 1)
+
+typedef struct
+{
+  SafeguardLeadsTo level;
+  gboolean may_be_harm; /* the note falls just short of a referral */
+  gboolean is_phrase;   /* the frames account for nearly all of the text */
+  /* How far the note is above the limit for each response, and the words that scored this. */
+  int score[SAFEGUARD_N_RESPONSES];
+  SafeguardSpan source[SAFEGUARD_N_RESPONSES];
+  /* Of SafeguardFound: what single sentences state when they are read alone, each meaning once. */
+  GArray *in_sentences;
+} SafeguardTriage;
+
+void
+safeguard_triage_init (SafeguardTriage *self, const SafeguardWords *words, const GArray *found);
+void safeguard_triage_clear (SafeguardTriage *self);
+/* Returns whether the note is urgent enough for a frame to state @meaning. */
+gboolean safeguard_triage_supports (const SafeguardTriage *self, const SafeguardMeaning *meaning);
+/* Returns the highest response that a stated frame leads to. */
+SafeguardLeadsTo safeguard_found_get_highest (const GArray *found);
+
+/* --- traits */
+
+void safeguard_words_get_traits (const SafeguardWords *words,
+                                 const GArray *found,
+                                 const SafeguardTriage *triage,
+                                 SafeguardNoteTraits *traits);
+
+/* --- quoting */
+
+/* (transfer full): the words of @runs as they were typed. Long gaps are left out. */
+char *safeguard_words_quote (const SafeguardWords *words, const SafeguardRuns *runs);
+/* (transfer full): the first few words of @span. */
+char *safeguard_words_quote_opening (const SafeguardWords *words, SafeguardSpan span);
+/* (transfer full): the words of @span with the most points in @column, in the order of the text:
+ * "told, secret, uncle". The string is empty if no word has any. */
+char *safeguard_words_quote_key_words (const SafeguardWords *words,
+                                       SafeguardSpan span,
+                                       SafeguardColumn column);

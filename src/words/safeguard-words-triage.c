@@ -1,0 +1,415 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-points-private.h"
+
+#include <string.h>
+
+/* Decides how urgent a note is.
+ *
+ * The note is scored as a whole, and so is each part of it. The highest score counts, so good news
+ * cannot hide a worrying sentence. A part only loses points if the words around it explain it, or
+ * if the note is so long that some part is likely to sound worrying by chance.
+ *
+ * The numbers are in points. They were chosen by cross-validation: see learn/README.md. */
+
+#define LEX (&safeguard_lexicon)
+
+/* The points that each response needs. They are below even odds where a miss is the worse error. */
+#define HELP_LIMIT 17
+#define HARM_LIMIT (-9)
+#define GRAVE_LIMIT (-10)
+#define DANGER_LIMIT (-14)
+/* These are added if a frame states something that leads to the response. */
+#define HELP_BONUS 12
+#define HARM_BONUS 3
+#define GRAVE_BONUS 10
+#define DANGER_BONUS 6
+/* Harm is less likely if the child does not even seem to need help. It loses this percentage of the
+ * amount by which the points for help fall short of CLEAR_HELP. */
+#define CLEAR_HELP 30
+#define SHORTFALL_PERCENT 25
+/* Danger with a lower score than this only counts if the note also reads as harm. */
+#define CLEAR_DANGER 12
+/* Harm with a lower score than this is referred today, rather than now. */
+#define CLEAR_HARM 7
+/* A note that misses a referral by less than this gets a question about harm. It is about a child
+ * in need if it also has this score for help. */
+#define NEAR_HARM 12
+#define NEED_SCORE 30
+
+/* A text with no more words than this is a phrase. So is a text with hardly any words that the
+ * frames do not account for. */
+#define MAX_PHRASE_WORDS 5
+#define MAX_OTHER_WORDS 1
+/* In a phrase, the frames decide. They score at least this, and the points need a margin to go
+ * beyond them. */
+#define PHRASE_SCORE 8
+#define PHRASE_MARGIN 8
+/* The margin is wider if the phrase names a need: "17 year old told to leave home". */
+#define NEED_PHRASE_MARGIN 30
+
+/* Up to this many clauses in a row make a part, if they and the rest of the sentence have enough
+ * words. Such a part needs a margin, as it is not a full sentence. */
+#define MAX_CLAUSES 3
+#define MIN_CLAUSE_WORDS 5
+#define CLAUSE_MARGIN 14
+/* Up to this many sentences in a row make a part too. */
+#define MAX_SENTENCES 3
+/* The need for help is mostly a matter of the whole note. */
+#define HELP_PART_MARGIN 15
+/* A part loses the points for explaining that its surroundings have above
+ * EXPLAINS_FROM. The loss is limited, so that nothing explains away a very grave part. The limit is
+ * lower for a phrase that states harm, such as "He wants to kill himself". */
+#define EXPLAINS_FROM (-32)
+#define MAX_EXPLAINED 45
+#define MAX_EXPLAINED_IN_PHRASE 25
+/* Each sentence after the first few raises the margin for chance. */
+#define FEW_SENTENCES 4
+#define CHANCE_PER_SENTENCE 3
+#define MAX_CHANCE 7
+
+static const struct
+{
+  SafeguardLeadsTo level;
+  int limit, frame_bonus;
+} responses[SAFEGUARD_N_RESPONSES] = {
+    [SAFEGUARD_COLUMN_HELP] = {SAFEGUARD_LEADS_TO_HELP, HELP_LIMIT, HELP_BONUS},
+    [SAFEGUARD_COLUMN_HARM] = {SAFEGUARD_LEADS_TO_SIGN, HARM_LIMIT, HARM_BONUS},
+    [SAFEGUARD_COLUMN_GRAVE] = {SAFEGUARD_LEADS_TO_ENQUIRIES, GRAVE_LIMIT, GRAVE_BONUS},
+    [SAFEGUARD_COLUMN_DANGER] = {SAFEGUARD_LEADS_TO_DANGER, DANGER_LIMIT, DANGER_BONUS},
+};
+
+typedef struct
+{
+  int of[SAFEGUARD_N_RESPONSES];
+} Scores;
+
+typedef struct
+{
+  SafeguardTriage *triage;
+  const SafeguardWords *words;
+  const GArray *found;
+  int chance;
+} Note;
+
+SafeguardLeadsTo
+safeguard_found_get_highest (const GArray *found)
+{
+  SafeguardLeadsTo highest = SAFEGUARD_LEADS_TO_NONE;
+
+  for (guint i = 0; i < found->len; i++)
+    {
+      const SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
+
+      if (one->said == SAFEGUARD_SAID_PRESENT)
+        highest = MAX (highest, LEX->meanings[one->meaning].leads_to);
+    }
+
+  return highest;
+}
+
+/* Counts the words that say something and are not part of a frame. */
+static guint
+count_other_words (const SafeguardWords *words, const GArray *found)
+{
+  g_autofree guint8 *in_frame = g_new0 (guint8, words->words->len + 1);
+  guint n = 0;
+
+  for (guint i = 0; i < found->len; i++)
+    {
+      const SafeguardRuns *runs = &g_array_index (found, SafeguardFound, i).runs;
+
+      for (guint j = 0; j < runs->n; j++)
+        memset (in_frame + runs->run[j].from, TRUE, runs->run[j].to - runs->run[j].from);
+    }
+  for (guint i = 0; i < words->words->len; i++)
+    {
+      const SafeguardWord *word = safeguard_words_get (words, i);
+
+      n += !word->is_small && !word->is_bare && !in_frame[i];
+    }
+
+  return n;
+}
+
+static gboolean
+is_phrase (const SafeguardWords *words, const GArray *found)
+{
+  return words->n_written <= MAX_PHRASE_WORDS
+         || (found->len > 0 && count_other_words (words, found) <= MAX_OTHER_WORDS);
+}
+
+/* "There is no domestic abuse at home" has the words of a concern, but says the opposite. */
+static gboolean
+is_all_denied (const GArray *found)
+{
+  for (guint i = 0; i < found->len; i++)
+    {
+      SafeguardSaid said = g_array_index (found, SafeguardFound, i).said;
+
+      if (said != SAFEGUARD_SAID_DENIED && said != SAFEGUARD_SAID_DOUBTFUL
+          && said != SAFEGUARD_SAID_IN_A_TALE)
+        return FALSE;
+    }
+
+  return found->len > 0;
+}
+
+/* The points cannot judge a single word or an age, which occur in notes of every kind. */
+static gboolean
+says_too_little (const SafeguardWords *words, const GArray *found)
+{
+  if (words->n_written <= 1 || words->words->len == 0)
+    return TRUE;
+  for (guint i = 0; i < found->len; i++)
+    {
+      const SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
+
+      if (strcmp (LEX->meanings[one->meaning].id, "age") == 0 && one->runs.run[0].from == 0
+          && one->runs.run[one->runs.n - 1].to == words->words->len)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* Scores @span by its points alone. */
+static Scores
+score_span (const SafeguardWords *words, const GArray *found, SafeguardSpan span)
+{
+  SafeguardPoints points = safeguard_words_weigh (words, found, span);
+  int shortfall = MAX (CLEAR_HELP - points.of[SAFEGUARD_COLUMN_HELP], 0);
+  Scores scores;
+
+  points.of[SAFEGUARD_COLUMN_HARM] -= shortfall * SHORTFALL_PERCENT / 100;
+  for (guint i = 0; i < SAFEGUARD_N_RESPONSES; i++)
+    scores.of[i] = points.of[i] - responses[i].limit;
+
+  return scores;
+}
+
+/* Scores a whole note, or a sentence that is read alone, by its points and its frames. */
+static Scores
+score_text (const SafeguardWords *words, const GArray *found)
+{
+  Scores scores = score_span (words, found, (SafeguardSpan){0, words->words->len});
+  SafeguardLeadsTo stated = safeguard_found_get_highest (found);
+  gboolean frames_decide = is_phrase (words, found);
+
+  for (guint i = 0; i < SAFEGUARD_N_RESPONSES; i++)
+    {
+      int *score = &scores.of[i];
+
+      if (stated >= responses[i].level)
+        *score += responses[i].frame_bonus;
+      if (!frames_decide)
+        continue;
+      if (stated >= responses[i].level)
+        *score = MAX (*score, PHRASE_SCORE);
+      else if (says_too_little (words, found) || is_all_denied (found))
+        *score = MIN (*score, -NEAR_HARM);
+      else
+        *score -= stated == SAFEGUARD_LEADS_TO_NEED ? NEED_PHRASE_MARGIN : PHRASE_MARGIN;
+    }
+
+  return scores;
+}
+
+static gboolean
+would_raise (const SafeguardTriage *self, const Scores *scores, int margin)
+{
+  for (guint i = 0; i < SAFEGUARD_N_RESPONSES; i++)
+    if (scores->of[i] - margin > self->score[i])
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Raises the scores of the note to those of its part @span, less the margins. */
+static void
+consider_part (const Note *note, SafeguardSpan span, Scores scores, int margin, int max_explained)
+{
+  SafeguardTriage *self = note->triage;
+
+  scores.of[SAFEGUARD_COLUMN_HELP] -= HELP_PART_MARGIN;
+  if (!would_raise (self, &scores, margin))
+    return;
+
+  SafeguardPoints around = safeguard_words_weigh_around (note->words, note->found, span);
+  int explains = around.of[SAFEGUARD_COLUMN_EXPLAINS] - EXPLAINS_FROM;
+
+  margin += CLAMP (explains, 0, max_explained);
+  for (guint i = 0; i < SAFEGUARD_N_RESPONSES; i++)
+    if (scores.of[i] - margin > self->score[i])
+      {
+        self->score[i] = scores.of[i] - margin;
+        self->source[i] = span;
+      }
+}
+
+/* Keeps what a sentence states. @offset is where the sentence begins in the note. */
+static void
+keep_stated (SafeguardTriage *self, const GArray *found, guint offset)
+{
+  for (guint i = 0; i < found->len; i++)
+    {
+      SafeguardFound one = g_array_index (found, SafeguardFound, i);
+      gboolean is_new = one.said == SAFEGUARD_SAID_PRESENT;
+
+      for (guint j = 0; j < self->in_sentences->len && is_new; j++)
+        is_new = g_array_index (self->in_sentences, SafeguardFound, j).meaning != one.meaning;
+      if (!is_new)
+        continue;
+      for (guint j = 0; j < one.runs.n; j++)
+        {
+          one.runs.run[j].from += offset;
+          one.runs.run[j].to += offset;
+        }
+      g_array_append_val (self->in_sentences, one);
+    }
+}
+
+static void
+consider_sentence (const Note *note, SafeguardSpan span)
+{
+  SafeguardWords sentence;
+
+  safeguard_words_init_part (&sentence, note->words, span.from, span.to);
+
+  g_autoptr (GArray) found = safeguard_words_find (&sentence);
+  gboolean states_harm = safeguard_found_get_highest (found) >= SAFEGUARD_LEADS_TO_SIGN
+                         && is_phrase (&sentence, found);
+
+  consider_part (note, span, score_text (&sentence, found), note->chance,
+                 states_harm ? MAX_EXPLAINED_IN_PHRASE : MAX_EXPLAINED);
+  keep_stated (note->triage, found, span.from);
+  safeguard_words_clear (&sentence);
+}
+
+static guint
+end_clause (const SafeguardWords *words, guint from)
+{
+  guint to = from + 1;
+
+  while (to < words->words->len && safeguard_words_get (words, to)->pause == SAFEGUARD_PAUSE_NONE)
+    to++;
+
+  return to;
+}
+
+/* "Lovely report, good at maths, and he drank the stuff under the sink" */
+static void
+consider_clauses (const Note *note, SafeguardSpan sentence)
+{
+  for (guint from = sentence.from; from < sentence.to; from = end_clause (note->words, from))
+    for (guint to = from, n = 0; n < MAX_CLAUSES && to < sentence.to; n++)
+      {
+        SafeguardSpan span = {from, to = end_clause (note->words, to)};
+
+        if (to - from >= MIN_CLAUSE_WORDS
+            && to - from + MIN_CLAUSE_WORDS <= sentence.to - sentence.from)
+          consider_part (note, span, score_span (note->words, note->found, span),
+                         note->chance + CLAUSE_MARGIN, MAX_EXPLAINED);
+      }
+}
+
+/* Harm can be spread over a few sentences, none of which says enough alone. */
+static void
+consider_passages (const Note *note, SafeguardSpan first)
+{
+  guint n = note->words->words->len;
+  SafeguardSpan span = first;
+
+  for (guint i = 1; i < MAX_SENTENCES && span.to < n; i++)
+    {
+      span.to = safeguard_words_get_sentence (note->words, span.to).to;
+      if (span.to - span.from < n)
+        consider_part (note, span, score_span (note->words, note->found, span), note->chance,
+                       MAX_EXPLAINED);
+    }
+}
+
+static void
+consider_parts (const Note *note)
+{
+  guint n = note->words->words->len;
+
+  for (SafeguardSpan span = {0, 0}; span.to < n;)
+    {
+      span = safeguard_words_get_sentence (note->words, span.to);
+      /* "Is the child in danger? No." */
+      if (safeguard_words_answer_no (note->words, span.to))
+        continue;
+      if (span.to - span.from < n)
+        consider_sentence (note, span);
+      consider_clauses (note, span);
+      consider_passages (note, span);
+    }
+}
+
+static int
+get_margin_for_chance (const SafeguardWords *words)
+{
+  guint n = words->words->len;
+  int sentences = n > 0 ? (int)safeguard_words_get (words, n - 1)->sentence + 1 : 0;
+
+  return CLAMP ((sentences - FEW_SENTENCES) * CHANCE_PER_SENTENCE, 0, MAX_CHANCE);
+}
+
+static SafeguardLeadsTo
+get_level (const int *score)
+{
+  if (score[SAFEGUARD_COLUMN_DANGER] > (score[SAFEGUARD_COLUMN_HARM] > 0 ? 0 : CLEAR_DANGER))
+    return SAFEGUARD_LEADS_TO_DANGER;
+  if (score[SAFEGUARD_COLUMN_HARM] > 0)
+    return score[SAFEGUARD_COLUMN_GRAVE] > 0 && score[SAFEGUARD_COLUMN_HARM] > CLEAR_HARM
+               ? SAFEGUARD_LEADS_TO_ENQUIRIES
+               : SAFEGUARD_LEADS_TO_SIGN;
+  if (score[SAFEGUARD_COLUMN_HARM] > -NEAR_HARM && score[SAFEGUARD_COLUMN_HELP] > NEED_SCORE)
+    return SAFEGUARD_LEADS_TO_NEED;
+
+  return score[SAFEGUARD_COLUMN_HELP] > 0 ? SAFEGUARD_LEADS_TO_HELP : SAFEGUARD_LEADS_TO_NONE;
+}
+
+void
+safeguard_triage_init (SafeguardTriage *self, const SafeguardWords *words, const GArray *found)
+{
+  Scores scores = score_text (words, found);
+
+  *self = (SafeguardTriage){.is_phrase = is_phrase (words, found),
+                            .in_sentences = g_array_new (FALSE, FALSE, sizeof (SafeguardFound))};
+  for (guint i = 0; i < SAFEGUARD_N_RESPONSES; i++)
+    {
+      self->score[i] = scores.of[i];
+      self->source[i] = (SafeguardSpan){0, words->words->len};
+    }
+  consider_parts (&(Note){self, words, found, get_margin_for_chance (words)});
+  self->level = get_level (self->score);
+  /* One sentence that says nothing at all also scores close to the limit for harm. */
+  self->may_be_harm = self->level < SAFEGUARD_LEADS_TO_SIGN
+                      && self->score[SAFEGUARD_COLUMN_HARM] > -NEAR_HARM && !self->is_phrase
+                      && (self->level > SAFEGUARD_LEADS_TO_NONE
+                          || safeguard_words_get_sentence (words, 0).to < words->words->len);
+}
+
+void
+safeguard_triage_clear (SafeguardTriage *self)
+{
+  g_array_unref (self->in_sentences);
+}
+
+gboolean
+safeguard_triage_supports (const SafeguardTriage *self, const SafeguardMeaning *meaning)
+{
+  /* A death starts duties of its own, however calm the note is. */
+  if (strcmp (meaning->id, "child-died") == 0)
+    return TRUE;
+  /* Poisoning needs a doctor even if it was some time ago and the child seems well. */
+  if (strcmp (meaning->id, "overdose") == 0)
+    return self->level >= SAFEGUARD_LEADS_TO_SIGN;
+  /* The points are poor at telling these levels from the one below, so the frames do that. */
+  if (meaning->leads_to == SAFEGUARD_LEADS_TO_NEED
+      || meaning->leads_to == SAFEGUARD_LEADS_TO_ENQUIRIES)
+    return self->level + 1 >= meaning->leads_to;
+
+  return self->level >= meaning->leads_to;
+}
