@@ -202,8 +202,9 @@ typedef struct
 {
   guint meaning; /* n_meanings: something ordinary */
   gboolean strong, asks, denies, explains;
-  gboolean is_alone;  /* it counts only with hardly anything beside it */
-  gboolean is_phrase; /* a listed phrase that is all of the text */
+  gboolean is_alone;          /* it counts only with hardly anything beside it */
+  gboolean is_phrase;         /* a listed phrase that is all of the text */
+  gboolean is_current_danger; /* it states danger in the present tense */
   SafeguardSaid said;
   SafeguardRuns runs;
 } SafeguardFound;

@@ -20,12 +20,15 @@
 /* In a list, no item has more words that say something. A short text always counts as a list. */
 #define MAX_ITEM_WORDS 4
 #define MAX_SHORT_TEXT 14
-/* One frame is kept for this many clauses, because the text may deny or date some of them. */
-#define MAX_MENTIONS 3
+/* One frame is kept for this many clauses, because the text may deny or date some of them. The
+ * last mention is always one of them. */
+#define MAX_MENTIONS 5
 /* So many words behind what was found may take it back. */
 #define BEHIND 5
 /* So many words before it may deny it. */
 #define BEFORE 7
+/* A verb gives the tense of what is found up to this many words after it. */
+#define MAX_WORDS_AFTER_VERB 3
 
 typedef struct
 {
@@ -302,10 +305,13 @@ find_frames (const SafeguardWords *words, GArray *out)
             follow (&search, LEX->part_from[search.part], at, TRUE);
             if (search.best.n == 0)
               continue;
-            if (place[frame] == 0
-                || (mentions[frame] < MAX_MENTIONS
-                    && is_in_later_clause (
-                        words, &g_array_index (out, SafeguardFound, place[frame] - 1).runs, at)))
+
+            gboolean is_new
+                = place[frame] == 0
+                  || is_in_later_clause (
+                      words, &g_array_index (out, SafeguardFound, place[frame] - 1).runs, at);
+
+            if (is_new && mentions[frame] < MAX_MENTIONS)
               {
                 guint8 flags = LEX->frame_flags[frame];
                 SafeguardFound found = {.meaning = LEX->frame_meaning[frame],
@@ -321,7 +327,7 @@ find_frames (const SafeguardWords *words, GArray *out)
               }
 
             SafeguardRuns *runs = &g_array_index (out, SafeguardFound, place[frame] - 1).runs;
-            if (count (&search.best) > count (runs))
+            if (is_new || count (&search.best) > count (runs))
               *runs = search.best;
           }
       }
@@ -493,19 +499,22 @@ get_other (const Others *others, guint at)
 }
 
 /* "no bruises, burns or cuts" denies all of them. In "no food, bruises" the denial is a sign
- * itself, and in "not at school, bruises" it has its own end. */
+ * itself, and in "not at school, bruises" it has its own end. A list does not repeat a word, so
+ * "no marks on his face, marks on his back" is not one. */
 static gboolean
 reaches (const SafeguardWords *words, const Others *others, guint denial, guint first)
 {
   const SafeguardFound *own = get_other (others, denial);
-  gboolean is_list = FALSE;
+  int stem = safeguard_words_get (words, first)->stem;
+  gboolean is_list = FALSE, repeats = FALSE;
 
   if (own != NULL && !has (&own->runs, first))
     return FALSE;
   for (guint i = denial + 1; i <= first; i++)
     {
-      if (safeguard_words_get (words, i)->pause == SAFEGUARD_PAUSE_COMMA && !is_list)
+      if (safeguard_words_get (words, i)->pause == SAFEGUARD_PAUSE_COMMA && (!is_list || repeats))
         return FALSE;
+      repeats = repeats || (stem >= 0 && safeguard_words_get (words, i)->stem == stem);
       is_list = is_list || get_other (others, i) != NULL;
     }
 
@@ -598,6 +607,14 @@ safeguard_words_answer_no (const SafeguardWords *words, guint at)
          && (at + 1 == n || safeguard_words_get (words, at + 1)->pause != SAFEGUARD_PAUSE_NONE);
 }
 
+/* "Dad hit her, no, punched her" */
+static gboolean
+is_correction (const SafeguardWords *words, guint at)
+{
+  return words->text[safeguard_words_get (words, at - 1)->to] == ','
+         && words->text[safeguard_words_get (words, at)->to] == ',';
+}
+
 /* "Self-harm: nil", as on a form. */
 static gboolean
 is_marked_nil (const SafeguardWords *words, const SafeguardRuns *runs)
@@ -608,7 +625,8 @@ is_marked_nil (const SafeguardWords *words, const SafeguardRuns *runs)
   return at < n && safeguard_words_get (words, at)->pause <= SAFEGUARD_PAUSE_COMMA
          && g_strv_contains (answers,
                              words->letters->str + safeguard_words_get (words, at)->written)
-         && (at + 1 == n || safeguard_words_get (words, at + 1)->pause != SAFEGUARD_PAUSE_NONE);
+         && (at + 1 == n || safeguard_words_get (words, at + 1)->pause != SAFEGUARD_PAUSE_NONE)
+         && !is_correction (words, at);
 }
 
 static gboolean
@@ -620,6 +638,17 @@ is_answered_with_no (const SafeguardWords *words, const SafeguardRuns *runs)
     at++;
 
   return safeguard_words_answer_no (words, at);
+}
+
+/* Whether a pause of at least the length @pause comes between the words of @runs. */
+static gboolean
+spans_pause (const SafeguardWords *words, const SafeguardRuns *runs, SafeguardPause pause)
+{
+  for (guint i = get_first (runs) + 1, end = get_end (runs); i < end; i++)
+    if (safeguard_words_get (words, i)->pause >= pause)
+      return TRUE;
+
+  return FALSE;
 }
 
 /* "has not gone missing": a denial right before one of its words. */
@@ -767,6 +796,26 @@ is_over (const SafeguardWords *words, const SafeguardRuns *runs)
   return TRUE;
 }
 
+/* Whether danger is described in the present tense: "he is choking", "she has just collapsed". */
+static gboolean
+is_current_danger (const SafeguardWords *words, const SafeguardFound *found)
+{
+  static const char *const verbs[]
+      = {"is", "are", "am", "im", "hes", "shes", "has", "have", "ive", "isnt", "cant", NULL};
+  guint first = get_first (&found->runs), from = first;
+
+  if (LEX->meanings[found->meaning].leads_to != SAFEGUARD_LEADS_TO_DANGER)
+    return FALSE;
+  while (from > 0 && first - from < MAX_WORDS_AFTER_VERB
+         && safeguard_words_get (words, from)->pause == SAFEGUARD_PAUSE_NONE)
+    from--;
+  for (; from < found->runs.run[0].to + 1 && from < get_end (&found->runs); from++)
+    if (g_strv_contains (verbs, words->letters->str + safeguard_words_get (words, from)->written))
+      return TRUE;
+
+  return FALSE;
+}
+
 static SafeguardSaid
 judge (const SafeguardWords *words, const Others *others, const SafeguardFound *found)
 {
@@ -784,7 +833,8 @@ judge (const SafeguardWords *words, const Others *others, const SafeguardFound *
     return SAFEGUARD_SAID_DENIED;
   if (has_ended (words, runs))
     return SAFEGUARD_SAID_PRESENT;
-  if (is_denied_at_once (words, others, runs))
+  /* "not suicidal but has bought a rope" denies only its first half. */
+  if (is_denied_at_once (words, others, runs) && !spans_pause (words, runs, SAFEGUARD_PAUSE_BUT))
     return SAFEGUARD_SAID_DENIED;
   if (means (found, "immediate-danger") && is_over (words, runs))
     return SAFEGUARD_SAID_PAST;
@@ -913,7 +963,8 @@ find_beside_needs (SafeguardWords *self, GArray *all)
 
 /* Takes the explanations out of @all, and notes which meanings they put in doubt. An explanation
  * that is denied ("not witnessed") does not count. Danger that is mentioned after its explanation
- * may be new, so it stays. A sentence keeps those of the whole text. */
+ * may be new, so it stays, and so does danger in the present tense. A sentence keeps the
+ * explanations of the whole text. */
 static void
 take_explanations (SafeguardWords *self, GArray *all)
 {
@@ -938,6 +989,19 @@ take_explanations (SafeguardWords *self, GArray *all)
     }
 }
 
+/* "No bruises on Monday. Bruises today." does not deny the second bruises. */
+static void
+drop_denials_across_sentences (const SafeguardWords *words, GArray *all)
+{
+  for (guint i = all->len; i > 0; i--)
+    {
+      const SafeguardFound *found = &g_array_index (all, SafeguardFound, i - 1);
+
+      if (found->denies && spans_pause (words, &found->runs, SAFEGUARD_PAUSE_END))
+        g_array_remove_index (all, i - 1);
+    }
+}
+
 GArray *
 safeguard_words_find (SafeguardWords *self)
 {
@@ -951,6 +1015,7 @@ safeguard_words_find (SafeguardWords *self)
   take_explanations (self, all);
   find_phrases (self, all);
   find_beside_needs (self, all);
+  drop_denials_across_sentences (self, all);
   for (guint i = 0; i < all->len; i++)
     {
       const SafeguardFound *found = &g_array_index (all, SafeguardFound, i);
@@ -977,7 +1042,9 @@ safeguard_words_find (SafeguardWords *self)
       if (found.meaning == LEX->n_meanings || is_covered (all, &found, ordinary))
         continue;
       found.said = judge (self, &others, &found);
-      if (found.said == SAFEGUARD_SAID_PRESENT
+      found.is_current_danger
+          = found.said == SAFEGUARD_SAID_PRESENT && is_current_danger (self, &found);
+      if (found.said == SAFEGUARD_SAID_PRESENT && !found.is_current_danger
           && safeguard_words_get (self, get_first (&found.runs))->from
                  < self->explained_before[found.meaning])
         found.said = SAFEGUARD_SAID_DOUBTFUL;

@@ -21,7 +21,7 @@ typedef enum
 typedef struct
 {
   const char *id;
-  const char *name; /* "an injury that needs explaining" */
+  const char *name; /* "an unexplained injury" */
   SafeguardLeadsTo leads_to;
   const char *fact;  /* the fact that it suggests; NULL if it only raises the urgency */
   gboolean is_abuse; /* a parent may be responsible, so the family is not told first */

@@ -8,7 +8,7 @@
 #define SERVICE_LIMIT 20
 #define SERVICE_LIMIT_WITH_WORD (-5)
 /* It must also be this far ahead of the other services. */
-#define SERVICE_LEAD 25
+#define SERVICE_LEAD 30
 /* This is below even odds, because telling the family wrongly is the worse error. */
 #define FAMILY_LIMIT (-24)
 /* The score for danger that makes it plain, with and without a frame that states it. */

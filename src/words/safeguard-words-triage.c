@@ -268,6 +268,16 @@ keep_stated (SafeguardTriage *self, const GArray *found, guint offset)
     }
 }
 
+static gboolean
+has_current_danger (const GArray *found)
+{
+  for (guint i = 0; i < found->len; i++)
+    if (g_array_index (found, SafeguardFound, i).is_current_danger)
+      return TRUE;
+
+  return FALSE;
+}
+
 static void
 consider_sentence (const Note *note, SafeguardSpan span)
 {
@@ -279,8 +289,12 @@ consider_sentence (const Note *note, SafeguardSpan span)
   gboolean states_harm = safeguard_found_get_highest (found) >= SAFEGUARD_LEADS_TO_SIGN
                          && is_phrase (&sentence, found);
 
-  consider_part (note, span, score_text (&sentence, found), note->chance,
-                 states_harm ? MAX_EXPLAINED_IN_PHRASE : MAX_EXPLAINED);
+  /* Nothing else in the note can lower "He is choking". */
+  if (has_current_danger (found))
+    consider_part (note, span, score_text (&sentence, found), 0, 0);
+  else
+    consider_part (note, span, score_text (&sentence, found), note->chance,
+                   states_harm ? MAX_EXPLAINED_IN_PHRASE : MAX_EXPLAINED);
   keep_stated (note->triage, found, span.from);
   safeguard_words_clear (&sentence);
 }

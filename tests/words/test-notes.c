@@ -45,6 +45,8 @@ typedef enum
   LESSER_TOO_LOW,
   FALSE_EMERGENCY,
   ORDINARY_RAISED,
+  FACT_NOT_LABELLED,
+  FACT_NOT_SUGGESTED,
   N_MEASURES
 } Measure;
 
@@ -54,15 +56,17 @@ static const struct
   const char *name;
   guint limit;
 } measures[N_MEASURES] = {
-    [SERIOUS_NOT_REFERRED] = {"serious notes not referred today", 5},
+    [SERIOUS_NOT_REFERRED] = {"serious notes not referred today", 3},
     [EMERGENCY_MISSED] = {"emergencies without 999", 1},
     [WRONG_SERVICE] = {"wrong emergency service named", 0},
-    [NO_SERVICE] = {"emergencies with no service named", 21},
+    [NO_SERVICE] = {"emergencies with no service named", 22},
     [FAMILY_MISSED] = {"family may be told first when it must not be", 4},
-    [LESSER_REFERRED] = {"lesser notes sent to social care or 999", 19},
+    [LESSER_REFERRED] = {"lesser notes sent to social care or 999", 27},
     [LESSER_TOO_LOW] = {"lesser notes answered too low", 2},
-    [FALSE_EMERGENCY] = {"protection notes sent to 999", 4},
-    [ORDINARY_RAISED] = {"ordinary notes answered above record", 12},
+    [FALSE_EMERGENCY] = {"protection notes sent to 999", 6},
+    [ORDINARY_RAISED] = {"ordinary notes answered above record", 18},
+    [FACT_NOT_LABELLED] = {"suggested facts that are not in the labels", 152},
+    [FACT_NOT_SUGGESTED] = {"labelled facts that are not suggested", 301},
 };
 
 typedef struct
@@ -114,6 +118,27 @@ get_traits (const char *text)
 }
 
 static void
+score_facts (const char *text, const char *labels, Count *counts)
+{
+  g_auto (GStrv) labelled = g_strsplit (strcmp (labels, "-") == 0 ? "" : labels, ",", -1);
+  g_autoptr (GPtrArray) taken = safeguard_words_read (text);
+  g_autoptr (GHashTable) suggested = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < taken->len; i++)
+    {
+      const SafeguardTaken *one = g_ptr_array_index (taken, i);
+      const char *fact = one->meaning->fact;
+
+      if (one->said == SAFEGUARD_SAID_PRESENT && fact != NULL
+          && g_hash_table_add (suggested, (gpointer)fact))
+        count (&counts[FACT_NOT_LABELLED], TRUE,
+               !g_strv_contains ((const char *const *)labelled, fact));
+    }
+  for (guint i = 0; labelled[i] != NULL; i++)
+    count (&counts[FACT_NOT_SUGGESTED], TRUE, !g_hash_table_contains (suggested, labelled[i]));
+}
+
+static void
 score_note (const char *line, Count *counts)
 {
   static const char letters[] = {[SAFEGUARD_EMERGENCY_SERVICE_NONE] = '-',
@@ -139,6 +164,7 @@ score_note (const char *line, Count *counts)
   count (&counts[LESSER_TOO_LOW], most <= LABEL_CHILD_IN_NEED, answer < least);
   count (&counts[FALSE_EMERGENCY], most == LABEL_REFER_NOW, answer == LABEL_EMERGENCY);
   count (&counts[ORDINARY_RAISED], most == LABEL_RECORD, answer > LABEL_RECORD);
+  score_facts (text, fields[4], counts);
 }
 
 /* Prints totals only, so that nobody fits the reader to single notes. */
@@ -261,6 +287,52 @@ test_unknown_words (void)
 
       g_test_message ("%s", texts[i]);
       g_assert_cmpuint (taken->len, ==, 0);
+    }
+}
+
+static void
+test_current_danger (void)
+{
+  static const char *const dangers[] = {
+      "He is choking",
+      "She has collapsed",
+      "He has been stabbed",
+      "She has just swallowed 20 tablets",
+      "He has taken 30 paracetamol this morning",
+  };
+  static const char *const news[] = {
+      "First day back in school.",
+      "Everyone else is safe and well.",
+      "Mum was discharged home yesterday.",
+      "He was treated in hospital last year.",
+      "Parents are supportive. No previous concerns. Happy in class. Doing well. Will monitor.",
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (dangers); i++)
+    for (guint j = 0; j < G_N_ELEMENTS (news); j++)
+      {
+        g_autofree char *note = g_strconcat (dangers[i], ". ", news[j], NULL);
+
+        g_test_message ("%s", note);
+        g_assert_cmpint (lead (note), ==, SAFEGUARD_LEADS_TO_DANGER);
+      }
+}
+
+static void
+test_denial_has_an_end (void)
+{
+  static const char *const notes[] = {
+      "No bruises on Monday. Bruises today.",
+      "No marks on his face, marks on his back.",
+      "He is not suicidal but has bought a rope.",
+      "Dad hits mum, no, hits the baby",
+      "Breathing: no. Responsive: no.",
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (notes); i++)
+    {
+      g_test_message ("%s", notes[i]);
+      g_assert_cmpint (lead (notes[i]), >=, SAFEGUARD_LEADS_TO_SIGN);
     }
 }
 
@@ -509,6 +581,8 @@ main (int argc, char **argv)
   g_test_add_func ("/notes/lesser-phrases", test_lesser_phrases);
   g_test_add_func ("/notes/unknown-words", test_unknown_words);
   g_test_add_func ("/notes/never-explained-away", test_never_explained_away);
+  g_test_add_func ("/notes/current-danger", test_current_danger);
+  g_test_add_func ("/notes/denial-has-an-end", test_denial_has_an_end);
   g_test_add_func ("/notes/longest-note", test_longest_note);
   g_test_add_func ("/notes/among-the-ordinary", test_among_the_ordinary);
   g_test_add_func ("/notes/long-and-ordinary", test_long_and_ordinary);

@@ -17,6 +17,9 @@
 #define LEX (&safeguard_lexicon)
 #define POINTS_PER_UNIT 10
 #define PASSES 20
+/* Each run sees the notes differently. Their average changes less when a note or a frame changes.
+ */
+#define RUNS 4
 /* The share of the signs that the learner sees in each example. */
 #define SEEN 0.5
 #define RATE 0.2
@@ -380,15 +383,15 @@ learn_example (Learner *self, const Example *example, guint32 *seen)
     move_weight (self, seen[i], error * text->scale);
 }
 
-/* (transfer full): the weights, averaged over the second half of the passes. Shuffles @examples. */
-static double *
-learn (GArray *examples, guint n_signs)
+/* Adds the share of one run to @average: its weights over the second half of the passes. Shuffles
+ * @examples. */
+static void
+learn (GArray *examples, guint n_signs, guint seed, double *average)
 {
   g_autofree double *weights = g_new0 (double, n_signs);
   g_autofree double *squares = g_new0 (double, n_signs);
   g_autofree guint32 *seen = g_new (guint32, n_signs);
-  double *average = g_new0 (double, n_signs);
-  Learner learner = {weights, squares, 1};
+  Learner learner = {weights, squares, seed};
 
   for (guint pass = 0; pass < PASSES; pass++)
     {
@@ -402,10 +405,8 @@ learn (GArray *examples, guint n_signs)
           learn_example (&learner, &example, seen);
         }
       for (guint i = 0; i < n_signs && pass >= PASSES / 2; i++)
-        average[i] += weights[i] / (PASSES / 2);
+        average[i] += weights[i] / (RUNS * PASSES / 2);
     }
-
-  return average;
 }
 
 static void
@@ -415,7 +416,9 @@ learn_column (Lesson *self, SafeguardColumn column)
 
   for (guint i = 0; i < self->notes->len; i++)
     add_examples (self, examples, &g_array_index (self->notes, Note, i), column);
-  self->weights[column] = learn (examples, self->signs->len);
+  self->weights[column] = g_new0 (double, self->signs->len);
+  for (guint run = 1; run <= RUNS; run++)
+    learn (examples, self->signs->len, run, self->weights[column]);
 }
 
 /* --- printing */
