@@ -9,7 +9,7 @@
 
 #define MOST_OF_A_PHRASE 5
 /* A shorter text that is not understood may be the wrong name for a fact. */
-#define MIN_WORDS_OF_A_NOTE 5
+#define MIN_WORDS_OF_A_NOTE 3
 
 /* A policy can act on a hint only if it has this fact. */
 static const char *
@@ -241,7 +241,7 @@ safeguard_case_add_said (SafeguardCase *self, const char *said, GPtrArray **take
  * gives cautious advice and its summary is provisional.
  * [method@Ruling.get_suggestions] lists the suggestions.
  *
- * A concern accepts any note of five or more words.
+ * A concern accepts any note of three or more words.
  *
  * Errors: %SAFEGUARD_ERROR_UNKNOWN_FACT if nothing in any other note is
  * understood; %SAFEGUARD_ERROR_TOO_LARGE if the note is too long to be read. The

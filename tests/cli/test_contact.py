@@ -251,7 +251,7 @@ class ContactOfToday(CommandTest):
         self.assertRegex(self.text('assess', 'no marks or bruises'), '(denied|doubted) +unexplained-injury')
         self.assertIn('LEFT OUT', self.text('assess', 'xyzzy plugh'))
         answer = json.loads(self.text('assess', '--json', 'marks on his arm'))
-        self.assertEqual(answer['taken'], [{'words': 'marks on his arm', 'for': 'an injury that needs explaining',
+        self.assertEqual(answer['taken'], [{'words': 'marks on his arm', 'for': 'an unexplained injury',
                                             'fact': 'unexplained-injury', 'said': 'present'}])
         # A name with an ending or a slash is a file.
         for name in ('missing.json', 'folder/missing'):

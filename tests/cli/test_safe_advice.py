@@ -141,7 +141,8 @@ class Suggestions(AdviceTest):
     def test_a_no_does_not_cancel_a_note_but_a_rejection_does(self):
         self.assertTrue(self.ask('baby is not breathing', absent=['immediate-danger'])['summary']['danger'])
         answer = self.ask('no food in the house', rejected=['neglect'])
-        self.assertEqual([(one['fact'], one['state']) for one in answer['suggested']], [('neglect', 'rejected')])
+        self.assertEqual([(one['fact'], one['state']) for one in answer['suggested'] if one['said'] == 'stated'],
+                         [('neglect', 'rejected')])
         self.assertEqual((answer['summary']['action'], answer['summary']['urgency']), ('record', 'today'))
 
     def test_an_id_outranks_its_rejection(self):
@@ -155,11 +156,16 @@ class Suggestions(AdviceTest):
             self.assertGreaterEqual(rank(answer), ACTIONS.index('refer-today'))
 
     def test_a_doubt_adds_a_question_and_keeps_early_help(self):
-        answer = self.ask('additional-need', 'old scar')
+        answer = self.ask('additional-need', 'old bruise')
         self.assertEqual([(one['fact'], one['said']) for one in answer['suggested']],
                          [('unexplained-injury', 'doubted')])
         self.assertEqual((answer['summary']['action'], answer['result']['duty']['id']), ('early-help', 'early-help'))
         self.assertIn('unexplained-injury', [question['fact'] for question in answer['summary']['questions']])
+
+    def test_a_short_ordinary_note_is_recorded(self):
+        for note in ('Fell over at break', 'Missed the bus', 'Ate all his lunch', 'Asked for seconds again'):
+            with self.subTest(note=note):
+                self.assertEqual(self.ask(note)['summary']['action'], 'record')
 
     def test_no_sign_of_harm_is_an_answer(self):
         for answer in (self.ask('additional-need', 'no sign of harm'),
