@@ -46,6 +46,8 @@
 #define PHRASE_MARGIN 8
 /* The margin is wider if the phrase names a need: "17 year old told to leave home". */
 #define NEED_PHRASE_MARGIN 30
+/* It is also wider for two words that no frame matches, as they are little evidence. */
+#define TWO_WORD_MARGIN 14
 
 /* Up to this many clauses in a row make a part, if they and the rest of the sentence have enough
  * words. Such a part needs a margin, as it is not a full sentence. */
@@ -207,6 +209,8 @@ score_text (const SafeguardWords *words, const GArray *found)
         *score = MAX (*score, PHRASE_SCORE);
       else if (says_too_little (words, found) || is_all_denied (found))
         *score = MIN (*score, -NEAR_HARM);
+      else if (words->n_written == 2 && found->len == 0)
+        *score -= TWO_WORD_MARGIN;
       else
         *score -= stated == SAFEGUARD_LEADS_TO_NEED ? NEED_PHRASE_MARGIN : PHRASE_MARGIN;
     }
