@@ -343,6 +343,8 @@ export interface Published {
   from: string;
   to: string;
   threshold: number;
+  /** Says that some groups are left out, because their names could identify someone. */
+  unnamed_groups?: string;
   unknown: string[];
   measures: {id: string; name: string; group?: string; numerator: number | null; denominator: number | null}[];
   activity: Activity;
@@ -465,6 +467,8 @@ export interface ReportOptions {
   returns?: readonly string[];
   /** The names of the files that were only found beside the others: no table is read of them. */
   beside?: readonly string[];
+  /** For each file, its folder ("2025-26", "2025-26/cases"), or "" if it was chosen itself. Text in subfolders is not published. */
+  folders?: readonly string[];
   csv?: boolean;
   html?: boolean;
   workbook?: boolean;
@@ -487,6 +491,10 @@ export interface Report {
   summary: {headline: string; lines: string[]};
   contents: (ReportPart & {written: string | null})[];
   missing: ReportPart[];
+  /** Every text that `html` and `csv` take from the files. */
+  published: {text: string; part: string; file: string | null; basis: 'written' | 'approved' | 'recognised'}[];
+  /** The labels that are not published until `approve_with` is added to safeguard-year.txt. */
+  withheld: {text: string; part: string; file: string | null; approve_with: string}[];
   /** Figures that disagree. */
   faults: {says: string; place: string | null}[];
   tables: Record<string, YearTable>;

@@ -11,7 +11,8 @@
 #include "safeguard-cli-packs-private.h"
 #include "safeguard-file-private.h"
 #include "safeguard-ledger-private.h"
-#include "safeguard-report-private.h"
+#include "safeguard-report-labels-private.h"
+#include "safeguard-report-proof-private.h"
 
 /* The yearly report: what it still lacks, and its page, workbook and tables. */
 
@@ -51,6 +52,43 @@ print_missing (SafeguardPage *page, const SafeguardReport *report)
     }
 }
 
+/* Each on a line of its own, however long, so that it can be copied. */
+static void
+print_approvals (SafeguardPage *page, const GArray *withheld)
+{
+  if (withheld->len > 0)
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "",
+                              "These labels are counted under \"Other\" or left out. If one is "
+                              "safe to publish, copy its line into " SAFEGUARD_YEAR_MAPPING
+                              " beside the records:");
+  for (guint i = 0; i < withheld->len; i++)
+    {
+      g_autofree char *line
+          = safeguard_label_to_approval (g_array_index (withheld, SafeguardReportText, i).text);
+
+      safeguard_page_line (page, SAFEGUARD_TONE_PLAIN, line);
+    }
+}
+
+static gboolean
+print_proof (const SafeguardCommand *command, const SafeguardReport *report)
+{
+  g_autoptr (GPtrArray) lines = safeguard_report_proof_list_published (
+      report->proof, !safeguard_cli_year_is_folder (command->output));
+  SafeguardPage page;
+
+  safeguard_page_open (&page, stdout);
+  if (lines->len > 0)
+    safeguard_page_paragraph (&page, SAFEGUARD_TONE_STRONG, "",
+                              "It has this text from your files. Read it before you publish:");
+  for (guint i = 0; i < lines->len; i++)
+    safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "- ", lines->pdata[i]);
+  if (!command->missing)
+    print_approvals (&page, report->proof->withheld);
+
+  return safeguard_page_close (&page, stdout);
+}
+
 static int
 print_text (const SafeguardCommand *command, const SafeguardReport *report)
 {
@@ -63,11 +101,14 @@ print_text (const SafeguardCommand *command, const SafeguardReport *report)
     safeguard_page_paragraph (&page, i == 0 ? SAFEGUARD_TONE_STRONG : SAFEGUARD_TONE_PLAIN, "",
                               lines->pdata[i]);
   if (command->missing)
-    print_missing (&page, report);
+    {
+      print_missing (&page, report);
+      print_approvals (&page, report->proof->withheld);
+    }
   else if (command->output == NULL)
     safeguard_page_paragraph (
         &page, SAFEGUARD_TONE_FAINT, "",
-        "More: --missing says who owes what; --output report.html writes it.");
+        "More: --missing lists what to add or approve; --output report.html writes it.");
 
   return safeguard_page_close (&page, stdout) ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
 }
@@ -301,6 +342,9 @@ run_report (SafeguardCommand *command)
         safeguard_cli_year_is_folder (command->output) ? "; its report.json is not for the public"
         : safeguard_cli_has_ending (command->output, ".xlsx") ? ", which is not for the public"
                                                               : "");
+  if (!command->json && !safeguard_cli_has_ending (command->output, ".xlsx")
+      && !print_proof (command, report))
+    return SAFEGUARD_EXIT_REFUSED;
 
   return status;
 }

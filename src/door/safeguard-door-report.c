@@ -15,10 +15,10 @@ typedef enum
   ROLE_BESIDE,
 } Role;
 
-/* Some of the files, borrowed. Both end in NULL. */
+/* Some of the files, borrowed. The first two end in NULL. */
 typedef struct
 {
-  GPtrArray *bytes, *names;
+  GPtrArray *bytes, *names, *folders;
 } Part;
 
 static void
@@ -26,6 +26,7 @@ part_clear (Part *self)
 {
   g_ptr_array_unref (self->bytes);
   g_ptr_array_unref (self->names);
+  g_ptr_array_unref (self->folders);
 }
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Part, part_clear)
@@ -58,6 +59,27 @@ read_role (
     }
 }
 
+/* NULL if the request has none. (transfer container) */
+static const char **
+read_folders (const SafeguardNode *node, guint n_files, SafeguardIssueLog *log)
+{
+  g_autofree const char **folders = g_new0 (const char *, n_files + 1);
+  guint n = 0;
+
+  if (node == NULL)
+    return NULL;
+  if (node->kind == SAFEGUARD_NODE_LIST && node->n_children == n_files)
+    SAFEGUARD_NODE_FOREACH (one, node)
+      if (one->kind == SAFEGUARD_NODE_SCALAR)
+        folders[n++] = one->text;
+  if (n == n_files)
+    return g_steal_pointer (&folders);
+  safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                           "expected a list with one string for each of the %u files", n_files);
+
+  return NULL;
+}
+
 static gboolean
 is_census (const char *name)
 {
@@ -68,8 +90,12 @@ is_census (const char *name)
 
 /* Adds the files that have @role, and says how many. */
 static guint
-add_files (
-    Part *self, const SafeguardCaseFiles *files, const char **names, const Role *roles, Role role)
+add_files (Part *self,
+           const SafeguardCaseFiles *files,
+           const char **names,
+           const char *const *folders,
+           const Role *roles,
+           Role role)
 {
   guint before = self->bytes->len;
 
@@ -83,6 +109,9 @@ add_files (
         continue;
       g_ptr_array_add (self->bytes, files->bytes[i]);
       g_ptr_array_add (self->names, (char *)name);
+      g_ptr_array_add (self->folders, (char *)(folders != NULL       ? folders[i]
+                                               : role == ROLE_BESIDE ? "."
+                                                                     : ""));
     }
 
   return self->bytes->len - before;
@@ -103,18 +132,19 @@ read_report (const SafeguardCaseFiles *files,
              SafeguardReportAsked asked,
              GError **error)
 {
-  g_auto (Part) office = {g_ptr_array_new (), g_ptr_array_new ()};
-  g_auto (Part) returns = {g_ptr_array_new (), g_ptr_array_new ()};
+  g_auto (Part) office = {g_ptr_array_new (), g_ptr_array_new (), g_ptr_array_new ()};
+  g_auto (Part) returns = {g_ptr_array_new (), g_ptr_array_new (), g_ptr_array_new ()};
 
-  asked.n_beside = add_files (&office, files, names, roles, ROLE_BESIDE);
-  add_files (&office, files, names, roles, ROLE_RECORDS);
-  add_files (&returns, files, names, roles, ROLE_RETURNS);
+  asked.n_beside = add_files (&office, files, names, asked.folders, roles, ROLE_BESIDE);
+  add_files (&office, files, names, asked.folders, roles, ROLE_RECORDS);
+  add_files (&returns, files, names, asked.folders, roles, ROLE_RETURNS);
   end_part (&office);
   end_part (&returns);
 
   const SafeguardCaseFiles own = {(GBytes *const *)office.bytes->pdata, office.bytes->len - 1,
                                   files->watch, files->watch_data};
 
+  asked.folders = (const char *const *)office.folders->pdata;
   asked.returns = (const char *const *)returns.names->pdata;
   asked.returns_bytes = (GBytes *const *)returns.bytes->pdata;
   asked.watch = files->watch;
@@ -156,8 +186,11 @@ safeguard_door_answer_report (SafeguardDoor *door,
   g_autofree const char **names = safeguard_case_files_read_names (files, root, log);
   SafeguardReportAsked asked = {.catalogue = safeguard_door_peek_catalogue (door)};
   g_autofree Role *roles = g_new0 (Role, files->n + 1);
+  g_autofree const char **folders
+      = read_folders (safeguard_node_get (root, "folders"), files->n, log);
   gboolean csv = FALSE, html = FALSE, workbook = FALSE;
 
+  asked.folders = folders;
   safeguard_node_as_day (safeguard_node_require (root, "on", log), log, &asked.today);
   asked.year = safeguard_node_as_text (safeguard_node_get (root, "year"), log);
   asked.area = safeguard_node_as_text (safeguard_node_get (root, "policy"), log);

@@ -30,6 +30,7 @@ enum
 typedef struct
 {
   guint n[N_COUNTS];
+  gboolean has_gaps[N_COUNTS]; /* the records lack dates that could add to the count */
 } Flow;
 
 /* FALSE if the action is none of this year. One that ended on a day that nobody wrote down is of no
@@ -49,6 +50,34 @@ count_action (const SafeguardReportMaking *self, const SafeguardYearAction *acti
   flow->n[DONE_IN_TIME] += is_done && action->ended <= action->due;
 
   return TRUE;
+}
+
+/* Which counts of actions the tables have no columns for. */
+static Flow
+begin_flow (const SafeguardReportMaking *self)
+{
+  gboolean lacks_end
+      = safeguard_report_lacks_columns (self, "actions", "finished", "status", "notes");
+  gboolean lacks_due = safeguard_report_lacks_columns (self, "actions", "due", "revised");
+
+  return (Flow){.has_gaps = {[DONE] = lacks_end,
+                             [NO_LONGER_NEEDED] = lacks_end,
+                             [LATE_AT_THE_END] = lacks_due,
+                             [DONE_IN_TIME] = lacks_end || lacks_due,
+                             [DONE_WITH_A_DUE_DAY] = lacks_end}};
+}
+
+static void
+find_gaps (const SafeguardYearAction *action, Flow *flow)
+{
+  flow->has_gaps[RAISED] |= action->raised <= SAFEGUARD_SOME_DAY;
+  if (action->ended != SAFEGUARD_SOME_DAY)
+    return;
+  if (action->is_dropped)
+    flow->has_gaps[NO_LONGER_NEEDED] = TRUE;
+  else
+    flow->has_gaps[DONE] = flow->has_gaps[DONE_IN_TIME] = flow->has_gaps[DONE_WITH_A_DUE_DAY]
+        = TRUE;
 }
 
 static const char *
@@ -74,18 +103,35 @@ static GTree *
 count_flows (const SafeguardReportMaking *self, const char *(*name) (const SafeguardYearAction *))
 {
   GTree *flows = g_tree_new_full (compare_names, NULL, NULL, g_free);
+  const Flow empty = begin_flow (self);
 
   for (guint i = 0; i < self->records->actions->len; i++)
     {
       const SafeguardYearAction *action
           = &g_array_index (self->records->actions, SafeguardYearAction, i);
-      Flow *flow = g_tree_lookup (flows, name (action)), first = {{0}};
+      Flow *flow = g_tree_lookup (flows, name (action)), first = empty;
 
       if (count_action (self, action, flow != NULL ? flow : &first) && flow == NULL)
         g_tree_insert (flows, (char *)name (action), g_memdup2 (&first, sizeof first));
     }
+  for (guint i = 0; i < self->records->actions->len; i++)
+    {
+      const SafeguardYearAction *action
+          = &g_array_index (self->records->actions, SafeguardYearAction, i);
+      Flow *flow = g_tree_lookup (flows, name (action));
+
+      if (flow != NULL && action->raised <= self->last
+          && (action->ended <= SAFEGUARD_SOME_DAY || action->ended >= self->first))
+        find_gaps (action, flow);
+    }
 
   return flows;
+}
+
+static void
+put_count (SafeguardListing *listing, const Flow *flow, guint i)
+{
+  safeguard_report_put_found (listing, flow->n[i], flow->has_gaps[i]);
 }
 
 static gboolean
@@ -93,7 +139,7 @@ put_flow (gpointer name, gpointer flow, gpointer listing)
 {
   safeguard_listing_put_text (listing, name);
   for (guint i = 0; i < N_COUNTS; i++)
-    safeguard_listing_put_count (listing, ((Flow *)flow)->n[i]);
+    put_count (listing, flow, i);
 
   return FALSE;
 }
@@ -104,12 +150,13 @@ put_little (gpointer name, gpointer counted, gpointer listing)
   const Flow *flow = counted;
 
   if (g_strcmp0 (name, SAFEGUARD_REPORT_NO_PRIORITY) == 0
+      || (flow->n[DONE] == 0 && flow->has_gaps[DONE])
       || (flow->n[DONE] > flow->n[LATE_AT_THE_END] && flow->n[DONE] >= flow->n[OPEN_AT_THE_END]))
     return FALSE;
   safeguard_listing_put_text (listing, name);
-  safeguard_listing_put_count (listing, flow->n[DONE]);
-  safeguard_listing_put_count (listing, flow->n[OPEN_AT_THE_END]);
-  safeguard_listing_put_count (listing, flow->n[LATE_AT_THE_END]);
+  put_count (listing, flow, DONE);
+  put_count (listing, flow, OPEN_AT_THE_END);
+  put_count (listing, flow, LATE_AT_THE_END);
 
   return FALSE;
 }

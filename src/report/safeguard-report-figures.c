@@ -94,6 +94,7 @@ safeguard_report_add_activity (const SafeguardReportMaking *self)
       {NULL},
   };
   g_autoptr (GHashTable) owing = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GPtrArray) agencies = g_ptr_array_new ();
   g_autoptr (GString) owed_by = g_string_new (NULL);
   guint n_missing = 0;
 
@@ -128,8 +129,13 @@ safeguard_report_add_activity (const SafeguardReportMaking *self)
       safeguard_year_put_place (rows, &one->at);
       n_missing += missing;
       if (missing > 0 && g_hash_table_add (owing, (char *)agency))
-        g_string_append_printf (owed_by, "%s%s", owed_by->len > 0 ? "; " : "", agency);
+        {
+          g_string_append_printf (owed_by, "%s%s", owed_by->len > 0 ? "; " : "", agency);
+          g_ptr_array_add (agencies, (char *)agency);
+        }
     }
+  if (n_missing > 0)
+    safeguard_report_find_section (report, "activity")->owing = g_steal_pointer (&agencies);
   if (self->records->indicators->len == 0)
     safeguard_report_miss (report, "the records have no quarterly figures",
                            SAFEGUARD_REPORT_OFFICE);
@@ -141,14 +147,34 @@ safeguard_report_add_activity (const SafeguardReportMaking *self)
 }
 
 static void
-put_amount (SafeguardListing *listing, const char *name, gint64 pence)
+put_amount (SafeguardListing *listing, const char *name, gboolean is_known, gint64 pence)
 {
   safeguard_listing_put_text (listing, name);
-  safeguard_listing_put_number (listing, TRUE, (double)pence);
+  safeguard_listing_put_number (listing, is_known, (double)pence);
+}
+
+/* A ledger with no entries of a kind does not show that the amount was 0: it may be kept elsewhere.
+ * The balance brought forward is also known from the entries of earlier years. */
+static gboolean
+has_entries (const SafeguardReportMaking *self, SafeguardYearEntryKind kind)
+{
+  for (guint i = 0; i < self->records->entries->len; i++)
+    {
+      const SafeguardYearEntry *one
+          = &g_array_index (self->records->entries, SafeguardYearEntry, i);
+      guint year = safeguard_year_entry_get_year (self->records, one);
+
+      if (year == self->report->year
+              ? one->kind == kind
+              : year < self->report->year && kind == SAFEGUARD_ENTRY_BROUGHT_FORWARD)
+        return TRUE;
+    }
+
+  return FALSE;
 }
 
 static void
-list_contributions (SafeguardReport *report, const SafeguardYearFund *fund)
+list_contributions (SafeguardReport *report, const SafeguardYearFund *fund, gboolean has_payments)
 {
   static const SafeguardListingColumn columns[]
       = {{"agency", "Partner"},
@@ -168,7 +194,7 @@ list_contributions (SafeguardReport *report, const SafeguardYearFund *fund)
       safeguard_listing_put_text (listing, sum->name);
       safeguard_listing_put_number (listing, agency->has_last_year, (double)agency->last_year);
       safeguard_listing_put_number (listing, agency->has_agreed, (double)agency->agreed);
-      safeguard_listing_put_number (listing, TRUE, (double)sum->pence);
+      safeguard_listing_put_number (listing, has_payments, (double)sum->pence);
     }
   safeguard_report_add_total (report);
 }
@@ -200,7 +226,7 @@ list_entries (const SafeguardReportMaking *self)
       safeguard_listing_put_text (listing, kinds[one->kind]);
       safeguard_year_put_past_day (listing, one->day, self->last);
       safeguard_listing_put_text (listing, one->party);
-      put_amount (listing, one->purpose, one->pence);
+      put_amount (listing, one->purpose, TRUE, one->pence);
       safeguard_year_put_place (listing, &one->at);
     }
 
@@ -216,15 +242,19 @@ safeguard_report_add_money (const SafeguardReportMaking *self)
       = {{"item", "Item"}, SAFEGUARD_REPORT_PENCE ("amount", "Amount"), {NULL}};
   g_autoptr (SafeguardYearFund) fund
       = safeguard_year_fund_new (self->records, self->report->year, self->last);
+  gboolean has_balance = has_entries (self, SAFEGUARD_ENTRY_BROUGHT_FORWARD);
+  gboolean has_payments = has_entries (self, SAFEGUARD_ENTRY_CONTRIBUTION);
+  gboolean has_income = has_payments || has_entries (self, SAFEGUARD_ENTRY_OTHER_INCOME);
+  gboolean has_spending = has_entries (self, SAFEGUARD_ENTRY_SPENDING);
 
   safeguard_report_begin_section (self->report, "money", "Money by partner");
-  list_contributions (self->report, fund);
+  list_contributions (self->report, fund, has_payments);
 
   SafeguardListing *listing = safeguard_report_begin_table (
       self->report, "spending", "Spending by purpose", purposes, SAFEGUARD_REPORT_PUBLIC);
 
   for (guint i = 0; i < fund->spending->len; i++)
-    put_amount (listing, g_array_index (fund->spending, SafeguardYearSum, i).name,
+    put_amount (listing, g_array_index (fund->spending, SafeguardYearSum, i).name, TRUE,
                 g_array_index (fund->spending, SafeguardYearSum, i).pence);
   safeguard_report_add_total (self->report);
   listing = safeguard_report_begin_table (self->report, "statement", "The fund", items,
@@ -235,9 +265,9 @@ safeguard_report_add_money (const SafeguardReportMaking *self)
                              SAFEGUARD_REPORT_OFFICE);
       return;
     }
-  put_amount (listing, "Brought forward", fund->brought_forward);
-  put_amount (listing, "Contributions paid", fund->contributed);
-  put_amount (listing, "Other income", fund->other_income);
-  put_amount (listing, "Spending", fund->spent);
-  put_amount (listing, "Carried forward", fund->balance);
+  put_amount (listing, "Brought forward", has_balance, fund->brought_forward);
+  put_amount (listing, "Contributions paid", has_payments, fund->contributed);
+  put_amount (listing, "Other income", has_income, fund->other_income);
+  put_amount (listing, "Spending", has_spending, fund->spent);
+  put_amount (listing, "Carried forward", has_balance && has_income && has_spending, fund->balance);
 }

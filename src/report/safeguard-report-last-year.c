@@ -85,6 +85,23 @@ settle_figures (SafeguardReport *report, const char *file, const SafeguardNode *
     }
 }
 
+/* Once the balance brought forward is known. The rows between it and the last are income, other
+ * income and spending. */
+static void
+carry_forward (SafeguardListing *statement)
+{
+  static const int signs[] = {1, 1, 1, -1};
+  SafeguardListingCell balance = {NULL, TRUE, 0};
+
+  for (guint row = 0; row < G_N_ELEMENTS (signs); row++)
+    {
+      balance.has_number &= safeguard_listing_get_cell (statement, row, 1)->has_number;
+      balance.number += signs[row] * safeguard_listing_get_cell (statement, row, 1)->number;
+    }
+  if (balance.has_number)
+    *safeguard_listing_get_cell (statement, G_N_ELEMENTS (signs), 1) = balance;
+}
+
 static void
 settle_fund (SafeguardReport *report, const char *file, const SafeguardNode *fund)
 {
@@ -108,9 +125,10 @@ settle_fund (SafeguardReport *report, const char *file, const SafeguardNode *fun
                                         (total->has_number ? total->number : 0)
                                             + safeguard_listing_get_cell (listing, row, 1)->number};
     }
-  if (safeguard_listing_get_n_rows (statement) > 0)
-    settle_cell (report, file, "The balance", safeguard_report_get_text (fund, "carried_forward"),
-                 statement, 0, 1);
+  if (safeguard_listing_get_n_rows (statement) > 0
+      && settle_cell (report, file, "The balance",
+                      safeguard_report_get_text (fund, "carried_forward"), statement, 0, 1))
+    carry_forward (statement);
 }
 
 void

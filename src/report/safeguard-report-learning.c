@@ -24,6 +24,51 @@ get_first_day (const SafeguardYearIncident *incident)
                                                    : incident->rapid_review;
 }
 
+enum
+{
+  BECAME_KNOWN,
+  NOTIFIED_IN_TIME,
+  REVIEWED,
+  REVIEWED_IN_TIME,
+  PUBLISHED,
+  UNDER_WAY,
+  N_REVIEW_COUNTS
+};
+
+/* Marks the counts that @one may belong to, but for a date that the records do not have. */
+static void
+find_gaps (const SafeguardReportMaking *self,
+           const SafeguardYearIncident *one,
+           const SafeguardYearIncidentJudged *judged,
+           gboolean *has_gaps)
+{
+  SafeguardDayNumber first = get_first_day (one);
+  gboolean is_undated = first <= SAFEGUARD_SOME_DAY;
+  gboolean lacks_notified = one->notified != 0
+                            || judged->notification.timing == SAFEGUARD_YEAR_TIMING_NOT_KNOWN
+                            || safeguard_report_lacks_columns (self, "incidents", "notified");
+  gboolean lacks_review = one->rapid_review <= SAFEGUARD_SOME_DAY
+                          && (judged->rapid_review.timing == SAFEGUARD_YEAR_TIMING_NOT_KNOWN
+                              || safeguard_report_lacks_columns (self, "incidents", "rapid"));
+  gboolean lacks_decision
+      = one->decision == NULL && safeguard_report_lacks_columns (self, "incidents", "decision");
+  gboolean lacks_published
+      = one->published == SAFEGUARD_SOME_DAY
+        || (one->published == 0 && (one->has_local_review || lacks_decision)
+            && safeguard_report_lacks_columns (self, "incidents", "published"));
+
+  has_gaps[BECAME_KNOWN] |= is_undated;
+  has_gaps[NOTIFIED_IN_TIME] |= is_undated
+                                || (safeguard_report_is_in_year (self, first)
+                                    && judged->days_to_notify < 0 && lacks_notified);
+  has_gaps[REVIEWED] |= lacks_review;
+  has_gaps[REVIEWED_IN_TIME]
+      |= lacks_review
+         || (safeguard_report_is_in_year (self, one->rapid_review) && judged->days_to_review < 0);
+  has_gaps[PUBLISHED] |= lacks_published;
+  has_gaps[UNDER_WAY] |= lacks_decision;
+}
+
 void
 safeguard_report_add_reviews (const SafeguardReportMaking *self)
 {
@@ -44,13 +89,14 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
       SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
-  static const char *const counted[] = {"Serious incidents that became known",
-                                        "Of these, notified within 5 working days",
-                                        "Rapid reviews finished",
-                                        "Of these, finished within 15 working days",
-                                        "Local reviews published",
-                                        "Local reviews under way at the end"};
-  guint n[G_N_ELEMENTS (counted)] = {0};
+  static const char *const counted[N_REVIEW_COUNTS] = {"Serious incidents that became known",
+                                                       "Of these, notified within 5 working days",
+                                                       "Rapid reviews finished",
+                                                       "Of these, finished within 15 working days",
+                                                       "Local reviews published",
+                                                       "Local reviews under way at the end"};
+  guint n[N_REVIEW_COUNTS] = {0};
+  gboolean has_gaps[N_REVIEW_COUNTS] = {FALSE};
   SafeguardYearAsked later = self->asked;
 
   /* An incident of March is notified and reviewed in April. */
@@ -71,19 +117,26 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
       gboolean is_new = safeguard_report_is_in_year (self, first);
       gboolean is_reviewed = safeguard_report_is_in_year (self, one->rapid_review);
       SafeguardYearIncidentJudged judged;
+      gboolean is_over
+          = !is_new && !is_reviewed && safeguard_year_has_come (ended, self->first - 1);
 
-      if (first > self->last
-          || (!is_new && !is_reviewed && safeguard_year_has_come (ended, self->first - 1))
+      /* An incident that ended on an unrecorded date may have ended in this year. */
+      if (first > self->last || (is_over && ended != SAFEGUARD_SOME_DAY)
           || !safeguard_year_judge_incident (&later, one, &judged))
         continue;
       g_free (judged.note);
-      n[0] += is_new;
-      n[1] += is_new && judged.days_to_notify >= 0 && judged.days_to_notify <= DAYS_TO_NOTIFY;
-      n[2] += is_reviewed;
-      n[3] += is_reviewed && judged.days_to_review >= 0 && judged.days_to_review <= DAYS_TO_REVIEW;
-      n[4] += safeguard_report_is_in_year (self, one->published);
-      n[5] += one->has_local_review && one->rapid_review <= self->last
-              && !safeguard_year_has_come (one->published, self->last);
+      find_gaps (self, one, &judged, has_gaps);
+      if (is_over)
+        continue;
+      n[BECAME_KNOWN] += is_new;
+      n[NOTIFIED_IN_TIME]
+          += is_new && judged.days_to_notify >= 0 && judged.days_to_notify <= DAYS_TO_NOTIFY;
+      n[REVIEWED] += is_reviewed;
+      n[REVIEWED_IN_TIME]
+          += is_reviewed && judged.days_to_review >= 0 && judged.days_to_review <= DAYS_TO_REVIEW;
+      n[PUBLISHED] += safeguard_report_is_in_year (self, one->published);
+      n[UNDER_WAY] += one->has_local_review && one->rapid_review <= self->last
+                      && !safeguard_year_has_come (one->published, self->last);
       safeguard_listing_put_text (listing, safeguard_year_name (one->ref, one->what));
       safeguard_listing_put_text (listing, one->what);
       safeguard_year_put_past_day (listing, first, self->last);
@@ -102,7 +155,11 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
   for (guint i = 0; is_known && i < G_N_ELEMENTS (counted); i++)
     {
       safeguard_listing_put_text (summed, counted[i]);
-      safeguard_listing_put_count (summed, n[i]);
+      /* A reader takes the rest as late, so a count of those in time needs every date. */
+      if (has_gaps[i] && (i == NOTIFIED_IN_TIME || i == REVIEWED_IN_TIME))
+        safeguard_listing_put_text (summed, NULL);
+      else
+        safeguard_report_put_found (summed, n[i], has_gaps[i]);
     }
   if (!is_known)
     safeguard_report_miss (self->report,

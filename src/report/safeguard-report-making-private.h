@@ -69,8 +69,16 @@ const SafeguardReportTable *safeguard_report_find_table (const SafeguardReport *
 guint safeguard_report_count_rows (const SafeguardReport *self, const char *id, const char *column);
 /* The listings that have rows. (transfer container) */
 GPtrArray *safeguard_report_select_tables (const SafeguardReport *self, gboolean with_internal);
+/* Puts @count, or leaves the cell empty if it is 0 only because the records do not say. */
+void safeguard_report_put_found (SafeguardListing *listing, guint count, gboolean has_gaps);
+/* Whether a table of the records of @kind has a column for none of these fields. */
+#define safeguard_report_lacks_columns(making, kind, ...)                                          \
+  safeguard_year_records_lack_columns ((making)->records, kind,                                    \
+                                       (const char *const[]){__VA_ARGS__, NULL})
 void safeguard_report_put_yes (SafeguardListing *listing, gboolean is_so);
 gboolean safeguard_report_is_in_year (const SafeguardReportMaking *self, SafeguardDayNumber day);
+/* Whether nearly all the records are for a year other than the report's. */
+gboolean safeguard_report_has_other_records (const SafeguardReport *self);
 
 /* Each adds the sections of its name. */
 void safeguard_report_add_priorities (const SafeguardReportMaking *self);
@@ -98,9 +106,17 @@ void safeguard_report_take_records (const SafeguardReportMaking *making,
 const SafeguardNode *safeguard_report_get_node (const SafeguardNode *map, const char *key);
 const char *safeguard_report_get_text (const SafeguardNode *map, const char *key);
 
-/* Of a file beside the records, by its name without a folder, once all sections are there. */
-void
-safeguard_report_take_writing (const SafeguardReportMaking *self, const char *name, GBytes *bytes);
+/* Of a file beside the records, by its name without a folder, once all sections are there.
+ * @found_in is as in SafeguardOfficeBeside. */
+void safeguard_report_take_writing (const SafeguardReportMaking *self,
+                                    const char *name,
+                                    const char *found_in,
+                                    GBytes *bytes);
+/* @text without the prompts of a template. NULL if only prompts and headings are left, or only
+ * @title. (transfer full) */
+char *safeguard_report_remove_prompts (const char *text, const char *title, gboolean *had_prompts);
+/* The financial year that @text seems to be about, if that is not @year; otherwise 0. */
+guint safeguard_report_find_other_year (const char *text, guint year, gboolean *names_own);
 void safeguard_report_take_last_year (SafeguardReport *self, const char *name, GBytes *bytes);
 
 /* The numbers of the year, into the object that @builder is in. */

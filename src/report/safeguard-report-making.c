@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "safeguard-ledger-private.h"
+
 static SafeguardReportSection *
 get_last_section (SafeguardReport *self)
 {
@@ -72,7 +74,7 @@ safeguard_report_add_total (SafeguardReport *self)
   for (guint i = 1; i < listing->columns->len; i++)
     {
       SafeguardColumnType type = g_array_index (listing->columns, SafeguardListingColumn, i).type;
-      gboolean is_known = FALSE;
+      gboolean is_known = FALSE, has_gaps = FALSE;
       double sum = 0;
 
       for (guint row = 0; row < n_rows; row++)
@@ -80,10 +82,13 @@ safeguard_report_add_total (SafeguardReport *self)
           const SafeguardListingCell *cell = safeguard_listing_get_cell (listing, row, i);
 
           is_known |= cell->has_number;
+          has_gaps |= !cell->has_number;
           sum += cell->has_number ? cell->number : 0;
         }
       safeguard_listing_put_number (
-          listing, is_known && (type == SAFEGUARD_COLUMN_COUNT || type == SAFEGUARD_COLUMN_PENCE),
+          listing,
+          is_known && (sum != 0 || !has_gaps)
+              && (type == SAFEGUARD_COLUMN_COUNT || type == SAFEGUARD_COLUMN_PENCE),
           sum);
     }
 }
@@ -104,6 +109,12 @@ safeguard_report_find_table (const SafeguardReport *self, const char *id)
 }
 
 void
+safeguard_report_put_found (SafeguardListing *listing, guint count, gboolean has_gaps)
+{
+  safeguard_listing_put_number (listing, count > 0 || !has_gaps, count);
+}
+
+void
 safeguard_report_put_yes (SafeguardListing *listing, gboolean is_so)
 {
   safeguard_listing_put_text (listing, is_so ? SAFEGUARD_REPORT_YES : SAFEGUARD_REPORT_NO);
@@ -113,6 +124,36 @@ gboolean
 safeguard_report_is_in_year (const SafeguardReportMaking *self, SafeguardDayNumber day)
 {
   return day >= self->first && day <= self->last;
+}
+
+#define COUNT_YEARS(Type, array, member)                                                           \
+  for (guint i = 0; i < (array)->len; i++)                                                         \
+  count_year (self, g_array_index (array, Type, i).member, &n_own, &n_usual)
+
+static void
+count_year (const SafeguardReport *self, SafeguardDayNumber day, guint *n_own, guint *n_usual)
+{
+  guint year = day > SAFEGUARD_SOME_DAY ? (guint)safeguard_day_number_get_financial_year (day) : 0;
+
+  *n_own += year == self->year;
+  *n_usual += year == self->records->year;
+}
+
+/* A log that runs on may have most of its dates in an earlier year, and still cover this one. */
+gboolean
+safeguard_report_has_other_records (const SafeguardReport *self)
+{
+  guint n_own = 0, n_usual = 0;
+
+  if (self->records->year == 0 || self->records->year == self->year)
+    return FALSE;
+  COUNT_YEARS (SafeguardYearAction, self->records->actions, raised);
+  COUNT_YEARS (SafeguardYearMeeting, self->records->meetings, day);
+  COUNT_YEARS (SafeguardYearEntry, self->records->entries, day);
+  COUNT_YEARS (SafeguardYearCourse, self->records->courses, day);
+  COUNT_YEARS (SafeguardYearIncident, self->records->incidents, notified);
+
+  return 4 * n_own <= n_usual;
 }
 
 SafeguardReportSection *
@@ -139,6 +180,9 @@ safeguard_report_section_has_rows (const SafeguardReportSection *self)
 void
 safeguard_report_note (SafeguardReport *self, const char *file, const char *why)
 {
-  g_ptr_array_add (self->notes,
-                   (char *)safeguard_report_print (self, "%s is left out: %s.", file, why));
+  /* The same text has the same address. Many subfolders may have a police.txt. */
+  const char *note = safeguard_report_print (self, "%s is left out: %s.", file, why);
+
+  if (!g_ptr_array_find (self->notes, note, NULL))
+    g_ptr_array_add (self->notes, (char *)note);
 }

@@ -6,6 +6,7 @@
 #include "safeguard-markup-writer-private.h"
 #include "safeguard-printed-page-private.h"
 #include "safeguard-report-public-private.h"
+#include "safeguard-texts-private.h"
 
 /* The report as the public reads it. Every number on it comes from the public tables. */
 
@@ -150,25 +151,23 @@ add_years_chart (GString *page, const SafeguardListing *listing)
     }
 }
 
-#define LEFT_OUT "[Words on a single review are left out here.]"
-
 /* An empty line ends a paragraph; other lines stay lines. */
 static void
 add_written (GString *page, const char *written, const SafeguardIncidentNames *incidents)
 {
-  g_auto (GStrv) lines = g_strsplit (written, "\n", -1);
+  g_autofree char *text = safeguard_incident_names_remove (incidents, written);
+  g_auto (GStrv) lines = g_strsplit (text, "\n", -1);
   gboolean is_open = FALSE;
 
   for (char **line = lines; *line != NULL; line++)
     {
       gboolean is_empty = g_strstrip (*line)[0] == '\0';
-      const char *text = safeguard_incident_names_are_in (incidents, *line) ? LEFT_OUT : *line;
 
       if (!is_empty)
         g_string_append (page, is_open ? "<br>\n" : "<p>");
       else if (is_open)
         g_string_append (page, "</p>\n");
-      safeguard_markup_add_text (page, text);
+      safeguard_markup_add_text (page, *line);
       is_open = !is_empty;
     }
   if (is_open)
@@ -183,6 +182,62 @@ is_shown (const SafeguardReportSection *section)
       return TRUE;
 
   return section->written != NULL || section->missing != NULL || section->asked_by != NULL;
+}
+
+#define OTHER_AGENCY "another agency"
+
+/* (transfer full) */
+static char *
+say_owing (const SafeguardReport *self, const GPtrArray *agencies)
+{
+  GString *said = g_string_new (NULL);
+  gboolean has_others = FALSE;
+
+  for (guint i = 0; i < agencies->len; i++)
+    {
+      const char *name
+          = safeguard_report_decide_label (self, SAFEGUARD_LABEL_AGENCY, agencies->pdata[i]).text;
+
+      has_others |= name == NULL;
+      if (name != NULL)
+        g_string_append_printf (said, "%s%s", said->len > 0 ? "; " : "", name);
+    }
+  if (has_others)
+    g_string_append_printf (said, "%s" OTHER_AGENCY, said->len > 0 ? "; " : "");
+
+  return g_string_free (said, FALSE);
+}
+
+/* Copies of the sections, in which every name of an agency may be published. They borrow from @self
+ * and @texts. (transfer container) */
+static GArray *
+copy_sections (const SafeguardReport *self, GStringChunk *texts)
+{
+  GArray *copies = g_array_new (FALSE, FALSE, sizeof (SafeguardReportSection));
+
+  for (guint i = 0; i < self->sections->len; i++)
+    {
+      SafeguardReportSection copy = g_array_index (self->sections, SafeguardReportSection, i);
+      const char *name
+          = safeguard_report_decide_label (self, SAFEGUARD_LABEL_AGENCY, copy.agency).text;
+
+      if (name != copy.agency)
+        {
+          copy.id = safeguard_texts_print (texts, "part-%u", i + 1);
+          copy.owed_by = name != NULL ? name : OTHER_AGENCY;
+          copy.title = safeguard_texts_print (texts, "From %s", copy.owed_by);
+          copy.missing = copy.missing != NULL ? "its text" : NULL;
+        }
+      if (copy.owing != NULL)
+        {
+          g_autofree char *said = say_owing (self, copy.owing);
+
+          copy.owed_by = g_string_chunk_insert (texts, said);
+        }
+      g_array_append_val (copies, copy);
+    }
+
+  return copies;
 }
 
 static void
@@ -256,8 +311,11 @@ add_table (GString *page, const SafeguardListing *listing, gboolean ends_in_tota
         SAFEGUARD_REPORT_SUPPRESSED
         " Not shown: a number from 1 to 5, or a figure from which one could be worked out.");
   if (lacks_number (listing, n_rows - ends_in_total))
-    safeguard_markup_add_element (page, "p",
-                                  "Empty: the records give no such figure. It is not 0.");
+    safeguard_markup_add_element (
+        page, "p",
+        ends_in_total
+            ? "Empty: the records give no such figure. It is not 0, and is not in the total."
+            : "Empty: the records give no such figure. It is not 0.");
   g_string_append (page, "</div>\n");
   if (listing->columns->len == 3
       && g_str_equal (g_array_index (listing->columns, SafeguardListingColumn, 2).id, "this_year"))
@@ -295,8 +353,21 @@ add_section (GString *page,
     {
       const SafeguardReportTable *table = &g_array_index (section->tables, SafeguardReportTable, i);
 
-      if (!table->is_internal)
-        add_table (page, g_ptr_array_index (listings, (*next)++), table->ends_in_total);
+      if (table->is_internal)
+        continue;
+
+      const SafeguardListing *listing = g_ptr_array_index (listings, (*next)++);
+
+      add_table (page, listing, table->ends_in_total);
+      if (safeguard_report_omits_private_rows (listing)
+          && safeguard_listing_get_n_rows (listing) < safeguard_listing_get_n_rows (table->listing))
+        {
+          g_autofree char *note = g_strdup_printf (
+              "%s: entries that have not been approved for publication are not shown.",
+              listing->title);
+
+          safeguard_markup_add_element (page, "p", note);
+        }
     }
 }
 
@@ -304,22 +375,26 @@ char *
 safeguard_report_write_page (const SafeguardReport *self)
 {
   g_autoptr (GPtrArray) listings = safeguard_report_list_public (self);
-  const char *name = self->records != NULL ? self->records->partnership : NULL;
+  const char *name
+      = safeguard_report_decide_label (self, SAFEGUARD_LABEL_GROUP,
+                                       self->records != NULL ? self->records->partnership : NULL)
+            .text;
   g_autofree char *title = g_strdup_printf ("%s%s %u-%02u", name != NULL ? name : "",
                                             name != NULL ? ": yearly report" : "Yearly report",
                                             self->year, (self->year + 1) % 100);
   GString *page = safeguard_printed_page_begin (title);
-  g_autoptr (SafeguardIncidentNames) incidents = safeguard_incident_names_new (self->records);
+  g_autoptr (GStringChunk) texts = g_string_chunk_new (256);
+  g_autoptr (GArray) sections = copy_sections (self, texts);
   guint next = 0;
 
   g_string_append_printf (page, "<p>1 April %u to 31 March %u</p>\n", self->year, self->year + 1);
   if (self->today <= safeguard_financial_year_end ((gint)self->year))
     g_string_append (page, "<p><strong>" SAFEGUARD_REPORT_NOT_ENDED "</strong></p>\n");
-  add_contents (page, self->sections);
-  for (guint i = 0; i < self->sections->len; i++)
-    if (is_shown (&g_array_index (self->sections, SafeguardReportSection, i)))
-      add_section (page, &g_array_index (self->sections, SafeguardReportSection, i), listings,
-                   &next, incidents);
+  add_contents (page, sections);
+  for (guint i = 0; i < sections->len; i++)
+    if (is_shown (&g_array_index (sections, SafeguardReportSection, i)))
+      add_section (page, &g_array_index (sections, SafeguardReportSection, i), listings, &next,
+                   self->incident_names);
 
   return safeguard_printed_page_end (page, NULL);
 }

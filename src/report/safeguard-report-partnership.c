@@ -96,6 +96,11 @@ safeguard_report_add_meetings (const SafeguardReportMaking *self)
       safeguard_report_put_yes (each, one->is_cancelled);
       safeguard_year_put_place (each, &one->at);
     }
+  /* A group that has no meeting in the records may keep its own list. */
+  for (guint row = 0; row < safeguard_listing_get_n_rows (listing); row++)
+    if (safeguard_listing_get_cell (listing, row, PLANNED)->number == 0)
+      for (guint i = PLANNED; i <= CANCELLED; i++)
+        *safeguard_listing_get_cell (listing, row, i) = (SafeguardListingCell){NULL};
   safeguard_report_add_total (self->report);
   list_decisions (self);
   if (safeguard_listing_get_n_rows (each) == 0)
@@ -259,25 +264,59 @@ list_policies (const SafeguardReportMaking *self)
     }
 }
 
+/* Whether any of the @records has no date at @offset for something that has happened. If
+ * @is_needed, it has happened to every record. */
+static gboolean
+has_undated (const GArray *records, gsize offset, gboolean is_needed)
+{
+  guint size = g_array_get_element_size ((GArray *)records);
+
+  for (guint i = 0; i < records->len; i++)
+    {
+      SafeguardDayNumber day
+          = G_STRUCT_MEMBER (SafeguardDayNumber, records->data + (gsize)i * size, offset);
+
+      if (day == SAFEGUARD_SOME_DAY || (day == 0 && is_needed))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 void
 safeguard_report_add_oversight (const SafeguardReportMaking *self)
 {
   static const SafeguardListingColumn columns[]
       = {{"what", "What"}, SAFEGUARD_REPORT_COUNT ("number", "Number"), {NULL}};
+  const SafeguardYearRecords *all = self->records;
+  gboolean lacks_raised
+      = has_undated (all->disputes, offsetof (SafeguardYearDispute, raised), TRUE);
   const struct
   {
     const GArray *records;
     const char *what, *table, *column;
+    gboolean has_gaps;
   } counted[] = {
-      {self->records->decisions, "Decisions taken", "decision_rows", NULL},
-      {self->records->risks, "Risks opened", "risk_rows", "opened"},
-      {self->records->risks, "Risks closed", "risk_rows", "closed"},
-      {self->records->risks, "Risks open at the end", "risk_rows", "open_at_the_end"},
-      {self->records->policies, "Policies reviewed", "policy_rows", "reviewed"},
-      {self->records->policies, "Policies overdue at the end", "policy_rows", "overdue"},
-      {self->records->disputes, "Disputes raised", "dispute_rows", NULL},
-      {self->records->disputes, "Of these, settled by the end", "dispute_rows", "settled"},
+      {all->decisions, "Decisions taken", "decision_rows", NULL,
+       has_undated (all->decisions, offsetof (SafeguardYearDecision, day), TRUE)},
+      {all->risks, "Risks opened", "risk_rows", "opened",
+       has_undated (all->risks, offsetof (SafeguardYearRisk, opened), TRUE)},
+      {all->risks, "Risks closed", "risk_rows", "closed",
+       has_undated (all->risks, offsetof (SafeguardYearRisk, closed), FALSE)
+           || safeguard_report_lacks_columns (self, "risks", "closed", "notes")},
+      {all->risks, "Risks open at the end", "risk_rows", "open_at_the_end"},
+      {all->policies, "Policies reviewed", "policy_rows", "reviewed",
+       has_undated (all->policies, offsetof (SafeguardYearPolicy, reviewed), FALSE)
+           || safeguard_report_lacks_columns (self, "policies", "reviewed")},
+      {all->policies, "Policies overdue at the end", "policy_rows", "overdue",
+       has_undated (all->policies, offsetof (SafeguardYearPolicy, due), TRUE)},
+      {all->disputes, "Disputes raised", "dispute_rows", NULL, lacks_raised},
+      {all->disputes, "Of these, settled by the end", "dispute_rows", "settled",
+       lacks_raised || safeguard_report_lacks_columns (self, "disputes", "settled", "notes")},
   };
+  /* Records of an earlier year do not show that nothing happened in this one. */
+  gboolean are_earlier
+      = all->year < self->report->year && safeguard_report_has_other_records (self->report);
 
   safeguard_report_begin_section (self->report, "oversight", "Risks, policies and disputes");
   list_risks (self);
@@ -296,8 +335,9 @@ safeguard_report_add_oversight (const SafeguardReportMaking *self)
       if (counted[i].records->len == 0)
         continue;
       safeguard_listing_put_text (listing, counted[i].what);
-      safeguard_listing_put_count (
-          listing, safeguard_report_count_rows (self->report, counted[i].table, counted[i].column));
+      safeguard_report_put_found (
+          listing, safeguard_report_count_rows (self->report, counted[i].table, counted[i].column),
+          counted[i].has_gaps || are_earlier);
     }
   if (safeguard_listing_get_n_rows (office) + safeguard_listing_get_n_rows (disputes) == 0)
     safeguard_report_miss (self->report, "the records have no risks, policies or disputes",

@@ -21,12 +21,20 @@ typedef struct
   const char *title;
   const char
       *asked_by; /* the law or the edition of the guidance that asks for it; NULL: none does */
-  const char *written; /* what people wrote for it, as plain text; NULL: nothing */
-  const char *missing; /* what it lacks; NULL: it is filled */
-  const char *owed_by; /* who owes that */
-  GArray *tables;      /* of SafeguardReportTable */
-  gboolean is_written; /* it is people's words alone */
+  const char *written;    /* what people wrote for it, as plain text; NULL: nothing */
+  const char *missing;    /* what it lacks; NULL: it is filled */
+  const char *owed_by;    /* who owes that */
+  GArray *tables;         /* of SafeguardReportTable */
+  gboolean is_written;    /* it is people's words alone */
+  const char *written_in; /* the file that has @written */
+  gboolean is_named;      /* that file was named, and not only found */
+  const char *agency;     /* whose section it is, as the records have it; or NULL */
+  GPtrArray *owing;       /* the agencies in @owed_by, if they come from the records; or NULL */
 } SafeguardReportSection;
+
+/* The references of the incidents in the records. */
+typedef struct _SafeguardIncidentNames SafeguardIncidentNames;
+typedef struct _SafeguardReportProof SafeguardReportProof;
 
 /* Texts belong to it. Immutable once it is made. */
 typedef struct
@@ -36,9 +44,12 @@ typedef struct
   SafeguardDayNumber due;   /* 0: the rules set no day */
   SafeguardDayNumber today; /* on which it is made */
   GStringChunk *texts;
-  GArray *sections; /* of SafeguardReportSection, in the order of the page */
-  GArray *faults;   /* of SafeguardYearRemark: figures that disagree */
-  GPtrArray *notes; /* for the office: which files were left out, and why */
+  GArray *sections;       /* of SafeguardReportSection, in the order of the page */
+  GArray *faults;         /* of SafeguardYearRemark: figures that disagree */
+  GPtrArray *notes;       /* for the office: which files were left out, and why */
+  GHashTable *pack_names; /* folded */
+  SafeguardIncidentNames *incident_names;
+  SafeguardReportProof *proof;
 } SafeguardReport;
 
 typedef struct
@@ -52,6 +63,8 @@ typedef struct
   gboolean (*watch) (gsize read, gpointer data); /* a SafeguardCaseWatch of the returns, or NULL */
   gpointer watch_data;
   guint n_beside; /* so many of the first files in memory were only found beside the records */
+  /* For each file in memory, as SafeguardOfficeBeside has them. NULL: all were named. */
+  const char *const *folders;
 } SafeguardReportAsked;
 
 /* Of an office's files, the text files beside them, last year's report.json and JSON
@@ -68,7 +81,8 @@ void safeguard_report_free (SafeguardReport *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardReport, safeguard_report_free)
 
 /* For the office: every number, into the object that @builder is in. Beside the numbers stand
- * "summary": {"headline", "lines"}, "contents", "missing", "faults" and "tables". */
+ * "summary": {"headline", "lines"}, "contents", "missing", "published", "withheld", "faults" and
+ * "tables". */
 void safeguard_report_write (const SafeguardReport *self, SafeguardJson *builder);
 /* The first screen: the headline, the due day, and then other lines. (transfer full) */
 GPtrArray *safeguard_report_summarise (const SafeguardReport *self);
@@ -81,9 +95,13 @@ GBytes *safeguard_report_write_workbook (const SafeguardReport *self, GError **e
 /* What stands in place of a suppressed number, whether it is small or guards one that is. */
 #define SAFEGUARD_REPORT_SUPPRESSED "*"
 
-/* For the public: of SafeguardListing, without what is internal, and small numbers suppressed
- * across all of them together. (transfer full) */
+/* For the public: of SafeguardListing, without what is internal, with private labels removed, and
+ * small numbers suppressed across all of them together. (transfer full) */
 GPtrArray *safeguard_report_list_public (const SafeguardReport *self);
+/* Whether the public table has this row of @listing, under its own label or under "Other". */
+gboolean safeguard_report_shows_row (const SafeguardReport *self,
+                                     const SafeguardListing *listing,
+                                     guint row);
 /* One HTML file of those tables. (transfer full) */
 char *safeguard_report_write_page (const SafeguardReport *self);
 

@@ -3,7 +3,7 @@
 
 #include <math.h>
 
-#include "safeguard-report-private.h"
+#include "safeguard-report-labels-private.h"
 #include "safeguard-year-standing-private.h"
 
 /* How the public's copies of the tables that count children lose their small numbers. */
@@ -29,16 +29,6 @@ GArray *safeguard_report_suppress_counts (const SafeguardReport *self,
 void safeguard_report_suppress_shares (const SafeguardReport *self,
                                        SafeguardListing *shares,
                                        const GArray *counts);
-
-/* The references of the office's incidents, which the public is not to read. @records may be NULL.
- */
-typedef struct _SafeguardIncidentNames SafeguardIncidentNames;
-
-SafeguardIncidentNames *safeguard_incident_names_new (const SafeguardYearRecords *records);
-void safeguard_incident_names_free (SafeguardIncidentNames *self);
-G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardIncidentNames, safeguard_incident_names_free)
-/* @text may be NULL. */
-gboolean safeguard_incident_names_are_in (const SafeguardIncidentNames *self, const char *text);
 
 static inline gboolean
 safeguard_report_is_small (double number)

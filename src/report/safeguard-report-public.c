@@ -4,9 +4,6 @@
 
 #include "safeguard-report-public-private.h"
 
-/* In the place of every text that names an incident. */
-#define SOME_REVIEW "A single review, or several"
-
 /* --- what is worked out from counts */
 
 static gboolean
@@ -65,22 +62,64 @@ hide_derived (const SafeguardListing *listing, GHashTable *labels, gboolean hide
     }
 }
 
-/* --- single incidents */
+/* --- labels */
 
-static gboolean
-row_names_incident (const SafeguardListing *listing,
-                    guint row,
-                    const SafeguardIncidentNames *incidents)
+static SafeguardLabel
+decide_cell (const SafeguardReport *self, const SafeguardListing *listing, guint row, guint i)
 {
-  for (guint i = 0; i < listing->columns->len; i++)
-    if (safeguard_incident_names_are_in (incidents,
-                                         safeguard_listing_get_cell (listing, row, i)->text))
-      return TRUE;
+  const SafeguardListingColumn *column = safeguard_report_get_column (listing, i);
 
-  return FALSE;
+  return safeguard_report_decide_label (self,
+                                        column->type == SAFEGUARD_COLUMN_TEXT
+                                            ? safeguard_label_kind_of_column (column->id)
+                                            : SAFEGUARD_LABEL_OWN,
+                                        safeguard_listing_get_cell (listing, row, i)->text);
 }
 
-/* Counts and amounts are added up; other cells stay where the two agree. */
+gboolean
+safeguard_report_shows_row (const SafeguardReport *self, const SafeguardListing *listing, guint row)
+{
+  if (!safeguard_report_omits_private_rows (listing))
+    return TRUE;
+  for (guint i = 1; i < listing->columns->len; i++)
+    if (decide_cell (self, listing, row, i).status == SAFEGUARD_LABEL_IS_INCIDENT)
+      return FALSE;
+
+  return decide_cell (self, listing, row, 0).text != NULL;
+}
+
+static const char *
+get_public_text (SafeguardLabel label)
+{
+  return label.text != NULL || label.status == SAFEGUARD_LABEL_IS_OWN ? label.text
+         : label.status == SAFEGUARD_LABEL_IS_INCIDENT                ? SAFEGUARD_REPORT_SOME_REVIEW
+                                                                      : SAFEGUARD_REPORT_OTHER;
+}
+
+static void
+copy_row (const SafeguardReport *self,
+          const SafeguardListing *from,
+          guint row,
+          SafeguardListing *to)
+{
+  for (guint i = 0; i < from->columns->len; i++)
+    {
+      const SafeguardListingCell *cell = safeguard_listing_get_cell (from, row, i);
+      SafeguardLabel label = decide_cell (self, from, row, i);
+
+      if (cell->has_number)
+        safeguard_listing_put_number (to, TRUE, cell->number);
+      else if (label.text == NULL && cell->text != NULL
+               && safeguard_label_kind_of_column (safeguard_report_get_column (from, i)->id)
+                      == SAFEGUARD_LABEL_PROSE)
+        safeguard_listing_put_text (to, "Not published");
+      else
+        safeguard_listing_put_text (to, get_public_text (label));
+    }
+}
+
+/* Counts and amounts are added up. The percentage of attendance is worked out again from the two
+ * counts before it. Other cells stay where the two rows agree. */
 static void
 merge_last_row (SafeguardListing *listing, guint into)
 {
@@ -88,68 +127,116 @@ merge_last_row (SafeguardListing *listing, guint into)
 
   for (guint i = 1; i < listing->columns->len; i++)
     {
-      SafeguardColumnType type = safeguard_report_get_column (listing, i)->type;
+      const SafeguardListingColumn *column = safeguard_report_get_column (listing, i);
       SafeguardListingCell *kept = safeguard_listing_get_cell (listing, into, i);
       const SafeguardListingCell *cell = safeguard_listing_get_cell (listing, last, i);
+      double sum = (kept->has_number ? kept->number : 0) + (cell->has_number ? cell->number : 0);
 
-      if (type == SAFEGUARD_COLUMN_COUNT || type == SAFEGUARD_COLUMN_PENCE)
-        *kept = (SafeguardListingCell){NULL, kept->has_number || cell->has_number,
-                                       (kept->has_number ? kept->number : 0)
-                                           + (cell->has_number ? cell->number : 0)};
+      if (column->type == SAFEGUARD_COLUMN_COUNT || column->type == SAFEGUARD_COLUMN_PENCE)
+        *kept
+            = (SafeguardListingCell){NULL, sum != 0 || (kept->has_number && cell->has_number), sum};
+      else if (g_str_equal (column->id, "percent"))
+        {
+          int percent
+              = safeguard_year_find_percent ((gint64)kept[-2].number, (gint64)kept[-1].number);
+
+          *kept = (SafeguardListingCell){NULL, percent >= 0, MAX (percent, 0)};
+        }
       else if (g_strcmp0 (kept->text, cell->text) != 0 || kept->number != cell->number)
         *kept = (SafeguardListingCell){NULL};
     }
   g_array_set_size (listing->cells, last * listing->columns->len);
 }
 
-/* Rows that are named after incidents become one, or they would count them. Those of indicators
- * and of percentages cannot be added up. A row of words alone may be those of one family, and goes.
- */
-static SafeguardListing *
-copy_listing (const SafeguardListing *listing, const SafeguardIncidentNames *incidents)
+/* The label under which a row is added up with others; NULL if it stays by itself. */
+static const char *
+find_merged_label (const SafeguardReport *self,
+                   const SafeguardListing *listing,
+                   guint row,
+                   GHashTable *labels)
 {
+  const char *typed = safeguard_listing_get_cell (listing, row, 0)->text;
+  const char *shown = get_public_text (decide_cell (self, listing, row, 0));
+
+  return shown != NULL && (shown != typed || g_hash_table_contains (labels, shown)) ? shown : NULL;
+}
+
+/* Rows that have lost their label become one row, or the number of rows would count the people or
+ * incidents that they name. Those rows come last, before any total. */
+static void
+copy_merging (const SafeguardReport *self,
+              const SafeguardReportTable *table,
+              SafeguardListing *copy)
+{
+  const SafeguardListing *listing = table->listing;
+  guint n_rows = safeguard_listing_get_n_rows (listing) - (table->ends_in_total ? 1 : 0);
+  g_autoptr (GHashTable) places = g_hash_table_new (g_str_hash, g_str_equal); /* rows, from 1 */
+  g_autoptr (GArray) merged = g_array_new (FALSE, FALSE, sizeof (guint));
+
+  for (guint row = 0; row < n_rows; row++)
+    {
+      const char *label = find_merged_label (self, listing, row, places);
+
+      if (label != NULL)
+        g_hash_table_insert (places, (char *)label, NULL);
+    }
+  for (guint row = 0; row < n_rows; row++)
+    if (find_merged_label (self, listing, row, places) != NULL)
+      g_array_append_val (merged, row);
+    else
+      copy_row (self, listing, row, copy);
+  for (guint i = 0; i < merged->len; i++)
+    {
+      guint row = g_array_index (merged, guint, i);
+      const char *label = find_merged_label (self, listing, row, places);
+      guint place = GPOINTER_TO_UINT (g_hash_table_lookup (places, label));
+
+      copy_row (self, listing, row, copy);
+      if (place != 0)
+        merge_last_row (copy, place - 1);
+      else
+        g_hash_table_insert (places, (char *)label,
+                             GUINT_TO_POINTER (safeguard_listing_get_n_rows (copy)));
+    }
+  if (table->ends_in_total)
+    copy_row (self, listing, n_rows, copy);
+}
+
+/* Where private rows are left out, that happens later, in omit_rows(). */
+static SafeguardListing *
+copy_listing (const SafeguardReport *self, const SafeguardReportTable *table)
+{
+  const SafeguardListing *listing = table->listing;
   g_autofree SafeguardListingColumn *columns
       = g_new0 (SafeguardListingColumn, listing->columns->len + 1);
-  gboolean adds_up = FALSE, has_others = FALSE;
-  int merged = -1;
 
   for (guint i = 0; i < listing->columns->len; i++)
-    {
-      columns[i] = *safeguard_report_get_column (listing, i);
-      adds_up
-          |= columns[i].type == SAFEGUARD_COLUMN_COUNT || columns[i].type == SAFEGUARD_COLUMN_PENCE;
-      has_others |= columns[i].type == SAFEGUARD_COLUMN_NUMBER
-                    || columns[i].type == SAFEGUARD_COLUMN_PERCENT;
-    }
+    columns[i] = *safeguard_report_get_column (listing, i);
 
   SafeguardListing *copy = safeguard_listing_new (listing->id, listing->title, columns);
 
-  for (guint row = 0; row < safeguard_listing_get_n_rows (listing); row++)
-    {
-      if (!adds_up && !has_others && row_names_incident (listing, row, incidents))
-        continue;
-      for (guint i = 0; i < listing->columns->len; i++)
-        {
-          const SafeguardListingCell *cell = safeguard_listing_get_cell (listing, row, i);
-
-          if (cell->has_number)
-            safeguard_listing_put_number (copy, TRUE, cell->number);
-          else
-            safeguard_listing_put_text (
-                copy,
-                safeguard_incident_names_are_in (incidents, cell->text) ? SOME_REVIEW : cell->text);
-        }
-      if (!adds_up || has_others
-          || !safeguard_incident_names_are_in (incidents,
-                                               safeguard_listing_get_cell (listing, row, 0)->text))
-        continue;
-      if (merged < 0)
-        merged = (int)row;
-      else
-        merge_last_row (copy, (guint)merged);
-    }
+  if (!safeguard_report_omits_private_rows (listing))
+    copy_merging (self, table, copy);
+  else
+    for (guint row = 0; row < safeguard_listing_get_n_rows (listing); row++)
+      copy_row (self, listing, row, copy);
 
   return copy;
+}
+
+/* After suppression, which needs every indicator to find the sums among them. */
+static void
+omit_rows (const SafeguardReport *self, const SafeguardListing *original, SafeguardListing *copy)
+{
+  guint width = copy->columns->len, n_kept = 0;
+
+  if (!safeguard_report_omits_private_rows (original))
+    return;
+  for (guint row = 0; row < safeguard_listing_get_n_rows (original); row++)
+    if (safeguard_report_shows_row (self, original, row))
+      memmove (safeguard_listing_get_cell (copy, n_kept++, 0),
+               safeguard_listing_get_cell (copy, row, 0), width * sizeof (SafeguardListingCell));
+  g_array_set_size (copy->cells, n_kept * width);
 }
 
 GPtrArray *
@@ -159,7 +246,7 @@ safeguard_report_list_public (const SafeguardReport *self)
   g_autoptr (GPtrArray) internal = g_ptr_array_new ();
   g_autoptr (GArray) of_children = g_array_new (FALSE, FALSE, sizeof (SafeguardReportTable));
   g_autoptr (GHashTable) labels = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr (SafeguardIncidentNames) incidents = safeguard_incident_names_new (self->records);
+  g_autoptr (GPtrArray) originals = g_ptr_array_new ();
   SafeguardListing *shares = NULL;
 
   for (guint i = 0; i < self->sections->len; i++)
@@ -175,7 +262,8 @@ safeguard_report_list_public (const SafeguardReport *self)
               g_ptr_array_add (internal, table.listing);
               continue;
             }
-          table.listing = copy_listing (table.listing, incidents);
+          g_ptr_array_add (originals, table.listing);
+          table.listing = copy_listing (self, &table);
           g_ptr_array_add (listings, table.listing);
           if (table.counts_children)
             g_array_append_val (of_children, table);
@@ -192,6 +280,8 @@ safeguard_report_list_public (const SafeguardReport *self)
                   safeguard_report_hides_activity (counts));
   if (shares != NULL)
     safeguard_report_suppress_shares (self, shares, counts);
+  for (guint i = 0; i < listings->len; i++)
+    omit_rows (self, originals->pdata[i], listings->pdata[i]);
 
   return listings;
 }

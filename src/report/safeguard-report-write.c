@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* A report for the office: its first screen, its JSON and its workbook. */
 #include "safeguard-report-making-private.h"
+#include "safeguard-report-proof-private.h"
 #include "safeguard-report-public-private.h"
 
 #include "safeguard-ledger-private.h"
@@ -66,14 +67,25 @@ tell_faults (const SafeguardReport *self, GPtrArray *lines)
 static void
 tell_named (const SafeguardReport *self, GPtrArray *lines)
 {
-  g_autoptr (SafeguardIncidentNames) incidents = safeguard_incident_names_new (self->records);
   g_autoptr (GPtrArray) titles = g_ptr_array_new ();
 
   for (guint i = 0; i < self->sections->len; i++)
-    if (safeguard_incident_names_are_in (incidents, get_section (self, i)->written))
+    if (safeguard_incident_names_are_in (self->incident_names, get_section (self, i)->written))
       g_ptr_array_add (titles, (char *)get_section (self, i)->title);
-  safeguard_year_tell_some (lines, "A line names a single incident, and is left off the page, in",
+  safeguard_year_tell_some (lines, "Text that names an incident is left off the public page, in",
                             titles);
+}
+
+static void
+tell_withheld (const SafeguardReportProof *proof, GPtrArray *lines)
+{
+  guint n = proof->withheld->len;
+
+  if (n > 0)
+    g_ptr_array_add (lines, g_strdup_printf ("%u %s from the records %s not published until you "
+                                             "approve %s in " SAFEGUARD_YEAR_MAPPING ".",
+                                             n, n == 1 ? "label" : "labels", n == 1 ? "is" : "are",
+                                             n == 1 ? "it" : "them"));
 }
 
 GPtrArray *
@@ -101,6 +113,7 @@ safeguard_report_summarise (const SafeguardReport *self)
     }
   safeguard_year_tell_some (lines, "Missing, and asked for by law or guidance", asked);
   safeguard_year_tell_some (lines, asked->len > 0 ? "Also missing" : "Missing", others);
+  tell_withheld (self->proof, lines);
   tell_named (self, lines);
   tell_faults (self, lines);
   for (guint i = 0; i < self->notes->len; i++)
@@ -190,6 +203,7 @@ safeguard_report_write (const SafeguardReport *self, SafeguardJson *builder)
   safeguard_json_end_object (builder);
   write_sections (self, FALSE, builder);
   write_sections (self, TRUE, builder);
+  safeguard_report_proof_write (self->proof, builder);
   write_faults (self, builder);
   safeguard_report_write_numbers (self, builder);
   safeguard_json_set_name (builder, "tables");

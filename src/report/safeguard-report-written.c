@@ -6,7 +6,10 @@
 
 #include "safeguard-draft-private.h"
 #include "safeguard-encoding-private.h"
+#include "safeguard-ledger-private.h"
 #include "safeguard-office-beside-private.h"
+#include "safeguard-office-words-private.h"
+#include "safeguard-report-labels-private.h"
 
 /* (transfer full) */
 static char *
@@ -53,7 +56,8 @@ read_words (SafeguardReport *report, const char *name, GBytes *bytes)
                            "only paragraphs are read");
   else if (text == NULL || *text == '\0')
     safeguard_report_note (report, name,
-                           text == NULL ? safeguard_year_say_why (error) : "it has no words");
+                           text == NULL ? safeguard_year_say_why (error)
+                                        : "it has no words, or is an unfilled template");
 
   return text != NULL && *text != '\0' ? g_string_chunk_insert (report->texts, text) : NULL;
 }
@@ -96,8 +100,11 @@ add_agency (SafeguardReport *report, const char *agency)
   g_autofree char *stem = to_stem (agency);
 
   if (safeguard_report_find_section (report, stem) == NULL)
-    safeguard_report_add_written (report, safeguard_report_print (report, "%s", stem),
-                                  safeguard_report_print (report, "From %s", agency), agency);
+    {
+      safeguard_report_add_written (report, safeguard_report_print (report, "%s", stem),
+                                    safeguard_report_print (report, "From %s", agency), agency);
+      safeguard_report_find_section (report, stem)->agency = agency;
+    }
 
   return safeguard_report_find_section (report, stem);
 }
@@ -150,22 +157,21 @@ safeguard_report_add_agencies (const SafeguardReportMaking *self)
   note_mistaken (self->report);
 }
 
-/* The section that a file is named after, or that of its agency; or NULL. */
-static SafeguardReportSection *
-find_place (const SafeguardReportMaking *self, const char *stem)
+/* The agency that a file is named after; or NULL. */
+static const char *
+find_agency (const SafeguardReportMaking *self, const char *stem)
 {
   g_autoptr (GPtrArray) agencies = safeguard_year_find_owners (self->records);
-  SafeguardReportSection *section = safeguard_report_find_section (self->report, stem);
 
-  for (guint i = 0; section == NULL && i < agencies->len; i++)
+  for (guint i = 0; i < agencies->len; i++)
     {
       g_autofree char *its = to_stem (agencies->pdata[i]);
 
       if (strcmp (its, stem) == 0)
-        section = add_agency (self->report, agencies->pdata[i]);
+        return agencies->pdata[i];
     }
 
-  return section;
+  return NULL;
 }
 
 /* Documents that have nothing to do with the report lie among the records too. */
@@ -193,45 +199,140 @@ withdraw_remarks (GArray *remarks, const char *name)
     }
 }
 
+#define NAME_THE_FILE "To publish it, name the file itself"
+
+static const char *
+say_other_year (SafeguardReport *report, const char *start, guint year)
+{
+  g_autofree char *text = safeguard_financial_year_to_text ((gint)year);
+
+  return safeguard_report_print (report, "%s %s. " NAME_THE_FILE, start, text);
+}
+
+/* Why a file may not be published, whatever it says; NULL if it may. @section is NULL for an agency
+ * that has none yet. */
+static const char *
+check_file (SafeguardReport *report,
+            const SafeguardReportSection *section,
+            const char *agency,
+            const char *name,
+            const char *found_in)
+{
+  guint year = safeguard_office_find_year (found_in);
+
+  /* In a subfolder, police.txt may be what the police wrote about a child. */
+  if (strchr (found_in, '/') != NULL)
+    return "it is in a subfolder. " NAME_THE_FILE;
+  if (year != 0 && year != report->year)
+    return say_other_year (report, "its folder is for", year);
+  /* The owner of an action may be a person, and the file may be about them. */
+  if (agency != NULL
+      && safeguard_report_decide_label (report, SAFEGUARD_LABEL_AGENCY, agency).text == NULL)
+    {
+      g_autofree char *line = safeguard_label_to_approval (agency);
+
+      return safeguard_report_print (report,
+                                     "libsafeguard does not recognise the agency. To publish it, "
+                                     "add \"%s\" to " SAFEGUARD_YEAR_MAPPING,
+                                     line);
+    }
+  /* Reviews.docx is more likely a register, with names in it, than words for the public. */
+  if (section != NULL && !section->is_written && safeguard_office_is_document (name))
+    return safeguard_report_print (report, "if it is for the public, save it as %s.txt",
+                                   section->id);
+
+  return NULL;
+}
+
+/* Why a text that was only found seems to be another year's; NULL if it does not. */
+static const char *
+check_year (SafeguardReport *report, const char *text, const char *found_in)
+{
+  gboolean names_own;
+  guint other = safeguard_report_find_other_year (text, report->year, &names_own);
+
+  if (*found_in == '\0' || names_own)
+    return NULL;
+  if (other != 0)
+    return say_other_year (report, "it seems to be about", other);
+  if (safeguard_report_has_other_records (report) && safeguard_office_find_year (found_in) == 0)
+    return say_other_year (report, "it is kept with the records for", report->records->year);
+
+  return NULL;
+}
+
+/* The text to publish; NULL if there is none, which is noted. */
+static const char *
+read_section (SafeguardReport *report,
+              const char *title,
+              const char *name,
+              const char *found_in,
+              GBytes *bytes)
+{
+  const char *typed = read_words (report, name, bytes);
+  gboolean had_prompts = FALSE;
+
+  if (typed == NULL)
+    return NULL;
+
+  g_autofree char *text = safeguard_report_remove_prompts (typed, title, &had_prompts);
+  const char *why
+      = text == NULL ? "it is an unfilled template" : check_year (report, text, found_in);
+
+  if (why != NULL)
+    {
+      safeguard_report_note (report, name, why);
+      return NULL;
+    }
+  if (had_prompts)
+    safeguard_report_note (report, safeguard_report_print (report, "Part of %s", name),
+                           "some lines are still the prompts of a template");
+
+  return g_string_chunk_insert (report->texts, text);
+}
+
 void
-safeguard_report_take_writing (const SafeguardReportMaking *self, const char *name, GBytes *bytes)
+safeguard_report_take_writing (const SafeguardReportMaking *self,
+                               const char *name,
+                               const char *found_in,
+                               GBytes *bytes)
 {
   SafeguardReport *report = self->report;
   g_autofree char *stem = to_file_stem (name);
-  SafeguardReportSection *section = find_place (self, stem);
+  SafeguardReportSection *section = safeguard_report_find_section (report, stem);
+  const char *agency = section != NULL ? section->agency : find_agency (self, stem);
 
-  if (section == NULL)
+  if (section == NULL && agency == NULL)
     {
-      note_stray (report, name, stem);
+      if (strchr (found_in, '/') == NULL)
+        note_stray (report, name, stem);
       return;
     }
-  /* Reviews.docx is more likely a register, with names in it, than words for the public. */
-  if (!section->is_written && safeguard_office_is_document (name))
+
+  const char *why = check_file (report, section, agency, name, found_in);
+
+  if (why != NULL)
     {
-      safeguard_report_note (report, name,
-                             safeguard_report_print (report,
-                                                     "if it is for the public, save it as %s.txt",
-                                                     section->id));
+      /* A file that is named is usually found as well. */
+      if (section == NULL || section->written == NULL)
+        safeguard_report_note (report, name, why);
       return;
     }
   if (safeguard_office_is_document (name))
     withdraw_remarks (report->records->remarks, name);
-
-  const char *text = read_words (report, name, bytes);
-
-  if (text == NULL)
-    return;
+  if (section == NULL)
+    section = add_agency (report, agency);
   if (section->written != NULL)
     {
-      safeguard_report_note (report, name, "another file has the text of that part");
+      if (strcmp (section->written_in, name) != 0 || *found_in == '\0' || !section->is_named)
+        safeguard_report_note (report, name, "another file has the text of that part");
       return;
     }
-  if (safeguard_office_is_document (name) && !safeguard_office_is_always_written (name))
-    g_ptr_array_add (
-        report->notes,
-        (char *)safeguard_report_print (
-            report, "%s stands on the public page: read it before you publish.", name));
-  section->written = text;
+  section->written = read_section (report, section->title, name, found_in, bytes);
+  if (section->written == NULL)
+    return;
+  section->written_in = g_string_chunk_insert (report->texts, name);
+  section->is_named = *found_in == '\0';
   /* Words make up for records that there are none of, such as in a year without incidents. */
   if (section->is_written || !safeguard_report_section_has_rows (section))
     section->missing = section->owed_by = NULL;

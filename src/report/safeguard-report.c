@@ -5,6 +5,8 @@
 #include "safeguard-caseload-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-office-beside-private.h"
+#include "safeguard-report-labels-private.h"
+#include "safeguard-report-proof-private.h"
 
 #define PARTNERS "The safeguarding partners"
 
@@ -12,14 +14,18 @@ static void
 clear_section (gpointer section)
 {
   g_array_unref (((SafeguardReportSection *)section)->tables);
+  g_clear_pointer (&((SafeguardReportSection *)section)->owing, g_ptr_array_unref);
 }
 
 void
 safeguard_report_free (SafeguardReport *self)
 {
+  g_clear_pointer (&self->proof, safeguard_report_proof_free);
   g_array_unref (self->sections);
   g_array_unref (self->faults);
   g_ptr_array_unref (self->notes);
+  g_hash_table_unref (self->pack_names);
+  g_clear_pointer (&self->incident_names, safeguard_incident_names_free);
   g_string_chunk_free (self->texts);
   g_clear_pointer (&self->records, safeguard_year_records_free);
   g_free (self);
@@ -34,6 +40,7 @@ report_new (void)
   self->sections = g_array_new (FALSE, FALSE, sizeof (SafeguardReportSection));
   self->faults = g_array_new (FALSE, FALSE, sizeof (SafeguardYearRemark));
   self->notes = g_ptr_array_new ();
+  self->pack_names = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_array_set_clear_func (self->sections, clear_section);
 
   return self;
@@ -86,18 +93,39 @@ add_sections (const SafeguardReportMaking *making)
   safeguard_report_add_agencies (making);
 }
 
+/* Files that were named come first, so that they win over those that were only found. */
 static void
-take_beside (const SafeguardReportMaking *making, GBytes *const *files, const char *const *names)
+take_beside (const SafeguardReportMaking *making,
+             GBytes *const *files,
+             const char *const *names,
+             const char *const *folders)
 {
-  for (guint i = 0; names != NULL && files[i] != NULL; i++)
-    {
-      g_autofree char *base = g_path_get_basename (names[i]), *name = g_utf8_make_valid (base, -1);
+  for (int round = 0; round < 2; round++)
+    for (guint i = 0; names != NULL && files[i] != NULL; i++)
+      {
+        g_autofree char *base = g_path_get_basename (names[i]),
+                        *name = g_utf8_make_valid (base, -1);
+        g_autofree char *found_in = g_utf8_make_valid (folders != NULL ? folders[i] : "", -1);
 
-      if (safeguard_office_is_report (name))
-        safeguard_report_take_last_year (making->report, name, files[i]);
-      else if (safeguard_office_is_writing (name, files[i]))
-        safeguard_report_take_writing (making, name, files[i]);
-    }
+        if ((*found_in != '\0') != round)
+          continue;
+        if (safeguard_office_is_report (name))
+          safeguard_report_take_last_year (making->report, name, files[i]);
+        else if (safeguard_office_is_writing (name, files[i]))
+          safeguard_report_take_writing (making, name, found_in, files[i]);
+      }
+}
+
+/* A year without rules has no names; safeguard_report_add_asked() reports why. */
+static void
+learn_names (const SafeguardReportMaking *making)
+{
+  g_autoptr (SafeguardPolicy) policy
+      = safeguard_year_get_policy (&making->asked, making->last, NULL);
+
+  if (policy != NULL)
+    safeguard_report_learn_names (making->report, policy);
+  making->report->incident_names = safeguard_incident_names_new (making->records);
 }
 
 /* (transfer full) */
@@ -148,12 +176,14 @@ make (SafeguardYearRecords *records,
     return NULL;
   making.returns = returns;
   safeguard_report_take_records (&making, files, names);
+  learn_names (&making);
   add_sections (&making);
-  take_beside (&making, files, names);
+  take_beside (&making, files, names, asked->folders);
 
   g_autoptr (GPtrArray) listings = safeguard_report_select_tables (self, FALSE);
 
   safeguard_report_check_listings (listings, self->texts, self->faults);
+  self->proof = safeguard_report_proof_new (self);
 
   return g_steal_pointer (&self);
 }
@@ -214,16 +244,19 @@ safeguard_report_read_paths (const char *const *paths,
                              const SafeguardReportAsked *asked,
                              GError **error)
 {
-  g_autoptr (GPtrArray) beside = g_ptr_array_new_with_free_func ((GDestroyNotify)g_bytes_unref);
-  g_autoptr (GPtrArray) beside_names = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) bytes = g_ptr_array_new_with_free_func ((GDestroyNotify)g_bytes_unref);
+  g_autoptr (GPtrArray) found = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) folders = g_ptr_array_new_with_free_func (g_free);
   GError *failure = NULL;
-  SafeguardYearRecords *records
-      = safeguard_year_records_read_beside (paths, beside, beside_names, &failure);
+  SafeguardYearRecords *records = safeguard_year_records_read_beside (
+      paths, &(SafeguardOfficeBeside){bytes, found, folders}, &failure);
+  SafeguardReportAsked with_folders = *asked;
 
-  g_ptr_array_add (beside, NULL);
+  g_ptr_array_add (bytes, NULL);
+  with_folders.folders = (const char *const *)folders->pdata;
 
-  GBytes *const *files = (GBytes *const *)beside->pdata;
-  const char *const *names = (const char *const *)beside_names->pdata;
+  GBytes *const *files = (GBytes *const *)bytes->pdata;
+  const char *const *names = (const char *const *)found->pdata;
 
-  return make (or_none (records, failure, files, names, error), files, names, asked, error);
+  return make (or_none (records, failure, files, names, error), files, names, &with_folders, error);
 }

@@ -5,6 +5,7 @@ safeguard_sources += files(
   'safeguard-office-cells.c',
   'safeguard-office-columns.c',
   'safeguard-office-days.c',
+  'safeguard-office-folders.c',
   'safeguard-office-groups.c',
   'safeguard-office-headings.c',
   'safeguard-office-kinds.c',
@@ -21,6 +22,7 @@ safeguard_sources += files(
   'safeguard-office-sheets.c',
   'safeguard-office-tables.c',
   'safeguard-office-values.c',
+  'safeguard-office-vocabulary.c',
   'safeguard-office-words.c',
   'safeguard-office.c',
   'safeguard-year-fund.c',
@@ -61,7 +63,7 @@ safeguard_sources += files(
   'safeguard-year.c',
 )
 safeguard_generated += custom_target('office-lists',
-  input: ['lists/headings.txt', 'lists/words.txt'],
+  input: ['lists/headings.txt', 'lists/labels.txt', 'lists/words.txt'],
   output: 'safeguard-office-lists.c',
   command: [python, files('embed_lists.py'), '@OUTPUT@', '@INPUT@'],
 )

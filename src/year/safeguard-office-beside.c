@@ -100,3 +100,17 @@ safeguard_office_is_json (const char *name)
 
   return ending != NULL && g_ascii_strcasecmp (ending, ".json") == 0;
 }
+
+gboolean
+safeguard_office_is_mapping (const char *name)
+{
+  g_autofree char *base = g_path_get_basename (name);
+
+  return g_ascii_strcasecmp (base, SAFEGUARD_YEAR_MAPPING) == 0;
+}
+
+gboolean
+safeguard_office_is_beside (const char *name, GBytes *bytes)
+{
+  return safeguard_office_is_report (name) || safeguard_office_is_writing (name, bytes);
+}

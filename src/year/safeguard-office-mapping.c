@@ -119,6 +119,27 @@ expect_one_of (SafeguardOffice *self, const char *what, const GPtrArray *named)
   return safeguard_office_print (self, "%s is one of %s", what, join_sorted (self, names));
 }
 
+/* The label in "as LABEL"; NULL if @value has another form. */
+static const char *
+find_replacement (const char *value)
+{
+  return g_ascii_strncasecmp (value, "as ", 3) == 0 ? value + 3 + strspn (value + 3, " ") : NULL;
+}
+
+/* If two lines disagree, "no" wins. */
+static void
+add_approval (SafeguardOffice *self, const char *subject, const char *value)
+{
+  const char *key = safeguard_office_keep (self, safeguard_office_key (self, subject));
+  const SafeguardYearApproval *earlier = g_hash_table_lookup (self->records->approvals, key);
+  SafeguardYearApproval approval = {!safeguard_office_says ("no", value),
+                                    safeguard_office_keep (self, find_replacement (value))};
+
+  if (earlier == NULL || earlier->is_approved)
+    g_hash_table_insert (self->records->approvals, (char *)key,
+                         g_memdup2 (&approval, sizeof approval));
+}
+
 /* What is wrong with a line; NULL if nothing is. */
 static const char *
 check_line (SafeguardOffice *self, const char *verb, const char *subject, const char *value)
@@ -144,10 +165,16 @@ check_line (SafeguardOffice *self, const char *verb, const char *subject, const 
     return safeguard_office_is_number (value) && safeguard_office_read_count (value) >= 0
                ? NULL
                : "a limit is a whole number";
+  if (strcmp (verb, "publish") == 0)
+    return *safeguard_office_key (self, subject) != '\0'
+                   && (safeguard_office_says ("yes", value) || safeguard_office_says ("no", value)
+                       || find_replacement (value) != NULL)
+               ? NULL
+               : "write \"publish LABEL = yes\", \"= no\" or \"= as ANOTHER LABEL\"";
   if (strcmp (verb, "name") == 0 || (strcmp (verb, "first") == 0 && strcmp (subject, "group") == 0))
     return NULL;
 
-  return "a line begins with format, table, column, name, limit or first group";
+  return "a line begins with format, table, column, name, limit, publish or first group";
 }
 
 static const char *
@@ -171,6 +198,11 @@ read_line (SafeguardOffice *self, const char *line)
 
   if (wrong != NULL)
     return wrong;
+  if (strcmp (verb, "publish") == 0)
+    {
+      add_approval (self, subject, value);
+      return NULL;
+    }
   if (strcmp (verb, "table") == 0)
     {
       g_auto (GStrv) headings = g_strsplit (subject, ",", -1);

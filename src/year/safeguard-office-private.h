@@ -182,6 +182,13 @@ void safeguard_office_ask (SafeguardOffice *self,
 void
 safeguard_office_refuse (SafeguardOffice *self, const char *file, const char *what, guint most);
 
+/* safeguard-office-read.c. @unread, which may be NULL, has the name of each file that could not be
+ * opened, and why. */
+SafeguardYearRecords *safeguard_office_read_files (GBytes *const *files,
+                                                   const char *const *names,
+                                                   const GPtrArray *unread,
+                                                   GError **error);
+
 /* safeguard-office-sheets.c */
 void safeguard_office_add_file (SafeguardOffice *self, const char *name, GBytes *bytes);
 void safeguard_office_sheet_free (SafeguardOfficeSheet *sheet);

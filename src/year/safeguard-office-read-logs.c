@@ -217,7 +217,10 @@ static gboolean
 read_about (SafeguardOfficeLine *line, gpointer data)
 {
   if (safeguard_office_says ("partnership", safeguard_office_get (line, "item")))
-    line->office->records->partnership = safeguard_office_get_text (line, "value");
+    {
+      line->office->records->partnership = safeguard_office_get_text (line, "value");
+      line->office->records->partnership_file = safeguard_office_place (line, NULL).file;
+    }
 
   return TRUE;
 }

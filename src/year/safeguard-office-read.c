@@ -2,27 +2,7 @@
 /* From an office's files to its records, step by step. */
 #include "safeguard-office-private.h"
 
-#include "safeguard-file-private.h"
 #include "safeguard-office-beside-private.h"
-
-#include <string.h>
-
-/* Folders in folders, as by year and by group. */
-#define DEEPEST 4
-
-static gboolean
-is_mapping (const char *name)
-{
-  g_autofree char *base = g_path_get_basename (name);
-
-  return g_ascii_strcasecmp (base, SAFEGUARD_YEAR_MAPPING) == 0;
-}
-
-static gboolean
-is_beside (const char *name, GBytes *bytes)
-{
-  return safeguard_office_is_report (name) || safeguard_office_is_writing (name, bytes);
-}
 
 static void
 for_known_tables (SafeguardOffice *self, void (*step) (SafeguardOffice *, SafeguardOfficeTable *))
@@ -72,6 +52,21 @@ explains_colours (const SafeguardOfficeTable *table)
 }
 
 static void
+add_source (SafeguardOffice *self, const SafeguardOfficeTable *table, SafeguardCellPlace at)
+{
+  g_autoptr (GPtrArray) fields = g_ptr_array_new ();
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    if (column->field != NULL)
+      g_ptr_array_add (fields, (char *)column->field->name);
+
+  SafeguardYearSource source
+      = {at, table->kind->name, table->n_records, safeguard_office_keep_list (self, fields)};
+
+  g_array_append_val (self->records->sources, source);
+}
+
+static void
 tell_tables (SafeguardOffice *self)
 {
   for (guint i = 0; i < self->tables->len; i++)
@@ -82,8 +77,7 @@ tell_tables (SafeguardOffice *self)
       if (table->is_left_out || is_preamble (self->tables, i) || explains_colours (table))
         continue;
       if (table->kind != NULL)
-        g_array_append_vals (self->records->sources,
-                             &(SafeguardYearSource){at, table->kind->name, table->n_records}, 1);
+        add_source (self, table, at);
       else
         safeguard_office_warn (self, at,
                                "the table is not recognised by its headings, and is left out");
@@ -135,12 +129,11 @@ refuse_nothing (const SafeguardYearRecords *records, GError **error)
   safeguard_error_set_issue (error, issue);
 }
 
-/* @unread, which may be NULL, has the name of each file that could not be opened, and why. */
-static SafeguardYearRecords *
-read_office (GBytes *const *files,
-             const char *const *names,
-             const GPtrArray *unread,
-             GError **error)
+SafeguardYearRecords *
+safeguard_office_read_files (GBytes *const *files,
+                             const char *const *names,
+                             const GPtrArray *unread,
+                             GError **error)
 {
   g_autoptr (SafeguardOffice) self = safeguard_office_new ();
   gsize n_bytes = 0;
@@ -160,11 +153,11 @@ read_office (GBytes *const *files,
       else if (n_bytes > SAFEGUARD_OFFICE_MAX_BYTES)
         safeguard_office_refuse (self, name, "bytes", SAFEGUARD_OFFICE_MAX_BYTES);
       /* Of an action log in Word it has to be said that it was not read. */
-      else if (!is_beside (name, files[i])
+      else if (!safeguard_office_is_beside (name, files[i])
                || (safeguard_office_is_document (name)
                    && !safeguard_office_is_always_written (name)))
-        (is_mapping (name) ? safeguard_office_read_mapping : safeguard_office_add_file) (self, name,
-                                                                                         files[i]);
+        (safeguard_office_is_mapping (name) ? safeguard_office_read_mapping
+                                            : safeguard_office_add_file) (self, name, files[i]);
     }
   if (self->refusal == NULL)
     find_tables (self);
@@ -183,228 +176,5 @@ read_office (GBytes *const *files,
 SafeguardYearRecords *
 safeguard_year_records_read (GBytes *const *files, const char *const *names, GError **error)
 {
-  return read_office (files, names, NULL, error);
-}
-
-/* --- files and folders */
-
-typedef struct
-{
-  GPtrArray *files, *names, *unread;
-  gsize n_bytes;
-  GPtrArray *beside, *beside_names; /* NULL: tables alone are asked for */
-  gboolean has_mapping;
-} Gathered;
-
-static gboolean
-is_full (const Gathered *self)
-{
-  return self->files->len > SAFEGUARD_OFFICE_MAX_FILES
-         || self->n_bytes > SAFEGUARD_OFFICE_MAX_BYTES;
-}
-
-static gboolean
-add_file (Gathered *self, const char *path, const char *name, GError **error)
-{
-  if (is_full (self) || (is_mapping (name) && self->has_mapping))
-    return TRUE;
-
-  GBytes *bytes = safeguard_file_read (path, SAFEGUARD_OFFICE_MAX_BYTES + 1 - self->n_bytes, error);
-
-  if (bytes == NULL)
-    return FALSE;
-  self->has_mapping |= is_mapping (name);
-  self->n_bytes += g_bytes_get_size (bytes);
-  g_ptr_array_add (self->files, bytes);
-  g_ptr_array_add (self->names, g_strdup (name));
-
-  return TRUE;
-}
-
-/* Most documents are minutes and the like, which are never looked into: so they are mapped, and
- * count towards no limit. One that cannot be opened is empty. */
-static void
-add_unread (Gathered *self, const char *path, const char *name)
-{
-  g_autoptr (GMappedFile) file
-      = g_file_test (path, G_FILE_TEST_IS_REGULAR) ? g_mapped_file_new (path, FALSE, NULL) : NULL;
-
-  g_ptr_array_add (self->beside,
-                   file != NULL ? g_mapped_file_get_bytes (file) : g_bytes_new (NULL, 0));
-  g_ptr_array_add (self->beside_names, g_strdup (name));
-}
-
-static gboolean
-has_tables (const char *name)
-{
-  static const char *const endings[]
-      = {".xlsx", ".xlsm", ".xls", ".ods", ".csv", ".tsv", ".txt", NULL};
-  g_autofree char *small = g_ascii_strdown (name, -1);
-  const char *ending = strrchr (small, '.');
-
-  return ending != NULL && g_strv_contains (endings, ending) && !is_mapping (name);
-}
-
-static int
-compare_names (gconstpointer a, gconstpointer b)
-{
-  return strcmp (*(const char *const *)a, *(const char *const *)b);
-}
-
-static void
-add_folder (Gathered *self, const char *folder, guint depth)
-{
-  g_autoptr (GError) failure = NULL;
-  g_autoptr (GDir) dir = g_dir_open (folder, 0, &failure);
-  g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
-  const char *found;
-
-  if (dir == NULL)
-    {
-      g_ptr_array_add (self->unread, g_filename_display_basename (folder));
-      g_ptr_array_add (self->unread, g_strdup ("the folder cannot be opened"));
-      return;
-    }
-  /* A spreadsheet keeps "~$Book.xlsx" while it has the book open. */
-  while ((found = g_dir_read_name (dir)) != NULL)
-    if (*found != '.' && *found != '~')
-      g_ptr_array_add (names, g_strdup (found));
-  g_ptr_array_sort (names, compare_names);
-  for (guint i = 0; i < names->len && !is_full (self); i++)
-    {
-      g_autofree char *path = g_build_filename (folder, names->pdata[i], NULL);
-
-      if (g_file_test (path, G_FILE_TEST_IS_DIR) && depth < DEEPEST
-          && !g_file_test (path, G_FILE_TEST_IS_SYMLINK))
-        add_folder (self, path, depth + 1);
-      /* Further down, Police.docx may be what the police wrote of a child. */
-      else if (self->beside != NULL && safeguard_office_is_document (path)
-               && (depth == 1 || safeguard_office_is_always_written (path)))
-        add_unread (self, path, names->pdata[i]);
-      else if ((has_tables (names->pdata[i])
-                || (self->beside != NULL && safeguard_office_is_json (names->pdata[i])))
-               && (!g_file_test (path, G_FILE_TEST_IS_REGULAR)
-                   || !add_file (self, path, names->pdata[i], NULL)))
-        {
-          g_ptr_array_add (self->unread, g_filename_display_name (names->pdata[i]));
-          g_ptr_array_add (self->unread, g_strdup ("the file cannot be opened, and is left out"));
-        }
-    }
-}
-
-char *
-safeguard_year_find_mapping (const char *const *paths)
-{
-  g_autofree char *first = NULL;
-
-  for (const char *const *path = paths; *path != NULL; path++)
-    if (is_mapping (*path))
-      return g_strdup (*path);
-  for (; *paths != NULL; paths++)
-    {
-      g_autofree char *folder = g_file_test (*paths, G_FILE_TEST_IS_DIR)
-                                    ? g_strdup (*paths)
-                                    : g_path_get_dirname (*paths);
-      g_autofree char *mapping = g_build_filename (folder, SAFEGUARD_YEAR_MAPPING, NULL);
-
-      if (g_file_test (mapping, G_FILE_TEST_IS_REGULAR))
-        return g_steal_pointer (&mapping);
-      if (first == NULL)
-        first = g_steal_pointer (&mapping);
-    }
-
-  return first != NULL ? g_steal_pointer (&first) : g_strdup (SAFEGUARD_YEAR_MAPPING);
-}
-
-/* Of the files in the folder of @path, the texts and reports that were not read yet. @seen has the
- * folders, and the names of the files. */
-static void
-add_neighbours (Gathered *self, const char *path, GHashTable *seen)
-{
-  g_autofree char *folder = g_path_get_dirname (path);
-  g_autoptr (GDir) dir = g_hash_table_add (seen, g_strconcat (folder, "/", NULL))
-                             ? g_dir_open (folder, 0, NULL)
-                             : NULL;
-  g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
-  const char *found;
-
-  while (dir != NULL && (found = g_dir_read_name (dir)) != NULL)
-    if (*found != '.' && *found != '~' && !g_hash_table_contains (seen, found)
-        && (g_str_has_suffix (found, ".txt") || g_str_has_suffix (found, ".TXT")
-            || safeguard_office_is_report (found) || safeguard_office_is_document (found)))
-      g_ptr_array_add (names, g_strdup (found));
-  g_ptr_array_sort (names, compare_names);
-  for (guint i = 0; i < names->len; i++)
-    {
-      g_autofree char *its = g_build_filename (folder, names->pdata[i], NULL);
-
-      if (safeguard_office_is_document (its) || !g_file_test (its, G_FILE_TEST_IS_REGULAR)
-          || !add_file (self, its, names->pdata[i], NULL))
-        add_unread (self, its, names->pdata[i]);
-    }
-}
-
-static void
-find_beside (Gathered *self, const char *const *paths)
-{
-  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  guint n_named = self->files->len;
-
-  for (guint i = 0; i < n_named; i++)
-    g_hash_table_add (seen, g_strdup (self->names->pdata[i]));
-  for (; *paths != NULL; paths++)
-    if (!g_file_test (*paths, G_FILE_TEST_IS_DIR) && !safeguard_office_is_report (*paths))
-      add_neighbours (self, *paths, seen);
-  for (guint i = 0; i < self->files->len; i++)
-    if (safeguard_office_is_json (self->names->pdata[i])
-        || is_beside (self->names->pdata[i], self->files->pdata[i]))
-      {
-        g_ptr_array_add (self->beside, g_bytes_ref (self->files->pdata[i]));
-        g_ptr_array_add (self->beside_names, g_strdup (self->names->pdata[i]));
-      }
-  g_ptr_array_set_size (self->files, (int)n_named);
-  for (guint i = n_named; i-- > 0;)
-    if (safeguard_office_is_json (self->names->pdata[i]))
-      {
-        g_ptr_array_remove_index (self->files, i);
-        g_ptr_array_remove_index (self->names, i);
-      }
-}
-
-SafeguardYearRecords *
-safeguard_year_records_read_paths (const char *const *paths, GError **error)
-{
-  return safeguard_year_records_read_beside (paths, NULL, NULL, error);
-}
-
-SafeguardYearRecords *
-safeguard_year_records_read_beside (const char *const *paths,
-                                    GPtrArray *beside,
-                                    GPtrArray *beside_names,
-                                    GError **error)
-{
-  g_autoptr (GPtrArray) files = g_ptr_array_new_with_free_func ((GDestroyNotify)g_bytes_unref);
-  g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
-  g_autoptr (GPtrArray) unread = g_ptr_array_new_with_free_func (g_free);
-  g_autofree char *mapping = safeguard_year_find_mapping (paths);
-  Gathered gathered = {files, names, unread, .beside = beside, .beside_names = beside_names};
-
-  for (const char *const *path = paths; *path != NULL; path++)
-    {
-      g_autofree char *name = g_path_get_basename (*path);
-
-      if (g_file_test (*path, G_FILE_TEST_IS_DIR))
-        add_folder (&gathered, *path, 1);
-      else if (!add_file (&gathered, *path, name, error))
-        return NULL;
-    }
-  if (g_file_test (mapping, G_FILE_TEST_IS_REGULAR)
-      && !add_file (&gathered, mapping, SAFEGUARD_YEAR_MAPPING, error))
-    return NULL;
-  if (beside != NULL)
-    find_beside (&gathered, paths);
-  g_ptr_array_add (files, NULL);
-
-  return read_office ((GBytes *const *)files->pdata, (const char *const *)names->pdata, unread,
-                      error);
+  return safeguard_office_read_files (files, names, NULL, error);
 }

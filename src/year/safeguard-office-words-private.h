@@ -9,6 +9,7 @@
 /* The lines of the files in lists/; each ends in NULL. */
 extern const char *const safeguard_office_words_list[];
 extern const char *const safeguard_office_headings_list[];
+extern const char *const safeguard_office_labels_list[];
 
 /* --- words */
 

@@ -241,7 +241,15 @@ typedef struct
   SafeguardCellPlace at; /* of its headings */
   const char *kind;      /* "actions" */
   guint n_records;
+  const char **fields; /* those that have a column, such as "due"; ends in NULL */
 } SafeguardYearSource;
+
+/* What a line "publish TEXT = ..." of the mapping says. */
+typedef struct
+{
+  gboolean is_approved;
+  const char *instead; /* the text to publish in its place; may be NULL */
+} SafeguardYearApproval;
 
 /* What could not be told from the files, and a person can say: what a table holds, or which column
  * is meant. The answer is a line of the mapping beside the files. */
@@ -259,16 +267,21 @@ typedef struct
 {
   GStringChunk *texts;
   GPtrArray *owned; /* the lists of texts */
-  const char *partnership;
+  const char *partnership, *partnership_file;
   guint year; /* in which most of the records lie: 2025 for 2025-26 */
   GArray *groups, *agencies, *meetings, *actions, *risks, *indicators, *audits, *courses;
   GArray *disputes, *incidents, *policies, *feedback, *decisions, *items, *entries;
   GArray *remarks, *sources, *questions;
+  GHashTable *approvals; /* a folded text -> SafeguardYearApproval */
 } SafeguardYearRecords;
 
 SafeguardYearRecords *safeguard_year_records_new (void);
 void safeguard_year_records_free (SafeguardYearRecords *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardYearRecords, safeguard_year_records_free)
+/* Whether a table of @kind has a column for none of @fields, which ends in NULL. */
+gboolean safeguard_year_records_lack_columns (const SafeguardYearRecords *self,
+                                              const char *kind,
+                                              const char *const *fields);
 
 /* The file beside the others that says what columns mean. */
 #define SAFEGUARD_YEAR_MAPPING "safeguard-year.txt"

@@ -47,6 +47,7 @@ safeguard_year_records_new (void)
       .remarks = LIST_OF (SafeguardYearRemark),
       .sources = LIST_OF (SafeguardYearSource),
       .questions = LIST_OF (SafeguardYearQuestion),
+      .approvals = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free),
   };
   g_array_set_clear_func (self->meetings, clear_meeting);
   g_array_set_clear_func (self->indicators, clear_indicator);
@@ -66,7 +67,27 @@ safeguard_year_records_free (SafeguardYearRecords *self)
 
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     g_array_unref (lists[i]);
+  g_hash_table_unref (self->approvals);
   g_ptr_array_unref (self->owned);
   g_string_chunk_free (self->texts);
   g_free (self);
+}
+
+gboolean
+safeguard_year_records_lack_columns (const SafeguardYearRecords *self,
+                                     const char *kind,
+                                     const char *const *fields)
+{
+  for (guint i = 0; i < self->sources->len; i++)
+    {
+      const SafeguardYearSource *source = &g_array_index (self->sources, SafeguardYearSource, i);
+      gboolean lacks = g_str_equal (source->kind, kind) && source->n_records > 0;
+
+      for (const char *const *field = fields; lacks && *field != NULL; field++)
+        lacks = !g_strv_contains (source->fields, *field);
+      if (lacks)
+        return TRUE;
+    }
+
+  return FALSE;
 }

@@ -10,3 +10,5 @@ test('report-drafts', python, args: files('test_drafts.py'), depends: safeguard_
 test('report-apart', python, args: files('test_apart.py'), depends: safeguard_cli, env: cli_env, suite: 'report')
 test('report-edges', python, args: files('test_edges.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
 test('report-secrets', python, args: files('test_secrets.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
+test('report-private', python, args: files('test_private.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
+test('report-unknown', python, args: files('test_unknown.py'), depends: safeguard_cli, env: cli_env, suite: 'report')

@@ -40,7 +40,7 @@ add_up (const int *inner, guint row, guint column)
 static GPtrArray *
 publish_numbers (const int *inner)
 {
-  static const SafeguardListingColumn wide[] = {{"kind", "Kind", SAFEGUARD_COLUMN_TEXT},
+  static const SafeguardListingColumn wide[] = {{"what", "Kind", SAFEGUARD_COLUMN_TEXT},
                                                 {"before", "Before", SAFEGUARD_COLUMN_COUNT},
                                                 {"now", "Now", SAFEGUARD_COLUMN_COUNT},
                                                 {"both", "Both", SAFEGUARD_COLUMN_COUNT},
@@ -221,7 +221,7 @@ static void
 test_page (void)
 {
   static const SafeguardListingColumn columns[]
-      = {{"kind", "Kind", SAFEGUARD_COLUMN_TEXT}, {"came", "Came", SAFEGUARD_COLUMN_COUNT}, {0}};
+      = {{"what", "Kind", SAFEGUARD_COLUMN_TEXT}, {"came", "Came", SAFEGUARD_COLUMN_COUNT}, {0}};
   g_autoptr (SafeguardListing) open = safeguard_listing_new ("open", "Open", columns);
   g_autoptr (SafeguardListing) own = safeguard_listing_new ("own", "Incidents", columns);
   SafeguardReportTable tables[] = {{.listing = own, .is_internal = 1},

@@ -41,7 +41,9 @@ class EdgesTest(unittest.TestCase):
             self.assertEqual(parts['effect']['written'], '• The 1st step')
             self.assertEqual((parts['police']['written'], parts['police']['missing']), ('We came.', None))
             self.assertIn('tables in effect.docx is left out', told)
-            self.assertEqual(told.count('Police.docx'), 1)
+            self.assertEqual([one['file'] for one in self.answer(*paths)[0]['published'] if one['part'] == 'police'
+                              and one['basis'] == 'written'], ['Police.docx'])
+            self.assertNotIn('Police.docx', told)
             self.assertNotIn('minutes', told)
             self.assertNotIn('Faults in the records', told.replace(self.faults_before(), ''))
 

@@ -132,6 +132,8 @@ class SecretsTest(unittest.TestCase):
             for name, rows in sheets.items():
                 with (here / 'office' / f'{name}.csv').open('w', newline='') as file:
                     csv.writer(file).writerows(rows)
+            (here / 'office' / 'safeguard-year.txt').write_text(
+                ''.join(f'publish {row[0]} = yes\n' for row in sheets.get('Scorecard', [])))
             for output in ('out', 'page.html'):
                 subprocess.run([os.environ['SAFEGUARD'], 'report', 'office', *(words or ('--year', YEARS[1])),
                                 '--output', output], cwd=here, capture_output=True, check=True)

@@ -58,11 +58,12 @@ class VerbTest(unittest.TestCase):
         self.write('feedback.csv', 'Date,Who,How,What they said,What we changed\n'
                                    '01/02/2026,A sister,Talk on Child K,Nobody listened,A form\n'
                                    '02/02/2026,Pupils,Survey,Buses are late,A timetable\n')
+        self.write('safeguard-year.txt', 'publish Nobody listened = yes\npublish Buses are late = yes\n')
         told, page = self.page()
         self.assertNotRegex(page, r'(?i)SI-2|quill|child ?k\b|Nobody listened')
         for kept in ('A full year.', 'A child knows.', 'Buses are late'):
             self.assertIn(kept, page)
-        self.assertIn('left off the page, in: Foreword', told)
+        self.assertIn('left off the public page, in: Foreword', told)
 
     def test_the_page_says_that_its_year_goes_on(self):
         self.assertIn('The year has not ended', self.page('2026-27')[1])

@@ -14,6 +14,8 @@ from ._year import _ENDINGS, _MAPPING, Listing
 Files = Union[File, Iterable[File], Mapping[str, File]]
 # A file, and what it is called; None: by its number.
 Named = Tuple[Optional[str], Any]
+# The same, and the folder in which it was found, as the request has it under folders.
+Found = Tuple[Optional[str], Any, str]
 # Folders in folders, as the command reads them.
 _DEEPEST = 4
 # Of those that the library cannot read it says so.
@@ -35,16 +37,16 @@ def _is_document(path: pathlib.Path) -> bool:
     return path.suffix.lower() in _DOCUMENTS
 
 
-def _in_folder(folder: pathlib.Path, depth: int = 1) -> List[pathlib.Path]:
-    found: List[pathlib.Path] = []
+def _in_folder(folder: pathlib.Path, found_in: str, depth: int = 1) -> List[Found]:
+    found: List[Found] = []
     for path in _listed(folder):
         if path.is_dir() and depth < _DEEPEST and not path.is_symlink():
-            found += _in_folder(path, depth + 1)
+            found += _in_folder(path, f'{found_in}/{name_of(path.name)}', depth + 1)
         elif path.suffix.lower() in _OWN_ENDINGS and path.name.lower() != _MAPPING and path.is_file():
-            found.append(path)
-        # Further down, Police.docx may be what the police wrote of a child.
+            found.append((name_of(path.name), path, found_in))
+        # No document in a subfolder is published, but the report says so of a foreword.
         elif _is_document(path) and (depth == 1 or path.name.lower().startswith(_ALWAYS_WRITTEN)) and path.is_file():
-            found.append(path)
+            found.append((name_of(path.name), path, found_in))
     return found
 
 
@@ -60,32 +62,43 @@ def _named(files: Any) -> List[Named]:
             for one in ([files] if _is_one(files) else files)]
 
 
-def _gather(given: List[Named]) -> Tuple[List[Named], List[Named]]:
+def _has_neighbours(path: pathlib.Path) -> bool:
+    return path.suffix.lower() != '.xml' and not _is_earlier_report(path) and os.path.isfile(path)
+
+
+def _describe(folder: pathlib.Path, paths: List[pathlib.Path]) -> str:
+    """Its name, after "./" unless it is a top folder. The rule is the command's."""
+    whole = pathlib.Path(os.path.abspath(folder))
+    outer = [path if os.path.isdir(path) else path.parent for path in paths
+             if os.path.isdir(path) or (folder is not paths[0] and _has_neighbours(path))]
+    is_below = any(pathlib.Path(os.path.abspath(one)) in whole.parents for one in outer)
+    return ('./' if is_below else '') + (name_of(whole.name) or '.')
+
+
+def _gather(given: List[Named]) -> Tuple[List[Found], List[Found]]:
     """The files with those of folders and the mapping; and what else beside them may be a text or an earlier report."""
-    files: List[Named] = []
-    documents: List[Named] = []
+    paths = [one for _name, one in given if isinstance(one, pathlib.Path)]
+    files: List[Found] = []
+    documents: List[Found] = []
     folders: List[pathlib.Path] = []
     around: List[pathlib.Path] = []
     for name, one in given:
-        if not isinstance(one, pathlib.Path):
-            files.append((name, one))
-        elif os.path.isdir(one):
-            found = _in_folder(one)
-            files += _named(path for path in found if not _is_document(path))
-            documents += _named(path for path in found if _is_document(path))
+        if isinstance(one, pathlib.Path) and os.path.isdir(one):
+            for found in _in_folder(one, _describe(one, paths)):
+                (documents if _is_document(found[1]) else files).append(found)
             folders.append(one)
         else:
-            files.append((name, one))
-            if one.suffix.lower() != '.xml' and not _is_earlier_report(one) and os.path.isfile(one):
+            files.append((name, one, ''))
+            if isinstance(one, pathlib.Path) and _has_neighbours(one):
                 folders.append(one.parent)
                 around.append(one.parent)
-    if all(name != _MAPPING for name, _one in files):
-        files += _named([folder / _MAPPING for folder in folders if os.path.isfile(folder / _MAPPING)][:1])
-    known = {name for name, _one in files}
-    beside = _named(path for folder in dict.fromkeys(around) for path in _listed(folder)
-                    if (path.suffix.lower() in ('.txt', *_DOCUMENTS) or _is_earlier_report(path))
-                    and path.is_file())
-    return files, documents + [(name, path) for name, path in beside if name not in known]
+    if all(name != _MAPPING for name, _one, _folder in files):
+        files += [(_MAPPING, folder / _MAPPING, '') for folder in folders if os.path.isfile(folder / _MAPPING)][:1]
+    known = {name for name, _one, found_in in files if '/' not in found_in}
+    beside = [(name_of(path.name), path, _describe(folder, paths))
+              for folder in dict.fromkeys(around) for path in _listed(folder)
+              if (path.suffix.lower() in ('.txt', *_DOCUMENTS) or _is_earlier_report(path)) and path.is_file()]
+    return files, documents + [one for one in beside if one[0] not in known]
 
 
 class Report(Subject):
@@ -101,11 +114,12 @@ class Report(Subject):
     def __init__(self, files: Files, *, returns: Optional[Files] = None, door: Optional[Door] = None,
                  **keys: Any) -> None:
         own, beside = _gather(_named(files))
-        given = [*own, *beside, *_named(() if returns is None else returns)]
-        read = [_read(file, number) for number, (_name, file) in enumerate(given, 1)]
-        read = [(name or number, content) for (name, _file), (number, content) in zip(given, read)]
+        given = [*own, *beside, *((name, file, '') for name, file in _named(() if returns is None else returns))]
+        read = [_read(file, number) for number, (_name, file, _folder) in enumerate(given, 1)]
+        read = [(name or number, content) for (name, _file, _folder), (number, content) in zip(given, read)]
         names = [name for name, _content in read][len(own):]
-        self._begin(read, door, {**keys, 'beside': names[:len(beside)], 'returns': names[len(beside):]})
+        self._begin(read, door, {**keys, 'beside': names[:len(beside)], 'returns': names[len(beside):],
+                                 'folders': [folder for _name, _file, folder in given]})
 
     def __repr__(self) -> str:
         return f'<safeguard.Report: {self.answer["summary"]["headline"]}>'
@@ -114,6 +128,16 @@ class Report(Subject):
     def missing(self) -> List[Dict[str, Any]]:
         """The parts that are still owed, and by whom."""
         return list(self.answer['missing'])
+
+    @property
+    def published(self) -> List[Dict[str, Any]]:
+        """Every text that `to_html` and `to_csv` take from the files. Read it before you publish."""
+        return list(self.answer['published'])
+
+    @property
+    def withheld(self) -> List[Dict[str, Any]]:
+        """The labels that are not published, each with the line of safeguard-year.txt that approves it."""
+        return list(self.answer['withheld'])
 
     @property
     def tables(self) -> List[str]:

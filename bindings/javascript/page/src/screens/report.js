@@ -50,7 +50,13 @@ function result({html = '', csv = [], ...own}) {
     ...listed('What is missing', own.missing.map(one => `${one.title}: ${one.missing}${one.owed_by ? ` (owed by ${one.owed_by})` : ''}`)),
     ...listed('Figures that disagree', own.faults.map(one => one.says)),
     subheading('For the public'),
-    paragraph('Small numbers of children are suppressed. What people wrote stands as they wrote it: read it before you publish.'),
+    paragraph('Small numbers of children are suppressed. Read the text from your files before you publish.'),
+    ...listed('Text that is published', own.published.map(one => `${one.file ?? 'The records'}: ${one.text}`)),
+    ...own.withheld.length === 0 ? [] : [
+      ...listed('Labels that are not published', own.withheld.map(one => one.approve_with)),
+      paragraph('These are counted under “Other” or left out. If one is safe to publish, copy its line into a text file called ' +
+        'safeguard-year.txt. Then choose that file with your records.')],
+    subheading('Save the report'),
     button('Save report.html', () => saveFile('report.html', html, 'text/html'), true),
     details('Save a table as CSV', ...csv.map(table =>
       element('div', {}, button(table.title, () => saveFile(`${table.id}.csv`, `\uFEFF${table.text}`, 'text/csv'))))),

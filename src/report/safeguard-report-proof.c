@@ -1,0 +1,294 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Lists the text that the public report takes from the files, so that someone can read it first,
+ * and the text that it holds back. */
+#include "safeguard-report-proof-private.h"
+
+#include <string.h>
+
+#include "safeguard-report-labels-private.h"
+
+/* Of a written section, in characters. */
+#define OPENING_LENGTH 60
+
+typedef struct
+{
+  SafeguardReportProof *proof;
+  const SafeguardReport *report;
+  GHashTable *files; /* a text of the records -> the first file that has it */
+  GHashTable *seen;
+} Reader;
+
+/* --- where a label came from */
+
+static void
+add_file (GHashTable *files, const char *text, const char *file)
+{
+  if (text != NULL && file != NULL && !g_hash_table_contains (files, text))
+    g_hash_table_insert (files, (char *)text, (char *)file);
+}
+
+#define ADD_FILES(files, Type, array, member)                                                      \
+  for (guint k = 0; (array) != NULL && k < (array)->len; k++)                                      \
+  add_file (files, g_array_index (array, Type, k).member, g_array_index (array, Type, k).at.file)
+
+static void
+add_nested_files (GHashTable *files, const SafeguardYearRecords *records)
+{
+  for (guint i = 0; i < records->meetings->len; i++)
+    ADD_FILES (files, SafeguardYearSeat,
+               g_array_index (records->meetings, SafeguardYearMeeting, i).seats, agency);
+  for (guint i = 0; i < records->courses->len; i++)
+    {
+      const SafeguardYearCourse *course = &g_array_index (records->courses, SafeguardYearCourse, i);
+
+      for (guint j = 0; course->learners != NULL && j < course->learners->len; j++)
+        {
+          const SafeguardYearLearners *one
+              = &g_array_index (course->learners, SafeguardYearLearners, j);
+
+          add_file (files, one->heading, course->at.file);
+          add_file (files, one->agency, course->at.file);
+        }
+    }
+}
+
+/* The files of the labels in one section. (transfer full) */
+static GHashTable *
+find_files (const SafeguardYearRecords *records, const char *section)
+{
+  GHashTable *files = g_hash_table_new (g_str_hash, g_str_equal);
+
+  if (strcmp (section, "priorities") == 0)
+    {
+      ADD_FILES (files, SafeguardYearAction, records->actions, priority);
+    }
+  else if (strcmp (section, "recommendations") == 0)
+    {
+      ADD_FILES (files, SafeguardYearAction, records->actions, source);
+    }
+  else if (strcmp (section, "audits") == 0)
+    {
+      ADD_FILES (files, SafeguardYearAudit, records->audits, theme);
+      ADD_FILES (files, SafeguardYearAudit, records->audits, ref);
+    }
+  else if (strcmp (section, "activity") == 0)
+    {
+      ADD_FILES (files, SafeguardYearIndicator, records->indicators, title);
+      ADD_FILES (files, SafeguardYearIndicator, records->indicators, ref);
+      ADD_FILES (files, SafeguardYearIndicator, records->indicators, agency);
+    }
+  else if (strcmp (section, "money") == 0)
+    {
+      ADD_FILES (files, SafeguardYearEntry, records->entries, purpose);
+      ADD_FILES (files, SafeguardYearEntry, records->entries, party);
+    }
+  else if (strcmp (section, "feedback") == 0)
+    {
+      ADD_FILES (files, SafeguardYearFeedback, records->feedback, said);
+      ADD_FILES (files, SafeguardYearFeedback, records->feedback, how);
+      ADD_FILES (files, SafeguardYearFeedback, records->feedback, changed);
+    }
+  else
+    {
+      ADD_FILES (files, SafeguardYearCourse, records->courses, title);
+      ADD_FILES (files, SafeguardYearMeeting, records->meetings, group);
+      ADD_FILES (files, SafeguardYearGroup, records->groups, name);
+      add_nested_files (files, records);
+    }
+  ADD_FILES (files, SafeguardYearAgency, records->agencies, name);
+
+  return files;
+}
+
+/* --- the two lists */
+
+static void
+add_decided (Reader *self, const char *part, SafeguardLabel label, const char *text)
+{
+  gboolean is_published = label.text != NULL;
+
+  if (label.status == SAFEGUARD_LABEL_IS_OWN || label.status == SAFEGUARD_LABEL_IS_DECLINED
+      || label.status == SAFEGUARD_LABEL_IS_INCIDENT
+      || !g_hash_table_add (self->seen, g_strconcat (is_published ? "+" : "-", text, NULL)))
+    return;
+
+  SafeguardReportText entry = {
+      .text = is_published ? label.text : text,
+      .part = part,
+      .file = is_published && label.text != text ? SAFEGUARD_YEAR_MAPPING
+                                                 : g_hash_table_lookup (self->files, text),
+      .basis = !is_published                                 ? NULL
+               : label.status == SAFEGUARD_LABEL_IS_APPROVED ? "approved"
+                                                             : "recognised",
+  };
+
+  g_array_append_val (is_published ? self->proof->published : self->proof->withheld, entry);
+}
+
+static void
+add_label (Reader *self, const char *part, SafeguardLabelKind kind, const char *text)
+{
+  add_decided (self, part, safeguard_report_decide_label (self->report, kind, text), text);
+}
+
+static void
+add_table (Reader *self, const char *part, const SafeguardListing *listing)
+{
+  for (guint row = 0; row < safeguard_listing_get_n_rows (listing); row++)
+    {
+      gboolean is_shown = safeguard_report_shows_row (self->report, listing, row);
+
+      for (guint i = 0; i < listing->columns->len; i++)
+        {
+          const SafeguardListingColumn *column
+              = &g_array_index (listing->columns, SafeguardListingColumn, i);
+          SafeguardLabelKind kind = safeguard_label_kind_of_column (column->id);
+          const char *text = safeguard_listing_get_cell (listing, row, i)->text;
+          SafeguardLabel label = safeguard_report_decide_label (
+              self->report, column->type == SAFEGUARD_COLUMN_TEXT ? kind : SAFEGUARD_LABEL_OWN,
+              text);
+
+          /* There is nothing to approve in a row that has been ruled out. */
+          if (!is_shown && i == 0 && label.status != SAFEGUARD_LABEL_IS_WITHHELD)
+            break;
+          if (is_shown || label.status == SAFEGUARD_LABEL_IS_WITHHELD)
+            add_decided (self, part, label, text);
+        }
+    }
+}
+
+static void
+add_section (Reader *self, const SafeguardReportSection *section)
+{
+  g_autoptr (GHashTable) files = find_files (self->report->records, section->id);
+
+  self->files = files;
+  add_label (self, section->id, SAFEGUARD_LABEL_AGENCY, section->agency);
+  for (guint i = 0; section->missing != NULL && section->owing != NULL && i < section->owing->len;
+       i++)
+    add_label (self, section->id, SAFEGUARD_LABEL_AGENCY, section->owing->pdata[i]);
+  if (section->written != NULL)
+    {
+      char *text = safeguard_incident_names_remove (self->report->incident_names, section->written);
+      SafeguardReportText entry = {text, section->id, section->written_in, "written"};
+
+      g_ptr_array_add (self->proof->owned, text);
+      g_array_append_val (self->proof->published, entry);
+    }
+  for (guint i = 0; i < section->tables->len; i++)
+    if (!g_array_index (section->tables, SafeguardReportTable, i).is_internal)
+      add_table (self, section->id,
+                 g_array_index (section->tables, SafeguardReportTable, i).listing);
+  self->files = NULL;
+}
+
+SafeguardReportProof *
+safeguard_report_proof_new (const SafeguardReport *report)
+{
+  SafeguardReportProof *proof = g_new (SafeguardReportProof, 1);
+  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) files = g_hash_table_new (g_str_hash, g_str_equal);
+  Reader reader = {proof, report, files, seen};
+
+  *proof = (SafeguardReportProof){g_array_new (FALSE, FALSE, sizeof (SafeguardReportText)),
+                                  g_array_new (FALSE, FALSE, sizeof (SafeguardReportText)),
+                                  g_ptr_array_new_with_free_func (g_free)};
+  add_file (files, report->records->partnership, report->records->partnership_file);
+  add_label (&reader, "title", SAFEGUARD_LABEL_GROUP, report->records->partnership);
+  for (guint i = 0; i < report->sections->len; i++)
+    add_section (&reader, &g_array_index (report->sections, SafeguardReportSection, i));
+
+  return proof;
+}
+
+void
+safeguard_report_proof_free (SafeguardReportProof *self)
+{
+  g_array_unref (self->published);
+  g_array_unref (self->withheld);
+  g_ptr_array_unref (self->owned);
+  g_free (self);
+}
+
+/* --- for programs and people */
+
+static void
+write_texts (const GArray *texts, const char *name, SafeguardJson *builder)
+{
+  safeguard_json_begin_list (builder, name);
+  for (guint i = 0; i < texts->len; i++)
+    {
+      const SafeguardReportText *one = &g_array_index (texts, SafeguardReportText, i);
+      g_autofree char *line = one->basis == NULL ? safeguard_label_to_approval (one->text) : NULL;
+
+      safeguard_json_begin_object (builder);
+      safeguard_json_add_text (builder, "text", one->text);
+      safeguard_json_add_text (builder, "part", one->part);
+      safeguard_json_add_text (builder, "file", one->file);
+      safeguard_json_add_text (builder, line != NULL ? "approve_with" : "basis",
+                               line != NULL ? line : one->basis);
+      safeguard_json_end_object (builder);
+    }
+  safeguard_json_end_array (builder);
+}
+
+void
+safeguard_report_proof_write (const SafeguardReportProof *self, SafeguardJson *builder)
+{
+  write_texts (self->published, "published", builder);
+  write_texts (self->withheld, "withheld", builder);
+}
+
+/* (transfer full) */
+static char *
+say_opening (const char *text)
+{
+  g_auto (GStrv) parts = g_strsplit_set (text, " \t\n", -1);
+  GString *said = g_string_new ("“");
+  guint n_words = 0, n_shown = 0;
+
+  for (char **word = parts; *word != NULL; word++)
+    if (**word != '\0' && n_words++ == n_shown && g_utf8_strlen (said->str, -1) < OPENING_LENGTH)
+      g_string_append_printf (said, "%s%s", n_shown++ > 0 ? " " : "", *word);
+  if (n_shown < n_words)
+    g_string_append_printf (said, " ...” (%u words)", n_words);
+  else
+    g_string_append (said, "”");
+
+  return g_string_free (said, FALSE);
+}
+
+GPtrArray *
+safeguard_report_proof_list_published (const SafeguardReportProof *self, gboolean is_page)
+{
+  g_autoptr (GPtrArray) order = g_ptr_array_new ();
+  g_autoptr (GHashTable) by_file = g_hash_table_new (g_str_hash, g_str_equal);
+  GPtrArray *lines = g_ptr_array_new_with_free_func (g_free);
+
+  for (guint i = 0; i < self->published->len; i++)
+    {
+      const SafeguardReportText *one = &g_array_index (self->published, SafeguardReportText, i);
+      const char *file = one->file != NULL ? one->file : "the records";
+      gboolean is_written = strcmp (one->basis, "written") == 0;
+
+      if (!is_page && (is_written || strcmp (one->part, "title") == 0))
+        continue;
+
+      g_autofree char *opening = is_written ? say_opening (one->text) : NULL;
+      GString *line = g_hash_table_lookup (by_file, file);
+
+      if (line != NULL)
+        g_string_append (line, "; ");
+      else
+        {
+          line = g_string_append (g_string_new (file), ": ");
+          g_hash_table_insert (by_file, (char *)file, line);
+          g_ptr_array_add (order, line);
+        }
+      g_string_append (line, is_written ? opening : one->text);
+    }
+  for (guint i = 0; i < order->len; i++)
+    g_ptr_array_add (lines, g_string_free (order->pdata[i], FALSE));
+
+  return lines;
+}
