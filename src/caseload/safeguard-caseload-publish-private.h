@@ -52,3 +52,5 @@ GArray *safeguard_caseload_list_published (const SafeguardCaseload *self, guint 
 void safeguard_caseload_write_published (const SafeguardCaseload *self,
                                          guint threshold,
                                          SafeguardJson *builder);
+/* A sentence if the published measures leave out any group; otherwise NULL. (transfer full) */
+char *safeguard_caseload_tell_unnamed (const SafeguardCaseload *self, guint threshold);

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-caseload-publish-private.h"
 
+#include "safeguard-office-vocabulary-private.h"
+#include "safeguard-office-words-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-suppression-private.h"
 
@@ -230,31 +232,64 @@ add_row (const Publication *self, SafeguardMeasureKind kind, guint row, GArray *
     g_array_append_val (rows, measure);
 }
 
-/* The groups that have more than one child; (transfer container). */
-static GHashTable *
-find_shared (const SafeguardCaseload *caseload)
+/* "Allocated worker" and "PersonBirthDate" do; "Team name" does not. */
+static gboolean
+identifies_people (const char *heading)
 {
-  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
-  GHashTable *shared = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GString) words = g_string_new (NULL);
+
+  for (const char *at = heading; *at != '\0'; at++)
+    g_string_append_printf (
+        words, at > heading && g_ascii_isupper (*at) && g_ascii_islower (at[-1]) ? " %c" : "%c",
+        *at);
+
+  return safeguard_office_mentions ("personal-column", words->str)
+         || (safeguard_office_mentions ("name-word", words->str)
+             && !safeguard_office_mentions ("group-column", words->str));
+}
+
+/* The groups whose names may be published. The name of a small group may be a family's surname or
+ * address, so it has to be one that libsafeguard recognises. So has every name in a column of
+ * people. A group of one child is never named. (transfer container) */
+static GHashTable *
+find_public_groups (const SafeguardCaseload *caseload, guint threshold)
+{
+  g_autoptr (GHashTable) sizes = g_hash_table_new (g_str_hash, g_str_equal);
+  GHashTable *named = g_hash_table_new (g_str_hash, g_str_equal);
+  gboolean is_personal = identifies_people (caseload->rows->by);
 
   for (guint32 i = 0; i < caseload->rows->ids->len; i++)
     {
       gpointer group = (gpointer)safeguard_caseload_get_group_of (caseload, i);
+      guint size = GPOINTER_TO_UINT (g_hash_table_lookup (sizes, group)) + 1;
 
-      if (!g_hash_table_add (seen, group))
-        g_hash_table_add (shared, group);
+      g_hash_table_insert (sizes, group, GUINT_TO_POINTER (size));
+      if ((size == 2 && safeguard_vocabulary_covers (SAFEGUARD_LABEL_CATEGORY, group))
+          || (size == threshold && !is_personal))
+        g_hash_table_add (named, group);
     }
 
-  return shared;
+  return named;
 }
 
-/* All children first, then each group. That of one child is not named: it may be a pupil's number,
- * or an address. */
+char *
+safeguard_caseload_tell_unnamed (const SafeguardCaseload *self, guint threshold)
+{
+  g_autoptr (GHashTable) named
+      = self->groups->len > 1 && threshold > 1 ? find_public_groups (self, threshold) : NULL;
+
+  return named != NULL && g_hash_table_size (named) < self->groups->len - 1
+             ? g_strdup ("Groups whose names could identify someone are not listed. Their children "
+                         "are in the totals.")
+             : NULL;
+}
+
+/* All children first, then each group. */
 static GArray *
 list_measures (const Publication *self, guint threshold)
 {
   gboolean grouped = self->caseload->groups->len > 1;
-  g_autoptr (GHashTable) shared = grouped ? find_shared (self->caseload) : NULL;
+  g_autoptr (GHashTable) shared = grouped ? find_public_groups (self->caseload, threshold) : NULL;
   GArray *rows = g_array_new (FALSE, FALSE, sizeof (SafeguardPublishedMeasure));
 
   for (guint i = 0; i < (grouped ? self->n_groups + 1 : 1); i++)
@@ -322,6 +357,7 @@ safeguard_caseload_write_published (const SafeguardCaseload *self,
 {
   g_autoptr (GPtrArray) uncovered = safeguard_caseload_list_uncovered (self);
   g_autoptr (GArray) activity = NULL;
+  g_autofree char *unnamed = safeguard_caseload_tell_unnamed (self, threshold);
   Publication publication;
 
   publication_init (&publication, self, threshold);
@@ -335,6 +371,8 @@ safeguard_caseload_write_published (const SafeguardCaseload *self,
     safeguard_json_put_text (builder, g_ptr_array_index (uncovered, i));
   safeguard_json_end_array (builder);
   write_measures (&publication, threshold, builder);
+  if (unnamed != NULL)
+    safeguard_json_add_text (builder, "unnamed_groups", unnamed);
   safeguard_caseload_write_activity (self, activity, builder);
   safeguard_json_end_object (builder);
   publication_clear (&publication);
@@ -348,7 +386,7 @@ safeguard_caseload_write_published (const SafeguardCaseload *self,
  * Writes the measures and the activity to be published: null stands for a number under the
  * threshold that is not 0, and for as many others as it takes that none can be worked out, be it
  * from the totals or from two measures of the same children. Other readings are left out: two of
- * them tell how few children make the difference. So is a group of one child.
+ * them tell how few children make the difference. So is a group whose name could identify someone.
  *
  * Returns: (transfer full): JSON
  *

@@ -467,6 +467,11 @@ write_notes (Writer *self, guint threshold)
     }
   if (threshold > 1)
     write_line (self, SAFEGUARD_CASE_SUPPRESSED, (gint64)threshold - 1);
+
+  g_autofree char *unnamed = safeguard_caseload_tell_unnamed (self->caseload, threshold);
+
+  if (unnamed != NULL)
+    write_line (self, "%s", unnamed);
   if (threshold > 0)
     return;
   write_line (self, "This workbook names children by their ids, and is not to be published.");

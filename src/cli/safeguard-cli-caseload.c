@@ -757,6 +757,13 @@ run_caseload (SafeguardCommand *command)
     return safeguard_command_refuse (command, error);
 
   int status = print_answer (command, periods, listed);
+  g_autofree char *unnamed
+      = command->publish && !command->json
+            ? safeguard_caseload_tell_unnamed (periods->pdata[0], find_threshold (command))
+            : NULL;
+
+  if (unnamed != NULL)
+    safeguard_cli_print_line (stderr, "%s", unnamed);
 
   /* One that cannot be written costs nobody the answer. */
   if ((command->svg == NULL || write_picture (command, periods->pdata[0], catalogue, &error))

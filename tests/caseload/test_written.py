@@ -236,6 +236,16 @@ class WrittenTest(unittest.TestCase):
         self.assertIn('*', self.ask(path, '--by', 'team', '--publish'))
         self.assertIn('*', self.ask(path, '--by', 'team', '--publish', '--csv'))
 
+    def test_no_name_of_a_person_is_published(self):
+        sizes = {'Riverside': 30, 'Zyxquill': 3, 'East': 3}
+        rows = [(f'{name}-{n}', name, '2023-05-02', 'no') for name, size in sizes.items() for n in range(size)]
+        for column, named in (('Team name', {'Riverside', 'East'}), ('Allocated worker', {'East'}),
+                              ('FamilyName', {'East'})):
+            path = self.table(['Child ID', column, 'Date of referral', 'NFA'], *rows)
+            answer = json.loads(self.ask(path, '--by', column, '--publish', '--json'))
+            self.assertEqual({measure.get('group') for measure in answer['measures']}, {None, *named})
+            self.assertIn('unnamed_groups', answer)
+
     def test_nothing_small_between_two_measures(self):
         """Two plans are younger than three months: how many are old enough must not tell it."""
         rows = [(f'P-{n}', '2023-05-02', '2023-08-01', '2024-01-31') for n in range(20)]
