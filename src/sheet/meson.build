@@ -12,6 +12,7 @@ safeguard_sources += files(
   'safeguard-markup-writer.c',
   'safeguard-markup.c',
   'safeguard-month-first.c',
+  'safeguard-percent.c',
   'safeguard-printed-page.c',
   'safeguard-sheet-cells.c',
   'safeguard-sum.c',

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-markup-private.h"
+#include "safeguard-percent-private.h"
 #include "safeguard-sheet-cells-private.h"
 #include "safeguard-workbook-private.h"
 
@@ -38,10 +39,17 @@ void safeguard_cell_text_end (SafeguardCellText *self, const char *name);
 gboolean safeguard_workbook_count (SafeguardWorkbook *self, gsize said);
 /* NULL if there is none of that number. */
 const char *safeguard_workbook_get_text (const SafeguardWorkbook *self, guint64 number);
-/* Whether the style of that number shows a day. */
-gboolean safeguard_workbook_shows_day (const SafeguardWorkbook *self, guint64 style);
-/* Adds a byte for each style of cells in that part: 1 if it shows a day. */
-gboolean safeguard_workbook_read_styles (SafeguardWorkbook *self,
-                                         const char *part,
-                                         GByteArray *days,
-                                         GError **error);
+
+/* How a cell style shows a number. */
+typedef struct
+{
+  gboolean shows_day;
+  const SafeguardPercentFormat *percent; /* NULL if it shows no percentage */
+} SafeguardCellStyle;
+
+/* A style that does not exist shows a plain number. */
+SafeguardCellStyle safeguard_workbook_get_style (const SafeguardWorkbook *self, guint64 style);
+/* Adds a SafeguardCellStyle to @styles for each cell style in that part. @percents takes ownership
+ * of their percentage formats. */
+gboolean safeguard_workbook_read_styles (
+    SafeguardWorkbook *self, const char *part, GArray *styles, GPtrArray *percents, GError **error);

@@ -23,7 +23,7 @@ typedef struct
   guint64 row_is, cell_is; /* so many times: what repeats is written once */
   guint64 n_cells;
   guint aside; /* elements that are open within a comment on the cell */
-  gboolean in_cell, is_formula;
+  gboolean in_cell, is_formula, is_percentage;
 } Reading;
 
 static void
@@ -84,6 +84,8 @@ begin_cell (Reading *self, SafeguardAttributes attributes)
   self->cell_is = read_times (attributes, ":number-columns-repeated");
   self->is_formula = safeguard_attributes_get (attributes, ":formula") != NULL
                      && safeguard_attributes_get (attributes, ":value-type") == NULL;
+  self->is_percentage
+      = g_strcmp0 (safeguard_attributes_get (attributes, ":value-type"), "percentage") == 0;
   g_string_truncate (self->text, 0);
   g_clear_pointer (&self->value, g_free);
   for (guint i = 0; i < G_N_ELEMENTS (values) && self->value == NULL; i++)
@@ -97,8 +99,17 @@ static void
 end_cell (Reading *self)
 {
   const char *text = self->value != NULL ? self->value : self->text->str;
+  g_autofree char *percent
+      = self->add == safeguard_sheet_add_number
+            ? safeguard_percent_from_shown (text, self->text->str, self->is_percentage)
+            : NULL;
 
   self->in_cell = FALSE;
+  if (percent != NULL)
+    {
+      text = percent;
+      self->add = safeguard_sheet_add_text;
+    }
   if (*text == '\0' && self->is_formula)
     text = SAFEGUARD_WORKBOOK_NOT_CALCULATED;
   if (*text == '\0')

@@ -35,8 +35,8 @@ GPtrArray *safeguard_workbook_get_sheets (SafeguardWorkbook *self);
 /* From which it counts the days that it has as numbers. */
 SafeguardDayNumber safeguard_workbook_get_day_0 (const SafeguardWorkbook *self);
 /* Its cells, for safeguard_extract_read_sheet(). One that is shown as a day is a day or a moment,
- * with the text "2025-04-24" or "2025-04-24T14:30:00"; every other number is a number: 45771.
- * (transfer full) */
+ * with the text "2025-04-24" or "2025-04-24T14:30:00"; one that is shown as a percentage is that
+ * text: "92%". Every other number is a number: 45771. (transfer full) */
 GBytes *safeguard_workbook_read_sheet (SafeguardWorkbook *self,
                                        const SafeguardSheet *sheet,
                                        GError **error);

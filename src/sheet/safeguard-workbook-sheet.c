@@ -22,7 +22,8 @@ typedef struct
   guint at;          /* the column of the cell that is read */
   guint64 n_cells;
   char type; /* of that cell: 'n' a number, 's' that of a shared text, 'd' a day, 't' a text */
-  gboolean is_formula, shows_day;
+  gboolean is_formula;
+  SafeguardCellStyle style;
 } Sheet;
 
 /* The column of "AB12"; 0 if it names none. */
@@ -94,9 +95,8 @@ begin_cell (Sheet *self, SafeguardAttributes attributes)
                : strlen (type) == 1 && strchr ("nsd", *type) != NULL ? *type
                                                                      : 't';
   self->is_formula = FALSE;
-  self->shows_day
-      = style != NULL
-        && safeguard_workbook_shows_day (self->workbook, g_ascii_strtoull (style, NULL, 10));
+  self->style = safeguard_workbook_get_style (
+      self->workbook, style != NULL ? g_ascii_strtoull (style, NULL, 10) : 0);
   g_string_truncate (self->cell.text, 0);
 }
 
@@ -113,7 +113,7 @@ read_day (const Sheet *self, SafeguardCellValue *out)
   char *end;
   double value;
 
-  if (self->type != 'n' || !self->shows_day)
+  if (self->type != 'n' || !self->style.shows_day)
     return FALSE;
   value = g_ascii_strtod (self->cell.text->str, &end);
   if (*end != '\0' || !(value >= FIRST_DAY && value <= LAST_DAY))
@@ -218,6 +218,18 @@ end_cell (Sheet *self)
     {
       if (make_room (self, sizeof day.day + sizeof day.seconds))
         safeguard_sheet_add_day (self->cells, &day);
+      return;
+    }
+
+  g_autofree char *percent
+      = self->type == 'n' && self->style.percent != NULL
+            ? safeguard_percent_format_apply (self->style.percent, self->cell.text->str)
+            : NULL;
+
+  if (percent != NULL)
+    {
+      if (make_room (self, strlen (percent)))
+        safeguard_sheet_add_text (self->cells, percent);
       return;
     }
 

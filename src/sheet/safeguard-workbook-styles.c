@@ -3,14 +3,16 @@
 
 #include <string.h>
 
-/* Excel has a day as a number, and only the style of its cell tells the two apart: ECMA-376 part 1,
- * 18.8.30 and 18.8.31. */
+/* Excel stores dates and percentages as plain numbers. Only the style of the cell identifies them:
+ * ECMA-376 part 1, 18.8.30 and 18.8.31. */
 
 typedef struct
 {
   SafeguardMarkup markup;
-  GHashTable *formats; /* the workbook's own, by number: 2 shows a day, 1 does not */
-  GByteArray *days;
+  GHashTable *formats;         /* the workbook's own, by number: 2 shows a day, 1 does not */
+  GHashTable *percent_formats; /* by number, borrowed from percents */
+  GArray *styles;
+  GPtrArray *percents;
   gboolean in_formats, in_cells; /* other lists have elements of the same names */
 } Styles;
 
@@ -43,6 +45,16 @@ shows_day (const Styles *self, guint format)
 }
 
 static void
+add_percent_format (Styles *self, guint format, const char *code)
+{
+  SafeguardPercentFormat *percent = safeguard_percent_format_new (code);
+
+  if (percent != NULL)
+    g_ptr_array_add (self->percents, percent);
+  g_hash_table_insert (self->percent_formats, GUINT_TO_POINTER (format), percent);
+}
+
+static void
 on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attributes)
 {
   Styles *self = (Styles *)markup;
@@ -56,25 +68,33 @@ on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attribu
       self->in_cells = strcmp (name, "cellXfs") == 0;
     }
   else if (self->in_formats && code != NULL)
-    g_hash_table_insert (self->formats, GUINT_TO_POINTER (format),
-                         GUINT_TO_POINTER (has_day (code) ? 2 : 1));
+    {
+      g_hash_table_insert (self->formats, GUINT_TO_POINTER (format),
+                           GUINT_TO_POINTER (has_day (code) ? 2 : 1));
+      add_percent_format (self, format, code);
+    }
   else if (self->in_cells && strcmp (name, "xf") == 0)
     {
-      guint8 is_day = shows_day (self, format) ? 1 : 0;
+      SafeguardCellStyle style
+          = {shows_day (self, format),
+             g_hash_table_lookup (self->percent_formats, GUINT_TO_POINTER (format))};
 
-      g_byte_array_append (self->days, &is_day, 1);
+      g_array_append_val (self->styles, style);
     }
 }
 
 gboolean
-safeguard_workbook_read_styles (SafeguardWorkbook *self,
-                                const char *part,
-                                GByteArray *days,
-                                GError **error)
+safeguard_workbook_read_styles (
+    SafeguardWorkbook *self, const char *part, GArray *styles, GPtrArray *percents, GError **error)
 {
   static const SafeguardMarkupReader reader = {on_begin, NULL, NULL, NULL};
   g_autoptr (GHashTable) formats = g_hash_table_new (NULL, NULL);
-  Styles styles = {{.reader = &reader}, formats, days, FALSE, FALSE};
+  g_autoptr (GHashTable) percent_formats = g_hash_table_new (NULL, NULL);
+  Styles reading = {{.reader = &reader}, formats, percent_formats, styles, percents, FALSE, FALSE};
 
-  return safeguard_workbook_read_part (self, part, &styles.markup, error);
+  /* These two are built in, so a workbook does not list them. */
+  add_percent_format (&reading, 9, "0%");
+  add_percent_format (&reading, 10, "0.00%");
+
+  return safeguard_workbook_read_part (self, part, &reading.markup, error);
 }

@@ -16,7 +16,8 @@ struct _SafeguardWorkbook
   SafeguardUnpacking unpacking;
   gsize n_said; /* bytes that the cells came to so far */
   gboolean from_1904;
-  GByteArray *day_styles;
+  GArray *styles;      /* of SafeguardCellStyle */
+  GPtrArray *percents; /* the formats that those styles borrow */
   GPtrArray *sheets;
   GStringChunk *chunk;
   GPtrArray *texts; /* which the cells of all sheets share; borrowed from the chunk */
@@ -43,7 +44,8 @@ safeguard_workbook_free (SafeguardWorkbook *self)
   g_hash_table_unref (self->places);
   g_ptr_array_unref (self->sheets);
   g_ptr_array_unref (self->texts);
-  g_byte_array_unref (self->day_styles);
+  g_array_unref (self->styles);
+  g_ptr_array_unref (self->percents);
   g_string_chunk_free (self->chunk);
   g_free (self);
 }
@@ -60,10 +62,11 @@ safeguard_workbook_get_day_0 (const SafeguardWorkbook *self)
   return safeguard_cell_find_day_0 (self->from_1904);
 }
 
-gboolean
-safeguard_workbook_shows_day (const SafeguardWorkbook *self, guint64 style)
+SafeguardCellStyle
+safeguard_workbook_get_style (const SafeguardWorkbook *self, guint64 style)
 {
-  return style < self->day_styles->len && self->day_styles->data[style] != 0;
+  return style < self->styles->len ? g_array_index (self->styles, SafeguardCellStyle, style)
+                                   : (SafeguardCellStyle){0};
 }
 
 const char *
@@ -330,7 +333,7 @@ read_excel (SafeguardWorkbook *self, const char *first, GError **error)
   const char *part = g_hash_table_lookup (parts, ""), *styles = g_hash_table_lookup (parts, STYLES);
 
   if (styles != NULL && find_part (self, styles) >= 0
-      && !safeguard_workbook_read_styles (self, styles, self->day_styles, error))
+      && !safeguard_workbook_read_styles (self, styles, self->styles, self->percents, error))
     return FALSE;
 
   /* Some programs name it and write none, where no cell has a text. */
@@ -471,7 +474,8 @@ safeguard_workbook_open (
   self->sheets = g_ptr_array_new_with_free_func (sheet_free);
   self->chunk = g_string_chunk_new (64 * 1024);
   self->texts = g_ptr_array_new ();
-  self->day_styles = g_byte_array_new ();
+  self->styles = g_array_new (FALSE, FALSE, sizeof (SafeguardCellStyle));
+  self->percents = g_ptr_array_new_with_free_func (g_free);
   self->zip = safeguard_zip_open (bytes);
   if (self->zip == NULL)
     {

@@ -245,7 +245,24 @@ compare_figures (gconstpointer one, gconstpointer other)
   return (int)(a->year * 4 + a->number) - (int)(b->year * 4 + b->number);
 }
 
-/* Each quarter once, the later entry holding; a workbook has 83.6 % as 0.836. */
+/* Beside "92%", a plain 0.97 is probably a fraction whose cell was not formatted. */
+static void
+report_bare_fractions (SafeguardOffice *self, GArray *figures)
+{
+  const double clearly_larger = 10;
+  gboolean has_larger = FALSE;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearFigure, figure, figures)
+    has_larger |= figure->has_sign && figure->value >= clearly_larger;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearFigure, figure, figures)
+    if (has_larger && !figure->has_sign && figure->value > 0 && figure->value <= 1)
+      safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, figure->at,
+                               "this figure has no %% sign, so it is read as %g%%. If it means "
+                               "%g%%, type that",
+                               figure->value, figure->value * 100);
+}
+
+/* Keeps the last entry for each quarter. Without a % sign, 0.836 may mean 83.6%. */
 static void
 settle (SafeguardOffice *self, SafeguardYearIndicator *indicator)
 {
@@ -277,10 +294,10 @@ settle (SafeguardOffice *self, SafeguardYearIndicator *indicator)
     if (is_share)
       {
         figure->value = (double)(gint64)(figure->value * 1e6 + 0.5) / 1e4;
-        if (figure->value > 0 && figure->at.sheet == NULL)
+        if (figure->value > 0)
           unsure = figure;
       }
-  /* A file of text may have it either way. */
+  report_bare_fractions (self, figures);
   if (unsure != NULL)
     safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_READ_AS, unsure->at,
                              "no percentage of this indicator is above 1, so 0.5 is read as 50%%; "

@@ -4,6 +4,7 @@
 #include <zip.h>
 
 #include "safeguard-extract-private.h"
+#include "safeguard-percent-private.h"
 #include "safeguard-workbook-private.h"
 
 /* A workbook is read without knowing what it is about, and a day in it is no number. */
@@ -166,6 +167,70 @@ test_opendocument (void)
 }
 
 static void
+test_percent_formats (void)
+{
+  /* The format, the stored number and what is read. NULL means that it stays a number. */
+  static const char *const cells[][3] = {
+      {"0%", "1.04", "104%"},
+      {"0%", "0.285", "29%"},
+      {"0%", "-0.125", "-13%"},
+      {"0%", "-0.001", "0%"},
+      {"0.00%", "5E-3", "0.50%"},
+      {"0.0#%", "0.5", "50.0%"},
+      {"#,##0.0\\ %", "12.3456", "1234.6%"},
+      {"0.0\"%\"", "0.9", "0.9%"},
+      {"0\\%", "92", "92%"},
+      {"General\"%\"", "0.25", "0.25%"},
+      {"0.0%;[Red](0%)", "-0.256", "-26%"},
+      {"0.0%;[Red](0%)", "0", "0.0%"},
+      {"0%;-0%;\"-\";@", "0", "0%"},
+      {"\"a;b\"0%", "0.5", "50%"},
+      {"[<=1]0%;0", "1", "100%"},
+      {"[<=1]0%;0", "45", NULL},
+      {"0.0_%", "0.5", NULL},
+      {"0.00", "0.5", NULL},
+      {"0%", "", NULL},
+      {"0%", "1e999", NULL},
+      {"0%\"", "0.5", "50%"},
+      {"0%[", "0.5", "50%"},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cells); i++)
+    {
+      g_autofree SafeguardPercentFormat *format = safeguard_percent_format_new (cells[i][0]);
+      g_autofree char *read
+          = format != NULL ? safeguard_percent_format_apply (format, cells[i][1]) : NULL;
+
+      g_test_message ("%s in the format %s", cells[i][1], cells[i][0]);
+      g_assert_cmpstr (read, ==, cells[i][2]);
+    }
+}
+
+static void
+test_opendocument_percentages (void)
+{
+  static const struct
+  {
+    const char *number, *shown;
+    gboolean is_percentage;
+    const char *read;
+  } cells[] = {
+      {"0.9254", "92,5 %", TRUE, "92.5%"}, {"10.4", "1,040%", TRUE, "1040%"},
+      {"-0.05", "(5%)", TRUE, "-5%"},      {"0.836", "", TRUE, "83.6%"},
+      {"0.836", "12%", TRUE, "83.6%"},     {"0.9", "0.9%", FALSE, "0.9%"},
+      {"0.9", "90%", FALSE, "90%"},        {"0.9", "0.9", FALSE, NULL},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cells); i++)
+    {
+      g_autofree char *read
+          = safeguard_percent_from_shown (cells[i].number, cells[i].shown, cells[i].is_percentage);
+
+      g_assert_cmpstr (read, ==, cells[i].read);
+    }
+}
+
+static void
 test_csv (void)
 {
   const char *text = "2025-04-24,45771\n";
@@ -183,6 +248,8 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/sheet/workbook/cells", test_cells);
   g_test_add_func ("/sheet/workbook/opendocument", test_opendocument);
+  g_test_add_func ("/sheet/workbook/percent-formats", test_percent_formats);
+  g_test_add_func ("/sheet/workbook/opendocument-percentages", test_opendocument_percentages);
   g_test_add_func ("/sheet/workbook/csv", test_csv);
 
   return g_test_run ();
