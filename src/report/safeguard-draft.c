@@ -17,13 +17,48 @@
 
 typedef struct
 {
+  guint start, end;
+} Rows;
+
+typedef struct
+{
   SafeguardGrid *grid;
   GPtrArray *row; /* NULL: none has begun */
   GString *text;  /* of the cell, or else of the caption */
   gboolean in_cell;
   guint columns, rows, width;
   guint taken[SAFEGUARD_DRAFT_MAX_COLUMNS]; /* up to which row by a cell from above */
+  guint group_start;                        /* the first row of the current group */
+  Rows head, foot;
 } Open;
+
+/* Whether the character at @at is a thin or non-breaking space between thousands, as in "1 084". */
+static gboolean
+separates_thousands (const GString *before, const char *at)
+{
+  gunichar letter = g_utf8_get_char (at);
+  gsize n_digits = 0;
+
+  if (letter != 0xa0 && letter != 0x202f && (letter < 0x2006 || letter > 0x200a))
+    return FALSE;
+  while (n_digits < before->len && g_ascii_isdigit (before->str[before->len - 1 - n_digits]))
+    n_digits++;
+
+  return n_digits >= 1 && n_digits <= 3 && strspn (g_utf8_next_char (at), "0123456789") == 3;
+}
+
+/* Returns the plain character that @letter looks like, or 0 if it is invisible. */
+static gunichar
+simplify_letter (gunichar letter)
+{
+  if (letter == 0xad || (letter >= 0x200b && letter <= 0x200d) || letter == 0x2060
+      || letter == 0xfeff)
+    return 0;
+  if (letter >= 0x2010 && letter <= 0x2012)
+    return '-';
+
+  return g_unichar_isspace (letter) ? ' ' : safeguard_shown_letter (letter);
+}
 
 const char *
 safeguard_drafting_keep (SafeguardDrafting *self, const char *text)
@@ -32,9 +67,9 @@ safeguard_drafting_keep (SafeguardDrafting *self, const char *text)
 
   for (const char *at = text; *at != '\0' && kept->len < CELL_LENGTH; at = g_utf8_next_char (at))
     {
-      gunichar letter = g_utf8_get_char (at);
+      gunichar letter
+          = separates_thousands (kept, at) ? ',' : simplify_letter (g_utf8_get_char (at));
 
-      letter = g_unichar_isspace (letter) ? ' ' : safeguard_shown_letter (letter);
       if (letter != 0 && (letter != ' ' || (kept->len > 0 && kept->str[kept->len - 1] != ' ')))
         g_string_append_unichar (kept, letter);
     }
@@ -141,6 +176,27 @@ safeguard_drafting_drop_row (SafeguardDrafting *self)
 }
 
 void
+safeguard_drafting_end_rows (SafeguardDrafting *self, SafeguardDraftRows group)
+{
+  Open *open = get_open (self);
+
+  if (open == NULL)
+    return;
+  end_cell (self, open);
+
+  Rows rows = {open->group_start, open->grid->rows->len};
+
+  if (group == SAFEGUARD_DRAFT_ROWS_HEAD && open->head.start == open->head.end)
+    open->head = rows;
+  else if (group == SAFEGUARD_DRAFT_ROWS_FOOT && open->foot.start == open->foot.end)
+    open->foot = rows;
+  if (open->row != NULL)
+    memset (open->taken, 0, open->width * sizeof *open->taken);
+  open->row = NULL;
+  open->group_start = rows.end;
+}
+
+void
 safeguard_drafting_begin_cell (SafeguardDrafting *self)
 {
   Open *open = get_open (self);
@@ -191,6 +247,23 @@ safeguard_drafting_end_paragraph (SafeguardDrafting *self)
   g_string_truncate (self->text, 0);
 }
 
+static void
+order_rows (const Open *open)
+{
+  GPtrArray *rows = open->grid->rows;
+  g_autofree gpointer *written = g_memdup2 (rows->pdata, rows->len * sizeof *written);
+  guint head = 0, body = open->head.end - open->head.start;
+  guint foot = rows->len - (open->foot.end - open->foot.start);
+
+  for (guint i = 0; i < rows->len; i++)
+    if (i >= open->head.start && i < open->head.end)
+      rows->pdata[head++] = written[i];
+    else if (i >= open->foot.start && i < open->foot.end)
+      rows->pdata[foot++] = written[i];
+    else
+      rows->pdata[body++] = written[i];
+}
+
 void
 safeguard_drafting_end_table (SafeguardDrafting *self)
 {
@@ -199,6 +272,7 @@ safeguard_drafting_end_table (SafeguardDrafting *self)
   if (open == NULL)
     return;
   end_cell (self, open);
+  order_rows (open);
   g_array_set_size (self->open, self->open->len - 1);
 }
 
@@ -280,9 +354,10 @@ read_file (SafeguardDraft *draft, const char *name, GBytes *bytes, gboolean is_l
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, &place, NULL,
                            "a draft has at most %d MiB, %d cells in all its tables, %d columns in "
-                           "one, and %d tables within each other",
+                           "one, %d tables within each other, %d styles and %d open HTML elements",
                            SAFEGUARD_DRAFT_MAX_BYTES >> 20, SAFEGUARD_DRAFT_MAX_CELLS,
-                           SAFEGUARD_DRAFT_MAX_COLUMNS, MOST_OPEN);
+                           SAFEGUARD_DRAFT_MAX_COLUMNS, MOST_OPEN, SAFEGUARD_DRAFT_MAX_STYLES,
+                           SAFEGUARD_DRAFT_MAX_HTML_DEPTH);
       return FALSE;
     }
   for (guint i = first; i < draft->grids->len; i++)

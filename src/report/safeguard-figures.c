@@ -133,7 +133,7 @@ read_figure (const char *text)
     return none;
   if (self.direction == 0)
     self.direction = is_bracketed && self.is_money ? -1 : take_direction (&at);
-  while (take (&at, "*|†|‡"))
+  while (take (&at, "*|†|‡|⁰|¹|²|³|⁴|⁵|⁶|⁷|⁸|⁹"))
     continue;
   self.is_known = TRUE;
   if (self.direction < 0)

@@ -178,7 +178,7 @@ class DraftTest(unittest.TestCase):
         for content, cause in ((b'', 'no table'), (word(f'<w:p>{run("Only 3 words")}</w:p>'), 'no table'),
                                (b'%PDF-1.7\n', 'save it as .docx'),
                                (as_word(OLD)[:300], 'damaged'), (word('<w:tbl>'), 'damaged'),
-                               (b'<table>' * 100, 'at most'), (b'<table><tr>' + b'<td>1' * 501, 'at most'),
+                               (b'<table><td>' * 100, 'at most'), (b'<table><tr>' + b'<td>1' * 501, 'at most'),
                                (b'<table>' + b'<tr><td colspan=500>1' * 1001, 'at most'),
                                (b'a,1\n' * 250_001, 'at most')):
             with self.subTest(content[:20]):
