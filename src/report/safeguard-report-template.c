@@ -53,12 +53,13 @@ repeats_title (const char *line, const char *title)
   g_autofree char *own = safeguard_office_fold (line), *folded = safeguard_office_fold (title);
   g_autofree char *padded = g_strconcat (" ", folded, " ", NULL);
   g_auto (GStrv) words = g_strsplit (own, " ", -1);
+  gboolean has_year = safeguard_office_find_year (line) != 0;
 
   for (char **word = words; *word != NULL; word++)
     {
       g_autofree char *sought = g_strconcat (" ", *word, " ", NULL);
 
-      if (!g_ascii_isdigit (**word) && strstr (padded, sought) == NULL
+      if (!(has_year && g_ascii_isdigit (**word)) && strstr (padded, sought) == NULL
           && !safeguard_office_says ("title-word", *word))
         return FALSE;
     }

@@ -151,7 +151,7 @@ class ProseTest(unittest.TestCase):
             self.assertIsNotNone(section['missing'])
         self.assertEqual(self.paragraphs(p(run('View'), 'Title') + control(prompt) + control(p(run('Good.')), '')),
                          ['View', 'Good.'])
-        self.assertEqual(self.paragraphs(p(run('View'), 'Title')), ['View'])
+        self.assertEqual(self.paragraphs(p(run('All is well'), 'Title')), ['All is well'])
 
     def test_nothing_is_published_if_the_styles_cannot_be_read(self):
         self.assertIsNone(self.section(document(p(run('Text.')), styles='<w:style>'))['written'])
