@@ -46,8 +46,8 @@ class UnknownTest(unittest.TestCase):
 
     def test_a_group_without_a_list_of_meetings(self):
         self.write('groups.csv', 'Body,Highest risk score it keeps\nExecutive,15\nAudit Group,9\n')
-        self.assertEqual(self.column('meetings.csv', 'Body,Date,State\nExecutive,24/04/2025,Held\n', 'meetings', 'held'),
-                         [1, None, 1])
+        meetings = 'Body,Date,State\nExecutive,24/04/2025,Held\n'
+        self.assertEqual(self.column('meetings.csv', meetings, 'meetings', 'held'), [1, None, 1])
 
     def test_the_fund(self):
         """Brought forward, contributions, other income, spending, carried forward."""
