@@ -17,6 +17,10 @@ void safeguard_json_free (SafeguardJson *self);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardJson, safeguard_json_free)
 
+/* From now on, control and direction characters in strings are neutralised as in a page or a
+ * table. By default they are kept and escaped, because a program may need an id exactly. */
+void safeguard_json_neutralise (SafeguardJson *self);
+
 /* The text; nothing can be written after that. (transfer full) */
 char *safeguard_json_to_text (SafeguardJson *self);
 

@@ -3,6 +3,7 @@
 
 #include "safeguard-list-private.h"
 #include "safeguard-nick-private.h"
+#include "safeguard-shown-private.h"
 
 #include <string.h>
 
@@ -19,6 +20,7 @@ struct _SafeguardJson
   char *at, *end; /* of what is written, and of the room for it */
   guint depth;
   gboolean in_a_line;
+  gboolean neutralises;
   gboolean named;                  /* the name of the next value is written */
   const SafeguardJsonTaker *taker; /* in place of the text; or NULL */
   gpointer data;
@@ -64,6 +66,12 @@ safeguard_json_free (SafeguardJson *self)
 {
   g_free (self->text);
   g_free (self);
+}
+
+void
+safeguard_json_neutralise (SafeguardJson *self)
+{
+  self->neutralises = TRUE;
 }
 
 static void
@@ -192,34 +200,48 @@ safeguard_json_to_text (SafeguardJson *self)
 
 /* What stands for a character that cannot stand in a text. */
 static void
-append_escape (SafeguardJson *self, char c)
+append_escape (SafeguardJson *self, gunichar letter)
 {
   static const char written[] = "\"\\\b\f\n\r\t", letters[] = "\"\\bfnrt";
-  static const char digits[] = "0123456789abcdef";
-  const char *found = strchr (written, c);
+  const char *found = letter < 0x80 ? strchr (written, (int)letter) : NULL;
+  char escape[sizeof "\\u0000"];
 
   if (found != NULL)
     append (self, (const char[]){'\\', letters[found - written]}, 2);
   else
-    append (self, (const char[]){'\\', 'u', '0', '0', digits[c / 16], digits[c % 16]}, 6);
+    append (self, escape, (gsize)g_snprintf (escape, sizeof escape, "\\u%04x", letter));
+}
+
+/* Control and direction characters are escaped too, so that they cannot affect a terminal. */
+static inline gboolean
+needs_escape (const char *at)
+{
+  if ((guint8)*at < 0x80)
+    return *at < 0x20 || *at == '"' || *at == '\\' || *at == 0x7f;
+
+  gunichar letter = g_utf8_get_char (at);
+
+  return safeguard_shown_letter (letter) != letter;
 }
 
 static void
 append_escaped (SafeguardJson *self, const char *text)
 {
   /* A caller in C may have given what is no UTF-8. */
-  g_autofree char *mended = g_utf8_validate (text, -1, NULL) ? NULL : g_utf8_make_valid (text, -1);
+  g_autofree char *mended = self->neutralises                  ? safeguard_shown_lines (text)
+                            : g_utf8_validate (text, -1, NULL) ? NULL
+                                                               : g_utf8_make_valid (text, -1);
 
-  for (const char *from = mended != NULL ? mended : text;; from++)
+  for (const char *from = mended != NULL ? mended : text;; from = g_utf8_next_char (from))
     {
       const char *plain = from;
 
-      while ((guint8)*from >= 0x20 && *from != '"' && *from != '\\' && *from != 0x7f)
-        from++;
+      while (!needs_escape (from))
+        from = g_utf8_next_char (from);
       append (self, plain, (gsize)(from - plain));
       if (*from == '\0')
         return;
-      append_escape (self, *from);
+      append_escape (self, g_utf8_get_char (from));
     }
 }
 

@@ -26,24 +26,53 @@ safeguard_shown_letter (gunichar letter)
     return 0;
   if (letter == '\t' || is_line_end (letter))
     return ' ';
+  /* XML cannot contain these two. */
+  if (letter == 0xFFFE || letter == 0xFFFF)
+    return 0xFFFD;
 
   /* No terminal is to obey it. */
   return g_unichar_iscntrl (letter) ? '?' : letter;
 }
 
-char *
-safeguard_shown_text (const char *text)
+static gboolean
+is_printable_ascii (const char *text)
 {
+  while (g_ascii_isprint (*text))
+    text++;
+
+  return *text == '\0';
+}
+
+static char *
+show (const char *text, gboolean keep_lines)
+{
+  if (is_printable_ascii (text))
+    return g_strdup (text);
+
   g_autofree char *valid = g_utf8_make_valid (text, -1);
   GString *shown = g_string_sized_new (strlen (valid) + 1);
 
   for (const char *next = valid; *next != '\0'; next = g_utf8_next_char (next))
     {
-      gunichar letter = safeguard_shown_letter (g_utf8_get_char (next));
+      gunichar letter = keep_lines && strchr ("\t\r\n", *next) != NULL
+                            ? (gunichar)*next
+                            : safeguard_shown_letter (g_utf8_get_char (next));
 
       if (letter != 0)
         g_string_append_unichar (shown, letter);
     }
 
   return g_string_free (shown, FALSE);
+}
+
+char *
+safeguard_shown_text (const char *text)
+{
+  return show (text, FALSE);
+}
+
+char *
+safeguard_shown_lines (const char *text)
+{
+  return show (text, TRUE);
 }

@@ -7,6 +7,7 @@
 #include "safeguard-pack-begun-private.h"
 #include "safeguard-pack-recipes-private.h"
 #include "safeguard-packs.h"
+#include "safeguard-shown-private.h"
 
 #define STARTER "/org/safeguard/starter/starter.yaml"
 #define PACKS "/org/safeguard/packs/"
@@ -186,7 +187,9 @@ check_name (const char *name, GError **error)
     if (g_ascii_iscntrl (*c))
       return refuse (error, SAFEGUARD_ERROR_WRONG_VALUE, "the name is to be one line");
 
-  return *name != '\0' || refuse (error, SAFEGUARD_ERROR_WRONG_VALUE, "the name is empty");
+  g_autofree char *shown = safeguard_shown_text (name);
+
+  return *shown != '\0' || refuse (error, SAFEGUARD_ERROR_WRONG_VALUE, "the name is empty");
 }
 
 /**
@@ -303,7 +306,8 @@ safeguard_catalogue_start_pack_with (SafeguardCatalogue *self,
   g_autofree char *to = g_strdup_printf ("%d-03-31", g_date_get_year (from) + 2);
   g_autofree char *id = make_id (editions, area, g_date_get_year (from), iso);
   g_autofree char *layers = list_layers (last, area);
-  g_autofree char *title = name != NULL ? quote (name) : NULL;
+  g_autofree char *shown = name != NULL ? safeguard_shown_text (name) : NULL;
+  g_autofree char *title = shown != NULL ? quote (shown) : NULL;
   g_autofree char *called = safeguard_area_to_name (area);
   /* A name may hold any of the others between its signs, so it comes last. */
   const char *const pairs[] = {
@@ -313,7 +317,7 @@ safeguard_catalogue_start_pack_with (SafeguardCatalogue *self,
       "@TO@",        to,
       "@BUILDS-ON@", layers,
       "by: @NAME@",  title != NULL ? "by: @QUOTED@" : "by: \"FILL IN: who publishes it\"",
-      "@NAME@",      name != NULL ? name : called,
+      "@NAME@",      shown != NULL ? shown : called,
       "@QUOTED@",    title != NULL ? title : "",
       NULL,
   };

@@ -192,6 +192,7 @@ safeguard_report_write (const SafeguardReport *self, SafeguardJson *builder)
   g_autoptr (GPtrArray) listings = safeguard_report_select_tables (self, TRUE);
   g_autofree char *year = safeguard_financial_year_to_text ((gint)self->year);
 
+  safeguard_json_neutralise (builder);
   safeguard_json_add_text (builder, "partnership", self->records->partnership);
   safeguard_json_add_text (builder, "year", year);
   safeguard_json_add_day (builder, "due", self->due);

@@ -4,5 +4,5 @@
 #include <glib.h>
 
 /* Adds a text to the last line of @sheet, in quotes, and so that no spreadsheet takes it for a
- * formula. NULL is an empty cell. */
+ * formula. Control and direction characters are neutralised. NULL is an empty cell. */
 void safeguard_csv_add_cell (GString *sheet, const char *text);

@@ -4,17 +4,20 @@
 #include <csv.h>
 #include <string.h>
 
+#include "safeguard-shown-private.h"
+
 /* What begins so is a formula to a spreadsheet; behind an apostrophe it stays a text. */
 static gboolean
 looks_like_formula (const char *text)
 {
-  return text != NULL && text[0] != '\0' && strchr ("=+-@\t\r", text[0]) != NULL;
+  return text[0] != '\0' && strchr ("=+-@\t\r", text[0]) != NULL;
 }
 
 void
 safeguard_csv_add_cell (GString *sheet, const char *text)
 {
-  g_autofree char *safe = g_strconcat (looks_like_formula (text) ? "'" : "", text, NULL);
+  g_autofree char *shown = safeguard_shown_lines (text != NULL ? text : "");
+  g_autofree char *safe = g_strconcat (looks_like_formula (shown) ? "'" : "", shown, NULL);
   gsize length = strlen (safe), before;
 
   if (sheet->len > 0 && sheet->str[sheet->len - 1] != '\n')

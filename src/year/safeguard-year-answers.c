@@ -123,6 +123,7 @@ safeguard_year_write (const SafeguardYearAsked *asked, SafeguardJson *builder)
                               ? safeguard_financial_year_to_text ((gint)asked->records->year)
                               : NULL;
 
+  safeguard_json_neutralise (builder);
   write_summary (asked, builder);
   safeguard_json_add_text (builder, "partnership", asked->records->partnership);
   safeguard_json_add_text (builder, "year", year);

@@ -298,6 +298,7 @@ safeguard_year_table_to_json (SafeguardYear *self,
 
   if (listing == NULL)
     return NULL;
+  safeguard_json_neutralise (builder);
   safeguard_listing_write (listing, builder);
 
   return safeguard_json_to_text (builder);

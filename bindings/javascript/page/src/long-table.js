@@ -10,6 +10,10 @@ const STEP = 2000;
 /** @param {number} number */
 export const count = number => number.toLocaleString('en-GB');
 
+/** @param {string} text loses control and direction characters, as in the library's own CSV files */
+const neutralise = text => text.replace(/\p{Bidi_Control}/gu, '').replace(/[\v\f\u0085\u2028\u2029]/g, ' ')
+  .replace(/(?![\t\r\n])\p{Cc}/gu, '?').replace(/[\uFFFE\uFFFF]/g, '\uFFFD');
+
 /** @param {string} text what a spreadsheet would run as a formula stays text */
 const cell = text => `"${(/^[=+\-@\t\r]/.test(text) ? `'${text}` : text).replaceAll('"', '""')}"`;
 
@@ -19,7 +23,7 @@ const cell = text => `"${(/^[=+\-@\t\r]/.test(text) ? `'${text}` : text).replace
  * @param {string[][]} lines
  */
 export function saveSheet(name, lines) {
-  saveFile(name, `\uFEFF${lines.map(line => line.map(cell).join(',')).join('\r\n')}\r\n`, 'text/csv');
+  saveFile(name, `\uFEFF${lines.map(line => line.map(neutralise).map(cell).join(',')).join('\r\n')}\r\n`, 'text/csv');
 }
 
 /**
