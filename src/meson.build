@@ -29,10 +29,20 @@ src_inc = include_directories(room_folders)
 # What the oldest supported GLib lacks, under GLib's names: before every source of the library.
 library_args = ['-DSAFEGUARD_COMPILATION', '-include', 'safeguard-glib-private.h']
 
+# Compiled apart from the rest, because it has to define _GNU_SOURCE before any header is included.
+output_system_objects = static_library('safeguard-output-system', output_system_source,
+  include_directories: [root_inc, src_inc],
+  dependencies: public_deps,
+  c_args: '-DSAFEGUARD_COMPILATION',
+  gnu_symbol_visibility: 'hidden',
+  pic: get_option('b_staticpic'),
+).extract_objects(output_system_source)
+
 # The two lowest floors read packs, and are compiled first: what they read of the packs that come
 # with the library becomes a part of it. Where what is built cannot run here, the texts are read
 # when the library is used instead, with the same answers.
 safeguard_reader = static_library('safeguard-reader', reader_sources + reader_generated,
+  objects: output_system_objects,
   include_directories: [root_inc, src_inc],
   dependencies: public_deps + private_deps,
   c_args: library_args,
@@ -70,7 +80,7 @@ endif
 # so that the shared one never exports a symbol for their sake.
 safeguard_internal = static_library('safeguard-internal',
   safeguard_sources + safeguard_generated + image_sources,
-  objects: safeguard_reader.extract_objects(reader_sources),
+  objects: [safeguard_reader.extract_objects(reader_sources), output_system_objects],
   include_directories: [root_inc, src_inc],
   dependencies: public_deps + private_deps,
   c_args: library_args + image_args,

@@ -67,6 +67,21 @@ extern "C"
                             int (*watch) (int64_t read, int64_t all, void *user),
                             void *user);
 
+  /* Flags for safeguard_plain_write_file(). Since 1.3. */
+  enum
+  {
+    SAFEGUARD_PLAIN_WRITE_PRIVATE = 1, /* only its owner can read a new file */
+    SAFEGUARD_PLAIN_WRITE_FORCE = 2    /* replace any file that is not an input */
+  };
+
+  /* Writes @size bytes of @data to @path, or leaves the old file as it was. Without the force flag,
+   * it replaces only an empty file, or a workbook, page or picture that libsafeguard made and
+   * nobody has changed. It never replaces one of @inputs, a list of paths that ends in NULL and may
+   * be NULL. Paths are in the encoding of the file system, which is UTF-8 on Windows. Returns 1, or
+   * 0 if nothing was written, and then safeguard_plain_last_error() says why. Since 1.3. */
+  SAFEGUARD_PLAIN int32_t safeguard_plain_write_file (
+      const char *path, const void *data, int64_t size, const char *const *inputs, int32_t flags);
+
   /* Frees an answer. NULL is nothing. */
   SAFEGUARD_PLAIN void safeguard_plain_free (char *answer);
 

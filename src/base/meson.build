@@ -14,12 +14,17 @@ safeguard_sources += files(
   'safeguard-names.c',
   'safeguard-nearest.c',
   'safeguard-nick.c',
+  'safeguard-output.c',
   'safeguard-phrase.c',
+  'safeguard-seal.c',
   'safeguard-shown.c',
   'safeguard-texts.c',
   'safeguard-time-of-day.c',
   'safeguard-version.c',
   'safeguard-written-day.c',
+)
+output_system_source = files(
+  host_machine.system() in ['windows', 'emscripten'] ? 'safeguard-output-portable.c' : 'safeguard-output-unix.c',
 )
 # In a header of its own, so that a release rebuilds one file.
 safeguard_generated += configure_file(

@@ -11,3 +11,9 @@ GBytes *safeguard_file_read (const char *path, gsize most, GError **error);
 /* The same of what is open already; @name is for messages. */
 GBytes *
 safeguard_file_read_stream (const char *name, GInputStream *stream, gsize most, GError **error);
+
+/* Calls @watch with the path of each file that is read from now on. Only the command uses this,
+ * once, before it starts any thread. */
+void safeguard_file_watch_inputs (void (*watch) (const char *path));
+/* For code that reads a file without the functions above. */
+void safeguard_file_note_input (const char *path);

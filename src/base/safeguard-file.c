@@ -3,6 +3,21 @@
 
 #include "safeguard-error-private.h"
 
+static void (*input_watch) (const char *path);
+
+void
+safeguard_file_watch_inputs (void (*watch) (const char *path))
+{
+  input_watch = watch;
+}
+
+void
+safeguard_file_note_input (const char *path)
+{
+  if (input_watch != NULL)
+    input_watch (path);
+}
+
 static GBytes *
 tell (const char *name, const GError *cause, GError **error)
 {
@@ -51,6 +66,8 @@ safeguard_file_open (const char *path, GError **error)
 {
   /* A path needs none of the modules that GIO would look for first, nor a desktop's daemons. */
   g_autoptr (GFile) file = g_vfs_get_file_for_path (g_vfs_get_local (), path);
+
+  safeguard_file_note_input (path);
 
   return (GInputStream *)g_file_read (file, NULL, error);
 }

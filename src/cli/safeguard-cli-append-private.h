@@ -3,7 +3,7 @@
 
 #include <gio/gio.h>
 
-#include "safeguard-issue-private.h"
+#include "safeguard-output-private.h"
 
 /* A FILE that is written to whole or not at all: whoever else wants to waits, or is told. */
 typedef struct _SafeguardHeldFile SafeguardHeldFile;
@@ -17,31 +17,5 @@ GBytes *safeguard_held_file_read (SafeguardHeldFile *self, GError **error);
 /* Puts @content in its place at once, with the same permissions; or leaves it as it was, with
  * FILE_UNWRITABLE. */
 gboolean safeguard_held_file_replace (SafeguardHeldFile *self, GBytes *content, GError **error);
-
-/* FILE_UNWRITABLE, with what stands in the way; FALSE always. */
-static inline gboolean
-safeguard_held_file_refuse (const char *path, const char *what, GError **error)
-{
-  SafeguardPlace place = {path, 0, 0, NULL};
-
-  safeguard_error_set (error, SAFEGUARD_ERROR_FILE_UNWRITABLE, &place, NULL,
-                       "nothing was written: %s", what);
-
-  return FALSE;
-}
-
-/* The same where it could be written, but somebody's work would be lost. */
-static inline gboolean
-safeguard_held_file_spare (const char *path, const char *what, const char *remedy, GError **error)
-{
-  SafeguardPlace place = {path, 0, 0, NULL};
-  g_autofree char *message = g_strconcat ("nothing was written: ", what, NULL);
-  g_autoptr (SafeguardIssue) issue
-      = safeguard_issue_new_advised (SAFEGUARD_ERROR_FILE_UNWRITABLE, &place, message, remedy);
-
-  safeguard_error_set_issue (error, issue);
-
-  return FALSE;
-}
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardHeldFile, safeguard_held_file_free)

@@ -75,12 +75,12 @@ safeguard_held_file_new (const char *path, GError **error)
     {
       g_autofree char *what = g_win32_error_message ((int)why);
 
-      safeguard_held_file_refuse (path, what, error);
+      safeguard_output_fail (path, what, NULL, error);
       return NULL;
     }
   if (g_file_query_file_type (self->file, G_FILE_QUERY_INFO_NONE, NULL) == G_FILE_TYPE_DIRECTORY)
     {
-      safeguard_held_file_refuse (path, "it is no file", error);
+      safeguard_output_fail (path, "it is no file", NULL, error);
       return NULL;
     }
 
@@ -90,7 +90,7 @@ safeguard_held_file_new (const char *path, GError **error)
   self->made = made != NULL && g_output_stream_close (G_OUTPUT_STREAM (made), NULL, &cause);
   if (!self->made && !g_error_matches (cause, G_IO_ERROR, G_IO_ERROR_EXISTS))
     {
-      safeguard_held_file_refuse (path, cause->message, error);
+      safeguard_output_fail (path, cause->message, NULL, error);
       return NULL;
     }
   self->before = tag_of (self->file);
@@ -120,25 +120,15 @@ safeguard_held_file_read (SafeguardHeldFile *self, GError **error)
 gboolean
 safeguard_held_file_replace (SafeguardHeldFile *self, GBytes *content, GError **error)
 {
-  g_autoptr (GError) cause = NULL;
+  const SafeguardOutput output = {.path = self->path, .content = content, .force = TRUE};
   g_autofree char *now = tag_of (self->file);
-  gsize size;
-  const char *data = g_bytes_get_data (content, &size);
 
   if (g_strcmp0 (now, self->before) != 0)
-    return safeguard_held_file_refuse (self->path, "somebody else wrote to it meanwhile; try again",
-                                       error);
-  if (g_file_replace_contents (self->file, data, size, self->before, FALSE, G_FILE_CREATE_NONE,
-                               NULL, NULL, &cause))
-    {
-      self->made = FALSE;
-      return TRUE;
-    }
+    return safeguard_output_fail (self->path, "somebody else wrote to it meanwhile; try again",
+                                  NULL, error);
+  if (!safeguard_output_write (&output, error))
+    return FALSE;
+  self->made = FALSE;
 
-  return safeguard_held_file_refuse (
-      self->path,
-      g_error_matches (cause, G_IO_ERROR, G_IO_ERROR_PERMISSION_DENIED)
-          ? "you may not write to it, or another program has it open, such as a spreadsheet"
-          : cause->message,
-      error);
+  return TRUE;
 }

@@ -1,19 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* For what C11 alone has not: locks, links, the owners of files, and files without a name. */
+/* For what C11 alone has not: locks and links. */
 #define _GNU_SOURCE
 #include "safeguard-cli-append-private.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <glib/gstdio.h>
-#include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
-#ifdef __linux__
-#include <sys/xattr.h>
-#endif
 #include <unistd.h>
 
 #include "safeguard-file-private.h"
@@ -73,7 +68,7 @@ safeguard_held_file_new (const char *path, GError **error)
       self->real = realpath (path, NULL);
       if (fstat (self->file, &self->before) == 0 && !S_ISREG (self->before.st_mode))
         {
-          safeguard_held_file_refuse (path, "it is no file", error);
+          safeguard_output_fail (path, "it is no file", NULL, error);
           return NULL;
         }
       if (is_in_place (self))
@@ -83,8 +78,9 @@ safeguard_held_file_new (const char *path, GError **error)
       self->file = -1;
       n_before++;
     }
-  safeguard_held_file_refuse (
-      path, n_before < MOST_BEFORE ? g_strerror (errno) : "it is replaced again and again", error);
+  safeguard_output_fail (
+      path, n_before < MOST_BEFORE ? g_strerror (errno) : "it is replaced again and again", NULL,
+      error);
 
   return NULL;
 }
@@ -109,58 +105,6 @@ safeguard_held_file_read (SafeguardHeldFile *self, GError **error)
 
 /* --- putting another in its place */
 
-/* Whoever could read it still can, and nobody else. */
-static gboolean
-keep_permissions (const SafeguardHeldFile *self, int file)
-{
-  const struct stat *before = &self->before;
-  struct stat now;
-
-  if (fstat (file, &now) != 0)
-    return FALSE;
-  if ((now.st_uid != before->st_uid || now.st_gid != before->st_gid)
-      && fchown (file, before->st_uid, before->st_gid) != 0 && now.st_gid != before->st_gid
-      && fchown (file, (uid_t)-1, before->st_gid) != 0)
-    return FALSE;
-  if (fchmod (file, before->st_mode & 07777) != 0)
-    return FALSE;
-#ifdef __linux__
-  static const char *const lists = "system.posix_acl_access";
-  gssize size = fgetxattr (self->file, lists, NULL, 0);
-
-  if (size > 0)
-    {
-      g_autofree char *list = g_malloc ((gsize)size);
-
-      return fgetxattr (self->file, lists, list, (gsize)size) == size
-             && fsetxattr (file, lists, list, (gsize)size, 0) == 0;
-    }
-#endif
-
-  return TRUE;
-}
-
-static gboolean
-write_all (int file, GBytes *content)
-{
-  gsize left;
-  const char *next = g_bytes_get_data (content, &left);
-
-  while (left > 0)
-    {
-      gssize n = write (file, next, left);
-
-      if (n < 0 && errno == EINTR)
-        continue;
-      if (n <= 0)
-        return FALSE;
-      next += n;
-      left -= (gsize)n;
-    }
-
-  return fsync (file) == 0;
-}
-
 /* Somebody who asks for no lock, such as a shell that appends. */
 static gboolean
 has_changed (const SafeguardHeldFile *self)
@@ -172,102 +116,17 @@ has_changed (const SafeguardHeldFile *self)
          || now.st_mtim.tv_nsec != self->before.st_mtim.tv_nsec;
 }
 
-/* The name of a file that is on the disk once its folder is. */
-static void
-sync_folder (const char *folder)
-{
-  int opened = open (folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-
-  if (opened < 0)
-    return;
-  fsync (opened);
-  close (opened);
-}
-
-/* A copy that a program left when it was killed: whoever holds the file is the only one who writes
- * there. */
-static void
-remove_left (const char *folder, const char *start)
-{
-  g_autoptr (GDir) files = g_dir_open (folder, 0, NULL);
-  const char *name;
-
-  while (files != NULL && (name = g_dir_read_name (files)) != NULL)
-    if (g_str_has_prefix (name, start))
-      {
-        g_autofree char *left = g_build_filename (folder, name, NULL);
-
-        g_unlink (left);
-      }
-}
-
-/* Where the system has files without a name, what is not whole goes when the program ends, however
- * it ends. Else it has the name @beside from the start, whose last letters are chosen. */
-static int
-open_copy (const char *folder, char *beside, gboolean *has_name)
-{
-  int file = -1;
-
-#ifdef O_TMPFILE
-  if (g_file_test ("/proc/self/fd", G_FILE_TEST_IS_DIR))
-    file = open (folder, O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
-#endif
-  *has_name = file < 0;
-
-  return file >= 0 ? file : g_mkstemp_full (beside, O_RDWR | O_CLOEXEC, 0600);
-}
-
-/* Gives it the name @beside. */
-static gboolean
-name_copy (int file, char *beside)
-{
-  g_autofree char *open_file = g_strdup_printf ("/proc/self/fd/%d", file);
-
-  snprintf (beside + strlen (beside) - 6, 7, "%06x", g_random_int () & 0xffffff);
-
-  return linkat (AT_FDCWD, open_file, AT_FDCWD, beside, AT_SYMLINK_FOLLOW) == 0;
-}
-
 gboolean
 safeguard_held_file_replace (SafeguardHeldFile *self, GBytes *content, GError **error)
 {
-  g_autofree char *folder = g_path_get_dirname (self->real);
-  g_autofree char *name = g_path_get_basename (self->real);
-  g_autofree char *start = g_strdup_printf (".%s.safeguard-", name);
-  g_autofree char *beside = g_strdup_printf ("%s/%sXXXXXX", folder, start);
-  const char *why = NULL;
-  gboolean has_name;
-  int file;
+  const SafeguardOutput output = {.path = self->path, .content = content, .force = TRUE};
 
-  remove_left (folder, start);
-  file = open_copy (folder, beside, &has_name);
-  if (file < 0)
-    {
-      g_autofree char *what = g_strdup_printf (
-          "the whole is written anew beside it, and its folder takes no file (%s)",
-          g_strerror (errno));
-
-      return safeguard_held_file_refuse (self->path, what, error);
-    }
-  if (!keep_permissions (self, file))
-    why = "its permissions could not be kept";
-  else if (!write_all (file, content))
-    why = g_strerror (errno);
-  else if (has_changed (self))
-    why = "somebody else wrote to it meanwhile; try again";
-  else if (!has_name && !name_copy (file, beside))
-    why = g_strerror (errno);
-  if (close (file) != 0 && why == NULL)
-    why = g_strerror (errno);
-  if (why == NULL && g_rename (beside, self->real) != 0)
-    why = g_strerror (errno);
-  if (why != NULL)
-    {
-      g_unlink (beside);
-      return safeguard_held_file_refuse (self->path, why, error);
-    }
+  if (has_changed (self))
+    return safeguard_output_fail (self->path, "somebody else wrote to it meanwhile; try again",
+                                  NULL, error);
+  if (!safeguard_output_write (&output, error))
+    return FALSE;
   self->made = FALSE;
-  sync_folder (folder);
 
   return TRUE;
 }

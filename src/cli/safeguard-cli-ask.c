@@ -6,6 +6,7 @@
 #include "safeguard-cli-json-private.h"
 #include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
+#include "safeguard-cli-save-private.h"
 #include "safeguard-cli-system-private.h"
 
 #include <string.h>
@@ -467,7 +468,11 @@ take_picture (SafeguardCommand *self, JsonObject *answer)
 
   if (svg == NULL)
     return;
-  if (!safeguard_cli_write_picture (self->svg, svg, &error))
+
+  g_autoptr (SafeguardCliFiles) files = safeguard_cli_files_new (self, NULL);
+
+  if (!safeguard_cli_files_add_picture (files, svg, &error)
+      || !safeguard_cli_files_save (files, &error))
     json_object_set_string_member (answer, "no_svg", error->message);
   json_object_remove_member (answer, "svg");
 }

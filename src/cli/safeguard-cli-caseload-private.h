@@ -36,10 +36,3 @@ SafeguardMeasureKind safeguard_cli_caseload_find_measure (SafeguardCommand *comm
 void safeguard_cli_caseload_print_counted (SafeguardPage *page,
                                            SafeguardCaseload *caseload,
                                            SafeguardMeasureKind kind);
-
-/* Saves what safeguard_case_periods_to_workbook() gives, in the place of none but its like. */
-gboolean safeguard_cli_caseload_write_workbook (const char *path,
-                                                const GPtrArray *periods,
-                                                const GPtrArray *befores,
-                                                guint threshold,
-                                                GError **error);

@@ -8,6 +8,7 @@
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-json-private.h"
 #include "safeguard-cli-output-private.h"
+#include "safeguard-cli-save-private.h"
 #include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
 #include "safeguard-error-private.h"
@@ -528,10 +529,11 @@ tell_left_out (const GError *cause)
 }
 
 static gboolean
-write_picture (SafeguardCommand *command,
-               SafeguardCaseload *caseload,
-               SafeguardCatalogue *catalogue,
-               GError **error)
+add_picture (SafeguardCliFiles *files,
+             SafeguardCommand *command,
+             SafeguardCaseload *caseload,
+             SafeguardCatalogue *catalogue,
+             GError **error)
 {
   gint year = safeguard_day_number_get_financial_year (caseload->year.to) - 1;
   const SafeguardCaseSaid said
@@ -544,14 +546,15 @@ write_picture (SafeguardCommand *command,
 
   tell_left_out (cause);
 
-  return safeguard_cli_write_picture (command->svg, svg, error);
+  return safeguard_cli_files_add_picture (files, svg, error);
 }
 
 static gboolean
-write_workbook (SafeguardCommand *command,
-                const GPtrArray *periods,
-                SafeguardCatalogue *catalogue,
-                GError **error)
+add_workbook (SafeguardCliFiles *files,
+              SafeguardCommand *command,
+              const GPtrArray *periods,
+              SafeguardCatalogue *catalogue,
+              GError **error)
 {
   const SafeguardCaseSaid said = {.area = command->policy, .catalogue = catalogue};
   g_autoptr (GError) cause = NULL;
@@ -559,9 +562,17 @@ write_workbook (SafeguardCommand *command,
       = command->publish ? NULL : safeguard_case_periods_look_back (periods, &said, &cause);
 
   tell_left_out (cause);
+  g_clear_error (&cause);
 
-  return safeguard_cli_caseload_write_workbook (
-      command->output, periods, befores, command->publish ? find_threshold (command) : 0, error);
+  g_autoptr (GBytes) book = safeguard_case_periods_to_workbook (
+      periods, befores, command->publish ? find_threshold (command) : 0, &cause);
+
+  if (book == NULL)
+    return safeguard_cli_explain_no_workbook (command->output, cause, error);
+  safeguard_cli_files_add (files, command->output, book,
+                           command->publish ? SAFEGUARD_CLI_PUBLIC : SAFEGUARD_CLI_PRIVATE);
+
+  return TRUE;
 }
 
 /* What names children is not to be published, and one answer has one form. */
@@ -757,6 +768,7 @@ run_caseload (SafeguardCommand *command)
     return safeguard_command_refuse (command, error);
 
   int status = print_answer (command, periods, listed);
+  g_autoptr (SafeguardCliFiles) files = safeguard_cli_files_new (command, NULL);
   g_autofree char *unnamed
       = command->publish && !command->json
             ? safeguard_caseload_tell_unnamed (periods->pdata[0], find_threshold (command))
@@ -766,8 +778,9 @@ run_caseload (SafeguardCommand *command)
     safeguard_cli_print_line (stderr, "%s", unnamed);
 
   /* One that cannot be written costs nobody the answer. */
-  if ((command->svg == NULL || write_picture (command, periods->pdata[0], catalogue, &error))
-      && (command->output == NULL || write_workbook (command, periods, catalogue, &error)))
+  if ((command->svg == NULL || add_picture (files, command, periods->pdata[0], catalogue, &error))
+      && (command->output == NULL || add_workbook (files, command, periods, catalogue, &error))
+      && safeguard_cli_files_save (files, &error))
     return status;
   safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
 

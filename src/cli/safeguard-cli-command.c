@@ -239,7 +239,7 @@ static const Option options[] = {
       "the first day in force, or its month (default: today)", "DATE"}},
     {SAFEGUARD_TAKES_STARTER,
      {"output", 'o', G_OPTION_ARG_FILENAME, G_STRUCT_OFFSET (SafeguardCommand, output),
-      "write to a file, which must not exist yet", "FILE"}},
+      "write the pack to a file", "FILE"}},
     {SAFEGUARD_TAKES_STARTER,
      {"recipe", 0, G_OPTION_ARG_STRING_ARRAY, G_STRUCT_OFFSET (SafeguardCommand, recipes),
       "a rule to begin with: quorum-and-chair, timed-ladder, stricter-limit or flat-grant",
@@ -277,6 +277,22 @@ add_note_options (SafeguardCommand *self, gboolean all, GArray *entries)
     g_array_append_val (entries, role);
   if (all || self->verb->takes_answers)
     g_array_append_vals (entries, answers, G_N_ELEMENTS (answers));
+}
+
+/* Every command that can write a file takes --force. */
+static void
+add_force (SafeguardCommand *self, guint takes, GArray *entries)
+{
+  const guint replaces = SAFEGUARD_TAKES_SVG | SAFEGUARD_TAKES_CASELOAD | SAFEGUARD_TAKES_OFFICE
+                         | SAFEGUARD_TAKES_REPORT | SAFEGUARD_TAKES_STARTER;
+  GOptionEntry entry = {.long_name = "force", .arg = G_OPTION_ARG_NONE, .arg_data = &self->force};
+
+  if (self->verb->takes_force || (takes & replaces) != 0)
+    entry.description = "replace a file even if it may contain someone's work, but never an input";
+  else if ((takes & SAFEGUARD_TAKES_FUND) != 0)
+    entry.description = "not needed, because --append keeps what the file contains";
+  if (entry.description != NULL)
+    g_array_append_val (entries, entry);
 }
 
 /* A verb whose keys are its subject reads no packs. */
@@ -328,6 +344,7 @@ options_of (SafeguardCommand *self, guint takes)
     }
   if ((takes & SAFEGUARD_TAKES_OFFICE) != 0)
     add_tables (self, entries);
+  add_force (self, takes, entries);
   add_note_options (self, takes == G_MAXUINT, entries);
 
   return entries;

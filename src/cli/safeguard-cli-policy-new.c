@@ -5,7 +5,9 @@
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-output-private.h"
 #include "safeguard-cli-questions-private.h"
+#include "safeguard-cli-save-private.h"
 #include "safeguard-error-private.h"
+#include "safeguard-seal-private.h"
 
 static void
 print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
@@ -13,37 +15,19 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   g_string_append (page->text, safeguard_json_text (answer, "text"));
 }
 
-/* FALSE if the file cannot be written, or is there already: somebody's work may be in it. */
+/* Says on @stream why not. A pack that someone typed in answer to questions is their own work, so
+ * only the pack for --output gets a seal. */
 static gboolean
-write_file (const char *path, const char *text, GError **error)
-{
-  g_autoptr (GFile) file = g_file_new_for_commandline_arg (path);
-  g_autoptr (GFileOutputStream) stream = g_file_create (file, G_FILE_CREATE_NONE, NULL, error);
-
-  if (stream == NULL)
-    return FALSE;
-  if (g_output_stream_write_all (G_OUTPUT_STREAM (stream), text, strlen (text), NULL, NULL, error)
-      && g_output_stream_close (G_OUTPUT_STREAM (stream), NULL, error))
-    return TRUE;
-  /* Half a pack would stand in the way of the whole. */
-  g_file_delete (file, NULL, NULL);
-
-  return FALSE;
-}
-
-/* Says on @stream why not. */
-static gboolean
-save (const char *path, const char *text, FILE *stream)
+save (const SafeguardCommand *command, const char *path, const char *text, FILE *stream)
 {
   g_autoptr (GError) error = NULL;
-  g_autofree char *name = g_filename_display_name (path);
+  g_autoptr (GString) pack = g_string_new (text);
 
-  if (write_file (path, text, &error))
+  if (command->output != NULL)
+    safeguard_seal_append (SAFEGUARD_SEAL_TEXT, pack);
+  if (safeguard_cli_save_text (command, path, pack->str, SAFEGUARD_CLI_PUBLIC, &error))
     return TRUE;
-  safeguard_cli_print_line (stream, "%s: it is not written: %s", name,
-                            g_error_matches (error, G_IO_ERROR, G_IO_ERROR_EXISTS)
-                                ? "the file is there already, and is never overwritten"
-                                : error->message);
+  safeguard_cli_print_line (stream, "%s", error->message);
 
   return FALSE;
 }
@@ -62,7 +46,7 @@ find_value (const char *pack, const char *start)
 /* Asks for a file until it is written. Its name; NULL at the end of what is typed, or with @back
  * set where that is offered. */
 static char *
-save_as_asked (const char *pack, gboolean *back)
+save_as_asked (const SafeguardCommand *command, const char *pack, gboolean *back)
 {
   g_autofree char *id = find_value (pack, "\nid: ");
   g_autofree char *usual = g_strconcat (id, ".yaml", NULL);
@@ -71,7 +55,7 @@ save_as_asked (const char *pack, gboolean *back)
     {
       if (n == 2)
         safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "",
-                           "%s is there already, and is never overwritten. Keep one of the two: "
+                           "%s is there already. Keep one of the two: "
                            "they have the same id.",
                            usual);
       g_free (usual);
@@ -97,7 +81,12 @@ save_as_asked (const char *pack, gboolean *back)
       g_autofree char *path
           = *line == '\0' ? g_strdup (usual) : g_strconcat (line, has_ending ? "" : ".yaml", NULL);
 
-      if (save (path, pack, stdout))
+      if (!command->force && g_file_test (path, G_FILE_TEST_EXISTS))
+        safeguard_cli_print_line (
+            stdout,
+            "%s already exists, and is never overwritten without --force. Name another file.",
+            path);
+      else if (save (command, path, pack, stdout))
         return g_steal_pointer (&path);
     }
 }
@@ -229,10 +218,10 @@ begin (SafeguardCommand *command)
   if (pack == NULL || (!asks && command->output == NULL))
     return safeguard_command_print (command, answer, print);
   if (asks)
-    command->output = save_as_asked (pack, NULL);
+    command->output = save_as_asked (command, pack, NULL);
   if (command->output == NULL)
     return stop ();
-  if (!asks && !save (command->output, pack, stderr))
+  if (!asks && !save (command, command->output, pack, stderr))
     return SAFEGUARD_EXIT_REFUSED;
 
   g_autofree char *name = g_filename_display_name (command->output);
@@ -302,7 +291,8 @@ ask (SafeguardCliAnswers *answers)
         return stop_asking (answers);
       again = FALSE;
       if (isatty (STDOUT_FILENO))
-        path = save_as_asked (safeguard_cli_answers_get (answers, "pack"), &again);
+        path
+            = save_as_asked (answers->command, safeguard_cli_answers_get (answers, "pack"), &again);
     }
   if (isatty (STDOUT_FILENO))
     {
@@ -344,7 +334,7 @@ write_answered (const SafeguardCliAnswers *answers)
     }
   if (command->output == NULL || safeguard_cli_answers_are_refused (answers))
     return safeguard_command_print (command, answers->reply, print_pack);
-  if (!save (command->output, safeguard_cli_answers_get (answers, "pack"), stderr))
+  if (!save (command, command->output, safeguard_cli_answers_get (answers, "pack"), stderr))
     return SAFEGUARD_EXIT_REFUSED;
 
   g_autofree char *name = g_filename_display_name (command->output);

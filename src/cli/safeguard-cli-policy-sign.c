@@ -5,6 +5,7 @@
 #include "safeguard-cli-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-request-private.h"
+#include "safeguard-trusted-keys-private.h"
 
 /* Signatures are of files, and the door opens none: these two verbs do without it. */
 
@@ -59,7 +60,7 @@ sign (SafeguardCommand *command)
   if (command->keys == NULL || g_strv_length (command->keys) != 1)
     return safeguard_command_misuse (command, "it takes one --key, the private key to sign with");
 
-  char *key = safeguard_sign_file (command->rest[0], command->keys[0], &error);
+  char *key = safeguard_sign_file_full (command->rest[0], command->keys[0], command->force, &error);
 
   return conclude (command, command->rest[0], key, error);
 }
@@ -94,6 +95,7 @@ const SafeguardCliVerb safeguard_cli_policy_sign = {
                "Examples:\n"
                "  safeguard policy sign --key private.pem our-town-2027.yaml",
     .takes_key = TRUE,
+    .takes_force = TRUE,
     .run = sign,
 };
 

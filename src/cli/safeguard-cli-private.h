@@ -72,6 +72,7 @@ typedef struct
   gboolean takes_key;      /* --key is its own */
   gboolean takes_role;     /* --as says who asks */
   gboolean takes_answers;  /* --confirm and --reject answer what a note suggests */
+  gboolean takes_force;    /* it writes a file that no option names */
   int (*run) (SafeguardCommand *command);
 } SafeguardCliVerb;
 
@@ -116,6 +117,7 @@ struct _SafeguardCommand
   char **rest;
   char *negative; /* an argument such as -7 */
   gboolean json;
+  gboolean force;
   gboolean lapsed;
   gboolean national; /* no area was named, and the verb needs none */
   gboolean explain;
@@ -213,9 +215,6 @@ int safeguard_command_misuse (SafeguardCommand *self, const char *format, ...) G
 gboolean safeguard_command_check_arguments (SafeguardCommand *self, guint least, guint most);
 /* As check_arguments, and that there is a --policy. */
 gboolean safeguard_command_check_policy (SafeguardCommand *self, guint least, guint most);
-
-/* Writes a picture into a file, whole or not at all, and over nothing but a picture. */
-gboolean safeguard_cli_write_picture (const char *path, const char *svg, GError **error);
 
 /* The request, begun with what all verbs have in common. */
 SafeguardJson *safeguard_command_begin (SafeguardCommand *self);

@@ -7,6 +7,8 @@
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-system-private.h"
 #include "safeguard-error-private.h"
+#include "safeguard-file-private.h"
+#include "safeguard-output-private.h"
 #include "safeguard-node-private.h"
 
 /* What was typed to the questions of a pack, what the library makes of it, and the file in which it
@@ -229,10 +231,8 @@ static GBytes *
 read_bytes (const char *path, const char *name, GError **error)
 {
   g_autoptr (GError) cause = NULL;
-  g_autoptr (GFile) file = g_file_new_for_path (path);
-  g_autoptr (GInputStream) stream = strcmp (path, "-") == 0
-                                        ? safeguard_cli_standard_input ()
-                                        : (GInputStream *)g_file_read (file, NULL, &cause);
+  g_autoptr (GInputStream) stream = strcmp (path, "-") == 0 ? safeguard_cli_standard_input ()
+                                                            : safeguard_file_open (path, &cause);
   g_autofree char *data = g_malloc (MOST_BYTES + 1);
   gsize length = 0;
 
@@ -388,8 +388,12 @@ write_typed (const SafeguardCliAnswers *self, const char *path, GError **error)
   g_autoptr (JsonNode) root = json_node_init_object (json_node_alloc (), file);
   g_autofree char *json = safeguard_json_node_to_text (root);
   g_autofree char *text = g_strconcat (json, "\n", NULL);
+  g_autoptr (GBytes) content = g_bytes_new_static (text, strlen (text));
+  /* This is either a new file or the one whose answers are being added to. */
+  const SafeguardOutput output
+      = {.path = path, .content = content, .force = g_strcmp0 (path, self->path) == 0};
 
-  return g_file_set_contents (path, text, -1, error);
+  return safeguard_output_write (&output, error);
 }
 
 gboolean

@@ -1,15 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-year-private.h"
 
-#include <errno.h>
 #include <glib/gstdio.h>
 #include <string.h>
 
-#include "safeguard-cli-append-private.h"
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-output-private.h"
 #include "safeguard-cli-packs-private.h"
-#include "safeguard-file-private.h"
+#include "safeguard-cli-save-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-report-labels-private.h"
 #include "safeguard-report-proof-private.h"
@@ -114,14 +112,11 @@ print_text (const SafeguardCommand *command, const SafeguardReport *report)
 }
 
 static gboolean
-save_text (
-    const SafeguardCommand *command, const char *name, const char *text, int mode, GError **error)
+has_content (const char *path)
 {
-  g_autofree char *path = g_build_filename (command->output, name, NULL);
-  g_autoptr (GBytes) bytes = g_bytes_new (text, strlen (text));
+  GStatBuf file;
 
-  return safeguard_cli_year_check_apart (path, command->rest, error)
-         && safeguard_cli_save (path, bytes, mode, error);
+  return g_stat (path, &file) == 0 && file.st_size > 0;
 }
 
 /* Whether it is an earlier draft of this year's report. Last year's is needed for this one. */
@@ -140,8 +135,6 @@ is_draft (const char *path, const SafeguardReport *report)
   return year != NULL && json_object_has_member (old, "contents") && json_node_equal (year, own);
 }
 
-#define OTHER_FOLDER "Name another folder, or move this file away."
-
 /* (transfer full) */
 static char *
 to_csv (const SafeguardListing *listing)
@@ -152,13 +145,6 @@ to_csv (const SafeguardListing *listing)
   return g_strconcat ("\xef\xbb\xbf", rows, NULL);
 }
 
-/* (transfer full) */
-static char *
-name_table (const char *folder, const SafeguardListing *listing)
-{
-  return g_strconcat (folder, G_DIR_SEPARATOR_S, listing->id, ".csv", NULL);
-}
-
 /* An office's own attendance.csv has the name of one of ours, but not its first heading with the
  * mark and the quotes; nor has one of ours that a spreadsheet saved. */
 static gboolean
@@ -166,61 +152,46 @@ is_our_table (const char *path, const SafeguardListing *listing)
 {
   g_autofree char *own = to_csv (listing);
   gsize n = strcspn (own, ",");
-  g_autoptr (GBytes) old = safeguard_file_read (path, n, NULL);
+  g_autoptr (GMappedFile) old
+      = g_file_test (path, G_FILE_TEST_IS_REGULAR) ? g_mapped_file_new (path, FALSE, NULL) : NULL;
 
-  return old != NULL && g_bytes_get_size (old) >= n
-         && memcmp (g_bytes_get_data (old, NULL), own, n) == 0;
+  return old != NULL && g_mapped_file_get_length (old) >= n
+         && memcmp (g_mapped_file_get_contents (old), own, n) == 0;
 }
 
-/* Of an empty table no file stays, not even that of an earlier draft. */
-static gboolean
-save_table (const SafeguardCommand *command,
-            const SafeguardListing *listing,
-            gboolean is_ours,
-            GError **error)
+/* An empty table has no file, so its file from an earlier draft is removed. */
+static void
+add_table (SafeguardCliFiles *files, const char *folder, const SafeguardListing *listing)
 {
-  g_autofree char *path = name_table (command->output, listing);
-  g_autofree char *name = g_path_get_basename (path), *text = to_csv (listing);
+  g_autofree char *name = g_strconcat (listing->id, ".csv", NULL);
+  g_autofree char *path = g_build_filename (folder, name, NULL);
+  g_autofree char *text = safeguard_listing_get_n_rows (listing) > 0 ? to_csv (listing) : NULL;
 
-  if (safeguard_listing_get_n_rows (listing) > 0)
-    return save_text (command, name, text, 0666, error);
-
-  return !is_ours || !is_our_table (path, listing) || g_unlink (path) == 0
-         || safeguard_held_file_refuse (path, g_strerror (errno), error);
+  if (text != NULL || is_our_table (path, listing))
+    safeguard_cli_files_add_unsealed (files, name, text, SAFEGUARD_CLI_PUBLIC);
 }
 
 static gboolean
 save_tables (const SafeguardCommand *command, const SafeguardReport *report, GError **error)
 {
   g_autoptr (GPtrArray) listings = safeguard_report_list_public (report);
+  g_autoptr (SafeguardCliFiles) files = safeguard_cli_files_new (command, command->output);
   g_autofree char *json = to_json (report);
   g_autofree char *mark = g_build_filename (command->output, "report.json", NULL);
-  gboolean is_ours = is_draft (mark, report);
 
   if (!safeguard_cli_year_check_apart (mark, command->rest, error))
     return FALSE;
-  if (!is_ours && g_file_test (mark, G_FILE_TEST_EXISTS))
-    return safeguard_held_file_spare (mark, "it is no draft of this year's report", OTHER_FOLDER,
-                                      error);
+  /* A report beside the records is opened in case it is last year's. */
+  if (is_draft (mark, report))
+    safeguard_cli_forget_input (mark);
+  else if (!command->force && has_content (mark))
+    return safeguard_output_fail (mark, "it is not a draft of this year's report",
+                                  "Name another folder, or use --force to replace it.", error);
+  safeguard_cli_files_add_unsealed (files, "report.json", json, SAFEGUARD_CLI_PRIVATE);
   for (guint i = 0; i < listings->len; i++)
-    {
-      g_autofree char *path = name_table (command->output, listings->pdata[i]);
+    add_table (files, command->output, listings->pdata[i]);
 
-      if (safeguard_listing_get_n_rows (listings->pdata[i]) > 0
-          && g_file_test (path, G_FILE_TEST_EXISTS)
-          && !(is_ours && is_our_table (path, listings->pdata[i])))
-        return safeguard_held_file_spare (path, "another program has saved it", OTHER_FOLDER,
-                                          error);
-    }
-  if (g_mkdir_with_parents (command->output, 0777) != 0)
-    return safeguard_held_file_refuse (command->output, g_strerror (errno), error);
-  if (!save_text (command, "report.json", json, 0600, error))
-    return FALSE;
-  for (guint i = 0; i < listings->len; i++)
-    if (!save_table (command, listings->pdata[i], is_ours, error))
-      return FALSE;
-
-  return TRUE;
+  return safeguard_cli_files_save (files, error);
 }
 
 static gboolean
@@ -232,15 +203,17 @@ save (const SafeguardCommand *command, const SafeguardReport *report, GError **e
     {
       g_autofree char *html = safeguard_report_write_page (report);
 
-      return safeguard_cli_save_page (command->output, html, error);
+      return safeguard_cli_save_text (command, command->output, html, SAFEGUARD_CLI_PUBLIC, error);
     }
-  if (!safeguard_cli_year_check_apart (command->output, command->rest, error)
-      || !safeguard_cli_check_workbook_place (command->output, error))
+  if (!safeguard_cli_year_check_apart (command->output, command->rest, error))
     return FALSE;
 
-  g_autoptr (GBytes) book = safeguard_report_write_workbook (report, error);
+  g_autoptr (GError) cause = NULL;
+  g_autoptr (GBytes) book = safeguard_report_write_workbook (report, &cause);
 
-  return book != NULL && safeguard_cli_save (command->output, book, 0600, error);
+  return book != NULL
+             ? safeguard_cli_save (command, command->output, book, SAFEGUARD_CLI_PRIVATE, error)
+             : safeguard_cli_explain_no_workbook (command->output, cause, error);
 }
 
 static gboolean

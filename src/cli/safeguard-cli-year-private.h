@@ -26,5 +26,7 @@ gboolean safeguard_cli_year_check_apart (const char *path, char **inputs, GError
 gboolean safeguard_cli_year_save (const SafeguardCommand *command,
                                   const SafeguardYearAsked *asked,
                                   GError **error);
-/* Writes the empty workbook of the year of @on, where there is no file yet. */
-gboolean safeguard_cli_year_save_new (const char *path, SafeguardDayNumber on, GError **error);
+/* Writes the empty workbook of the year of @on to the file that --new names. */
+gboolean safeguard_cli_year_save_new (const SafeguardCommand *command,
+                                      SafeguardDayNumber on,
+                                      GError **error);

@@ -30,7 +30,7 @@ append_line (const char *path, const char *line, GError **error)
   const char *data = g_bytes_get_data (before, &length);
 
   if (length > 0 && !g_utf8_validate_len (data, length, NULL))
-    return safeguard_held_file_refuse (path, "it is not saved as UTF-8", error);
+    return safeguard_output_fail (path, "it is not saved as UTF-8", NULL, error);
 
   GString *text = g_string_new_len (data, (gssize)length);
 

@@ -1,12 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-year-private.h"
 
-#include <errno.h>
-#include <glib/gstdio.h>
 #include <string.h>
 
-#include "safeguard-cli-append-private.h"
 #include "safeguard-cli-output-private.h"
+#include "safeguard-cli-save-private.h"
 #include "safeguard-cli-system-private.h"
 #include "safeguard-ledger-private.h"
 
@@ -25,19 +23,6 @@ safeguard_cli_year_is_folder (const char *path)
              || strchr (SAFEGUARD_SLASHES, path[strlen (path) - 1]) != NULL);
 }
 
-/* Windows gives no number of a file: there the names tell. */
-static gboolean
-is_same_file (const char *one, const char *other)
-{
-  g_autofree char *first = g_canonicalize_filename (one, NULL);
-  g_autofree char *second = g_canonicalize_filename (other, NULL);
-  GStatBuf a, b;
-
-  return strcmp (first, second) == 0
-         || (g_stat (one, &a) == 0 && g_stat (other, &b) == 0 && a.st_ino != 0
-             && a.st_ino == b.st_ino && a.st_dev == b.st_dev);
-}
-
 /* The folders in a folder are read with it. */
 static gboolean
 is_within (const char *path, const char *folder)
@@ -45,7 +30,8 @@ is_within (const char *path, const char *folder)
   g_autofree char *whole = g_canonicalize_filename (path, NULL);
   g_autofree char *above = g_path_get_dirname (whole);
 
-  return strcmp (above, whole) != 0 && (is_same_file (above, folder) || is_within (above, folder));
+  return strcmp (above, whole) != 0
+         && (safeguard_path_is_same_file (above, folder) || is_within (above, folder));
 }
 
 gboolean
@@ -54,13 +40,12 @@ safeguard_cli_year_check_apart (const char *path, char **inputs, GError **error)
 
   for (; *inputs != NULL; inputs++)
     {
-      if (is_same_file (path, *inputs))
-        return safeguard_held_file_spare (path, "it holds the records", "Name another file.",
-                                          error);
+      if (safeguard_path_is_same_file (path, *inputs))
+        return safeguard_output_fail (path, "this file is also an input", "Name another file.",
+                                      error);
       if (is_within (path, *inputs))
-        return safeguard_held_file_spare (path,
-                                          "in this folder it would be read as records next time",
-                                          "Name a place outside the folder of the records.", error);
+        return safeguard_output_fail (path, "in this folder it would be read as records next time",
+                                      "Name a place outside the folder of the records.", error);
     }
 
   return TRUE;
@@ -74,8 +59,7 @@ save_workbook (const SafeguardCommand *command, const SafeguardYearAsked *asked,
       = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_listing_free);
   gboolean all = safeguard_cli_year_count_tables (command) == 0;
 
-  if (!safeguard_cli_year_check_apart (command->output, command->rest, error)
-      || !safeguard_cli_check_workbook_place (command->output, error))
+  if (!safeguard_cli_year_check_apart (command->output, command->rest, error))
     return FALSE;
   for (guint i = 0; subjects[i].name != NULL; i++)
     if (all || safeguard_cli_year_asks_for (command, i))
@@ -86,9 +70,12 @@ save_workbook (const SafeguardCommand *command, const SafeguardYearAsked *asked,
           g_ptr_array_add (listings, g_steal_pointer (&listing));
       }
 
-  g_autoptr (GBytes) book = safeguard_listings_to_workbook (listings, error);
+  g_autoptr (GError) cause = NULL;
+  g_autoptr (GBytes) book = safeguard_listings_to_workbook (listings, &cause);
 
-  return book != NULL && safeguard_cli_save (command->output, book, 0666, error);
+  return book != NULL
+             ? safeguard_cli_save (command, command->output, book, SAFEGUARD_CLI_PRIVATE, error)
+             : safeguard_cli_explain_no_workbook (command->output, cause, error);
 }
 
 /* "quality-and-performance-group.html": letters and digits alone, whatever a cell holds, and
@@ -123,33 +110,34 @@ name_page (const char *group, GHashTable *taken)
   return name;
 }
 
-static gboolean
-save_page (const char *path, const SafeguardYearAsked *asked, GError **error)
+static void
+add_page (SafeguardCliFiles *files, const char *path, const SafeguardYearAsked *asked)
 {
   g_autofree char *html = safeguard_year_write_page (asked);
 
-  return safeguard_cli_save_page (path, html, error);
+  safeguard_cli_files_add_text (files, path, html, SAFEGUARD_CLI_PRIVATE);
 }
 
 static gboolean
-save_pages (const char *folder, const SafeguardYearAsked *asked, GError **error)
+add_pages (SafeguardCliFiles *files,
+           const char *folder,
+           const SafeguardYearAsked *asked,
+           GError **error)
 {
   g_autoptr (GPtrArray) groups = safeguard_year_find_groups (asked->records);
   g_autoptr (GHashTable) taken = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
   if (groups->len == 0)
-    return safeguard_held_file_refuse (
-        folder, "the records name no group; a name that ends in .html gives one page", error);
-  if (g_mkdir_with_parents (folder, 0777) != 0)
-    return safeguard_held_file_refuse (folder, g_strerror (errno), error);
+    return safeguard_output_fail (
+        folder, "the records name no group; a name that ends in .html gives one page", NULL, error);
   for (guint i = 0; i < groups->len; i++)
     {
       SafeguardYearAsked its = *asked;
       g_autofree char *path = g_build_filename (folder, name_page (groups->pdata[i], taken), NULL);
 
       its.group = groups->pdata[i];
-      if (safeguard_year_asks_group (asked, its.group) && !save_page (path, &its, error))
-        return FALSE;
+      if (safeguard_year_asks_group (asked, its.group))
+        add_page (files, path, &its);
     }
 
   return TRUE;
@@ -160,22 +148,30 @@ safeguard_cli_year_save (const SafeguardCommand *command,
                          const SafeguardYearAsked *asked,
                          GError **error)
 {
-  if (safeguard_cli_year_is_folder (command->output))
-    return save_pages (command->output, asked, error);
-  if (safeguard_cli_has_ending (command->output, ".xlsx"))
+  gboolean is_folder = safeguard_cli_year_is_folder (command->output);
+
+  if (!is_folder && safeguard_cli_has_ending (command->output, ".xlsx"))
     return save_workbook (command, asked, error);
 
-  return save_page (command->output, asked, error);
+  g_autoptr (SafeguardCliFiles) files
+      = safeguard_cli_files_new (command, is_folder ? command->output : NULL);
+
+  if (!is_folder)
+    add_page (files, command->output, asked);
+  else if (!add_pages (files, command->output, asked, error))
+    return FALSE;
+
+  return safeguard_cli_files_save (files, error);
 }
 
 gboolean
-safeguard_cli_year_save_new (const char *path, SafeguardDayNumber on, GError **error)
+safeguard_cli_year_save_new (const SafeguardCommand *command, SafeguardDayNumber on, GError **error)
 {
-  if (!safeguard_cli_check_workbook_place (path, error))
-    return FALSE;
-
+  g_autoptr (GError) cause = NULL;
   g_autoptr (GBytes) book = safeguard_year_write_new_workbook (
-      (guint)safeguard_day_number_get_financial_year (on), error);
+      (guint)safeguard_day_number_get_financial_year (on), &cause);
 
-  return book != NULL && safeguard_cli_save (path, book, 0666, error);
+  return book != NULL ? safeguard_cli_save (command, command->new_workbook, book,
+                                            SAFEGUARD_CLI_PUBLIC, error)
+                      : safeguard_cli_explain_no_workbook (command->new_workbook, cause, error);
 }

@@ -309,7 +309,7 @@ run_year (SafeguardCommand *command)
                                               "installed, so today is not known");
   if (command->new_workbook == NULL)
     return answer (command, on);
-  if (!safeguard_cli_year_save_new (command->new_workbook, on, &error))
+  if (!safeguard_cli_year_save_new (command, on, &error))
     return safeguard_command_refuse (command, error);
   safeguard_cli_print_line (stdout, "Wrote %s. Put your records in place of its examples.",
                             command->new_workbook);

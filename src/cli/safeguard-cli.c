@@ -4,6 +4,7 @@
 
 #include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
+#include "safeguard-cli-save-private.h"
 #include "safeguard-cli-system-private.h"
 #include "safeguard-nearest-private.h"
 
@@ -222,6 +223,7 @@ main (int argc, char **argv)
 {
   atexit (check_output);
   argv = safeguard_cli_begin (&argc, argv);
+  safeguard_cli_track_inputs ();
 
   if (argc < 2)
     return usage (stderr);

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-door-files-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-output-private.h"
+#include "safeguard-seal-private.h"
+#include "safeguard-workbook-check-private.h"
 
 #include <safeguard/safeguard-plain.h>
 
@@ -205,6 +208,50 @@ safeguard_plain_caseload (int64_t number,
                           void *user)
 {
   return safeguard_plain_answer_files (number, request, data, sizes, n_files, watch, user);
+}
+
+/* The bindings have always replaced an earlier workbook, so these still count as unchanged. */
+static gboolean
+is_older_workbook (GBytes *old, gconstpointer content)
+{
+  return safeguard_seal_verify ((GBytes *)content) == SAFEGUARD_SEAL_ZIP
+         && safeguard_workbook_is_from_1_2 (old);
+}
+
+int32_t
+safeguard_plain_write_file (
+    const char *path, const void *data, int64_t size, const char *const *inputs, int32_t flags)
+{
+  const char *misuse
+      = path == NULL                    ? "the path is NULL"
+        : size < 0 || size > G_MAXSSIZE ? "the size is out of range"
+        : size > 0 && data == NULL      ? "the data is NULL"
+        : (flags & ~(SAFEGUARD_PLAIN_WRITE_PRIVATE | SAFEGUARD_PLAIN_WRITE_FORCE)) != 0
+            ? "a flag is not known"
+            : NULL;
+
+  if (misuse != NULL)
+    {
+      refuse (misuse);
+      return 0;
+    }
+
+  GError *error = NULL;
+  g_autoptr (GBytes) content = g_bytes_new_static (size > 0 ? data : "", (gsize)size);
+  const SafeguardOutput output
+      = {.path = path,
+         .content = content,
+         .inputs = inputs,
+         .is_private = (flags & SAFEGUARD_PLAIN_WRITE_PRIVATE) != 0,
+         .force = (flags & SAFEGUARD_PLAIN_WRITE_FORCE) != 0,
+         .remedy = "Name another file, or set the force option to replace it.",
+         .recognise = is_older_workbook,
+         .data = content};
+  gboolean is_written = safeguard_output_write (&output, &error);
+
+  keep_error (error);
+
+  return is_written;
 }
 
 void

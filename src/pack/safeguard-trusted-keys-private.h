@@ -9,3 +9,6 @@ char *safeguard_trusted_keys_check_text (SafeguardTrustedKeys *self,
                                          const char *path,
                                          GBytes *text,
                                          GError **error);
+
+/* As safeguard_sign_file(), but without @force it replaces only a signature. */
+char *safeguard_sign_file_full (const char *path, const char *key, gboolean force, GError **error);

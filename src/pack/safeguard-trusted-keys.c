@@ -5,6 +5,7 @@
 
 #include "safeguard-error-private.h"
 #include "safeguard-file-private.h"
+#include "safeguard-output-private.h"
 #include "safeguard-key-private.h"
 #include "safeguard-node-private.h"
 
@@ -221,23 +222,39 @@ safeguard_trusted_keys_check_file (SafeguardTrustedKeys *self, const char *path,
   return text != NULL ? safeguard_trusted_keys_check_text (self, path, text, error) : NULL;
 }
 
-/* All of it or nothing: a file cut off would be a signature that is none. */
+/* A signature has no room for a seal, so it is recognised by its length and by not being text. */
 static gboolean
-write_signature (const char *path, GBytes *signature, GError **error)
+is_signature (GBytes *old, gconstpointer data)
 {
+  return g_bytes_get_size (old) == SAFEGUARD_SIGNATURE_BYTES
+         && !g_utf8_validate_len (g_bytes_get_data (old, NULL), SAFEGUARD_SIGNATURE_BYTES, NULL);
+}
+
+char *
+safeguard_sign_file_full (const char *path, const char *key, gboolean force, GError **error)
+{
+  g_autoptr (GBytes) text = read_whole (path, error);
+  SafeguardKey *signer = text != NULL ? safeguard_key_read_private (key, error) : NULL;
+  char *fingerprint = NULL;
+
+  if (signer == NULL)
+    return NULL;
+
   g_autofree char *beside = signature_path (path);
-  SafeguardPlace place = {beside, 0, 0, NULL};
-  g_autoptr (GError) cause = NULL;
-  gsize length;
-  const char *data = g_bytes_get_data (signature, &length);
+  g_autoptr (GBytes) signature = safeguard_key_sign (signer, key, text, error);
+  const char *const inputs[] = {path, key, NULL};
+  const SafeguardOutput output = {.path = beside,
+                                  .content = signature,
+                                  .inputs = inputs,
+                                  .force = force,
+                                  .remedy = "Move it away, or use --force to replace it.",
+                                  .recognise = is_signature};
 
-  if (g_file_set_contents_full (beside, data, (gssize)length, G_FILE_SET_CONTENTS_CONSISTENT, 0644,
-                                &cause))
-    return TRUE;
+  if (signature != NULL && safeguard_output_write (&output, error))
+    fingerprint = safeguard_key_get_fingerprint (signer);
+  safeguard_key_free (signer);
 
-  safeguard_error_set (error, SAFEGUARD_ERROR_FILE_UNWRITABLE, &place, NULL,
-                       "it cannot be written: %s", cause->message);
-  return FALSE;
+  return fingerprint;
 }
 
 /**
@@ -265,17 +282,5 @@ safeguard_sign_file (const char *path, const char *key, GError **error)
   g_return_val_if_fail (key != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  g_autoptr (GBytes) text = read_whole (path, error);
-  SafeguardKey *signer = text != NULL ? safeguard_key_read_private (key, error) : NULL;
-  char *fingerprint = NULL;
-
-  if (signer == NULL)
-    return NULL;
-
-  g_autoptr (GBytes) signature = safeguard_key_sign (signer, key, text, error);
-  if (signature != NULL && write_signature (path, signature, error))
-    fingerprint = safeguard_key_get_fingerprint (signer);
-  safeguard_key_free (signer);
-
-  return fingerprint;
+  return safeguard_sign_file_full (path, key, TRUE, error);
 }

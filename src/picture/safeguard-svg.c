@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-seal-private.h"
 #include "safeguard-shown-private.h"
 
 /* How it looks. Attributes say it for light paper, which every program understands that reads SVG
@@ -232,7 +233,7 @@ safeguard_svg_finish (SafeguardSvg *self)
       "font-family=\"Arial, Helvetica, sans-serif\">\n",
       SAFEGUARD_SVG_WIDTH, height, SAFEGUARD_SVG_WIDTH, height);
   g_string_append_len (whole, self->text->str, (gssize)self->text->len);
-  g_string_append (whole, "</svg>\n");
+  safeguard_seal_append (SAFEGUARD_SEAL_SVG, whole);
   g_string_free (self->text, TRUE);
   g_array_unref (self->grid);
   g_free (self);

@@ -16,6 +16,7 @@ safeguard_sources += files(
   'safeguard-printed-page.c',
   'safeguard-sheet-cells.c',
   'safeguard-sum.c',
+  'safeguard-workbook-check.c',
   'safeguard-workbook-opendocument.c',
   'safeguard-workbook-part.c',
   'safeguard-workbook-sheet.c',

@@ -5,14 +5,9 @@
 
 /* The frame of a page to print or mail: one file of HTML that fetches nothing and runs nothing. */
 
-/* It stands in the head of each, by which one of ours is known. */
-#define SAFEGUARD_PRINTED_PAGE_MARK "<meta name=\"generator\" content=\"libsafeguard\">"
-
 /* Up to its heading, which is @title. Who adds to it uses safeguard-markup-writer-private.h. */
 GString *safeguard_printed_page_begin (const char *title);
 /* A table that is wider than the screen scrolls by itself. */
 void safeguard_printed_page_add_listing (GString *page, const SafeguardListing *listing);
 /* Frees @page; @footer may be NULL. (transfer full) */
 char *safeguard_printed_page_end (GString *page, const char *footer);
-/* Whether it is a page of ours, byte for byte as it was written. */
-gboolean safeguard_printed_page_is_untouched (const char *text, gsize length);

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-printed-page-private.h"
 
-#include <string.h>
-
 #include "safeguard-markup-writer-private.h"
+#include "safeguard-seal-private.h"
 
 static const char head[]
     = "<!DOCTYPE html>\n<html lang=\"en-GB\">\n<head>\n<meta "
-      "charset=\"utf-8\">\n" SAFEGUARD_PRINTED_PAGE_MARK "\n"
+      "charset=\"utf-8\">\n<meta name=\"generator\" content=\"libsafeguard\">\n"
       "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
       "<meta http-equiv=\"Content-Security-Policy\" "
       "content=\"default-src 'none'; style-src 'unsafe-inline'\">\n";
@@ -57,35 +56,13 @@ safeguard_printed_page_add_listing (GString *page, const SafeguardListing *listi
   g_string_append (page, "</section>\n");
 }
 
-/* The last lines of a page: by the checksum of all before them, an edit is seen. (transfer full) */
-static char *
-seal (const char *text, gsize length)
-{
-  g_autofree char *sum = g_compute_checksum_for_string (G_CHECKSUM_SHA256, text, (gssize)length);
-
-  return g_strdup_printf ("<!-- %s -->\n</body>\n</html>\n", sum);
-}
-
-gboolean
-safeguard_printed_page_is_untouched (const char *text, gsize length)
-{
-  g_autofree char *any = seal ("", 0);
-  gsize n = strlen (any);
-  g_autofree char *own = length > n ? seal (text, length - n) : NULL;
-
-  return own != NULL && memcmp (text + length - n, own, n) == 0;
-}
-
 char *
 safeguard_printed_page_end (GString *page, const char *footer)
 {
   g_string_append (page, "</main>\n");
   if (footer != NULL)
     safeguard_markup_add_element (page, "footer", footer);
-
-  g_autofree char *end = seal (page->str, page->len);
-
-  g_string_append (page, end);
+  safeguard_seal_append (SAFEGUARD_SEAL_HTML, page);
 
   return g_string_free (page, FALSE);
 }

@@ -6,9 +6,6 @@
 /* Writes a workbook (.xlsx): sheet by sheet, row by row, from left to right. What goes wrong on the
  * way is told at the end. */
 
-/* Who it says has saved it last. */
-#define SAFEGUARD_WORKBOOK_AUTHOR "libsafeguard"
-
 typedef struct _SafeguardWorkbookWriter SafeguardWorkbookWriter;
 
 typedef struct
@@ -29,7 +26,8 @@ typedef enum
 
 /* NULL with FILE_UNWRITABLE, also where the library is built without libxlsxwriter. */
 SafeguardWorkbookWriter *safeguard_workbook_writer_new (GError **error);
-/* Frees @self. NULL with TOO_LARGE or FILE_UNWRITABLE. (transfer full) */
+/* Frees @self, and returns the workbook, verified and sealed. NULL with TOO_LARGE or
+ * FILE_UNWRITABLE. (transfer full) */
 GBytes *safeguard_workbook_writer_finish (SafeguardWorkbookWriter *self, GError **error);
 
 /* The headings stay in sight. @name has 31 characters at most, and is not "Choices". */

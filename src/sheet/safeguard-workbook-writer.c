@@ -3,19 +3,34 @@
 
 #include <glib/gstdio.h>
 #include <math.h>
+#include <stdlib.h>
+#include <string.h>
 #include <xlsxwriter.h>
 
 #include "safeguard-error-private.h"
+#include "safeguard-issue-private.h"
+#include "safeguard-seal-private.h"
+#include "safeguard-shown-private.h"
+#include "safeguard-workbook-check-private.h"
 
-/* libxlsxwriter writes to files alone. They stand in a folder that nobody else can open, which is
- * gone at the end; those with the rows lose their names as soon as they are open. */
+/* libxlsxwriter keeps the rows in temporary files, which lose their names as soon as they are open.
+ * Newer versions do the same with the packed workbook and return it in memory. Older versions need
+ * a path, so they get the path of a descriptor whose file has no name. */
+#define PACKS_IN_MEMORY (LXW_VERSION_ID >= 120)
+
+/* Excel's limit. It counts characters in UTF-16. */
+#define MAX_CELL_LENGTH 32767
 
 /* A list in a rule holds 255 characters and no comma; one on a sheet holds any. */
 #define CHOICES "Choices"
 
 struct _SafeguardWorkbookWriter
 {
-  char *folder, *path;
+  int file; /* for the packed workbook, or -1 */
+  char *path;
+  gboolean has_name; /* the system has no paths for descriptors */
+  const char *packed;
+  size_t packed_size;
   lxw_workbook *book;
   lxw_format *heading, *text, *day, *numbers[SAFEGUARD_SHOWN_N];
   SafeguardDayNumber day_0; /* from which a spreadsheet counts */
@@ -24,7 +39,10 @@ struct _SafeguardWorkbookWriter
   lxw_worksheet *sheet; /* NULL: nothing more is written */
   lxw_row_t row;
   lxw_col_t column, n_columns;
-  lxw_error failure; /* the first */
+  GPtrArray *column_names; /* of this sheet */
+  guint64 n_values;        /* cells that are not empty, on all sheets */
+  lxw_error failure;       /* the first */
+  char *long_cell;         /* where the text was too long, if that is the failure */
 };
 
 static void
@@ -38,11 +56,78 @@ note (SafeguardWorkbookWriter *self, lxw_error result)
 
 /* --- cells */
 
+static gboolean
+starts_escape (const char *text)
+{
+  return text[0] == '_' && text[1] == 'x' && strspn (text + 2, "0123456789abcdefABCDEF") == 4
+         && text[6] == '_';
+}
+
+/* A spreadsheet reads "_x0041_" as "A", unless its first underscore is itself escaped. A carriage
+ * return would be written as such an escape, so it becomes a line feed. (transfer full) */
+static char *
+make_storable (const char *text)
+{
+  g_autofree char *shown = safeguard_shown_lines (text);
+
+  if (strpbrk (shown, "_\r") == NULL)
+    return g_steal_pointer (&shown);
+
+  GString *stored = g_string_new (NULL);
+
+  for (const char *c = shown; *c != '\0'; c++)
+    if (starts_escape (c))
+      g_string_append (stored, "_x005F_");
+    else if (*c != '\r' || c[1] != '\n')
+      g_string_append_c (stored, *c == '\r' ? '\n' : *c);
+
+  return g_string_free (stored, FALSE);
+}
+
+static gboolean
+fits_in_cell (const char *text)
+{
+  gsize length = 0;
+
+  if (strlen (text) <= MAX_CELL_LENGTH)
+    return TRUE;
+  for (; *text != '\0'; text = g_utf8_next_char (text))
+    length += g_utf8_get_char (text) > 0xFFFF ? 2 : 1;
+
+  return length <= MAX_CELL_LENGTH;
+}
+
+/* "cell B2 (column 'Action') on sheet 'Late'" (transfer full) */
+static char *
+name_cell (const SafeguardWorkbookWriter *self)
+{
+  g_autoptr (GString) name = g_string_new (NULL);
+
+  for (guint n = self->column + 1u; n > 0; n = (n - 1) / 26)
+    g_string_prepend_c (name, (char)('A' + (n - 1) % 26));
+  g_string_append_printf (name, "%u", self->row + 1);
+  if (self->column < self->column_names->len)
+    g_string_append_printf (name, " (column '%s')",
+                            (char *)self->column_names->pdata[self->column]);
+
+  return g_strdup_printf ("cell %s on sheet '%s'", name->str, self->sheet->name);
+}
+
 static void
 put_string (SafeguardWorkbookWriter *self, const char *text, lxw_format *format)
 {
-  if (text != NULL && self->sheet != NULL)
-    note (self, worksheet_write_string (self->sheet, self->row, self->column, text, format));
+  g_autofree char *stored = text != NULL && self->sheet != NULL ? make_storable (text) : NULL;
+
+  if (stored != NULL && !fits_in_cell (stored))
+    {
+      self->long_cell = name_cell (self);
+      note (self, LXW_ERROR_MAX_STRING_LENGTH_EXCEEDED);
+    }
+  else if (stored != NULL)
+    {
+      note (self, worksheet_write_string (self->sheet, self->row, self->column, stored, format));
+      self->n_values += stored[0] != '\0';
+    }
   self->column++;
 }
 
@@ -50,18 +135,17 @@ static void
 put_double (SafeguardWorkbookWriter *self, double number, lxw_format *format)
 {
   if (isfinite (number) && self->sheet != NULL)
-    note (self, worksheet_write_number (self->sheet, self->row, self->column, number, format));
+    {
+      note (self, worksheet_write_number (self->sheet, self->row, self->column, number, format));
+      self->n_values++;
+    }
   self->column++;
 }
 
-/* The name of a file may be any bytes, and one that is no UTF-8 would spoil the whole. */
 void
 safeguard_workbook_put_text (SafeguardWorkbookWriter *self, const char *text)
 {
-  g_autofree char *mended
-      = text != NULL && !g_utf8_validate (text, -1, NULL) ? g_utf8_make_valid (text, -1) : NULL;
-
-  put_string (self, mended != NULL ? mended : text, self->text);
+  put_string (self, text, self->text);
 }
 
 void
@@ -74,10 +158,12 @@ void
 safeguard_workbook_put_link (SafeguardWorkbookWriter *self, const char *text, const char *sheet)
 {
   g_autofree char *link = g_strdup_printf ("internal:'%s'!A1", sheet);
+  g_autofree char *stored = make_storable (text);
 
   if (self->sheet != NULL)
     note (self,
-          worksheet_write_url_opt (self->sheet, self->row, self->column, link, NULL, text, NULL));
+          worksheet_write_url_opt (self->sheet, self->row, self->column, link, NULL, stored, NULL));
+  self->n_values += stored[0] != '\0';
   self->column++;
 }
 
@@ -121,6 +207,7 @@ add_sheet (SafeguardWorkbookWriter *self, const char *name)
   if (self->sheet == NULL)
     note (self, LXW_ERROR_CREATING_TMPFILE);
   self->row = self->column = 0;
+  g_ptr_array_set_size (self->column_names, 0);
 }
 
 void
@@ -135,6 +222,7 @@ safeguard_workbook_begin_sheet (SafeguardWorkbookWriter *self,
     {
       note (self, worksheet_set_column (self->sheet, i, i, headings[i].width, NULL));
       put_string (self, headings[i].name, self->heading);
+      g_ptr_array_add (self->column_names, safeguard_shown_text (headings[i].name));
     }
   self->n_columns = self->column;
   safeguard_workbook_end_row (self);
@@ -184,10 +272,14 @@ safeguard_workbook_add_filter (SafeguardWorkbookWriter *self)
 static void
 writer_free (SafeguardWorkbookWriter *self)
 {
-  g_unlink (self->path);
-  g_rmdir (self->folder);
+  if (self->file >= 0)
+    g_close (self->file, NULL);
+  if (self->has_name)
+    g_unlink (self->path);
   g_free (self->path);
-  g_free (self->folder);
+  free ((char *)self->packed);
+  g_free (self->long_cell);
+  g_ptr_array_unref (self->column_names);
   g_ptr_array_unref (self->choices);
   g_free (self);
 }
@@ -195,8 +287,13 @@ writer_free (SafeguardWorkbookWriter *self)
 static void
 refuse (const char *why, GError **error)
 {
-  safeguard_error_set (error, SAFEGUARD_ERROR_FILE_UNWRITABLE, NULL, NULL,
-                       "the workbook could not be made among the temporary files: %s", why);
+  g_autofree char *message
+      = g_strconcat ("the workbook could not be made in the temporary folder: ", why, NULL);
+  g_autoptr (SafeguardIssue) issue
+      = safeguard_issue_new_advised (SAFEGUARD_ERROR_FILE_UNWRITABLE, NULL, message,
+                                     "Free some space there, or set TMPDIR to another folder.");
+
+  safeguard_error_set_issue (error, issue);
 }
 
 static lxw_format *
@@ -225,29 +322,56 @@ add_formats (SafeguardWorkbookWriter *self)
   self->numbers[SAFEGUARD_SHOWN_PENCE] = add_format (self, "\"£\"#,##0.00");
 }
 
+/* This also shows that the temporary folder can be used. Otherwise libxlsxwriter would choose
+ * another folder without saying so. */
+static gboolean
+open_file (SafeguardWorkbookWriter *self, GError **error)
+{
+  self->file = g_file_open_tmp ("safeguard-XXXXXX", &self->path, error);
+  self->has_name = self->file >= 0;
+  if (self->file < 0)
+    return FALSE;
+
+  g_autofree char *unnamed = g_strdup_printf ("/proc/self/fd/%d", self->file);
+
+  if (PACKS_IN_MEMORY || !g_file_test (unnamed, G_FILE_TEST_IS_REGULAR))
+    {
+      /* Windows cannot remove a file that is open. */
+      g_close (self->file, NULL);
+      self->file = -1;
+      g_clear_pointer (&unnamed, g_free);
+    }
+  if ((PACKS_IN_MEMORY || unnamed != NULL) && g_unlink (self->path) == 0)
+    {
+      self->has_name = FALSE;
+      g_free (self->path);
+      self->path = g_steal_pointer (&unnamed);
+    }
+
+  return TRUE;
+}
+
 SafeguardWorkbookWriter *
 safeguard_workbook_writer_new (GError **error)
 {
   g_autoptr (GError) cause = NULL;
-  char *folder = g_dir_make_tmp ("safeguard-XXXXXX", &cause);
-
-  if (folder == NULL)
-    {
-      refuse (cause->message, error);
-      return NULL;
-    }
-
   SafeguardWorkbookWriter *self = g_new0 (SafeguardWorkbookWriter, 1);
-  lxw_workbook_options options = {.constant_memory = LXW_TRUE, .tmpdir = folder};
-  lxw_doc_properties properties = {.author = (char *)SAFEGUARD_WORKBOOK_AUTHOR};
+  lxw_workbook_options options = {.constant_memory = LXW_TRUE, .tmpdir = (char *)g_get_tmp_dir ()};
+  lxw_doc_properties properties = {.author = (char *)SAFEGUARD_WORKBOOK_AUTHOR,
+                                   .comments = (char *)SAFEGUARD_WORKBOOK_DESCRIPTION};
 
-  self->folder = folder;
-  self->path = g_build_filename (folder, "workbook.xlsx", NULL);
+#if PACKS_IN_MEMORY
+  options.output_buffer = &self->packed;
+  options.output_buffer_size = &self->packed_size;
+#endif
   self->choices = g_ptr_array_new_with_free_func (g_free);
-  self->book = workbook_new_opt (self->path, &options);
+  self->column_names = g_ptr_array_new_with_free_func (g_free);
+  if (open_file (self, &cause))
+    self->book = workbook_new_opt (self->path, &options);
   if (self->book == NULL)
     {
-      refuse (lxw_strerror (LXW_ERROR_MEMORY_MALLOC_FAILED), error);
+      refuse (cause != NULL ? cause->message : lxw_strerror (LXW_ERROR_MEMORY_MALLOC_FAILED),
+              error);
       writer_free (self);
       return NULL;
     }
@@ -258,12 +382,46 @@ safeguard_workbook_writer_new (GError **error)
   return self;
 }
 
+/* A zip file ends with the length of its comment, in two bytes, and then the comment. */
+static GBytes *
+seal (const char *data, gsize length)
+{
+  GString *book = g_string_new_len (data, (gssize)length);
+
+  book->str[length - 2] = (char)safeguard_seal_get_length (SAFEGUARD_SEAL_ZIP);
+  safeguard_seal_append (SAFEGUARD_SEAL_ZIP, book);
+
+  return g_string_free_to_bytes (book);
+}
+
+/* libxlsxwriter does not notice when a write fails, so the result is read back. */
+static GBytes *
+take_verified (SafeguardWorkbookWriter *self, GError **error)
+{
+  g_autoptr (GError) cause = NULL;
+  g_autofree char *contents = NULL;
+  gsize length = self->packed_size;
+
+  if (self->path != NULL && !g_file_get_contents (self->path, &contents, &length, &cause))
+    {
+      refuse (cause->message, error);
+      return NULL;
+    }
+
+  const char *data = contents != NULL ? contents : self->packed;
+  g_autoptr (GBytes) book = g_bytes_new_static (data, length);
+
+  if (safeguard_workbook_is_complete (book, self->n_values))
+    return seal (data, length);
+  refuse ("part of it was lost, probably because the disk is full", error);
+
+  return NULL;
+}
+
 GBytes *
 safeguard_workbook_writer_finish (SafeguardWorkbookWriter *self, GError **error)
 {
-  g_autoptr (GError) cause = NULL;
-  char *data = NULL;
-  gsize length = 0;
+  GBytes *book = NULL;
 
   if (self->choices->len > 0)
     write_choices (self);
@@ -271,14 +429,15 @@ safeguard_workbook_writer_finish (SafeguardWorkbookWriter *self, GError **error)
   if (self->failure == LXW_ERROR_WORKSHEET_INDEX_OUT_OF_RANGE)
     safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
                          "a sheet holds 1,048,575 rows");
-  else if (self->failure == LXW_ERROR_MAX_STRING_LENGTH_EXCEEDED)
+  else if (self->long_cell != NULL)
     safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
-                         "a cell holds 32,767 characters");
+                         "the text for %s is longer than the limit of 32,767 characters",
+                         self->long_cell);
   else if (self->failure != LXW_NO_ERROR)
     refuse (lxw_strerror (self->failure), error);
-  else if (!g_file_get_contents (self->path, &data, &length, &cause))
-    refuse (cause->message, error);
+  else
+    book = take_verified (self, error);
   writer_free (self);
 
-  return data != NULL ? g_bytes_new_take (data, length) : NULL;
+  return book;
 }

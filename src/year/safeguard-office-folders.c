@@ -61,6 +61,7 @@ add_unread (Gathered *self, const char *path, const char *name, const char *foun
   g_autoptr (GMappedFile) file
       = g_file_test (path, G_FILE_TEST_IS_REGULAR) ? g_mapped_file_new (path, FALSE, NULL) : NULL;
 
+  safeguard_file_note_input (path);
   add_beside (self, file != NULL ? g_mapped_file_get_bytes (file) : g_bytes_new (NULL, 0), name,
               found_in);
 }

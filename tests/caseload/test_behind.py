@@ -163,7 +163,7 @@ class BehindTest(unittest.TestCase):
         book.save(path)
         for kept in (path.read_bytes(), b'no workbook'):
             path.write_bytes(kept)
-            self.assertIn('another program has saved it', self.ask(CENSUS, '--output', path, status=1))
+            self.assertIn('--force', self.ask(CENSUS, '--output', path, status=1))
             self.assertEqual((list(self.folder.iterdir()), path.read_bytes()), ([path], kept))
         self.assertIn('nowhere', self.ask(CENSUS, '--output', 'nowhere/out.xlsx', status=1))
         for arguments in (('--output', 'out.csv'), ('--threshold', '6'), ('--publish', '--threshold', '0'),

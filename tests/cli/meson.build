@@ -5,12 +5,13 @@ cli_env = environment({
   'G_DEBUG': 'gc-friendly,fatal-warnings,fatal-criticals',
   'PYTHONDONTWRITEBYTECODE': '1',
   'SAFEGUARD_DELAYED': ' '.join(delayed_libraries),
+  'SAFEGUARD_WORKBOOKS': xlsx_dep.found().to_string(),
   'SAFEGUARD_SOURCE_ROOT': meson.project_source_root(),
 } + no_installed_packs)
 # These ask hundreds of questions, each of a process of its own.
 many_questions = ['as_printed', 'overlays', 'documents', 'conformance', 'news', 'policies', 'screens', 'who']
 foreach name : ['answers', 'areas_held', 'as_printed', 'assurance', 'authors', 'beside', 'check', 'circumstances', 'confirming_notes', 'conformance', 'contact', 'danger', 'dates', 'delayed', 'diary', 'documents', 'extracts', 'first_days', 'fund', 'fund_files', 'gaps', 'governance', 'installed', 'journey', 'journey_notes',
-  'lapsed', 'news', 'overlays', 'owed', 'partnerships', 'pinned', 'planner', 'policies', 'proceedings', 'questions', 'reading', 'refusals', 'safe_advice', 'said_in_packs', 'screens', 'serve', 'short_packs', 'shown', 'signed', 'to_check', 'tonight', 'usage', 'what_was_done', 'who', 'written']
+  'lapsed', 'news', 'overlays', 'owed', 'partnerships', 'pinned', 'planner', 'policies', 'proceedings', 'questions', 'reading', 'refusals', 'replacing', 'safe_advice', 'said_in_packs', 'screens', 'serve', 'short_packs', 'shown', 'signed', 'to_check', 'tonight', 'usage', 'what_was_done', 'who', 'written']
   test('cli-' + name, python,
     args: [files('test_' + name + '.py')],
     depends: safeguard_cli,
@@ -21,3 +22,16 @@ foreach name : ['answers', 'areas_held', 'as_printed', 'assurance', 'authors', '
     priority: many_questions.contains(name) ? 10 : 0,
   )
 endforeach
+
+# The runtime of a sanitizer has to be the first library that is loaded, so it does not work with LD_PRELOAD.
+if host_machine.system() == 'linux' and get_option('b_sanitize') == 'none'
+  failing_disk = shared_module('failing-disk', 'failing-disk.c')
+  failing_env = cli_env
+  failing_env.set('FAILING_DISK', failing_disk.full_path())
+  if get_option('default_library') != 'static'
+    failing_env.set('PYTHONPATH', meson.project_source_root() / 'bindings' / 'python')
+    failing_env.prepend('LD_LIBRARY_PATH', meson.project_build_root() / 'src')
+  endif
+  test('cli-failed_writes', python, args: [files('test_failed_writes.py')], depends: [safeguard_cli, libsafeguard, failing_disk],
+    env: failing_env, suite: 'cli', timeout: 300)
+endif

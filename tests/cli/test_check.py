@@ -239,15 +239,16 @@ class New(CommandTest):
         self.assertIn('\nid: stockport-2027\n', text)
         self.assertIn('\nbuilds-on: [england, greater-manchester]\n', text)
 
-    def test_a_file_is_never_overwritten(self):
+    def test_a_file_is_not_overwritten_without_force(self):
         self.file('new.yaml', 'my work')
         status, out, err = self.run_command('policy', 'new', '--from', '2027-04-01', '--output',
                                             'new.yaml', 'borchester')
         self.assertEqual((status, out), (1, ''))
-        self.assertIn('never overwritten', err)
+        self.assertIn('--force', err)
         self.assertEqual((self.folder / 'new.yaml').read_text(), 'my work')
         self.text('policy', 'new', '--from', '2027-04-01', '--output', 'other.yaml', 'borchester')
-        self.assertEqual((self.folder / 'other.yaml').read_text(), self.starter())
+        written = (self.folder / 'other.yaml').read_text()
+        self.assertEqual(written.rpartition('## libsafeguard digest')[0], self.starter())
 
     def test_what_is_refused(self):
         for arguments, code, said in (

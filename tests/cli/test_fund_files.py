@@ -353,7 +353,7 @@ class Append(CommandTest):
                                     '--append', 'fund.jsonl', 'april.csv', cwd=folder)
             after = (folder / 'fund.jsonl').read_text()
         self.assertEqual((done.returncode, done.stdout), (1, ''))
-        self.assertIn('its folder takes no file', ' '.join(done.stderr.split()))
+        self.assertIn('cannot create files in its folder', ' '.join(done.stderr.split()))
         self.assertEqual(after, LINES[0])
 
     def test_several_at_once_lose_nothing(self):

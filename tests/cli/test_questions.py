@@ -214,7 +214,7 @@ class AtTheTerminal(TypedTest):
         keys.type('Ours')
         keys.answer(REVIEW, '')
         self.assertIn('never overwritten', keys.answer(FILE, 'town-2027.yaml'))
-        self.assertIn('not written', keys.type('nowhere/new.yaml'))
+        self.assertIn('nothing was written', keys.type('nowhere/new.yaml'))
         self.assertIn("policy check 'our pack.yaml'", keys.type('our pack'))
         self.assertEqual((keys.status(), self.pack('town-2027.yaml'), self.pack('our pack.yaml')['title']),
                          (0, first, 'Ours'))
@@ -265,7 +265,8 @@ class WithoutATerminal(TypedTest):
         self.assertEqual(self.text('policy', 'new', '--answers', 'town.answers'), typed)
         self.text('policy', 'new', '--answers', '-', '--output', 'again.yaml',
                   given=yaml.safe_dump({'safeguard-pack-answers': 1, 'answers': self.kept()}).encode())
-        self.assertEqual((self.folder / 'again.yaml').read_text(encoding='utf-8'), typed)
+        written = (self.folder / 'again.yaml').read_text(encoding='utf-8')
+        self.assertEqual(written.rpartition('## libsafeguard digest')[0], typed)
         self.assert_refused(['policy', 'new', '--answers', 'town.answers', '--from', 'Apirl'], 'wrong-value', 'no day')
 
     def test_what_is_no_file_of_answers(self):

@@ -126,6 +126,7 @@ class Signed(CommandTest):
             self.sign()
             self.change(self.pack + '.sig', change)
             self.refused('malformed-signature')
+            (self.folder / f'{self.pack}.sig').unlink()
 
     def test_a_key_of_another_kind(self):
         self.sign()

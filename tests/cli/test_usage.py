@@ -85,7 +85,9 @@ class UsageTest(CommandTest):
                 self.assertEqual(self.text('help', *verb.split()), shown)
                 options = re.findall(r'^ .*?(--[a-z-]+)', shown.split('Examples:')[0], re.M)
                 packs = set() if verb in KEYS else {'--packs', '--packs-version', '--require-signed'}
-                self.assertEqual(set(options), takes | packs | {'--key', '--json', '--help'})
+                writes = verb == 'policy sign' or takes & {'--output', '--svg', '--append'}
+                force = {'--force'} if writes else set()
+                self.assertEqual(set(options), takes | packs | force | {'--key', '--json', '--help'})
                 examples = shown.split('Examples:')[1]
                 self.assertRegex(examples, re.escape(f'safeguard {verb}'))
 

@@ -61,6 +61,15 @@ main (void)
   expect_answer (other, concern, "\"number\" : 4");
   safeguard_plain_free (NULL);
 
+  n_wrong += safeguard_plain_write_file ("/dev/null", "a", 1, NULL, 0) != 1;
+  n_wrong += safeguard_plain_write_file (NULL, "a", 1, NULL, 0) != 0;
+  n_wrong += safeguard_plain_write_file ("/dev/null", NULL, 1, NULL, 0) != 0;
+  n_wrong += safeguard_plain_write_file ("/dev/null", "a", -1, NULL, 0) != 0;
+  n_wrong += safeguard_plain_write_file ("/dev/null", "a", 1, NULL, 4) != 0;
+  expect ("an unknown flag", safeguard_plain_last_error (), "wrong-value");
+  n_wrong += safeguard_plain_write_file (".", "a", 1, NULL, SAFEGUARD_PLAIN_WRITE_FORCE) != 0;
+  expect ("writing to a folder", safeguard_plain_last_error (), "file-unwritable");
+
   /* As the command finds them: see XDG_DATA_HOME of this test. */
   expect_answer (other, "{\"safeguard-request\": 1, \"verb\": \"policy-list\"}",
                  "\"plainford-2026\"");

@@ -46,6 +46,45 @@ class YearTest(unittest.TestCase):
         self.assertIn(b'=1+1', written)
         self.assertNotIn(b'<f>', written)
 
+    def test_a_workbook_never_replaces_an_input(self):
+        with tempfile.TemporaryDirectory() as folder:
+            path, link = pathlib.Path(folder, 'records.xlsx'), pathlib.Path(folder, 'link.xlsx')
+            safeguard.Year([], new=True, on=DAY).to_workbook(path)
+            link.symlink_to(path)
+            before = path.read_bytes()
+            with path.open('rb') as file:
+                subjects = [safeguard.Year(given, on=DAY) for given in (path, folder, file)]
+            for subject in (*subjects, safeguard.Report(path, on=DAY)):
+                for target in (path, link):
+                    with self.assertRaises(safeguard.Error) as caught:
+                        subject.to_workbook(target, force=True)
+                    self.assertEqual((caught.exception.code, path.read_bytes()), ('file-unwritable', before))
+
+    def test_a_changed_workbook_needs_force(self):
+        def save_again(change, keep_dates):
+            with zipfile.ZipFile(path) as book:
+                parts = [(part, book.read(part)) for part in book.infolist()]
+            with zipfile.ZipFile(path, 'w') as book:
+                for part, content in parts:
+                    book.writestr(part if keep_dates else part.filename, content.replace(*change))
+
+        as_in_1_2 = (b'<dc:description>Made with libsafeguard</dc:description>', b'')
+        with tempfile.TemporaryDirectory() as folder:
+            path = pathlib.Path(folder, 'year.xlsx')
+            self.year.to_workbook(path)
+            for change, keep_dates in (((b'Police', b'Health'), True), (as_in_1_2, False)):
+                save_again(change, keep_dates)
+                before = path.read_bytes()
+                self.assertRaises(safeguard.Error, self.year.to_workbook, path)
+                self.assertRaises(safeguard.Error, self.year.to_workbook, path, force='no')
+                self.assertEqual(path.read_bytes(), before)
+                self.year.to_workbook(path, force=True)
+            save_again(as_in_1_2, True)
+            before = path.read_bytes()
+            self.year.to_workbook(path)
+            self.assertNotEqual(path.read_bytes(), before)
+            self.assertRaises(safeguard.Error, self.year.to_workbook, f'{path}\0.old')
+
     def test_the_empty_workbook_is_read_again(self):
         book = base64.b64decode(safeguard.Year([], new=True, on=DAY).answer['workbook'])
         self.assertEqual(safeguard.Year(book, on=DAY).answer['questions'], [])

@@ -142,7 +142,7 @@ class WrittenTest(unittest.TestCase):
         record = self.record(id='1', events=[{'type': 'authority-aware', 'at': '2019-10-07'}])
         before = record.read_bytes()
         message = self.ask('review', '-p', 'stockport', record, '--svg', record, status=1)
-        self.assertIn('something else than a picture', message)
+        self.assertIn('also an input', message)
         self.assertEqual(record.read_bytes(), before)
         self.ask('review', '-p', 'stockport', record, '--svg', self.path / 'no' / 'folder.svg', status=1)
         self.ask('review', '-p', 'stockport', record, '--svg', '-', status=1)

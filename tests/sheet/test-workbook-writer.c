@@ -6,6 +6,8 @@
 #include <zip.h>
 
 #include "safeguard-csv-writer-private.h"
+#include "safeguard-seal-private.h"
+#include "safeguard-workbook-check-private.h"
 #include "safeguard-workbook-writer-private.h"
 
 static const SafeguardWorkbookHeading headings[] = {{"One", 10}, {"Two", 10}, {NULL, 0}};
@@ -41,12 +43,9 @@ static void
 test_cells (void)
 {
   SafeguardWorkbookWriter *writer = safeguard_workbook_writer_new (NULL);
-  g_autofree char *folder = find_temporary ();
   SafeguardDayNumber day, early;
-  GStatBuf about;
 
-  g_assert_cmpint (g_stat (folder, &about), ==, 0);
-  g_assert_cmpint (about.st_mode & 077, ==, 0);
+  g_assert_null (find_temporary ());
   safeguard_day_number_from_ymd (2025, 4, 24, &day);
   safeguard_day_number_from_ymd (1899, 4, 24, &early);
   safeguard_workbook_begin_sheet (writer, "List", headings);
@@ -75,6 +74,11 @@ test_cells (void)
   expect_in_part (book, "xl/worksheets/sheet2.xml", "<t>no, never</t>");
   expect_in_part (book, "xl/workbook.xml", "state=\"hidden\"");
   expect_in_part (book, "xl/styles.xml", "£");
+  g_assert_cmpint (safeguard_seal_verify (book), ==, SAFEGUARD_SEAL_ZIP);
+  /* Two headings, five cells and three choices. A lost row can leave the XML well-formed. */
+  g_assert_true (safeguard_workbook_is_complete (book, 10));
+  g_assert_false (safeguard_workbook_is_complete (book, 11));
+  g_assert_false (safeguard_workbook_is_from_1_2 (book));
 }
 
 static void

@@ -1,15 +1,11 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """What the subjects that are read from files share: the reading, further questions, and the workbook."""
 import base64
-import contextlib
-import io
 import os
-import re
-import tempfile
 import warnings
-import zipfile
 from typing import IO, Any, ClassVar, Iterable, List, Mapping, Optional, Tuple, Type, TypeVar, Union
 
+from . import _library
 from ._door import SHARED, Answer, Door
 from ._error import refusal
 from ._request import Path, members, name_of, read_file, today
@@ -38,27 +34,11 @@ def _read(file: Any, number: int) -> Tuple[str, bytes]:
     return f'file {number}', bytes(content)
 
 
-def _saved_by(workbook: Union[str, IO[bytes]]) -> Optional[bytes]:
-    try:
-        with zipfile.ZipFile(workbook) as archive, archive.open('docProps/core.xml') as part:
-            found = re.search(rb'<cp:lastModifiedBy>([^<]+)<', part.read(2048))
-    except (zipfile.BadZipFile, KeyError):
-        return None
-    return found[1] if found else None
-
-
-def _save_workbook(path: str, content: bytes) -> None:
-    """Whole or not at all, and for its owner alone."""
-    if os.path.exists(path) and _saved_by(path) != (_saved_by(io.BytesIO(content)) or b''):
-        raise OSError('another program has saved it: name another file')
-    handle, draft = tempfile.mkstemp(dir=os.path.dirname(os.path.abspath(path)))
-    try:
-        with os.fdopen(handle, 'wb') as file:
-            file.write(content)
-        os.replace(draft, path)
-    finally:
-        with contextlib.suppress(FileNotFoundError):
-            os.remove(draft)
+def _paths(files: Iterable[Any]) -> List[bytes]:
+    """The paths of those files that have one. They stay correct if the working directory changes."""
+    names = (file if isinstance(file, (str, os.PathLike)) else getattr(file, 'name', None) for file in files)
+    return [os.fsencode(os.path.realpath(name)) for name in names
+            if isinstance(name, (str, bytes, os.PathLike)) and os.path.exists(name)]
 
 
 class Subject:
@@ -67,12 +47,18 @@ class Subject:
     _VERB: ClassVar[str]
 
     def __init__(self, files: Union[File, Iterable[File]], *, door: Optional[Door] = None, **keys: Any) -> None:
-        given: Any = [files] if _is_one(files) else files
-        self._begin([_read(file, number) for number, file in enumerate(given, 1)], door, keys)
+        several: Any = [files] if _is_one(files) else files
+        read, inputs = [], []
+        for number, file in enumerate(several, 1):
+            read.append(_read(file, number))
+            inputs += _paths([file])
+        self._begin(read, inputs, door, keys)
 
-    def _begin(self, read: List[Tuple[str, bytes]], door: Optional[Door], keys: Mapping[str, Any]) -> None:
+    def _begin(self, read: List[Tuple[str, bytes]], inputs: List[bytes], door: Optional[Door],
+               keys: Mapping[str, Any]) -> None:
         """Empties `read`, so that no file is held twice."""
         self._door = door or SHARED
+        self._inputs = inputs
         self._data = b''.join(content for _name, content in read)
         self._sizes = [len(content) for _name, content in read]
         self._request = {'safeguard-request': 1, 'verb': self._VERB, 'files': [name for name, _content in read],
@@ -88,19 +74,23 @@ class Subject:
     def _ask(self, **keys: Any) -> Answer:
         return self._door._answer_of_files({**self._request, **members(keys)}, self._data, self._sizes)
 
-    def to_workbook(self, path: Path, **keys: Any) -> None:
+    def to_workbook(self, path: Path, *, force: bool = False, **keys: Any) -> None:
         """Saves the workbook (.xlsx). Keys, such as publish=True, are added to those with which the files were read.
 
-        It replaces an earlier one, unless another program has saved that since.
+        It replaces an earlier workbook that nobody has changed. With force=True it replaces any file, except one of
+        those that were read.
         """
         if not isinstance(path, (str, os.PathLike)):
             raise refusal('wrong-type', f'found {type(path).__name__}, expected the path of the workbook')
-        answer = self._ask(**{**keys, 'workbook': True})
-        content = base64.b64decode(answer['workbook'])
+        if not isinstance(force, bool):
+            raise refusal('wrong-type', f'found {type(force).__name__}, expected True or False', 'force')
         try:
-            _save_workbook(os.fsdecode(path), content)
-        except (OSError, ValueError) as error:
-            raise refusal('file-unwritable', f'cannot be written: {getattr(error, "strerror", None) or error}',
-                          source=name_of(path)) from error
+            target = os.fsencode(path)
+        except UnicodeEncodeError as error:
+            raise refusal('file-unwritable', 'the path has a character that a file name cannot have') from error
+        if b'\0' in target:
+            raise refusal('file-unwritable', 'there is a NUL character in the path')
+        answer = self._ask(**{**keys, 'workbook': True})
+        _library.write_private_file(target, base64.b64decode(answer['workbook']), self._inputs, force)
         if 'last_year_left_out' in answer:
             warnings.warn(f'last year is left out of the workbook: {answer["last_year_left_out"]}', stacklevel=2)

@@ -16,11 +16,13 @@ from ._error import Error
 _NAME = 'safeguard-1.dll' if sys.platform == 'win32' else 'libsafeguard-1.so.0'
 _WATCH = ctypes.CFUNCTYPE(ctypes.c_int, ctypes.c_int64, ctypes.c_int64, ctypes.c_void_p)
 _TEXT, _NUMBER, _POINTER = ctypes.c_char_p, ctypes.c_int64, ctypes.c_void_p
+_WRITE_PRIVATE, _WRITE_FORCE = 1, 2
 # What each returns, then what it takes. An answer is a pointer, since it has to be freed.
 _FUNCTIONS: Dict[str, Sequence[Any]] = {
     'open': (_NUMBER, _TEXT),
     'answer': (_POINTER, _NUMBER, _TEXT),
     'answer_files': (_POINTER, _NUMBER, _TEXT, _TEXT, ctypes.POINTER(_NUMBER), ctypes.c_int32, _WATCH, _POINTER),
+    'write_file': (ctypes.c_int32, _TEXT, _TEXT, _NUMBER, ctypes.POINTER(_TEXT), ctypes.c_int32),
     'free': (None, _POINTER),
     'last_error': (_TEXT,),
     'close': (None, _NUMBER),
@@ -47,7 +49,7 @@ def _load() -> ctypes.CDLL:
             function = getattr(library, f'safeguard_plain_{name}')
             function.restype, function.argtypes = result, arguments
     except (OSError, AttributeError) as error:
-        raise ImportError(f'safeguard needs {_NAME} of version 1.2 or later, which its wheel and the Debian package '
+        raise ImportError(f'safeguard needs {_NAME} of version 1.3 or later, which its wheel and the Debian package '
                           f'libsafeguard-1-0 have: {error}') from error
     return library
 
@@ -87,6 +89,12 @@ def close_door(number: int) -> None:
 
 def answer(door: int, request: bytes) -> Dict[str, Any]:
     return _take(_load().safeguard_plain_answer(door, request))
+
+
+def write_private_file(path: bytes, data: bytes, inputs: Sequence[bytes], force: bool) -> None:
+    flags = _WRITE_PRIVATE | (_WRITE_FORCE if force else 0)
+    if not _load().safeguard_plain_write_file(path, data, len(data), (_TEXT * (len(inputs) + 1))(*inputs), flags):
+        raise _last_error()
 
 
 def answer_of_files(door: int, request: bytes, data: bytes, sizes: Sequence[int]) -> Dict[str, Any]:

@@ -6,7 +6,7 @@ from typing import Any, Dict, Iterable, List, Mapping, Optional, Tuple, Union
 
 from ._door import Door
 from ._error import refusal
-from ._files import File, Subject, _is_one, _read
+from ._files import File, Subject, _is_one, _paths, _read
 from ._request import name_of
 from ._table import Table
 from ._year import _ENDINGS, _MAPPING, Listing
@@ -118,8 +118,9 @@ class Report(Subject):
         read = [_read(file, number) for number, (_name, file, _folder) in enumerate(given, 1)]
         read = [(name or number, content) for (name, _file, _folder), (number, content) in zip(given, read)]
         names = [name for name, _content in read][len(own):]
-        self._begin(read, door, {**keys, 'beside': names[:len(beside)], 'returns': names[len(beside):],
-                                 'folders': [folder for _name, _file, folder in given]})
+        self._begin(read, _paths(file for _name, file, _folder in given), door,
+                    {**keys, 'beside': names[:len(beside)], 'returns': names[len(beside):],
+                     'folders': [folder for _name, _file, folder in given]})
 
     def __repr__(self) -> str:
         return f'<safeguard.Report: {self.answer["summary"]["headline"]}>'

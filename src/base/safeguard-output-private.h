@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include <glib.h>
+
+/* The only way in which the library, the command and the bindings write a file. The rules are in
+ * doc/writing-files.md. */
+
+typedef struct
+{
+  const char *path;
+  GBytes *content;
+  /* The paths that were read to make the content. Ends in NULL, and may be NULL. */
+  const char *const *inputs;
+  /* The content may name a child or an incident, so only its owner can read a new file. */
+  gboolean is_private;
+  /* Replace the file whatever it contains, unless it is an input. */
+  gboolean force;
+  /* What the error suggests if the file is kept because @force is not set. May be NULL. */
+  const char *remedy;
+  /* Recognises an unchanged output that has no seal. May be NULL. */
+  gboolean (*recognise) (GBytes *old, gconstpointer data);
+  gconstpointer data;
+} SafeguardOutput;
+
+/* Writes the whole file, or leaves the old one as it was and fails with FILE_UNWRITABLE. */
+gboolean safeguard_output_write (const SafeguardOutput *self, GError **error);
+/* Makes the same checks without writing anything. */
+gboolean safeguard_output_check (const SafeguardOutput *self, GError **error);
+
+/* Whether both paths lead to the same file. The file does not have to exist yet. */
+gboolean safeguard_path_is_same_file (const char *one, const char *other);
+/* Sets FILE_UNWRITABLE and returns FALSE. @remedy may be NULL. */
+gboolean
+safeguard_output_fail (const char *path, const char *problem, const char *remedy, GError **error);

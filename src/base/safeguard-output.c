@@ -1,0 +1,223 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-output-system-private.h"
+
+#include <errno.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "safeguard-error-private.h"
+#include "safeguard-issue-private.h"
+#include "safeguard-seal-private.h"
+
+/* Decides whether a file may be written. */
+
+/* The same as the limit in Linux. */
+#define MAX_LINKS 40
+
+typedef struct
+{
+  gboolean exists;
+  gboolean is_stream; /* a pipe, a device or an open descriptor */
+  GStatBuf state;
+} Target;
+
+gboolean
+safeguard_output_fail (const char *path, const char *problem, const char *remedy, GError **error)
+{
+  g_autofree char *name = g_filename_display_name (path);
+  g_autofree char *message = g_strconcat ("nothing was written: ", problem, NULL);
+  SafeguardPlace place = {name, 0, 0, NULL};
+  g_autoptr (SafeguardIssue) issue
+      = remedy != NULL
+            ? safeguard_issue_new_advised (SAFEGUARD_ERROR_FILE_UNWRITABLE, &place, message, remedy)
+            : safeguard_issue_new (SAFEGUARD_ERROR_FILE_UNWRITABLE, SAFEGUARD_ISSUE_SEVERITY_ERROR,
+                                   &place, NULL, message);
+
+  safeguard_error_set_issue (error, issue);
+
+  return FALSE;
+}
+
+/* Unlike realpath(), this also follows a link to a file that does not exist yet. */
+static char *
+follow_links (const char *path)
+{
+  char *target = g_strdup (path);
+
+  for (guint i = 0; i < MAX_LINKS; i++)
+    {
+      g_autofree char *link = g_file_read_link (target, NULL);
+
+      if (link == NULL || link[0] == '\0')
+        break;
+
+      g_autofree char *folder = g_path_get_dirname (target);
+
+      g_free (target);
+      target = g_path_is_absolute (link) ? g_strdup (link) : g_build_filename (folder, link, NULL);
+    }
+
+  return target;
+}
+
+static gboolean
+have_same_name (const char *one, const char *other)
+{
+  g_autofree char *first = follow_links (one), *second = follow_links (other);
+  g_autofree char *a = g_canonicalize_filename (first, NULL);
+  g_autofree char *b = g_canonicalize_filename (second, NULL);
+
+#ifdef G_OS_WIN32
+  g_autofree char *folded_a = g_utf8_casefold (a, -1), *folded_b = g_utf8_casefold (b, -1);
+
+  return strcmp (folded_a, folded_b) == 0;
+#else
+  return strcmp (a, b) == 0;
+#endif
+}
+
+gboolean
+safeguard_path_is_same_file (const char *one, const char *other)
+{
+  GStatBuf a, b;
+  gboolean has_one = g_stat (one, &a) == 0, has_other = g_stat (other, &b) == 0;
+
+  if (has_one != has_other)
+    return FALSE;
+    /* Windows gives no usable inode numbers. */
+#ifndef G_OS_WIN32
+  if (has_one)
+    return a.st_ino == b.st_ino && a.st_dev == b.st_dev;
+#endif
+
+  return have_same_name (one, other);
+}
+
+/* Returns the descriptor that @path names, or -1. The shell may have redirected it to a file, and
+ * replacing that file would lose everything else that the program prints. */
+static int
+find_descriptor (const char *path)
+{
+  static const char *const folders[] = {"/dev/fd/", "/proc/self/fd/"};
+  guint64 number;
+
+  if (strcmp (path, "/dev/stdout") == 0)
+    return STDOUT_FILENO;
+  if (strcmp (path, "/dev/stderr") == 0)
+    return STDERR_FILENO;
+  for (guint i = 0; i < G_N_ELEMENTS (folders); i++)
+    if (g_str_has_prefix (path, folders[i])
+        && g_ascii_string_to_unsigned (path + strlen (folders[i]), 10, 0, G_MAXINT, &number, NULL))
+      return (int)number;
+
+  return -1;
+}
+
+static gboolean
+is_input (const SafeguardOutput *self)
+{
+  for (guint i = 0; self->inputs != NULL && self->inputs[i] != NULL; i++)
+    if (safeguard_path_is_same_file (self->path, self->inputs[i]))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* A picture does not replace a page, because the name was probably mistyped. */
+static gboolean
+is_unchanged_output (const SafeguardOutput *self, GBytes *old)
+{
+  SafeguardSeal seal = safeguard_seal_verify (old);
+
+  return (seal != SAFEGUARD_SEAL_NONE && seal == safeguard_seal_verify (self->content))
+         || g_bytes_equal (old, self->content)
+         || (self->recognise != NULL && self->recognise (old, self->data));
+}
+
+/* Returns why the existing file has to be kept, or NULL. */
+static const char *
+find_reason_to_keep (const SafeguardOutput *self, const Target *target)
+{
+  if (g_access (self->path, W_OK) != 0)
+    return "the file is read-only";
+  if (target->state.st_size == 0)
+    return NULL;
+
+  g_autoptr (GMappedFile) file = g_mapped_file_new (self->path, FALSE, NULL);
+  g_autoptr (GBytes) old = file != NULL ? g_mapped_file_get_bytes (file) : NULL;
+
+  if (old == NULL)
+    return "the file already exists and cannot be read";
+
+  return is_unchanged_output (self, old)
+             ? NULL
+             : "the file already exists, and may have been edited or saved by another program";
+}
+
+static gboolean
+check_folder (const SafeguardOutput *self, GError **error)
+{
+  g_autofree char *target = follow_links (self->path);
+  g_autofree char *folder = g_path_get_dirname (target);
+
+  if (!g_file_test (folder, G_FILE_TEST_IS_DIR))
+    return safeguard_output_fail (self->path, "its folder does not exist",
+                                  "Create the folder, or name another file.", error);
+
+  return g_access (folder, W_OK) == 0
+         || safeguard_output_fail (self->path, "you cannot create files in its folder", NULL,
+                                   error);
+}
+
+static gboolean
+check (const SafeguardOutput *self, Target *target, GError **error)
+{
+  if (self->path[0] == '\0')
+    return safeguard_output_fail ("''", "the file name is empty", "Name a file.", error);
+  target->exists = g_stat (self->path, &target->state) == 0;
+  if (!target->exists && errno != ENOENT)
+    return safeguard_output_fail (self->path, g_strerror (errno), NULL, error);
+
+  guint mode = target->exists ? target->state.st_mode : 0;
+
+  if (S_ISREG (mode) && is_input (self))
+    return safeguard_output_fail (self->path, "this file is also an input", "Name another file.",
+                                  error);
+  target->is_stream = S_ISFIFO (mode) || S_ISCHR (mode) || find_descriptor (self->path) >= 0;
+  if (target->is_stream)
+    return TRUE;
+  if (target->exists && !S_ISREG (mode))
+    return safeguard_output_fail (self->path, "it is not a file", "Name a file.", error);
+  if (!check_folder (self, error))
+    return FALSE;
+
+  const char *reason = target->exists && !self->force ? find_reason_to_keep (self, target) : NULL;
+
+  return reason == NULL
+         || safeguard_output_fail (
+             self->path, reason, self->remedy != NULL ? self->remedy : "Name another file.", error);
+}
+
+gboolean
+safeguard_output_check (const SafeguardOutput *self, GError **error)
+{
+  Target target = {0};
+
+  return check (self, &target, error);
+}
+
+gboolean
+safeguard_output_write (const SafeguardOutput *self, GError **error)
+{
+  Target target = {0};
+
+  if (!check (self, &target, error))
+    return FALSE;
+  if (target.is_stream)
+    return safeguard_output_send (self, find_descriptor (self->path), error);
+
+  g_autofree char *real = follow_links (self->path);
+
+  return safeguard_output_replace (self, real, target.exists ? &target.state : NULL, error);
+}

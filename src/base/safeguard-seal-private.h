@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include <glib.h>
+
+/* A seal is the end of an output. It contains the SHA-256 digest of everything before it, in a
+ * comment, and so shows that libsafeguard wrote the file and that nobody has changed it. */
+
+typedef enum
+{
+  SAFEGUARD_SEAL_NONE,
+  SAFEGUARD_SEAL_HTML, /* includes the closing tags of the page */
+  SAFEGUARD_SEAL_SVG,  /* includes the closing tag of the picture */
+  SAFEGUARD_SEAL_TEXT, /* a line that starts with "##", like the notes in a new pack */
+  SAFEGUARD_SEAL_ZIP,  /* the comment of the archive */
+} SafeguardSeal;
+
+/* The length of a seal, in bytes. */
+gsize safeguard_seal_get_length (SafeguardSeal kind);
+/* Adds the seal to the end of @content. */
+void safeguard_seal_append (SafeguardSeal kind, GString *content);
+/* The kind of seal that @content ends with, or NONE if it has none or the digest is wrong. */
+SafeguardSeal safeguard_seal_verify (GBytes *content);

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-cli-private.h"
+#include "safeguard-output-private.h"
+
+/* The files that a command writes. All of them are checked before any is written. */
+
+/* Starts to record which files the command reads, so that it never writes to one of them. */
+void safeguard_cli_track_inputs (void);
+/* For a file that was opened only to see whether it was needed, and was not. */
+void safeguard_cli_forget_input (const char *path);
+
+typedef enum
+{
+  SAFEGUARD_CLI_PUBLIC,
+  SAFEGUARD_CLI_PRIVATE, /* may name a child or an incident */
+} SafeguardCliAudience;
+
+typedef struct _SafeguardCliFiles SafeguardCliFiles;
+
+/* @folder is created when the files are saved. It may be NULL. */
+SafeguardCliFiles *safeguard_cli_files_new (const SafeguardCommand *command, const char *folder);
+void safeguard_cli_files_free (SafeguardCliFiles *self);
+
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardCliFiles, safeguard_cli_files_free)
+
+/* Adds a file whose content ends in a seal. */
+void safeguard_cli_files_add (SafeguardCliFiles *self,
+                              const char *path,
+                              GBytes *content,
+                              SafeguardCliAudience audience);
+void safeguard_cli_files_add_text (SafeguardCliFiles *self,
+                                   const char *path,
+                                   const char *text,
+                                   SafeguardCliAudience audience);
+/* Adds a file in the folder that has no room for a seal, such as CSV or JSON. Its digest goes into
+ * a hidden file in the folder. If @text is NULL, the file is removed, under the same rules. */
+void safeguard_cli_files_add_unsealed (SafeguardCliFiles *self,
+                                       const char *name,
+                                       const char *text,
+                                       SafeguardCliAudience audience);
+/* Adds the picture that --svg asks for. FALSE with FILE_UNWRITABLE if the name is "-". */
+gboolean safeguard_cli_files_add_picture (SafeguardCliFiles *self, const char *svg, GError **error);
+/* FALSE with FILE_UNWRITABLE. */
+gboolean safeguard_cli_files_save (SafeguardCliFiles *self, GError **error);
+
+/* Saves one file whose content ends in a seal. */
+gboolean safeguard_cli_save (const SafeguardCommand *command,
+                             const char *path,
+                             GBytes *content,
+                             SafeguardCliAudience audience,
+                             GError **error);
+gboolean safeguard_cli_save_text (const SafeguardCommand *command,
+                                  const char *path,
+                                  const char *text,
+                                  SafeguardCliAudience audience,
+                                  GError **error);
+/* Reports that the workbook for @path could not be made, and what to do. Returns FALSE. */
+gboolean safeguard_cli_explain_no_workbook (const char *path, const GError *cause, GError **error);

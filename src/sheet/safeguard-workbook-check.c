@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-workbook-check-private.h"
+
+#include <string.h>
+
+#include "safeguard-workbook-part-private.h"
+
+/* 1 January 1981. libxlsxwriter dates every part in 1980, and other programs use the clock. */
+#define END_OF_1980 347155200
+
+/* Follows the tags of one part. A full XML parser would nearly double the time that a workbook
+ * takes. It is not needed, because libxlsxwriter escapes "<" and ">" everywhere else. */
+typedef struct
+{
+  gboolean in_tag;
+  gsize length;  /* of the tag so far, without "<" */
+  char start[2]; /* of the tag */
+  char last;
+  guint depth;
+  gboolean has_ended; /* the root element */
+  guint64 n_values;
+} Scanner;
+
+static gboolean
+end_tag (Scanner *self)
+{
+  if (self->length == 0 || self->has_ended)
+    return FALSE;
+  if (self->start[0] == '?')
+    return TRUE;
+  if (self->start[0] != '/')
+    self->depth++;
+  if (self->start[0] == '/' || self->last == '/')
+    {
+      if (self->depth == 0)
+        return FALSE;
+      self->has_ended = --self->depth == 0;
+    }
+  /* A number is in <v>, and a string is in <is>. */
+  self->n_values += (self->length == 1 && self->start[0] == 'v')
+                    || (self->length == 2 && self->start[0] == 'i' && self->start[1] == 's');
+
+  return TRUE;
+}
+
+static gboolean
+scan (Scanner *self, const char *text, gsize length)
+{
+  for (const char *c = text; c < text + length; c++)
+    if (*c == '<' || *c == '>')
+      {
+        if (self->in_tag != (*c == '>') || (self->in_tag && !end_tag (self)))
+          return FALSE;
+        self->in_tag = !self->in_tag;
+        self->length = 0;
+      }
+    else if (*c == '\0')
+      return FALSE;
+    else if (self->in_tag)
+      {
+        if (self->length < sizeof self->start)
+          self->start[self->length] = *c;
+        self->length++;
+        self->last = *c;
+      }
+
+  return TRUE;
+}
+
+/* libzip checks the CRC when it reaches the end of the part. */
+static gboolean
+read_part (zip_t *zip, zip_uint64_t index, guint64 *n_values)
+{
+  zip_file_t *part = zip_fopen_index (zip, index, 0);
+  Scanner scanner = {0};
+  char buffer[16384];
+  zip_int64_t n;
+
+  if (part == NULL)
+    return FALSE;
+  do
+    n = zip_fread (part, buffer, sizeof buffer);
+  while (n > 0 && scan (&scanner, buffer, (gsize)n));
+  zip_fclose (part);
+  *n_values += scanner.n_values;
+
+  return n == 0 && scanner.has_ended && !scanner.in_tag;
+}
+
+gboolean
+safeguard_workbook_is_complete (GBytes *book, guint64 n_values)
+{
+  zip_t *zip = safeguard_zip_open (book);
+  zip_int64_t n_parts = zip != NULL ? zip_get_num_entries (zip, 0) : 0;
+  gboolean is_whole = n_parts > 0;
+  guint64 n_found = 0;
+
+  for (zip_int64_t i = 0; is_whole && i < n_parts; i++)
+    is_whole = read_part (zip, (zip_uint64_t)i, &n_found);
+  g_clear_pointer (&zip, zip_discard);
+
+  return is_whole && n_found == n_values;
+}
+
+static gboolean
+has_original_dates (zip_t *zip)
+{
+  zip_stat_t part;
+
+  for (zip_int64_t i = 0; i < zip_get_num_entries (zip, 0); i++)
+    if (zip_stat_index (zip, (zip_uint64_t)i, 0, &part) != 0 || part.mtime >= END_OF_1980)
+      return FALSE;
+
+  return TRUE;
+}
+
+gboolean
+safeguard_workbook_is_from_1_2 (GBytes *book)
+{
+  zip_t *zip = safeguard_zip_open (book);
+  zip_file_t *part
+      = zip != NULL && has_original_dates (zip) ? zip_fopen (zip, "docProps/core.xml", 0) : NULL;
+  char text[2048] = "";
+  gboolean is_read = part != NULL && zip_fread (part, text, sizeof text - 1) > 0;
+
+  g_clear_pointer (&part, zip_fclose);
+  g_clear_pointer (&zip, zip_discard);
+
+  return is_read && strstr (text, "<cp:lastModifiedBy>" SAFEGUARD_WORKBOOK_AUTHOR "<") != NULL
+         && strstr (text, SAFEGUARD_WORKBOOK_DESCRIPTION) == NULL;
+}
