@@ -316,6 +316,15 @@ export interface Periods<T> {
   pinned?: Pinned;
 }
 
+export type ColumnType = 'text' | 'day' | 'count' | 'number' | 'percent' | 'pence' | 'boolean';
+
+/** A column of a table. `id` is the name of its member in each row. */
+export interface Column<Type extends ColumnType = ColumnType> {
+  id: string;
+  heading: string;
+  type: Type;
+}
+
 /** Referrals, assessments, plans and children; null stands for a number that is suppressed. */
 export interface Activity {
   /** The children of the area, of whom the rates are. */
@@ -323,6 +332,7 @@ export interface Activity {
   /** Where that is an estimate: for the middle of which year, and whose. */
   population_year?: number;
   population_by?: string;
+  columns: Column[];
   rows: {
     id: string;
     name: string;
@@ -381,6 +391,7 @@ export interface Deadline {
 /** The earliest due first. `number` counts those that are left out too. */
 export interface Deadlines {
   number: number;
+  columns: Column[];
   rows: Deadline[];
 }
 
@@ -437,9 +448,9 @@ export interface YearOptions {
 export interface YearTable {
   id: string;
   title: string;
-  columns: {id: string; heading: string; type: 'text' | 'day' | 'count' | 'number' | 'percent' | 'pence'}[];
-  /** A text in a column of numbers stands in place of one: "<5". */
-  rows: Record<string, string | number | null>[];
+  columns: Column<'text' | 'day' | 'count' | 'number' | 'percent' | 'pence'>[];
+  /** Amounts in a `pence` column are bigints. A column of any type can contain a string, such as "<5". */
+  rows: Record<string, string | number | bigint | null>[];
 }
 
 /** A partnership's year on one day. */
@@ -532,7 +543,7 @@ export interface Caseload {
   /** Within ten working days. */
   due_soon: Deadlines;
   /** Behind the measure that was asked for, the latest first. */
-  counted?: {measure: string; number: number; rows: Counted[]};
+  counted?: {measure: string; number: number; columns: Column[]; rows: Counted[]};
   /** By column, if they were asked for: numbers, days since 1 January 1970, or codes that count the categories from 0. */
   deadlines?: Record<string, {numbers?: (number | null)[]; days?: (number | null)[]; categories?: string[]; codes?: (number | null)[]}>;
   /** A file of .xlsx in base64, if it was asked for. */

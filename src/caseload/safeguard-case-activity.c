@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "safeguard-listing-private.h"
+
 /* Counts the activity of a period and of the same a year before, and makes rows of it. */
 
 static const struct
@@ -436,6 +438,18 @@ safeguard_caseload_write_activity (const SafeguardCaseload *self,
                                    const GArray *rows,
                                    SafeguardJson *builder)
 {
+  static const SafeguardListingColumn columns[] = {
+      {"id", "Id"},
+      {"name", "What"},
+      {"by", "By"},
+      {"group", "Group"},
+      {"number", "Number", SAFEGUARD_COLUMN_COUNT},
+      {"last_year", "Last year", SAFEGUARD_COLUMN_COUNT},
+      {"change", "Change", SAFEGUARD_COLUMN_COUNT},
+      {"rate", "Rate per 10,000", SAFEGUARD_COLUMN_NUMBER},
+      {"in_part", "Part of the period only", SAFEGUARD_COLUMN_BOOLEAN},
+  };
+
   safeguard_json_set_name (builder, "activity");
   safeguard_json_begin_object (builder);
   if (self->population != 0)
@@ -445,6 +459,7 @@ safeguard_caseload_write_activity (const SafeguardCaseload *self,
       safeguard_json_add_integer (builder, "population_year", self->population_year);
       safeguard_json_add_text (builder, "population_by", SAFEGUARD_POPULATION_CREDIT);
     }
+  safeguard_listing_write_columns (columns, G_N_ELEMENTS (columns), builder);
   safeguard_json_begin_list (builder, "rows");
   for (guint i = 0; i < rows->len; i++)
     write_row (&g_array_index (rows, SafeguardActivityRow, i), builder);

@@ -5,6 +5,7 @@
 #include "safeguard-issue-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-listing-private.h"
 
 static void
 write_figures (SafeguardMeasure *measure, SafeguardJson *builder)
@@ -259,9 +260,21 @@ write_deadlines (const SafeguardCaseload *self,
                  guint most,
                  SafeguardJson *builder)
 {
+  static const SafeguardListingColumn columns[] = {
+      {"child", "Child"},
+      {"team", "Team"},
+      {"worker", "Worker"},
+      {"duty", "Duty"},
+      {"name", "What"},
+      {"from", "From", SAFEGUARD_COLUMN_DAY},
+      {"due", "Due", SAFEGUARD_COLUMN_DAY},
+      {"days_late", "Days late", SAFEGUARD_COLUMN_COUNT},
+  };
+
   safeguard_json_set_name (builder, name);
   safeguard_json_begin_object (builder);
   safeguard_json_add_integer (builder, "number", duties->len);
+  safeguard_listing_write_columns (columns, G_N_ELEMENTS (columns), builder);
   safeguard_json_begin_list (builder, "rows");
   for (guint i = 0; i < MIN (duties->len, most); i++)
     write_deadline (self, g_ptr_array_index (duties, i), builder);
@@ -308,12 +321,23 @@ safeguard_caseload_write_counted (SafeguardCaseload *self,
                                   guint most,
                                   SafeguardJson *builder)
 {
+  static const SafeguardListingColumn columns[] = {
+      {"child", "Child"},
+      {"team", "Team"},
+      {"worker", "Worker"},
+      {"in_numerator", "Counted in the share", SAFEGUARD_COLUMN_BOOLEAN},
+      {"from", "From", SAFEGUARD_COLUMN_DAY},
+      {"due", "Due", SAFEGUARD_COLUMN_DAY},
+      {"done", "Done", SAFEGUARD_COLUMN_DAY},
+      {"days_late", "Days late", SAFEGUARD_COLUMN_COUNT},
+  };
   g_autoptr (GArray) counted = safeguard_caseload_find_counted (self, kind);
 
   safeguard_json_set_name (builder, "counted");
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "measure", safeguard_measure_entries[kind].id);
   safeguard_json_add_integer (builder, "number", counted->len);
+  safeguard_listing_write_columns (columns, G_N_ELEMENTS (columns), builder);
   safeguard_json_begin_list (builder, "rows");
   for (guint i = 0; i < MIN (counted->len, most); i++)
     write_counted (self, &g_array_index (counted, SafeguardCaseCounted, i), builder);

@@ -14,6 +14,7 @@ typedef enum
   SAFEGUARD_COLUMN_NUMBER,
   SAFEGUARD_COLUMN_PERCENT, /* runs to 100 */
   SAFEGUARD_COLUMN_PENCE,   /* people read it in pounds */
+  SAFEGUARD_COLUMN_BOOLEAN, /* only in tables that are written straight to JSON */
 } SafeguardColumnType;
 
 typedef struct
@@ -65,6 +66,10 @@ char *safeguard_listing_say_number (double number, SafeguardColumnType type);
 /* {"id", "title", "columns": [{"id", "heading", "type"}], "rows": [{COLUMN-ID: VALUE}]}; types are
  * "text", "day", "count", "number", "percent" and "pence". */
 void safeguard_listing_write (const SafeguardListing *self, SafeguardJson *builder);
+/* Adds the same "columns" member to a table whose rows the caller writes. */
+void safeguard_listing_write_columns (const SafeguardListingColumn *columns,
+                                      guint n_columns,
+                                      SafeguardJson *builder);
 /* With the headings for people, days as 2025-12-31 and pounds. (transfer full) */
 char *safeguard_listing_to_csv (const SafeguardListing *self);
 /* A <table> with its caption. */

@@ -231,23 +231,32 @@ write_cell (const SafeguardListingCell *cell,
 }
 
 void
-safeguard_listing_write (const SafeguardListing *self, SafeguardJson *builder)
+safeguard_listing_write_columns (const SafeguardListingColumn *columns,
+                                 guint n_columns,
+                                 SafeguardJson *builder)
 {
-  static const char *const types[] = {"text", "day", "count", "number", "percent", "pence"};
+  static const char *const types[]
+      = {"text", "day", "count", "number", "percent", "pence", "boolean"};
 
-  safeguard_json_begin_object (builder);
-  safeguard_json_add_text (builder, "id", self->id);
-  safeguard_json_add_text (builder, "title", self->title);
   safeguard_json_begin_list (builder, "columns");
-  for (guint i = 0; i < self->columns->len; i++)
+  for (guint i = 0; i < n_columns; i++)
     {
       safeguard_json_begin_object (builder);
-      safeguard_json_add_text (builder, "id", COLUMN (self, i)->id);
-      safeguard_json_add_text (builder, "heading", COLUMN (self, i)->heading);
-      safeguard_json_add_text (builder, "type", types[COLUMN (self, i)->type]);
+      safeguard_json_add_text (builder, "id", columns[i].id);
+      safeguard_json_add_text (builder, "heading", columns[i].heading);
+      safeguard_json_add_text (builder, "type", types[columns[i].type]);
       safeguard_json_end_object (builder);
     }
   safeguard_json_end_array (builder);
+}
+
+void
+safeguard_listing_write (const SafeguardListing *self, SafeguardJson *builder)
+{
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_text (builder, "id", self->id);
+  safeguard_json_add_text (builder, "title", self->title);
+  safeguard_listing_write_columns (COLUMN (self, 0), self->columns->len, builder);
   safeguard_json_begin_list (builder, "rows");
   for (guint row = 0; row < safeguard_listing_get_n_rows (self); row++)
     {

@@ -8,6 +8,7 @@ import {tmpdir} from 'node:os';
 import {basename, dirname, join} from 'node:path';
 import {createInterface} from 'node:readline';
 import {fileURLToPath} from 'node:url';
+import binding from '../../bindings/node/door.cjs';
 
 export const PROGRAM = process.env.SAFEGUARD;
 
@@ -37,6 +38,18 @@ const run = (program, args) => new Promise((done, failed) => {
   });
 });
 
+/** The module reads answers with door.cjs, which turns amounts into BigInts. The page must get the same here. */
+function readAsModule(text) {
+  binding.answerBy({open: () => 1, answer: () => text, close() {}});
+  try {
+    return binding.open().year([]);
+  } catch (error) {
+    if (!error.details)
+      throw error;
+    return {error: error.details};
+  }
+}
+
 /** What the module answers about files: the library's plain function is called beside the browser. */
 export async function caseload(files, options) {
   const folder = await mkdtemp(join(tmpdir(), 'safeguard-page-'));
@@ -47,7 +60,7 @@ export async function caseload(files, options) {
       await writeFile(paths.at(-1), Buffer.from(data, 'base64'));
     }
     const request = JSON.stringify({on: '2026-12-24', ...options});
-    return JSON.parse(await run('python3', [ASK, LIBRARY, request, ...paths]));
+    return readAsModule(await run('python3', [ASK, LIBRARY, request, ...paths]));
   } finally {
     await rm(folder, {recursive: true});
   }

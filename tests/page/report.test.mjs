@@ -99,6 +99,14 @@ test('a census among the records, and a year that is mistyped at first', async (
   assert.equal(await assertAsCommand(page, CENSUS, '--year', '2023-24'), 10);
 });
 
+test('money is saved in report.json as the command writes it', async () => {
+  const ledger = await pages.file('ledger.csv', 'Date,Purpose,Paid in,Paid out\n01/05/2025,Grant,"76,741.11",\n');
+  const page = await opened([ledger]);
+  const {tables} = JSON.parse((await press(page, 'Save report.json')).text);
+  assert.deepEqual(tables, JSON.parse(execFileSync(PROGRAM, ['report', ledger, '--on', '2026-04-14', '--json'])).tables);
+  assert.match(JSON.stringify(tables), /:7674111\b/);
+});
+
 test('a file that holds no records is refused', async () => {
   const page = await opened([file('notes.csv', 'Zebra,Yak\n1,2\n')]);
   assert.match(await page.innerText('#files-error'), /We cannot make the report: no table is recognised/);

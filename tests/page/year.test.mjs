@@ -56,6 +56,16 @@ test('what is late, for an owner, on another day, and saved', async () => {
   assert.deepEqual([page.requests, page.troubles], [[], []]);
 });
 
+test('money is in pounds, on the screen and in the saved files', async () => {
+  const ledger = 'Date,Purpose,Paid in,Paid out\n01/05/2025,Grant,"76,741.11",\n02/06/2025,Training,,80000.00\n';
+  const page = await opened([await pages.file('ledger.csv', ledger)]);
+  await choose(page, '#table', 'fund');
+  const amount = part => page.locator(`[aria-labelledby=chosen] tr:has(th:text-is("${part}")) td`).nth(1).innerText();
+  assert.deepEqual([await amount('All income'), await amount('Balance')], ['£76,741.11', '-£3,258.89']);
+  assert.match((await press(page, 'Save this table')).text, /^"All income","",76741\.11,/m);
+  assert.match((await press(page, 'Save the page')).text, />£76,741\.11</);
+});
+
 test('a column is asked about once', async () => {
   const file = await pages.file('tracker.csv', UNCLEAR);
   const page = await opened([file]);

@@ -8,7 +8,6 @@ from ._door import Door
 from ._error import refusal
 from ._files import File, Subject, _is_one, _paths, _read
 from ._request import name_of
-from ._table import Table
 from ._year import _ENDINGS, _MAPPING, Listing
 
 Files = Union[File, Iterable[File], Mapping[str, File]]
@@ -145,7 +144,7 @@ class Report(Subject):
         """The names that `table` takes."""
         return list(self.answer['tables'])
 
-    def table(self, name: str) -> Table:
+    def table(self, name: str) -> Listing:
         """With small numbers and single incidents. Money is in pence."""
         if name not in self.tables:
             raise refusal('wrong-value', f'there is no table {name!r}, only {", ".join(self.tables)}', 'name')

@@ -31,16 +31,23 @@ def _plain(value: Any, kind: str) -> Any:
 
 
 class Listing(Table):
-    """A table as the library writes it. A text in place of a number, "<5", stays in its row, and pandas has none."""
+    """A table as the library writes it. A text in place of a number, "<5", stays in its row, and pandas has none.
+
+    `types` gives the library's type for each column, such as 'pence' or 'percent'. So does `attrs['types']` of the
+    DataFrame.
+    """
 
     def __init__(self, table: Mapping[str, Any]) -> None:
         kinds = {column['id']: _KINDS[column['type']] for column in table['columns']}
         super().__init__(kinds, ())
+        self.types = {column['id']: column['type'] for column in table['columns']}
         self.extend({name: _value(row.get(name), kind) for name, kind in kinds.items()} for row in table['rows'])
 
     def to_pandas(self) -> Any:
-        return Table(self._kinds, ({name: _plain(row[name], kind) for name, kind in self._kinds.items()}
-                                   for row in self)).to_pandas()
+        frame = Table(self._kinds, ({name: _plain(row[name], kind) for name, kind in self._kinds.items()}
+                                    for row in self)).to_pandas()
+        frame.attrs['types'] = dict(self.types)
+        return frame
 
 
 def _in_folder(folder: pathlib.Path) -> List[pathlib.Path]:
@@ -97,7 +104,7 @@ class Year(Subject):
         """The names that `table` takes."""
         return list(self.answer['tables'])
 
-    def table(self, name: str, **keys: Any) -> Table:
+    def table(self, name: str, **keys: Any) -> Listing:
         """Such as 'actions' or 'risks'. Money is in pence."""
         if name not in self.tables:
             raise refusal('wrong-value', f'there is no table {name!r}, only {", ".join(self.tables)}', 'name')

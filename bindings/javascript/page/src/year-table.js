@@ -8,15 +8,15 @@ import {count, longTable} from './long-table.js';
 
 /**
  * A cell as people read it. A text may stand in place of a day or a number.
- * @param {string | number | null | undefined} value
+ * @param {string | number | bigint | null | undefined} value
  * @param {string} type
  */
 function said(value, type) {
-  if (typeof value !== 'number')
+  if (typeof value !== 'number' && typeof value !== 'bigint')
     return type === 'day' && /^\d{4}-\d\d-\d\d$/.test(value ?? '') ? dayInWords(value ?? '', 'short') : value ?? '';
   if (type === 'pence')
-    return (value / 100).toLocaleString('en-GB', {style: 'currency', currency: 'GBP'});
-  return type === 'percent' ? `${value.toFixed(1)}%` : count(value);
+    return (Number(value) / 100).toLocaleString('en-GB', {style: 'currency', currency: 'GBP'});
+  return type === 'percent' ? `${Number(value).toFixed(1)}%` : count(Number(value));
 }
 
 /**
