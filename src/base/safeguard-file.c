@@ -42,8 +42,14 @@ safeguard_file_read_stream (const char *name, GInputStream *stream, gsize most, 
                 > 0)
     g_byte_array_append (bytes, buffer, (guint)n);
 
-  return cause == NULL ? g_byte_array_free_to_bytes (g_steal_pointer (&bytes))
-                       : tell (name, cause, error);
+  if (cause != NULL)
+    return tell (name, cause, error);
+
+  gsize size = bytes->len;
+
+  /* Up to half of the buffer is unused. */
+  return g_bytes_new_take (g_realloc (g_byte_array_free (g_steal_pointer (&bytes), FALSE), size),
+                           size);
 }
 
 #ifdef __EMSCRIPTEN__

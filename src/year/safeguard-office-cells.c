@@ -522,13 +522,17 @@ safeguard_office_is_new (const SafeguardOfficeLine *line, const char *ref, const
 {
   SafeguardOffice *self = line->office;
   const char *kind = line->table->kind->name, *record = describe_record (line);
-  const char *words = safeguard_office_key (self, title != NULL ? title : "");
-  const char *by_words = safeguard_office_print (self, "%s|%s|%s|%s", kind, words,
-                                                 safeguard_office_get (line, "raised"), record);
+  g_autofree char *folded = safeguard_office_fold (title != NULL ? title : "");
+  /* Equal strings in self->texts have the same address, so a key need not repeat a long title. */
+  const char *words = g_string_chunk_insert_const (self->texts, folded);
+  const char *by_words
+      = safeguard_office_print (self, "%s|%p|%s|%p", kind, (gconstpointer)words,
+                                safeguard_office_get (line, "raised"), (gconstpointer)record);
   const char *by_ref = safeguard_office_print (self, "%s %s", kind,
                                                safeguard_office_key (self, ref != NULL ? ref : ""));
-  const char *by_both
-      = ref != NULL ? safeguard_office_print (self, "%s %s", by_ref, record) : by_words;
+  const char *by_both = ref != NULL
+                            ? safeguard_office_print (self, "%s %p", by_ref, (gconstpointer)record)
+                            : by_words;
   const char *before = g_hash_table_lookup (self->entered, by_both);
 
   if (before != NULL && is_same_title (before, words) && (ref != NULL || *words != '\0'))

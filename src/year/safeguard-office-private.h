@@ -156,7 +156,8 @@ safeguard_office_cell (const SafeguardOfficeRow *row, guint column)
 }
 
 /* safeguard-office.c */
-SafeguardOffice *safeguard_office_new (void);
+/* @n_bytes is the size of the files that it will read. */
+SafeguardOffice *safeguard_office_new (gsize n_bytes);
 void safeguard_office_free (SafeguardOffice *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardOffice, safeguard_office_free)
 /* Folded, and the same pointer for the same words. */

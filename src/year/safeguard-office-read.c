@@ -129,13 +129,24 @@ refuse_nothing (const SafeguardYearRecords *records, GError **error)
   safeguard_error_set_issue (error, issue);
 }
 
+static gsize
+add_up_sizes (GBytes *const *files)
+{
+  gsize n_bytes = 0;
+
+  for (; *files != NULL; files++)
+    n_bytes += g_bytes_get_size (*files);
+
+  return n_bytes;
+}
+
 SafeguardYearRecords *
 safeguard_office_read_files (GBytes *const *files,
                              const char *const *names,
                              const GPtrArray *unread,
                              GError **error)
 {
-  g_autoptr (SafeguardOffice) self = safeguard_office_new ();
+  g_autoptr (SafeguardOffice) self = safeguard_office_new (add_up_sizes (files));
   gsize n_bytes = 0;
 
   for (guint i = 0; unread != NULL && i < unread->len; i += 2)

@@ -71,16 +71,35 @@ read_cell (SafeguardOffice *self,
                          : "";
 }
 
+/* Returns the row at @position among those that @extract has in memory, and reads on when these run
+ * out. Returns NULL at the end, or after setting the refusal. */
+static const SafeguardExtractRow *
+next_row (SafeguardOffice *self, SafeguardExtract *extract, guint *position)
+{
+  if (self->refusal != NULL)
+    return NULL;
+  if (*position == safeguard_extract_get_n_rows (extract))
+    {
+      *position = 0;
+      if (!safeguard_extract_read_on (extract, &self->refusal)
+          || safeguard_extract_get_n_rows (extract) == 0)
+        return NULL;
+    }
+
+  return safeguard_extract_get_row (extract, (*position)++);
+}
+
 static void
 add_sheet (SafeguardOffice *self,
            SafeguardCellPlace at,
-           const SafeguardExtract *extract,
+           SafeguardExtract *extract,
            gboolean is_alone)
 {
   SafeguardOfficeSheet *sheet = g_new (SafeguardOfficeSheet, 1);
   g_autofree char *stem = g_path_get_basename (at.file);
   char *ending = strrchr (stem, '.');
-  guint next_line = 1;
+  guint next_line = 1, position = 0;
+  const SafeguardExtractRow *from;
 
   if (ending != NULL)
     *ending = '\0';
@@ -94,9 +113,8 @@ add_sheet (SafeguardOffice *self,
                                   g_hash_table_new (NULL, NULL),
                                   g_hash_table_new (NULL, NULL)};
   g_ptr_array_add (self->sheets, sheet);
-  for (guint i = 0; i < safeguard_extract_get_n_rows (extract) && self->refusal == NULL; i++)
+  while ((from = next_row (self, extract, &position)) != NULL)
     {
-      const SafeguardExtractRow *from = safeguard_extract_get_row (extract, i);
       guint n_held = MIN (from->n_held, SAFEGUARD_OFFICE_MAX_COLUMNS);
 
       /* Rows are counted as a spreadsheet shows them, however many lines a cell has. */
@@ -162,7 +180,7 @@ add_workbook (SafeguardOffice *self, const char *name, GBytes *bytes, GError **e
       g_autoptr (GError) cause = NULL;
       g_autoptr (GBytes) cells = safeguard_workbook_read_sheet (workbook, sheet, &cause);
       g_autoptr (SafeguardExtract) extract
-          = cells != NULL ? safeguard_extract_read_sheet (name, cells, FALSE, &cause) : NULL;
+          = cells != NULL ? safeguard_extract_read_sheet (name, cells, TRUE, &cause) : NULL;
 
       if (extract != NULL)
         add_sheet (self, at, extract, sheets->len == 1);
@@ -210,8 +228,8 @@ add_text (SafeguardOffice *self, const char *name, GBytes *bytes, GError **error
   text = text != NULL ? text : "";
 
   char delimiter = safeguard_delimiter_find (text, MIN (length, START_BYTES), fit_delimiter, NULL);
-  g_autoptr (SafeguardExtract) extract = safeguard_extract_read (
-      name, text, length, "UTF-8", delimiter != '\0' ? delimiter : ',', error);
+  g_autoptr (SafeguardExtract) extract = safeguard_extract_read_part (
+      name, decoded, "UTF-8", delimiter != '\0' ? delimiter : ',', error);
 
   if (extract != NULL)
     add_sheet (self, (SafeguardCellPlace){name}, extract, TRUE);

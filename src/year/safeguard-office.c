@@ -3,13 +3,15 @@
 #include "safeguard-office-private.h"
 
 SafeguardOffice *
-safeguard_office_new (void)
+safeguard_office_new (gsize n_bytes)
 {
   SafeguardOffice *self = g_new (SafeguardOffice, 1);
 
   *self = (SafeguardOffice){
       .records = safeguard_year_records_new (),
-      .texts = g_string_chunk_new (16384),
+      /* Large blocks go back to the system after reading. Small ones would leave gaps between the
+       * records, which no large table or page can use. */
+      .texts = g_string_chunk_new (CLAMP (n_bytes / 4, 16384, SAFEGUARD_OFFICE_MAX_BYTES / 4)),
       .sheets = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_office_sheet_free),
       .tables = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_office_table_free),
       .widened = g_ptr_array_new_with_free_func (g_free),
