@@ -2,6 +2,7 @@
 """`safeguard.Year`, and through it the verb "year" of the JSON interface."""
 import base64
 import datetime
+import json
 import os
 import pathlib
 import tempfile
@@ -9,6 +10,7 @@ import unittest
 import zipfile
 
 import safeguard
+from safeguard._long_answer import parse
 from safeguard._year import Listing
 
 try:
@@ -24,6 +26,20 @@ class YearTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.year = safeguard.Year(OFFICE, on=DAY)
+
+    def test_a_long_answer_is_read_in_parts(self):
+        answer = {**self.year.answer, 'a "name" : [': [[['x,\n  y' * 99]], {}], 'text': '{\n' * 500}
+        text = json.dumps(answer, indent=2, separators=(',', ' : '), ensure_ascii=False).encode()
+        for size in (1, 7, 50, 300, 5000):
+            self.assertEqual(json.dumps(parse(memoryview(text), size)), json.dumps(answer), size)
+        actions = 'Ref,Action,Owner,Due\n' + ''.join(f'A{i},Plan {i},Police,30/06/2025\n' for i in range(2000))
+        self.assertEqual(len(safeguard.Year(actions.encode(), on=DAY).table('actions')), 2000)
+
+    def test_the_types_of_columns(self):
+        fund = self.year.table('fund')
+        self.assertEqual((fund.types['name'], fund.types['agreed']), ('text', 'pence'))
+        if pandas:
+            self.assertEqual(fund.to_pandas().attrs['types'], fund.types)
 
     def test_what_is_late(self):
         self.assertEqual(self.year.answer['actions']['late_refs'], ['A01', 'A02'])

@@ -12,6 +12,7 @@ import threading
 from typing import Any, Dict, Optional, Sequence
 
 from ._error import Error
+from ._long_answer import PART_BYTES, parse
 
 _NAME = 'safeguard-1.dll' if sys.platform == 'win32' else 'libsafeguard-1.so.0'
 _WATCH = ctypes.CFUNCTYPE(ctypes.c_int, ctypes.c_int64, ctypes.c_int64, ctypes.c_void_p)
@@ -58,14 +59,28 @@ def _last_error() -> Error:
     return Error(json.loads(_load().safeguard_plain_last_error())['error'])
 
 
+@functools.lru_cache(maxsize=None)
+def _strlen() -> Any:
+    function = (ctypes.CDLL('msvcrt') if sys.platform == 'win32' else _load()).strlen
+    function.restype, function.argtypes = ctypes.c_size_t, [_POINTER]
+    return function
+
+
+def _view(pointer: int) -> memoryview:
+    """The bytes of a string in the library's memory. Only a short one is copied."""
+    length = _strlen()(pointer)
+    if length <= PART_BYTES:
+        return memoryview(ctypes.string_at(pointer, length))
+    return memoryview((ctypes.c_char * length).from_address(pointer)).cast('B')
+
+
 def _take(pointer: Optional[int]) -> Dict[str, Any]:
     if not pointer:
         raise _last_error()
     try:
-        text = ctypes.string_at(pointer).decode()
+        answer: Dict[str, Any] = parse(_view(pointer))
     finally:
         _load().safeguard_plain_free(pointer)
-    answer: Dict[str, Any] = json.loads(text)
     if 'error' in answer:
         raise Error(answer['error'], answer.get('danger'))
     return answer
