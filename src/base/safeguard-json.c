@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-json-taker-private.h"
 
+#include "safeguard-issue-private.h"
+#include "safeguard-json-large-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-nick-private.h"
 #include "safeguard-shown-private.h"
@@ -10,6 +12,10 @@
 /* Room for a line; and, when that is full, for a ruling, which is then not moved again. */
 #define FIRST_SIZE 1024
 #define SECOND_SIZE 32768
+/* Above this size the room grows by an eighth, and no longer doubles. */
+#define LARGE_SIZE (1024 * 1024)
+/* The depth of the members of a row: answer, "tables", table, "rows", row. */
+#define ROW_DEPTH 5
 
 /* Blanks and texts are written so many characters at a time. */
 #define WORD sizeof (guint64)
@@ -19,7 +25,11 @@ struct _SafeguardJson
   char *text;     /* NULL once it is taken; ends in no NUL until then */
   char *at, *end; /* of what is written, and of the room for it */
   guint depth;
-  gboolean in_a_line;
+  guint inline_depth;              /* from which on there are no blanks or line breaks */
+  char first;                      /* of the text, once its start is no longer in memory */
+  FILE *stream;                    /* or NULL */
+  gsize max_bytes;                 /* 0: there is no limit */
+  gboolean has_failed;             /* a write failed, or the text is too large */
   gboolean neutralises;
   gboolean named;                  /* the name of the next value is written */
   const SafeguardJsonTaker *taker; /* in place of the text; or NULL */
@@ -33,7 +43,7 @@ json_new (gboolean in_a_line)
 
   self->text = self->at = g_malloc (FIRST_SIZE);
   self->end = self->text + FIRST_SIZE;
-  self->in_a_line = in_a_line;
+  self->inline_depth = in_a_line ? 0 : G_MAXUINT;
 
   return self;
 }
@@ -61,6 +71,26 @@ safeguard_json_new_for (const SafeguardJsonTaker *taker, gpointer data)
   return self;
 }
 
+SafeguardJson *
+safeguard_json_new_stream (FILE *stream)
+{
+  SafeguardJson *self = json_new (FALSE);
+
+  self->stream = stream;
+
+  return self;
+}
+
+SafeguardJson *
+safeguard_json_new_limited (gsize max_bytes)
+{
+  SafeguardJson *self = json_new (FALSE);
+
+  self->max_bytes = max_bytes;
+
+  return self;
+}
+
 void
 safeguard_json_free (SafeguardJson *self)
 {
@@ -74,17 +104,61 @@ safeguard_json_neutralise (SafeguardJson *self)
   self->neutralises = TRUE;
 }
 
+/* Writes the text to the stream, or drops it after a failure. The last character stays, because the
+ * layout depends on it. */
 static void
-grow (SafeguardJson *self, gsize more)
+drain (SafeguardJson *self)
+{
+  gsize length = (gsize)(self->at - self->text);
+
+  if (length <= 1)
+    return;
+  if (self->first == '\0')
+    self->first = *self->text;
+  if (!self->has_failed)
+    self->has_failed = fwrite (self->text, 1, length - 1, self->stream) != length - 1;
+  *self->text = self->at[-1];
+  self->at = self->text + 1;
+}
+
+/* Returns FALSE if there is not enough memory. */
+static gboolean
+make_room (SafeguardJson *self, gsize more)
 {
   gsize length = (gsize)(self->at - self->text), size = SECOND_SIZE;
 
   while (size - MIN (size, length) < more)
-    if (!g_size_checked_mul (&size, size, 2))
-      g_error ("the JSON is larger than memory can be");
-  self->text = g_realloc (self->text, size);
-  self->at = self->text + length;
-  self->end = self->text + size;
+    if (!g_size_checked_add (&size, size, size < LARGE_SIZE ? size : size / 8))
+      return FALSE;
+
+  char *text = g_try_realloc (self->text, size);
+
+  if (text == NULL)
+    return FALSE;
+  self->text = text;
+  self->at = text + length;
+  self->end = text + size;
+
+  return TRUE;
+}
+
+static void
+grow (SafeguardJson *self, gsize more)
+{
+  gsize length = (gsize)(self->at - self->text);
+
+  if (self->max_bytes > 0 && !self->has_failed)
+    {
+      if (length > self->max_bytes / 12)
+        self->inline_depth = ROW_DEPTH;
+      if (length <= self->max_bytes && make_room (self, more))
+        return;
+      self->has_failed = TRUE;
+    }
+  if (self->stream != NULL || self->has_failed)
+    drain (self);
+  if (!make_room (self, more))
+    g_error ("the JSON does not fit in memory");
 }
 
 /* Where the caller may write so many characters. It then sets @at behind those that count. */
@@ -124,7 +198,7 @@ break_line (SafeguardJson *self, gboolean comma, gsize length)
 
   *at = ',';
   at += comma;
-  if (self->in_a_line)
+  if (self->depth >= self->inline_depth)
     return at;
   *at++ = '\n';
   for (gsize i = 0; i < blanks; i += WORD)
@@ -188,12 +262,40 @@ char *
 safeguard_json_to_text (SafeguardJson *self)
 {
   if (self->depth == 1)
-    close_bracket (self, *self->text == '{' ? '}' : ']');
+    close_bracket (self, (self->first != '\0' ? self->first : *self->text) == '{' ? '}' : ']');
   append (self, "", 1);
 
   gsize size = (gsize)(self->at - self->text);
 
   return g_realloc (g_steal_pointer (&self->text), size);
+}
+
+gboolean
+safeguard_json_end_stream (SafeguardJson *self)
+{
+  g_autofree char *rest = safeguard_json_to_text (self);
+
+  return !self->has_failed && fprintf (self->stream, "%s\n", rest) >= 0;
+}
+
+char *
+safeguard_json_end_limited (SafeguardJson *self, GError **error)
+{
+  g_autofree char *text = safeguard_json_to_text (self);
+
+  if (!self->has_failed && strlen (text) <= self->max_bytes)
+    return g_steal_pointer (&text);
+
+  g_autofree char *message = g_strdup_printf ("the answer is longer than %" G_GSIZE_FORMAT
+                                              " MiB, or does not fit in memory",
+                                              self->max_bytes >> 20);
+  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+      SAFEGUARD_ERROR_TOO_LARGE, NULL, message,
+      "Give fewer records, or use the safeguard command, which has no limit on its output.");
+
+  safeguard_error_set_issue (error, issue);
+
+  return NULL;
 }
 
 /* --- values */
@@ -361,12 +463,13 @@ safeguard_json_set_name (SafeguardJson *self, const char *name)
 
   gsize length = strlen (name);
   char *at = quote (self, begin_item (self, length + AROUND), name, length);
+  gboolean in_a_line = self->depth >= self->inline_depth;
 
-  if (self->in_a_line)
+  if (in_a_line)
     *at = ':';
   else
     memcpy (at, " : ", 3);
-  self->at = at + (self->in_a_line ? 1 : 3);
+  self->at = at + (in_a_line ? 1 : 3);
   self->named = TRUE;
 }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-caseload-private.h"
+#include "safeguard-caseload-icalendar-private.h"
 
 #include "safeguard-icalendar-private.h"
 
@@ -12,6 +12,7 @@ typedef struct
   GString *text;
   GHashTable *uids; /* that it has */
   gint64 stamp;
+  FILE *stream; /* takes the text after each event; or NULL */
 } Calendar;
 
 /* A child is owed one such at a time, and a list tells of the latest alone. */
@@ -55,6 +56,10 @@ add_event (Calendar *self, const SafeguardCaseDuty *duty, const char *before, gb
   if (!cancelled && duty->state == SAFEGUARD_CASE_STATE_RUNNING)
     safeguard_icalendar_add_alarm (self->text, summary, FALSE);
   safeguard_icalendar_end_event (self->text);
+  if (self->stream == NULL)
+    return;
+  fputs (self->text->str, self->stream);
+  g_string_truncate (self->text, 0);
 }
 
 /* What an earlier file may have had, since it came within @working_days of its day, and is over.
@@ -88,6 +93,37 @@ take_back (Calendar *self, const SafeguardCaseDuty *duty, guint working_days)
     add_event (self, duty, "No longer due: ", TRUE);
 }
 
+/* Returns the text that was not written to @stream. (transfer full) */
+static char *
+write_calendar (SafeguardCaseload *self, guint working_days, GDateTime *stamp, FILE *stream)
+{
+  g_autoptr (GPtrArray) overdue = safeguard_caseload_find_overdue (self);
+  g_autoptr (GPtrArray) soon = safeguard_caseload_find_due_within (self, working_days);
+  g_autoptr (GHashTable) uids = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  Calendar calendar = {self, safeguard_icalendar_begin (), uids,
+                       safeguard_moment_from_date_time (stamp).instant, stream};
+
+  for (guint i = 0; i < overdue->len; i++)
+    add_event (&calendar, g_ptr_array_index (overdue, i), "Overdue: ", FALSE);
+  for (guint i = 0; i < soon->len; i++)
+    add_event (&calendar, g_ptr_array_index (soon, i), "", FALSE);
+  for (guint i = 0; i < self->duties->len; i++)
+    take_back (&calendar, &g_array_index (self->duties, SafeguardCaseDuty, i), working_days);
+
+  return safeguard_icalendar_end (calendar.text, g_hash_table_size (uids) == 0);
+}
+
+gboolean
+safeguard_caseload_print_icalendar (SafeguardCaseload *self,
+                                    guint working_days,
+                                    GDateTime *stamp,
+                                    FILE *stream)
+{
+  g_autofree char *rest = write_calendar (self, working_days, stamp, stream);
+
+  return fputs (rest, stream) != EOF && !ferror (stream);
+}
+
 /**
  * safeguard_caseload_to_icalendar:
  * @self: a caseload
@@ -109,18 +145,5 @@ safeguard_caseload_to_icalendar (SafeguardCaseload *self, guint working_days, GD
   g_return_val_if_fail (SAFEGUARD_IS_CASELOAD (self) && self->rules != NULL, NULL);
   g_return_val_if_fail (stamp != NULL, NULL);
 
-  g_autoptr (GPtrArray) overdue = safeguard_caseload_find_overdue (self);
-  g_autoptr (GPtrArray) soon = safeguard_caseload_find_due_within (self, working_days);
-  g_autoptr (GHashTable) uids = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  Calendar calendar
-      = {self, safeguard_icalendar_begin (), uids, safeguard_moment_from_date_time (stamp).instant};
-
-  for (guint i = 0; i < overdue->len; i++)
-    add_event (&calendar, g_ptr_array_index (overdue, i), "Overdue: ", FALSE);
-  for (guint i = 0; i < soon->len; i++)
-    add_event (&calendar, g_ptr_array_index (soon, i), "", FALSE);
-  for (guint i = 0; i < self->duties->len; i++)
-    take_back (&calendar, &g_array_index (self->duties, SafeguardCaseDuty, i), working_days);
-
-  return safeguard_icalendar_end (calendar.text, g_hash_table_size (uids) == 0);
+  return write_calendar (self, working_days, stamp, NULL);
 }

@@ -21,6 +21,7 @@
 #include "safeguard-file-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-request-private.h"
+#include "safeguard-fund-text-private.h"
 
 void
 safeguard_command_add (SafeguardJson *request, const char *name, const char *value)
@@ -148,10 +149,12 @@ show_progress (guint done, guint all, gpointer data)
 static gsize
 most_bytes (const SafeguardCommand *self)
 {
-  gboolean by_one = g_str_has_prefix (self->verb->name, "fund ")
-                    || (self->verb->takes & SAFEGUARD_TAKES_FACTS) != 0;
+  if (g_str_has_prefix (self->verb->name, "fund "))
+    return SAFEGUARD_FUND_MAX_BYTES + 1;
 
-  return (by_one ? (gsize)G_MAXINT32 : SAFEGUARD_DOCUMENT_MAX_BYTES) + 1;
+  return ((self->verb->takes & SAFEGUARD_TAKES_FACTS) != 0 ? (gsize)G_MAXINT32
+                                                           : SAFEGUARD_DOCUMENT_MAX_BYTES)
+         + 1;
 }
 
 /* An error is an answer too. (transfer full) */
@@ -496,10 +499,8 @@ safeguard_command_print (SafeguardCommand *self, JsonNode *answer, SafeguardCliP
 
   safeguard_page_open (&page, stdout);
   if (self->json)
-    {
-      g_autofree char *text = safeguard_json_node_to_text (answer);
-      g_string_append_printf (page.text, "%s\n", text);
-    }
+    /* Closing the page reports a failed write. */
+    safeguard_json_node_print (answer, stdout);
   else
     {
       JsonObject *danger = safeguard_json_object (object, "danger");

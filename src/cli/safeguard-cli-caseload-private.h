@@ -10,6 +10,9 @@
 char *safeguard_cli_caseload_deadlines_to_csv (SafeguardCaseload *caseload, guint working_days);
 /* The measures of an answer in JSON; (transfer full). */
 char *safeguard_cli_caseload_measures_to_csv (JsonObject *answer);
+/* (transfer full) */
+SafeguardDeadline *safeguard_cli_caseload_get_deadline (const SafeguardCaseload *caseload,
+                                                        const SafeguardCaseDuty *duty);
 /* Those that a measure counts, a row each; (transfer full). */
 char *safeguard_cli_caseload_counted_to_csv (SafeguardCaseload *caseload,
                                              SafeguardMeasureKind kind);

@@ -3,7 +3,6 @@
 
 #include "safeguard-cli-page-private.h"
 #include "safeguard-csv-writer-private.h"
-#include "safeguard-list-private.h"
 #include "safeguard-moment-private.h"
 
 /* A caseload as CSV, for a spreadsheet. */
@@ -15,12 +14,23 @@ say (const char *text)
   return text != NULL ? text : "";
 }
 
-static void
-add_deadlines (GString *sheet, GListModel *deadlines)
+SafeguardDeadline *
+safeguard_cli_caseload_get_deadline (const SafeguardCaseload *caseload,
+                                     const SafeguardCaseDuty *duty)
 {
-  for (guint i = 0; i < g_list_model_get_n_items (deadlines); i++)
+  const char *child = g_ptr_array_index (caseload->rows->ids, duty->child);
+
+  return safeguard_deadline_new (child, safeguard_case_rows_get_holder (caseload->rows, child),
+                                 duty);
+}
+
+static void
+add_deadlines (GString *sheet, const SafeguardCaseload *caseload, const GPtrArray *duties)
+{
+  for (guint i = 0; i < duties->len; i++)
     {
-      SafeguardDeadline *deadline = safeguard_list_peek (deadlines, i);
+      g_autoptr (SafeguardDeadline) deadline
+          = safeguard_cli_caseload_get_deadline (caseload, duties->pdata[i]);
       g_autoptr (GDate) from = safeguard_deadline_get_started_day (deadline);
       g_autoptr (GDate) due = safeguard_deadline_get_due_day (deadline);
       char days[2][16];
@@ -41,13 +51,13 @@ add_deadlines (GString *sheet, GListModel *deadlines)
 char *
 safeguard_cli_caseload_deadlines_to_csv (SafeguardCaseload *caseload, guint working_days)
 {
-  g_autoptr (GListModel) overdue = safeguard_caseload_get_overdue (caseload);
-  g_autoptr (GListModel) soon = safeguard_caseload_get_due_within (caseload, working_days);
+  g_autoptr (GPtrArray) overdue = safeguard_caseload_find_overdue (caseload);
+  g_autoptr (GPtrArray) soon = safeguard_caseload_find_due_within (caseload, working_days);
   GString *sheet
       = g_string_new ("\"child\",\"what\",\"state\",\"from\",\"due\",\"team\",\"worker\"\r\n");
 
-  add_deadlines (sheet, overdue);
-  add_deadlines (sheet, soon);
+  add_deadlines (sheet, caseload, overdue);
+  add_deadlines (sheet, caseload, soon);
 
   return g_string_free (sheet, FALSE);
 }

@@ -17,6 +17,8 @@
 #include "safeguard-ledger-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-request-private.h"
+#include "safeguard-caseload-icalendar-private.h"
+#include "safeguard-cli-long-table-private.h"
 
 /* The files of a council: a summary first, then who is overdue or falls due soon. */
 
@@ -90,9 +92,18 @@ add_measure (GPtrArray *rows,
   g_ptr_array_add (rows, row);
 }
 
-static void
-add_deadline (GPtrArray *rows, SafeguardDeadline *deadline)
+typedef struct
 {
+  const SafeguardCaseload *caseload;
+  const GPtrArray *duties;
+} Deadlines;
+
+static JsonObject *
+make_deadline (guint position, gconstpointer data)
+{
+  const Deadlines *self = data;
+  g_autoptr (SafeguardDeadline) deadline
+      = safeguard_cli_caseload_get_deadline (self->caseload, self->duties->pdata[position]);
   JsonObject *row = json_object_new ();
   g_autoptr (GDate) due = safeguard_deadline_get_due_day (deadline);
   g_autofree char *day = safeguard_day_number_to_text (safeguard_day_number_from_date (due));
@@ -102,7 +113,8 @@ add_deadline (GPtrArray *rows, SafeguardDeadline *deadline)
   json_object_set_string_member (row, "due", day);
   json_object_set_string_member (row, "team", safeguard_deadline_get_team (deadline));
   json_object_set_string_member (row, "worker", safeguard_deadline_get_worker (deadline));
-  g_ptr_array_add (rows, row);
+
+  return row;
 }
 
 static const SafeguardColumn deadline_columns[]
@@ -118,12 +130,8 @@ print_deadlines (SafeguardPage *page,
                  const GPtrArray *duties,
                  guint most)
 {
-  g_autoptr (GPtrArray) rows = g_ptr_array_new_with_free_func ((GDestroyNotify)json_object_unref);
-  g_autoptr (GListModel) deadlines = safeguard_caseload_list_deadlines (caseload, duties, most);
-
-  for (guint i = 0; i < g_list_model_get_n_items (deadlines); i++)
-    add_deadline (rows, safeguard_list_peek (deadlines, i));
-  safeguard_page_table (page, heading, deadline_columns, rows);
+  safeguard_page_long_table (page, stdout, heading, deadline_columns, MIN (duties->len, most),
+                             make_deadline, &(Deadlines){caseload, duties});
 }
 
 /* "England 2023-24", the heading of a column that stays empty if there is none; (transfer full) */
@@ -397,13 +405,6 @@ print_children (SafeguardCaseload *caseload)
   return SAFEGUARD_EXIT_ANSWERED;
 }
 
-/* A text that another program reads; (transfer none). */
-static int
-print_text (const char *text)
-{
-  return fputs (text, stdout) != EOF ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
-}
-
 /* --- to be published */
 
 typedef struct
@@ -461,9 +462,10 @@ static int
 print_calendar (SafeguardCaseload *caseload)
 {
   g_autoptr (GDateTime) now = g_date_time_new_now_utc ();
-  g_autofree char *text = safeguard_caseload_to_icalendar (caseload, SAFEGUARD_CASE_SOON, now);
 
-  return print_text (text);
+  return safeguard_caseload_print_icalendar (caseload, SAFEGUARD_CASE_SOON, now, stdout)
+             ? SAFEGUARD_EXIT_ANSWERED
+             : SAFEGUARD_EXIT_REFUSED;
 }
 
 /* (transfer full) */

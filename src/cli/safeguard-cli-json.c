@@ -6,6 +6,7 @@
 #include "safeguard-cli-json-private.h"
 #include "safeguard-cli-packs-private.h"
 #include "safeguard-json-taker-private.h"
+#include "safeguard-json-large-private.h"
 
 /* --- texts and trees */
 
@@ -242,6 +243,16 @@ safeguard_json_node_to_text (JsonNode *root)
   write_node (root, out);
 
   return safeguard_json_to_text (out);
+}
+
+gboolean
+safeguard_json_node_print (JsonNode *root, FILE *stream)
+{
+  g_autoptr (SafeguardJson) out = safeguard_json_new_stream (stream);
+
+  write_node (root, out);
+
+  return safeguard_json_end_stream (out);
 }
 
 char *

@@ -71,6 +71,8 @@ const char *safeguard_or_dash (const char *text);
 JsonNode *safeguard_json_read_error (const GError *error);
 /* Laid out, or without line breaks; (transfer full) */
 char *safeguard_json_node_to_text (JsonNode *root);
+/* Writes the same text and a line break, a part at a time. Returns FALSE if a write failed. */
+gboolean safeguard_json_node_print (JsonNode *root, FILE *stream);
 char *safeguard_json_node_to_line (JsonNode *root);
 
 /* What an answer holds: NULL or empty where it has null or nothing. */

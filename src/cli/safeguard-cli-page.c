@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "safeguard-cli-long-table-private.h"
 #include "safeguard-shown-private.h"
 
 #define WIDTH 100
@@ -16,6 +17,8 @@
 #define LONG_WORD 30
 /* The rows that the widths of a long table are tried on. */
 #define ROWS_TRIED 60
+/* A long page is written out once it has this many bytes. */
+#define DRAIN_BYTES 65536
 
 /* A shell that exports COLUMNS says how wide its terminal is. */
 static glong
@@ -50,11 +53,21 @@ gboolean
 safeguard_page_close (SafeguardPage *self, FILE *stream)
 {
   gsize written = fwrite (self->text->str, 1, self->text->len, stream);
-  gboolean good = written == self->text->len && fflush (stream) == 0;
+  gboolean good = written == self->text->len && fflush (stream) == 0 && !ferror (stream);
 
   g_string_free (g_steal_pointer (&self->text), TRUE);
 
   return good;
+}
+
+/* The last line break stays, so that a heading still sees that something is above it. */
+void
+safeguard_page_drain (SafeguardPage *self, FILE *stream)
+{
+  if (self->text->len < DRAIN_BYTES)
+    return;
+  fwrite (self->text->str, 1, self->text->len - 1, stream);
+  g_string_erase (self->text, 0, (gssize)self->text->len - 1);
 }
 
 void
@@ -231,20 +244,6 @@ measure_row (GArray *columns, char **cells, gboolean names)
     }
 }
 
-/* The columns as wide as they would like to be; one that holds nothing but its name has no width.
- */
-static GArray *
-measure (GPtrArray *rows)
-{
-  GArray *columns = g_array_new (FALSE, TRUE, sizeof (Column));
-
-  for (guint i = 1; i < rows->len; i++)
-    measure_row (columns, g_ptr_array_index (rows, i), FALSE);
-  measure_row (columns, g_ptr_array_index (rows, 0), TRUE);
-
-  return columns;
-}
-
 static guint
 lines_of_cell (const char *text, glong width)
 {
@@ -376,35 +375,85 @@ cells_of (const SafeguardColumn *columns, JsonObject *row)
   return (char **)g_ptr_array_steal (cells, NULL);
 }
 
+/* (transfer full) */
+static char **
+make_cells (const SafeguardColumn *columns,
+            SafeguardMakeRow make_row,
+            guint position,
+            gconstpointer data)
+{
+  g_autoptr (JsonObject) row = make_row (position, data);
+
+  return cells_of (columns, row);
+}
+
+static void
+append_row (SafeguardPage *self, SafeguardTone tone, char **row, GArray *widths)
+{
+  g_autofree const char **rest = g_memdup2 (row, sizeof (char *) * (g_strv_length (row) + 1));
+
+  while (append_line (self, tone, rest, widths))
+    ;
+}
+
+/* Without a @stream, the page is not drained. */
+void
+safeguard_page_long_table (SafeguardPage *self,
+                           FILE *stream,
+                           const char *heading,
+                           const SafeguardColumn *columns,
+                           guint n_rows,
+                           SafeguardMakeRow make_row,
+                           gconstpointer data)
+{
+  g_autoptr (GPtrArray) first = g_ptr_array_new_with_free_func ((GDestroyNotify)g_strfreev);
+  g_autoptr (GArray) widths = g_array_new (FALSE, TRUE, sizeof (Column));
+
+  if (n_rows == 0)
+    return;
+  if (heading != NULL)
+    safeguard_page_heading (self, heading);
+  g_ptr_array_add (first, cells_of (columns, NULL));
+  for (guint i = 0; i < n_rows; i++)
+    {
+      g_auto (GStrv) cells = make_cells (columns, make_row, i, data);
+
+      measure_row (widths, cells, FALSE);
+      if (first->len < ROWS_TRIED)
+        g_ptr_array_add (first, g_steal_pointer (&cells));
+    }
+  /* A column that has nothing but its name gets no width. */
+  measure_row (widths, first->pdata[0], TRUE);
+  for (guint j = 0; j < widths->len; j++)
+    if (columns[j].whole)
+      g_array_index (widths, Column, j).longest_part = g_array_index (widths, Column, j).width;
+  narrow (first, widths, self->width);
+  for (guint i = 0; i < first->len; i++)
+    append_row (self, i == 0 ? SAFEGUARD_TONE_FAINT : SAFEGUARD_TONE_PLAIN, first->pdata[i],
+                widths);
+  for (guint i = first->len - 1; i < n_rows; i++)
+    {
+      g_auto (GStrv) cells = make_cells (columns, make_row, i, data);
+
+      append_row (self, SAFEGUARD_TONE_PLAIN, cells, widths);
+      if (stream != NULL)
+        safeguard_page_drain (self, stream);
+    }
+}
+
+static JsonObject *
+get_row (guint position, gconstpointer rows)
+{
+  return json_object_ref (g_ptr_array_index ((const GPtrArray *)rows, position));
+}
+
 void
 safeguard_page_table (SafeguardPage *self,
                       const char *heading,
                       const SafeguardColumn *columns,
                       GPtrArray *rows)
 {
-  g_autoptr (GPtrArray) texts = g_ptr_array_new_with_free_func ((GDestroyNotify)g_strfreev);
-
-  if (rows->len == 0)
-    return;
-  if (heading != NULL)
-    safeguard_page_heading (self, heading);
-  g_ptr_array_add (texts, cells_of (columns, NULL));
-  for (guint i = 0; i < rows->len; i++)
-    g_ptr_array_add (texts, cells_of (columns, g_ptr_array_index (rows, i)));
-
-  g_autoptr (GArray) widths = measure (texts);
-  for (guint j = 0; j < widths->len; j++)
-    if (columns[j].whole)
-      g_array_index (widths, Column, j).longest_part = g_array_index (widths, Column, j).width;
-  narrow (texts, widths, self->width);
-  for (guint i = 0; i < texts->len; i++)
-    {
-      char **row = g_ptr_array_index (texts, i);
-      g_autofree const char **rest = g_memdup2 (row, sizeof (char *) * (g_strv_length (row) + 1));
-
-      while (append_line (self, i == 0 ? SAFEGUARD_TONE_FAINT : SAFEGUARD_TONE_PLAIN, rest, widths))
-        ;
-    }
+  safeguard_page_long_table (self, NULL, heading, columns, rows->len, get_row, rows);
 }
 
 void

@@ -8,9 +8,11 @@
 #include "safeguard-cli-output-private.h"
 #include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-save-private.h"
+#include "safeguard-json-large-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-report-labels-private.h"
 #include "safeguard-report-proof-private.h"
+#include "safeguard-request-private.h"
 
 /* The yearly report: what it still lacks, and its page, workbook and tables. */
 
@@ -22,12 +24,23 @@ to_json (const SafeguardReport *report)
 
   safeguard_json_begin_object (builder);
   safeguard_report_write (report, builder);
-  safeguard_json_end_object (builder);
+  safeguard_door_add_version (safeguard_cli_peek_packs (), builder);
 
-  g_autofree char *written = safeguard_json_to_text (builder);
-  g_autofree char *text = safeguard_cli_add_versions (written);
+  g_autofree char *text = safeguard_json_to_text (builder);
 
   return g_strconcat (text, "\n", NULL);
+}
+
+static int
+print_json (const SafeguardReport *report)
+{
+  g_autoptr (SafeguardJson) builder = safeguard_json_new_stream (stdout);
+
+  safeguard_json_begin_object (builder);
+  safeguard_report_write (report, builder);
+  safeguard_door_add_version (safeguard_cli_peek_packs (), builder);
+
+  return safeguard_json_end_stream (builder) ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
 }
 
 static void
@@ -294,10 +307,7 @@ run_report (SafeguardCommand *command)
   if (report == NULL)
     return safeguard_command_refuse (command, error);
 
-  g_autofree char *json = command->json ? to_json (report) : NULL;
-  int status = json == NULL                  ? print_text (command, report)
-               : fputs (json, stdout) != EOF ? SAFEGUARD_EXIT_ANSWERED
-                                             : SAFEGUARD_EXIT_REFUSED;
+  int status = command->json ? print_json (report) : print_text (command, report);
 
   fflush (stdout);
   if (command->guesses != NULL)

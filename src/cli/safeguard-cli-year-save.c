@@ -51,27 +51,44 @@ safeguard_cli_year_check_apart (const char *path, char **inputs, GError **error)
   return TRUE;
 }
 
+typedef struct
+{
+  const SafeguardCommand *command;
+  const SafeguardYearAsked *asked;
+  guint next;
+} Sheets;
+
+/* The tables that are named. If none is, the first table and all others that have rows. */
+static SafeguardListing *
+next_sheet (gpointer data)
+{
+  const SafeguardYearSubject *subjects = safeguard_year_get_subjects ();
+  Sheets *self = data;
+  gboolean all = safeguard_cli_year_count_tables (self->command) == 0;
+
+  while (subjects[self->next].name != NULL)
+    {
+      guint i = self->next++;
+      g_autoptr (SafeguardListing) listing = all || safeguard_cli_year_asks_for (self->command, i)
+                                                 ? subjects[i].list (self->asked)
+                                                 : NULL;
+
+      if (listing != NULL && (!all || i == 0 || safeguard_listing_get_n_rows (listing) > 0))
+        return g_steal_pointer (&listing);
+    }
+
+  return NULL;
+}
+
 static gboolean
 save_workbook (const SafeguardCommand *command, const SafeguardYearAsked *asked, GError **error)
 {
-  const SafeguardYearSubject *subjects = safeguard_year_get_subjects ();
-  g_autoptr (GPtrArray) listings
-      = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_listing_free);
-  gboolean all = safeguard_cli_year_count_tables (command) == 0;
-
   if (!safeguard_cli_year_check_apart (command->output, command->rest, error))
     return FALSE;
-  for (guint i = 0; subjects[i].name != NULL; i++)
-    if (all || safeguard_cli_year_asks_for (command, i))
-      {
-        g_autoptr (SafeguardListing) listing = subjects[i].list (asked);
-
-        if (!all || i == 0 || safeguard_listing_get_n_rows (listing) > 0)
-          g_ptr_array_add (listings, g_steal_pointer (&listing));
-      }
 
   g_autoptr (GError) cause = NULL;
-  g_autoptr (GBytes) book = safeguard_listings_to_workbook (listings, &cause);
+  g_autoptr (GBytes) book
+      = safeguard_listings_make_workbook (next_sheet, &(Sheets){command, asked}, &cause);
 
   return book != NULL
              ? safeguard_cli_save (command, command->output, book, SAFEGUARD_CLI_PRIVATE, error)

@@ -6,6 +6,9 @@
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-output-private.h"
 #include "safeguard-cli-packs-private.h"
+#include "safeguard-json-large-private.h"
+#include "safeguard-cli-long-table-private.h"
+#include "safeguard-request-private.h"
 
 /* The records of a partnership's office: what is late and what is due, and then any table. */
 
@@ -43,8 +46,9 @@ asks_for_faults (const SafeguardCommand *command)
 /* A column of a listing may have an empty text; one of a terminal has a dash there. (transfer full)
  */
 static JsonObject *
-to_row (const SafeguardListing *listing, guint position)
+to_row (guint position, gconstpointer data)
 {
+  const SafeguardListing *listing = data;
   JsonObject *row = json_object_new ();
 
   for (guint i = 0; i < listing->columns->len; i++)
@@ -63,7 +67,6 @@ static void
 print_table (SafeguardPage *page, const SafeguardListing *listing)
 {
   g_autofree SafeguardColumn *columns = g_new0 (SafeguardColumn, listing->columns->len + 1);
-  g_autoptr (GPtrArray) rows = g_ptr_array_new_with_free_func ((GDestroyNotify)json_object_unref);
 
   for (guint i = 0; i < listing->columns->len; i++)
     {
@@ -73,9 +76,8 @@ print_table (SafeguardPage *page, const SafeguardListing *listing)
       columns[i] = (SafeguardColumn){column->heading, column->id, NULL,
                                      column->type == SAFEGUARD_COLUMN_DAY};
     }
-  for (guint i = 0; i < safeguard_listing_get_n_rows (listing); i++)
-    g_ptr_array_add (rows, to_row (listing, i));
-  safeguard_page_table (page, NULL, columns, rows);
+  safeguard_page_long_table (page, stdout, NULL, columns, safeguard_listing_get_n_rows (listing),
+                             to_row, listing);
 }
 
 /* All columns are too many to stand side by side: each row has its lines. */
@@ -84,6 +86,7 @@ print_in_full (SafeguardPage *page, const SafeguardListing *listing)
 {
   for (guint row = 0; row < safeguard_listing_get_n_rows (listing); row++)
     {
+      safeguard_page_drain (page, stdout);
       safeguard_page_break (page);
       for (guint i = 0; i < listing->columns->len; i++)
         {
@@ -201,16 +204,13 @@ print_aside (const SafeguardCommand *command, const SafeguardYearRecords *record
 static int
 print_json (const SafeguardYearAsked *asked)
 {
-  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+  g_autoptr (SafeguardJson) builder = safeguard_json_new_stream (stdout);
 
   safeguard_json_begin_object (builder);
   safeguard_year_write (asked, builder);
-  safeguard_json_end_object (builder);
+  safeguard_door_add_version (safeguard_cli_peek_packs (), builder);
 
-  g_autofree char *year = safeguard_json_to_text (builder);
-  g_autofree char *text = safeguard_cli_add_versions (year);
-
-  return puts (text) != EOF ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
+  return safeguard_json_end_stream (builder) ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
 }
 
 static int

@@ -5,6 +5,7 @@
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-caseload-workbook-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-json-large-private.h"
 
 /* A caseload through the door: the files stand beside the request, as the bytes that they are. */
 
@@ -213,7 +214,7 @@ write_period (SafeguardCaseload *caseload, const Asked *asked, SafeguardJson *bu
 static char *
 write_answer (const GPtrArray *periods, const Asked *asked, GError **error)
 {
-  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+  g_autoptr (SafeguardJson) builder = safeguard_json_new_limited (SAFEGUARD_JSON_MAX_BYTES);
 
   if (asked->is_listed)
     {
@@ -230,7 +231,7 @@ write_answer (const GPtrArray *periods, const Asked *asked, GError **error)
     return NULL;
   safeguard_door_add_version (asked->said.catalogue, builder);
 
-  return safeguard_json_to_text (builder);
+  return safeguard_json_end_limited (builder, error);
 }
 
 char *

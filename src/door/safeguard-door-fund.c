@@ -95,6 +95,9 @@ safeguard_door_fund_export (SafeguardRequest *request, SafeguardJson *builder, G
 
   g_autofree char *text
       = safeguard_fund_export (fund, (SafeguardFundFormat)(format + SAFEGUARD_FUND_FORMAT_HLEDGER));
+
+  /* The copies of a long text need the memory. */
+  g_clear_object (&fund);
   safeguard_door_begin_answer (builder);
   safeguard_json_add_text (builder, "format", formats[format]);
   safeguard_json_add_text (builder, "text", text);

@@ -291,7 +291,7 @@ read_nodes (SafeguardRequest *request, Cases *cases, GError **error)
 
   if (request->beside != NULL || input == NULL)
     {
-      cases->nodes = safeguard_request_read_inputs (request, error);
+      cases->nodes = safeguard_request_read_inputs (request, G_MAXSIZE, &(gsize){0}, error);
       if (cases->nodes == NULL)
         advise_lines (error);
     }

@@ -5,6 +5,7 @@
 
 #include "safeguard-office-beside-private.h"
 #include "safeguard-report-private.h"
+#include "safeguard-json-large-private.h"
 
 /* A partnership's yearly report through the door. */
 
@@ -206,7 +207,7 @@ safeguard_door_answer_report (SafeguardDoor *door,
     return NULL;
 
   g_autoptr (SafeguardReport) report = read_report (files, names, roles, asked, error);
-  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+  g_autoptr (SafeguardJson) builder = safeguard_json_new_limited (SAFEGUARD_JSON_MAX_BYTES);
 
   if (report == NULL)
     return NULL;
@@ -226,5 +227,5 @@ safeguard_door_answer_report (SafeguardDoor *door,
   safeguard_json_end_object (builder);
   safeguard_door_add_version (asked.catalogue, builder);
 
-  return safeguard_json_to_text (builder);
+  return safeguard_json_end_limited (builder, error);
 }

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-door-files-private.h"
 
-#include "safeguard-year-answers-private.h"
+#include "safeguard-year-subjects-private.h"
+#include "safeguard-json-large-private.h"
 
 /* A partnership's year through the door. */
 
@@ -26,22 +27,25 @@ read_asked (Asked *self, const SafeguardNode *root, SafeguardIssueLog *log)
   safeguard_node_as_boolean (safeguard_node_get (root, "new"), log, &self->is_new);
 }
 
+typedef struct
+{
+  const SafeguardYearAsked *asked;
+  const SafeguardYearSubject *next;
+} Sheets;
+
+static SafeguardListing *
+next_sheet (gpointer data)
+{
+  Sheets *self = data;
+
+  return self->next->name != NULL ? self->next++->list (self->asked) : NULL;
+}
+
 static GBytes *
 make_workbook (const SafeguardYearAsked *asked, GError **error)
 {
-  g_autoptr (GPtrArray) listings
-      = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_listing_free);
-
-  for (const char *const *name = safeguard_year_get_table_names (); *name != NULL; name++)
-    {
-      SafeguardListing *listing = safeguard_year_list (asked, *name, error);
-
-      if (listing == NULL)
-        return NULL;
-      g_ptr_array_add (listings, listing);
-    }
-
-  return safeguard_listings_to_workbook (listings, error);
+  return safeguard_listings_make_workbook (next_sheet,
+                                           &(Sheets){asked, safeguard_year_get_subjects ()}, error);
 }
 
 /* That of the year from April in which @day lies. */
@@ -127,7 +131,7 @@ safeguard_door_answer_year (SafeguardDoor *door,
                             GError **error)
 {
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
-  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+  g_autoptr (SafeguardJson) builder = safeguard_json_new_limited (SAFEGUARD_JSON_MAX_BYTES);
   g_autofree const char **names = safeguard_case_files_read_names (files, root, log);
   Asked asked = {.year = {.catalogue = safeguard_door_peek_catalogue (door)}};
 
@@ -145,5 +149,5 @@ safeguard_door_answer_year (SafeguardDoor *door,
   safeguard_json_end_object (builder);
   safeguard_door_add_version (safeguard_door_peek_catalogue (door), builder);
 
-  return safeguard_json_to_text (builder);
+  return safeguard_json_end_limited (builder, error);
 }

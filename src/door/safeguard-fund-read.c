@@ -60,6 +60,9 @@ add_event (SafeguardFundEntries *self,
            const Place *place,
            GError **error)
 {
+  if (!safeguard_fund_text_check_size (self->text, self->events->len + 1, error))
+    return FALSE;
+
   SafeguardEvent *event = safeguard_record_read_event (request, node, error);
 
   if (event == NULL)

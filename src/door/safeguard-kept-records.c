@@ -189,14 +189,38 @@ kept_record_new (SafeguardRequest *request, const SafeguardNode *node, GError **
   return NULL;
 }
 
+/* Records of this size can be answered within 2 GB. Each value in their texts counts as one. */
+#define MAX_SIZE 6500000
+/* A clock and its entry in the answer take as much memory as this many values. */
+#define CLOCK_SIZE 9
+
+static gboolean
+check_size (gsize size, GError **error)
+{
+  if (size <= MAX_SIZE)
+    return TRUE;
+
+  g_autofree char *message = g_strdup_printf (
+      "the records have more than %d values, counting each timescale as %d", MAX_SIZE, CLOCK_SIZE);
+  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+      SAFEGUARD_ERROR_TOO_LARGE, NULL, message, "Give fewer files at a time.");
+
+  safeguard_error_set_issue (error, issue);
+
+  return FALSE;
+}
+
 GPtrArray *
 safeguard_request_judge_records (SafeguardRequest *request, GError **error)
 {
-  g_autoptr (GPtrArray) nodes = safeguard_request_read_inputs (request, error);
+  gsize size;
+  g_autoptr (GPtrArray) nodes = safeguard_request_read_inputs (request, MAX_SIZE, &size, error);
   g_autoptr (GPtrArray) records = g_ptr_array_new_with_free_func ((GDestroyNotify)kept_record_free);
   g_autoptr (GHashTable) ids = g_hash_table_new (g_str_hash, g_str_equal);
 
-  for (guint i = 0; nodes != NULL && i < nodes->len; i++)
+  if (nodes == NULL || !check_size (size, error))
+    return NULL;
+  for (guint i = 0; i < nodes->len; i++)
     {
       const SafeguardNode *node = g_ptr_array_index (nodes, i);
       SafeguardKeptRecord *record = kept_record_new (request, node, error);
@@ -211,7 +235,13 @@ safeguard_request_judge_records (SafeguardRequest *request, GError **error)
           safeguard_request_locate (safeguard_node_get (node, "id"), error);
           return NULL;
         }
+
+      g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (record->ruling);
+
+      size += (gsize)CLOCK_SIZE * g_list_model_get_n_items (clocks);
+      if (!check_size (size, error))
+        return NULL;
     }
 
-  return nodes != NULL ? g_steal_pointer (&records) : NULL;
+  return g_steal_pointer (&records);
 }

@@ -107,8 +107,12 @@ safeguard_request_read_input (SafeguardRequest *request, const char *const *keys
  * (transfer full) */
 SafeguardLines *safeguard_request_read_lines (SafeguardRequest *request);
 /* Reads "inputs", or every text beside the request: each a record, or a list of records. (transfer
- * container): of const SafeguardNode; NULL with an error. */
-GPtrArray *safeguard_request_read_inputs (SafeguardRequest *request, GError **error);
+ * container): of const SafeguardNode; NULL with an error. It stops early once the texts have more
+ * than @max_values values; @n_values gets how many were read. */
+GPtrArray *safeguard_request_read_inputs (SafeguardRequest *request,
+                                          gsize max_values,
+                                          gsize *n_values,
+                                          GError **error);
 /* What the first text beside the request holds, which is then none of the inputs; or what the
  * request has under @key. NULL with an error. */
 const SafeguardNode *

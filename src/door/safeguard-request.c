@@ -225,19 +225,35 @@ safeguard_request_take_first (SafeguardRequest *request, const char *key, GError
   return safeguard_document_get_root (document);
 }
 
+static gsize
+count_values (const SafeguardNode *node)
+{
+  gsize n = 1;
+
+  SAFEGUARD_NODE_FOREACH (child, node)
+    n += count_values (child);
+
+  return n;
+}
+
 GPtrArray *
-safeguard_request_read_inputs (SafeguardRequest *request, GError **error)
+safeguard_request_read_inputs (SafeguardRequest *request,
+                               gsize max_values,
+                               gsize *n_values,
+                               GError **error)
 {
   g_autoptr (GPtrArray) records = g_ptr_array_new ();
   const SafeguardNode *inputs = safeguard_node_get (request->root, "inputs");
 
-  for (guint i = 0; i < request->n_beside; i++)
+  *n_values = 0;
+  for (guint i = 0; i < request->n_beside && *n_values <= max_values; i++)
     {
       SafeguardDocument *document = read_beside (&request->beside[i], FALSE, error);
 
       if (document == NULL)
         return NULL;
       g_ptr_array_add (request->more, document);
+      *n_values += count_values (safeguard_document_get_root (document));
       add_records (safeguard_document_get_root (document), request->log, records);
     }
   if (request->n_beside == 0)

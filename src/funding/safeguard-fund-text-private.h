@@ -41,3 +41,9 @@ const GPtrArray *safeguard_fund_text_get_cut (const SafeguardFundText *self);
 const SafeguardNode *safeguard_fund_find_list (const SafeguardNode *node);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardFundText, safeguard_fund_text_free)
+
+/* A fund of this size can be read within 2 GB. */
+#define SAFEGUARD_FUND_MAX_BYTES (832 * 1024 * 1024)
+/* Returns FALSE with TOO_LARGE if the text and @n_events read from it are above that limit. */
+gboolean
+safeguard_fund_text_check_size (const SafeguardFundText *self, guint n_events, GError **error);

@@ -13,10 +13,8 @@
 #define MAX_WHOLE (1024 * 1024)
 /* Each is told. */
 #define MAX_CUT 10000
-
-/* Some ten million events: more than any partnership has, and as much as one array of bytes holds.
- */
-#define MAX_BYTES G_MAXINT32
+/* In memory, an event takes about twice the sum of this and its text. */
+#define EVENT_BYTES 400
 
 struct _SafeguardFundText
 {
@@ -47,6 +45,30 @@ safeguard_fund_text_without_cut_letter (const char *text, gsize length)
   return length;
 }
 
+static gboolean
+check_size (const char *name, gsize length, guint n_events, GError **error)
+{
+  if ((guint64)length + (guint64)n_events * EVENT_BYTES <= SAFEGUARD_FUND_MAX_BYTES)
+    return TRUE;
+
+  g_autofree char *message = g_strdup_printf (
+      "the fund is larger than %d MiB, counting each event as %d bytes more than its text",
+      SAFEGUARD_FUND_MAX_BYTES >> 20, EVENT_BYTES);
+  g_autoptr (SafeguardIssue) issue
+      = safeguard_issue_new_advised (SAFEGUARD_ERROR_TOO_LARGE, &(SafeguardPlace){.source = name},
+                                     message, "Keep earlier years in a separate file.");
+
+  safeguard_error_set_issue (error, issue);
+
+  return FALSE;
+}
+
+gboolean
+safeguard_fund_text_check_size (const SafeguardFundText *self, guint n_events, GError **error)
+{
+  return check_size (self->name, g_bytes_get_size (self->bytes), n_events, error);
+}
+
 SafeguardFundText *
 safeguard_fund_text_new (const char *name, GBytes *bytes, GError **error)
 {
@@ -56,14 +78,8 @@ safeguard_fund_text_new (const char *name, GBytes *bytes, GError **error)
   SafeguardFundText *self;
 
   text = text != NULL ? text : "";
-  if (length > MAX_BYTES)
-    {
-      const SafeguardPlace place = {name, 0, 0, NULL};
-
-      safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, &place, NULL,
-                           "a fund of more than 2 GiB");
-      return NULL;
-    }
+  if (!check_size (name, length, 0, error))
+    return NULL;
   length = safeguard_fund_text_without_cut_letter (text, length);
   if (!safeguard_encoding_decode (name, &text, &length, &converted, error))
     return NULL;

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include <stdbool.h>
+
 #include "safeguard-json-private.h"
 
 /* A table that we write: made once, and shown as text, JSON, CSV, HTML or a sheet. Whatever a text
@@ -24,11 +26,12 @@ typedef struct
   SafeguardColumnType type;
 } SafeguardListingColumn;
 
-/* Neither: it is empty. A text in a column of numbers stands in place of one: "<5", "*". */
-typedef struct
+/* Neither: it is empty. A text in a column of numbers stands in place of one: "<5", "*". It is
+ * packed because a table can have 25 million cells. */
+typedef struct __attribute__ ((packed))
 {
   const char *text;
-  gboolean has_number;
+  bool has_number;
   double number; /* of a day its SafeguardDayNumber */
 } SafeguardListingCell;
 
@@ -74,5 +77,9 @@ void safeguard_listing_write_columns (const SafeguardListingColumn *columns,
 char *safeguard_listing_to_csv (const SafeguardListing *self);
 /* A <table> with its caption. */
 void safeguard_listing_append_html (const SafeguardListing *self, GString *html);
+/* Returns the next table of a workbook, or NULL after the last. (transfer full) */
+typedef SafeguardListing *(*SafeguardNextListing) (gpointer data);
+/* A sheet for each table, with only one table in memory at a time. (transfer full) */
+GBytes *safeguard_listings_make_workbook (SafeguardNextListing next, gpointer data, GError **error);
 /* A sheet for each SafeguardListing. (transfer full) */
 GBytes *safeguard_listings_to_workbook (const GPtrArray *listings, GError **error);

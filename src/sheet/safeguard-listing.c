@@ -382,3 +382,16 @@ safeguard_listings_to_workbook (const GPtrArray *listings, GError **error)
 
   return safeguard_workbook_writer_finish (writer, error);
 }
+
+GBytes *
+safeguard_listings_make_workbook (SafeguardNextListing next, gpointer data, GError **error)
+{
+  SafeguardWorkbookWriter *writer = safeguard_workbook_writer_new (error);
+
+  if (writer == NULL)
+    return NULL;
+  for (SafeguardListing *listing; (listing = next (data)) != NULL; safeguard_listing_free (listing))
+    write_sheet (listing, writer);
+
+  return safeguard_workbook_writer_finish (writer, error);
+}

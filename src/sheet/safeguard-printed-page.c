@@ -64,5 +64,8 @@ safeguard_printed_page_end (GString *page, const char *footer)
     safeguard_markup_add_element (page, "footer", footer);
   safeguard_seal_append (SAFEGUARD_SEAL_HTML, page);
 
-  return g_string_free (page, FALSE);
+  gsize size = page->len + 1;
+
+  /* Up to half of the buffer is unused, and a page can be very large. */
+  return g_realloc (g_string_free (page, FALSE), size);
 }

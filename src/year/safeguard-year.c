@@ -2,6 +2,7 @@
 #include "safeguard-ledger-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-year-answers-private.h"
+#include "safeguard-json-large-private.h"
 
 /**
  * SafeguardYear:
@@ -232,7 +233,8 @@ ask (SafeguardYear *self, const GDate *on, const char *area, const char *owner, 
  *
  * Answers what `safeguard year --json` answers: what is late and due, the agenda, and every table.
  *
- * Returns: (transfer full): the JSON, or %NULL if there is no such area, owner or group
+ * Returns: (transfer full): the JSON, or %NULL if there is no such area, owner or group, or if the
+ *   answer is too large
  *
  * Since: 1.2
  */
@@ -249,7 +251,7 @@ safeguard_year_answer (SafeguardYear *self,
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
   SafeguardYearAsked asked = ask (self, on, area, owner, group);
-  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+  g_autoptr (SafeguardJson) builder = safeguard_json_new_limited (SAFEGUARD_JSON_MAX_BYTES);
 
   if (!safeguard_year_asked_settle (&asked, error))
     return NULL;
@@ -257,7 +259,7 @@ safeguard_year_answer (SafeguardYear *self,
   safeguard_year_write (&asked, builder);
   safeguard_json_end_object (builder);
 
-  return safeguard_json_to_text (builder);
+  return safeguard_json_end_limited (builder, error);
 }
 
 /**
@@ -272,7 +274,8 @@ safeguard_year_answer (SafeguardYear *self,
  *
  * Writes one table: its `id`, `title`, `columns`, each with `id`, `heading` and `type`, and `rows`.
  *
- * Returns: (transfer full): the JSON, or %NULL if there is no such table, area, owner or group
+ * Returns: (transfer full): the JSON, or %NULL if there is no such table, area, owner or group, or
+ *   if the table is too large
  *
  * Since: 1.2
  */
@@ -291,7 +294,7 @@ safeguard_year_table_to_json (SafeguardYear *self,
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
   SafeguardYearAsked asked = ask (self, on, area, owner, group);
-  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+  g_autoptr (SafeguardJson) builder = safeguard_json_new_limited (SAFEGUARD_JSON_MAX_BYTES);
   g_autoptr (SafeguardListing) listing = safeguard_year_asked_settle (&asked, error)
                                              ? safeguard_year_list (&asked, table, error)
                                              : NULL;
@@ -301,7 +304,7 @@ safeguard_year_table_to_json (SafeguardYear *self,
   safeguard_json_neutralise (builder);
   safeguard_listing_write (listing, builder);
 
-  return safeguard_json_to_text (builder);
+  return safeguard_json_end_limited (builder, error);
 }
 
 /**

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-json-private.h"
+#include "safeguard-issue-private.h"
+#include "safeguard-json-large-private.h"
 
 #include <json-glib/json-glib.h>
 #include <string.h>
@@ -208,6 +209,78 @@ test_any_bytes (void)
     }
 }
 
+/* About 400 KB, with members at the depth of those of a table's rows. */
+static void
+write_long (SafeguardJson *json)
+{
+  safeguard_json_begin_object (json);
+  safeguard_json_begin_list (json, "deep");
+  safeguard_json_begin_array (json);
+  safeguard_json_begin_array (json);
+  for (guint i = 0; i < 4000; i++)
+    {
+      safeguard_json_begin_object (json);
+      safeguard_json_add_text (json, "text", &"a \"quoted\" {\n[ \303\251"[i % 9]);
+      safeguard_json_add_texts (json, "empty", (const char *const[]){NULL});
+      safeguard_json_end_object (json);
+    }
+  for (guint i = 0; i < 3; i++)
+    safeguard_json_end_array (json);
+  safeguard_json_end_object (json);
+}
+
+static char *
+make_long (void)
+{
+  g_autoptr (SafeguardJson) json = safeguard_json_new ();
+
+  write_long (json);
+
+  return safeguard_json_to_text (json);
+}
+
+static void
+test_stream (void)
+{
+  g_autofree char *whole = make_long ();
+  gsize length = strlen (whole);
+  g_autofree char *written = g_malloc (length + 2);
+  FILE *file = tmpfile ();
+  g_autoptr (SafeguardJson) json = safeguard_json_new_stream (file);
+
+  g_assert_nonnull (file);
+  write_long (json);
+  g_assert_cmpint (ftell (file), >, (long)length / 2);
+  g_assert_true (safeguard_json_end_stream (json));
+  rewind (file);
+  g_assert_cmpuint (fread (written, 1, length + 2, file), ==, length + 1);
+  g_assert_cmpmem (written, length, whole, length);
+  fclose (file);
+}
+
+static void
+test_limit (void)
+{
+  g_autofree char *whole = make_long ();
+  g_autoptr (SafeguardJson) fits = safeguard_json_new_limited (strlen (whole) - 1);
+  g_autoptr (SafeguardJson) too_long = safeguard_json_new_limited (50000);
+  g_autoptr (GError) error = NULL;
+
+  write_long (fits);
+  write_long (too_long);
+
+  g_autofree char *shorter = safeguard_json_end_limited (fits, &error);
+
+  g_assert_no_error (error);
+
+  g_autoptr (JsonNode) one = json_from_string (whole, NULL);
+  g_autoptr (JsonNode) other = json_from_string (shorter, NULL);
+
+  g_assert_true (json_node_equal (one, other));
+  g_assert_null (safeguard_json_end_limited (too_long, &error));
+  g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_TOO_LARGE);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -218,6 +291,8 @@ main (int argc, char **argv)
   g_test_add_func ("/json/texts", test_texts);
   g_test_add_func ("/json/one-letter", test_one_letter);
   g_test_add_func ("/json/any-bytes", test_any_bytes);
+  g_test_add_func ("/json/stream", test_stream);
+  g_test_add_func ("/json/limit", test_limit);
 
   return g_test_run ();
 }

@@ -106,6 +106,17 @@ assert.ok(door.caseload([census], {deadlines: true, rows: 0}).deadlines.child.ca
 assert.throws(() => door.caseload([census], {signal: AbortSignal.abort()}), {code: 'unknown-key'});
 const actions = {name: 'Actions.csv', data: Buffer.from('Ref,Action,Owner,Raised,Due\nA1,Plan,Police,01/09/2025,31/10/2025\n')};
 assert.match(door.report([actions], {year: '2025-26', html: true}).html, /<h1>Yearly report 2025-26/);
+// The type of a column, not its name, says whether it has amounts.
+const ledger = {name: 'ledger.csv', data: Buffer.from('Date,Purpose,Paid in,Paid out\n01/05/2025,Grant,"76,741.11",\n')};
+const amounts = Object.values(door.report([ledger], {year: '2025-26'}).tables).flatMap(({columns, rows}) =>
+  columns.filter(({type}) => type === 'pence').flatMap(({id}) => rows.map(row => row[id])));
+assert.ok(amounts.includes(7674111n) && !amounts.some(amount => typeof amount === 'number'));
+const ofCensus = door.caseload([census], {measure: door.caseload([census]).measures[0].id});
+for (const {columns, rows} of [ofCensus.overdue, ofCensus.due_soon, ofCensus.counted, ofCensus.activity]) {
+  const kinds = {text: 'string', day: 'string', count: 'number', number: 'number', boolean: 'boolean'};
+  for (const [name, value] of rows.flatMap(Object.entries).filter(([, cell]) => cell !== null))
+    assert.equal(typeof value, kinds[columns.find(({id}) => id === name).type], name);
+}
 const wrongFiles = [
   ['wrong-type', undefined],
   ['wrong-type', list],
