@@ -26,9 +26,14 @@ to_json (const SafeguardReport *report)
   safeguard_report_write (report, builder);
   safeguard_door_add_version (safeguard_cli_peek_packs (), builder);
 
-  g_autofree char *text = safeguard_json_to_text (builder);
+  char *text = safeguard_json_to_text (builder);
+  gsize length = strlen (text);
 
-  return g_strconcat (text, "\n", NULL);
+  /* The text may be too long to copy. */
+  text = g_realloc (text, length + sizeof "\n");
+  memcpy (text + length, "\n", sizeof "\n");
+
+  return text;
 }
 
 static int

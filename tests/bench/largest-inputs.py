@@ -105,7 +105,8 @@ class Input(NamedTuple):
 
 YEAR = [f'year --on {ON} {output}' for output in (
     '--actions', '--actions --explain', '--json', '--actions --csv', '-o out/year.html', '-o out/year.xlsx')]
-REPORT = [f'report --on {ON} {output}' for output in ('--json', '-o out/report.html', '-o out/report.xlsx')]
+REPORT = [f'report --on {ON} {output}'
+          for output in ('--json', '-o out/report.html', '-o out/report.xlsx', '-o out/tables')]
 BRIEF = [f'year --on {ON} --json -o out/year.html', f'report --on {ON} --json -o out/report.html']
 DIARY = [f'diary --policy stockport --at 2020-03-20 {output}' for output in ('--explain', '--json', '--ics')]
 FUND = '--policy stockport --on 2017-06-01'
@@ -119,8 +120,8 @@ INPUTS: Dict[str, Input] = {
                            BRIEF + [f'year --on {ON} --faults']),
     'attendance': Input(records('attendance', 'Meeting,Group,Date,Agency,Present',
                                 lambda i: f'M{i // 4},Group {i // 4 % 50},{day(i // 4)},{AGENCIES[i % 4]},Yes'), BRIEF),
-    'risks': Input(records('risks', 'Ref,Risk,Group,Likelihood,Impact',
-                           lambda i: f'R{i},{words(i, 30)},Executive,4,5'), BRIEF),
+    'risks': Input(records('risks', 'Ref,Risk,Opened,Likelihood,Impact',
+                           lambda i: f'R{i},{words(i, 30)},{day(i)},4,5'), BRIEF),
     'figures': Input(records('figures', 'Indicator,Agency,2025-26 Q1,2025-26 Q2,2025-26 Q3',
                              lambda i: f'Referrals {i},{AGENCIES[i % 4]},{i},{i + 9},{2 * i}'), BRIEF),
     'incidents': Input(records('incidents', 'Incident,Date of incident,Notified,Rapid review finished',
