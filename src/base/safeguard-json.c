@@ -25,11 +25,11 @@ struct _SafeguardJson
   char *text;     /* NULL once it is taken; ends in no NUL until then */
   char *at, *end; /* of what is written, and of the room for it */
   guint depth;
-  guint inline_depth;              /* from which on there are no blanks or line breaks */
-  char first;                      /* of the text, once its start is no longer in memory */
-  FILE *stream;                    /* or NULL */
-  gsize max_bytes;                 /* 0: there is no limit */
-  gboolean has_failed;             /* a write failed, or the text is too large */
+  guint inline_depth;  /* from which on there are no blanks or line breaks */
+  char first;          /* of the text, once its start is no longer in memory */
+  FILE *stream;        /* or NULL */
+  gsize max_bytes;     /* 0: there is no limit */
+  gboolean has_failed; /* a write failed, or the text is too large */
   gboolean neutralises;
   gboolean named;                  /* the name of the next value is written */
   const SafeguardJsonTaker *taker; /* in place of the text; or NULL */

@@ -117,6 +117,8 @@ safeguard_door_fund_import (SafeguardRequest *request, SafeguardJson *builder, G
 
   if (imported == NULL)
     return FALSE;
+  /* The answer to a large extract needs the memory. */
+  g_clear_pointer (&extract, safeguard_mapped_extract_free);
   write_import (imported, builder);
 
   return TRUE;
