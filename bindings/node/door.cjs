@@ -131,23 +131,6 @@ function readAnswer(text, ofFund = false) {
 }
 
 /**
- * Reads the answer about files. The type of a column says which cells are money, whatever the column is called.
- * @param {string} text
- */
-function readTables(text) {
-  const answer = JSON.parse(text);
-  if (answer.error)
-    throw new SafeguardError(answer.error, answer.danger);
-  for (const {columns, rows} of Object.values(answer.tables ?? {})) {
-    for (const {id} of columns.filter((/** @type {{type: string}} */ column) => column.type === 'pence')) {
-      for (const row of rows)
-        row[id] = typeof row[id] === 'number' ? BigInt(row[id]) : row[id];
-    }
-  }
-  return answer;
-}
-
-/**
  * The text as it is; no other answer than an error begins with this member.
  * @param {string} text
  */
@@ -351,7 +334,7 @@ class Door {
   #answerFiles(verb, files, options) {
     const request = filesRequest(verb, files, options);
     const data = files.length === 1 ? files[0].data : joinFiles(files);
-    return readTables(addon.answer(this.#number, request, [data, sizesOf(files), new Uint8Array(1)]));
+    return readAnswer(addon.answer(this.#number, request, [data, sizesOf(files), new Uint8Array(1)]));
   }
 
   /**
@@ -369,7 +352,7 @@ class Door {
     signal?.addEventListener('abort', stop);
     this.#waiting++;
     try {
-      return readTables(await addon.answerLater(this.#number, request, [joinFiles(files), sizesOf(files), stopped]));
+      return readAnswer(await addon.answerLater(this.#number, request, [joinFiles(files), sizesOf(files), stopped]));
     } finally {
       signal?.removeEventListener('abort', stop);
       this.#waiting--;

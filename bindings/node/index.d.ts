@@ -449,7 +449,7 @@ export interface YearTable {
   id: string;
   title: string;
   columns: Column<'text' | 'day' | 'count' | 'number' | 'percent' | 'pence'>[];
-  /** Amounts in a `pence` column are bigints. A column of any type can contain a string, such as "<5". */
+  /** A member that is named `pence` is a bigint; other amounts are numbers. A column of any type can contain a string, such as "<5". */
   rows: Record<string, string | number | bigint | null>[];
 }
 

@@ -186,7 +186,7 @@ add_table (SafeguardCliFiles *files, const char *folder, const SafeguardListing 
   g_autofree char *text = safeguard_listing_get_n_rows (listing) > 0 ? to_csv (listing) : NULL;
 
   if (text != NULL || is_our_table (path, listing))
-    safeguard_cli_files_add_unsealed (files, name, text, SAFEGUARD_CLI_PUBLIC);
+    safeguard_cli_files_add_unsealed (files, name, g_steal_pointer (&text), SAFEGUARD_CLI_PUBLIC);
 }
 
 static gboolean
@@ -194,7 +194,6 @@ save_tables (const SafeguardCommand *command, const SafeguardReport *report, GEr
 {
   g_autoptr (GPtrArray) listings = safeguard_report_list_public (report);
   g_autoptr (SafeguardCliFiles) files = safeguard_cli_files_new (command, command->output);
-  g_autofree char *json = to_json (report);
   g_autofree char *mark = g_build_filename (command->output, "report.json", NULL);
 
   if (!safeguard_cli_year_check_apart (mark, command->rest, error))
@@ -205,7 +204,7 @@ save_tables (const SafeguardCommand *command, const SafeguardReport *report, GEr
   else if (!command->force && has_content (mark))
     return safeguard_output_fail (mark, "it is not a draft of this year's report",
                                   "Name another folder, or use --force to replace it.", error);
-  safeguard_cli_files_add_unsealed (files, "report.json", json, SAFEGUARD_CLI_PRIVATE);
+  safeguard_cli_files_add_unsealed (files, "report.json", to_json (report), SAFEGUARD_CLI_PRIVATE);
   for (guint i = 0; i < listings->len; i++)
     add_table (files, command->output, listings->pdata[i]);
 

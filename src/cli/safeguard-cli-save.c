@@ -121,21 +121,21 @@ safeguard_cli_files_add (SafeguardCliFiles *self,
 void
 safeguard_cli_files_add_text (SafeguardCliFiles *self,
                               const char *path,
-                              const char *text,
+                              char *text,
                               SafeguardCliAudience audience)
 {
   g_ptr_array_add (self->files,
-                   file_new (g_strdup (path), g_bytes_new (text, strlen (text)), audience));
+                   file_new (g_strdup (path), g_bytes_new_take (text, strlen (text)), audience));
 }
 
 void
 safeguard_cli_files_add_unsealed (SafeguardCliFiles *self,
                                   const char *name,
-                                  const char *text,
+                                  char *text,
                                   SafeguardCliAudience audience)
 {
   File *file = file_new (g_build_filename (self->folder, name, NULL),
-                         text != NULL ? g_bytes_new (text, strlen (text)) : NULL, audience);
+                         text != NULL ? g_bytes_new_take (text, strlen (text)) : NULL, audience);
 
   file->name = g_strdup (name);
   g_ptr_array_add (self->files, file);
@@ -153,7 +153,7 @@ safeguard_cli_files_add_picture (SafeguardCliFiles *self, const char *svg, GErro
   if (strcmp (command->svg, "-") == 0)
     return safeguard_output_fail (command->svg, "a picture takes the name of a file",
                                   "Name a file, or /dev/stdout.", error);
-  safeguard_cli_files_add_text (self, command->svg, svg,
+  safeguard_cli_files_add_text (self, command->svg, g_strdup (svg),
                                 g_strv_contains (public_verbs, command->verb->name)
                                     ? SAFEGUARD_CLI_PUBLIC
                                     : SAFEGUARD_CLI_PRIVATE);

@@ -130,9 +130,8 @@ name_page (const char *group, GHashTable *taken)
 static void
 add_page (SafeguardCliFiles *files, const char *path, const SafeguardYearAsked *asked)
 {
-  g_autofree char *html = safeguard_year_write_page (asked);
-
-  safeguard_cli_files_add_text (files, path, html, SAFEGUARD_CLI_PRIVATE);
+  safeguard_cli_files_add_text (files, path, safeguard_year_write_page (asked),
+                                SAFEGUARD_CLI_PRIVATE);
 }
 
 static gboolean

@@ -44,13 +44,6 @@ function upload(id, accept, take) {
   return input;
 }
 
-/**
- * Amounts arrive as BigInts, which JSON.stringify() rejects.
- * @param {string} _name
- * @param {unknown} value
- */
-const withoutBigInts = (_name, value) => typeof value === 'bigint' ? Number(value) : value;
-
 /** @param {import('../../../../node/index').Report} answer */
 function result({html = '', csv = [], ...own}) {
   return [...own.summary.lines.filter(line => !TOLD_BELOW.test(line)).map(line => paragraph(line)),
@@ -69,7 +62,7 @@ function result({html = '', csv = [], ...own}) {
       element('div', {}, button(table.title, () => saveFile(`${table.id}.csv`, `\uFEFF${table.text}`, 'text/csv'))))),
     subheading('For the office only'),
     paragraph('report.json has every number, small ones and single incidents too. Keep it: next year’s report reads it.'),
-    button('Save report.json', () => saveFile('report.json', `${JSON.stringify(own, withoutBigInts, 2)}\n`, 'application/json'))];
+    button('Save report.json', () => saveFile('report.json', `${JSON.stringify(own, null, 2)}\n`, 'application/json'))];
 }
 
 /** @param {File} one @param {File} other */
