@@ -232,9 +232,10 @@ add_row (const Publication *self, SafeguardMeasureKind kind, guint row, GArray *
     g_array_append_val (rows, measure);
 }
 
-/* "Allocated worker" and "PersonBirthDate" do; "Team name" does not. */
+/* Any column may, unless its heading is known: "Team name" or "PrimaryNeedCode", but not "Team
+ * manager". */
 static gboolean
-identifies_people (const char *heading)
+may_identify_people (const char *heading)
 {
   g_autoptr (GString) words = g_string_new (NULL);
 
@@ -243,9 +244,8 @@ identifies_people (const char *heading)
         words, at > heading && g_ascii_isupper (*at) && g_ascii_islower (at[-1]) ? " %c" : "%c",
         *at);
 
-  return safeguard_office_mentions ("personal-column", words->str)
-         || (safeguard_office_mentions ("name-word", words->str)
-             && !safeguard_office_mentions ("group-column", words->str));
+  return !safeguard_office_mentions ("group-column", words->str)
+         || safeguard_office_mentions ("personal-column", words->str);
 }
 
 /* The groups whose names may be published. The name of a small group may be a family's surname or
@@ -256,7 +256,7 @@ find_public_groups (const SafeguardCaseload *caseload, guint threshold)
 {
   g_autoptr (GHashTable) sizes = g_hash_table_new (g_str_hash, g_str_equal);
   GHashTable *named = g_hash_table_new (g_str_hash, g_str_equal);
-  gboolean is_personal = identifies_people (caseload->rows->by);
+  gboolean is_personal = may_identify_people (caseload->rows->by);
 
   for (guint32 i = 0; i < caseload->rows->ids->len; i++)
     {

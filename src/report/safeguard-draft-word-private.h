@@ -40,6 +40,8 @@ typedef enum
   SAFEGUARD_WORD_PLACEHOLDER = 1 << 7,
   SAFEGUARD_WORD_HEADING = 1 << 8,
   SAFEGUARD_WORD_LIST_ITEM = 1 << 9,
+  SAFEGUARD_WORD_WHITE = 1 << 10,
+  SAFEGUARD_WORD_BLACKED_OUT = 1 << 11,
 } SafeguardWordProperty;
 
 /* A property that is not in @set is inherited. */

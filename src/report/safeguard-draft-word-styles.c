@@ -112,6 +112,10 @@ safeguard_word_format_read (SafeguardWordFormat *self, const char *name, const c
     set_property (self, SAFEGUARD_WORD_SUPERSCRIPT, strcmp (value, "superscript") == 0);
   else if (strcmp (name, "position") == 0)
     set_property (self, SAFEGUARD_WORD_RAISED, is_raised (value));
+  else if (strcmp (name, "color") == 0)
+    set_property (self, SAFEGUARD_WORD_WHITE, g_ascii_strcasecmp (value, "ffffff") == 0);
+  else if (strcmp (name, "highlight") == 0)
+    set_property (self, SAFEGUARD_WORD_BLACKED_OUT, strcmp (value, "black") == 0);
   else if (strcmp (name, "outlineLvl") == 0)
     set_property (self, SAFEGUARD_WORD_HEADING,
                   g_ascii_strtoull (value, NULL, 10) < BODY_OUTLINE_LEVEL);

@@ -11,6 +11,8 @@
 #define HIDDEN (SAFEGUARD_WORD_VANISH | SAFEGUARD_WORD_SPEC_VANISH | SAFEGUARD_WORD_WEB_HIDDEN)
 #define LEFT_OUT                                                                                   \
   (HIDDEN | SAFEGUARD_WORD_STRIKE | SAFEGUARD_WORD_DOUBLE_STRIKE | SAFEGUARD_WORD_PLACEHOLDER)
+/* Never published. A check reads it, because the headings of tables are often white on a colour. */
+#define CONCEALED (SAFEGUARD_WORD_WHITE | SAFEGUARD_WORD_BLACKED_OUT)
 
 typedef enum
 {
@@ -140,7 +142,8 @@ add_text (Word *self, const Element *element, const char *text, gsize length)
   self->has_placeholder |= (properties & SAFEGUARD_WORD_PLACEHOLDER) != 0;
   if (element->row != NULL && (properties & HIDDEN) == 0)
     element->row->is_visible = TRUE;
-  if ((properties & LEFT_OUT) == 0)
+  if ((properties & LEFT_OUT) == 0
+      && (self->drafting->prose == NULL || (properties & CONCEALED) == 0))
     safeguard_word_line_add (element->line, text, length, properties);
 }
 

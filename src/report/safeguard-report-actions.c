@@ -80,6 +80,15 @@ find_gaps (const SafeguardYearAction *action, Flow *flow)
         = TRUE;
 }
 
+static gboolean
+add_gaps (gpointer name, gpointer flow, gpointer more)
+{
+  for (guint i = 0; i < N_COUNTS; i++)
+    ((Flow *)flow)->has_gaps[i] |= ((const Flow *)more)->has_gaps[i];
+
+  return FALSE;
+}
+
 static const char *
 get_priority (const SafeguardYearAction *action)
 {
@@ -103,13 +112,13 @@ static GTree *
 count_flows (const SafeguardReportMaking *self, const char *(*name) (const SafeguardYearAction *))
 {
   GTree *flows = g_tree_new_full (compare_names, NULL, NULL, g_free);
-  const Flow empty = begin_flow (self);
+  Flow everywhere = begin_flow (self);
 
   for (guint i = 0; i < self->records->actions->len; i++)
     {
       const SafeguardYearAction *action
           = &g_array_index (self->records->actions, SafeguardYearAction, i);
-      Flow *flow = g_tree_lookup (flows, name (action)), first = empty;
+      Flow *flow = g_tree_lookup (flows, name (action)), first = {{0}};
 
       if (count_action (self, action, flow != NULL ? flow : &first) && flow == NULL)
         g_tree_insert (flows, (char *)name (action), g_memdup2 (&first, sizeof first));
@@ -120,10 +129,12 @@ count_flows (const SafeguardReportMaking *self, const char *(*name) (const Safeg
           = &g_array_index (self->records->actions, SafeguardYearAction, i);
       Flow *flow = g_tree_lookup (flows, name (action));
 
-      if (flow != NULL && action->raised <= self->last
+      /* An action that has no row may still belong in the total. */
+      if (action->raised <= self->last
           && (action->ended <= SAFEGUARD_SOME_DAY || action->ended >= self->first))
-        find_gaps (action, flow);
+        find_gaps (action, flow != NULL ? flow : &everywhere);
     }
+  g_tree_foreach (flows, add_gaps, &everywhere);
 
   return flows;
 }

@@ -108,12 +108,15 @@ is_boundary (char before, char after)
          || g_ascii_isdigit (before) != g_ascii_isdigit (after);
 }
 
+/* In the same sentence. The full stop in "no. 7" does not end one. */
 static gboolean
 follows_case_word (const char *text, const char *at)
 {
   const char *end = at, *start;
 
-  while (end > text && !g_ascii_isalnum (end[-1]))
+  while (end > text && !g_ascii_isalnum (end[-1])
+         && !(end[-1] == '.' && end - text > 3 && g_ascii_isalpha (end[-4])
+              && g_ascii_isalpha (end[-3])))
     end--;
   for (start = end; start > text && end - start < MAX_CASE_WORD && g_ascii_isalpha (start[-1]);)
     start--;

@@ -7,9 +7,6 @@
 
 #include "safeguard-report-labels-private.h"
 
-/* Of a written section, in characters. */
-#define OPENING_LENGTH 60
-
 typedef struct
 {
   SafeguardReportProof *proof;
@@ -239,23 +236,18 @@ safeguard_report_proof_write (const SafeguardReportProof *self, SafeguardJson *b
   write_texts (self->withheld, "withheld", builder);
 }
 
-/* (transfer full) */
+/* On one line. (transfer full) */
 static char *
-say_opening (const char *text)
+quote (const char *text)
 {
-  g_auto (GStrv) parts = g_strsplit_set (text, " \t\n", -1);
-  GString *said = g_string_new ("“");
-  guint n_words = 0, n_shown = 0;
+  g_auto (GStrv) words = g_strsplit_set (text, " \t\n", -1);
+  GString *said = g_string_new (NULL);
 
-  for (char **word = parts; *word != NULL; word++)
-    if (**word != '\0' && n_words++ == n_shown && g_utf8_strlen (said->str, -1) < OPENING_LENGTH)
-      g_string_append_printf (said, "%s%s", n_shown++ > 0 ? " " : "", *word);
-  if (n_shown < n_words)
-    g_string_append_printf (said, " ...” (%u words)", n_words);
-  else
-    g_string_append (said, "”");
+  for (char **word = words; *word != NULL; word++)
+    if (**word != '\0')
+      g_string_append_printf (said, "%s%s", said->len > 0 ? " " : "“", *word);
 
-  return g_string_free (said, FALSE);
+  return g_string_free (g_string_append (said, "”"), FALSE);
 }
 
 GPtrArray *
@@ -274,7 +266,7 @@ safeguard_report_proof_list_published (const SafeguardReportProof *self, gboolea
       if (!is_page && (is_written || strcmp (one->part, "title") == 0))
         continue;
 
-      g_autofree char *opening = is_written ? say_opening (one->text) : NULL;
+      g_autofree char *quoted = is_written ? quote (one->text) : NULL;
       GString *line = g_hash_table_lookup (by_file, file);
 
       if (line != NULL)
@@ -285,7 +277,7 @@ safeguard_report_proof_list_published (const SafeguardReportProof *self, gboolea
           g_hash_table_insert (by_file, (char *)file, line);
           g_ptr_array_add (order, line);
         }
-      g_string_append (line, is_written ? opening : one->text);
+      g_string_append (line, is_written ? quoted : one->text);
     }
   for (guint i = 0; i < order->len; i++)
     g_ptr_array_add (lines, g_string_free (order->pdata[i], FALSE));

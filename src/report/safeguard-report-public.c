@@ -118,12 +118,24 @@ copy_row (const SafeguardReport *self,
     }
 }
 
-/* Counts and amounts are added up. The percentage of attendance is worked out again from the two
- * counts before it. Other cells stay where the two rows agree. */
+static gboolean
+has_numbers (const SafeguardListing *listing, guint row)
+{
+  for (guint i = 0; i < listing->columns->len; i++)
+    if (safeguard_listing_get_cell (listing, row, i)->has_number)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Counts and amounts are added up. A sum with a gap is empty, unless it has to agree with a total,
+ * which leaves gaps out. The percentage of attendance is worked out again from the two counts
+ * before it. Other cells stay where the two rows agree. */
 static void
-merge_last_row (SafeguardListing *listing, guint into)
+merge_last_row (SafeguardListing *listing, guint into, gboolean has_total)
 {
   guint last = safeguard_listing_get_n_rows (listing) - 1;
+  gboolean allows_gaps = has_total || !has_numbers (listing, into) || !has_numbers (listing, last);
 
   for (guint i = 1; i < listing->columns->len; i++)
     {
@@ -133,8 +145,8 @@ merge_last_row (SafeguardListing *listing, guint into)
       double sum = (kept->has_number ? kept->number : 0) + (cell->has_number ? cell->number : 0);
 
       if (column->type == SAFEGUARD_COLUMN_COUNT || column->type == SAFEGUARD_COLUMN_PENCE)
-        *kept
-            = (SafeguardListingCell){NULL, sum != 0 || (kept->has_number && cell->has_number), sum};
+        *kept = (SafeguardListingCell){
+            NULL, (sum != 0 && allows_gaps) || (kept->has_number && cell->has_number), sum};
       else if (g_str_equal (column->id, "percent"))
         {
           int percent
@@ -193,7 +205,7 @@ copy_merging (const SafeguardReport *self,
 
       copy_row (self, listing, row, copy);
       if (place != 0)
-        merge_last_row (copy, place - 1);
+        merge_last_row (copy, place - 1, table->ends_in_total);
       else
         g_hash_table_insert (places, (char *)label,
                              GUINT_TO_POINTER (safeguard_listing_get_n_rows (copy)));

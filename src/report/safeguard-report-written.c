@@ -222,7 +222,7 @@ check_file (SafeguardReport *report,
 
   /* In a subfolder, police.txt may be what the police wrote about a child. */
   if (strchr (found_in, '/') != NULL)
-    return "it is in a subfolder. " NAME_THE_FILE;
+    return "it is not in the top folder of the records. " NAME_THE_FILE;
   if (year != 0 && year != report->year)
     return say_other_year (report, "its folder is for", year);
   /* The owner of an action may be a person, and the file may be about them. */

@@ -16,6 +16,7 @@ typedef struct
   gsize n_bytes;
   SafeguardOfficeBeside *beside; /* NULL: tables alone are asked for */
   gboolean has_mapping;
+  const char *top; /* the folder whose texts may be published; may be NULL */
 } Gathered;
 
 static gboolean
@@ -152,7 +153,7 @@ safeguard_year_find_mapping (const char *const *paths)
   return first != NULL ? g_steal_pointer (&first) : g_strdup (SAFEGUARD_YEAR_MAPPING);
 }
 
-/* Whether @path makes its folder a top folder: last year's report may be kept anywhere. */
+/* Last year's report may be kept anywhere. */
 static gboolean
 has_neighbours (const char *path)
 {
@@ -167,32 +168,94 @@ is_inside (const char *folder, const char *other)
   return g_file_has_prefix (inner, outer);
 }
 
-/* A folder is not a top folder if it is inside another that is named, or inside that of a named
- * file, as happens with "office/" and a wildcard. The exception is a folder that is named first:
- * "report office extra.csv". (transfer full) */
+static guint
+count_tables (const char *path, guint depth)
+{
+  g_autofree char *small = g_ascii_strdown (path, -1);
+  g_autoptr (GDir) dir = depth <= DEEPEST ? g_dir_open (path, 0, NULL) : NULL;
+  guint n = dir == NULL && !g_str_has_suffix (small, ".txt")
+            && (has_tables (path) || safeguard_office_is_json (path));
+
+  for (const char *name; dir != NULL && (name = g_dir_read_name (dir)) != NULL;)
+    {
+      g_autofree char *inside = g_build_filename (path, name, NULL);
+
+      n += count_tables (inside, depth + 1);
+    }
+
+  return n;
+}
+
+/* A named folder itself, or the folder of a named file; NULL for last year's report. (transfer
+ * full) */
 static char *
-describe_folder (const char *folder, const char *const *paths)
+find_folder (const char *path)
+{
+  g_autofree char *folder = has_neighbours (path) ? g_path_get_dirname (path) : g_strdup (path);
+
+  return g_file_test (folder, G_FILE_TEST_IS_DIR) ? g_canonicalize_filename (folder, NULL) : NULL;
+}
+
+/* A wildcard may name a child's folder beside the records, so only one folder is the top folder. It
+ * is the one that the most tables come from, among those that are not inside another. A folder that
+ * is named first may be inside that of a file, as in "report office extra.csv". (transfer full) */
+static char *
+find_top_folder (const char *const *paths)
+{
+  g_autoptr (GPtrArray) folders = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GHashTable) counts = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) named = g_hash_table_new (g_str_hash, g_str_equal);
+  const char *top = NULL, *first = NULL;
+
+  if (paths[0] != NULL && paths[1] == NULL)
+    return find_folder (paths[0]);
+  for (const char *const *path = paths; *path != NULL; path++)
+    {
+      char *folder = find_folder (*path);
+
+      if (folder == NULL)
+        continue;
+
+      guint n = GPOINTER_TO_UINT (g_hash_table_lookup (counts, folder)) + count_tables (*path, 1);
+
+      g_ptr_array_add (folders, folder);
+      g_hash_table_insert (counts, folder, GUINT_TO_POINTER (n));
+      if (!has_neighbours (*path))
+        g_hash_table_add (named, folder);
+      if (path == paths && !has_neighbours (*path))
+        first = folder;
+    }
+  for (guint i = 0; i < folders->len; i++)
+    {
+      const char *folder = folders->pdata[i];
+      gboolean wins = top == NULL
+                      || GPOINTER_TO_UINT (g_hash_table_lookup (counts, folder))
+                             > GPOINTER_TO_UINT (g_hash_table_lookup (counts, top));
+
+      for (guint j = 0; wins && j < folders->len; j++)
+        wins = !is_inside (folder, folders->pdata[j])
+               || (folder == first && !g_hash_table_contains (named, folders->pdata[j]));
+      if (wins)
+        top = folder;
+    }
+
+  return g_strdup (top);
+}
+
+/* As SafeguardOfficeBeside has it. (transfer full) */
+static char *
+describe_folder (const Gathered *self, const char *folder)
 {
   g_autofree char *whole = g_canonicalize_filename (folder, NULL);
   g_autofree char *name = g_strdelimit (g_path_get_basename (whole), "/", '.');
-  gboolean is_below = FALSE;
 
-  for (const char *const *path = paths; *path != NULL && !is_below; path++)
-    {
-      g_autofree char *its = g_path_get_dirname (*path);
-
-      is_below = g_file_test (*path, G_FILE_TEST_IS_DIR)
-                     ? is_inside (folder, *path)
-                     : folder != paths[0] && has_neighbours (*path) && is_inside (folder, its);
-    }
-
-  return g_strconcat (is_below ? "./" : "", name, NULL);
+  return g_strconcat (g_strcmp0 (whole, self->top) == 0 ? "" : "./", name, NULL);
 }
 
 /* Of the files in the folder of @path, the texts and reports that were not read yet. @seen has the
  * folders, and the names of the files. */
 static void
-add_neighbours (Gathered *self, const char *path, const char *const *paths, GHashTable *seen)
+add_neighbours (Gathered *self, const char *path, GHashTable *seen)
 {
   g_autofree char *folder = g_path_get_dirname (path);
   g_autoptr (GDir) dir = g_hash_table_add (seen, g_strconcat (folder, "/", NULL))
@@ -208,7 +271,7 @@ add_neighbours (Gathered *self, const char *path, const char *const *paths, GHas
       g_ptr_array_add (names, g_strdup (found));
   g_ptr_array_sort (names, compare_names);
 
-  g_autofree char *found_in = names->len > 0 ? describe_folder (folder, paths) : NULL;
+  g_autofree char *found_in = names->len > 0 ? describe_folder (self, folder) : NULL;
 
   for (guint i = 0; i < names->len; i++)
     {
@@ -231,7 +294,7 @@ find_beside (Gathered *self, const char *const *paths)
       g_hash_table_add (seen, g_strdup (self->names->pdata[i]));
   for (const char *const *path = paths; *path != NULL; path++)
     if (has_neighbours (*path))
-      add_neighbours (self, *path, paths, seen);
+      add_neighbours (self, *path, seen);
   for (guint i = 0; i < self->files->len; i++)
     if (safeguard_office_is_json (self->names->pdata[i])
         || safeguard_office_is_beside (self->names->pdata[i], self->files->pdata[i]))
@@ -262,13 +325,14 @@ safeguard_year_records_read_beside (const char *const *paths,
   g_autoptr (GPtrArray) unread = g_ptr_array_new_with_free_func (g_free);
   g_autofree char *mapping = safeguard_year_find_mapping (paths);
   g_autoptr (GPtrArray) folders = g_ptr_array_new_with_free_func (g_free);
-  Gathered gathered = {files, names, folders, unread, .beside = beside};
+  g_autofree char *top = beside != NULL ? find_top_folder (paths) : NULL;
+  Gathered gathered = {files, names, folders, unread, .beside = beside, .top = top};
 
   for (const char *const *path = paths; *path != NULL; path++)
     {
       gboolean is_folder = g_file_test (*path, G_FILE_TEST_IS_DIR);
       g_autofree char *name
-          = is_folder ? describe_folder (*path, paths) : g_path_get_basename (*path);
+          = is_folder ? describe_folder (&gathered, *path) : g_path_get_basename (*path);
 
       if (is_folder)
         add_folder (&gathered, *path, name, 1);

@@ -240,7 +240,7 @@ class WrittenTest(unittest.TestCase):
         sizes = {'Riverside': 30, 'Zyxquill': 3, 'East': 3}
         rows = [(f'{name}-{n}', name, '2023-05-02', 'no') for name, size in sizes.items() for n in range(size)]
         for column, named in (('Team name', {'Riverside', 'East'}), ('Allocated worker', {'East'}),
-                              ('FamilyName', {'East'})):
+                              ('Case holder', {'East'}), ('TeamManager', {'East'})):
             path = self.table(['Child ID', column, 'Date of referral', 'NFA'], *rows)
             answer = json.loads(self.ask(path, '--by', column, '--publish', '--json'))
             self.assertEqual({measure.get('group') for measure in answer['measures']}, {None, *named})

@@ -43,7 +43,8 @@ OFFICE = {
     'Training': ['Ref,Course,Date,Places,Came,~Police,~Schools,Asked after three months,Answered',
                  '~C1,~Safer sleep,22/04/2025,24,20,8,12,20,6', '~C2,~Neglect,22/05/2025,24,10,4,6,10,3'],
 }
-HIDDEN = ['<w:vanish/>', '<w:strike/>', '<w:dstrike/>', '<w:rStyle w:val="Note"/>']
+HIDDEN = ['<w:vanish/>', '<w:strike/>', '<w:dstrike/>', '<w:rStyle w:val="Note"/>', '<w:color w:val="FFFFFF"/>',
+          '<w:highlight w:val="black"/>']
 STYLES = (f'<w:styles xmlns:w="{WORD}"><w:style w:type="character" w:styleId="Note">'
           '<w:rPr><w:vanish/></w:rPr></w:style></w:styles>')
 
@@ -153,7 +154,7 @@ class PrivateTest(unittest.TestCase):
     def test_which_labels_are_recognised(self):
         known = ['Neglect', 'Child sexual exploitation', 'VOICE OF THE CHILD', 'Section 11 audit 2025-26']
         private = ['Child A', 'Baby P', 'Kent', 'Hope', 'Review 2025/03', 'Child 12', 'The', 'Neglect Ⓩⓨⓧ',
-                   'Mother died at home', 'Neglect Зикс']
+                   'Mother died at home', 'Neglect of child aged 3', 'Child One', 'Neglect Зикс']
         self.write('actions.csv', 'Action,Owner,Priority,Raised,Due\n' + ''.join(
             f'Do {i},Police,{label},01/05/2025,01/06/2025\n' for i, label in enumerate(known + private)))
         rows = self.publish()[1]['actions_by_priority']
@@ -172,7 +173,8 @@ class PrivateTest(unittest.TestCase):
         for text, is_kept in (('See 2025/03.', False), ('See 2025 - 03.', False), ('See Review2025/03a.', False),
                               ('Secret 2025/\n03 secret.', False), ('Secret child\n\nK secret.', False),
                               ('Secret and\nsecret 48 213 and\nsecret.', False), ('In case 7, a secret.', False),
-                              ('See 25/4.', False), ('We met 7 times.', True), ('We saw 254 and 148213.', True)):
+                              ('See 25/4.', False), ('We met 7 times.', True), ('A review. 7 themes.', True),
+                              ('See no. 7 now.', False), ('We saw 254 and 148213.', True)):
             self.write('foreword.txt', f'First line.\n{text}\nLast line.')
             page = re.search('<p>First line.<br>\n(.*)<br>\nLast line.', self.page()[1], re.DOTALL)[1]
             self.assertEqual(page, text if is_kept else '[Words on a single review are left out here.]')
@@ -182,8 +184,10 @@ class PrivateTest(unittest.TestCase):
         self.write('cases/police.txt', 'Private.')
         self.write('cases/log.csv', test_verb.FILES['actions.csv'])
         self.write('foreword.txt', 'Public.')
+        shutil.copytree(self.office / 'cases', self.home / 'child')
         for paths in (['office'], ['office', 'office/cases'], ['office/cases/log.csv', 'office/about.csv'],
-                      ['office/about.csv', 'office/actions.csv', 'office/cases']):
+                      ['office/about.csv', 'office/actions.csv', 'office/cases'], ['child', 'office'], ['office', 'child'],
+                      ['office/cases', 'office/about.csv', 'office/actions.csv']):
             self.assertEqual(self.written(*paths), {'foreword': 'Public.'}, paths)
         self.assertEqual(self.written('office', 'office/cases/police.txt'),
                          {'foreword': 'Public.', 'police': 'Private.'})
@@ -195,7 +199,10 @@ class PrivateTest(unittest.TestCase):
         (self.home / 'Report 2024-25' / 'foreword.txt').write_text('Old.')
         self.assertEqual(self.written('Report 2024-25', 'office'), {})
         for text, is_taken in (('Our report for 2024/25 is here.', False), ('Foreword 2026-27\nHello.', False),
-                               ('Hello.\nIn 2026-27 we go on.', True), ('2025-26 beat 2024-25.', True)):
+                               ('Hello.\nIn 2026-27 we go on.', True), ('2025-26 beat 2024-25.', True),
+                               ('Report 2024 - 2025\nIn 2025-26 we go on.', False), ('Up 8% on 2024/25.', True),
+                               ('A report for 1 April 2024 to 31 March 2025.', False), ('During 24/25 we met.', False),
+                               ('April 2025 to March 2026 was busier than in 2024-25.', True)):
             self.write('effect.txt', text)
             self.assertEqual(self.written(), {'effect': text} if is_taken else {}, text)
             self.assertEqual(self.written('office', 'office/effect.txt'), {'effect': text})
@@ -206,6 +213,7 @@ class PrivateTest(unittest.TestCase):
     def test_a_template_is_not_written(self):
         for text, kept in (('[Insert the view here]', None), ('TBC', None), ("The scrutineer's view\n", None),
                            ('Strengths\n<text>\nConcerns\nClick or tap here to enter text.', None),
+                           ('Name:\nWhat went well?', None), ('Please write 300 words.', None),
                            ('Welcome to [insert year].', None), ('It went well.\n[Drafting note]', 'It went well.'),
                            ('It went well [see below].', 'It went well [see below].')):
             self.write('scrutineer.txt', text)

@@ -33,7 +33,9 @@ class UnknownTest(unittest.TestCase):
                 ('Action,Owner,Due,Finished\nAsk,Police,01/06/2025,\n', {'raised'}),
                 ('Action,Owner,Raised,Finished\nAsk,Police,01/05/2025,\n', {'late_at_the_end', 'done_in_time'}),
                 ('Action,Owner,Raised,Due,Status\nAsk,Police,01/05/2025,01/06/2025,Open\n'
-                 'Write,Police,01/05/2025,01/06/2025,Done\n', {'done', 'done_in_time', 'done_with_a_due_day'})):
+                 'Write,Police,01/05/2025,01/06/2025,Done\n', {'done', 'done_in_time', 'done_with_a_due_day'}),
+                ('Action,Source,Raised,Due,Status\nAsk,Audit,01/05/2025,01/06/2025,Open\n'
+                 'Write,Review,01/05/2025,01/06/2025,Done\n', {'done', 'done_in_time', 'done_with_a_due_day'})):
             self.write('actions.csv', text)
             counts = self.answer()[0]['actions_by_source']['all']
             self.assertEqual({name for name, count in counts.items() if count is None}, unknown, text)

@@ -65,25 +65,40 @@ def _has_neighbours(path: pathlib.Path) -> bool:
     return path.suffix.lower() != '.xml' and not _is_earlier_report(path) and os.path.isfile(path)
 
 
-def _describe(folder: pathlib.Path, paths: List[pathlib.Path]) -> str:
-    """Its name, after "./" unless it is a top folder. The rule is the command's."""
+def _count_tables(path: pathlib.Path, depth: int = 1) -> int:
+    if os.path.isdir(path):
+        return sum(_count_tables(one, depth + 1) for one in _listed(path)) if depth <= _DEEPEST else 0
+    return int(path.suffix.lower() in _OWN_ENDINGS and path.suffix.lower() != '.txt')
+
+
+def _top_folder(paths: List[pathlib.Path]) -> Optional[pathlib.Path]:
+    """The one folder whose texts may be published. The rule is the command's."""
+    counts: Dict[pathlib.Path, int] = {}
+    whole = [pathlib.Path(os.path.abspath(path)) for path in paths]
+    for path in whole:
+        if os.path.isdir(path) or _has_neighbours(path):
+            folder = path if os.path.isdir(path) else path.parent
+            counts[folder] = counts.get(folder, 0) + _count_tables(path)
+    outermost = [folder for folder in counts
+                 if not any(other in folder.parents and (folder != whole[0] or other in whole) for other in counts)]
+    return max(outermost, key=counts.__getitem__, default=None)
+
+
+def _describe(folder: pathlib.Path, top: Optional[pathlib.Path]) -> str:
     whole = pathlib.Path(os.path.abspath(folder))
-    outer = [path if os.path.isdir(path) else path.parent for path in paths
-             if os.path.isdir(path) or (folder is not paths[0] and _has_neighbours(path))]
-    is_below = any(pathlib.Path(os.path.abspath(one)) in whole.parents for one in outer)
-    return ('./' if is_below else '') + (name_of(whole.name) or '.')
+    return ('' if whole == top else './') + (name_of(whole.name) or '.')
 
 
 def _gather(given: List[Named]) -> Tuple[List[Found], List[Found]]:
     """The files with those of folders and the mapping; and what else beside them may be a text or an earlier report."""
-    paths = [one for _name, one in given if isinstance(one, pathlib.Path)]
+    top = _top_folder([one for _name, one in given if isinstance(one, pathlib.Path)])
     files: List[Found] = []
     documents: List[Found] = []
     folders: List[pathlib.Path] = []
     around: List[pathlib.Path] = []
     for name, one in given:
         if isinstance(one, pathlib.Path) and os.path.isdir(one):
-            for found in _in_folder(one, _describe(one, paths)):
+            for found in _in_folder(one, _describe(one, top)):
                 (documents if _is_document(found[1]) else files).append(found)
             folders.append(one)
         else:
@@ -94,7 +109,7 @@ def _gather(given: List[Named]) -> Tuple[List[Found], List[Found]]:
     if all(name != _MAPPING for name, _one, _folder in files):
         files += [(_MAPPING, folder / _MAPPING, '') for folder in folders if os.path.isfile(folder / _MAPPING)][:1]
     known = {name for name, _one, found_in in files if '/' not in found_in}
-    beside = [(name_of(path.name), path, _describe(folder, paths))
+    beside = [(name_of(path.name), path, _describe(folder, top))
               for folder in dict.fromkeys(around) for path in _listed(folder)
               if (path.suffix.lower() in ('.txt', *_DOCUMENTS) or _is_earlier_report(path)) and path.is_file()]
     return files, documents + [one for one in beside if one[0] not in known]
