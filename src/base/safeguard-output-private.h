@@ -28,6 +28,8 @@ gboolean safeguard_output_write (const SafeguardOutput *self, GError **error);
 /* Makes the same checks without writing anything. */
 gboolean safeguard_output_check (const SafeguardOutput *self, GError **error);
 
+/* Unlike realpath(), this also follows a link to a file that does not exist yet. (transfer full) */
+char *safeguard_path_follow_links (const char *path);
 /* Whether both paths lead to the same file. The file does not have to exist yet. */
 gboolean safeguard_path_is_same_file (const char *one, const char *other);
 /* Sets FILE_UNWRITABLE and returns FALSE. @remedy may be NULL. */

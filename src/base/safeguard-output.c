@@ -39,9 +39,8 @@ safeguard_output_fail (const char *path, const char *problem, const char *remedy
   return FALSE;
 }
 
-/* Unlike realpath(), this also follows a link to a file that does not exist yet. */
-static char *
-follow_links (const char *path)
+char *
+safeguard_path_follow_links (const char *path)
 {
   char *target = g_strdup (path);
 
@@ -64,7 +63,8 @@ follow_links (const char *path)
 static gboolean
 have_same_name (const char *one, const char *other)
 {
-  g_autofree char *first = follow_links (one), *second = follow_links (other);
+  g_autofree char *first = safeguard_path_follow_links (one),
+                  *second = safeguard_path_follow_links (other);
   g_autofree char *a = g_canonicalize_filename (first, NULL);
   g_autofree char *b = g_canonicalize_filename (second, NULL);
 
@@ -124,13 +124,16 @@ is_input (const SafeguardOutput *self)
   return FALSE;
 }
 
-/* A picture does not replace a page, because the name was probably mistyped. */
+/* A picture does not replace a page, because the name was probably mistyped. Nor does a private
+ * output replace a public one, which may be in a folder that is published. */
 static gboolean
 is_unchanged_output (const SafeguardOutput *self, GBytes *old)
 {
-  SafeguardSeal seal = safeguard_seal_verify (old);
+  SafeguardSeal seal = safeguard_seal_verify (old), own = safeguard_seal_verify (self->content);
 
-  return (seal != SAFEGUARD_SEAL_NONE && seal == safeguard_seal_verify (self->content))
+  return (seal != SAFEGUARD_SEAL_NONE && seal == own)
+         || (seal == SAFEGUARD_SEAL_HTML && own == SAFEGUARD_SEAL_PUBLIC_HTML)
+         || (seal == SAFEGUARD_SEAL_ZIP && own == SAFEGUARD_SEAL_PUBLIC_ZIP)
          || g_bytes_equal (old, self->content)
          || (self->recognise != NULL && self->recognise (old, self->data));
 }
@@ -150,15 +153,18 @@ find_reason_to_keep (const SafeguardOutput *self, const Target *target)
   if (old == NULL)
     return "the file already exists and cannot be read";
 
-  return is_unchanged_output (self, old)
-             ? NULL
+  if (is_unchanged_output (self, old))
+    return NULL;
+
+  return safeguard_seal_verify (old) != SAFEGUARD_SEAL_NONE
+             ? "the file already contains another kind of output, or one for the public"
              : "the file already exists, and may have been edited or saved by another program";
 }
 
 static gboolean
 check_folder (const SafeguardOutput *self, GError **error)
 {
-  g_autofree char *target = follow_links (self->path);
+  g_autofree char *target = safeguard_path_follow_links (self->path);
   g_autofree char *folder = g_path_get_dirname (target);
 
   if (!g_file_test (folder, G_FILE_TEST_IS_DIR))
@@ -217,7 +223,7 @@ safeguard_output_write (const SafeguardOutput *self, GError **error)
   if (target.is_stream)
     return safeguard_output_send (self, find_descriptor (self->path), error);
 
-  g_autofree char *real = follow_links (self->path);
+  g_autofree char *real = safeguard_path_follow_links (self->path);
 
   return safeguard_output_replace (self, real, target.exists ? &target.state : NULL, error);
 }

@@ -13,6 +13,9 @@ typedef enum
   SAFEGUARD_SEAL_SVG,  /* includes the closing tag of the picture */
   SAFEGUARD_SEAL_TEXT, /* a line that starts with "##", like the notes in a new pack */
   SAFEGUARD_SEAL_ZIP,  /* the comment of the archive */
+  /* Of outputs for the public, which a private output must not replace by mistake. */
+  SAFEGUARD_SEAL_PUBLIC_HTML,
+  SAFEGUARD_SEAL_PUBLIC_ZIP,
 } SafeguardSeal;
 
 /* The length of a seal, in bytes. */

@@ -14,6 +14,8 @@ static const struct
     [SAFEGUARD_SEAL_SVG] = {"<!-- ", " -->\n</svg>\n"},
     [SAFEGUARD_SEAL_TEXT] = {"## libsafeguard digest (you can delete this line): ", "\n"},
     [SAFEGUARD_SEAL_ZIP] = {"libsafeguard digest: ", ""},
+    [SAFEGUARD_SEAL_PUBLIC_HTML] = {"<!-- public:", " -->\n</body>\n</html>\n"},
+    [SAFEGUARD_SEAL_PUBLIC_ZIP] = {"libsafeguard public digest: ", ""},
 };
 
 gsize

@@ -508,6 +508,8 @@ safeguard_case_periods_to_workbook (const GPtrArray *periods,
   else
     write_published (&writer, threshold);
   write_notes (&writer, threshold);
+  if (threshold > 1)
+    safeguard_workbook_mark_public (writer.book);
 
   return safeguard_workbook_writer_finish (writer.book, error);
 }

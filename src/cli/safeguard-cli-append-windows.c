@@ -80,7 +80,7 @@ safeguard_held_file_new (const char *path, GError **error)
     }
   if (g_file_query_file_type (self->file, G_FILE_QUERY_INFO_NONE, NULL) == G_FILE_TYPE_DIRECTORY)
     {
-      safeguard_output_fail (path, "it is no file", NULL, error);
+      safeguard_output_fail (path, "it is not a file", NULL, error);
       return NULL;
     }
 

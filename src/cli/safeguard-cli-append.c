@@ -68,7 +68,7 @@ safeguard_held_file_new (const char *path, GError **error)
       self->real = realpath (path, NULL);
       if (fstat (self->file, &self->before) == 0 && !S_ISREG (self->before.st_mode))
         {
-          safeguard_output_fail (path, "it is no file", NULL, error);
+          safeguard_output_fail (path, "it is not a file", NULL, error);
           return NULL;
         }
       if (is_in_place (self))

@@ -15,14 +15,16 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   g_string_append (page->text, safeguard_json_text (answer, "text"));
 }
 
-/* Says on @stream why not. A pack that someone typed in answer to questions is their own work, so
- * only the pack for --output gets a seal. */
+/* Prints any error on @stream. A pack that someone typed in answer to questions is their own work,
+ * so only the pack for --output gets a seal. */
 static gboolean
 save (const SafeguardCommand *command, const char *path, const char *text, FILE *stream)
 {
   g_autoptr (GError) error = NULL;
   g_autoptr (GString) pack = g_string_new (text);
 
+  if (strcmp (path, "-") == 0)
+    path = "/dev/stdout";
   if (command->output != NULL)
     safeguard_seal_append (SAFEGUARD_SEAL_TEXT, pack);
   if (safeguard_cli_save_text (command, path, pack->str, SAFEGUARD_CLI_PUBLIC, &error))
@@ -54,10 +56,10 @@ save_as_asked (const SafeguardCommand *command, const char *pack, gboolean *back
   for (guint n = 2; g_file_test (usual, G_FILE_TEST_EXISTS); n++)
     {
       if (n == 2)
-        safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "",
-                           "%s is there already. Keep one of the two: "
-                           "they have the same id.",
-                           usual);
+        safeguard_cli_say (
+            SAFEGUARD_TONE_PLAIN, "",
+            "%s is there already. Keep only one of the two files, because they have the same id.",
+            usual);
       g_free (usual);
       usual = g_strdup_printf ("%s-%u.yaml", id, n);
     }

@@ -7,6 +7,7 @@
 
 #include "safeguard-error-private.h"
 #include "safeguard-file-private.h"
+#include "safeguard-issue-private.h"
 #include "safeguard-seal-private.h"
 
 /* Lists the digests of the CSV and JSON files in a folder, in the format of sha256sum. */
@@ -145,16 +146,17 @@ safeguard_cli_files_add_unsealed (SafeguardCliFiles *self,
 gboolean
 safeguard_cli_files_add_picture (SafeguardCliFiles *self, const char *svg, GError **error)
 {
-  /* These pictures show no case. */
+  /* These pictures show no case, unless --by puts the text of a column into them. */
   static const char *const public_verbs[]
       = {"attendance", "caseload", "duties", "fund statement", NULL};
   const SafeguardCommand *command = self->command;
 
   if (strcmp (command->svg, "-") == 0)
-    return safeguard_output_fail (command->svg, "a picture takes the name of a file",
+    return safeguard_output_fail (command->svg, "--svg needs the name of a file",
                                   "Name a file, or /dev/stdout.", error);
   safeguard_cli_files_add_text (self, command->svg, g_strdup (svg),
                                 g_strv_contains (public_verbs, command->verb->name)
+                                        && command->by == NULL
                                     ? SAFEGUARD_CLI_PUBLIC
                                     : SAFEGUARD_CLI_PRIVATE);
 
@@ -242,16 +244,18 @@ apply (const SafeguardCliFiles *self, const File *file, Step step, GError **erro
 {
   g_autofree gpointer *paths = g_hash_table_get_keys_as_array (inputs, NULL);
   g_autoptr (GBytes) nothing = g_bytes_new_static ("", 0);
-  const SafeguardOutput output
-      = {.path = file->path,
-         .content = file->content != NULL ? file->content : nothing,
-         .inputs = (const char *const *)paths,
-         .is_private = file->audience == SAFEGUARD_CLI_PRIVATE,
-         .force = self->command->force,
-         .remedy = self->folder != NULL ? "Name another folder, or use --force to replace the file."
-                                        : "Name another file, or use --force to replace it.",
-         .recognise = file->name != NULL ? is_listed : NULL,
-         .data = file};
+  const SafeguardOutput output = {
+      .path = file->path,
+      .content = file->content != NULL ? file->content : nothing,
+      .inputs = (const char *const *)paths,
+      .is_private = file->audience == SAFEGUARD_CLI_PRIVATE,
+      .force = self->command->force,
+      .remedy = file->content == NULL
+                    ? "Its table is now empty. Move the file, or use --force to delete it."
+                : self->folder != NULL ? "Name another folder, or use --force to replace the file."
+                                       : "Name another file, or use --force to replace it.",
+      .recognise = file->name != NULL ? is_listed : NULL,
+      .data = file};
 
   return step (&output, error);
 }
@@ -338,9 +342,18 @@ safeguard_cli_explain_no_workbook (const char *path, const GError *cause, GError
 {
   SafeguardIssue *issue = safeguard_error_peek_issue (cause);
 
-  return safeguard_output_fail (path, safeguard_issue_get_message (issue),
-                                cause->code == SAFEGUARD_ERROR_TOO_LARGE
-                                    ? "Use CSV output, which does not have this limit."
-                                    : safeguard_issue_get_remedy (issue),
-                                error);
+  if (cause->code != SAFEGUARD_ERROR_TOO_LARGE)
+    return safeguard_output_fail (path, safeguard_issue_get_message (issue),
+                                  safeguard_issue_get_remedy (issue), error);
+
+  g_autofree char *name = g_filename_display_name (path);
+  g_autofree char *message
+      = g_strconcat ("nothing was written: ", safeguard_issue_get_message (issue), NULL);
+  g_autoptr (SafeguardIssue) placed
+      = safeguard_issue_new_advised (SAFEGUARD_ERROR_TOO_LARGE, &(SafeguardPlace){.source = name},
+                                     message, "Use CSV output, which does not have this limit.");
+
+  safeguard_error_set_issue (error, placed);
+
+  return FALSE;
 }

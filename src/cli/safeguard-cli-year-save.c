@@ -37,13 +37,14 @@ is_within (const char *path, const char *folder)
 gboolean
 safeguard_cli_year_check_apart (const char *path, char **inputs, GError **error)
 {
+  g_autofree char *target = safeguard_path_follow_links (path);
 
   for (; *inputs != NULL; inputs++)
     {
       if (safeguard_path_is_same_file (path, *inputs))
         return safeguard_output_fail (path, "this file is also an input", "Name another file.",
                                       error);
-      if (is_within (path, *inputs))
+      if (is_within (path, *inputs) || is_within (target, *inputs))
         return safeguard_output_fail (path, "in this folder it would be read as records next time",
                                       "Name a place outside the folder of the records.", error);
     }

@@ -214,8 +214,11 @@ safeguard_plain_caseload (int64_t number,
 static gboolean
 is_older_workbook (GBytes *old, gconstpointer content)
 {
-  return safeguard_seal_verify ((GBytes *)content) == SAFEGUARD_SEAL_ZIP
-         && safeguard_workbook_is_from_1_2 (old);
+  SafeguardSeal own = safeguard_seal_verify ((GBytes *)content);
+
+  return (own == SAFEGUARD_SEAL_ZIP || own == SAFEGUARD_SEAL_PUBLIC_ZIP)
+         && (safeguard_seal_verify (old) == SAFEGUARD_SEAL_PUBLIC_ZIP
+             || safeguard_workbook_is_from_1_2 (old));
 }
 
 int32_t

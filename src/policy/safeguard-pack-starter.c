@@ -183,9 +183,8 @@ check_name (const char *name, GError **error)
 {
   if (!g_utf8_validate (name, -1, NULL))
     return refuse (error, SAFEGUARD_ERROR_NOT_UTF8, "the name is not valid UTF-8");
-  for (const char *c = name; *c != '\0'; c++)
-    if (g_ascii_iscntrl (*c))
-      return refuse (error, SAFEGUARD_ERROR_WRONG_VALUE, "the name is to be one line");
+  if (strpbrk (name, "\r\n") != NULL)
+    return refuse (error, SAFEGUARD_ERROR_WRONG_VALUE, "the name must be on one line");
 
   g_autofree char *shown = safeguard_shown_text (name);
 

@@ -173,8 +173,32 @@ has_entries (const SafeguardReportMaking *self, SafeguardYearEntryKind kind)
   return FALSE;
 }
 
+/* A row with an amount such as "tbc" is left out with a fault, and may be of any kind. */
+static gboolean
+has_unread_entries (const SafeguardYearRecords *records)
+{
+  for (guint i = 0; i < records->sources->len; i++)
+    {
+      const SafeguardYearSource *source = &g_array_index (records->sources, SafeguardYearSource, i);
+
+      for (guint j = 0; g_str_equal (source->kind, "fund") && j < records->remarks->len; j++)
+        {
+          const SafeguardYearRemark *one
+              = &g_array_index (records->remarks, SafeguardYearRemark, j);
+
+          if (one->kind == SAFEGUARD_YEAR_REMARK_FAULT && one->at.row > source->at.row
+              && g_strcmp0 (one->at.file, source->at.file) == 0
+              && g_strcmp0 (one->at.sheet, source->at.sheet) == 0)
+            return TRUE;
+        }
+    }
+
+  return FALSE;
+}
+
+/* @shows_zero: the records show that a partner without a payment has paid nothing. */
 static void
-list_contributions (SafeguardReport *report, const SafeguardYearFund *fund, gboolean has_payments)
+list_contributions (SafeguardReport *report, const SafeguardYearFund *fund, gboolean shows_zero)
 {
   static const SafeguardListingColumn columns[]
       = {{"agency", "Partner"},
@@ -194,7 +218,7 @@ list_contributions (SafeguardReport *report, const SafeguardYearFund *fund, gboo
       safeguard_listing_put_text (listing, sum->name);
       safeguard_listing_put_number (listing, agency->has_last_year, (double)agency->last_year);
       safeguard_listing_put_number (listing, agency->has_agreed, (double)agency->agreed);
-      safeguard_listing_put_number (listing, has_payments, (double)sum->pence);
+      safeguard_listing_put_number (listing, shows_zero || sum->pence != 0, (double)sum->pence);
     }
   safeguard_report_add_total (report);
 }
@@ -242,13 +266,14 @@ safeguard_report_add_money (const SafeguardReportMaking *self)
       = {{"item", "Item"}, SAFEGUARD_REPORT_PENCE ("amount", "Amount"), {NULL}};
   g_autoptr (SafeguardYearFund) fund
       = safeguard_year_fund_new (self->records, self->report->year, self->last);
+  gboolean is_complete = !has_unread_entries (self->records);
   gboolean has_balance = has_entries (self, SAFEGUARD_ENTRY_BROUGHT_FORWARD);
   gboolean has_payments = has_entries (self, SAFEGUARD_ENTRY_CONTRIBUTION);
   gboolean has_income = has_payments || has_entries (self, SAFEGUARD_ENTRY_OTHER_INCOME);
   gboolean has_spending = has_entries (self, SAFEGUARD_ENTRY_SPENDING);
 
   safeguard_report_begin_section (self->report, "money", "Money by partner");
-  list_contributions (self->report, fund, has_payments);
+  list_contributions (self->report, fund, has_payments && is_complete);
 
   SafeguardListing *listing = safeguard_report_begin_table (
       self->report, "spending", "Spending by purpose", purposes, SAFEGUARD_REPORT_PUBLIC);
@@ -267,7 +292,8 @@ safeguard_report_add_money (const SafeguardReportMaking *self)
     }
   put_amount (listing, "Brought forward", has_balance, fund->brought_forward);
   put_amount (listing, "Contributions paid", has_payments, fund->contributed);
-  put_amount (listing, "Other income", has_income, fund->other_income);
+  put_amount (listing, "Other income", has_income && (is_complete || fund->other_income != 0),
+              fund->other_income);
   put_amount (listing, "Spending", has_spending, fund->spent);
   put_amount (listing, "Carried forward", has_balance && has_income && has_spending, fund->balance);
 }

@@ -396,5 +396,5 @@ safeguard_report_write_page (const SafeguardReport *self)
       add_section (page, &g_array_index (sections, SafeguardReportSection, i), listings, &next,
                    self->incident_names);
 
-  return safeguard_printed_page_end (page, NULL);
+  return safeguard_printed_page_end (page, TRUE, NULL);
 }

@@ -103,17 +103,20 @@ static void
 add_decided (Reader *self, const char *part, SafeguardLabel label, const char *text)
 {
   gboolean is_published = label.text != NULL;
+  const char *file = is_published && label.text != text ? SAFEGUARD_YEAR_MAPPING
+                     : text != NULL                     ? g_hash_table_lookup (self->files, text)
+                                                        : NULL;
 
   if (label.status == SAFEGUARD_LABEL_IS_OWN || label.status == SAFEGUARD_LABEL_IS_DECLINED
       || label.status == SAFEGUARD_LABEL_IS_INCIDENT
-      || !g_hash_table_add (self->seen, g_strconcat (is_published ? "+" : "-", text, NULL)))
+      || !g_hash_table_add (self->seen, g_strconcat (is_published && file != NULL ? file : "", "\n",
+                                                     is_published ? "+" : "-", text, NULL)))
     return;
 
   SafeguardReportText entry = {
       .text = is_published ? label.text : text,
       .part = part,
-      .file = is_published && label.text != text ? SAFEGUARD_YEAR_MAPPING
-                                                 : g_hash_table_lookup (self->files, text),
+      .file = file,
       .basis = !is_published                                 ? NULL
                : label.status == SAFEGUARD_LABEL_IS_APPROVED ? "approved"
                                                              : "recognised",

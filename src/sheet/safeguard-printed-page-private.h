@@ -10,4 +10,4 @@ GString *safeguard_printed_page_begin (const char *title);
 /* A table that is wider than the screen scrolls by itself. */
 void safeguard_printed_page_add_listing (GString *page, const SafeguardListing *listing);
 /* Frees @page; @footer may be NULL. (transfer full) */
-char *safeguard_printed_page_end (GString *page, const char *footer);
+char *safeguard_printed_page_end (GString *page, gboolean is_public, const char *footer);

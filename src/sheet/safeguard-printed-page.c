@@ -57,12 +57,12 @@ safeguard_printed_page_add_listing (GString *page, const SafeguardListing *listi
 }
 
 char *
-safeguard_printed_page_end (GString *page, const char *footer)
+safeguard_printed_page_end (GString *page, gboolean is_public, const char *footer)
 {
   g_string_append (page, "</main>\n");
   if (footer != NULL)
     safeguard_markup_add_element (page, "footer", footer);
-  safeguard_seal_append (SAFEGUARD_SEAL_HTML, page);
+  safeguard_seal_append (is_public ? SAFEGUARD_SEAL_PUBLIC_HTML : SAFEGUARD_SEAL_HTML, page);
 
   gsize size = page->len + 1;
 

@@ -15,6 +15,11 @@ safeguard_workbook_writer_new (GError **error)
   return NULL;
 }
 
+void
+safeguard_workbook_mark_public (SafeguardWorkbookWriter *self)
+{
+}
+
 GBytes *
 safeguard_workbook_writer_finish (SafeguardWorkbookWriter *self, GError **error)
 {

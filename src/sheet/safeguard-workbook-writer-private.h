@@ -26,6 +26,8 @@ typedef enum
 
 /* NULL with FILE_UNWRITABLE, also where the library is built without libxlsxwriter. */
 SafeguardWorkbookWriter *safeguard_workbook_writer_new (GError **error);
+/* Records in its seal that it is for the public. */
+void safeguard_workbook_mark_public (SafeguardWorkbookWriter *self);
 /* Frees @self, and returns the workbook, verified and sealed. NULL with TOO_LARGE or
  * FILE_UNWRITABLE. (transfer full) */
 GBytes *safeguard_workbook_writer_finish (SafeguardWorkbookWriter *self, GError **error);

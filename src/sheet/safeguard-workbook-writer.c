@@ -26,6 +26,7 @@
 
 struct _SafeguardWorkbookWriter
 {
+  gboolean is_public;
   int file; /* for the packed workbook, or -1 */
   char *path;
   gboolean has_name; /* the system has no paths for descriptors */
@@ -384,12 +385,12 @@ safeguard_workbook_writer_new (GError **error)
 
 /* A zip file ends with the length of its comment, in two bytes, and then the comment. */
 static GBytes *
-seal (const char *data, gsize length)
+seal (SafeguardSeal kind, const char *data, gsize length)
 {
   GString *book = g_string_new_len (data, (gssize)length);
 
-  book->str[length - 2] = (char)safeguard_seal_get_length (SAFEGUARD_SEAL_ZIP);
-  safeguard_seal_append (SAFEGUARD_SEAL_ZIP, book);
+  book->str[length - 2] = (char)safeguard_seal_get_length (kind);
+  safeguard_seal_append (kind, book);
 
   return g_string_free_to_bytes (book);
 }
@@ -412,10 +413,16 @@ take_verified (SafeguardWorkbookWriter *self, GError **error)
   g_autoptr (GBytes) book = g_bytes_new_static (data, length);
 
   if (safeguard_workbook_is_complete (book, self->n_values))
-    return seal (data, length);
+    return seal (self->is_public ? SAFEGUARD_SEAL_PUBLIC_ZIP : SAFEGUARD_SEAL_ZIP, data, length);
   refuse ("part of it was lost, probably because the disk is full", error);
 
   return NULL;
+}
+
+void
+safeguard_workbook_mark_public (SafeguardWorkbookWriter *self)
+{
+  self->is_public = TRUE;
 }
 
 GBytes *

@@ -47,6 +47,6 @@ safeguard_year_write_page (const SafeguardYearAsked *asked)
     }
 
   return safeguard_printed_page_end (
-      page,
+      page, FALSE,
       "Worked out from the partnership's own records, as things stood at the end of the day.");
 }

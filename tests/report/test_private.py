@@ -6,6 +6,7 @@ import json
 import random
 import re
 import shutil
+import subprocess
 import unittest
 import zipfile
 
@@ -150,6 +151,15 @@ class PrivateTest(unittest.TestCase):
         self.write('safeguard-year.txt', 'publish Zyx = perhaps\n')
         self.assertNotIn('Zyx', self.publish()[0])
         self.assertIn('line 1 is left out', self.call('office', '--faults', verb='year').stdout)
+
+    def test_a_private_output_does_not_replace_a_public_one(self):
+        census = test_verb.EXAMPLES / 'files' / 'census.xml'
+        for name, public, private in (('p.html', ['report', 'office'], ['year', 'office']),
+                                      ('p.xlsx', ['caseload', census, '--publish'], ['caseload', census])):
+            statuses = [subprocess.run([test_verb.COMMAND, *words, '--output', name], cwd=self.home, check=False,
+                                       stdin=subprocess.DEVNULL, capture_output=True).returncode
+                        for words in (private, public, public, private, [*private, '--force'])]
+            self.assertEqual(statuses, [0, 0, 0, 1, 0], name)
 
     def test_which_labels_are_recognised(self):
         known = ['Neglect', 'Child sexual exploitation', 'VOICE OF THE CHILD', 'Section 11 audit 2025-26']

@@ -3,7 +3,7 @@
 web_functions = ['safeguard_plain_answer', 'safeguard_plain_answer_files', 'safeguard_plain_caseload',
                  'safeguard_plain_close', 'safeguard_plain_free',
                  'safeguard_plain_last_error', 'safeguard_plain_open', 'safeguard_plain_open_pinned',
-                 'safeguard_plain_version', 'safeguard_plain_write_file', 'malloc', 'free']
+                 'safeguard_plain_version', 'malloc', 'free']
 # What starts GLib runs first if it is linked first: the packs register themselves with it.
 glib_start = custom_target('glib-start',
   output: 'glib-init.c.o',

@@ -37,6 +37,8 @@ def _read(file: Any, number: int) -> Tuple[str, bytes]:
 def _paths(files: Iterable[Any]) -> List[bytes]:
     """The paths of those files that have one. They stay correct if the working directory changes."""
     names = (file if isinstance(file, (str, os.PathLike)) else getattr(file, 'name', None) for file in files)
+    # A file that was opened by its descriptor has that as its name.
+    names = (f'/dev/fd/{name}' if isinstance(name, int) else name for name in names)
     return [os.fsencode(os.path.realpath(name)) for name in names
             if isinstance(name, (str, bytes, os.PathLike)) and os.path.exists(name)]
 
