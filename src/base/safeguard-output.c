@@ -124,18 +124,35 @@ is_input (const SafeguardOutput *self)
   return FALSE;
 }
 
-/* A picture does not replace a page, because the name was probably mistyped. Nor does a private
- * output replace a public one, which may be in a folder that is published. */
+/* A page or a workbook has the same format whoever it is for. */
+static SafeguardSeal
+get_format (SafeguardSeal seal)
+{
+  return seal == SAFEGUARD_SEAL_PUBLIC_HTML  ? SAFEGUARD_SEAL_HTML
+         : seal == SAFEGUARD_SEAL_PUBLIC_ZIP ? SAFEGUARD_SEAL_ZIP
+                                             : seal;
+}
+
+/* A picture does not replace a page, because the name was probably mistyped. */
 static gboolean
 is_unchanged_output (const SafeguardOutput *self, GBytes *old)
 {
-  SafeguardSeal seal = safeguard_seal_verify (old), own = safeguard_seal_verify (self->content);
+  SafeguardSeal format = get_format (safeguard_seal_verify (old));
 
-  return (seal != SAFEGUARD_SEAL_NONE && seal == own)
-         || (seal == SAFEGUARD_SEAL_HTML && own == SAFEGUARD_SEAL_PUBLIC_HTML)
-         || (seal == SAFEGUARD_SEAL_ZIP && own == SAFEGUARD_SEAL_PUBLIC_ZIP)
+  return (format != SAFEGUARD_SEAL_NONE
+          && format == get_format (safeguard_seal_verify (self->content)))
          || g_bytes_equal (old, self->content)
          || (self->recognise != NULL && self->recognise (old, self->data));
+}
+
+static gboolean
+is_public_output (const char *path)
+{
+  g_autoptr (GMappedFile) file = g_mapped_file_new (path, FALSE, NULL);
+  g_autoptr (GBytes) old = file != NULL ? g_mapped_file_get_bytes (file) : NULL;
+  SafeguardSeal seal = old != NULL ? safeguard_seal_verify (old) : SAFEGUARD_SEAL_NONE;
+
+  return seal != get_format (seal);
 }
 
 /* Returns why the existing file has to be kept, or NULL. */
@@ -157,7 +174,7 @@ find_reason_to_keep (const SafeguardOutput *self, const Target *target)
     return NULL;
 
   return safeguard_seal_verify (old) != SAFEGUARD_SEAL_NONE
-             ? "the file already contains another kind of output, or one for the public"
+             ? "the file already contains another kind of output"
              : "the file already exists, and may have been edited or saved by another program";
 }
 
@@ -224,6 +241,10 @@ safeguard_output_write (const SafeguardOutput *self, GError **error)
     return safeguard_output_send (self, find_descriptor (self->path), error);
 
   g_autofree char *real = safeguard_path_follow_links (self->path);
+
+  /* Everyone could read the old file because it was for the public. The new one is not. */
+  if (self->is_private && target.exists && is_public_output (real))
+    target.state.st_mode &= ~(guint)0077;
 
   return safeguard_output_replace (self, real, target.exists ? &target.state : NULL, error);
 }

@@ -13,7 +13,7 @@ typedef enum
   SAFEGUARD_SEAL_SVG,  /* includes the closing tag of the picture */
   SAFEGUARD_SEAL_TEXT, /* a line that starts with "##", like the notes in a new pack */
   SAFEGUARD_SEAL_ZIP,  /* the comment of the archive */
-  /* Of outputs for the public, which a private output must not replace by mistake. */
+  /* Of outputs for the public, whose permissions a private output does not inherit. */
   SAFEGUARD_SEAL_PUBLIC_HTML,
   SAFEGUARD_SEAL_PUBLIC_ZIP,
 } SafeguardSeal;

@@ -217,8 +217,7 @@ is_older_workbook (GBytes *old, gconstpointer content)
   SafeguardSeal own = safeguard_seal_verify ((GBytes *)content);
 
   return (own == SAFEGUARD_SEAL_ZIP || own == SAFEGUARD_SEAL_PUBLIC_ZIP)
-         && (safeguard_seal_verify (old) == SAFEGUARD_SEAL_PUBLIC_ZIP
-             || safeguard_workbook_is_from_1_2 (old));
+         && safeguard_workbook_is_from_1_2 (old);
 }
 
 int32_t

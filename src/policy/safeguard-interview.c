@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "safeguard-packs.h"
-#include "safeguard-shown-private.h"
 
 /* Goes through the questions that apply, and has each reply read. */
 
@@ -182,8 +181,7 @@ is_printable (const char *text)
 static void
 read_reply (const SafeguardInterview *self, SafeguardReply *reply)
 {
-  g_autofree char *typed = g_strstrip (g_utf8_make_valid (reply->typed, -1));
-  g_autofree char *text = g_strstrip (safeguard_shown_lines (typed));
+  g_autofree char *text = g_strstrip (g_utf8_make_valid (reply->typed, -1));
   int most = reply->values->len > 0 ? SAFEGUARD_REPLY_MAX_CHOICES : SAFEGUARD_REPLY_MAX_TEXT;
 
   if (*text == '\0' && may_skip (reply))
@@ -198,7 +196,7 @@ read_reply (const SafeguardInterview *self, SafeguardReply *reply)
     }
   else if (g_utf8_strlen (text, -1) > most)
     safeguard_reply_refuse (reply, "That is too long: %d letters at most.", most);
-  else if (!is_printable (typed))
+  else if (!is_printable (text))
     safeguard_reply_refuse (reply, "That has a sign that cannot be printed. Type it again.");
   else
     find_reading (reply->question)->read (self, reply, text);

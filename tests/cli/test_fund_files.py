@@ -270,7 +270,7 @@ class Append(CommandTest):
 
     def test_what_is_no_file(self):
         status, _out, err = self.append(100, fund='/dev/null')
-        self.assertEqual((status, 'it is no file' in err), (1, True))
+        self.assertEqual((status, 'it is not a file' in err), (1, True))
 
     def test_a_commitment_with_a_long_note(self):
         """Once it is taken it is on the record; what could not be read again is not taken."""

@@ -152,14 +152,16 @@ class PrivateTest(unittest.TestCase):
         self.assertNotIn('Zyx', self.publish()[0])
         self.assertIn('line 1 is left out', self.call('office', '--faults', verb='year').stdout)
 
-    def test_a_private_output_does_not_replace_a_public_one(self):
+    def test_a_private_output_does_not_inherit_public_permissions(self):
         census = test_verb.EXAMPLES / 'files' / 'census.xml'
         for name, public, private in (('p.html', ['report', 'office'], ['year', 'office']),
                                       ('p.xlsx', ['caseload', census, '--publish'], ['caseload', census])):
-            statuses = [subprocess.run([test_verb.COMMAND, *words, '--output', name], cwd=self.home, check=False,
-                                       stdin=subprocess.DEVNULL, capture_output=True).returncode
-                        for words in (private, public, public, private, [*private, '--force'])]
-            self.assertEqual(statuses, [0, 0, 0, 1, 0], name)
+            modes = []
+            for words in (public, private):
+                subprocess.run([test_verb.COMMAND, *words, '--output', name], cwd=self.home, check=True, umask=0o022,
+                               stdin=subprocess.DEVNULL, capture_output=True)
+                modes.append((self.home / name).stat().st_mode & 0o777)
+            self.assertEqual(modes, [0o644, 0o600], name)
 
     def test_which_labels_are_recognised(self):
         known = ['Neglect', 'Child sexual exploitation', 'VOICE OF THE CHILD', 'Section 11 audit 2025-26']
@@ -196,7 +198,8 @@ class PrivateTest(unittest.TestCase):
         self.write('foreword.txt', 'Public.')
         shutil.copytree(self.office / 'cases', self.home / 'child')
         for paths in (['office'], ['office', 'office/cases'], ['office/cases/log.csv', 'office/about.csv'],
-                      ['office/about.csv', 'office/actions.csv', 'office/cases'], ['child', 'office'], ['office', 'child'],
+                      ['office/about.csv', 'office/actions.csv', 'office/cases'],
+                      ['child', 'office'], ['office', 'child'],
                       ['office/cases', 'office/about.csv', 'office/actions.csv']):
             self.assertEqual(self.written(*paths), {'foreword': 'Public.'}, paths)
         self.assertEqual(self.written('office', 'office/cases/police.txt'),

@@ -81,7 +81,7 @@ def _top_folder(paths: List[pathlib.Path]) -> Optional[pathlib.Path]:
             counts[folder] = counts.get(folder, 0) + _count_tables(path)
     outermost = [folder for folder in counts
                  if not any(other in folder.parents and (folder != whole[0] or other in whole) for other in counts)]
-    return max(outermost, key=counts.__getitem__, default=None)
+    return max(outermost, key=counts.__getitem__) if outermost else None
 
 
 def _describe(folder: pathlib.Path, top: Optional[pathlib.Path]) -> str:
