@@ -61,7 +61,7 @@ elif meson.can_run_host_binaries()
     c_args: ['-DSAFEGUARD_COMPILATION'],
   )
   pack_images = custom_target('pack-images',
-    input: [pack_files, authorities_file],
+    input: [pack_files + model_files, authorities_file],
     output: 'packs.images',
     command: [compile_packs, '@OUTPUT@', '@INPUT@'],
   )

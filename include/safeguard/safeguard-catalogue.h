@@ -153,4 +153,11 @@ safeguard_catalogue_report_pack (SafeguardCatalogue *self,
                                  const char *path,
                                  SafeguardSeverityProfile *profile) G_GNUC_WARN_UNUSED_RESULT;
 
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardPolicy *
+safeguard_catalogue_get_policy_with_model (SafeguardCatalogue *self,
+                                           const char *name,
+                                           const GDate *on,
+                                           GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
 G_END_DECLS

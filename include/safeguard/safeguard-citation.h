@@ -42,4 +42,33 @@ gboolean safeguard_citation_is_verified (SafeguardCitation *self);
 SAFEGUARD_AVAILABLE_IN_1_0
 char *safeguard_citation_to_text (SafeguardCitation *self) G_GNUC_WARN_UNUSED_RESULT;
 
+/**
+ * SafeguardBasis:
+ * @SAFEGUARD_BASIS_LAW: an Act or regulations
+ * @SAFEGUARD_BASIS_GUIDANCE: national guidance
+ * @SAFEGUARD_BASIS_LOCAL: the area's own arrangements, including rules that it has adopted
+ * @SAFEGUARD_BASIS_EXPIRED: the area's own arrangements, which have expired
+ * @SAFEGUARD_BASIS_MODEL: libsafeguard's model arrangements, which are only a suggestion
+ *
+ * Whose rule something is.
+ *
+ * Since: 1.3
+ */
+typedef enum
+{
+  SAFEGUARD_BASIS_LAW = 0,
+  SAFEGUARD_BASIS_GUIDANCE = 1,
+  SAFEGUARD_BASIS_LOCAL = 2,
+  SAFEGUARD_BASIS_EXPIRED = 3,
+  SAFEGUARD_BASIS_MODEL = 4,
+} SafeguardBasis;
+
+#define SAFEGUARD_TYPE_BASIS (safeguard_basis_get_type ())
+
+SAFEGUARD_AVAILABLE_IN_1_3
+GType safeguard_basis_get_type (void) G_GNUC_CONST;
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardBasis safeguard_citation_get_basis (SafeguardCitation *self);
+
 G_END_DECLS

@@ -6,6 +6,7 @@
 #endif
 
 #include <gio/gio.h>
+#include <safeguard/safeguard-citation.h>
 #include <safeguard/safeguard-version-macros.h>
 
 G_BEGIN_DECLS
@@ -187,5 +188,17 @@ GListModel *safeguard_summary_get_questions (SafeguardSummary *self);
 
 SAFEGUARD_AVAILABLE_IN_1_2
 char *safeguard_summary_to_text (SafeguardSummary *self) G_GNUC_WARN_UNUSED_RESULT;
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardBasis safeguard_summary_get_basis (SafeguardSummary *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+const char *safeguard_summary_get_rule (SafeguardSummary *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+const char *const *safeguard_summary_get_row_names (SafeguardSummary *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+const char *safeguard_summary_get_row (SafeguardSummary *self, const char *name);
 
 G_END_DECLS

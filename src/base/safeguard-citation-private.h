@@ -18,6 +18,7 @@ typedef struct
   const char *decides;  /* the gap that what is cited decides locally */
   const char *replaces; /* the rule that what is cited stands in place of */
   gboolean verified;
+  SafeguardBasis basis;
 } SafeguardCitationFields;
 
 SafeguardCitation *safeguard_citation_new (const SafeguardCitationFields *fields);
@@ -26,3 +27,6 @@ const char *safeguard_citation_peek_decides (SafeguardCitation *self);
 const char *safeguard_citation_peek_replaces (SafeguardCitation *self);
 /* Writes one JSON object. */
 void safeguard_citation_write (gpointer citation, SafeguardJson *builder);
+/* The basis of a rule is that of its first citation. @citations may be NULL or empty. */
+SafeguardBasis safeguard_citations_get_basis (GListModel *citations, SafeguardBasis otherwise);
+void safeguard_basis_write (SafeguardBasis basis, SafeguardJson *builder);

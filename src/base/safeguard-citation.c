@@ -33,6 +33,7 @@ struct _SafeguardCitation
   const char *decides;
   const char *replaces;
   gboolean verified;
+  SafeguardBasis basis;
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardCitation, safeguard_citation, G_TYPE_OBJECT)
@@ -90,6 +91,7 @@ safeguard_citation_new (const SafeguardCitationFields *fields)
         at = g_stpcpy (at, texts[i].from) + 1;
       }
   self->verified = fields->verified;
+  self->basis = fields->basis;
 
   return self;
 }
@@ -306,5 +308,46 @@ safeguard_citation_write (gpointer citation, SafeguardJson *builder)
   write_member (builder, "source", self->source);
   write_member (builder, "edition", self->edition);
   safeguard_json_add_boolean (builder, "verified", self->verified);
+  safeguard_basis_write (self->basis, builder);
   safeguard_json_end_object (builder);
+}
+
+G_DEFINE_ENUM_TYPE (SafeguardBasis,
+                    safeguard_basis,
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_BASIS_LAW, "law"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_BASIS_GUIDANCE, "guidance"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_BASIS_LOCAL, "local"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_BASIS_EXPIRED, "expired"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_BASIS_MODEL, "model"))
+
+/**
+ * safeguard_citation_get_basis:
+ * @self: a citation
+ *
+ * Gets whose rule is cited. The basis of a finding or a timescale is that of its first citation.
+ *
+ * Returns: the basis
+ *
+ * Since: 1.3
+ */
+SafeguardBasis
+safeguard_citation_get_basis (SafeguardCitation *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_CITATION (self), SAFEGUARD_BASIS_MODEL);
+
+  return self->basis;
+}
+
+SafeguardBasis
+safeguard_citations_get_basis (GListModel *citations, SafeguardBasis otherwise)
+{
+  return citations != NULL && g_list_model_get_n_items (citations) > 0
+             ? SAFEGUARD_CITATION (safeguard_list_peek (citations, 0))->basis
+             : otherwise;
+}
+
+void
+safeguard_basis_write (SafeguardBasis basis, SafeguardJson *builder)
+{
+  safeguard_json_add_nick (builder, "basis", SAFEGUARD_TYPE_BASIS, (int)basis);
 }

@@ -63,6 +63,7 @@ safeguard_command_begin (SafeguardCommand *self)
   /* People are told what has run out; a program is refused unless it asks for that. */
   safeguard_json_set_name (request, "lapsed");
   safeguard_json_put_boolean (request, self->lapsed || !self->json);
+  safeguard_json_add_boolean (request, "model", !self->no_model && (self->model || !self->json));
   if (self->svg != NULL)
     {
       safeguard_json_set_name (request, "svg");

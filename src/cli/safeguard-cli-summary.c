@@ -106,8 +106,13 @@ safeguard_cli_print_summary (JsonObject *answer, SafeguardPage *page)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "",
                               json_array_get_string_element (notices, i));
   print_steps (summary, page);
+  for (guint i = 0; i < safeguard_json_length (summary, "rows"); i++)
+    safeguard_page_field (
+        page, safeguard_json_text (safeguard_json_element (summary, "rows", i), "name"),
+        safeguard_json_text (safeguard_json_element (summary, "rows", i), "text"));
   safeguard_page_field (page, "family", safeguard_json_text (summary, "family"));
   safeguard_page_field (page, "why", safeguard_json_text (summary, "why"));
+  safeguard_page_field (page, "rule", safeguard_json_text (summary, "rule"));
   if (!json_object_has_member (answer, "suggested"))
     safeguard_cli_print_questions (answer, page);
 }

@@ -44,6 +44,7 @@ typedef struct
   gboolean explain;
   gboolean headline;        /* no more is read of the answer than what is said in one line */
   gboolean first_screen;    /* ... or on its first screen */
+  gboolean model;           /* the model fills what the area's rules lack; implies @lapsed */
   gboolean lapsed;          /* what has run out may answer, and national rules for any area */
   gboolean is_of_child;     /* and those for any name, as the record is of a child */
   GPtrArray *stand_ins;     /* of SafeguardPolicy: those that did, one an area */

@@ -80,6 +80,9 @@ safeguard_request_read (SafeguardRequest *request,
                                  &request->explain);
       safeguard_node_as_boolean (safeguard_node_get (request->root, "lapsed"), request->log,
                                  &request->lapsed);
+      safeguard_node_as_boolean (safeguard_node_get (request->root, "model"), request->log,
+                                 &request->model);
+      request->lapsed |= request->model;
       safeguard_node_as_boolean (safeguard_node_get (request->root, "leave-out-unknown"),
                                  request->log, &request->leaves_out);
       safeguard_node_as_boolean (safeguard_node_get (request->root, "svg"), request->log,
@@ -364,7 +367,7 @@ safeguard_request_get_policy_of (SafeguardRequest *request,
   if (request->lapsed && area == NULL && request->is_of_child)
     policy = safeguard_catalogue_get_national_for (request->catalogue, name, on, error);
   else if (request->lapsed)
-    policy = safeguard_catalogue_get_lapsed_on (request->catalogue, name, on, error);
+    policy = safeguard_catalogue_get_best (request->catalogue, name, on, request->model, error);
   else
     policy = safeguard_catalogue_get_policy_on (request->catalogue, area != NULL ? area : name, on,
                                                 error);

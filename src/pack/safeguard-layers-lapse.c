@@ -132,7 +132,8 @@ date_doors (SafeguardPack *pack, SafeguardAmendment *amendment, const char *sect
 static SafeguardPack *
 lapse (SafeguardPack *pack, const GPtrArray *now, GPtrArray *kin)
 {
-  SafeguardAmendment *amendment = safeguard_amendment_new (pack);
+  g_autoptr (SafeguardPack) expired = safeguard_pack_with_basis (pack, SAFEGUARD_BASIS_EXPIRED);
+  SafeguardAmendment *amendment = safeguard_amendment_new (expired);
 
   for (guint i = 0; duties[i] != NULL; i++)
     drop_duties (now, amendment, duties[i]);

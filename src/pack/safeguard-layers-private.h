@@ -156,3 +156,11 @@ void safeguard_layers_take_notice (SafeguardLayers *self, char *asked, char *not
 /* Borrowed; NULL where there is nothing to tell. */
 const char *safeguard_layers_get_notice (const SafeguardLayers *self);
 const char *safeguard_layers_get_asked (const SafeguardLayers *self);
+/* Asks for the model's suggestions. Before the layers are compiled.
+ */
+void safeguard_layers_want_model (SafeguardLayers *self);
+gboolean safeguard_layers_wants_model (const SafeguardLayers *self);
+/* Takes @pack. Before the layers are compiled. */
+void safeguard_layers_insert_pack (SafeguardLayers *self, guint layer, SafeguardPack *pack);
+/* The name of the area that was asked for, such as "Leeds"; NULL for England. */
+const char *safeguard_layers_get_called (const SafeguardLayers *self);

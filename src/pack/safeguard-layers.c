@@ -15,6 +15,7 @@ struct _SafeguardLayers
   char *area;
   SafeguardDayNumber on;
   gint64 known;
+  gboolean wants_model;
   GPtrArray *packs;
   const char **ids;
   char **missing;
@@ -118,7 +119,7 @@ are_same_packs (const GPtrArray *a, const GPtrArray *b)
 gboolean
 safeguard_layers_are_same (const SafeguardLayers *a, const SafeguardLayers *b)
 {
-  if (a->known != b->known || strcmp (a->area, b->area) != 0
+  if (a->known != b->known || a->wants_model != b->wants_model || strcmp (a->area, b->area) != 0
       || !are_same_packs (a->resolved, b->resolved) || !are_same_packs (a->ended, b->ended)
       || !g_strv_equal ((const char *const *)a->missing, (const char *const *)b->missing))
     return FALSE;
@@ -679,4 +680,38 @@ GListModel *
 safeguard_layers_get_issues (const SafeguardLayers *self)
 {
   return self->issues;
+}
+
+void
+safeguard_layers_want_model (SafeguardLayers *self)
+{
+  self->wants_model = TRUE;
+}
+
+gboolean
+safeguard_layers_wants_model (const SafeguardLayers *self)
+{
+  return self->wants_model;
+}
+
+void
+safeguard_layers_insert_pack (SafeguardLayers *self, guint layer, SafeguardPack *pack)
+{
+  g_autofree char *both = g_strconcat (self->digest, "\n", safeguard_pack_get_digest (pack), NULL);
+  g_autofree char *sum = g_compute_checksum_for_string (G_CHECKSUM_SHA256, both, -1);
+
+  g_ptr_array_insert (self->packs, (int)layer, pack);
+  self->ids = g_renew (const char *, self->ids, self->packs->len + 1);
+  memmove (self->ids + layer + 1, self->ids + layer,
+           (self->packs->len - layer) * sizeof *self->ids);
+  self->ids[layer] = safeguard_pack_get_id (pack);
+  self->own += layer <= self->own;
+  g_free (self->digest);
+  self->digest = g_strconcat ("sha256:", sum, NULL);
+}
+
+const char *
+safeguard_layers_get_called (const SafeguardLayers *self)
+{
+  return self->asked != NULL || strcmp (self->area, NATIONAL) != 0 ? self->called : NULL;
 }

@@ -58,6 +58,12 @@ const char *safeguard_pack_get_pin_notice (const SafeguardPack *self);
 /* Before the pack is shared; both are interned, or NULL. */
 void safeguard_pack_set_release (SafeguardPack *self, const char *release, const char *pin_notice);
 
+/* Whose rules it has, apart from those that it cites from a law: GUIDANCE for a national pack. */
+SafeguardBasis safeguard_pack_get_basis (const SafeguardPack *self);
+/* Before the pack is shared. */
+void safeguard_pack_set_basis (SafeguardPack *self, SafeguardBasis basis);
+/* The same pack with another basis. (transfer full) */
+SafeguardPack *safeguard_pack_with_basis (SafeguardPack *self, SafeguardBasis basis);
 /* The same pack, before it is amended, with another last day; 0: none. */
 SafeguardPack *safeguard_pack_with_end (SafeguardPack *self, SafeguardDayNumber to);
 

@@ -91,4 +91,7 @@
     <file alias="recipes/stricter-limit.yaml">starter/recipes/stricter-limit.yaml</file>
     <file alias="recipes/timed-ladder.yaml">starter/recipes/timed-ladder.yaml</file>
   </gresource>
+  <gresource prefix="/org/safeguard/models">
+    <file alias="model-2026.yaml">models/model-2026.yaml</file>
+  </gresource>
 </gresources>

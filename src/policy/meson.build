@@ -3,6 +3,7 @@ safeguard_sources += files(
   'safeguard-assess-contact.c',
   'safeguard-authorities.c',
   'safeguard-bundled-images.c',
+  'safeguard-bundled-model.c',
   'safeguard-catalogue-check.c',
   'safeguard-catalogue-find.c',
   'safeguard-catalogue-installed.c',

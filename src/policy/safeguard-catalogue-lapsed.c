@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-authorities-private.h"
+#include "safeguard-bundled-model-private.h"
 #include "safeguard-nearest-private.h"
 
 /* What answers for an area that has nothing in force: its last edition on today's national rules,
@@ -150,6 +151,7 @@ get_national (SafeguardCatalogue *self,
               const char *area,
               SafeguardDayNumber day,
               const char *why,
+              gboolean with_model,
               GError **error)
 {
   SafeguardLayers *layers = safeguard_editions_resolve_national (
@@ -157,6 +159,8 @@ get_national (SafeguardCatalogue *self,
 
   if (layers == NULL)
     return NULL;
+  if (with_model)
+    safeguard_bundled_model_suggest (layers);
   tell_national (layers, area, why);
 
   return safeguard_catalogue_compile (self, layers, error);
@@ -177,7 +181,7 @@ safeguard_catalogue_get_national_for (SafeguardCatalogue *self,
       g_autofree char *why = g_strdup_printf (
           "%s: what is held of its own arrangements has no rule for this", called);
 
-      return get_national (self, area, day, why, error);
+      return get_national (self, area, day, why, FALSE, error);
     }
 
   const char *nearest = nearest_area (editions, name);
@@ -186,7 +190,7 @@ safeguard_catalogue_get_national_for (SafeguardCatalogue *self,
   g_autofree char *why
       = g_strdup_printf ("No arrangements are held of the area '%.60s'%s", name, meant);
 
-  return get_national (self, name, day, why, error);
+  return get_national (self, name, day, why, FALSE, error);
 }
 
 /* Whether the edition that ended last can be read without what lies upon it. */
@@ -204,7 +208,11 @@ stands_alone (SafeguardCatalogue *self, const char *area, SafeguardDayNumber day
 /* The edition that ended last. Its author could not know the national rules of today: where it
  * cannot stand on them, they answer alone. What is wrong with an overlay is told. */
 static SafeguardPolicy *
-get_ended (SafeguardCatalogue *self, const char *area, SafeguardDayNumber day, GError **error)
+get_ended (SafeguardCatalogue *self,
+           const char *area,
+           SafeguardDayNumber day,
+           gboolean with_model,
+           GError **error)
 {
   SafeguardLayers *layers = safeguard_editions_resolve_lapsed (
       safeguard_catalogue_peek_editions (self), area, day, TRUE, error);
@@ -215,6 +223,8 @@ get_ended (SafeguardCatalogue *self, const char *area, SafeguardDayNumber day, G
     return NULL;
 
   g_autofree char *ended = tell_ended (layers);
+  if (with_model)
+    safeguard_bundled_model_suggest (layers);
   tell_lapsed (layers);
   policy = safeguard_catalogue_compile (self, layers, &failure);
   if (policy != NULL)
@@ -228,7 +238,7 @@ get_ended (SafeguardCatalogue *self, const char *area, SafeguardDayNumber day, G
   g_autofree char *why
       = g_strconcat (ended, ", and cannot be read on top of the national rules of today", NULL);
 
-  return get_national (self, area, day, why, error);
+  return get_national (self, area, day, why, with_model, error);
 }
 
 /* The first day on which an area that is held has an edition. */
@@ -251,14 +261,18 @@ first_day (const SafeguardEditions *editions, const char *area)
 
 /* A day before the first edition of an area that is held: the national rules of that day. */
 static SafeguardPolicy *
-get_before (SafeguardCatalogue *self, const char *area, SafeguardDayNumber day, GError **error)
+get_before (SafeguardCatalogue *self,
+            const char *area,
+            SafeguardDayNumber day,
+            gboolean with_model,
+            GError **error)
 {
   g_autofree char *name = safeguard_area_to_name (area);
   g_autofree char *first = day_to_text (first_day (safeguard_catalogue_peek_editions (self), area));
   g_autofree char *why
       = g_strdup_printf ("%s: what is held of its own arrangements begins on %s", name, first);
 
-  return get_national (self, area, day, why, error);
+  return get_national (self, area, day, why, with_model, error);
 }
 
 SafeguardPolicy *
@@ -267,12 +281,22 @@ safeguard_catalogue_get_lapsed_on (SafeguardCatalogue *self,
                                    SafeguardDayNumber day,
                                    GError **error)
 {
+  return safeguard_catalogue_get_best (self, name, day, FALSE, error);
+}
+
+SafeguardPolicy *
+safeguard_catalogue_get_best (SafeguardCatalogue *self,
+                              const char *name,
+                              SafeguardDayNumber day,
+                              gboolean with_model,
+                              GError **error)
+{
   const SafeguardEditions *editions = safeguard_catalogue_peek_editions (self);
   const char *area = safeguard_catalogue_find_area (self, name);
   gboolean held = area != NULL && safeguard_editions_find_area (editions, area) != NULL;
   g_autoptr (GError) failure = NULL;
   SafeguardPolicy *policy
-      = held ? safeguard_catalogue_get_policy_on (self, area, day, &failure) : NULL;
+      = held ? safeguard_catalogue_get_in_force (self, area, day, with_model, &failure) : NULL;
 
   if (policy != NULL)
     return policy;
@@ -290,17 +314,17 @@ safeguard_catalogue_get_lapsed_on (SafeguardCatalogue *self,
       return NULL;
     }
 
-  g_autofree char *key = g_strdup_printf ("%u/%s/lapsed", day, area);
+  g_autofree char *key = g_strdup_printf ("%u/%s/lapsed%s", day, area, with_model ? "/model" : "");
   policy = safeguard_catalogue_find_kept (self, key);
   if (policy != NULL)
     return policy;
 
   if (!held)
-    policy = get_national (self, area, day, NULL, error);
+    policy = get_national (self, area, day, NULL, with_model, error);
   else if (day < first_day (editions, area))
-    policy = get_before (self, area, day, error);
+    policy = get_before (self, area, day, with_model, error);
   else
-    policy = get_ended (self, area, day, error);
+    policy = get_ended (self, area, day, with_model, error);
   if (policy != NULL)
     safeguard_catalogue_keep (self, key, policy);
 
@@ -347,6 +371,47 @@ safeguard_catalogue_get_policy_or_lapsed (SafeguardCatalogue *self,
 
   if (day != 0)
     return safeguard_catalogue_get_lapsed_on (self, name, day, error);
+
+  safeguard_error_set (error, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, NULL, NULL, "the date is not valid");
+  return NULL;
+}
+
+/**
+ * safeguard_catalogue_get_policy_with_model:
+ * @self: a catalogue
+ * @name: an area as people write it, such as "Hull"
+ * @on: the date whose rules are wanted
+ * @error: return location for an error
+ *
+ * Gets the same policy as [method@Catalogue.get_policy_or_lapsed], and fills what it lacks with
+ * libsafeguard's model arrangements. The model applies from 15 December 2023. It never replaces a
+ * national or local rule.
+ *
+ * A rule from the model is only a suggestion. Show [method@Summary.get_rule] with each answer, so
+ * that the reader knows whose rule it is.
+ *
+ * Errors: those of [method@Catalogue.get_policy_or_lapsed].
+ *
+ * Returns: (transfer full): the policy
+ *
+ * Since: 1.3
+ */
+SafeguardPolicy *
+safeguard_catalogue_get_policy_with_model (SafeguardCatalogue *self,
+                                           const char *name,
+                                           const GDate *on,
+                                           GError **error)
+{
+  g_return_val_if_fail (
+      SAFEGUARD_IS_CATALOGUE (self) && safeguard_catalogue_peek_editions (self) != NULL, NULL);
+  g_return_val_if_fail (name != NULL, NULL);
+  g_return_val_if_fail (on != NULL, NULL);
+  g_return_val_if_fail (error == NULL || *error == NULL, NULL);
+
+  SafeguardDayNumber day = safeguard_day_number_from_date (on);
+
+  if (day != 0)
+    return safeguard_catalogue_get_best (self, name, day, TRUE, error);
 
   safeguard_error_set (error, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, NULL, NULL, "the date is not valid");
   return NULL;

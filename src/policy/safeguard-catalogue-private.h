@@ -62,6 +62,18 @@ SafeguardPolicy *safeguard_catalogue_get_policy_on (SafeguardCatalogue *self,
                                                     const char *area,
                                                     SafeguardDayNumber day,
                                                     GError **error);
+/* As safeguard_catalogue_get_policy_on(), with the model's suggestions if @with_model. */
+SafeguardPolicy *safeguard_catalogue_get_in_force (SafeguardCatalogue *self,
+                                                   const char *area,
+                                                   SafeguardDayNumber day,
+                                                   gboolean with_model,
+                                                   GError **error);
+/* As get_policy_with_model if @with_model, and otherwise as get_policy_or_lapsed. */
+SafeguardPolicy *safeguard_catalogue_get_best (SafeguardCatalogue *self,
+                                               const char *name,
+                                               SafeguardDayNumber day,
+                                               gboolean with_model,
+                                               GError **error);
 /* As get_policy_or_lapsed. */
 SafeguardPolicy *safeguard_catalogue_get_lapsed_on (SafeguardCatalogue *self,
                                                     const char *name,

@@ -7,6 +7,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-authorities-private.h"
 #include "safeguard-bundled-images-private.h"
+#include "safeguard-bundled-model-private.h"
 #include "safeguard-packs.h"
 #include "safeguard-releases-private.h"
 #include "safeguard-trusted-keys-private.h"
@@ -170,6 +171,8 @@ add_bundled (const Loading *loading)
     {
       GVariant *image = find_image (loading->images, names[i]);
 
+      if (g_str_has_prefix (names[i], SAFEGUARD_MODEL_PREFIX))
+        continue;
       take_pack (loading,
                  image != NULL ? safeguard_pack_read_image (names[i], image, loading->log)
                                : read_bundled (names[i], loading->log),
@@ -740,8 +743,10 @@ safeguard_catalogue_compile (SafeguardCatalogue *self, SafeguardLayers *layers, 
   g_autoptr (SafeguardPolicy) same = find_same (self, layers);
   SafeguardPolicy *policy;
 
-  safeguard_layers_take_called (layers,
-                                safeguard_area_to_name (safeguard_layers_get_area (layers)));
+  const char *asked = safeguard_layers_get_asked (layers);
+
+  safeguard_layers_take_called (
+      layers, safeguard_area_to_name (asked != NULL ? asked : safeguard_layers_get_area (layers)));
   if (same != NULL)
     {
       policy = safeguard_policy_on (same, layers);
@@ -762,7 +767,17 @@ safeguard_catalogue_get_policy_on (SafeguardCatalogue *self,
                                    SafeguardDayNumber day,
                                    GError **error)
 {
-  g_autofree char *key = g_strdup_printf ("%u/%s", day, area);
+  return safeguard_catalogue_get_in_force (self, area, day, FALSE, error);
+}
+
+SafeguardPolicy *
+safeguard_catalogue_get_in_force (SafeguardCatalogue *self,
+                                  const char *area,
+                                  SafeguardDayNumber day,
+                                  gboolean with_model,
+                                  GError **error)
+{
+  g_autofree char *key = g_strdup_printf ("%u/%s%s", day, area, with_model ? "/model" : "");
   SafeguardPolicy *policy = safeguard_catalogue_find_kept (self, key);
   SafeguardLayers *layers = NULL;
 
@@ -773,6 +788,8 @@ safeguard_catalogue_get_policy_on (SafeguardCatalogue *self,
     safeguard_catalogue_refuse_area (self, area, error);
   else
     layers = safeguard_editions_resolve (self->editions, area, day, error);
+  if (layers != NULL && with_model)
+    safeguard_bundled_model_suggest (layers);
   policy = layers != NULL ? safeguard_catalogue_compile (self, layers, error) : NULL;
   if (policy != NULL)
     safeguard_catalogue_keep (self, key, policy);

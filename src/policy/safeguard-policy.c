@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-policy-private.h"
 
+#include "safeguard-bundled-model-private.h"
 #include "safeguard-calendar-private.h"
 #include "safeguard-governance-diff-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-model-private.h"
 #include "safeguard-pack-check-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-policy-diff-private.h"
@@ -297,6 +299,8 @@ safeguard_policy_compile (SafeguardLayers *layers, SafeguardIssueLog *log)
 
   self->layers = layers;
   safeguard_layers_lapse (layers);
+  if (safeguard_layers_wants_model (layers))
+    safeguard_model_add (layers, safeguard_bundled_model_get (SAFEGUARD_MODEL_YEAR));
   /* For consumers: what a frame says beyond this version belongs to what its rulings warn of. */
   for (guint i = 0;
        !safeguard_issue_log_is_strict (log) && i < safeguard_layers_get_n_packs (layers); i++)

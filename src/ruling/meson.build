@@ -33,6 +33,7 @@ safeguard_sources += files(
   'safeguard-silences.c',
   'safeguard-stance.c',
   'safeguard-started-clocks.c',
+  'safeguard-summary-rule.c',
   'safeguard-summary-text.c',
   'safeguard-summary.c',
   'safeguard-told-differences.c',

@@ -40,7 +40,8 @@ add_switched_off (const SafeguardLayers *layers, GPtrArray *findings)
                                         .source = "off",
                                         .document = safeguard_pack_get_title (rule->pack),
                                         .section = section,
-                                        .verified = TRUE};
+                                        .verified = TRUE,
+                                        .basis = safeguard_pack_get_basis (rule->pack)};
       g_autoptr (GListModel) citations
           = safeguard_list_new_single (SAFEGUARD_TYPE_CITATION, safeguard_citation_new (&fields));
 

@@ -242,6 +242,30 @@ fill (SafeguardRuling *self, SafeguardSummaryParts *parts)
   settle_headline (parts);
 }
 
+/* Unless the module has said otherwise, the rule is that of the first due date or finding. */
+static void
+fill_rule (SafeguardRuling *self, SafeguardSummaryParts *parts)
+{
+  g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (self);
+  const GPtrArray *findings = safeguard_ruling_peek_own_findings (self);
+  SafeguardClock *first = NULL;
+  g_autoptr (GListModel) citations = NULL;
+
+  for (guint i = 0; i < g_list_model_get_n_items (clocks); i++)
+    {
+      SafeguardClock *clock = safeguard_list_peek (clocks, i);
+
+      if (safeguard_summary_is_owed (clock) && (first == NULL || compare_due (&clock, &first) < 0))
+        first = clock;
+    }
+  if (first != NULL)
+    citations = safeguard_clock_get_citations (first);
+  for (guint i = 0; citations == NULL && i < findings->len; i++)
+    if (g_list_model_get_n_items (safeguard_finding_get_citations (findings->pdata[i])) > 0)
+      citations = g_object_ref (safeguard_finding_get_citations (findings->pdata[i]));
+  safeguard_summary_set_rule (parts, self->layers, citations, NULL, "rule for this");
+}
+
 /* The sooner of two clocks, of which @other is dropped or taken. */
 static void
 take_sooner (SafeguardClock **soonest, SafeguardDayNumber own, SafeguardClock *other)
@@ -385,6 +409,8 @@ safeguard_ruling_get_summary (SafeguardRuling *self)
   if (SAFEGUARD_RULING_GET_CLASS (self)->summarise != NULL)
     SAFEGUARD_RULING_GET_CLASS (self)->summarise (self, &parts);
   fill (self, &parts);
+  if (parts.rule == NULL)
+    fill_rule (self, &parts);
   if (self->notes != NULL && safeguard_notes_has_pending (self->notes))
     parts.provisional = TRUE;
   if (self->assumes)

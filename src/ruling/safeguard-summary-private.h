@@ -26,6 +26,9 @@ typedef struct
   GPtrArray *steps;   /* of SafeguardSummaryStep */
   char *family;
   char *why;
+  SafeguardBasis basis; /* set with @rule */
+  char *rule;
+  GPtrArray *row_names, *rows; /* of char *; NULL until the first row is added */
   GListModel *limits;  /* citations of a time limit that nobody checked in its newer edition */
   const char *officer; /* while steps are added: how the designated officer is rung, or NULL */
 } SafeguardSummaryParts;
@@ -53,6 +56,21 @@ void safeguard_summary_add_open (SafeguardSummaryParts *self, const char *says);
 void safeguard_summary_set_headline (SafeguardSummaryParts *self,
                                      const char *headline,
                                      const char *brief);
+/* Adds a row that is shown after the steps, such as "level" or "vote". @name is in lower case. */
+void safeguard_summary_add_row (SafeguardSummaryParts *self, const char *name, const char *text);
+/* Sets the line that says whose rule the answer uses, from the rule's @citations: "Leeds's own
+ * rule:
+ * @says." @says has no capital or full stop. If it is NULL, the line names the document. A
+ * suggestion goes on "libsafeguard does not include Hull's own @topic.", unless @topic is NULL. */
+void safeguard_summary_set_rule (SafeguardSummaryParts *self,
+                                 const SafeguardLayers *layers,
+                                 GListModel *citations,
+                                 const char *says,
+                                 const char *topic);
+/* Adds a sentence to that line. */
+void safeguard_summary_add_to_rule (SafeguardSummaryParts *self, const char *sentence);
+/* "Leeds's", or "your partnership's" for England. (transfer full) */
+char *safeguard_summary_say_whose (const SafeguardLayers *layers);
 /* Replaces the advice about the family. */
 void safeguard_summary_set_family (SafeguardSummaryParts *self,
                                    const char *text,

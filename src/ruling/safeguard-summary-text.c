@@ -81,8 +81,11 @@ safeguard_summary_to_text (SafeguardSummary *self)
   for (guint i = 0; notices[i] != NULL; i++)
     g_string_append_printf (text, "%s\n", notices[i]);
   add_steps (self, text);
+  for (const char *const *name = safeguard_summary_get_row_names (self); *name != NULL; name++)
+    add_row (text, *name, safeguard_summary_get_row (self, *name));
   add_row (text, "family", safeguard_summary_get_family (self));
   add_row (text, "why", safeguard_summary_get_why (self));
+  add_row (text, "rule", safeguard_summary_get_rule (self));
   if (g_list_model_get_n_items (questions) > 0)
     g_string_append (text, "\nWhat would change this\n");
   for (guint i = 0; i < g_list_model_get_n_items (questions); i++)

@@ -257,6 +257,9 @@ struct _SafeguardSummary
   GListModel *steps;
   char *family;
   char *why;
+  SafeguardBasis basis;
+  char *rule;
+  char **row_names, **rows;
   GListModel *questions;
 };
 
@@ -273,6 +276,9 @@ safeguard_summary_finalize (GObject *object)
   g_clear_object (&self->steps);
   g_free (self->family);
   g_free (self->why);
+  g_free (self->rule);
+  g_strfreev (self->row_names);
+  g_strfreev (self->rows);
   g_clear_object (&self->questions);
 
   G_OBJECT_CLASS (safeguard_summary_parent_class)->finalize (object);
@@ -335,6 +341,17 @@ safeguard_summary_set_family (SafeguardSummaryParts *self,
   self->tell_family = tell;
 }
 
+/* Takes @texts, which may be NULL. */
+static char **
+end_texts (GPtrArray *texts)
+{
+  if (texts == NULL)
+    return g_new0 (char *, 1);
+  g_ptr_array_add (texts, NULL);
+
+  return (char **)g_ptr_array_free (texts, FALSE);
+}
+
 SafeguardSummary *
 safeguard_summary_new_take (SafeguardSummaryParts *parts, GListModel *questions)
 {
@@ -354,6 +371,10 @@ safeguard_summary_new_take (SafeguardSummaryParts *parts, GListModel *questions)
   self->steps = safeguard_list_new_take (SAFEGUARD_TYPE_SUMMARY_STEP, parts->steps);
   self->family = parts->family;
   self->why = parts->why;
+  self->basis = parts->basis;
+  self->rule = parts->rule;
+  self->row_names = end_texts (parts->row_names);
+  self->rows = end_texts (parts->rows);
   self->questions = questions;
 
   return self;
@@ -645,8 +666,98 @@ safeguard_summary_write (SafeguardSummary *self, SafeguardJson *builder)
   safeguard_json_add_text (builder, "headline", self->headline);
   safeguard_json_add_texts (builder, "notices", (const char *const *)self->notices);
   safeguard_json_add_list (builder, "steps", self->steps, write_step);
+  safeguard_json_begin_list (builder, "rows");
+  for (guint i = 0; self->rows[i] != NULL; i++)
+    {
+      safeguard_json_begin_object (builder);
+      safeguard_json_add_text (builder, "name", self->row_names[i]);
+      safeguard_json_add_text (builder, "text", self->rows[i]);
+      safeguard_json_end_object (builder);
+    }
+  safeguard_json_end_array (builder);
   safeguard_json_add_text (builder, "family", self->family);
   safeguard_json_add_text (builder, "why", self->why);
+  safeguard_basis_write (self->basis, builder);
+  safeguard_json_add_text (builder, "rule", self->rule);
   safeguard_json_add_list (builder, "questions", self->questions, safeguard_question_write);
   safeguard_json_end_object (builder);
+}
+
+/**
+ * safeguard_summary_get_basis:
+ * @self: a summary
+ *
+ * Gets whose rule the answer uses. An answer with %SAFEGUARD_BASIS_MODEL is only a suggestion.
+ *
+ * Returns: the basis
+ *
+ * Since: 1.3
+ */
+SafeguardBasis
+safeguard_summary_get_basis (SafeguardSummary *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_SUMMARY (self), SAFEGUARD_BASIS_MODEL);
+
+  return self->basis;
+}
+
+/**
+ * safeguard_summary_get_rule:
+ * @self: a summary
+ *
+ * Gets a line for people that says whose rule the answer uses.
+ *
+ * Returns: (transfer none) (nullable): one or two sentences
+ *
+ * Since: 1.3
+ */
+const char *
+safeguard_summary_get_rule (SafeguardSummary *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_SUMMARY (self), NULL);
+
+  return self->rule;
+}
+
+/**
+ * safeguard_summary_get_row_names:
+ * @self: a summary
+ *
+ * Gets the names of the rows that only some answers have, such as "level" or "vote", in the order
+ * in which to show them.
+ *
+ * Returns: (transfer none) (array zero-terminated=1): the names
+ *
+ * Since: 1.3
+ */
+const char *const *
+safeguard_summary_get_row_names (SafeguardSummary *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_SUMMARY (self), NULL);
+
+  return (const char *const *)self->row_names;
+}
+
+/**
+ * safeguard_summary_get_row:
+ * @self: a summary
+ * @name: one of [method@Summary.get_row_names]
+ *
+ * Gets the text of a row.
+ *
+ * Returns: (transfer none) (nullable): the text, or %NULL if there is no such row
+ *
+ * Since: 1.3
+ */
+const char *
+safeguard_summary_get_row (SafeguardSummary *self, const char *name)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_SUMMARY (self), NULL);
+  g_return_val_if_fail (name != NULL, NULL);
+
+  for (guint i = 0; self->rows != NULL && self->rows[i] != NULL; i++)
+    if (g_str_equal (self->row_names[i], name))
+      return self->rows[i];
+
+  return NULL;
 }

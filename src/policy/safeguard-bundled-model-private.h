@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-layers-private.h"
+
+/* The start of the file name of each model. */
+#define SAFEGUARD_MODEL_PREFIX "model-"
+/* The model that is suggested. */
+#define SAFEGUARD_MODEL_YEAR 2026
+
+/* The model of that year, which lives as long as the process; NULL if there is none. */
+SafeguardPack *safeguard_bundled_model_get (guint year);
+/* Asks for its suggestions in @layers, if it covers their date. */
+void safeguard_bundled_model_suggest (SafeguardLayers *layers);
