@@ -171,6 +171,8 @@ namespace Safeguard
         [DataMember(Name = "steps")] public IList<Step> Steps { get; private set; }
         [DataMember(Name = "family")] public string Family { get; private set; }
         [DataMember(Name = "why")] public string Why { get; private set; }
+        [DataMember(Name = "basis")] public string Basis { get; private set; }
+        [DataMember(Name = "rule")] public string Rule { get; private set; }
         [DataMember(Name = "questions")] public IList<Question> Questions { get; private set; }
     }
 

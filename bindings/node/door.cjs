@@ -21,7 +21,7 @@ const AMOUNTS = new Set([
   'uplifted',
 ]);
 // What may stand beside a question. The library would answer in spite of some other keys, and only tell of them.
-const OPTIONS = ['on', 'at', 'known-on', 'today', 'explain', 'readings', 'lapsed', 'leave-out-unknown', 'svg'];
+const OPTIONS = ['on', 'at', 'known-on', 'today', 'explain', 'readings', 'lapsed', 'model', 'leave-out-unknown', 'svg'];
 // More than the library reads, so that a circle ends.
 const TOO_DEEP = 1000;
 
@@ -253,7 +253,7 @@ class Door {
   form(policy, about, record = {}, options = {}) {
     return this.answer({
       'safeguard-request': 1, verb: 'form', lapsed: true, about, policy, today: today(), input: record,
-      ...checkOptions(options, ['on', 'at', 'known-on', 'today', 'lapsed', 'leave-out-unknown']),
+      ...checkOptions(options, ['on', 'at', 'known-on', 'today', 'lapsed', 'model', 'leave-out-unknown']),
     });
   }
 

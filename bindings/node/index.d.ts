@@ -57,6 +57,8 @@ export interface Options {
   readings?: boolean;
   /** False: refuse an area that has nothing in force. */
   lapsed?: boolean;
+  /** The model arrangements suggest a rule wherever the area's own is not included. */
+  model?: boolean;
   /** Answer without the facts that the policy does not declare; `left_out` names them. */
   'leave-out-unknown'?: boolean;
   /** A ruling has its picture too, under `svg`; one that has none says why under `no_svg`. */
@@ -199,6 +201,11 @@ export interface Summary {
   steps: SummaryStep[];
   family: string | null;
   why: string | null;
+  /** Whose rule the answer uses. `model` is only a suggestion. */
+  basis: 'law' | 'guidance' | 'local' | 'expired' | 'model';
+  rule: string | null;
+  /** Rows that only some answers have, such as the level of need. */
+  rows: {name: string; text: string}[];
   /** What could change the answer, at most three. */
   questions: Question[];
 }

@@ -422,9 +422,11 @@ const SafeguardCliVerb safeguard_cli_policy_new = {
     .arguments = "[AREA]",
     .summary = "a policy pack, from your answers to questions",
     .details
-    = "At a terminal it asks what the document says, and writes the pack. Type - where the\n"
-      "document does not say, ? for help, back for the question before; any answer can be changed\n"
-      "at the end. The answers are kept in AREA.answers, and the next run offers to go on with\n"
+    = "At a terminal it starts from the model arrangements and asks what differs. Enter keeps the\n"
+      "suggestion. With --full it asks what a whole document says; type - where the document does\n"
+      "not say. Type ? for help, or back for the question before; any answer can be changed at "
+      "the\n"
+      "end. The answers are kept in AREA.answers, and the next run offers to go on with\n"
       "them. --answers takes such a file, without a terminal too; - reads standard input.\n\n"
       "Without a terminal, with --output or --recipe, or with --from or --name and > FILE, it "
       "writes\n"

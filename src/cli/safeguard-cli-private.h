@@ -118,7 +118,7 @@ struct _SafeguardCommand
   char *negative; /* an argument such as -7 */
   gboolean json;
   gboolean force;
-  gboolean lapsed, model, no_model;
+  gboolean lapsed, model, no_model, full;
   gboolean national; /* no area was named, and the verb needs none */
   gboolean explain;
   gboolean first_screen; /* no more of a ruling is printed */

@@ -84,7 +84,12 @@ make (SafeguardCommand *command, JsonObject *typed)
 SafeguardCliAnswers *
 safeguard_cli_answers_new (SafeguardCommand *command)
 {
-  return make (command, json_object_new ());
+  JsonObject *typed = json_object_new ();
+
+  if (!command->full)
+    json_object_set_string_member (typed, "start", "model");
+
+  return make (command, typed);
 }
 
 void

@@ -200,6 +200,8 @@ write_hint (JsonObject *question)
       g_string_append (hint, kinds[i][1]);
   if (is_answered (question))
     g_string_append (hint, "Enter: as it is; ");
+  else if (safeguard_json_text (question, "suggests") != NULL)
+    g_string_append_printf (hint, "Enter: %s; ", safeguard_json_text (question, "suggests"));
   else if (safeguard_json_boolean (question, "may_skip"))
     g_string_append (hint, "Enter: leave it empty; ");
   if (safeguard_json_boolean (question, "may_not_say"))

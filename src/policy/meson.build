@@ -22,6 +22,7 @@ safeguard_sources += files(
   'safeguard-interview-ladder.c',
   'safeguard-interview-levels.c',
   'safeguard-interview-meeting.c',
+  'safeguard-interview-model.c',
   'safeguard-interview-pack.c',
   'safeguard-interview-values.c',
   'safeguard-interview.c',

@@ -135,11 +135,14 @@ static void
 tell_national (SafeguardLayers *layers, const char *area, const char *why)
 {
   g_autofree char *name = safeguard_area_to_name (area);
-  char *notice = why != NULL
-                     ? g_strdup_printf ("%s; the national rules answer.", why)
-                     : g_strdup_printf ("%s: no arrangements of its own are held, so the national "
-                                        "rules answer.",
-                                        name);
+  char *notice
+      = safeguard_layers_wants_model (layers) && why == NULL
+            ? g_strdup_printf ("libsafeguard does not include %s's own arrangements.", name)
+        : safeguard_layers_wants_model (layers) ? g_strdup_printf ("%s.", why)
+        : why != NULL ? g_strdup_printf ("%s; the national rules answer.", why)
+                      : g_strdup_printf ("%s: no arrangements of its own are held, so the national "
+                                         "rules answer.",
+                                         name);
 
   safeguard_layers_take_notice (layers, g_strdup (area), notice);
 }

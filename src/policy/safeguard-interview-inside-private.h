@@ -38,6 +38,7 @@ typedef struct
   SafeguardDayNumber today;
   const SafeguardNode *national; /* the pack of the facts that all areas ask for; may be NULL */
   GHashTable *replies;           /* from key to SafeguardReply, of what applies */
+  gboolean from_model;           /* it asks only what differs from the model */
 } SafeguardInterview;
 
 /* --- replies */
@@ -59,6 +60,10 @@ SafeguardReplyReader safeguard_reply_read_area, safeguard_reply_read_first_day,
     safeguard_reply_read_facts, safeguard_reply_read_text, safeguard_reply_read_number,
     safeguard_reply_read_money, safeguard_reply_read_limit, safeguard_reply_read_hours,
     safeguard_reply_read_telephone, safeguard_reply_read_page;
+/* For the questions that start from the model. */
+SafeguardReplyReader safeguard_reply_read_council, safeguard_reply_read_start_date,
+    safeguard_reply_read_names, safeguard_reply_read_day_counts, safeguard_reply_read_quorum,
+    safeguard_reply_read_share, safeguard_reply_read_last_share;
 
 void safeguard_reply_take (SafeguardReply *self, const char *value, const char *understood);
 void safeguard_reply_refuse (SafeguardReply *self, const char *format, ...) G_GNUC_PRINTF (2, 3);
@@ -130,3 +135,5 @@ void safeguard_new_pack_write_ladder (SafeguardNewPack *self);
 void safeguard_new_pack_write_fund (SafeguardNewPack *self);
 /* The members "file" and "pack", of what was answered so far. */
 void safeguard_interview_write_pack (const SafeguardInterview *self, SafeguardJson *builder);
+/* The same for an interview that starts from the model. */
+void safeguard_interview_write_overlay (const SafeguardInterview *self, SafeguardJson *builder);

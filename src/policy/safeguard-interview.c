@@ -8,6 +8,7 @@
 /* Goes through the questions that apply, and has each reply read. */
 
 #define QUESTIONS "/org/safeguard/starter/questions.yaml"
+#define MODEL_QUESTIONS "/org/safeguard/starter/model-questions.yaml"
 #define NATIONAL_FACTS "england-duties"
 
 typedef struct
@@ -31,6 +32,13 @@ static const Reading readings[] = {
     {"page", "text", safeguard_reply_read_page},
     {"telephone", "text", safeguard_reply_read_telephone},
     {"text", "text", safeguard_reply_read_text},
+    {"council", "text", safeguard_reply_read_council},
+    {"start-date", "day", safeguard_reply_read_start_date},
+    {"names", "text", safeguard_reply_read_names},
+    {"day-counts", "text", safeguard_reply_read_day_counts},
+    {"quorum", "text", safeguard_reply_read_quorum},
+    {"share", "text", safeguard_reply_read_share},
+    {"last-share", "text", safeguard_reply_read_last_share},
 };
 
 static const Reading *
@@ -45,22 +53,24 @@ find_reading (const SafeguardNode *question)
 
 /* They come with the library, are read when first asked for, and kept. */
 static const SafeguardNode *
-get_screens (void)
+get_screens (gboolean from_model)
 {
-  static gsize document = 0;
+  static gsize documents[2];
+  gsize *document = &documents[from_model ? 1 : 0];
 
-  if (g_once_init_enter (&document))
+  if (g_once_init_enter (document))
     {
-      g_autoptr (GBytes) bytes = g_resource_lookup_data (safeguard_packs_get_resource (), QUESTIONS,
+      g_autoptr (GBytes) bytes = g_resource_lookup_data (safeguard_packs_get_resource (),
+                                                         from_model ? MODEL_QUESTIONS : QUESTIONS,
                                                          G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
       gsize length;
       const char *text = g_bytes_get_data (bytes, &length);
 
-      g_once_init_leave (&document,
+      g_once_init_leave (document,
                          (gsize)safeguard_document_read ("questions", text, length, NULL));
     }
 
-  return safeguard_node_get (safeguard_document_get_root ((SafeguardDocument *)document),
+  return safeguard_node_get (safeguard_document_get_root ((SafeguardDocument *)*document),
                              "screens");
 }
 
@@ -147,13 +157,14 @@ free_reply (gpointer data)
 static gboolean
 may_skip (const SafeguardReply *reply)
 {
-  return safeguard_node_get (reply->question, "skip") != NULL;
+  return safeguard_node_get (reply->question, "skip") != NULL
+         || safeguard_node_get (reply->question, "suggests") != NULL;
 }
 
 static gboolean
-may_not_say (const SafeguardReply *reply)
+may_not_say (const SafeguardInterview *self, const SafeguardReply *reply)
 {
-  return strcmp (reply->key, "area") != 0;
+  return !self->from_model && strcmp (reply->key, "area") != 0;
 }
 
 static gboolean
@@ -184,11 +195,14 @@ read_reply (const SafeguardInterview *self, SafeguardReply *reply)
   g_autofree char *text = g_strstrip (g_utf8_make_valid (reply->typed, -1));
   int most = reply->values->len > 0 ? SAFEGUARD_REPLY_MAX_CHOICES : SAFEGUARD_REPLY_MAX_TEXT;
 
-  if (*text == '\0' && may_skip (reply))
+  /* The share that is suggested may not agree with those that were given. */
+  if (*text == '\0' && find_reading (reply->question)->read == safeguard_reply_read_last_share)
+    safeguard_reply_read_last_share (self, reply, safeguard_node_say (reply->question, "suggests"));
+  else if (*text == '\0' && may_skip (reply))
     reply->state = SAFEGUARD_REPLY_SKIPPED;
-  else if (*text == '\0' || (says_not_stated (text) && !may_not_say (reply)))
+  else if (*text == '\0' || (says_not_stated (text) && !may_not_say (self, reply)))
     safeguard_reply_refuse (reply, "This needs an answer%s.",
-                            may_not_say (reply) ? ", or that the document does not say" : "");
+                            may_not_say (self, reply) ? ", or that the document does not say" : "");
   else if (says_not_stated (text))
     {
       reply->state = SAFEGUARD_REPLY_NOT_STATED;
@@ -263,12 +277,13 @@ add_words (SafeguardJson *builder, const SafeguardNode *node, const char *key, g
 }
 
 static void
-write_reply (const SafeguardReply *reply, SafeguardJson *builder)
+write_reply (const SafeguardInterview *self, const SafeguardReply *reply, SafeguardJson *builder)
 {
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "key", reply->key);
   add_words (builder, reply->question, "ask", reply->nth);
   add_words (builder, reply->question, "help", reply->nth);
+  add_words (builder, reply->question, "suggests", reply->nth);
   safeguard_json_add_text (builder, "kind", find_reading (reply->question)->kind);
   safeguard_json_begin_list (builder, "choices");
   for (guint i = 0; i < reply->values->len; i++)
@@ -279,7 +294,7 @@ write_reply (const SafeguardReply *reply, SafeguardJson *builder)
       safeguard_json_end_object (builder);
     }
   safeguard_json_end_array (builder);
-  safeguard_json_add_boolean (builder, "may_not_say", may_not_say (reply));
+  safeguard_json_add_boolean (builder, "may_not_say", may_not_say (self, reply));
   safeguard_json_add_boolean (builder, "may_skip", may_skip (reply));
   safeguard_json_add_text (builder, "answer", reply->typed);
   safeguard_json_add_text (builder, "understood", reply->understood);
@@ -315,7 +330,7 @@ ask (Walk *walk, const SafeguardNode *question, const char *screen, guint nth)
   g_hash_table_insert (walk->interview->replies, reply->key, reply);
   if (walk->next == NULL && reply->state == SAFEGUARD_REPLY_NONE)
     walk->next = reply->key;
-  write_reply (reply, walk->builder);
+  write_reply (walk->interview, reply, walk->builder);
 }
 
 static void
@@ -352,9 +367,10 @@ safeguard_interview_write (SafeguardCatalogue *catalogue,
   if (answers != NULL)
     SAFEGUARD_NODE_FOREACH (answer, answers)
       g_hash_table_insert (typed, (gpointer)answer->key, (gpointer)answer->text);
+  self.from_model = g_strcmp0 (g_hash_table_lookup (typed, "start"), "model") == 0;
 
   safeguard_json_begin_list (builder, "screens");
-  SAFEGUARD_NODE_FOREACH (screen, get_screens ())
+  SAFEGUARD_NODE_FOREACH (screen, get_screens (self.from_model))
     {
       const char *repeats = safeguard_node_say (screen, "repeats");
       guint n = repeats != NULL ? safeguard_interview_count (&self, repeats) : 0;
@@ -366,5 +382,6 @@ safeguard_interview_write (SafeguardCatalogue *catalogue,
     }
   safeguard_json_end_array (builder);
   safeguard_json_add_text (builder, "next", walk.next);
-  safeguard_interview_write_pack (&self, builder);
+  (self.from_model ? safeguard_interview_write_overlay : safeguard_interview_write_pack) (&self,
+                                                                                          builder);
 }

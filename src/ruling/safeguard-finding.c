@@ -286,6 +286,9 @@ safeguard_finding_write (gpointer finding, SafeguardJson *builder)
   write_arguments (self, builder);
   safeguard_json_add_texts (builder, "facts", (const char *const *)self->facts);
   safeguard_json_add_boolean (builder, "verified", safeguard_finding_is_verified (self));
+  if (g_list_model_get_n_items (self->citations) > 0)
+    safeguard_basis_write (safeguard_citation_get_basis (safeguard_list_peek (self->citations, 0)),
+                           builder);
   safeguard_json_add_list (builder, "citations", self->citations, safeguard_citation_write);
   safeguard_json_end_object (builder);
 }

@@ -21,7 +21,7 @@ TITLE = 'What is the title'
 
 class TypedTest(CommandTest):
     def start(self, *arguments, stdout=None):
-        return Typist(self, [PROGRAM, 'policy', 'new', *arguments], self.folder, stdout)
+        return Typist(self, [PROGRAM, 'policy', 'new', '--full', *arguments], self.folder, stdout)
 
     def finish(self, keys):
         keys.go_to(REVIEW)

@@ -17,4 +17,14 @@ await test('an area without a pack is answered by the national rules', () => {
     assertEqual(policy.lapsed, null);
 });
 
+await test('the model is a suggestion', () => {
+    const policy = Safeguard.Catalogue.new(null).get_policy_with_model('Rutland', '2026-12-18');
+    const ruling = policy.thresholds.assess_facts(['additional-need'], []);
+    const summary = ruling.get_summary();
+    assertEqual(summary.get_basis(), Safeguard.Basis.GUIDANCE);
+    assert(summary.get_rule() !== null);
+    assertEqual(summary.get_row_names().filter(name => summary.get_row(name)).join(), 'level');
+    assertEqual(ruling.level.citations[0].get_basis(), Safeguard.Basis.MODEL);
+});
+
 done();

@@ -20,6 +20,15 @@ class Lapsed(unittest.TestCase):
         self.assertEqual((policy.area, policy.lapsed), ('england', None))
         self.assertIn('Kingston upon Hull', policy.notice)
 
+    def test_the_model_is_a_suggestion(self):
+        policy = Safeguard.Catalogue(None).get_policy_with_model('Hull', TODAY)
+        ruling = policy.thresholds.assess_facts(['additional-need'])
+        summary = ruling.get_summary()
+        self.assertEqual(summary.get_basis(), Safeguard.Basis.GUIDANCE)
+        self.assertTrue(summary.get_rule())
+        self.assertEqual([name for name in summary.get_row_names() if summary.get_row(name)], ['level'])
+        self.assertIn(Safeguard.Basis.MODEL, [one.get_basis() for one in ruling.level.citations])
+
 
 if __name__ == '__main__':
     unittest.main()

@@ -65,8 +65,10 @@ export function asText(title, rows, ruling, tools) {
       `${index + 1}. ${step.do}${step.who ? ` Who: ${step.who}.` : ''}${step.by ? ` When: ${step.by}.` : ''}`
       + `${step.contact ? ` Contact: ${step.contact}.` : ''}`),
     ...phone() ? [`Phone: ${phone()}`] : [],
+    ...summary.rows.map((/** @type {{name: string, text: string}} */ row) => `${row.name[0].toUpperCase()}${row.name.slice(1)}: ${row.text}`),
     ...summary.family ? [`The family: ${summary.family}`] : [],
     ...summary.why ? [`Why: ${summary.why}`] : [],
+    ...summary.rule ? [`Rule: ${summary.rule}`] : [],
     '',
     restsOn(ruling, tools),
     'This shows the rules as they were held on that day. It does not replace professional judgement.',

@@ -64,7 +64,7 @@ export const concern = {
     return concernRecord(draft);
   },
   async view(answers, tools) {
-    const common = {policy: answers.area || 'england', lapsed: true, 'leave-out-unknown': true, at: tools.now()};
+    const common = {policy: answers.area || 'england', model: true, 'leave-out-unknown': true, at: tools.now()};
     const note = noteOf(answers);
     const record = concernRecord(answers);
     const [ruling, form, groups] = await Promise.all([

@@ -83,7 +83,7 @@ export const disagreement = {
     const record = {id: 'disagreement',
       kind: BETWEEN_PARTNERS.includes(String(answers.about)) ? 'between-partners' : 'between-practitioners',
       events: raised.at ? [{type: 'raised', at: raised.at}, ...since.events] : []};
-    const ruling = await tools.ask({verb: 'dispute', policy: answers.area || 'england', lapsed: true, at: tools.now(),
+    const ruling = await tools.ask({verb: 'dispute', policy: answers.area || 'england', model: true, at: tools.now(),
       input: record});
     return {questions, ruling: withStrip(ruling), record,
       more: numbers.policy ? [paragraph(`Our policy for disagreements: ${numbers.policy}`)] : []};

@@ -64,7 +64,7 @@ export const due = {
   title: 'When is it due?',
   subject: 'child',
   async view(answers, tools) {
-    const common = {policy: answers.area || 'england', lapsed: true, at: tools.now(), explain: true};
+    const common = {policy: answers.area || 'england', model: true, at: tools.now(), explain: true};
     const when = await answeredDay(answers, 'when', tools);
     const other = answers.event === 'else';
     /** @type {Question[]} */
@@ -92,7 +92,7 @@ export const due = {
     if (ruling.error)
       return {questions, ruling};
     const calendar = async () => {
-      const diary = await tools.ask({verb: 'diary', policy: common.policy, lapsed: true, at: common.at, stamp: tools.now(),
+      const diary = await tools.ask({verb: 'diary', policy: common.policy, model: true, at: common.at, stamp: tools.now(),
         icalendar: true, inputs: [{...record, kind: 'journey'}]});
       if (diary.error)
         throw new Error(diary.error.message);

@@ -77,7 +77,7 @@ export const incident = {
     const aware = await answeredDay(answers, 'aware', tools);
     const notified = notBefore(await answeredDay(answers, 'notified', tools), aware.at, 'the council found out');
     const sent = notBefore(await answeredDay(answers, 'sent', tools), notified.at, 'the panel was notified');
-    const common = {policy: answers.area || 'england', lapsed: true, at: tools.now()};
+    const common = {policy: answers.area || 'england', model: true, at: tools.now()};
     const record = {...facts(answers), ...aware.at ? {aware: {'local-authority': aware.at}} : {},
       ...notified.at ? {notified: notified.at} : {}};
     const ruling = await tools.ask({verb: 'incident', ...common, 'leave-out-unknown': true, input: record});

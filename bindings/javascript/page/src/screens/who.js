@@ -126,14 +126,15 @@ async function meeting(common, name, answers, tools) {
   if (seats.length > 0)
     questions.push({id: `there-${body.id}`, kind: 'boxes', ask: 'Who is there?', groups: [{name: 'Tick the seats. No names.', options: seats}]});
   const there = answers[`there-${body.id}`];
-  const answer = await tools.ask({verb: 'meeting', policy: common.policy, lapsed: true, input: {body: body.id, at: common.on,
+  const answer = await tools.ask({verb: 'meeting', policy: common.policy, model: true, input: {body: body.id, at: common.on,
     present: (Array.isArray(there) ? there : []).map((role, index) => ({person: `p${index + 1}`, role}))}});
   if (answer.error)
     return {questions, more: silent(answer.error, name)};
   return {questions, policy: answer.policy, more: [card(answer.summary.headline,
     ...answer.summary.notices.map((/** @type {string} */ notice) => paragraph(notice)),
     ...list('What to do', answer.summary.steps, step => [step.do, step.who && `Who: ${step.who}`].filter(Boolean).join(' ')),
-    ...answer.summary.why ? [paragraph(`Why: ${answer.summary.why}`)] : [])]};
+    ...answer.summary.why ? [paragraph(`Why: ${answer.summary.why}`)] : [],
+    ...answer.summary.rule ? [paragraph(`Rule: ${answer.summary.rule}`)] : [])]};
 }
 
 /** @type {import('../types').Guide} */
@@ -143,7 +144,7 @@ export const who = {
   async view(answers, tools) {
     const area = tools.areas.find(one => one.value === answers.area)?.label;
     const name = area ? `${area}’s document` : 'The national guidance';
-    const common = {policy: answers.area || 'england', lapsed: true, on: tools.now().slice(0, 10)};
+    const common = {policy: answers.area || 'england', model: true, on: tools.now().slice(0, 10)};
     const found = answers.wanted === 'decides' ? await decides(common, name, answers, tools)
       : answers.wanted === 'does' ? await does(common, name, answers, tools)
       : answers.wanted === 'year' ? await year(common, name, tools)
