@@ -10,5 +10,6 @@
 
 /* The model of that year, which lives as long as the process; NULL if there is none. */
 SafeguardPack *safeguard_bundled_model_get (guint year);
-/* Asks for its suggestions in @layers, if it covers their date. */
+/* Asks for its suggestions in @layers, if it covers their date and they have the national rules
+ * that it refers to. */
 void safeguard_bundled_model_suggest (SafeguardLayers *layers);

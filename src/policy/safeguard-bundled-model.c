@@ -44,10 +44,26 @@ safeguard_bundled_model_get (guint year)
   return model;
 }
 
+static gboolean
+has_national_rules (const SafeguardLayers *layers)
+{
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    {
+      const SafeguardPack *pack = safeguard_layers_get_pack (layers, i);
+
+      if (!safeguard_pack_is_overlay (pack)
+          && g_str_equal (safeguard_pack_get_area (pack), "england"))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 void
 safeguard_bundled_model_suggest (SafeguardLayers *layers)
 {
-  if (safeguard_layers_get_on (layers)
-      >= safeguard_pack_get_from (safeguard_bundled_model_get (SAFEGUARD_MODEL_YEAR)))
+  if (has_national_rules (layers)
+      && safeguard_layers_get_on (layers)
+             >= safeguard_pack_get_from (safeguard_bundled_model_get (SAFEGUARD_MODEL_YEAR)))
     safeguard_layers_want_model (layers);
 }

@@ -16,7 +16,7 @@ from matching import missing  # noqa: E402
 OPTIONS = ('policy', 'on', 'at', 'known-on', 'clock', 'from', 'to', 'year', 'format', 'section', 'score',
            'profile')
 AREA_VERBS = ('policy-show', 'policy-new')
-FLAGS = ('explain', 'readings')
+FLAGS = ('model', 'explain', 'readings')
 SAID = {'safeguard-request', 'verb', 'events', 'input', 'input-text', 'input-name', 'date', 'days',
         'inputs', 'holidays', 'body', 'act', 'matter', 'checklist', 'mapping', 'entries', 'event', 'meeting',
         'code', 'scenarios-text', 'scenarios-name',

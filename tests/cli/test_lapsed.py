@@ -81,8 +81,7 @@ class LapsedTest(CommandTest):
         for name in ('kingston-upon-hull', 'hull', 'Hull City Council'):
             with self.subTest(name=name):
                 first, shown = self.first_lines('assess', '--policy', name, *TODAY, concern)
-                self.assertIn('Kingston upon Hull: no arrangements of its own are held, so the national rules answer.',
-                              first)
+                self.assertIn("libsafeguard does not include Kingston upon Hull's own arrangements.", first)
                 self.assertIn('IMMEDIATE DANGER', shown)
 
     def test_a_notice_that_programs_show_has_no_command(self):
@@ -107,7 +106,7 @@ class LapsedTest(CommandTest):
         name = self.file('kingston-upon-hull.yaml', begun)
         concern = self.file('concern.json', DANGER)
         shown = self.text('assess', '--policy', 'hull', '--packs', name, concern)
-        self.assertNotIn('no arrangements of its own', shown)
+        self.assertNotIn('own arrangements', shown)
 
     def test_the_list_of_authorities(self):
         """21 counties, 33 in London, 36 metropolitan boroughs, 63 others; no name means two."""
@@ -178,7 +177,7 @@ class LapsedTest(CommandTest):
 
     def test_what_only_the_area_itself_could_answer(self):
         status, _, err = self.run_command('may', '--policy', 'hull', *TODAY, 'executive', 'decide',
-                                          'improvement')
+                                          'improvement', '--no-model')
         self.assertEqual(status, 1)
         self.assertTrue(err.startswith('Kingston upon Hull: no arrangements of its own are held'))
 

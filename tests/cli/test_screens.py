@@ -34,6 +34,8 @@ class ScreensTest(test_conformance.ConformanceTest):
                     answer = json.loads(out) if out.startswith('{') else {}
                     if 'summary' not in answer:
                         continue
+                    if 'policy' in request and not request.get('model'):
+                        asked.append('--no-model')
                     self.assertTrue(words(self.text(*asked)).startswith(words(draw(answer))), draw(answer))
                     self.assertLess(len(answer['summary']['short']), 50)
                     drawn[request['verb']] = drawn.get(request['verb'], 0) + 1

@@ -9,7 +9,7 @@ from command import PROGRAM, CommandTest
 
 VERBS = ('assess', 'incident', 'dispute', 'review', 'due', 'policy list', 'policy show', 'policy check', 'policy new',
          'policy sign', 'policy verify', 'working-days')
-CASE = {'--policy', '--lapsed', '--on', '--at', '--known-on', '--explain'}
+CASE = {'--policy', '--lapsed', '--model', '--no-model', '--on', '--at', '--known-on', '--explain'}
 # Beside --packs, --require-signed, --key and --json: what the verb heeds, and no more.
 # Verbs whose keys are their subject.
 KEYS = ('policy sign', 'policy verify')
@@ -20,9 +20,9 @@ TAKES = {
     'review': CASE | {'--svg'},
     'due': CASE | {'--clock', '--from', '--event', '--readings'},
     'policy list': {'--known-on', '--to-check', '--on', '--explain'},
-    'policy show': {'--on', '--known-on', '--lapsed', '--explain', '--section', '--of'},
+    'policy show': {'--on', '--known-on', '--lapsed', '--model', '--no-model', '--explain', '--section', '--of'},
     'policy check': {'--profile', '--explain'},
-    'policy new': {'--name', '--from', '--output', '--recipe', '--answer', '--answers'},
+    'policy new': {'--name', '--from', '--output', '--recipe', '--answer', '--answers', '--full'},
     'policy sign': set(),
     'policy verify': set(),
     'working-days': CASE - {'--at'},
