@@ -99,6 +99,9 @@ static const Option options[] = {
     {SAFEGUARD_TAKES_AGAINST,
      {"against", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, against),
       "the financial year to compare it with", "YEAR"}},
+    {SAFEGUARD_TAKES_AGAINST,
+     {"total", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, total),
+      "a new total to divide by the same shares, such as £250,000", "POUNDS"}},
     {SAFEGUARD_TAKES_FORMAT,
      {"format", 0, G_OPTION_ARG_STRING, G_STRUCT_OFFSET (SafeguardCommand, format),
       "hledger, ledger or beancount", "FORMAT"}},
@@ -507,14 +510,14 @@ void
 safeguard_command_clear (SafeguardCommand *self)
 {
   char **texts[]
-      = {&self->policy,   &self->on,           &self->at,      &self->known_on, &self->to,
-         &self->holidays, &self->year,         &self->format,  &self->score,    &self->clock,
-         &self->from,     &self->negative,     &self->mapping, &self->fund,     &self->meeting,
-         &self->section,  &self->facts,        &self->as,      &self->group,    &self->name,
-         &self->profile,  &self->output,       &self->code,    &self->of,       &self->append,
-         &self->by,       &self->child,        &self->decides, &self->svg,      &self->against,
-         &self->list,     &self->population,   &self->owner,   &self->agenda,   &self->new_workbook,
-         &self->since,    &self->packs_version};
+      = {&self->policy,       &self->on,       &self->at,           &self->known_on, &self->to,
+         &self->holidays,     &self->year,     &self->format,       &self->score,    &self->clock,
+         &self->from,         &self->negative, &self->mapping,      &self->fund,     &self->meeting,
+         &self->section,      &self->facts,    &self->as,           &self->group,    &self->name,
+         &self->profile,      &self->output,   &self->code,         &self->of,       &self->append,
+         &self->by,           &self->child,    &self->decides,      &self->svg,      &self->against,
+         &self->total,        &self->list,     &self->population,   &self->owner,    &self->agenda,
+         &self->new_workbook, &self->since,    &self->packs_version};
   char ***lists[]
       = {&self->returns, &self->packs,   &self->keys, &self->events,    &self->recipes,
          &self->answers, &self->periods, &self->rest, &self->confirmed, &self->rejected};

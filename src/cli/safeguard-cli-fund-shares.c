@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-day-private.h"
+#include "safeguard-cli-first-private.h"
 #include "safeguard-cli-fund-private.h"
 
 /* "1,234.50"; with @sign a rise has a plus. (transfer full) */
@@ -36,26 +37,14 @@ name_contributor (JsonObject *share, const char *member)
   return name != NULL ? g_strdup (name) : safeguard_json_words (share, member);
 }
 
+/* "£90,000.00 in 2026-27", or NULL. */
 static char *
-describe_total (JsonObject *answer)
+describe_before (JsonObject *before)
 {
-  const char *year = safeguard_json_text (answer, "year");
-  JsonObject *before = safeguard_json_object (answer, "before");
-  g_autofree char *sum = pounds (answer, "pence");
   g_autofree char *was = before != NULL ? pounds (before, "pence") : NULL;
-  GString *text = g_string_new (NULL);
 
-  guint n = safeguard_json_length (answer, "shares");
-
-  g_string_printf (text, "£%s%s%s", sum, year != NULL ? " in " : "", year != NULL ? year : "");
-  if (n > 0)
-    g_string_append_printf (text, ", divided among %u", n);
-  else
-    g_string_append (text, ", of which no document gives the shares");
-  if (was != NULL)
-    g_string_append_printf (text, "; £%s in %s", was, safeguard_json_text (before, "year"));
-
-  return g_string_free (text, FALSE);
+  return was != NULL ? g_strdup_printf ("£%s in %s", was, safeguard_json_text (before, "year"))
+                     : NULL;
 }
 
 /* What nobody can work out, for no document says it. */
@@ -68,7 +57,8 @@ print_open (JsonObject *answer, SafeguardPage *page)
     safeguard_page_field (
         page, "not settled",
         safeguard_json_text (safeguard_json_element (answer, "undecided", i), "says"));
-  safeguard_page_field (page, "no share said", without);
+  if (safeguard_json_length (answer, "shares") > 0)
+    safeguard_page_field (page, "no share said", without);
   for (guint i = 0; i < safeguard_json_length (answer, "ruled_out"); i++)
     safeguard_page_field (
         page, "ruled out",
@@ -88,10 +78,11 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
       {NULL},
   };
   const char *says = safeguard_json_text (answer, "says");
-  g_autofree char *total = describe_total (answer);
+  g_autofree char *was = describe_before (before);
   g_autofree char *why = says != NULL ? safeguard_cli_with_source (says, answer) : NULL;
 
-  safeguard_page_heading (page, total);
+  safeguard_cli_print_summary (answer, page);
+  safeguard_page_field (page, "before", was);
   safeguard_page_field (page, "why", why);
   print_open (answer, page);
   safeguard_page_list (page, NULL, columns, answer, "shares");
@@ -102,6 +93,10 @@ run (SafeguardCommand *command)
 {
   g_autofree char *year = safeguard_cli_read_year (command->year);
   g_autofree char *against = safeguard_cli_read_year (command->against);
+  /* A pound sign is awkward to type in some terminals. */
+  g_autofree char *total = command->total == NULL || g_str_has_prefix (command->total, "£")
+                               ? g_strdup (command->total)
+                               : g_strconcat ("£", command->total, NULL);
 
   if (!safeguard_command_check_arguments (command, 0, 1))
     return SAFEGUARD_EXIT_MISUSED;
@@ -115,6 +110,7 @@ run (SafeguardCommand *command)
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
   safeguard_command_add (request, "year", year);
   safeguard_command_add (request, "against", against);
+  safeguard_command_add (request, "total", total);
 
   return safeguard_command_ask (command, request, command->rest != NULL ? command->rest[0] : NULL,
                                 print);
@@ -128,7 +124,10 @@ const SafeguardCliVerb safeguard_cli_fund_shares = {
     .details
     = "Without a FILE each gives what the documents of the area say. FILE says the sum, and how "
       "it\n"
-      "is divided if not as the policy has it; amounts are whole pence:\n"
+      "is divided if not as the policy has it:\n"
+      "  {\"total\": \"£240,000\", \"shares\": {WHO: \"£20,000\", WHO: \"30%\", WHO: \"the "
+      "rest\"}}\n"
+      "In the long form, amounts are whole pence:\n"
       "  {\"pence\": 10000000, \"flat\": {WHO: PENCE}, \"proportions\": {WHO: PARTS},\n"
       "   \"for-each\": [{\"of\": [WHO...], \"pence\": PENCE, \"count\": HOW-MANY}],\n"
       "   \"caps\": {WHO: PENCE}, \"floors\": {WHO: PENCE}, \"uplift\": HUNDREDTHS-OF-A-PER-CENT}\n"

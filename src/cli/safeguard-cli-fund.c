@@ -56,41 +56,6 @@ print_field (JsonObject *result, const char *name, const char *words, SafeguardP
 
 /* --- the first screen of a statement */
 
-#define MOST_HEADINGS 4
-
-static int
-compare_lines (gconstpointer a, gconstpointer b)
-{
-  gint64 one = number (*(JsonObject *const *)a, "pence");
-  gint64 other = number (*(JsonObject *const *)b, "pence");
-
-  return one == other ? 0 : one > other ? -1 : 1;
-}
-
-/* The largest headings. */
-static void
-print_largest (JsonObject *result, const char *name, const char *heading, SafeguardPage *page)
-{
-  g_autoptr (GPtrArray) lines = g_ptr_array_new ();
-  guint n = safeguard_json_length (result, name);
-
-  for (guint i = 0; i < n; i++)
-    g_ptr_array_add (lines, safeguard_json_element (result, name, i));
-  g_ptr_array_sort (lines, compare_lines);
-
-  if (n > 0)
-    safeguard_page_line (page, SAFEGUARD_TONE_STRONG, heading);
-  for (guint i = 0; i < MIN (n, MOST_HEADINGS); i++)
-    {
-      JsonObject *line = g_ptr_array_index (lines, i);
-      g_autofree char *pence = pounds_of (line, "pence");
-      g_autofree char *first = g_strdup_printf ("  %12s  ", pence);
-
-      safeguard_page_short (page, first, safeguard_json_text (line, "name"));
-    }
-  safeguard_page_more (page, n > MOST_HEADINGS ? n - MOST_HEADINGS : 0, NULL);
-}
-
 static gboolean
 needs_somebody (JsonObject *finding)
 {
@@ -98,6 +63,17 @@ needs_somebody (JsonObject *finding)
 
   return g_strcmp0 (severity, "breach") == 0 || g_strcmp0 (severity, "duty") == 0
          || g_strcmp0 (severity, "advice") == 0;
+}
+
+/* The summary's row of unpaid contributions already reports these. */
+static gboolean
+is_in_summary (JsonObject *answer, JsonObject *finding)
+{
+  const char *code = safeguard_json_text (finding, "code");
+
+  return safeguard_json_object (answer, "summary") != NULL
+         && (g_strcmp0 (code, "contribution-late") == 0
+             || g_strcmp0 (code, "contribution-outstanding") == 0);
 }
 
 /* Whom or what a finding is about, of those that read alike otherwise. */
@@ -160,7 +136,7 @@ print_doubts (JsonObject *answer, const char *list, guint lines, SafeguardPage *
         JsonObject *finding = safeguard_json_element (answer, list, j);
         const char *code = safeguard_json_text (finding, "code");
 
-        if (!needs_somebody (finding)
+        if (!needs_somebody (finding) || is_in_summary (answer, finding)
             || g_strcmp0 (safeguard_json_text (finding, "severity"), severities[i]) != 0
             || !g_hash_table_add (told, (gpointer)code))
           continue;
@@ -182,7 +158,11 @@ count_doubts (JsonObject *answer, const char *list)
   guint n = 0;
 
   for (guint i = 0; i < safeguard_json_length (answer, list); i++)
-    n += needs_somebody (safeguard_json_element (answer, list, i)) ? 1 : 0;
+    {
+      JsonObject *finding = safeguard_json_element (answer, list, i);
+
+      n += needs_somebody (finding) && !is_in_summary (answer, finding) ? 1 : 0;
+    }
 
   return n;
 }
@@ -203,8 +183,11 @@ print_statement (SafeguardCommand *command, JsonObject *answer, SafeguardPage *p
   JsonObject *result = safeguard_json_object (answer, "result");
 
   safeguard_cli_print_summary (answer, page);
-  print_field (result, "income_total", "income", page);
-  print_field (result, "expenditure_total", "expenditure", page);
+  if (command->explain)
+    {
+      print_field (result, "income_total", "income", page);
+      print_field (result, "expenditure_total", "expenditure", page);
+    }
   if (command->explain || number (result, "brought_forward") != 0)
     print_field (result, "brought_forward", "brought forward", page);
   if (command->explain || number (result, "carried_forward") != 0)
@@ -219,9 +202,7 @@ print_statement (SafeguardCommand *command, JsonObject *answer, SafeguardPage *p
     }
   if (count_doubts (answer, "findings") > 0)
     safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "To look at");
-  print_doubts (answer, "findings", 9, page);
-  print_largest (result, "income", "Income, the largest first", page);
-  print_largest (result, "expenditure", "Expenditure, the largest first", page);
+  print_doubts (answer, "findings", 17, page);
   safeguard_cli_print_policy (answer, page);
 }
 

@@ -50,7 +50,7 @@ typedef enum
   SAFEGUARD_TAKES_SINCE = 1 << 29,
   SAFEGUARD_TAKES_PROFILE = 1 << 16, /* --profile, and --explain with a code */
   SAFEGUARD_TAKES_STARTER = 1 << 17, /* --name, --from, --output, --recipe, --answer(s) */
-  SAFEGUARD_TAKES_AGAINST = 1 << 19, /* --against, a year */
+  SAFEGUARD_TAKES_AGAINST = 1 << 19, /* --against, a year, and --total */
   SAFEGUARD_TAKES_DECIDES = 1 << 24, /* --decides, and --format of a page */
   SAFEGUARD_TAKES_OFFICE = 1 << 27,  /* --owner, --agenda, --new, and an option for each table */
   SAFEGUARD_TAKES_REPORT = 1 << 28,  /* --missing, and --on and --output of a yearly report */
@@ -97,6 +97,7 @@ struct _SafeguardCommand
   char *score;
   char *year;
   char *against;
+  char *total;
   char **recipes;
   char **answers;
   char *answers_file;

@@ -10,6 +10,7 @@
 #include "safeguard-request-keys-private.h"
 #include "safeguard-ruling-findings-private.h"
 #include "safeguard-timescales-private.h"
+#include "safeguard-summary-private.h"
 
 #include <string.h>
 
@@ -21,7 +22,8 @@ typedef struct
 {
   GDate *from;
   GDate *to;
-  gboolean later; /* what runs by its end and falls due after it is asked for too */
+  gboolean later;            /* what runs by its end and falls due after it is asked for too */
+  SafeguardSummary *summary; /* borrowed; only for duties */
 } Window;
 
 static GDate *
@@ -420,6 +422,11 @@ write_diary (SafeguardRequest *request,
   safeguard_json_add_text (builder, "at", text);
   add_day (builder, "from", window->from);
   add_day (builder, "to", window->to);
+  if (window->summary != NULL)
+    {
+      safeguard_json_set_name (builder, "summary");
+      safeguard_summary_write (window->summary, builder);
+    }
   write_alarms (alarms, builder);
   write_entries ("entries", entries, at, builder);
   write_entries ("undated", undated, at, builder);
@@ -540,8 +547,13 @@ write_duties (SafeguardRequest *request,
   g_object_ref (record.ruling);
   g_ptr_array_add (records, &record);
 
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (duties);
+  Window summarised = *window;
+
+  summarised.summary = summary;
+
   gboolean good = safeguard_diary_put (diary, record.id, duties, error)
-                  && write_diary (request, diary, records, window, at, builder, error);
+                  && write_diary (request, diary, records, &summarised, at, builder, error);
 
   g_clear_object (&record.ruling);
 

@@ -3,11 +3,13 @@
 
 #include "safeguard-citation-private.h"
 #include "safeguard-division-private.h"
+#include "safeguard-division-summary-private.h"
 #include "safeguard-fund-read-private.h"
 #include "safeguard-gap-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-request-keys-private.h"
+#include "safeguard-summary-private.h"
 
 /* What each contributor gives: of a sum, or as the documents have it without one; and beside what
  * it gives in another financial year. */
@@ -94,6 +96,20 @@ read_sums (SafeguardRequest *request, const SafeguardNode *sums, Year years[2], 
   return TRUE;
 }
 
+/* The request's own `total` replaces the one in its input. */
+static void
+read_total (SafeguardRequest *request, gboolean has_pence, Year *year)
+{
+  const SafeguardNode *total = safeguard_node_get (request->input, "total");
+
+  if (total != NULL && has_pence)
+    safeguard_node_complain (total, request->log, SAFEGUARD_ERROR_DUPLICATE_KEY, NULL,
+                             "the total is given twice. Use either \"total\" or \"pence\"");
+  safeguard_division_read_pounds (total, request->log, &year->said);
+  safeguard_division_read_pounds (safeguard_node_get (request->root, "total"), request->log,
+                                  &year->said);
+}
+
 static gboolean
 read_question (SafeguardRequest *request, Year years[2], GError **error)
 {
@@ -114,6 +130,7 @@ read_question (SafeguardRequest *request, Year years[2], GError **error)
     }
   else
     safeguard_node_as_integer (pence, 0, G_MAXINT64, request->log, &years[0].said);
+  read_total (request, pence != NULL, &years[0]);
   safeguard_node_as_integer (safeguard_node_get (request->input, "uplift"), -10000, G_MAXINT32,
                              request->log, &years[0].uplift);
   if (years[1].text != NULL && years[0].text == NULL)
@@ -130,33 +147,58 @@ find_funding (SafeguardRequest *request, Year *self, GError **error)
   self->policy = day != 0 ? safeguard_fund_get_policy_of_year (request, day) : NULL;
   if (self->policy == NULL)
     self->policy = safeguard_request_get_policy (request, NULL, day, error);
+  safeguard_fund_try_model (request, day != 0 ? safeguard_financial_year_end (self->year) : 0,
+                            &self->policy);
   self->funding = self->policy != NULL ? safeguard_policy_get_funding (self->policy, error) : NULL;
 
   return self->funding != NULL;
+}
+
+/* The shares that the input gives, or NULL. */
+static SafeguardDivision *
+read_proposal (SafeguardRequest *request)
+{
+  static const char *const ways[] = {"flat", "for-each", "proportions", "caps", "floors"};
+  const SafeguardNode *shares = safeguard_node_get (request->input, "shares");
+  gboolean is_long = FALSE;
+
+  for (guint i = 0; i < G_N_ELEMENTS (ways); i++)
+    if (safeguard_node_get (request->input, ways[i]) != NULL)
+      {
+        /* Caps and floors alone divide nothing. */
+        is_long |= i < 3;
+        if (shares != NULL)
+          safeguard_node_complain (shares, request->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                                   "\"shares\" cannot be used with \"%s\". Remove one of them",
+                                   ways[i]);
+      }
+  if (shares != NULL)
+    return safeguard_division_read_short (safeguard_node_get (request->input, "total"), shares,
+                                          NULL, request->log);
+
+  return is_long ? safeguard_division_read (request->input, NULL, NULL, request->log) : NULL;
 }
 
 /* As the input says; where it says nothing of how, as the policy does. */
 static gboolean
 find_division (SafeguardRequest *request, Year *self, GError **error)
 {
-  static const char *const ways[] = {"flat", "for-each", "proportions"};
-
-  for (guint i = 0; i < G_N_ELEMENTS (ways); i++)
-    if (safeguard_node_get (request->input, ways[i]) != NULL)
-      {
-        self->division = self->own
-            = safeguard_division_read (request->input, NULL, NULL, request->log);
-        self->is_proposed = TRUE;
-        /* It needs no policy, and is held against one that has a fund. */
-        if (safeguard_node_get (request->root, "policy") != NULL)
-          find_funding (request, self, NULL);
-        return safeguard_request_check (request, error);
-      }
+  self->division = self->own = read_proposal (request);
+  self->is_proposed = self->own != NULL;
+  if (self->is_proposed)
+    {
+      /* It needs no policy, and is held against one that has a fund. */
+      if (safeguard_node_get (request->root, "policy") != NULL)
+        find_funding (request, self, NULL);
+      return safeguard_request_check (request, error);
+    }
   if (!find_funding (request, self, error))
     return FALSE;
   /* A document may name the sum of a year, and not who gives what of it. */
   self->division = safeguard_funding_peek_division (self->funding, self->year);
-  if (self->division->pence < 0 || self->said >= 0)
+  /* With the model, missing shares are an answer and not an error. */
+  if ((self->division->pence < 0 || self->said >= 0) && !self->funding->accepts_any
+      && !safeguard_layers_wants_model (self->funding->layers))
     self->division = safeguard_funding_get_division (self->funding, self->year, error);
 
   return self->division != NULL;
@@ -294,7 +336,12 @@ write_policy (const Year *self, SafeguardJson *builder)
 static void
 write_answer (const Year years[2], SafeguardJson *builder)
 {
+  g_autoptr (SafeguardSummary) summary = safeguard_divided_summarise (&(SafeguardDivided){
+      years[0].funding, years[0].text, years[0].pence, years[0].shares, years[0].is_proposed});
+
   safeguard_door_begin_answer (builder);
+  safeguard_json_set_name (builder, "summary");
+  safeguard_summary_write (summary, builder);
   safeguard_json_add_integer (builder, "pence", years[0].pence);
   safeguard_json_add_text (builder, "year", years[0].text);
   if (years[1].shares != NULL)

@@ -36,3 +36,8 @@ SafeguardFund *safeguard_fund_read_entries (SafeguardRequest *request,
  * or the request names a day. (transfer full) */
 SafeguardPolicy *safeguard_fund_get_policy_of_year (SafeguardRequest *request,
                                                     SafeguardDayNumber first_day_of_year);
+/* A fund's records can begin before the model does. If the model was asked for and @policy has no
+ * fund, replaces it with the policy of a @later date (0 for the request's own) that has one. */
+void safeguard_fund_try_model (SafeguardRequest *request,
+                               SafeguardDayNumber later,
+                               SafeguardPolicy **policy);

@@ -253,14 +253,34 @@ get_own_policy (SafeguardRequest *request, SafeguardDayNumber day)
   gboolean lapsed = request->lapsed;
   SafeguardPolicy *policy;
 
-  /* National rules, which stand in for an area without its own, have no fund. */
+  /* Expired arrangements and the model are used only if the area has no fund in force. */
   request->lapsed = FALSE;
   policy = safeguard_request_get_policy (request, NULL, day, NULL);
   request->lapsed = lapsed;
   if (policy != NULL && safeguard_policy_get_funding (policy, NULL) == NULL)
     g_clear_object (&policy);
+  /* The model supplies the rest of a fund that has only shares. */
+  if (policy != NULL && request->model)
+    {
+      g_object_unref (policy);
+      policy = safeguard_request_get_policy (request, NULL, day, NULL);
+    }
 
   return policy;
+}
+
+void
+safeguard_fund_try_model (SafeguardRequest *request,
+                          SafeguardDayNumber later,
+                          SafeguardPolicy **policy)
+{
+  if (!request->model || *policy == NULL || safeguard_policy_get_funding (*policy, NULL) != NULL)
+    return;
+
+  g_autoptr (SafeguardPolicy) other = safeguard_request_get_policy (request, NULL, later, NULL);
+
+  if (other != NULL && safeguard_policy_get_funding (other, NULL) != NULL)
+    g_set_object (policy, other);
 }
 
 SafeguardPolicy *
@@ -387,10 +407,15 @@ safeguard_fund_read (SafeguardRequest *request,
       *funding = safeguard_policy_get_funding (*policy, NULL);
       return fund;
     }
+
+  SafeguardDayNumber last
+      = day != 0 ? safeguard_financial_year_end (safeguard_day_number_get_financial_year (day)) : 0;
+
   day = day != 0 ? day : first_day (request, entries, 0);
   if (!safeguard_request_check (request, error))
     return NULL;
   *policy = get_policy (request, entries, day, error);
+  safeguard_fund_try_model (request, last, policy);
   *funding = get_funding (request, *policy, error);
 
   return *funding != NULL ? make_fund (request, entries, *funding, error) : NULL;
@@ -423,6 +448,7 @@ safeguard_fund_read_entries (SafeguardRequest *request,
   if (!safeguard_request_check (request, error))
     return NULL;
   *policy = safeguard_request_get_policy (request, NULL, first != 0 ? first : day, error);
+  safeguard_fund_try_model (request, day, policy);
   funding = get_funding (request, *policy, error);
 
   return funding != NULL ? make_fund (request, entries, funding, error) : NULL;

@@ -120,6 +120,8 @@ typedef struct
 } SafeguardBookException;
 
 SafeguardBook *safeguard_book_new (SafeguardFunding *funding);
+/* Opens accounts for the headings and contributors that @funding has added to the book's own. */
+void safeguard_book_extend (SafeguardBook *self, SafeguardFunding *funding);
 void safeguard_book_free (SafeguardBook *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardBook, safeguard_book_free)
 /* Takes an event in. FALSE, with nothing changed, if it is malformed or does not fit. */

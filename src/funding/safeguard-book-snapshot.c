@@ -36,6 +36,24 @@ copy_exceptions (SafeguardBook *copy, const SafeguardBook *self)
     }
 }
 
+/* Accounts that were opened later have other numbers than in a new book. */
+static void
+copy_accounts (SafeguardBook *copy, const SafeguardBook *self)
+{
+  for (guint i = 0; i < self->funding->headings->len; i++)
+    {
+      copy->heading_accounts[i] = self->heading_accounts[i];
+      copy->committed[i] = self->committed[i];
+    }
+  for (guint i = 0; i < self->funding->contributors->len; i++)
+    {
+      copy->promised[i] = self->promised[i];
+      copy->given_in_kind[i] = self->given_in_kind[i];
+    }
+  for (guint i = 0; i < self->funding->reserves->len; i++)
+    copy->reserve_accounts[i] = self->reserve_accounts[i];
+}
+
 SafeguardBook *
 safeguard_book_snapshot (const SafeguardBook *self)
 {
@@ -43,6 +61,7 @@ safeguard_book_snapshot (const SafeguardBook *self)
 
   safeguard_ledger_free (copy->ledger);
   copy->ledger = safeguard_ledger_snapshot (self->ledger);
+  copy_accounts (copy, self);
   replace (&copy->promises_by_year, self->promises_by_year);
   replace (&copy->budgets, self->budgets);
   replace (&copy->carried, self->carried);

@@ -30,17 +30,18 @@ open_account (SafeguardBook *self, const char *root, const char *id, SafeguardAc
 }
 
 static void
-open_headings (SafeguardBook *self)
+open_headings (SafeguardBook *self, guint first)
 {
   guint n = self->funding->headings->len;
 
-  self->heading_accounts = g_new0 (guint32, n + 1);
-  self->committed = g_new0 (guint32, n + 1);
-  for (guint i = 0; i < n; i++)
+  self->heading_accounts = g_renew (guint32, self->heading_accounts, n + 1);
+  self->committed = g_renew (guint32, self->committed, n + 1);
+  for (guint i = first; i < n; i++)
     {
       const SafeguardHeading *heading = safeguard_funding_get_heading (self->funding, i);
       gboolean spent = heading->kind == SAFEGUARD_ACCOUNT_EXPENDITURE;
 
+      self->heading_accounts[i] = self->committed[i] = 0;
       if (heading->is_group)
         continue;
       self->heading_accounts[i]
@@ -52,10 +53,37 @@ open_headings (SafeguardBook *self)
 }
 
 static void
-open_accounts (SafeguardBook *self)
+open_contributors (SafeguardBook *self, guint first)
 {
   guint n = self->funding->contributors->len;
 
+  self->promised = g_renew (guint32, self->promised, n + 1);
+  self->given_in_kind = g_renew (guint32, self->given_in_kind, n + 1);
+  for (guint i = first; i < n; i++)
+    {
+      const char *id = safeguard_funding_get_contributor (self->funding, i)->id;
+
+      self->promised[i]
+          = open_account (self, "Equity:Memorandum:Promised", id, SAFEGUARD_ACCOUNT_MEMORANDUM);
+      self->given_in_kind[i]
+          = open_account (self, "Equity:In-Kind:Given", id, SAFEGUARD_ACCOUNT_IN_KIND);
+    }
+}
+
+void
+safeguard_book_extend (SafeguardBook *self, SafeguardFunding *funding)
+{
+  guint n_headings = self->funding->headings->len;
+  guint n_contributors = self->funding->contributors->len;
+
+  g_set_object (&self->funding, funding);
+  open_headings (self, n_headings);
+  open_contributors (self, n_contributors);
+}
+
+static void
+open_accounts (SafeguardBook *self)
+{
   self->bank = open_account (self, "Assets", "bank", SAFEGUARD_ACCOUNT_ASSET);
   self->result = open_account (self, "Equity", "result", SAFEGUARD_ACCOUNT_EQUITY);
   self->carried_forward
@@ -65,18 +93,8 @@ open_accounts (SafeguardBook *self)
   self->commitments
       = open_account (self, "Equity:Memorandum", "commitments", SAFEGUARD_ACCOUNT_MEMORANDUM);
   self->used_in_kind = open_account (self, "Equity:In-Kind", "used", SAFEGUARD_ACCOUNT_IN_KIND);
-  open_headings (self);
-  self->promised = g_new0 (guint32, n + 1);
-  self->given_in_kind = g_new0 (guint32, n + 1);
-  for (guint i = 0; i < n; i++)
-    {
-      const char *id = safeguard_funding_get_contributor (self->funding, i)->id;
-
-      self->promised[i]
-          = open_account (self, "Equity:Memorandum:Promised", id, SAFEGUARD_ACCOUNT_MEMORANDUM);
-      self->given_in_kind[i]
-          = open_account (self, "Equity:In-Kind:Given", id, SAFEGUARD_ACCOUNT_IN_KIND);
-    }
+  open_headings (self, 0);
+  open_contributors (self, 0);
   self->reserve_accounts = g_new0 (guint32, self->funding->reserves->len + 1);
   for (guint i = 0; i < self->funding->reserves->len; i++)
     self->reserve_accounts[i] = open_account (self, "Equity:Reserve",

@@ -7,8 +7,9 @@
  * floors}. */
 typedef struct _SafeguardDivision
 {
-  gint64 pence;  /* -1: no sum is named */
-  GArray *rules; /* of SafeguardShareRule */
+  gint64 pence;      /* -1: no sum is named */
+  GArray *rules;     /* of SafeguardShareRule */
+  gboolean is_short; /* written as amounts, percentages and "the rest" */
 } SafeguardDivision;
 
 /* Each key as @year has it, else as @node does; @year may be NULL. With a @funding its contributors
@@ -17,6 +18,23 @@ SafeguardDivision *safeguard_division_read (const SafeguardNode *node,
                                             const SafeguardNode *year,
                                             const SafeguardFunding *funding,
                                             SafeguardIssueLog *log);
+SafeguardDivision *safeguard_division_new (void);
+/* Whether @node is written in the short form: {total: £240,000, health: 30%, police: the rest}. */
+gboolean safeguard_division_is_short (const SafeguardNode *node);
+/* Reads the short form. @total may be NULL. @funding may be NULL, and gains the contributors that
+ * it accepts but does not list. */
+SafeguardDivision *safeguard_division_read_short (const SafeguardNode *total,
+                                                  const SafeguardNode *shares,
+                                                  SafeguardFunding *funding,
+                                                  SafeguardIssueLog *log);
+/* Reads an amount such as "£240,000" into @pence. */
+gboolean
+safeguard_division_read_pounds (const SafeguardNode *node, SafeguardIssueLog *log, gint64 *pence);
+/* Whether @node names any contributor. */
+gboolean safeguard_division_has_short_shares (const SafeguardNode *node);
+/* The rules of a short form, with the amounts that they give for a total of @pence. Their names
+ * are borrowed. (transfer full) */
+GArray *safeguard_division_apply_short (const SafeguardDivision *self, gint64 pence);
 void safeguard_division_free (SafeguardDivision *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardDivision, safeguard_division_free)
 /* A copy, with the flat sums raised by so many hundredths of a per cent; NULL if that is too much.

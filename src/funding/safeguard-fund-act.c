@@ -142,7 +142,7 @@ safeguard_fund_act_get_day_year (const SafeguardFundAct *self)
 
 typedef struct
 {
-  const SafeguardFunding *funding;
+  SafeguardFunding **funding;
   const SafeguardNode *payload;
   SafeguardFundAct *act;
   SafeguardIssueLog *log;
@@ -179,7 +179,30 @@ get (const Reading *reading, const char *key)
   return safeguard_node_get (reading->payload, key);
 }
 
-typedef int (*Find) (const SafeguardFunding *funding, const char *id, GError **error);
+typedef int (*Find) (Reading *reading, const char *id, GError **error);
+
+static int
+find_contributor (Reading *reading, const char *id, GError **error)
+{
+  return safeguard_funding_admit_contributor (reading->funding, id, error);
+}
+
+static int
+find_reserve (Reading *reading, const char *id, GError **error)
+{
+  return safeguard_funding_find_reserve (*reading->funding, id, error);
+}
+
+static int
+find_heading (Reading *reading, const char *id, GError **error)
+{
+  SafeguardFundType type = reading->act->type;
+
+  return safeguard_funding_admit_heading (
+      reading->funding, id,
+      type == SAFEGUARD_FUND_RECEIVED ? SAFEGUARD_ACCOUNT_INCOME : SAFEGUARD_ACCOUNT_EXPENDITURE,
+      type == SAFEGUARD_FUND_BUDGETED, error);
+}
 
 static int
 read_id (Reading *reading, const char *key, Find find)
@@ -191,7 +214,7 @@ read_id (Reading *reading, const char *key, Find find)
 
   if (id == NULL)
     return -1;
-  found = find (reading->funding, id, &error);
+  found = find (reading, id, &error);
   if (found < 0)
     safeguard_node_complain (node, reading->log,
                              safeguard_issue_get_code (safeguard_error_peek_issue (error)),
@@ -206,10 +229,10 @@ read_heading (Reading *reading)
 {
   const SafeguardHeading *heading;
 
-  reading->act->heading = read_id (reading, "heading", safeguard_funding_find_heading);
+  reading->act->heading = read_id (reading, "heading", find_heading);
   if (reading->act->heading < 0)
     return;
-  heading = safeguard_funding_get_heading (reading->funding, (guint)reading->act->heading);
+  heading = safeguard_funding_get_heading (*reading->funding, (guint)reading->act->heading);
   if (heading->is_group && reading->act->type != SAFEGUARD_FUND_BUDGETED)
     safeguard_node_complain (get (reading, "heading"), reading->log, SAFEGUARD_ERROR_WRONG_VALUE,
                              NULL, "'%.60s' is a sub-total; name a heading under it", heading->id);
@@ -275,6 +298,19 @@ clear_posting (SafeguardNamedPosting *posting)
   g_free (posting->account);
 }
 
+/* A refund can be the first entry under a new heading. The book reports an account that is still
+ * unknown. */
+static void
+admit_account (Reading *reading, const char *account)
+{
+  gboolean is_income = g_str_has_prefix (account, "Income:");
+
+  if (is_income || g_str_has_prefix (account, "Expenses:"))
+    safeguard_funding_admit_heading (
+        reading->funding, strchr (account, ':') + 1,
+        is_income ? SAFEGUARD_ACCOUNT_INCOME : SAFEGUARD_ACCOUNT_EXPENDITURE, FALSE, NULL);
+}
+
 static void
 read_postings (Reading *reading)
 {
@@ -294,8 +330,10 @@ read_postings (Reading *reading)
                   &posting.pence);
       posting.account = g_strdup (safeguard_node_as_text (
           safeguard_node_require (child, "account", reading->log), reading->log));
-      if (posting.account != NULL)
-        g_array_append_val (reading->act->postings, posting);
+      if (posting.account == NULL)
+        continue;
+      admit_account (reading, posting.account);
+      g_array_append_val (reading->act->postings, posting);
     }
 }
 
@@ -354,9 +392,9 @@ read_values (Reading *reading)
   guint takes = types[act->type].needs | types[act->type].takes;
 
   if ((takes & FROM) != 0)
-    act->contributor = read_id (reading, "from", safeguard_funding_understand_contributor);
+    act->contributor = read_id (reading, "from", find_contributor);
   if ((takes & RESERVE) != 0)
-    act->reserve = read_id (reading, "reserve", safeguard_funding_find_reserve);
+    act->reserve = read_id (reading, "reserve", find_reserve);
   if ((takes & HEADING) != 0)
     read_heading (reading);
   if (!read_pence (reading, get (reading, "pence"),
@@ -473,7 +511,7 @@ find_type (const char *text, SafeguardFundType *type, GError **error)
 }
 
 SafeguardFundAct *
-safeguard_fund_act_read (const SafeguardFunding *funding, SafeguardEvent *event, GError **error)
+safeguard_fund_act_read (SafeguardFunding **funding, SafeguardEvent *event, GError **error)
 {
   g_autoptr (SafeguardFundAct) act = g_new0 (SafeguardFundAct, 1);
   g_autoptr (SafeguardDocument) document = NULL;

@@ -161,7 +161,7 @@ take_ruling (SafeguardFund *self,
 GListModel *
 safeguard_fund_list_doubts (SafeguardFund *self, SafeguardEvent *event)
 {
-  g_autoptr (SafeguardFundAct) act = safeguard_fund_act_read (self->funding, event, NULL);
+  g_autoptr (SafeguardFundAct) act = safeguard_fund_read_act (self, event, NULL);
 
   return act != NULL ? safeguard_list_new_take (SAFEGUARD_TYPE_FINDING,
                                                 safeguard_book_find_failed (self->book, act))
@@ -188,7 +188,7 @@ append_unless_barred (SafeguardFund *self,
                       GError **error)
 {
   SAFEGUARD_HOLD_RECORD (self);
-  g_autoptr (SafeguardFundAct) act = safeguard_fund_act_read (self->funding, event, error);
+  g_autoptr (SafeguardFundAct) act = safeguard_fund_read_act (self, event, error);
   g_autoptr (SafeguardEvent) whole = NULL;
   g_autofree char *why = NULL;
 

@@ -84,9 +84,14 @@ add_refund (const Importing *self, const SafeguardMappedRow *row, SafeguardJson 
   const SafeguardBook *book = self->fund->book;
   const char *heading = safeguard_node_get (row->rule->then, "heading")->text;
   const SafeguardNode *clause = safeguard_node_get (row->rule->then, "clause");
-  int found = safeguard_funding_find_heading (self->fund->funding, heading, NULL);
+  g_autoptr (SafeguardFunding) funding = g_object_ref (self->fund->funding);
+  /* check_rules() has already added the heading if it was new. */
+  int found = safeguard_funding_admit_heading (&funding, heading, SAFEGUARD_ACCOUNT_EXPENDITURE,
+                                               FALSE, NULL);
 
-  safeguard_json_add_text (builder, "clause", clause != NULL ? clause->text : heading);
+  safeguard_json_add_text (
+      builder, "clause",
+      clause != NULL ? clause->text : safeguard_funding_get_heading (funding, (guint)found)->id);
   safeguard_json_begin_list (builder, "postings");
   add_posting (builder, book, book->bank, row->pence);
   add_posting (builder, book, book->heading_accounts[found], -row->pence);
@@ -209,7 +214,7 @@ take_row (Importing *self, const SafeguardMappedRow *row)
 /* Whether the fund has what the rules name: asked once, of an event such as they make, and not with
  * every row. */
 static gboolean
-check_rule (const SafeguardFunding *funding, const SafeguardMappingRule *rule, GError **error)
+check_rule (SafeguardFund *fund, const SafeguardMappingRule *rule, GError **error)
 {
   Importing none = {0};
   SafeguardMappedRow row = {.pence = 1, .rule = rule, .digest = (char *)""};
@@ -218,20 +223,20 @@ check_rule (const SafeguardFunding *funding, const SafeguardMappingRule *rule, G
 
   safeguard_day_number_from_ymd (2018, 4, 1, &row.day);
   event = make_event (&none, &row, NULL, "mapping", error);
-  act = event != NULL ? safeguard_fund_act_read (funding, event, error) : NULL;
+  act = event != NULL ? safeguard_fund_read_act (fund, event, error) : NULL;
 
   return act != NULL;
 }
 
 static gboolean
-check_rules (const SafeguardFunding *funding, const SafeguardFundMapping *mapping, GError **error)
+check_rules (SafeguardFund *fund, const SafeguardFundMapping *mapping, GError **error)
 {
   for (guint i = 0; i < mapping->rules->len; i++)
     {
       const SafeguardMappingRule *rule = g_ptr_array_index (mapping->rules, i);
       g_autoptr (GError) failure = NULL;
 
-      if (rule->type == NULL || check_rule (funding, rule, &failure))
+      if (rule->type == NULL || check_rule (fund, rule, &failure))
         continue;
 
       SafeguardIssue *issue = safeguard_error_peek_issue (failure);
@@ -256,7 +261,7 @@ safeguard_fund_take_extract (SafeguardFund *fund,
   Importing importing = {.fund = fund, .extract = extract, .recorded = recorded};
   g_autoptr (SafeguardImported) imported = NULL;
 
-  if (fund != NULL && !check_rules (fund->funding, extract->columns.mapping, error))
+  if (fund != NULL && !check_rules (fund, extract->columns.mapping, error))
     return NULL;
   importing.import = g_object_new (SAFEGUARD_TYPE_FUND_IMPORT, NULL);
   if (fund != NULL)

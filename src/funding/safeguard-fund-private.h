@@ -75,9 +75,13 @@ typedef struct
   GArray *postings; /* of SafeguardNamedPosting; NULL: none are given */
 } SafeguardFundAct;
 
-/* FALSE with what is malformed: UNKNOWN_EVENT, UNKNOWN_KEY, MISSING_KEY, NOT_PENCE ... */
+/* FALSE with what is malformed: UNKNOWN_EVENT, UNKNOWN_KEY, MISSING_KEY, NOT_PENCE ... If the
+ * event has a new heading or contributor, the reference in @funding is replaced. */
 SafeguardFundAct *
-safeguard_fund_act_read (const SafeguardFunding *funding, SafeguardEvent *event, GError **error);
+safeguard_fund_act_read (SafeguardFunding **funding, SafeguardEvent *event, GError **error);
+/* The same for @self, which gains any new heading or contributor. The event is not appended. */
+SafeguardFundAct *
+safeguard_fund_read_act (SafeguardFund *self, SafeguardEvent *event, GError **error);
 SafeguardFundAct *safeguard_fund_act_ref (SafeguardFundAct *self);
 void safeguard_fund_act_unref (SafeguardFundAct *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardFundAct, safeguard_fund_act_unref)

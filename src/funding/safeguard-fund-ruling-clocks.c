@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-fund-ruling-private.h"
 
+#include "safeguard-citation-private.h"
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-list-private.h"
 
@@ -83,6 +84,16 @@ start_standstill (SafeguardFundRuling *self)
                                   &SAFEGUARD_RULING (self)->at);
 }
 
+gboolean
+safeguard_fund_ruling_has_standstill (const SafeguardFundRuling *self)
+{
+  GListModel *citations = safeguard_funding_cite (self->funding, "standstill");
+
+  return citations != NULL
+         && safeguard_citations_get_basis (citations, SAFEGUARD_BASIS_LOCAL)
+                != SAFEGUARD_BASIS_EXPIRED;
+}
+
 void
 safeguard_fund_ruling_start_clocks (SafeguardFundRuling *self)
 {
@@ -96,7 +107,7 @@ safeguard_fund_ruling_start_clocks (SafeguardFundRuling *self)
       if (promise->due != 0 && promise->pledged > 0 && promise->year <= self->year)
         start_contribution (self, promise);
     }
-  if (self->funding->standstill_clocks != NULL)
+  if (self->funding->standstill_clocks != NULL && safeguard_fund_ruling_has_standstill (self))
     start_standstill (self);
 }
 

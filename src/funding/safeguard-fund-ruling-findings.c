@@ -198,7 +198,7 @@ add_standstill (SafeguardFundRuling *self, GPtrArray *out)
   const SafeguardStandstill *standstill = &self->funding->standstill;
   guint n_ended = 0;
 
-  if (self->day == 0 || self->book->renewed)
+  if (self->day == 0 || self->book->renewed || !safeguard_fund_ruling_has_standstill (self))
     return;
   for (guint i = 0; i < standstill->ends->len; i++)
     n_ended += g_array_index (standstill->ends, SafeguardStandstillEnd, i).day < self->day ? 1 : 0;

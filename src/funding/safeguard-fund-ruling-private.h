@@ -27,6 +27,9 @@ SafeguardFundRuling *safeguard_fund_ruling_new (SafeguardFunding *funding,
                                                 SafeguardFund *fund,
                                                 gint year,
                                                 SafeguardMoment at);
+void safeguard_fund_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out);
+/* Whether the fund has a standstill whose arrangements have not expired. */
+gboolean safeguard_fund_ruling_has_standstill (const SafeguardFundRuling *self);
 void safeguard_fund_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out);
 /* Whether a reserve was drawn on in the year although nothing says when it may be. */
 gboolean safeguard_fund_ruling_draws_without_rule (const SafeguardFundRuling *self,

@@ -151,7 +151,7 @@ add_real_terms (SafeguardFundRuling *self, GPtrArray *out)
     if (safeguard_statement_get_index (self->book, year) > 0
         && safeguard_statement_get_total (self->book, SAFEGUARD_ACCOUNT_INCOME, year) > 0)
       base = year;
-  if (citations == NULL || own <= 0 || base == self->year
+  if (!safeguard_fund_ruling_has_standstill (self) || own <= 0 || base == self->year
       || !safeguard_pence_scale (now, safeguard_statement_get_index (self->book, base), own, &real))
     return;
 

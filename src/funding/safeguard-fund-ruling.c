@@ -3,7 +3,6 @@
 
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-phrase-private.h"
 
 #include <string.h>
 
@@ -50,28 +49,8 @@ safeguard_fund_ruling_add_undecided (SafeguardRuling *ruling, GPtrArray *out)
       if (safeguard_fund_ruling_draws_without_rule (self, reserve))
         safeguard_gaps_add (gaps, reserve->gap, out);
     }
-  safeguard_gaps_add (gaps, self->funding->standstill.gap, out);
-}
-
-/* "2017-18: £166,789 came in, £166,789 was spent, nothing is left" */
-static void
-safeguard_fund_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
-{
-  SafeguardFundRuling *self = SAFEGUARD_FUND_RULING (ruling);
-  gint64 in = safeguard_fund_ruling_get_income_total (self);
-  gint64 spent = safeguard_fund_ruling_get_expenditure_total (self);
-  gint64 left = safeguard_fund_ruling_get_brought_forward (self) + in - spent;
-  g_autofree char *income = safeguard_pence_to_text (in);
-  g_autofree char *expenditure = safeguard_pence_to_text (spent);
-  g_autofree char *rest = safeguard_pence_to_text (ABS (left));
-
-  out->urgency = SAFEGUARD_URGENCY_NEXT;
-  out->headline = safeguard_phrase_fill (in == 0 && spent == 0 ? "summary-fund-empty"
-                                         : left == 0           ? "summary-fund-spent"
-                                         : left > 0            ? "summary-fund-left"
-                                                               : "summary-fund-short",
-                                         "year", self->year_text, "income", income, "expenditure",
-                                         expenditure, "rest", rest, (char *)NULL);
+  if (safeguard_fund_ruling_has_standstill (self))
+    safeguard_gaps_add (gaps, self->funding->standstill.gap, out);
 }
 
 static void
@@ -123,7 +102,7 @@ safeguard_fund_ruling_new (SafeguardFunding *funding,
   SafeguardFundRuling *self = g_object_new (SAFEGUARD_TYPE_FUND_RULING, NULL);
 
   safeguard_ruling_set_up (SAFEGUARD_RULING (self), funding->layers, at);
-  self->funding = g_object_ref (funding);
+  self->funding = g_object_ref (fund->funding->n_added > 0 ? fund->funding : funding);
   self->year = year;
   self->year_text = safeguard_financial_year_to_text (year);
   self->day = at.day;

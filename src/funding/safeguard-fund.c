@@ -74,12 +74,24 @@ safeguard_fund_copy_as_known (SafeguardRecord *record, GDateTime *known)
   return SAFEGUARD_RECORD (copy);
 }
 
+SafeguardFundAct *
+safeguard_fund_read_act (SafeguardFund *self, SafeguardEvent *event, GError **error)
+{
+  g_autoptr (SafeguardFunding) funding = g_object_ref (self->funding);
+  SafeguardFundAct *act = safeguard_fund_act_read (&funding, event, error);
+
+  if (act != NULL && g_set_object (&self->funding, funding))
+    safeguard_book_extend (self->book, funding);
+
+  return act;
+}
+
 /* The last thing that is asked before an event is appended: what is accepted is in the book. */
 static gboolean
 safeguard_fund_accepts_event (SafeguardRecord *record, SafeguardEvent *event, GError **error)
 {
   SafeguardFund *self = SAFEGUARD_FUND (record);
-  g_autoptr (SafeguardFundAct) act = safeguard_fund_act_read (self->funding, event, error);
+  g_autoptr (SafeguardFundAct) act = safeguard_fund_read_act (self, event, error);
 
   if (act == NULL || !safeguard_book_take (self->book, act, error))
     return FALSE;
@@ -110,6 +122,7 @@ safeguard_fund_is_filled (gpointer fund)
 gboolean
 safeguard_fund_check_policy (SafeguardFund *self, const SafeguardLayers *layers, GError **error)
 {
+  SAFEGUARD_HOLD_RECORD (self);
   const SafeguardLayers *own = self->funding->layers;
 
   if (strcmp (safeguard_layers_get_digest (own), safeguard_layers_get_digest (layers)) == 0)

@@ -99,6 +99,14 @@ append_share (GString *text, const SafeguardShareRule *share)
   g_string_append (text, share->who);
   if (share->flat > 0)
     append_pence (text, "fund-flat", share->flat);
+  if (share->percent > 0)
+    {
+      g_autofree char *percent = safeguard_percent_to_text (share->percent);
+
+      g_string_append_printf (text, " %s", percent);
+    }
+  if (share->takes_rest)
+    g_string_append (text, " the rest");
   if (share->weight > 0)
     append_phrase (text, "fund-in-proportion", "weight", weight);
   if (share->least >= 0)

@@ -104,6 +104,9 @@ typedef struct
   gint64 most;
   gint64 each; /* the flat sum for each of @count, for whom it stands; 0: that is not said */
   gint64 count;
+  gint64 percent; /* of the total, in hundredths; safeguard_division_make_shares() sets @flat */
+  gboolean takes_rest;
+  gboolean is_scaled; /* @weight is the amount that was agreed for another total */
 } SafeguardShareRule;
 
 /* As safeguard_shares_add(); @rule is copied. */
@@ -155,7 +158,27 @@ struct _SafeguardFunding
   GHashTable *years;                   /* financial year -> what is said of it, likewise */
   GPtrArray *id_lists;     /* of vectors that end in NULL: headings, contributors, reserves */
   SafeguardFunding *whole; /* whose rules these are, on another day; or NULL */
+  gboolean accepts_any;    /* headings and contributors that are not listed */
+  guint n_added;           /* if not 0, @headings and @contributors are not those of @whole */
 };
+
+/* --- funds that accept any heading and contributor */
+
+/* Finds the contributor that @said means, and adds it if the fund accepts any. Only while @self is
+ * being compiled. Returns -1 with UNKNOWN_CONTRIBUTOR. */
+int safeguard_funding_list_contributor (SafeguardFunding *self,
+                                        const char *said,
+                                        GListModel *citations,
+                                        GError **error);
+/* The same for a fund's events. Rules are immutable, so a new name replaces the reference in @self
+ * with a copy that has the name. Existing positions stay valid. */
+int safeguard_funding_admit_contributor (SafeguardFunding **self, const char *said, GError **error);
+/* The same for a heading of @kind. With @any_kind, an existing heading of either kind is used. */
+int safeguard_funding_admit_heading (SafeguardFunding **self,
+                                     const char *said,
+                                     SafeguardAccountKind kind,
+                                     gboolean any_kind,
+                                     GError **error);
 
 /* Never NULL; what is wrong is in @log. */
 SafeguardFunding *safeguard_funding_compile (SafeguardLayers *layers,
@@ -208,6 +231,8 @@ GListModel *safeguard_funding_cite (const SafeguardFunding *self, const char *cl
 
 /* "£1,234.56", with a minus before it where that is below nothing; whole pounds without pence. */
 char *safeguard_pence_to_text (gint64 pence);
+/* 3050 as "30.5%". */
+char *safeguard_percent_to_text (gint64 hundredths);
 /* @a times @b over @over, rounded down, and what is left; G_MAXUINT64 if that does not fit. */
 guint64 safeguard_multiply_divide (guint64 a, guint64 b, guint64 over, guint64 *rest);
 /* @pence times @by over @over, to the nearest, a half to the even one. FALSE if it does not fit. */

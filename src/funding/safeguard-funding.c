@@ -59,6 +59,11 @@ safeguard_funding_finalize (GObject *object)
   g_clear_pointer (&self->access, g_ptr_array_unref);
   if (self->whole == NULL)
     clear_rules (self);
+  else if (self->n_added > 0)
+    {
+      g_ptr_array_unref (self->headings);
+      g_ptr_array_unref (self->contributors);
+    }
   g_clear_object (&self->whole);
 
   G_OBJECT_CLASS (safeguard_funding_parent_class)->finalize (object);
@@ -83,6 +88,7 @@ safeguard_funding_on (SafeguardFunding *self, SafeguardLayers *layers)
   SAFEGUARD_COPY_FIELDS (SafeguardFunding, layers, same, self);
   same->layers = safeguard_layers_ref (layers);
   same->whole = g_object_ref (self);
+  same->n_added = 0;
   same->access = safeguard_checklists_on (self->access, layers);
 
   return same;
@@ -180,7 +186,8 @@ safeguard_funding_understand_contributor (const SafeguardFunding *self,
     return found;
   if (!safeguard_understood_recall (self->said_contributors, said, &id))
     {
-      id = g_strdup (work_out_contributor (self, said));
+      /* Other funds share these meanings, so one fund's own contributors are left out. */
+      id = g_strdup (work_out_contributor (self->n_added > 0 ? self->whole : self, said));
       safeguard_understood_keep (self->said_contributors, said, id);
     }
 

@@ -31,6 +31,20 @@ safeguard_pence_to_text (gint64 pence)
   return g_string_free (text, FALSE);
 }
 
+char *
+safeguard_percent_to_text (gint64 hundredths)
+{
+  GString *text = g_string_new (NULL);
+
+  g_string_printf (text, "%" G_GINT64_FORMAT, hundredths / 100);
+  if (hundredths % 100 != 0)
+    g_string_append_printf (text, ".%d", (int)(hundredths % 100 / 10));
+  if (hundredths % 10 != 0)
+    g_string_append_printf (text, "%d", (int)(hundredths % 10));
+
+  return g_string_free (g_string_append_c (text, '%'), FALSE);
+}
+
 /* By hand, since 32-bit systems have no integers of 128 bits. */
 guint64
 safeguard_multiply_divide (guint64 a, guint64 b, guint64 over, guint64 *rest)

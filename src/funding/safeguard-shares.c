@@ -138,7 +138,8 @@ safeguard_shares_add (
   g_return_if_fail (who != NULL);
 
   SAFEGUARD_HOLD (&self->lock);
-  const SafeguardShareRule rule = {(char *)who, flat, weight, least, most, 0, 0};
+  const SafeguardShareRule rule
+      = {.who = (char *)who, .flat = flat, .weight = weight, .least = least, .most = most};
 
   safeguard_shares_add_rule (self, &rule);
 }
@@ -326,9 +327,19 @@ divide_rest (const SafeguardShares *self, Part *parts, GError **error)
 
           explain (part->share, format, part->rule->each);
         }
-      if (part->rule->flat > 0)
+      if (part->rule->percent > 0)
+        {
+          g_autofree char *percent = safeguard_percent_to_text (part->rule->percent);
+
+          g_ptr_array_add (part->share->steps, g_strconcat (percent, " of the total", NULL));
+        }
+      else if (part->rule->flat > 0)
         explain (part->share, "%s flat", part->rule->flat);
-      if (part->rule->weight > 0)
+      if (part->rule->takes_rest)
+        g_ptr_array_add (part->share->steps, g_strdup ("the rest"));
+      else if (part->rule->is_scaled)
+        explain (part->share, "in proportion to the agreed %s", part->rule->weight);
+      else if (part->rule->weight > 0)
         {
           g_autofree char *format
               = g_strdup_printf ("%" G_GINT64_FORMAT " of %" G_GINT64_FORMAT " parts of the rest, "

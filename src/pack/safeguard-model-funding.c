@@ -1,9 +1,26 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The model's fund is one unit. */
+/* The model's fund is one unit. It has no shares, so an area can add its own and keep the rest. */
 #include "safeguard-model-private.h"
+
+#include <string.h>
+
+static gboolean
+has_own_fund (SafeguardPack *pack)
+{
+  const SafeguardNode *funding = safeguard_pack_find (pack, "funding");
+
+  if (funding != NULL && funding->kind == SAFEGUARD_NODE_MAP)
+    SAFEGUARD_NODE_FOREACH (child, funding)
+      if (strcmp (child->key, "shares") != 0 && !g_str_has_prefix (child->key, "x-"))
+        return TRUE;
+
+  return FALSE;
+}
 
 void
 safeguard_model_fit_funding (SafeguardModelFit *self)
 {
-  safeguard_model_yield (self, "funding");
+  for (guint i = 0; i < safeguard_layers_get_n_packs (self->layers); i++)
+    if (has_own_fund (safeguard_layers_get_pack (self->layers, i)))
+      safeguard_model_drop (self, "funding");
 }

@@ -2,9 +2,13 @@
 #include "safeguard-policy-private.h"
 
 #include "safeguard-assurance-private.h"
+#include "safeguard-citation-private.h"
+#include "safeguard-clock-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-ruling-private.h"
 #include "safeguard-started-clocks-private.h"
+#include "safeguard-summary-private.h"
 
 /* What the packs call the first day of the area's own edition. */
 #define IN_FORCE "arrangements-in-force"
@@ -61,6 +65,62 @@ safeguard_duties_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *bu
   safeguard_json_end_object (builder);
 }
 
+/* A duty that both expired arrangements and national guidance set is a national one.
+ * (transfer full) */
+static GListModel *
+find_current_citations (SafeguardClock *clock)
+{
+  g_autoptr (GListModel) all = safeguard_clock_get_citations (clock);
+  g_autoptr (GPtrArray) current = g_ptr_array_new ();
+
+  for (guint i = 0; i < g_list_model_get_n_items (all); i++)
+    if (safeguard_citation_get_basis (safeguard_list_peek (all, i)) != SAFEGUARD_BASIS_EXPIRED)
+      g_ptr_array_add (current, g_list_model_get_item (all, i));
+
+  return current->len > 0
+             ? safeguard_list_new_take (SAFEGUARD_TYPE_CITATION, g_steal_pointer (&current))
+             : g_steal_pointer (&all);
+}
+
+/* The rule is that of the first duty with a date. Other kinds of rule in the list are named too. */
+static void
+safeguard_duties_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+{
+  static const char *const others[] = {
+      [SAFEGUARD_BASIS_LAW] = "Some duties are set by law.",
+      [SAFEGUARD_BASIS_GUIDANCE] = "Some duties are from national guidance.",
+      [SAFEGUARD_BASIS_LOCAL] = "Some duties are from the partnership's own arrangements.",
+      [SAFEGUARD_BASIS_EXPIRED] = "Some duties are from the expired arrangements, so check them.",
+      [SAFEGUARD_BASIS_MODEL] = "Some items are only suggestions.",
+  };
+  const GPtrArray *clocks = SAFEGUARD_DUTIES_RULING (ruling)->clocks.clocks;
+  gboolean is_used[G_N_ELEMENTS (others)] = {FALSE};
+  SafeguardClock *first = NULL;
+
+  for (guint i = 0; i < clocks->len; i++)
+    {
+      SafeguardClock *clock = clocks->pdata[i];
+      g_autoptr (GListModel) citations = find_current_citations (clock);
+
+      is_used[safeguard_citations_get_basis (citations, SAFEGUARD_BASIS_LOCAL)] = TRUE;
+      if (first == NULL
+          || (safeguard_summary_is_owed (clock)
+              && (!safeguard_summary_is_owed (first)
+                  || clock->dates.due.day < first->dates.due.day)))
+        first = clock;
+    }
+  if (first == NULL)
+    return;
+
+  g_autoptr (GListModel) citations = find_current_citations (first);
+  g_autofree char *says = safeguard_summary_cite (safeguard_clock_get_name (first), citations);
+
+  safeguard_summary_set_rule (out, ruling->layers, citations, says, NULL);
+  for (guint i = 0; i < G_N_ELEMENTS (others); i++)
+    if (is_used[i] && i != out->basis)
+      safeguard_summary_add_to_rule (out, others[i]);
+}
+
 static void
 safeguard_duties_ruling_class_init (SafeguardDutiesRulingClass *klass)
 {
@@ -69,6 +129,7 @@ safeguard_duties_ruling_class_init (SafeguardDutiesRulingClass *klass)
   G_OBJECT_CLASS (klass)->finalize = safeguard_duties_ruling_finalize;
   ruling_class->add_clocks = safeguard_duties_ruling_add_clocks;
   ruling_class->add_findings = safeguard_duties_ruling_add_findings;
+  ruling_class->summarise = safeguard_duties_ruling_summarise;
   ruling_class->write_result = safeguard_duties_ruling_write_result;
 }
 
@@ -78,13 +139,32 @@ safeguard_duties_ruling_init (SafeguardDutiesRuling *self)
   safeguard_started_clocks_init (&self->clocks);
 }
 
+/* The date from which duties are counted. After the area's arrangements have expired, that is the
+ * first day of the national guidance in force, as it is for an area without a pack. */
+static SafeguardDayNumber
+find_first_day (SafeguardLayers *layers)
+{
+  SafeguardDayNumber first = safeguard_pack_get_from (safeguard_layers_get_own (layers));
+
+  if (safeguard_layers_get_lapsed (layers) == 0)
+    return first;
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    {
+      const SafeguardPack *pack = safeguard_layers_get_pack (layers, i);
+
+      if (safeguard_pack_get_basis (pack) == SAFEGUARD_BASIS_GUIDANCE)
+        first = MAX (first, safeguard_pack_get_from (pack));
+    }
+
+  return first;
+}
+
 /* What is on the record, and that the arrangements came into force, unless it says when. */
 static SafeguardRecord *
 make_chronology (SafeguardLayers *layers, SafeguardRecord *record)
 {
   SafeguardRecord *chronology = SAFEGUARD_RECORD (safeguard_chronology_new ());
-  const SafeguardMoment first
-      = safeguard_moment_from_day (safeguard_pack_get_from (safeguard_layers_get_own (layers)));
+  const SafeguardMoment first = safeguard_moment_from_day (find_first_day (layers));
   SafeguardMoment moment;
 
   safeguard_record_take_events (chronology, record);
@@ -124,13 +204,24 @@ has_ended (SafeguardPolicy *policy, const SafeguardTimescaleRule *rule)
              safeguard_layers_get_on (safeguard_policy_peek_layers (policy)));
 }
 
-/* A day that arrangements named which have run out since is nobody's to keep. */
+/* A task with a fixed date, or one that is done once when the arrangements begin. */
+static gboolean
+is_one_off (const SafeguardTimescaleRule *rule)
+{
+  for (guint i = 0; i < rule->readings->len; i++)
+    if (!is_one_off (g_ptr_array_index (rule->readings, i)))
+      return rule->limit.unit == SAFEGUARD_UNIT_DAY;
+
+  return rule->limit.unit == SAFEGUARD_UNIT_DAY || rule->repeats.kind == SAFEGUARD_REPEATS_NEVER;
+}
+
+/* One-off tasks expire with their arrangements. */
 static gboolean
 has_lapsed (SafeguardPolicy *policy, const SafeguardTimescaleRule *rule)
 {
   const GPtrArray *ended = safeguard_layers_get_ended (safeguard_policy_peek_layers (policy));
 
-  for (guint i = 0; ended != NULL && rule->limit.unit == SAFEGUARD_UNIT_DAY && i < ended->len; i++)
+  for (guint i = 0; ended != NULL && is_one_off (rule) && i < ended->len; i++)
     if (g_strcmp0 (safeguard_pack_get_id (g_ptr_array_index (ended, i)), rule->edition) == 0)
       return TRUE;
 
@@ -274,7 +365,8 @@ is_first_day_assumed (SafeguardLayers *layers, SafeguardRecord *record)
   SafeguardMoment moment;
 
   return !safeguard_record_find_first (record, IN_FORCE, &moment)
-         && !safeguard_pack_is_in_force_verified (safeguard_layers_get_own (layers));
+         && (safeguard_layers_get_lapsed (layers) != 0
+             || !safeguard_pack_is_in_force_verified (safeguard_layers_get_own (layers)));
 }
 
 /**

@@ -522,13 +522,14 @@ funding:
   # Basis: our own.
   host: {says: The council holds the fund and reports on it to the executive., agency: local-authority, cite: *fund}
   in-kind: {says: "Staff time, rooms and other help in kind are recorded separately from money.", cite: *fund}
+  # Partnerships keep their books in different ways, so any other heading or contributor is accepted too.
+  accepts-any: true
   # Basis: limited. These follow Stockport's accounts for 2017/18, with scrutiny in place of the independent chair.
   headings:
     contributions: {name: Contributions, kind: income, cite: *fund}
     council-contribution: {name: Council, kind: income, under: contributions, cite: *fund}
     health-contribution: {name: Health, kind: income, under: contributions, cite: *fund}
     police-contribution: {name: Police, kind: income, under: contributions, cite: *fund}
-    other-contributions: {name: Other agencies, kind: income, under: contributions, cite: *fund}
     training-income: {name: Training income, kind: income, cite: *fund}
     other-income: {name: Grants and other income, kind: income, cite: *fund}
     from-the-reserve: {name: From the reserve, kind: income, cite: *fund}
@@ -541,14 +542,13 @@ funding:
     other-costs: {name: Other costs, kind: expenditure, cite: *fund}
   contributors:
     local-authority: {name: the council, heading: council-contribution, cite: *fund}
-    health: {name: the integrated care board, heading: health-contribution, cite: *fund}
+    health: {name: health, heading: health-contribution, cite: *fund}
     police: {name: the police, heading: police-contribution, cite: *fund}
-    other-agencies: {name: other agencies, heading: other-contributions, any-agency: true, cite: *fund}
   # Basis: limited. Stockport 2017/18 and Cheshire West both have a reserve.
   reserves:
     review-reserve:
       {name: Reserve for reviews, purpose: reviews that the year's budget cannot cover, heading: from-the-reserve,
-       for: reviews, draw-down: when the executive agrees, cite: *fund}
+       draw-down: when the executive agrees, cite: *fund}
   # Basis: limited. Stockport 2019 carries an underspend forward. No document covers an overspend, so that is our own.
   year-end:
     says: An underspend is carried forward. So is an overspend, until the lead partners agree how to meet it.

@@ -1,0 +1,116 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The summary of how a total is divided among contributors. */
+#include "safeguard-division-summary-private.h"
+
+#include "safeguard-list-private.h"
+#include "safeguard-summary-private.h"
+
+#define MAX_NAMED 6
+#define LAW                                                                                        \
+  "Law: the partners may pay into a fund, and no shares are set (Children Act 2004, section 16I)."
+
+static void
+append_separator (GString *text, guint position, guint n)
+{
+  if (position > 0)
+    g_string_append (text, position + 1 == n ? " and " : ", ");
+}
+
+static const char *
+name_contributor (const SafeguardFunding *funding, const char *who)
+{
+  int found = funding != NULL ? safeguard_funding_understand_contributor (funding, who, NULL) : -1;
+
+  return found >= 0 ? safeguard_funding_get_contributor (funding, (guint)found)->name : who;
+}
+
+/* "£240,000: £20,000 from the police and £220,000 from the council." */
+static char *
+describe_shares (const SafeguardDivided *divided)
+{
+  guint n = g_list_model_get_n_items (divided->shares);
+  g_autofree char *total = safeguard_pence_to_text (divided->pence);
+  GString *text = g_string_new (total);
+
+  if (divided->year != NULL)
+    g_string_append_printf (text, " in %s", divided->year);
+  g_string_append_printf (text, ", divided among %u", n);
+  for (guint i = 0; n <= MAX_NAMED && i < n; i++)
+    {
+      SafeguardShare *share = safeguard_list_peek (divided->shares, i);
+      g_autofree char *amount = safeguard_pence_to_text (safeguard_share_get_pence (share));
+
+      append_separator (text, i, n);
+      g_string_append_printf (text, "%s%s from %s", i == 0 ? ": " : "", amount,
+                              name_contributor (divided->funding, safeguard_share_get_who (share)));
+    }
+
+  return g_string_free (g_string_append_c (text, '.'), FALSE);
+}
+
+static char *
+describe_missing (const SafeguardDivided *divided)
+{
+  const SafeguardFunding *funding = divided->funding;
+  const char *area = safeguard_layers_get_called (funding->layers);
+  guint n = funding->contributors->len;
+  GString *text = g_string_new (NULL);
+
+  if (divided->pence > 0)
+    {
+      g_autofree char *total = safeguard_pence_to_text (divided->pence);
+
+      g_string_append_printf (text, "The total is %s%s%s. ", total,
+                              divided->year != NULL ? " in " : "",
+                              divided->year != NULL ? divided->year : "");
+    }
+  g_string_append_printf (text,
+                          "No shares are recorded for %s. Give an amount or a percentage for ",
+                          area != NULL ? area : "your partnership");
+  if (n == 0 || n > MAX_NAMED)
+    g_string_append (text, "the council, health, the police and any other contributor");
+  for (guint i = 0; n <= MAX_NAMED && i < n; i++)
+    {
+      append_separator (text, i, n);
+      g_string_append (text, safeguard_funding_get_contributor (funding, i)->name);
+    }
+
+  return g_string_free (g_string_append_c (text, '.'), FALSE);
+}
+
+static void
+add_notices (SafeguardSummaryParts *parts, const SafeguardLayers *layers)
+{
+  const char *pinned = NULL;
+
+  for (guint i = 0; pinned == NULL && i < safeguard_layers_get_n_packs (layers); i++)
+    pinned = safeguard_pack_get_pin_notice (safeguard_layers_get_pack (layers, i));
+  safeguard_summary_add_notice (parts, pinned);
+  safeguard_summary_add_notice (parts, safeguard_layers_get_notice (layers));
+}
+
+SafeguardSummary *
+safeguard_divided_summarise (const SafeguardDivided *divided)
+{
+  SafeguardSummaryParts parts = {.urgency = SAFEGUARD_URGENCY_NEXT,
+                                 .notices = g_ptr_array_new (),
+                                 .steps = g_ptr_array_new ()};
+  gboolean has_shares = g_list_model_get_n_items (divided->shares) > 0;
+
+  parts.headline = has_shares ? describe_shares (divided) : describe_missing (divided);
+  parts.brief = safeguard_summary_shorten (parts.headline);
+  if (divided->funding != NULL)
+    add_notices (&parts, divided->funding->layers);
+  if (has_shares && !divided->is_proposed)
+    safeguard_summary_set_rule (&parts, divided->funding->layers,
+                                safeguard_funding_cite (divided->funding, "shares"),
+                                "the shares that the partners have agreed", NULL);
+  else
+    {
+      parts.basis = SAFEGUARD_BASIS_LAW;
+      parts.rule = g_strdup (has_shares ? LAW " These shares are the ones that you gave."
+                                        : LAW " We do not suggest any.");
+    }
+
+  return safeguard_summary_new_take (&parts, safeguard_list_new_empty (SAFEGUARD_TYPE_QUESTION));
+}
