@@ -82,6 +82,36 @@ find_current_citations (SafeguardClock *clock)
              : g_steal_pointer (&all);
 }
 
+/* Whether it is still to be done, by a date that is not a guess. */
+static gboolean
+has_firm_date (SafeguardClock *clock)
+{
+  return safeguard_summary_is_owed (clock)
+         && !safeguard_clock_is_assumed (clock, clock->dates.due.day);
+}
+
+/* The recurring duties of expired arrangements have no known dates, so they are not steps. */
+static void
+lead_with_firm_dates (SafeguardRuling *ruling, SafeguardClock *first, SafeguardSummaryParts *out)
+{
+  const GPtrArray *clocks = SAFEGUARD_DUTIES_RULING (ruling)->clocks.clocks;
+  GPtrArray *firm = g_ptr_array_new ();
+
+  for (guint i = 0; i < clocks->len; i++)
+    if (has_firm_date (clocks->pdata[i]))
+      g_ptr_array_add (firm, g_object_ref (clocks->pdata[i]));
+
+  g_autoptr (GListModel) list = safeguard_list_new_take (SAFEGUARD_TYPE_CLOCK, firm);
+  g_autoptr (GListModel) citations = find_current_citations (first);
+  g_autofree char *due = safeguard_day_number_to_text (first->dates.due.day);
+  gboolean is_late = safeguard_clock_get_state (first) == SAFEGUARD_CLOCK_STATE_OVERDUE;
+
+  safeguard_summary_add_clocks (out, ruling->layers, list);
+  out->headline = g_strdup_printf ("%s: %s due by %s.", safeguard_clock_get_name (first),
+                                   is_late ? "it was" : "it is", due);
+  out->why = safeguard_summary_cite (NULL, citations);
+}
+
 /* The rule is that of the first duty with a date. Other kinds of rule in the list are named too. */
 static void
 safeguard_duties_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
@@ -104,13 +134,14 @@ safeguard_duties_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPart
 
       is_used[safeguard_citations_get_basis (citations, SAFEGUARD_BASIS_LOCAL)] = TRUE;
       if (first == NULL
-          || (safeguard_summary_is_owed (clock)
-              && (!safeguard_summary_is_owed (first)
-                  || clock->dates.due.day < first->dates.due.day)))
+          || (has_firm_date (clock)
+              && (!has_firm_date (first) || clock->dates.due.day < first->dates.due.day)))
         first = clock;
     }
   if (first == NULL)
     return;
+  if (safeguard_layers_get_lapsed (ruling->layers) != 0 && has_firm_date (first))
+    lead_with_firm_dates (ruling, first, out);
 
   g_autoptr (GListModel) citations = find_current_citations (first);
   g_autofree char *says = safeguard_summary_cite (safeguard_clock_get_name (first), citations);

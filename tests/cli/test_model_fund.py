@@ -96,7 +96,8 @@ class Shares(CommandTest):
         return self.file('own.yaml', OVERLAY + ''.join(f'\n    {line}' for line in lines) + '\n')
 
     def ask(self, lines, *more):
-        return ('fund', 'shares', *HULL, '--on', '2026-12-26', '--packs', self.overlay(lines), *more)
+        packs = self.overlay(lines)
+        return ('fund', 'shares', *HULL, '--on', '2026-12-26', '--packs', packs, *more)
 
     def pence(self, lines, *more):
         return [share['pence'] for share in self.answer(*self.ask(lines, *more))['shares']]
@@ -152,7 +153,9 @@ class Expired(CommandTest):
         def dates(*area):
             answer = self.answer('duties', *area, '--at', '2026-12-24')
             self.assertEqual(answer['summary']['basis'], 'guidance')
-            return [entry['due'] for entry in answer['entries']]
+            due = [entry['due'] for entry in answer['entries'] if not entry['assumed']]
+            self.assertEqual([step['due'] for step in answer['summary']['steps']], due)
+            return due
 
         for area in ('stockport', 'salford', 'cheshire-west-and-chester'):
             for option in ('--lapsed', '--model'):
