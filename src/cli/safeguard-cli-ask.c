@@ -199,14 +199,6 @@ can_be_begun (SafeguardCommand *self, const char *area)
                 == NULL;
 }
 
-/* A list of duties shows only the rule from its summary. */
-static gboolean
-shows_summary (JsonObject *answer)
-{
-  return safeguard_json_object (answer, "summary") != NULL
-         && !json_object_has_member (answer, "safeguard-diary");
-}
-
 /* What answered in place of arrangements in force, or was read long ago; (transfer full)
  * (nullable). Which days people work is the same in all. */
 static char *
@@ -217,7 +209,8 @@ notice_of (SafeguardCommand *self, JsonObject *answer)
   const char *area = safeguard_json_text (lapsed, "area");
 
   /* A summary has its notices itself. */
-  if (g_strcmp0 (self->verb->ask, "working-days") == 0 || shows_summary (answer))
+  if (g_strcmp0 (self->verb->ask, "working-days") == 0
+      || safeguard_json_object (answer, "summary") != NULL)
     return NULL;
   if (says == NULL)
     return g_strdup (
@@ -501,7 +494,7 @@ safeguard_command_print (SafeguardCommand *self, JsonNode *answer, SafeguardCliP
 
   self->answered_by = g_intern_string (safeguard_json_text (object, "packs_version"));
   /* A summary has that notice itself. */
-  self->has_told_pin = self->has_told_pin || shows_summary (object);
+  self->has_told_pin = self->has_told_pin || safeguard_json_object (object, "summary") != NULL;
   if (error != NULL && !self->json)
     return print_error (self, object, notice);
 

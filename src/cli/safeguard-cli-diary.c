@@ -453,8 +453,7 @@ static void
 print_duties (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   print_first (answer, "Nothing is owed in this window", page);
-  safeguard_page_field (page, "rule",
-                        safeguard_json_text (safeguard_json_object (answer, "summary"), "rule"));
+  safeguard_page_field (page, "rule", safeguard_json_text (answer, "rule"));
   if (!command->explain)
     {
       print_off (answer, page);

@@ -10,7 +10,6 @@
 #include "safeguard-request-keys-private.h"
 #include "safeguard-ruling-findings-private.h"
 #include "safeguard-timescales-private.h"
-#include "safeguard-summary-private.h"
 
 #include <string.h>
 
@@ -424,8 +423,9 @@ write_diary (SafeguardRequest *request,
   add_day (builder, "to", window->to);
   if (window->summary != NULL)
     {
-      safeguard_json_set_name (builder, "summary");
-      safeguard_summary_write (window->summary, builder);
+      safeguard_json_add_nick (builder, "basis", SAFEGUARD_TYPE_BASIS,
+                               (int)safeguard_summary_get_basis (window->summary));
+      safeguard_json_add_text (builder, "rule", safeguard_summary_get_rule (window->summary));
     }
   write_alarms (alarms, builder);
   write_entries ("entries", entries, at, builder);

@@ -152,10 +152,8 @@ class Expired(CommandTest):
     def test_duties_are_dated_as_the_national_ones(self):
         def dates(*area):
             answer = self.answer('duties', *area, '--at', '2026-12-24')
-            self.assertEqual(answer['summary']['basis'], 'guidance')
-            due = [entry['due'] for entry in answer['entries'] if not entry['assumed']]
-            self.assertEqual([step['due'] for step in answer['summary']['steps']], due)
-            return due
+            self.assertEqual(answer['basis'], 'guidance')
+            return [entry['due'] for entry in answer['entries'] if not entry['assumed']]
 
         for area in ('stockport', 'salford', 'cheshire-west-and-chester'):
             for option in ('--lapsed', '--model'):
