@@ -246,6 +246,9 @@ safeguard_funding_diff (const SafeguardFunding *first,
   add_term (sides, "contributions", "years", first_years, second_years, out);
   add_term (sides, "uplift", "uplift", first->asks_uplift ? safeguard_phrase ("is-yes") : NULL,
             second->asks_uplift ? safeguard_phrase ("is-yes") : NULL, out);
+  add_term (sides, "accepts-any", "accepts-any",
+            first->accepts_any ? safeguard_phrase ("is-yes") : NULL,
+            second->accepts_any ? safeguard_phrase ("is-yes") : NULL, out);
   compare_ties (first, second, out);
   safeguard_fund_lists_diff (first, second, out);
   add_only_clauses (first, second, 0, out);
