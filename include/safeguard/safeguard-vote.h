@@ -39,6 +39,8 @@ GType safeguard_ballot_get_type (void) G_GNUC_CONST;
  * @SAFEGUARD_VOTE_OUTCOME_NOT_CARRIED: it is not
  * @SAFEGUARD_VOTE_OUTCOME_UNDETERMINED: votes that matter are not recorded
  * @SAFEGUARD_VOTE_OUTCOME_UNDECIDED: the documents do not say what follows
+ * @SAFEGUARD_VOTE_OUTCOME_REFERRED: the voters did not agree, so the decision goes to someone
+ *   else. Only a rule with `then: referred` gives this outcome. Since: 1.3
  *
  * What follows from a vote.
  *
@@ -50,6 +52,7 @@ typedef enum
   SAFEGUARD_VOTE_OUTCOME_NOT_CARRIED = 2,
   SAFEGUARD_VOTE_OUTCOME_UNDETERMINED = 3,
   SAFEGUARD_VOTE_OUTCOME_UNDECIDED = 4,
+  SAFEGUARD_VOTE_OUTCOME_REFERRED = 5,
 } SafeguardVoteOutcome;
 
 #define SAFEGUARD_TYPE_VOTE_OUTCOME (safeguard_vote_outcome_get_type ())

@@ -104,7 +104,9 @@ const SafeguardCliVerb safeguard_cli_risk = {
     .details
     = "FILE holds one risk of a register, or a list of them:\n"
       "  {\"id\": ID, \"events\": [{\"type\": \"raised\", \"at\": TIME, \"by\": BODY},\n"
-      "   {\"type\": \"scored\", \"at\": TIME, \"score\": N}, ...]}; also escalated and closed.\n\n"
+      "   {\"type\": \"scored\", \"at\": TIME, \"score\": N}, ...]}; also escalated and closed.\n"
+      "If the policy has a scale, you can give \"likelihood\" and \"impact\" instead of a "
+      "score.\n\n"
       "Examples:\n"
       "  safeguard risk --policy stockport --score 12\n"
       "  safeguard risk --policy stockport --at 2020-03-31 risk.json",

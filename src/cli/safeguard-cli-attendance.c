@@ -46,7 +46,7 @@ say_of_seat (JsonObject *seat)
     return g_strdup_printf ("%s so far; may miss %s more, the last on %s", safeguard_or_dash (rate),
                             safeguard_or_dash (may_miss), last);
 
-  return g_strdup_printf ("%s so far, where %s is needed%s", safeguard_or_dash (rate), minimum,
+  return g_strdup_printf ("%s so far, against a minimum of %s%s", safeguard_or_dash (rate), minimum,
                           json_object_get_int_member (seat, "planned") > 0 ? "; may miss none"
                                                                            : "");
 }

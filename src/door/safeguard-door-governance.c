@@ -3,6 +3,7 @@
 
 #include "safeguard-record-private.h"
 #include "safeguard-request-keys-private.h"
+#include "safeguard-vote-private.h"
 
 static const char *const presences[] = {"member", "substitute", "observer", "adviser", NULL};
 static const char *const ballots[] = {"yes", "no", "abstain", "absent", NULL};
@@ -267,12 +268,17 @@ make_vote (SafeguardRequest *request,
   const char *id = safeguard_node_as_text (decision, request->log);
   GError *failure = NULL;
   SafeguardVote *vote;
+  const SafeguardNode *at = safeguard_node_get (node, "at");
+  SafeguardMoment moment;
 
   if (!safeguard_request_check (request, error))
     return NULL;
   vote = safeguard_vote_new (governance, id, &failure);
   if (vote == NULL)
     safeguard_request_refuse (decision, failure, error);
+  else if (at != NULL && at->kind == SAFEGUARD_NODE_SCALAR
+           && safeguard_moment_parse (at->text, NULL, &moment, NULL))
+    vote->day = moment.day;
 
   return vote;
 }

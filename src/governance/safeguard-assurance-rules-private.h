@@ -37,6 +37,8 @@ typedef struct
   GPtrArray *finders;    /* of SafeguardRiskFinder */
   char *register_id;     /* the body that keeps it, or NULL */
   GListModel *citations; /* of the register */
+  gint64 max_likelihood; /* both are 0 if there is no scale */
+  gint64 max_impact;
 } SafeguardRiskRules;
 
 /* Who may do what in which matter, and what comes before; or who may not. */

@@ -104,6 +104,37 @@ safeguard_attendance_ruling_write_result (SafeguardRuling *ruling, SafeguardJson
   safeguard_json_end_object (builder);
 }
 
+static gboolean
+is_for_body (const SafeguardMinimum *minimum, const char *body)
+{
+  return minimum->bodies[0] == NULL || g_strv_contains ((const char *const *)minimum->bodies, body);
+}
+
+/* A rule that is only suggested is spelt out, because the reader has no document to find it in. */
+static void
+set_suggested_rule (SafeguardAttendanceRuling *self, SafeguardSummaryParts *out)
+{
+  const SafeguardAssuranceRules *rules = self->governance->assurance;
+  g_autoptr (GString) says = g_string_new (NULL);
+  GListModel *citations = NULL;
+
+  for (guint i = 0; i < rules->minimums->len; i++)
+    {
+      const SafeguardMinimum *minimum = g_ptr_array_index (rules->minimums, i);
+      g_autofree char *classes = g_strjoinv (" and ", minimum->of);
+
+      if (!is_for_body (minimum, self->body))
+        continue;
+      g_string_append_printf (says,
+                              citations == NULL ? "%s members attend %d%% of meetings"
+                                                : ", and %s members attend %d%%",
+                              classes, minimum->per_cent);
+      citations = minimum->citations;
+    }
+  if (safeguard_citations_get_basis (citations, SAFEGUARD_BASIS_LOCAL) == SAFEGUARD_BASIS_MODEL)
+    safeguard_summary_set_rule (out, rules->layers, citations, says->str, "attendance rules");
+}
+
 static void
 safeguard_attendance_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
@@ -121,10 +152,13 @@ safeguard_attendance_ruling_summarise (SafeguardRuling *ruling, SafeguardSummary
       open += reachable == SAFEGUARD_ANSWER_UNDECIDED;
     }
 
+  set_suggested_rule (self, out);
+
+  const char *missed = out->rule != NULL ? "summary-below-suggested" : "summary-not-attended";
   g_autofree char *n = g_strdup_printf ("%u", below);
   g_autofree char *all = g_strdup_printf ("%u", self->seats->len);
   g_autofree char *text
-      = safeguard_phrase_fill (below > 0                              ? "summary-not-attended"
+      = safeguard_phrase_fill (below > 0                              ? missed
                                : self->held + self->planned->len == 0 ? "summary-not-met"
                                : open == self->seats->len             ? "summary-attendance-open"
                                                                       : "summary-attended",
@@ -221,12 +255,6 @@ take_planned (SafeguardAttendanceRuling *self, SafeguardEvent *event, const Tall
     not_counted (self, "meeting-outside-period", moment);
   else
     g_array_append_val (self->planned, moment->day);
-}
-
-static gboolean
-is_for_body (const SafeguardMinimum *minimum, const char *body)
-{
-  return minimum->bodies[0] == NULL || g_strv_contains ((const char *const *)minimum->bodies, body);
 }
 
 static const SafeguardMinimum *

@@ -108,9 +108,13 @@ safeguard_attendance_read_present (SafeguardEvent *event, GError **error)
   return safeguard_issue_log_check (log, error) ? g_strdupv ((char **)present) : NULL;
 }
 
-/* The only seat that an agency has in the body; NULL if it has none or several. */
+/* The only seat that an agency has in the body; NULL if it has none or several. If @voting is set,
+ * only members with a vote are considered. */
 static const char *
-find_only_seat (const SafeguardGovernance *governance, const char *body, const char *agency)
+find_only_seat (const SafeguardGovernance *governance,
+                const char *body,
+                const char *agency,
+                gboolean voting)
 {
   const char *found = NULL;
 
@@ -118,7 +122,8 @@ find_only_seat (const SafeguardGovernance *governance, const char *body, const c
     {
       const SafeguardSeat *seat = g_ptr_array_index (governance->seats, i);
 
-      if (!safeguard_seat_is_of (seat, body) || g_strcmp0 (seat->agency, agency) != 0)
+      if (!safeguard_seat_is_of (seat, body) || g_strcmp0 (seat->agency, agency) != 0
+          || (voting && (!seat->votes || seat->standing != SAFEGUARD_STANDING_MEMBER)))
         continue;
       if (found != NULL)
         return NULL;
@@ -149,7 +154,9 @@ safeguard_attendance_find_present (const SafeguardGovernance *governance,
       g_propagate_error (error, g_steal_pointer (&unknown));
       return NULL;
     }
-  only = find_only_seat (governance, body, agency);
+  only = find_only_seat (governance, body, agency, FALSE);
+  if (only == NULL)
+    only = find_only_seat (governance, body, agency, TRUE);
 
   return only != NULL ? only : agency;
 }

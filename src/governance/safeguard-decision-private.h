@@ -19,18 +19,23 @@ typedef struct
   char *gap;             /* what the documents leave open of the whole; may be NULL */
   SafeguardSilences *silences;
   const char *const *answers;
+  GPtrArray *nodes; /* copies of the rows in which a fraction was replaced by a number */
 } SafeguardDecision;
 
 /* @answers ends in NULL: what `then` may say, the rank of an answer being its index and one. The
  * section has the rows; @where is what gaps call it. Never NULL; complaints go to @log. Takes
- * @vocabulary. */
+ * @vocabulary. @size is the number of members that a fraction refers to, or 0. */
 SafeguardDecision *safeguard_decision_compile (SafeguardLayers *layers,
                                                const char *section,
                                                const char *where,
                                                const char *const *answers,
+                                               guint size,
                                                SafeguardVocabulary *vocabulary,
                                                const SafeguardGaps *gaps,
                                                SafeguardIssueLog *log);
+/* How many of @size members make up @fraction, such as "half", rounded up. Returns -1 if @fraction
+ * is not one. @words, which may be NULL, is set to the fraction in plain words. */
+int safeguard_fraction_count (const char *fraction, guint size, const char **words);
 void safeguard_decision_free (SafeguardDecision *self);
 /* As safeguard_table_check(). @silent: "no row says what follows". */
 void safeguard_decision_check (const SafeguardDecision *self,

@@ -80,6 +80,20 @@ compare_decision (const SafeguardComparedRule *rule,
         second->table != NULL ? safeguard_phrase ("is-held") : NULL, citations);
 }
 
+/* NULL if no row refers the decision. */
+static char *
+list_referees (const SafeguardVoteRule *vote)
+{
+  GString *ids = g_string_new (NULL);
+
+  for (guint i = 0; i < vote->referred_to->len; i++)
+    if (vote->referred_to->pdata[i] != NULL)
+      g_string_append_printf (ids, "%s%s", ids->len > 0 ? ", " : "",
+                              (char *)vote->referred_to->pdata[i]);
+
+  return g_string_free (ids, ids->len == 0);
+}
+
 static void
 compare_vote (const SafeguardVoteRule *first,
               const SafeguardVoteRule *second,
@@ -88,8 +102,10 @@ compare_vote (const SafeguardVoteRule *first,
 {
   SafeguardComparedRule rule = {"governance", first->id, SAFEGUARD_ASPECT_VOTE, first->name};
   GListModel *const citations[2] = {first->citations, second->citations};
+  g_autofree char *first_to = list_referees (first), *second_to = list_referees (second);
 
   compare_decision (&rule, first->decision, second->decision, citations, names, out);
+  safeguard_differences_add_term (out, &rule, "referred-to", first_to, second_to, citations);
   safeguard_differences_add_term (out, &rule, "sign-off", first->sign_off, second->sign_off,
                                   citations);
 }

@@ -59,6 +59,7 @@ typedef struct
 /* ... and of a vote. */
 #define SAFEGUARD_VOTE_RANK_CARRIED 1
 #define SAFEGUARD_VOTE_RANK_NOT_CARRIED 2
+#define SAFEGUARD_VOTE_RANK_REFERRED 3
 
 typedef struct
 {
@@ -76,6 +77,7 @@ typedef struct
   gboolean no_meeting; /* it stands for several groups, and nobody sits on it */
   char *gap;
   GListModel *citations;
+  guint size; /* how many members it has; 0 if the pack does not say */
   SafeguardDecision *quorum;
 } SafeguardBody;
 
@@ -83,6 +85,7 @@ typedef struct
 {
   char *id;
   char *name;
+  char *about;      /* what is agreed, such as "the budget"; or NULL */
   char *body;       /* may be NULL */
   char **voters;    /* actors' own ids; the facts of the table are in the same order */
   char *voters_gap; /* what leaves open who else has a vote; or NULL */
@@ -92,6 +95,7 @@ typedef struct
   char *duty; /* the right that is a duty whatever the vote; or NULL */
   GListModel *citations;
   SafeguardDecision *decision;
+  GPtrArray *referred_to; /* an actor's id or NULL for each row, by its index */
 } SafeguardVoteRule;
 
 typedef enum
@@ -133,6 +137,8 @@ struct _SafeguardGovernance
   SafeguardTwoSeats two_seats;
   char *two_seats_gap;
   GListModel *two_seats_citations;
+  SafeguardBody *other_groups;          /* the rules for a group that is not listed; or NULL */
+  const SafeguardVoteRule *other_votes; /* the rule for a decision that is not listed; or NULL */
   SafeguardAssuranceRules *assurance;
   GPtrArray *screens; /* of SafeguardScreen: who decides what, in words of its own */
   GPtrArray *roles;   /* of SafeguardProvision: what the rules say of each body, office and seat */
@@ -147,6 +153,7 @@ SafeguardGovernance *safeguard_governance_compile (SafeguardLayers *layers,
                                                    SafeguardIssueLog *log);
 /* The same on the day of @layers; (transfer full). */
 SafeguardGovernance *safeguard_governance_on (SafeguardGovernance *self, SafeguardLayers *layers);
+void safeguard_body_free (SafeguardBody *body);
 void safeguard_governance_check (SafeguardGovernance *self, SafeguardIssueLog *log);
 /* As the members "bodies", "seats", "votes" and "checklists"; @self may be NULL. */
 void safeguard_governance_write (SafeguardGovernance *self, SafeguardJson *builder);
@@ -162,6 +169,20 @@ const SafeguardSeat *
 safeguard_governance_find_seat (SafeguardGovernance *self, const char *id, GError **error);
 const SafeguardVoteRule *
 safeguard_governance_find_vote (SafeguardGovernance *self, const char *id, GError **error);
+/* Whether the general rule applies to a group or decision that the policy does not list. If @name
+ * is probably meant to be a listed one, it does not, and @meant is set to that id. */
+gboolean
+safeguard_governance_covers_group (SafeguardGovernance *self, const char *name, const char **meant);
+gboolean
+safeguard_governance_covers_vote (SafeguardGovernance *self, const char *name, const char **meant);
+/* "the council, health and the police", from actors' ids. (transfer full) */
+char *safeguard_governance_list_briefly (SafeguardGovernance *self, const char *const *ids);
+/* What the rows of @decision with @rank need, in words: "5 members and all 3 partners". @size is
+ * the number of members, or 0. NULL if the rows are too complex. (transfer full) */
+char *safeguard_governance_describe (SafeguardGovernance *self,
+                                     const SafeguardDecision *decision,
+                                     gint32 rank,
+                                     guint size);
 /* FALSE with OTHER_POLICY if the record was made for the rules of others. */
 gboolean safeguard_governance_check_policy (SafeguardGovernance *self,
                                             SafeguardGovernance *of_record,

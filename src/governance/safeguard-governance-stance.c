@@ -21,8 +21,9 @@ set_decisive (SafeguardStance *out,
 void
 safeguard_vote_ruling_take_stance (SafeguardRuling *ruling, SafeguardStance *out)
 {
-  static const char *const outcomes[]
-      = {NULL, "vote-carried", "vote-not-carried", "answer-undetermined", "answer-undecided"};
+  static const char *const outcomes[] = {
+      NULL,           "vote-carried", "vote-not-carried", "answer-undetermined", "answer-undecided",
+      "vote-referred"};
   SafeguardVoteRuling *self = SAFEGUARD_VOTE_RULING (ruling);
   const SafeguardVoteRule *rule = self->vote->rule;
   const char *sign_off[] = {rule->sign_off, NULL};

@@ -29,6 +29,7 @@ clear_rules (SafeguardGovernance *self)
 {
   g_clear_pointer (&self->actors, safeguard_actors_unref);
   g_clear_pointer (&self->bodies, g_ptr_array_unref);
+  g_clear_pointer (&self->other_groups, safeguard_body_free);
   g_clear_pointer (&self->seats, g_ptr_array_unref);
   g_clear_pointer (&self->votes, g_ptr_array_unref);
   g_clear_pointer (&self->screens, g_ptr_array_unref);

@@ -37,6 +37,7 @@ struct _SafeguardMeeting
 
   SafeguardGovernance *governance;
   const SafeguardBody *body;
+  SafeguardBody *unlisted; /* the same as @body if the policy does not list it; otherwise NULL */
   SafeguardMoment moment;
   GPtrArray *attendees;   /* of SafeguardAttendee */
   SafeguardIndex *people; /* the last entry of each */
@@ -160,4 +161,7 @@ SafeguardMeetingRuling *safeguard_meeting_ruling_new (SafeguardMeeting *meeting,
 /* That it was before its body existed, or after. */
 void safeguard_meeting_add_existence (const SafeguardMeeting *self, GPtrArray *out);
 void safeguard_meeting_ruling_take_stance (SafeguardRuling *ruling, SafeguardStance *out);
+void safeguard_meeting_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out);
+/* Whether the quorum is only the model's suggestion. */
+gboolean safeguard_meeting_is_suggested (const SafeguardMeeting *self);
 void safeguard_meeting_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out);

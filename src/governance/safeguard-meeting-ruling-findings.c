@@ -16,6 +16,8 @@ add_answer (SafeguardMeetingRuling *self, GPtrArray *out)
   const SafeguardQuorumAnswer *answer = &self->answer;
   const char *code = codes[answer->answer];
 
+  if (answer->answer == SAFEGUARD_QUORATE_NO && safeguard_meeting_is_suggested (self->meeting))
+    code = "suggested-quorum-not-met";
   if (answer->row != SAFEGUARD_NO_ROW)
     g_ptr_array_add (out, safeguard_finding_new (
                               code, safeguard_decision_get_citations (body->quorum, answer->row),
@@ -82,6 +84,9 @@ add_standing (SafeguardMeetingRuling *self,
     return;
   if (standing == SAFEGUARD_STANDING_NO_AUTHORITY)
     citations = meeting->governance->substitutes;
+  /* Citing the suggestion keeps this from being a breach. */
+  if (standing == SAFEGUARD_STANDING_FOR_NOBODY && safeguard_meeting_is_suggested (meeting))
+    citations = safeguard_decision_get_citations (meeting->body->quorum, 0);
   g_ptr_array_add (
       out, safeguard_finding_new (safeguard_meeting_is_stranger (meeting, attendee)
                                           && standing == SAFEGUARD_STANDING_NO_AUTHORITY
@@ -214,6 +219,9 @@ safeguard_meeting_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
   SafeguardMeetingRuling *self = SAFEGUARD_MEETING_RULING (ruling);
 
   add_answer (self, out);
+  if (self->meeting->unlisted != NULL)
+    g_ptr_array_add (out, safeguard_finding_new ("group-not-listed", NULL, NULL, "body",
+                                                 self->meeting->body->name, NULL));
   safeguard_meeting_add_existence (self->meeting, out);
   add_items (self, out);
   add_attendees (self, out);

@@ -239,6 +239,7 @@ safeguard_meeting_ruling_class_init (SafeguardMeetingRulingClass *klass)
   G_OBJECT_CLASS (klass)->finalize = safeguard_meeting_ruling_finalize;
   ruling_class->add_findings = safeguard_meeting_ruling_add_findings;
   ruling_class->add_undecided = safeguard_meeting_ruling_add_undecided;
+  ruling_class->summarise = safeguard_meeting_ruling_summarise;
   ruling_class->write_result = safeguard_meeting_ruling_write_result;
   ruling_class->kind = "meeting";
   ruling_class->take_stance = safeguard_meeting_ruling_take_stance;

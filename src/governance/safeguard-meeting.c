@@ -54,6 +54,24 @@ item_free (SafeguardMeetingItem *item)
   g_free (item);
 }
 
+/* An unlisted group has only a name of its own. Its quorum is borrowed. */
+static void
+set_unlisted (SafeguardMeeting *self, const char *id)
+{
+  self->unlisted = g_memdup2 (self->governance->other_groups, sizeof (SafeguardBody));
+  self->unlisted->id = g_strdup (id);
+  self->unlisted->name = g_strdup_printf ("the group '%s'", id);
+  self->body = self->unlisted;
+}
+
+static void
+unlisted_free (SafeguardBody *body)
+{
+  g_free (body->id);
+  g_free (body->name);
+  g_free (body);
+}
+
 static void
 safeguard_meeting_finalize (GObject *object)
 {
@@ -63,6 +81,7 @@ safeguard_meeting_finalize (GObject *object)
   g_clear_pointer (&self->item_ids, safeguard_index_free);
   g_clear_pointer (&self->attendees, g_ptr_array_unref);
   g_clear_pointer (&self->items, g_ptr_array_unref);
+  g_clear_pointer (&self->unlisted, unlisted_free);
   g_clear_object (&self->governance);
 
   G_OBJECT_CLASS (safeguard_meeting_parent_class)->finalize (object);
@@ -95,6 +114,8 @@ safeguard_meeting_copy_as_known (SafeguardRecord *record, GDateTime *known)
 
   copy->governance = g_object_ref (self->governance);
   copy->body = self->body;
+  if (self->unlisted != NULL)
+    set_unlisted (copy, self->unlisted->id);
   copy->moment = self->moment;
   for (guint i = 0; i < self->attendees->len; i++)
     {
@@ -252,12 +273,30 @@ safeguard_meeting_new (SafeguardGovernance *governance,
   g_return_val_if_fail (when != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  const SafeguardBody *found = find_body (governance, body, error);
+  const SafeguardBody *found = find_body (governance, body, NULL);
+  const char *meant = NULL;
   SafeguardMoment moment;
 
-  return found != NULL && safeguard_moment_parse (when, NULL, &moment, error)
-             ? make (governance, found, moment)
-             : NULL;
+  if (found == NULL && !safeguard_governance_covers_group (governance, body, &meant))
+    {
+      if (meant != NULL)
+        safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, meant,
+                             "'%.80s' is not a listed group, but is very like one. If it is a "
+                             "different group, add it to your pack",
+                             body);
+      else
+        find_body (governance, body, error);
+      return NULL;
+    }
+  if (!safeguard_moment_parse (when, NULL, &moment, error))
+    return NULL;
+
+  SafeguardMeeting *self = make (governance, found, moment);
+
+  if (found == NULL)
+    set_unlisted (self, body);
+
+  return self;
 }
 
 #define IS_FILLED(meeting) (SAFEGUARD_IS_MEETING (meeting) && (meeting)->governance != NULL)

@@ -21,5 +21,11 @@ SafeguardRiskScore *safeguard_risk_score_new (const char *when,
                                               gint64 score,
                                               SafeguardRiskHandling handling,
                                               const char *to);
-/* What an event "scored" carries; FALSE with MISSING_KEY, WRONG_TYPE or OUT_OF_RANGE. */
-gboolean safeguard_risk_read_score (SafeguardEvent *event, gint64 *out, GError **error);
+/* Reads the score of an event "scored", or multiplies its likelihood and impact. Returns FALSE with
+ * MISSING_KEY, WRONG_TYPE, WRONG_VALUE or OUT_OF_RANGE. */
+gboolean safeguard_risk_read_score (const SafeguardRiskRules *rules,
+                                    SafeguardEvent *event,
+                                    gint64 *out,
+                                    GError **error);
+/* Returns FALSE with OUT_OF_RANGE if the rules have a scale and @score is outside it. */
+gboolean safeguard_risk_check_score (const SafeguardRiskRules *rules, gint64 score, GError **error);

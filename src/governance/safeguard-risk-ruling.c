@@ -228,6 +228,21 @@ safeguard_risk_ruling_take_stance (SafeguardRuling *ruling, SafeguardStance *out
 }
 
 static void
+safeguard_risk_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+{
+  const SafeguardAssuranceRules *rules = rules_of (SAFEGUARD_RISK_RULING (ruling));
+
+  if (rules->risks.max_impact == 0)
+    return;
+
+  g_autofree char *scale
+      = g_strdup_printf ("the score is likelihood (1 to %d) multiplied by impact (1 to %d)",
+                         (int)rules->risks.max_likelihood, (int)rules->risks.max_impact);
+
+  safeguard_summary_set_rule (out, rules->layers, rules->risks.citations, scale, "risk rules");
+}
+
+static void
 safeguard_risk_ruling_class_init (SafeguardRiskRulingClass *klass)
 {
   static const char *const sections[] = {"governance/risks", NULL};
@@ -237,6 +252,7 @@ safeguard_risk_ruling_class_init (SafeguardRiskRulingClass *klass)
   ruling_class->add_findings = safeguard_risk_ruling_add_findings;
   ruling_class->add_questions = safeguard_risk_ruling_add_questions;
   ruling_class->add_undecided = safeguard_risk_ruling_add_undecided;
+  ruling_class->summarise = safeguard_risk_ruling_summarise;
   ruling_class->write_result = safeguard_risk_ruling_write_result;
   ruling_class->sections = sections;
   ruling_class->kind = "risk";
@@ -326,7 +342,8 @@ take_event (SafeguardRiskRuling *self, SafeguardEvent *event)
   const char *by = safeguard_event_get_by (event);
   gint64 score = 0;
 
-  if (strcmp (type, "scored") == 0 && safeguard_risk_read_score (event, &score, NULL))
+  if (strcmp (type, "scored") == 0
+      && safeguard_risk_read_score (&rules_of (self)->risks, event, &score, NULL))
     take_score (self, safeguard_event_get_when_text (event), score);
   else if (strcmp (type, "escalated") == 0)
     {
@@ -352,12 +369,12 @@ take_event (SafeguardRiskRuling *self, SafeguardEvent *event)
 /**
  * safeguard_governance_assess_score:
  * @self: rules of governance
- * @score: a score, from 0; the documents give no scale
+ * @score: a score, from 0
  * @error: return location for an error
  *
  * Says what becomes of a risk of that score.
  *
- * Errors: %SAFEGUARD_ERROR_OUT_OF_RANGE if the score is below 0.
+ * Errors: %SAFEGUARD_ERROR_OUT_OF_RANGE if the score is below 0, or outside the policy's scale.
  *
  * Returns: (transfer full): the ruling
  *
@@ -371,7 +388,8 @@ safeguard_governance_assess_score (SafeguardGovernance *self, gint64 score, GErr
 
   g_autoptr (SafeguardRiskRuling) ruling = ruling_new (self, SAFEGUARD_MOMENT_NONE);
 
-  if (!safeguard_facts_set_number (ruling->facts, 0, score, error))
+  if (!safeguard_risk_check_score (&self->assurance->risks, score, error)
+      || !safeguard_facts_set_number (ruling->facts, 0, score, error))
     return NULL;
   ruling->handling = judge (self->assurance, ruling->facts, &ruling->row);
 

@@ -39,7 +39,37 @@ safeguard_risk_copy_as_known (SafeguardRecord *record, GDateTime *known)
 }
 
 gboolean
-safeguard_risk_read_score (SafeguardEvent *event, gint64 *out, GError **error)
+safeguard_risk_check_score (const SafeguardRiskRules *rules, gint64 score, GError **error)
+{
+  gint64 highest = rules->max_likelihood * rules->max_impact;
+
+  if (highest == 0 || (score >= 1 && score <= highest))
+    return TRUE;
+
+  safeguard_error_set (
+      error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
+      "the score must be from 1 to %d. Multiply likelihood (1 to %d) by impact (1 to %d)",
+      (int)highest, (int)rules->max_likelihood, (int)rules->max_impact);
+  return FALSE;
+}
+
+static gboolean
+read_factor (SafeguardEvent *event, const char *key, gint64 highest, gint64 *out, GError **error)
+{
+  const char *text = safeguard_event_require_text (event, key, error);
+
+  if (text == NULL)
+    return FALSE;
+  if (g_ascii_string_to_signed (text, 10, 1, highest, out, NULL))
+    return TRUE;
+
+  safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
+                       "'%s' must be a whole number from 1 to %d", key, (int)highest);
+  return FALSE;
+}
+
+static gboolean
+read_total (SafeguardEvent *event, gint64 *out, GError **error)
 {
   const char *text = safeguard_event_require_text (event, "score", error);
   char *end = NULL;
@@ -62,6 +92,34 @@ safeguard_risk_read_score (SafeguardEvent *event, gint64 *out, GError **error)
   return FALSE;
 }
 
+gboolean
+safeguard_risk_read_score (const SafeguardRiskRules *rules,
+                           SafeguardEvent *event,
+                           gint64 *out,
+                           GError **error)
+{
+  gint64 likelihood, impact;
+
+  if (rules->max_impact == 0
+      || (safeguard_event_peek_particular (event, "likelihood") == NULL
+          && safeguard_event_peek_particular (event, "impact") == NULL))
+    return read_total (event, out, error) && safeguard_risk_check_score (rules, *out, error);
+
+  if (!read_factor (event, "likelihood", rules->max_likelihood, &likelihood, error)
+      || !read_factor (event, "impact", rules->max_impact, &impact, error))
+    return FALSE;
+  *out = likelihood * impact;
+  if (safeguard_event_peek_particular (event, "score") != NULL && !read_total (event, out, error))
+    return FALSE;
+  if (*out == likelihood * impact)
+    return TRUE;
+
+  safeguard_error_set (
+      error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
+      "'score' is not likelihood multiplied by impact. Correct it or leave it out");
+  return FALSE;
+}
+
 static gboolean
 safeguard_risk_accepts_event (SafeguardRecord *record, SafeguardEvent *event, GError **error)
 {
@@ -76,7 +134,7 @@ safeguard_risk_accepts_event (SafeguardRecord *record, SafeguardEvent *event, GE
     return FALSE;
 
   return strcmp (safeguard_event_get_event_type (event), "scored") != 0
-         || safeguard_risk_read_score (event, &score, error);
+         || safeguard_risk_read_score (&self->governance->assurance->risks, event, &score, error);
 }
 
 static void

@@ -19,7 +19,9 @@ struct _SafeguardVote
 
   SafeguardGovernance *governance;
   const SafeguardVoteRule *rule;
-  GPtrArray *entries; /* of SafeguardVoterEntry, in the order of their recording */
+  char *unlisted;         /* the name of the decision if the policy does not list it; or NULL */
+  SafeguardDayNumber day; /* of the vote; 0 if it is not known */
+  GPtrArray *entries;     /* of SafeguardVoterEntry, in the order of their recording */
 };
 
 struct _SafeguardVoteClass
@@ -51,4 +53,9 @@ struct _SafeguardVoteRulingClass
 
 SafeguardVoteRuling *safeguard_vote_ruling_new (SafeguardVote *vote);
 void safeguard_vote_ruling_take_stance (SafeguardRuling *ruling, SafeguardStance *out);
+void safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out);
+/* The id of the actor that the decision is referred to; or NULL. */
+const char *safeguard_vote_ruling_get_referee (SafeguardVoteRuling *self);
+/* The ids of the voters who cast @ballot. (transfer full) */
+char **safeguard_vote_ruling_list_voters (SafeguardVoteRuling *self, SafeguardBallot ballot);
 void safeguard_vote_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out);

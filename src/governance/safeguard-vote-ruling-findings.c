@@ -7,8 +7,13 @@
 static void
 add_outcome (SafeguardVoteRuling *self, GPtrArray *out)
 {
-  static const char *const codes[]
-      = {"", "vote-carried", "vote-not-carried", "vote-undetermined", "vote-undecided"};
+  static const char *const codes[] = {"",
+                                      "vote-carried",
+                                      "vote-not-carried",
+                                      "vote-undetermined",
+                                      "vote-undecided",
+                                      "vote-referred"};
+  const char *referee = safeguard_vote_ruling_get_referee (self);
   const SafeguardVoteRule *rule = self->vote->rule;
   gboolean decided = self->row != SAFEGUARD_NO_ROW;
 
@@ -19,6 +24,8 @@ add_outcome (SafeguardVoteRuling *self, GPtrArray *out)
           decided ? safeguard_decision_get_citations (rule->decision, self->row) : rule->citations,
           (const char *const *)rule->voters, "decision", rule->name, "row",
           decided ? safeguard_table_get_row (rule->decision->table, (guint)self->row)->id : "",
+          referee != NULL ? "to" : NULL,
+          referee != NULL ? safeguard_actors_name (self->vote->governance->actors, referee) : NULL,
           NULL));
 }
 
@@ -33,8 +40,8 @@ add_names (SafeguardVoteRuling *self, const char *code, char **ids, GPtrArray *o
                                                  who, "decision", self->vote->rule->name, NULL));
 }
 
-static char **
-list_those_who (SafeguardVoteRuling *self, SafeguardBallot ballot)
+char **
+safeguard_vote_ruling_list_voters (SafeguardVoteRuling *self, SafeguardBallot ballot)
 {
   g_autoptr (GStrvBuilder) ids = g_strv_builder_new ();
 
@@ -54,8 +61,8 @@ add_voters (SafeguardVoteRuling *self, GPtrArray *out)
 {
   g_auto (GStrv) pivotal = safeguard_vote_ruling_get_pivotal (self);
   g_auto (GStrv) dissent = safeguard_vote_ruling_get_dissent (self);
-  g_auto (GStrv) abstained = list_those_who (self, SAFEGUARD_BALLOT_ABSTAIN);
-  g_auto (GStrv) absent = list_those_who (self, SAFEGUARD_BALLOT_ABSENT);
+  g_auto (GStrv) abstained = safeguard_vote_ruling_list_voters (self, SAFEGUARD_BALLOT_ABSTAIN);
+  g_auto (GStrv) absent = safeguard_vote_ruling_list_voters (self, SAFEGUARD_BALLOT_ABSENT);
 
   add_names (self, "vote-pivotal", pivotal, out);
   add_names (self, "vote-dissent", dissent, out);
@@ -156,6 +163,9 @@ safeguard_vote_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
   SafeguardVoteRuling *self = SAFEGUARD_VOTE_RULING (ruling);
 
   add_outcome (self, out);
+  if (self->vote->unlisted != NULL)
+    g_ptr_array_add (out, safeguard_finding_new ("decision-not-listed", NULL, NULL, "decision",
+                                                 self->vote->unlisted, NULL));
   add_duty (self, out);
   for (guint i = 0; i < self->vote->entries->len; i++)
     add_entry (self, g_ptr_array_index (self->vote->entries, i), out);

@@ -24,7 +24,8 @@ G_DEFINE_ENUM_TYPE (SafeguardVoteOutcome,
                     G_DEFINE_ENUM_VALUE (SAFEGUARD_VOTE_OUTCOME_CARRIED, "carried"),
                     G_DEFINE_ENUM_VALUE (SAFEGUARD_VOTE_OUTCOME_NOT_CARRIED, "not-carried"),
                     G_DEFINE_ENUM_VALUE (SAFEGUARD_VOTE_OUTCOME_UNDETERMINED, "undetermined"),
-                    G_DEFINE_ENUM_VALUE (SAFEGUARD_VOTE_OUTCOME_UNDECIDED, "undecided"))
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_VOTE_OUTCOME_UNDECIDED, "undecided"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_VOTE_OUTCOME_REFERRED, "referred"))
 
 static void
 safeguard_vote_ruling_finalize (GObject *object)
@@ -40,7 +41,9 @@ safeguard_vote_ruling_finalize (GObject *object)
 static char *
 answer_of (gint32 rank, gconstpointer rules)
 {
-  return g_strdup (safeguard_nick (SAFEGUARD_TYPE_VOTE_OUTCOME, rank));
+  return g_strdup (safeguard_nick (
+      SAFEGUARD_TYPE_VOTE_OUTCOME,
+      rank == SAFEGUARD_VOTE_RANK_REFERRED ? SAFEGUARD_VOTE_OUTCOME_REFERRED : rank));
 }
 
 static SafeguardExplained
@@ -130,6 +133,8 @@ safeguard_vote_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *buil
   safeguard_json_add_text (builder, "decision", rule->id);
   safeguard_json_add_text (builder, "name", rule->name);
   safeguard_json_add_nick (builder, "outcome", SAFEGUARD_TYPE_VOTE_OUTCOME, (int)self->outcome);
+  if (self->outcome == SAFEGUARD_VOTE_OUTCOME_REFERRED)
+    safeguard_json_add_text (builder, "referred_to", safeguard_vote_ruling_get_referee (self));
   safeguard_json_add_text (
       builder, "rule",
       self->row != SAFEGUARD_NO_ROW
@@ -150,31 +155,24 @@ static void
 safeguard_vote_ruling_conclude (SafeguardRuling *ruling, SafeguardConclusion *out)
 {
   static const SafeguardAnswer of_outcomes[]
-      = {SAFEGUARD_ANSWER_UNDETERMINED, SAFEGUARD_ANSWER_YES, SAFEGUARD_ANSWER_NO,
-         SAFEGUARD_ANSWER_UNDETERMINED, SAFEGUARD_ANSWER_UNDECIDED};
+      = {SAFEGUARD_ANSWER_UNDETERMINED, SAFEGUARD_ANSWER_YES,       SAFEGUARD_ANSWER_NO,
+         SAFEGUARD_ANSWER_UNDETERMINED, SAFEGUARD_ANSWER_UNDECIDED, SAFEGUARD_ANSWER_UNDETERMINED};
   SafeguardVoteRuling *self = SAFEGUARD_VOTE_RULING (ruling);
 
   out->subject = self->vote->rule->id;
   out->answer = of_outcomes[self->outcome];
 }
 
-/* What has to be done whatever came of the vote. */
-static void
-safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+const char *
+safeguard_vote_ruling_get_referee (SafeguardVoteRuling *self)
 {
-  const GPtrArray *findings = safeguard_ruling_peek_own_findings (ruling);
+  const SafeguardVoteRule *rule = self->vote->rule;
 
-  safeguard_summary_tell_finding (out, g_ptr_array_index (findings, 0));
-  for (guint i = 0; i < findings->len; i++)
-    {
-      SafeguardFinding *finding = g_ptr_array_index (findings, i);
-      const char *code = safeguard_finding_get_code (finding);
+  if (self->outcome != SAFEGUARD_VOTE_OUTCOME_REFERRED)
+    return NULL;
 
-      if (strcmp (code, "vote-duty-stands") == 0)
-        safeguard_summary_add_step (out, safeguard_finding_get_message (finding), NULL, NULL, 0);
-      else if (strcmp (code, "vote-right-open") == 0)
-        safeguard_summary_add_notice (out, safeguard_finding_get_message (finding));
-    }
+  return g_ptr_array_index (
+      rule->referred_to, safeguard_table_get_row (rule->decision->table, (guint)self->row)->index);
 }
 
 static void
@@ -207,6 +205,8 @@ outcome_of (const SafeguardDecision *decision, const SafeguardFacts *facts, int 
       return SAFEGUARD_VOTE_OUTCOME_CARRIED;
     case SAFEGUARD_VOTE_RANK_NOT_CARRIED:
       return SAFEGUARD_VOTE_OUTCOME_NOT_CARRIED;
+    case SAFEGUARD_VOTE_RANK_REFERRED:
+      return SAFEGUARD_VOTE_OUTCOME_REFERRED;
     case SAFEGUARD_RANK_UNKNOWN:
       return SAFEGUARD_VOTE_OUTCOME_UNDETERMINED;
     default:
@@ -313,11 +313,25 @@ safeguard_vote_ruling_get_pivotal (SafeguardVoteRuling *self)
   return g_strv_builder_end (ids);
 }
 
+static SafeguardBallot
+find_dissenting_ballot (SafeguardVoteRuling *self)
+{
+  if (self->outcome != SAFEGUARD_VOTE_OUTCOME_REFERRED)
+    return self->outcome == SAFEGUARD_VOTE_OUTCOME_CARRIED ? SAFEGUARD_BALLOT_NO
+                                                           : SAFEGUARD_BALLOT_YES;
+
+  g_auto (GStrv) yes = safeguard_vote_ruling_list_voters (self, SAFEGUARD_BALLOT_YES);
+  g_auto (GStrv) no = safeguard_vote_ruling_list_voters (self, SAFEGUARD_BALLOT_NO);
+
+  return g_strv_length (yes) < g_strv_length (no) ? SAFEGUARD_BALLOT_YES : SAFEGUARD_BALLOT_NO;
+}
+
 /**
  * safeguard_vote_ruling_get_dissent:
  * @self: a ruling
  *
- * Gets the agencies that voted against what was carried, or for what was not.
+ * Gets the agencies that voted against what was carried, or for what was not. If the
+ * decision was referred, gets those in the minority, or those against it in a tie.
  *
  * Returns: (transfer full) (array zero-terminated=1): the ids, such as "police"; empty
  *   if nothing is decided
@@ -330,8 +344,7 @@ safeguard_vote_ruling_get_dissent (SafeguardVoteRuling *self)
   g_return_val_if_fail (IS_FILLED (self), NULL);
 
   g_autoptr (GStrvBuilder) ids = g_strv_builder_new ();
-  SafeguardBallot against = self->outcome == SAFEGUARD_VOTE_OUTCOME_CARRIED ? SAFEGUARD_BALLOT_NO
-                                                                            : SAFEGUARD_BALLOT_YES;
+  SafeguardBallot against = find_dissenting_ballot (self);
 
   for (guint i = 0; self->row != SAFEGUARD_NO_ROW && i < self->vote->entries->len; i++)
     {

@@ -40,6 +40,7 @@ safeguard_vote_finalize (GObject *object)
   SafeguardVote *self = SAFEGUARD_VOTE (object);
 
   g_clear_pointer (&self->entries, g_ptr_array_unref);
+  g_free (self->unlisted);
   g_clear_object (&self->governance);
 
   G_OBJECT_CLASS (safeguard_vote_parent_class)->finalize (object);
@@ -53,6 +54,8 @@ safeguard_vote_copy_as_known (SafeguardRecord *record, GDateTime *known)
 
   copy->governance = g_object_ref (self->governance);
   copy->rule = self->rule;
+  copy->unlisted = g_strdup (self->unlisted);
+  copy->day = self->day;
   for (guint i = 0; i < self->entries->len; i++)
     {
       SafeguardVoterEntry *entry
@@ -162,7 +165,8 @@ understand (const SafeguardGovernance *governance, const char *said)
  * @decision: what is voted on, such as "notify-serious-incident"
  * @error: return location for an error
  *
- * Makes the record of a vote in which nobody has voted yet.
+ * Makes the record of a vote in which nobody has voted yet. If the policy has a rule for any
+ * other decision, as the model arrangements do, @decision need not be listed.
  *
  * Returns: (transfer full): the record, or %NULL with
  *   %SAFEGUARD_ERROR_UNKNOWN_DECISION, naming the nearest
@@ -177,15 +181,26 @@ safeguard_vote_new (SafeguardGovernance *governance, const char *decision, GErro
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
   const SafeguardVoteRule *rule
-      = safeguard_governance_find_vote (governance, understand (governance, decision), error);
+      = safeguard_governance_find_vote (governance, understand (governance, decision), NULL);
+  const char *meant = NULL;
 
-  if (rule == NULL)
-    return NULL;
+  if (rule == NULL && !safeguard_governance_covers_vote (governance, decision, &meant))
+    {
+      if (meant != NULL)
+        safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_DECISION, NULL, meant,
+                             "'%.80s' is not a listed decision, but is very like one. If it is a "
+                             "different decision, use '%s'",
+                             decision, governance->other_votes->id);
+      else
+        safeguard_governance_find_vote (governance, decision, error);
+      return NULL;
+    }
 
   SafeguardVote *self = g_object_new (SAFEGUARD_TYPE_VOTE, NULL);
 
   self->governance = g_object_ref (governance);
-  self->rule = rule;
+  self->rule = rule != NULL ? rule : governance->other_votes;
+  self->unlisted = rule != NULL ? NULL : g_strdup (decision);
 
   return self;
 }

@@ -49,11 +49,18 @@ safeguard_workstream_ruling_finalize (GObject *object)
 static const char *
 code_of (SafeguardWorkstreamRuling *self)
 {
-  static const char *const with_act[] = {"", "act-agreed", "act-not-agreed",
-                                         "act-agreement-undetermined", "act-agreement-undecided"};
-  static const char *const without_act[]
-      = {"", "act-may-follow", "act-may-not-follow", "act-agreement-undetermined",
-         "act-agreement-undecided"};
+  static const char *const with_act[] = {"",
+                                         "act-agreed",
+                                         "act-not-agreed",
+                                         "act-agreement-undetermined",
+                                         "act-agreement-undecided",
+                                         "act-not-agreed"};
+  static const char *const without_act[] = {"",
+                                            "act-may-follow",
+                                            "act-may-not-follow",
+                                            "act-agreement-undetermined",
+                                            "act-agreement-undecided",
+                                            "act-may-not-follow"};
 
   if (self->vote == NULL)
     return self->recorded ? "act-vote-not-given" : NULL;
@@ -173,7 +180,9 @@ follow (SafeguardGovernance *self,
   SafeguardProceeding *proceeding = SAFEGUARD_PROCEEDING (workstream);
   SafeguardMoment moment = safeguard_moment_from_date_time (at);
   SafeguardWorkstreamRuling *ruling = g_object_new (SAFEGUARD_TYPE_WORKSTREAM_RULING, NULL);
-  gboolean lost = vote != NULL && vote->outcome == SAFEGUARD_VOTE_OUTCOME_NOT_CARRIED;
+  gboolean lost = vote != NULL
+                  && (vote->outcome == SAFEGUARD_VOTE_OUTCOME_NOT_CARRIED
+                      || vote->outcome == SAFEGUARD_VOTE_OUTCOME_REFERRED);
   g_autoptr (SafeguardWorkstream) counted
       = lost ? safeguard_workstream_copy_without (workstream, rule->settles_act)
              : g_object_ref (workstream);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-finding-private.h"
 
+#include "safeguard-citation-private.h"
 #include "safeguard-index-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
@@ -154,6 +155,13 @@ safeguard_finding_get_severity (SafeguardFinding *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_FINDING (self), SAFEGUARD_FINDING_SEVERITY_INFORMATION);
 
+  /* A suggestion binds nobody. */
+  if ((self->entry->severity == SAFEGUARD_FINDING_SEVERITY_BREACH
+       || self->entry->severity == SAFEGUARD_FINDING_SEVERITY_DUTY)
+      && safeguard_citations_get_basis (self->citations, SAFEGUARD_BASIS_LOCAL)
+             == SAFEGUARD_BASIS_MODEL)
+    return SAFEGUARD_FINDING_SEVERITY_ADVICE;
+
   return self->entry->severity;
 }
 
@@ -280,7 +288,7 @@ safeguard_finding_write (gpointer finding, SafeguardJson *builder)
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "code", self->entry->code);
   safeguard_json_add_nick (builder, "severity", SAFEGUARD_TYPE_FINDING_SEVERITY,
-                           (int)self->entry->severity);
+                           (int)safeguard_finding_get_severity (self));
   safeguard_json_add_text (builder, "message", self->message);
   safeguard_json_set_name (builder, "args");
   write_arguments (self, builder);

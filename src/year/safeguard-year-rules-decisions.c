@@ -3,6 +3,7 @@
 
 #include "safeguard-assurance-rules-private.h"
 #include "safeguard-rights-private.h"
+#include "safeguard-vote-private.h"
 
 /* Decisions: whether a vote was carried, and whose decision it was. */
 
@@ -31,12 +32,13 @@ static const char *
 judge_vote (SafeguardGovernance *governance, const SafeguardYearDecision *decision, GError **error)
 {
   static const char *const partners[] = {"local-authority", "health", "police", NULL};
-  static const char *const outcomes[] = {NULL, "carried", "not carried", "not known", "undecided"};
+  static const char *const outcomes[]
+      = {NULL, "carried", "not carried", "not known", "undecided", "referred"};
   g_autoptr (SafeguardVote) vote = safeguard_vote_new (governance, decision->title, NULL);
   gboolean is_counted
       = decision->in_favour != NULL || decision->against != NULL || decision->abstained != NULL;
 
-  if (vote == NULL
+  if (vote == NULL || vote->unlisted != NULL
       || !cast_all (
           vote, !is_counted && is_agreed_by_all_three (decision) ? partners : decision->in_favour,
           SAFEGUARD_BALLOT_YES, error)

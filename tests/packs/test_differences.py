@@ -30,7 +30,7 @@ FOLDERS = ('tests/policy/packs', 'tests/partnerships', 'tests/conformance/packs'
 TOLD = {
     'words for people: another wording is no difference':
         r'.+\.(name|title|note|because|says|ask|help|goes-to)|immediate-risk\.route|fund-reserve\.purpose|names\..+'
-        r'|sunset\.what|duty(-told)?\.(agreement|by|do|family|headline|short|steps|who|why)|incident-act\.(by|do|who)'
+        r'|sunset\.what|vote\.about|duty(-told)?\.(agreement|by|do|family|headline|short|steps|who|why)|incident-act\.(by|do|who)'
         r'|(first-screen|first-screen-step|screen-step|timescale-screen|timescale-words|duty-step)\..+'
         r'|sign-advice\.(family|steps)|act\.do|stage\.do|decides\.by|fund-tie\.says'
         r'|(pack|reviews|thresholds|escalation|governance)\.(names|steps|families|first-screens|event-names'

@@ -73,7 +73,7 @@ definitions:
     cite: *levels
   # Basis: our own. Stockport 2019 uses a score of 12 as its dividing line, but prints no scale.
   risk-score:
-    name: Risk score (model)
+    name: Risk score
     says: >-
       Multiply likelihood (1 rare, 2 unlikely, 3 possible, 4 likely, 5 almost certain) by impact (1 negligible,
       2 minor, 3 moderate, 4 major, 5 severe). A score of 1 to 6 is low, 8 to 10 is medium, 12 to 16 is high and
@@ -384,8 +384,8 @@ x-votes:
     - {id: model-all-against, when: {"no": {all: [local-authority, health, police]}}, then: not-carried, cite: *votes}
     - id: model-no-consensus
       when: otherwise
-      then: not-carried
-      note: the 3 partners do not all agree, so refer the decision to the lead safeguarding partners
+      then: referred
+      to: lead-safeguarding-partners
       cite: *votes
 
 governance:
@@ -409,7 +409,7 @@ governance:
     # Basis: limited. Swindon and Sussex need children's social care and 2 other agencies that know the child.
     # The chair may go ahead as an exception.
     child-protection-conference:
-      name: a child protection conference
+      name: the child protection conference
       kind: panel
       members: an independent chair, children's social care, the family, and the agencies that know the child
       quorum:
@@ -434,6 +434,7 @@ governance:
           - {id: model-no-social-care, when: otherwise, then: not-quorate, cite: *quorum}
         cite: *quorum
       cite: *groups
+  other-groups: *all-three-or-chair
 
   seats:
     # Basis: national.
@@ -472,21 +473,19 @@ governance:
         - id: model-council-against
           when: {"no": local-authority}
           then: not-carried
-          note: >-
-            the council must still notify if the criteria are met. A partner who disagrees should go to the lead
-            safeguarding partners today. The 5 working days do not stop
           cite: *section-16c
       cite: *votes
     commission-local-review:
-      {name: Whether to commission a local child safeguarding practice review, body: executive,
-       voters: [local-authority, health, police], rows: *consensus, cite: *votes}
+      {name: Whether to commission a local child safeguarding practice review, about: the local review,
+       body: executive, voters: [local-authority, health, police], rows: *consensus, cite: *votes}
     # Basis: national. The lead partners sign off the budget.
     approve-budget:
-      {name: Whether to approve the budget, body: executive, voters: [local-authority, health, police], rows: *consensus,
-       sign-off: lead-safeguarding-partners, cite: *votes}
+      {name: Whether to approve the budget, about: the budget, body: executive, voters: [local-authority, health, police],
+       rows: *consensus, sign-off: lead-safeguarding-partners, cite: *votes}
     decision:
-      {name: Any other decision of the partners, body: executive, voters: [local-authority, health, police],
-       rows: *consensus, cite: *votes}
+      {name: Any other decision of the partners, about: the proposal, body: executive,
+       voters: [local-authority, health, police], rows: *consensus, cite: *votes}
+  other-votes: decision
 
   # Basis: common. These follow the functions of the groups in Stockport 2019, Cheshire West and Salford.
   rights:
@@ -499,6 +498,7 @@ governance:
   # Basis: limited. Stockport 2019 escalates scores above 12 and does not say what happens at 12. Escalating 12 is our own.
   risks:
     register: executive
+    scale: {likelihood: 5, impact: 5}
     rows:
       - {id: model-low-or-medium, when: {score: {under: 12}}, then: {handling: kept}, cite: *risk}
       - {id: model-very-high, when: {score: {at-least: 20}}, then: {handling: escalated, to: lead-partners-group}, cite: *risk}

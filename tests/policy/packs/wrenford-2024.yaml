@@ -107,10 +107,11 @@ escalation:
 
 governance:
   bodies:
-    executive: {name: the Executive, kind: executive, until: 2026-12-31, sunset: 2026-06-30, cite: {document: rules}}
+    executive: {name: the Executive, kind: executive, size: 9, until: 2026-12-31, sunset: 2026-06-30, cite: {document: rules}}
     panel: {name: the Panel, kind: panel, cite: {document: rules}}
   risks:
     register: executive
+    scale: {likelihood: 5, impact: 5}
     rows:
       - {id: high, when: {score: {at-least: 15}}, then: {handling: escalated, to: executive}, cite: {document: rules}}
       - {id: raised, when: {score: {at-least: 12}}, then: {handling: escalated, to: panel}, cite: {document: rules}}
@@ -127,6 +128,10 @@ governance:
         - {id: director, when: {seat: director}, then: quorate, cite: {document: rules}}
         - {id: commander, when: {seat: commander}, then: chair-decides, cite: {document: rules}}
         - {id: otherwise, when: {all: []}, then: not-quorate, cite: {document: rules}}
+  other-groups:
+    rows:
+      - {id: two, when: {members: {at-least: 2}}, then: quorate, cite: {document: rules}}
+  other-votes: inquiry
   votes:
     budget:
       name: The budget
@@ -137,7 +142,7 @@ governance:
       rows:
         - {id: all, when: {"yes": {all: [local-authority, health, police]}}, then: carried, cite: {document: rules}}
         - {id: none, when: {absent: police}, then: not-carried, cite: {document: rules}}
-        - {id: kept-back, when: {abstained: health}, then: not-carried, cite: {document: rules}}
+        - {id: kept-back, when: {abstained: health}, then: referred, to: scrutineer, cite: {document: rules}}
         - {id: nobody, when: {"no": {none: [police, health]}}, then: not-carried, cite: {document: rules}}
       cite: {document: rules}
     inquiry:

@@ -1,0 +1,256 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The summary of a vote: the outcome, who voted how, what happens next, and whose rule that is. */
+#include "safeguard-vote-private.h"
+
+#include "safeguard-clock-private.h"
+#include "safeguard-ruling-findings-private.h"
+
+#include <string.h>
+
+#define NOTIFY_TIMESCALE "notify-panel"
+
+static void
+add_clause (SafeguardVoteRuling *self, GPtrArray *clauses, char **ids, const char *did)
+{
+  g_autofree char *names
+      = safeguard_governance_list_briefly (self->vote->governance, (const char *const *)ids);
+
+  if (ids[0] != NULL)
+    g_ptr_array_add (clauses, g_strconcat (names, " ", did, NULL));
+}
+
+/* "the council and health voted for it", "the police voted against". @ballots has the words for
+ * each, in the order of SafeguardBallot. The votes of the kind @first come first. */
+static GPtrArray *
+list_clauses (SafeguardVoteRuling *self, const char *const *ballots, SafeguardBallot first)
+{
+  GPtrArray *clauses = g_ptr_array_new_with_free_func (g_free);
+
+  for (guint i = 0; i <= SAFEGUARD_BALLOT_ABSENT; i++)
+    if (i != (guint)first)
+      {
+        SafeguardBallot ballot = i == 0 ? first : (SafeguardBallot)i;
+        g_auto (GStrv) ids = safeguard_vote_ruling_list_voters (self, ballot);
+
+        add_clause (self, clauses, ids, ballots[ballot - 1]);
+      }
+
+  return clauses;
+}
+
+static void
+append_sentence (GString *text, const char *clause)
+{
+  g_autofree char *sentence = safeguard_summary_make_sentence (clause);
+
+  g_string_append_printf (text, "%s%s.", text->len > 0 ? " " : "", sentence);
+}
+
+static gboolean
+has_finding (SafeguardVoteRuling *self, const char *code)
+{
+  const GPtrArray *findings = safeguard_ruling_peek_own_findings (SAFEGUARD_RULING (self));
+
+  for (guint i = 0; i < findings->len; i++)
+    if (strcmp (safeguard_finding_get_code (findings->pdata[i]), code) == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* --- a vote on whether to notify, where the law decides */
+
+static gboolean
+follows_law (const SafeguardVoteRule *rule)
+{
+  return rule->duty != NULL && rule->decision->table != NULL
+         && safeguard_citations_get_basis (safeguard_decision_get_citations (rule->decision, 0),
+                                           SAFEGUARD_BASIS_LOCAL)
+                == SAFEGUARD_BASIS_LAW;
+}
+
+static void
+add_notify_votes (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
+{
+  static const char *const for_first[]
+      = {"voted to notify", "voted against", "abstained", "did not attend"};
+  static const char *const against_first[]
+      = {"voted for it", "voted against notifying", "abstained", "did not attend"};
+  gboolean against = self->outcome == SAFEGUARD_VOTE_OUTCOME_NOT_CARRIED;
+  g_autoptr (GPtrArray) clauses = against ? list_clauses (self, against_first, SAFEGUARD_BALLOT_NO)
+                                          : list_clauses (self, for_first, SAFEGUARD_BALLOT_YES);
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  for (guint i = 0; i < clauses->len; i++)
+    append_sentence (text, clauses->pdata[i]);
+  if (text->len > 0)
+    safeguard_summary_add_row (out, "vote", text->str);
+}
+
+/* The council knew of the incident by the day of the vote, so this is the latest possible date.
+ * Returns 0 if there is no day to count from, or the calendar does not reach that far. */
+static SafeguardDayNumber
+find_latest_date (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
+{
+  SafeguardGovernance *governance = self->vote->governance;
+
+  if (self->vote->day == 0)
+    return 0;
+
+  SafeguardMoment start = safeguard_moment_from_day (self->vote->day);
+  g_autoptr (SafeguardClock) clock = safeguard_timescales_start_from (
+      governance->assurance->timescales, NOTIFY_TIMESCALE, &start, NULL, G_MININT64, NULL);
+
+  if (clock == NULL)
+    return 0;
+  safeguard_summary_rest_on (out, governance->layers, clock);
+
+  return clock->dates.due.day;
+}
+
+static void
+summarise_notifying (SafeguardVoteRuling *self,
+                     const SafeguardTimescaleRule *timescale,
+                     SafeguardSummaryParts *out)
+{
+  const SafeguardVote *vote = self->vote;
+  GListModel *law = safeguard_decision_get_citations (vote->rule->decision, 0);
+  SafeguardDayNumber due = find_latest_date (self, out);
+  g_autofree char *date = due != 0 ? safeguard_day_number_to_text (due) : NULL;
+  g_autofree char *by
+      = due != 0 ? g_strconcat ("by ", date, NULL)
+                 : g_strconcat ("within ", timescale->limit_text, " of becoming aware", NULL);
+  g_autofree char *headline = g_strdup_printf (
+      "The council must notify the national panel %s if the criteria are met.", by);
+  g_autofree char *says = safeguard_summary_cite ("the duty to notify is the council's", law);
+  g_autofree char *limit = g_strdup_printf (
+      "The %s are %s.", timescale->limit_text,
+      safeguard_citations_get_basis (timescale->citations, SAFEGUARD_BASIS_GUIDANCE)
+              == SAFEGUARD_BASIS_GUIDANCE
+          ? "national guidance"
+          : "the local timescale");
+  g_auto (GStrv) dissent = safeguard_vote_ruling_get_dissent (self);
+
+  g_free (out->headline);
+  out->headline = g_steal_pointer (&headline);
+  out->brief = g_strdup ("The council must notify if the criteria are met");
+  out->urgency = MAX (out->urgency, SAFEGUARD_URGENCY_BY);
+  if (due != 0)
+    safeguard_summary_add_notice (out, "This date is counted from the vote. If the council knew of "
+                                       "the incident before that day, the due date is earlier.");
+  add_notify_votes (self, out);
+  if (self->outcome == SAFEGUARD_VOTE_OUTCOME_CARRIED)
+    safeguard_summary_add_step (out, "Notify the national panel.", "the council", by, due);
+  else if (self->outcome != SAFEGUARD_VOTE_OUTCOME_NOT_CARRIED)
+    safeguard_summary_add_step (
+        out, "Ask the council for its decision today. The due date does not change.", NULL, NULL,
+        0);
+  else if (dissent[0] != NULL)
+    safeguard_summary_add_step (
+        out,
+        "If you still disagree, go to the lead safeguarding partners today. "
+        "The due date does not change.",
+        NULL, NULL, 0);
+  else
+    safeguard_summary_add_step (out, "Record why the criteria are not met.", "the council", NULL,
+                                0);
+  safeguard_summary_set_rule (out, vote->governance->layers, law, says, NULL);
+  safeguard_summary_add_to_rule (out, limit);
+}
+
+/* --- any other vote */
+
+static void
+set_headline (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
+{
+  static const char *const ballots[]
+      = {"voted for it", "voted against", "abstained", "did not attend"};
+  g_autoptr (GPtrArray) clauses = list_clauses (self, ballots, SAFEGUARD_BALLOT_YES);
+  g_autoptr (GString) votes = g_string_new (NULL);
+  GString *text = g_string_new (NULL);
+  g_autofree char *outcome = g_strconcat (
+      self->vote->rule->about,
+      self->outcome == SAFEGUARD_VOTE_OUTCOME_CARRIED ? " is agreed" : " is not agreed", NULL);
+
+  append_sentence (text, outcome);
+  out->brief = safeguard_summary_shorten (text->str);
+  for (guint i = 0; i < clauses->len; i++)
+    {
+      if (i > 0)
+        g_string_append (votes, i + 1 == clauses->len ? ", and " : ", ");
+      g_string_append (votes, clauses->pdata[i]);
+    }
+  if (votes->len > 0)
+    append_sentence (text, votes->str);
+  g_free (out->headline);
+  out->headline = g_string_free (text, FALSE);
+}
+
+static void
+add_step_for (SafeguardVoteRuling *self,
+              const char *before,
+              const char *actor,
+              const char *after,
+              SafeguardSummaryParts *out)
+{
+  g_autofree char *act = g_strconcat (
+      before, safeguard_actors_name (self->vote->governance->actors, actor), after, NULL);
+
+  safeguard_summary_add_step (out, act, NULL, NULL, 0);
+}
+
+static void
+set_rule (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
+{
+  const SafeguardVote *vote = self->vote;
+  const SafeguardDecision *decision = vote->rule->decision;
+  g_autofree char *who
+      = safeguard_governance_describe (vote->governance, decision, SAFEGUARD_VOTE_RANK_CARRIED, 0);
+  g_autofree char *says = who != NULL ? g_strconcat (who, " must agree", NULL) : NULL;
+
+  safeguard_summary_set_rule (out, vote->governance->layers,
+                              self->row != SAFEGUARD_NO_ROW
+                                  ? safeguard_decision_get_citations (decision, self->row)
+                                  : vote->rule->citations,
+                              says, "voting rules");
+  if (vote->unlisted != NULL)
+    safeguard_summary_add_to_rule (
+        out, "This decision is not listed, so the rule for any other decision is used.");
+}
+
+void
+safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+{
+  SafeguardVoteRuling *self = SAFEGUARD_VOTE_RULING (ruling);
+  const SafeguardVoteRule *rule = self->vote->rule;
+  const GPtrArray *findings = safeguard_ruling_peek_own_findings (ruling);
+  const SafeguardTimescaleRule *timescale
+      = follows_law (rule) ? safeguard_timescales_find (
+            self->vote->governance->assurance->timescales, NOTIFY_TIMESCALE, NULL)
+                           : NULL;
+  gboolean is_notifying = timescale != NULL && timescale->limit_text != NULL;
+  const char *referee = safeguard_vote_ruling_get_referee (self);
+
+  safeguard_summary_tell_finding (out, g_ptr_array_index (findings, 0));
+  for (guint i = 0; i < findings->len; i++)
+    {
+      SafeguardFinding *finding = g_ptr_array_index (findings, i);
+      const char *code = safeguard_finding_get_code (finding);
+
+      if (strcmp (code, "vote-duty-stands") == 0 && !is_notifying)
+        safeguard_summary_add_step (out, safeguard_finding_get_message (finding), NULL, NULL, 0);
+      else if (strcmp (code, "vote-right-open") == 0)
+        safeguard_summary_add_notice (out, safeguard_finding_get_message (finding));
+    }
+  if (is_notifying)
+    summarise_notifying (self, timescale, out);
+  else
+    set_rule (self, out);
+  if (referee != NULL)
+    add_step_for (self, "Refer it to ", referee, ".", out);
+  if (is_notifying || rule->about == NULL || self->row == SAFEGUARD_NO_ROW)
+    return;
+  set_headline (self, out);
+  if (has_finding (self, "sign-off-needed"))
+    add_step_for (self, "Ask ", rule->sign_off, " to sign it off.", out);
+}

@@ -1,0 +1,156 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Meetings, votes, risks and attendance under the model arrangements."""
+import itertools
+import json
+import unittest
+
+from command import CommandTest
+
+DAY = '2026-12-15'
+PARTNERS = ('local-authority', 'health', 'police')
+OVERLAY = '''safeguard-pack: 1
+id: own-rules
+overlays: kingston-upon-hull
+title: Our terms of reference
+in-force: {from: 2026-04-01}
+sources: {terms: {title: Terms of reference}}
+x-cite: &cite {document: terms}
+governance:
+%s
+'''
+BOARD = '''  bodies:
+    executive:
+      name: the Executive Board
+      %s
+      cite: *cite
+      quorum:
+        rows:
+          - {id: enough, then: quorate, cite: *cite,
+             when: {members: {at-least: %s}, present: [local-authority, health, police]}}
+          - {id: too-few, when: otherwise, then: not-quorate, cite: *cite}
+        cite: *cite'''
+
+
+def meeting(body, agencies):
+    return {'body': body, 'at': DAY,
+            'present': [{'person': f'p{i}', 'agency': agency} for i, agency in enumerate(agencies)]}
+
+
+def vote(decision, ballots):
+    return {'decision': decision, 'at': DAY, 'votes': dict(zip(PARTNERS, ballots))}
+
+
+class ModelGovernanceTest(CommandTest):
+    def ask(self, verb, record, *options, area='hull'):
+        return self.answer(verb, '--policy', area, '--on', DAY, '--model', *options, '-',
+                           given=json.dumps(record).encode())
+
+    def reject(self, verb, record, *options):
+        status, out, _ = self.run_command(verb, '--policy', 'hull', '--on', DAY, '--model', '--json', *options,
+                                          '-', given=json.dumps(record).encode())
+        self.assertEqual(status, 1)
+        return json.loads(out)['error']
+
+    def overlay(self, governance):
+        return '--overlay', self.file('own.yaml', OVERLAY % governance)
+
+    def test_groups_without_a_quorum_get_the_models(self):
+        for area, body, expected in (('stockport', 'executive', 'no'),
+                                     ('stockport', 'complex-safeguarding', 'chair-decides'),
+                                     ('stockport', 'cdop', 'undecided'),
+                                     ('salford', 'rapid-review-panel', 'no'),
+                                     ('cheshire-west-and-chester', 'exploitation', 'chair-decides'),
+                                     ('hull', 'Neglect Group', 'chair-decides')):
+            with self.subTest(area=area, body=body):
+                answer = self.ask('meeting', meeting(body, PARTNERS[:2]), area=area)
+                self.assertEqual(answer['result']['quorate'], expected)
+
+    def test_an_expired_group_keeps_its_members(self):
+        then = self.answer('meeting', '--policy', 'stockport', '-', given=json.dumps(
+            dict(meeting('executive', ()), at='2019-10-15')).encode())
+        now = self.ask('meeting', meeting('executive', ()), area='stockport')
+        self.assertEqual(now['result']['absent'], then['result']['absent'])
+
+    def test_a_suggestion_is_never_a_breach(self):
+        record = meeting('executive', PARTNERS[:2])
+        record['present'] += [{'person': 'a', 'as': 'substitute', 'for': 'police-delegate'},
+                              {'person': 'b', 'as': 'substitute', 'agency': 'school'}]
+        findings = {each['code']: each['severity'] for each in self.ask('meeting', record)['findings']}
+        for code in ('suggested-quorum-not-met', 'substitute-without-authority', 'substitute-for-nobody'):
+            self.assertEqual(findings[code], 'advice')
+
+    def test_fractions_round_up(self):
+        for fraction, size, needed in (('half', 9, 5), ('half', 8, 4), ('more-than-half', 8, 5),
+                                       ('more-than-half', 9, 5), ('a-third', 10, 4), ('a-third', 12, 4),
+                                       ('two-thirds', 10, 7), ('two-thirds', 9, 6)):
+            overlay = self.overlay(BOARD % (f'size: {size}', fraction))
+            for present, expected in ((needed, 'yes'), (needed - 1, 'no')):
+                with self.subTest(fraction=fraction, size=size, present=present):
+                    agencies = itertools.islice(itertools.cycle(PARTNERS), present)
+                    answer = self.ask('meeting', meeting('executive', agencies), *overlay)
+                    self.assertEqual((answer['result']['quorate'], answer['summary']['basis']),
+                                     (expected, 'local'))
+
+    def test_the_summary_says_what_was_missing(self):
+        summary = self.ask('meeting', meeting('executive', PARTNERS[:2] * 2),
+                           *self.overlay(BOARD % ('size: 9', 'half')))['summary']
+        self.assertEqual(summary['headline'], 'The Executive Board was not quorate on Tue 15 Dec 2026. '
+                                              'The police did not attend, and only 4 members were present.')
+        self.assertEqual([step['do'] for step in summary['steps']], ['Confirm its decisions at a quorate meeting.'])
+        self.assertEqual(summary['rule'], "Hull's own rule: half of the members (5 of 9) and all 3 partners.")
+
+    def test_a_fraction_needs_a_size(self):
+        error = self.reject('meeting', meeting('executive', PARTNERS), *self.overlay(BOARD % ('', 'half')))
+        self.assertEqual(error['code'], 'missing-key')
+
+    def test_a_group_can_be_switched_off(self):
+        overlay = self.overlay('  bodies: {lead-partners-group: {off: we have no such group}}')
+        self.assertEqual(self.ask('meeting', meeting('executive', PARTNERS), *overlay)['result']['quorate'], 'yes')
+
+    def test_the_minority_disagreed(self):
+        for ballots, outcome, dissent in ((('yes', 'yes', 'no'), 'referred', ['police']),
+                                          (('yes', 'no', 'no'), 'referred', ['local-authority']),
+                                          (('yes', 'yes', 'abstain'), 'referred', []),
+                                          (('yes', 'yes', 'yes'), 'carried', []),
+                                          (('no', 'no', 'no'), 'not-carried', [])):
+            with self.subTest(ballots=ballots):
+                result = self.ask('vote', vote('Buy a new website', ballots))['result']
+                self.assertEqual((result['decision'], result['outcome'], result['dissent']),
+                                 ('decision', outcome, dissent))
+
+    def test_a_local_vote_does_not_change(self):
+        for ballots, outcome in ((('no', 'yes', 'yes'), 'carried'), (('no', 'yes', 'no'), 'undecided')):
+            answer = self.ask('vote', vote('notify-serious-incident', ballots), area='cheshire-west-and-chester')
+            self.assertEqual((answer['result']['outcome'], answer['summary']['basis']), (outcome, 'expired'))
+
+    def test_a_likely_typo_is_rejected(self):
+        for verb, record, meant in (('meeting', meeting('exectuive', PARTNERS), 'executive'),
+                                    ('vote', vote('aprove-budget', ('yes',) * 3), 'approve-budget'),
+                                    ('vote', vote('send a notification', ('yes',) * 3), 'notify-serious-incident')):
+            with self.subTest(meant=meant):
+                self.assertEqual(self.reject(verb, record)['nearest'], meant)
+
+    def test_risks_follow_the_scale(self):
+        def risk(**score):
+            return {'id': 'r1', 'events': [{'type': 'scored', 'at': DAY, **score}]}
+
+        for likelihood, impact, to in ((2, 5, None), (3, 4, 'executive'), (4, 5, 'lead-partners-group')):
+            result = self.ask('risk', risk(likelihood=likelihood, impact=impact))['result']
+            self.assertEqual((result['score'], result['to']), (likelihood * impact, to))
+        for score, code in (({'score': 40}, 'out-of-range'), ({'score': 0}, 'out-of-range'),
+                            ({'likelihood': 6, 'impact': 1}, 'out-of-range'), ({'impact': 2}, 'missing-key'),
+                            ({'likelihood': 2, 'impact': 2, 'score': 5}, 'wrong-value')):
+            with self.subTest(score=score):
+                self.assertEqual(self.reject('risk', risk(**score))['code'], code)
+
+    def test_an_agency_is_credited_to_its_only_voting_member(self):
+        answer = self.ask('attendance', {'body': 'executive', 'from': '2026-04-01', 'to': '2027-03-31',
+                                         'meetings': [{'at': DAY, 'present': ['council', 'health']}]})
+        attended = {seat['seat'] for seat in answer['result']['seats'] if seat['attended']}
+        self.assertEqual(attended, {'council-delegate', 'health-delegate'})
+        self.assertEqual(answer['summary']['basis'], 'model')
+        self.assertNotIn('breach', [finding['severity'] for finding in answer['findings']])
+
+
+if __name__ == '__main__':
+    unittest.main()
