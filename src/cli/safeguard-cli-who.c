@@ -182,9 +182,27 @@ print_open (SafeguardCommand *command, JsonObject *who, SafeguardPage *page)
       print_open_once (safeguard_json_element (who, lists[i], j), told, page);
 }
 
+static gboolean
+is_suggested (JsonObject *cited)
+{
+  return safeguard_json_length (cited, "citations") > 0
+         && g_strcmp0 (
+                safeguard_json_text (safeguard_json_element (cited, "citations", 0), "basis"),
+                "model")
+                == 0;
+}
+
 static void
 print_why (JsonObject *cited, SafeguardPage *page)
 {
+  if (is_suggested (cited))
+    {
+      safeguard_page_field (
+          page, "rule",
+          "Suggestion: libsafeguard's model arrangements. Check your partnership's own.");
+      return;
+    }
+
   g_autofree char *why = safeguard_json_length (cited, "citations") > 0
                              ? safeguard_cli_with_source ("the text says so", cited)
                              : NULL;
@@ -326,7 +344,8 @@ static char *
 name_body (JsonObject *body, const char *member)
 {
   return g_strconcat (safeguard_json_text (body, member),
-                      safeguard_json_length (body, "succeeded_by") > 0 ? " (replaced)" : "", NULL);
+                      safeguard_json_length (body, "succeeded_by") > 0 ? " (replaced)" : "",
+                      is_suggested (body) ? " (suggested)" : "", NULL);
 }
 
 static void

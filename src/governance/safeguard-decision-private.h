@@ -19,7 +19,6 @@ typedef struct
   char *gap;             /* what the documents leave open of the whole; may be NULL */
   SafeguardSilences *silences;
   const char *const *answers;
-  GPtrArray *nodes; /* copies of the rows in which a fraction was replaced by a number */
 } SafeguardDecision;
 
 /* @answers ends in NULL: what `then` may say, the rank of an answer being its index and one. The

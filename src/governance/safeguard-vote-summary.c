@@ -134,6 +134,8 @@ summarise_notifying (SafeguardVoteRuling *self,
   g_free (out->headline);
   out->headline = g_steal_pointer (&headline);
   out->brief = g_strdup ("The council must notify if the criteria are met");
+  g_free (out->why);
+  out->why = safeguard_summary_cite (NULL, law);
   out->urgency = MAX (out->urgency, SAFEGUARD_URGENCY_BY);
   if (due != 0)
     safeguard_summary_add_notice (out, "This date is counted from the vote. If the council knew of "

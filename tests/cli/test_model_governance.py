@@ -52,7 +52,7 @@ class ModelGovernanceTest(CommandTest):
         return json.loads(out)['error']
 
     def overlay(self, governance):
-        return '--overlay', self.file('own.yaml', OVERLAY % governance)
+        return '--packs', self.file('own.yaml', OVERLAY % governance)
 
     def test_groups_without_a_quorum_get_the_models(self):
         for area, body, expected in (('stockport', 'executive', 'no'),
@@ -142,6 +142,11 @@ class ModelGovernanceTest(CommandTest):
                             ({'likelihood': 2, 'impact': 2, 'score': 5}, 'wrong-value')):
             with self.subTest(score=score):
                 self.assertEqual(self.reject('risk', risk(**score))['code'], code)
+
+    def test_who_marks_a_suggested_group(self):
+        lines = self.text('who', '--policy', 'stockport', '--on', DAY, columns=200).splitlines()
+        marked = {line.split()[0] for line in lines if '(suggested)' in line}
+        self.assertEqual(marked, {'lead-partners-group', 'child-protection-conference'})
 
     def test_an_agency_is_credited_to_its_only_voting_member(self):
         answer = self.ask('attendance', {'body': 'executive', 'from': '2026-04-01', 'to': '2027-03-31',

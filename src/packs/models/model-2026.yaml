@@ -429,7 +429,7 @@ governance:
           - id: model-by-exception
             when: {present: local-authority}
             then: chair-decides
-            note: if the conference does not go ahead, agree an interim plan and meet within 10 working days
+            note: if the conference does not go ahead, agree an interim plan and meet within 10 working days.
             cite: *quorum
           - {id: model-no-social-care, when: otherwise, then: not-quorate, cite: *quorum}
         cite: *quorum
