@@ -308,9 +308,11 @@ print_decides (SafeguardCommand *command, JsonObject *matter, SafeguardPage *pag
   for (guint i = 0; i < safeguard_json_length (matter, "acts"); i++)
     {
       JsonObject *act = safeguard_json_element (matter, "acts", i);
+      g_autofree char *holders
+          = g_strconcat (safeguard_json_text (act, "holders"),
+                         is_suggested (find_reason (act)) ? " (suggested)" : "", NULL);
 
-      safeguard_page_field (page, safeguard_json_text (act, "words"),
-                            safeguard_json_text (act, "holders"));
+      safeguard_page_field (page, safeguard_json_text (act, "words"), holders);
       print_terms (act, told, page);
     }
   for (guint i = 0; i < safeguard_json_length (matter, "forbidden"); i++)

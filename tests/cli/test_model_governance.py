@@ -97,7 +97,8 @@ class ModelGovernanceTest(CommandTest):
         self.assertEqual(summary['headline'], 'The Executive Board was not quorate on Tue 15 Dec 2026. '
                                               'The police did not attend, and only 4 members were present.')
         self.assertEqual([step['do'] for step in summary['steps']], ['Confirm its decisions at a quorate meeting.'])
-        self.assertEqual(summary['rule'], "Hull's own rule: half of the members (5 of 9) and all 3 partners.")
+        self.assertEqual(summary['rule'],
+                         "Kingston upon Hull's own rule: half of the members (5 of 9) and all 3 partners.")
 
     def test_a_fraction_needs_a_size(self):
         error = self.reject('meeting', meeting('executive', PARTNERS), *self.overlay(BOARD % ('', 'half')))
