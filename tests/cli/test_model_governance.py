@@ -119,6 +119,12 @@ class ModelGovernanceTest(CommandTest):
                 self.assertEqual((result['decision'], result['outcome'], result['dissent']),
                                  ('decision', outcome, dissent))
 
+    def test_findings_say_that_the_general_rule_was_used(self):
+        for verb, record, codes in (
+                ('meeting', meeting('Neglect Group', PARTNERS), {'quorate', 'group-not-listed'}),
+                ('vote', vote('Buy a new website', ('yes', 'yes', 'no')), {'vote-referred', 'decision-not-listed'})):
+            self.assertLessEqual(codes, {finding['code'] for finding in self.ask(verb, record)['findings']})
+
     def test_a_local_vote_does_not_change(self):
         for ballots, outcome in ((('no', 'yes', 'yes'), 'carried'), (('no', 'yes', 'no'), 'undecided')):
             answer = self.ask('vote', vote('notify-serious-incident', ballots), area='cheshire-west-and-chester')

@@ -78,7 +78,8 @@ class Who(CommandTest):
                 who = self.answer('who', '--on', '2024-06-03', word)['who']
                 self.assertEqual(who['id'], id_)
                 self.assertIn(asked, who['asked'])
-                self.assertIn(asked[1:], self.text('who', '--on', '2024-06-03', word, columns=200).splitlines()[0])
+                shown = self.text('who', '--on', '2024-06-03', '--no-model', word, columns=200)
+                self.assertIn(asked[1:], shown.splitlines()[0])
         self.assertIn('A midwife works for: an NHS trust',
                       self.text('who', '--on', '2024-06-03', '--format', 'html', 'midwife'))
         # No trust of the national rules is in force there yet: its own hospital is meant.
