@@ -141,7 +141,7 @@ governance:
       settles: {procedure: audit, act: agreed}
       rows:
         - {id: all, when: {"yes": {all: [local-authority, health, police]}}, then: carried, cite: {document: rules}}
-        - {id: none, when: {absent: police}, then: not-carried, cite: {document: rules}}
+        - {id: none, when: {absent: police}, then: referred, to: local-authority, cite: {document: rules}}
         - {id: kept-back, when: {abstained: health}, then: referred, to: scrutineer, cite: {document: rules}}
         - {id: nobody, when: {"no": {none: [police, health]}}, then: not-carried, cite: {document: rules}}
       cite: {document: rules}
