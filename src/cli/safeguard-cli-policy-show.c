@@ -54,25 +54,52 @@ print_layers (JsonObject *answer, SafeguardPage *page)
   safeguard_page_table (page, "Status", status, said);
 }
 
+/* Prints nothing if @text is NULL. */
+static void
+print_level_detail (const char *label, const char *text, SafeguardPage *page)
+{
+  g_autofree char *line = text != NULL ? g_strconcat (label, text, NULL) : NULL;
+
+  if (line == NULL)
+    return;
+  line[0] = g_ascii_toupper (line[0]);
+  safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "     ", line);
+}
+
+static void
+print_level (JsonObject *level, SafeguardPage *page)
+{
+  g_autofree char *first = json_object_has_member (level, "number")
+                               ? g_strdup_printf ("  %" G_GINT64_FORMAT "  ",
+                                                  json_object_get_int_member (level, "number"))
+                               : g_strdup ("  -  ");
+
+  safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, first, safeguard_json_text (level, "name"));
+  print_level_detail ("", safeguard_json_text (level, "says"), page);
+  print_level_detail ("Assessment: ", safeguard_json_text (level, "assessment"), page);
+  print_level_detail ("Contact: ", safeguard_json_text (level, "contact"), page);
+  for (guint i = 0; i < safeguard_json_length (level, "indicators"); i++)
+    print_level_detail (
+        "Indicator: ",
+        safeguard_json_text (safeguard_json_element (level, "indicators", i), "name"), page);
+}
+
 static void
 print_levels (JsonObject *answer, SafeguardPage *page)
 {
-  guint n = safeguard_json_length (answer, "levels");
+  const char *list = safeguard_json_length (answer, "levels") > 0 ? "levels" : "unnumbered_levels";
+  guint n = safeguard_json_length (answer, list);
 
   safeguard_page_heading (page, "Levels of need");
   if (n == 0)
     safeguard_page_paragraph (
         page, SAFEGUARD_TONE_PLAIN, "  ",
         "none that are held as text; --section not-shown names where they stand");
+  if (json_object_has_member (answer, "levels_note"))
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ",
+                              safeguard_json_text (answer, "levels_note"));
   for (guint i = 0; i < n; i++)
-    {
-      JsonObject *level = safeguard_json_element (answer, "levels", i);
-      g_autofree char *first = g_strdup_printf ("  %" G_GINT64_FORMAT "  ",
-                                                json_object_get_int_member (level, "number"));
-
-      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, first,
-                                safeguard_json_text (level, "name"));
-    }
+    print_level (safeguard_json_element (answer, list, i), page);
 }
 
 /* What is asked, and of a choice what can be answered. */
@@ -320,6 +347,12 @@ print_numbered_levels (JsonObject *answer, SafeguardPage *page)
                               json_object_get_int_member (level, "number"),
                               safeguard_json_text (level, "name"));
     }
+  for (guint i = 0; i < safeguard_json_length (answer, "unnumbered_levels"); i++)
+    g_string_append_printf (
+        text, "%s%s", i > 0 ? "; " : "",
+        safeguard_json_text (safeguard_json_element (answer, "unnumbered_levels", i), "name"));
+  if (json_object_has_member (answer, "levels_note"))
+    g_string_append (text, " (suggested)");
   safeguard_page_field (page, "levels of need",
                         text->len > 0 ? text->str : "none of its own are held as text");
   g_string_free (text, TRUE);

@@ -6,8 +6,6 @@ void
 safeguard_model_fit_thresholds (SafeguardModelFit *self)
 {
   if (safeguard_model_find_local (self, "thresholds.levels", NULL) != NULL
-      || safeguard_model_find_local (self, "thresholds.table", NULL) != NULL)
-    {
-      safeguard_model_drop (self, "thresholds");
-    }
+      || safeguard_model_find_local (self, "thresholds.unnumbered-levels", NULL) != NULL)
+    safeguard_model_drop (self, "thresholds");
 }

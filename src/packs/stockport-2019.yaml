@@ -1155,10 +1155,32 @@ timescales:
 
 thresholds:
   levels:
-    - {number: 1, id: universal-services, name: Universal services, duty: universal, cite: {document: arrangements, section: How to report a concern about a child, paragraph: Level 1}}
-    - {number: 2, id: additional-needs, name: Additional needs, duty: early-help, cite: {document: arrangements, section: How to report a concern about a child, paragraph: Level 2}}
-    - {number: 3, id: increasing-concerns, name: Increasing concerns, duty: early-help, cite: {document: arrangements, section: How to report a concern about a child, paragraph: Level 3}}
-    - {number: 4, id: safeguarding-concerns, name: Safeguarding concerns, cite: {document: arrangements, section: How to report a concern about a child, paragraph: Level 4}}
+    - number: 1
+      id: universal-services
+      name: Universal services
+      duty: universal
+      says: universal services are enough, and the child is making good progress
+      cite: {document: arrangements, section: How to report a concern about a child, paragraph: Level 1}
+    - number: 2
+      id: additional-needs
+      name: Additional needs
+      duty: early-help
+      says: targeted support is needed, or needs are unmet or unclear
+      assessment: early-help-assessment
+      cite: {document: arrangements, section: How to report a concern about a child, paragraph: Level 2}
+    - number: 3
+      id: increasing-concerns
+      name: Increasing concerns
+      duty: early-help
+      says: unmet need is growing, or the needs are complex
+      assessment: assessment
+      cite: {document: arrangements, section: How to report a concern about a child, paragraph: Level 3}
+    - number: 4
+      id: safeguarding-concerns
+      name: Safeguarding concerns
+      says: significant welfare concerns, or significant harm
+      assessment: single-assessment
+      cite: {document: arrangements, section: How to report a concern about a child, paragraph: Level 4}
   summary-of: {cite: {document: threshold-document}}
   table:
     pick: highest

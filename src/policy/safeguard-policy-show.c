@@ -7,6 +7,7 @@
 #include "safeguard-fact-group-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-responsibilities-private.h"
+#include "safeguard-thresholds-private.h"
 
 /* --- editions */
 
@@ -91,25 +92,9 @@ write_overlays (SafeguardPolicy *policy, const char *part, SafeguardJson *builde
 }
 
 static void
-write_level (gpointer level, SafeguardJson *builder)
-{
-  safeguard_json_begin_object (builder);
-  safeguard_json_add_integer (builder, "number", safeguard_level_get_number (level));
-  safeguard_json_add_text (builder, "id", safeguard_level_get_id (level));
-  safeguard_json_add_text (builder, "name", safeguard_level_get_name (level));
-  safeguard_json_add_list (builder, "citations", safeguard_level_get_citations (level),
-                           safeguard_citation_write);
-  safeguard_json_end_object (builder);
-}
-
-static void
 write_levels (SafeguardPolicy *policy, const char *part, SafeguardJson *builder)
 {
-  SafeguardThresholds *thresholds = safeguard_policy_get_thresholds (policy, NULL);
-
-  safeguard_json_add_list (builder, "levels",
-                           thresholds != NULL ? safeguard_thresholds_get_levels (thresholds) : NULL,
-                           write_level);
+  safeguard_thresholds_write_levels (safeguard_policy_get_thresholds (policy, NULL), builder);
 }
 
 static void

@@ -20,6 +20,7 @@ typedef struct _SafeguardDuties SafeguardDuties;
 #define SAFEGUARD_DUTY_POSSIBLE_HARM "possible-harm"   /* a sign that nobody has weighed */
 #define SAFEGUARD_DUTY_CHILD_IN_NEED "section-17"
 #define SAFEGUARD_DUTY_EARLY_HELP "early-help"
+#define SAFEGUARD_DUTY_UNIVERSAL "universal"
 
 /* Never NULL; without a section `duties` it holds none. Duties that cannot be read are told in
  * @log.

@@ -23,6 +23,7 @@ struct _SafeguardLevelRuling
   char **not_understood;     /* what else the record said, as people are told of it */
   SafeguardLevel *points_to; /* borrowed; NULL: what is known points to none */
   gboolean held_back;        /* a low level is not told before harm is asked */
+  gboolean raised_by_level;  /* the area's level calls for more than the national rules do */
   const char *reporter;      /* as in SafeguardConcern */
   SafeguardAction action;    /* the response that the duty calls for */
 
@@ -53,6 +54,9 @@ const SafeguardLevelRow *safeguard_level_ruling_peek_met (SafeguardLevelRuling *
                                                           guint position);
 /* Whom the one who reports it rings at the moment of the ruling. (transfer full) */
 SafeguardWhomToRing *safeguard_level_ruling_find_ring (SafeguardLevelRuling *self);
+/* The route to children's social care, or to 999, whatever the level. */
+const SafeguardRoute *safeguard_level_ruling_peek_front_door (SafeguardLevelRuling *self);
+/* The level's own route once harm is ruled out, otherwise the front door. */
 const SafeguardRoute *safeguard_level_ruling_peek_route (SafeguardLevelRuling *self);
 /* Takes over the signs of which the record says since when they are known. */
 void safeguard_level_ruling_add_dated_signs (SafeguardLevelRuling *self, SafeguardConcern *concern);
@@ -95,6 +99,14 @@ void safeguard_level_ruling_write_result (SafeguardRuling *ruling, SafeguardJson
 void safeguard_level_ruling_write_headline (SafeguardRuling *ruling, SafeguardJson *builder);
 /* "Known: neglect", from the facts behind the duty; NULL if there are none. (transfer full) */
 char *safeguard_level_ruling_name_known (SafeguardLevelRuling *self);
+
+/* --- safeguard-level-row.c */
+
+/* The route of the level that the summary names, if the child needs no referral; or NULL. */
+const SafeguardRoute *safeguard_level_ruling_peek_level_route (SafeguardLevelRuling *self);
+/* Adds the row "level", and the line that says whose rule decided the advice. */
+void safeguard_level_ruling_summarise_level (SafeguardLevelRuling *self,
+                                             SafeguardSummaryParts *out);
 
 /* --- safeguard-level-notes.c */
 

@@ -68,7 +68,7 @@ add_own_questions (SafeguardLevelRuling *self, GPtrArray *out)
       = row != NULL ? g_strdup_printf ("%d", safeguard_level_get_number (row->level)) : NULL;
 
   safeguard_level_ruling_ask_of_safety (self, from, out);
-  if (safeguard_table_get_n_rows (self->thresholds->table) > 0)
+  if (safeguard_table_get_n_rows (self->thresholds->table) > 0 && !self->thresholds->suggested)
     safeguard_explained_add_questions (&explained, from, others);
   else
     safeguard_duties_add_questions (self->thresholds->duties, self->in_law, others);
@@ -192,7 +192,7 @@ start_clocks (SafeguardLevelRuling *self, SafeguardRecord *record)
     {
       const SafeguardLevelRow *row = safeguard_level_ruling_peek_met (self, i);
 
-      if (row != NULL)
+      if (row != NULL && !self->thresholds->suggested)
         safeguard_started_clocks_start (&self->clocks, self->thresholds->timescales,
                                         (const char *const *)row->clocks, record,
                                         &SAFEGUARD_RULING (self)->at);
@@ -353,7 +353,7 @@ safeguard_level_ruling_find_ring (SafeguardLevelRuling *self)
 }
 
 const SafeguardRoute *
-safeguard_level_ruling_peek_route (SafeguardLevelRuling *self)
+safeguard_level_ruling_peek_front_door (SafeguardLevelRuling *self)
 {
   SafeguardThresholds *thresholds = self->thresholds;
 
@@ -364,6 +364,16 @@ safeguard_level_ruling_peek_route (SafeguardLevelRuling *self)
     return &thresholds->public_route;
 
   return thresholds->professional.id != NULL ? &thresholds->professional : NULL;
+}
+
+const SafeguardRoute *
+safeguard_level_ruling_peek_route (SafeguardLevelRuling *self)
+{
+  const SafeguardRoute *own = safeguard_level_ruling_peek_level_route (self);
+
+  return own != NULL && !safeguard_level_ruling_is_open (safeguard_level_ruling_peek_advice (self))
+             ? own
+             : safeguard_level_ruling_peek_front_door (self);
 }
 
 /**

@@ -327,15 +327,14 @@ find_duty (SafeguardLevelRuling *self, SafeguardDuty *brought, SafeguardDuty *de
 {
   const SafeguardDuties *duties = self->thresholds->duties;
   const SafeguardLevelRow *row = safeguard_level_ruling_peek_row (self);
-  const char *carried = row == NULL            ? NULL
-                        : row->statute != NULL ? row->statute
-                                               : safeguard_level_get_duty (row->level);
-  SafeguardDuty *duty
-      = safeguard_duties_pick (duties, brought, safeguard_duties_find (duties, carried));
+  SafeguardDuty *national = safeguard_duties_pick (
+      duties, safeguard_duties_pick (duties, brought, find_duty_of_signs (self)), decided);
+  SafeguardDuty *duty = safeguard_duties_pick (
+      duties, national, safeguard_duties_find (duties, row != NULL ? row->duty : NULL));
 
-  duty = safeguard_duties_pick (duties, duty, find_duty_of_signs (self));
+  self->raised_by_level = duty != national;
 
-  return safeguard_duties_pick (duties, duty, decided);
+  return duty;
 }
 
 /* Nothing low is told of a child of whom something is known that nobody understands. A doubt in a

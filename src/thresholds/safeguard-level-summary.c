@@ -76,7 +76,7 @@ add_step (SafeguardLevelRuling *self,
 static char *
 whom_to_contact (SafeguardLevelRuling *self, const SafeguardWhomToRing *ring)
 {
-  const SafeguardRoute *route = safeguard_level_ruling_peek_route (self);
+  const SafeguardRoute *route = safeguard_level_ruling_peek_front_door (self);
 
   /* A social worker is the person whom others call. */
   if (safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_SOCIAL_WORKER)
@@ -203,28 +203,6 @@ find_level (SafeguardLevelRuling *self)
              : level;
 }
 
-/* "Level 2: Additional needs", "At least level 3: ..."; NULL where no level is told. (transfer
- * full)
- */
-static char *
-name_level (SafeguardLevelRuling *self)
-{
-  SafeguardLevel *level = find_level (self);
-  const char *code = safeguard_level_ruling_peek_level_code (self);
-  gboolean decided = safeguard_level_ruling_get_level (self) != NULL;
-  const char *phrase = !decided                                 ? "summary-points-to"
-                       : g_strcmp0 (code, "level-decided") == 0 ? "summary-level"
-                                                                : "summary-least-level";
-
-  if (level == NULL)
-    return NULL;
-
-  g_autofree char *number = g_strdup_printf ("%d", safeguard_level_get_number (level));
-
-  return safeguard_phrase_fill (phrase, "number", number, "name", safeguard_level_get_name (level),
-                                (char *)NULL);
-}
-
 /* What speaks for the answer: what the duty rests on, and signs of harm. What is absent was asked,
  * and is no reason. (transfer full), or NULL */
 char *
@@ -242,6 +220,14 @@ safeguard_level_ruling_name_known (SafeguardLevelRuling *self)
   for (guint i = 0; signs[i] != NULL; i++)
     if (!g_strv_contains ((const char *const *)reasons, signs[i]))
       g_ptr_array_add (known, signs[i]);
+  for (guint i = 0; i < safeguard_table_get_n_rows (self->thresholds->table); i++)
+    {
+      const SafeguardLevelRow *row = safeguard_level_ruling_peek_met (self, i);
+
+      if (row != NULL && row->indicator != NULL
+          && !g_ptr_array_find_with_equal_func (known, row->indicator, g_str_equal, NULL))
+        g_ptr_array_add (known, row->indicator);
+    }
   if (known->len == 0)
     return NULL;
   g_ptr_array_add (known, NULL);
@@ -252,25 +238,23 @@ safeguard_level_ruling_name_known (SafeguardLevelRuling *self)
   return safeguard_phrase_fill ("summary-known", "facts", names, (char *)NULL);
 }
 
-/* "Level 2: Additional needs. Known: needs unclear (Safeguarding Children in Stockport, ...)" */
+/* "Known: needs unclear (Safeguarding Children in Stockport, ...)" */
 static char *
 say_why (SafeguardLevelRuling *self)
 {
   const char *said = safeguard_duty_peek_texts (self->duty)->why;
   const SafeguardLevelRow *row = safeguard_level_ruling_peek_row (self);
-  g_autofree char *level = name_level (self);
-  g_autofree char *known = safeguard_level_ruling_name_known (self);
-  g_autofree char *both
-      = level != NULL && known != NULL ? g_strconcat (level, ". ", known, NULL) : NULL;
-  const char *text = both != NULL ? both : level != NULL ? level : known;
 
   if (said != NULL)
-    return level != NULL ? g_strconcat (level, ". ", said, NULL) : g_strdup (said);
+    return g_strdup (said);
 
-  return safeguard_summary_cite (text != NULL ? text : safeguard_duty_get_name (self->duty),
-                                 level != NULL && row != NULL && !is_by_law (self)
-                                     ? row->citations
-                                     : safeguard_duty_get_citations (self->duty));
+  g_autofree char *known = safeguard_level_ruling_name_known (self);
+  gboolean is_local = row != NULL && !self->thresholds->suggested && find_level (self) != NULL
+                      && !is_by_law (self);
+
+  return safeguard_summary_cite (known != NULL ? known : safeguard_duty_get_name (self->duty),
+                                 is_local ? row->citations
+                                          : safeguard_duty_get_citations (self->duty));
 }
 
 /* What somebody decided after weighing the signs goes on; it covers nothing new. */
@@ -459,6 +443,7 @@ static void
 summarise_duty (SafeguardLevelRuling *self,
                 const SafeguardWhomToRing *ring,
                 const char *contact,
+                const SafeguardRoute *own,
                 SafeguardSummaryParts *out)
 {
   const SafeguardDutyTexts *texts = safeguard_duty_peek_texts (self->duty);
@@ -481,7 +466,7 @@ summarise_duty (SafeguardLevelRuling *self,
     safeguard_summary_add_notice (out, safeguard_phrase ("summary-ruled-out"));
   safeguard_summary_set_family (out, texts->family != NULL ? texts->family : texts->agreement,
                                 texts->tell_family);
-  add_steps (self, contact, out);
+  add_steps (self, own != NULL && refers ? own->name : contact, out);
 }
 
 static void
@@ -499,7 +484,7 @@ summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
   if (only_records)
     safeguard_summary_advise_record (out, contact, safeguard_level_ruling_is_unclear (self));
   else if (self->duty != NULL)
-    summarise_duty (self, ring, contact, out);
+    summarise_duty (self, ring, contact, safeguard_level_ruling_peek_level_route (confirmed), out);
   advise (self, contact, out);
   if (!only_records && out->urgency == SAFEGUARD_URGENCY_NEXT)
     add_still_worried (out);
@@ -510,6 +495,7 @@ summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
     out->why = say_why (confirmed);
   if (confirmed != self)
     safeguard_level_ruling_summarise_notes (confirmed, out);
+  safeguard_level_ruling_summarise_level (confirmed, out);
 }
 
 SafeguardSummary *

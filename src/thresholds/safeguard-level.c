@@ -18,6 +18,7 @@ struct _SafeguardLevel
   char *name;
   char *duty;
   GListModel *citations;
+  SafeguardLevelTexts texts;
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardLevel, safeguard_level, G_TYPE_OBJECT)
@@ -30,6 +31,11 @@ safeguard_level_finalize (GObject *object)
   g_free (self->id);
   g_free (self->name);
   g_free (self->duty);
+  g_free (self->texts.says);
+  g_free (self->texts.assessment);
+  g_free (self->texts.route.id);
+  g_free (self->texts.route.name);
+  g_clear_object (&self->texts.route.citations);
   g_clear_object (&self->citations);
 
   G_OBJECT_CLASS (safeguard_level_parent_class)->finalize (object);
@@ -59,6 +65,12 @@ safeguard_level_new (
   self->citations = citations;
 
   return self;
+}
+
+SafeguardLevelTexts *
+safeguard_level_peek_texts (SafeguardLevel *self)
+{
+  return &self->texts;
 }
 
 /**

@@ -35,7 +35,17 @@ typedef struct
   char **clocks;
   GListModel *citations;
   SafeguardCaution caution;
+  const char *duty; /* what the row adds to the national duties; NULL for a suggested row */
+  char *indicator;  /* the fact, if the row is one of the partnership's indicators */
 } SafeguardLevelRow;
+
+/* What people read about a level. Each member may be NULL. */
+typedef struct
+{
+  char *says; /* the criteria */
+  char *assessment;
+  SafeguardRoute route; /* for help that needs no referral */
+} SafeguardLevelTexts;
 
 struct _SafeguardThresholds
 {
@@ -48,6 +58,7 @@ struct _SafeguardThresholds
   SafeguardTable *danger;  /* one row: the emergency route's condition */
   SafeguardDuties *duties; /* what is owed to a child in any area */
   gboolean in_part;        /* the levels are of a document that was read in part */
+  gboolean suggested;      /* the levels are the model's, and nobody has adopted them */
   gint32 protection;       /* the first row that leads to section 47, or SAFEGUARD_NO_ROW */
   const SafeguardGaps *gaps;
   SafeguardSilences *silences;
@@ -115,6 +126,8 @@ const char *safeguard_thresholds_name (SafeguardThresholds *self, const char *id
 
 SafeguardLevel *safeguard_level_new (
     int number, const char *id, const char *name, const char *duty, GListModel *citations);
+/* Only the compiler may change them. */
+SafeguardLevelTexts *safeguard_level_peek_texts (SafeguardLevel *self);
 /* The lowest level that carries the duty, by itself or by one of its rows; borrowed, or NULL. */
 SafeguardLevel *safeguard_thresholds_find_level_of (SafeguardThresholds *self, const char *duty);
 /* Of a row, worked out once all levels are read, ... */
@@ -138,3 +151,22 @@ gboolean safeguard_thresholds_is_cautious (SafeguardThresholds *self, gint32 win
  * well neither beside a sign, nor before harm is ruled out. @winner is a position in the table. */
 gboolean
 safeguard_thresholds_holds_back (SafeguardThresholds *self, SafeguardHarm harm, gint32 winner);
+
+/* --- safeguard-level-criteria.c. @duty is the id of a national duty, or NULL. */
+
+/* The level's criteria, or the words of @duty if it has none. Borrowed, or NULL. */
+const char *safeguard_level_get_criteria (SafeguardLevel *self, const char *duty);
+/* "an early help assessment": the one that @row names, then @level, then @duty. Each may be NULL.
+ * (transfer full), or NULL */
+char *safeguard_thresholds_name_assessment (SafeguardThresholds *self,
+                                            const SafeguardLevelRow *row,
+                                            SafeguardLevel *level,
+                                            const char *duty);
+/* The least serious duty that the level or one of its rows carries; or NULL. */
+const char *safeguard_thresholds_find_duty_of (SafeguardThresholds *self, SafeguardLevel *level);
+/* The `unnumbered-levels` of an area that has no numbered ones, and the @definitions that their
+ * keys name; or NULL. */
+const SafeguardNode *safeguard_thresholds_find_unnumbered (SafeguardThresholds *self,
+                                                           const SafeguardNode **definitions);
+/* Writes the members `levels` and `unnumbered_levels`. @self may be NULL. */
+void safeguard_thresholds_write_levels (SafeguardThresholds *self, SafeguardJson *builder);

@@ -45,6 +45,11 @@ definitions:
     cite: {document: levels}
 
 thresholds:
+  unnumbered-levels:
+    universal: [universal]
+    universal-plus: []
+    additional-needs: []
+    complex-significant: [section-47]
   routes:
     professional:
       id: front-door

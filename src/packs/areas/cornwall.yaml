@@ -44,8 +44,17 @@ definitions:
 thresholds:
   levels:
     - {number: 1, id: universal, name: Universal, duty: universal, cite: {document: levels, section: Level 1}}
-    - {number: 2, id: vulnerable, name: Vulnerable, duty: early-help, cite: {document: levels, section: Level 2}}
-    - {number: 3, id: complex, name: Complex, cite: {document: levels, section: Level 3}}
+    - number: 2
+      id: vulnerable
+      name: Vulnerable
+      duty: early-help
+      contact: the Early Help Hub
+      cite: {document: levels, section: Level 2}
+    - number: 3
+      id: complex
+      name: Complex
+      contact: the Early Help Hub
+      cite: {document: levels, section: Level 3}
     - {number: 4, id: acute, name: Acute, duty: section-47, cite: {document: levels, section: Level 4}}
   table:
     rows:
@@ -72,5 +81,5 @@ thresholds:
   routes:
     professional:
       id: front-door
-      name: "the Multi-Agency Referral Unit (MARU); for early help, the Early Help Hub"
+      name: "the Multi-Agency Referral Unit (MARU)"
       cite: {document: front-door}

@@ -45,6 +45,7 @@ thresholds:
       id: targeted-early-help
       name: Targeted Early Help
       duty: early-help
+      contact: the Family Hubs
       cite: {document: levels, section: Level 2}
     - {number: 3, id: level-3, name: "(its name was not read)", cite: {document: levels, section: Level 3}}
     - {number: 4, id: level-4, name: "(its name was not read)", cite: {document: levels, section: Level 4}}

@@ -47,8 +47,13 @@ thresholds:
       id: achieving-expected-outcomes-universal
       name: Achieving expected outcomes (Universal)
       duty: universal
+      contact: the Family Hubs advice line
       cite: {document: levels, section: Level 1}
-    - {number: 2, id: additional-needs, name: additional needs, cite: {document: levels, section: Level 2}}
+    - number: 2
+      id: additional-needs
+      name: additional needs
+      contact: the Family Hubs advice line
+      cite: {document: levels, section: Level 2}
     - number: 3
       id: several-complex-problems
       name: several complex problems
@@ -80,6 +85,5 @@ thresholds:
   routes:
     professional:
       id: front-door
-      name: >-
-        the Single Point of Advice (SPoA), for levels 3 and 4; for levels 1 and 2, the Family Hubs advice line
+      name: the Single Point of Advice (SPoA)
       cite: {document: front-door}

@@ -40,8 +40,13 @@ thresholds:
       id: universal-support
       name: Universal Support
       duty: universal
+      contact: the universal services that work with the family
       cite: {document: levels, section: Level 1}
-    - {number: 2, id: additional-support, name: Additional Support, cite: {document: levels, section: Level 2}}
+    - number: 2
+      id: additional-support
+      name: Additional Support
+      contact: the universal or targeted services that work with the family
+      cite: {document: levels, section: Level 2}
     - {number: 3, id: intensive-support, name: Intensive Support, cite: {document: levels, section: Level 3}}
     - {number: 4, id: specialist-support, name: Specialist Support, cite: {document: levels, section: Level 4}}
   table:
@@ -75,4 +80,5 @@ thresholds:
         then: {level: 1}
         cite: {document: levels, section: Level 1}
   routes:
-    professional: {id: front-door, name: the Integrated Front Door (for levels 3 and 4), cite: {document: levels}}
+    # The front door is for levels 3 and 4.
+    professional: {id: front-door, name: the Integrated Front Door, cite: {document: levels}}

@@ -45,6 +45,7 @@ thresholds:
       id: low-risk-to-vulnerable
       name: Low risk to vulnerable
       duty: early-help
+      says: universal services lead with support (2a), or early help teams lead (2b)
       cite: {document: levels, section: Level 2}
     - {number: 3, id: level-3, name: "(its name was not read)", cite: {document: levels, section: Level 3}}
     - {number: 4, id: level-4, name: "(its name was not read)", cite: {document: levels, section: Level 4}}

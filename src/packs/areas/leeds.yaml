@@ -39,6 +39,10 @@ definitions:
     cite: {document: levels, section: Specialist Services}
 
 thresholds:
+  unnumbered-levels:
+    universal-services: [universal]
+    targeted-services: [early-help]
+    specialist-services: [section-17, section-47]
   routes:
     professional: {id: front-door, name: Duty and Advice at the Front Door, cite: {document: levels}}
 

@@ -33,11 +33,13 @@ thresholds:
     - number: 2
       id: in-need-of-help-services
       name: In need of help services
+      contact: the Early Help Unit
       cite: {document: version-4, section: Level 2}
     - number: 3
       id: in-need-of-early-help-services
       name: In need of early help services
       duty: early-help
+      contact: the Early Help Unit
       cite: {document: version-4, section: Level 3}
     - number: 4
       id: in-need-of-specialist-services
@@ -60,7 +62,7 @@ thresholds:
   routes:
     professional:
       id: front-door
-      name: "the Multi-Agency Safeguarding Hub (MASH), or for early help the Early Help Unit"
+      name: "the Multi-Agency Safeguarding Hub (MASH)"
       cite: {document: levels}
 
 escalation:

@@ -55,6 +55,7 @@ not-shown:
     cite: {document: levels}
 
 thresholds:
+  unnumbered-levels: {}
   routes:
     professional: {id: front-door, name: the Bridge Partnership through its online form, cite: {document: bulletin}}
 

@@ -45,6 +45,12 @@ definitions:
     cite: {document: levels, section: "Statutory Services"}
 
 thresholds:
+  unnumbered-levels:
+    universal-or-community-support: [universal]
+    emerging-needs: []
+    targeted-support: []
+    intensive-support: []
+    statutory-services: [section-47]
   routes:
     professional:
       id: front-door

@@ -38,11 +38,16 @@ definitions:
 
 thresholds:
   levels:
-    - {number: 1, id: level-1, name: "(its name was not read)", cite: {document: levels, section: Level 1}}
+    - number: 1
+      id: level-1
+      name: "(its name was not read)"
+      contact: the family information service or early help services
+      cite: {document: levels, section: Level 1}
     - number: 2
       id: level-2
       name: "(its name was not read)"
       duty: early-help
+      contact: early help services
       cite: {document: levels, section: Level 2}
     - number: 3
       id: child-in-need-support

@@ -43,6 +43,11 @@ definitions:
     cite: {document: levels, section: "Support from specialist services"}
 
 thresholds:
+  unnumbered-levels:
+    universal-support: [universal]
+    single-agency-early-help: [early-help]
+    multi-agency-early-help: [early-help]
+    support-from-specialist-services: [section-47]
   routes:
     professional:
       id: front-door

@@ -38,39 +38,7 @@ x-citations:
   - &attendance {document: model, section: Attendance}
   - &section-16c {document: children-act-2004, section: section 16C(1)}
 
-# ---------------------------------------------------------------------------------------------- Levels of need
-# Basis: national. Each level uses the facts of a national duty, so the model does not change what must happen
-# next. Four levels is common, but areas divide them differently, so the same number
-# can mean different things. Always show the name with the number.
 definitions:
-  model-level-1:
-    name: Level 1, Universal (model)
-    says: >-
-      The child is doing well. Services that are open to everyone, such as the school, GP and health visitor, can
-      meet the child's needs. No referral is needed
-    cite: *levels
-  model-level-2:
-    name: Level 2, Early help (model)
-    says: >-
-      The child or family needs more than universal services can give, or the needs are unclear, complex or growing.
-      Examples are bullying, a child's drug or alcohol use, or a parent who is ill or in prison. With the family's
-      agreement, a lead practitioner starts an early help assessment. Step up if the help is not working or there is
-      any sign of harm
-    cite: *levels
-  model-level-3:
-    name: Level 3, Child in need (model)
-    says: >-
-      Without council services the child's health or development is likely to suffer, or the child is disabled. Also
-      refer young carers, privately fostered children and children with no home or carer. Children's social care
-      assesses under section 17. Step down only with a named lead practitioner and a plan
-    cite: *levels
-  model-level-4:
-    name: Level 4, Child protection (model)
-    says: >-
-      There is reason to suspect that the child is suffering, or is likely to suffer, significant harm. Call
-      children's social care now, or 999 if the child is in danger. You do not need the family's agreement.
-      Children's social care holds a strategy discussion and decides on section 47 enquiries
-    cite: *levels
   # Basis: our own. Stockport 2019 uses a score of 12 as its dividing line, but prints no scale.
   risk-score:
     name: Risk score
@@ -80,13 +48,48 @@ definitions:
       20 to 25 is very high. Use it for risks to the partnership's work, never for the risk to a child
     cite: *risk
 
+# ---------------------------------------------------------------------------------------------- Levels of need
+# Basis: national. Each level uses the facts of a national duty, so the model does not change what must happen
+# next. Four levels is common, but areas divide them differently, so the same number can mean different things.
+# A summary therefore shows a suggested level by its name alone, with the first sentence of its criteria.
 thresholds:
   levels:
-    - {number: 1, id: model-universal, name: Universal (model), duty: universal, cite: *levels}
-    - {number: 2, id: model-early-help, name: Early help (model), duty: early-help, cite: *levels}
-    - {number: 3, id: model-child-in-need, name: Child in need (model), duty: section-17, cite: *levels}
-    # No `duty` here: a child who already has a protection plan is at level 4, but needs no new section 47 enquiry.
-    - {number: 4, id: model-child-protection, name: Child protection (model), cite: *levels}
+    - number: 1
+      id: model-universal
+      name: Universal
+      duty: universal
+      says: >-
+        Services that are open to everyone can meet the child's needs. Examples are the school, GP and health visitor.
+        No referral is needed.
+      cite: *levels
+    - number: 2
+      id: model-early-help
+      name: Early help
+      duty: early-help
+      says: >-
+        The child needs more than universal services can give. The needs may be unclear, complex or growing. Examples
+        are bullying, a child's drug or alcohol use, or a parent who is ill or in prison. Step up if the help is not
+        working or there is any sign of harm.
+      assessment: an early help assessment
+      cite: *levels
+    - number: 3
+      id: model-child-in-need
+      name: Child in need
+      duty: section-17
+      says: >-
+        The child needs council services to stay healthy or develop, or is disabled. Also refer young carers, privately
+        fostered children and children with no home or carer. Step down only with a named lead practitioner and a plan.
+      assessment: a social work assessment
+      cite: *levels
+    # No `duty` or `assessment`: a child who already has a protection plan is at level 4, but needs no new section 47 enquiry.
+    - number: 4
+      id: model-child-protection
+      name: Child protection
+      says: >-
+        The child needs protection, or significant harm is suspected or likely. Call children's social care now, or 999
+        if the child is in danger. You do not need the family's agreement. Children's social care holds a strategy
+        discussion and decides on section 47 enquiries.
+      cite: *levels
   table:
     pick: highest
     rows:

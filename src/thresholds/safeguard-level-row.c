@@ -1,0 +1,396 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The level that the summary of a concern names, and the line that says whose rule it used. */
+#include "safeguard-level-ruling-private.h"
+
+#include <string.h>
+
+#include "safeguard-list-private.h"
+#include "safeguard-phrase-private.h"
+
+/* A summary with this many steps needs the room for them. */
+#define MANY_STEPS 5
+
+/* --- which level to name */
+
+typedef struct
+{
+  const char *duty;        /* the duty of a level that matches the advice; NULL if none does */
+  SafeguardLevel *reached; /* what the confirmed facts reach; or NULL */
+  SafeguardLevel *could;   /* a higher level that matches the advice; or NULL */
+  gboolean is_brief;       /* leave out the criteria of a level that is only possible */
+} Placing;
+
+static const char *
+match_duty (SafeguardLevelRuling *advice)
+{
+  const char *id = advice->duty != NULL ? safeguard_duty_get_id (advice->duty) : NULL;
+
+  if (g_strcmp0 (id, SAFEGUARD_DUTY_CHILD_IN_NEED) == 0)
+    return SAFEGUARD_DUTY_CHILD_IN_NEED;
+  if (advice->action >= SAFEGUARD_ACTION_REFER_TODAY)
+    return SAFEGUARD_DUTY_ENQUIRIES;
+  if (advice->action == SAFEGUARD_ACTION_CHILD_IN_NEED)
+    return SAFEGUARD_DUTY_CHILD_IN_NEED;
+  if (id != NULL && advice->action == SAFEGUARD_ACTION_EARLY_HELP)
+    return SAFEGUARD_DUTY_EARLY_HELP;
+
+  return id != NULL && advice->action == SAFEGUARD_ACTION_NONE ? SAFEGUARD_DUTY_UNIVERSAL : NULL;
+}
+
+static int
+number_of (SafeguardLevel *level)
+{
+  return level != NULL ? safeguard_level_get_number (level) : 0;
+}
+
+/* The level that carries @duty. Where the pack ties none to it, this is a guess from the order of
+ * the levels that carry no duty, so it is only ever shown as what the level could be. */
+static SafeguardLevel *
+guess_level (SafeguardThresholds *thresholds, const char *duty)
+{
+  SafeguardLevel *tied = safeguard_thresholds_find_level_of (thresholds, duty);
+  guint n = g_list_model_get_n_items (thresholds->levels);
+  int highest = 0;
+
+  if (tied != NULL)
+    return tied;
+  for (guint i = 0; i < n; i++)
+    highest = MAX (highest, number_of (safeguard_list_peek (thresholds->levels, i)));
+
+  int first = strcmp (duty, SAFEGUARD_DUTY_ENQUIRIES) == 0       ? highest
+              : strcmp (duty, SAFEGUARD_DUTY_CHILD_IN_NEED) == 0 ? MIN (3, highest)
+              : strcmp (duty, SAFEGUARD_DUTY_EARLY_HELP) == 0    ? 2
+                                                                 : 1;
+  int last = safeguard_duties_is_statutory (duty) ? highest : first;
+
+  for (int number = first; number <= last; number++)
+    {
+      SafeguardLevel *level = safeguard_thresholds_find_level (thresholds, number);
+
+      if (level != NULL
+          && (safeguard_level_get_duty (level) == NULL
+              || safeguard_duties_is_statutory (safeguard_level_get_duty (level))))
+        return level;
+    }
+
+  return NULL;
+}
+
+static Placing
+place (SafeguardLevelRuling *self)
+{
+  SafeguardLevelRuling *advice = safeguard_level_ruling_peek_advice (self);
+  Placing placing = {match_duty (advice), safeguard_level_ruling_get_level (self), NULL};
+  SafeguardLevel *could = NULL;
+
+  if (placing.duty == NULL)
+    return placing;
+  /* Several levels can share early help, so the area's own table comes before a guess. */
+  if (safeguard_duties_is_statutory (placing.duty) || advice->points_to == NULL)
+    could = guess_level (self->thresholds, placing.duty);
+  if ((placing.reached == NULL || advice != self)
+      && number_of (advice->points_to) > number_of (could))
+    could = advice->points_to;
+  if (number_of (could) > number_of (placing.reached))
+    placing.could = could;
+
+  return placing;
+}
+
+const SafeguardRoute *
+safeguard_level_ruling_peek_level_route (SafeguardLevelRuling *self)
+{
+  SafeguardLevelRuling *advice = safeguard_level_ruling_peek_advice (self);
+
+  if (advice->action > SAFEGUARD_ACTION_EARLY_HELP
+      || g_list_model_get_n_items (advice->also_owed) > 0)
+    return NULL;
+
+  Placing placing = place (self);
+  SafeguardLevel *level = placing.could != NULL ? placing.could : placing.reached;
+  const SafeguardRoute *route
+      = level != NULL && placing.duty != NULL ? &safeguard_level_peek_texts (level)->route : NULL;
+
+  return route != NULL && route->name != NULL ? route : NULL;
+}
+
+/* --- the row */
+
+/* Adds the first sentence of @text, with a full stop. */
+static void
+append_sentence (GString *row, const char *text)
+{
+  const char *end = strstr (text, ". ");
+
+  while (end != NULL && !g_ascii_isupper (end[2]))
+    end = strstr (end + 1, ". ");
+  g_string_append_len (row, text, end != NULL ? end - text : -1);
+  if (!g_str_has_suffix (row->str, "."))
+    g_string_append_c (row, '.');
+}
+
+/* @phrase takes the name. The model's numbers are left out, because an area may use the same number
+ * for another level. */
+static void
+append_name (GString *row, SafeguardThresholds *thresholds, const char *phrase, SafeguardLevel *one)
+{
+  const char *name = safeguard_level_get_name (one);
+  /* Where the name is not known, a pack has a remark in brackets. */
+  g_autofree char *full = thresholds->suggested ? g_ascii_strdown (name, -1)
+                          : name[0] == '('
+                              ? g_strdup_printf ("level %d", number_of (one))
+                              : g_strdup_printf ("level %d: %s", number_of (one), name);
+  g_autofree char *text = safeguard_phrase_fill (phrase, "level", full, (char *)NULL);
+  g_autofree char *sentence = safeguard_summary_make_sentence (text);
+
+  g_string_append (row, sentence);
+}
+
+static void
+append_criteria (GString *row, gboolean after_colon, const char *criteria)
+{
+  if (criteria == NULL)
+    {
+      g_string_append_c (row, '.');
+      return;
+    }
+
+  g_autofree char *text
+      = after_colon ? g_strdup (criteria) : safeguard_summary_make_sentence (criteria);
+
+  if (after_colon)
+    text[0] = g_ascii_tolower (text[0]);
+  g_string_append (row, after_colon ? ": " : ". ");
+  append_sentence (row, text);
+}
+
+/* Takes @assessment, which may be NULL. */
+static void
+append_assessment (GString *row, gboolean is_certain, char *assessment)
+{
+  g_autofree char *taken = assessment;
+
+  if (taken == NULL)
+    return;
+
+  g_autofree char *text = safeguard_phrase_fill (
+      is_certain ? "level-requires" : "level-would-require", "assessment", taken, (char *)NULL);
+
+  g_string_append_c (row, ' ');
+  append_sentence (row, text);
+}
+
+static gboolean
+is_settled (SafeguardLevelRuling *self, const Placing *placing)
+{
+  /* The model's table has no row for a sign of harm, so it is open for as long as harm is. */
+  if (self->thresholds->suggested && !safeguard_duties_is_statutory (placing->duty)
+      && safeguard_level_ruling_is_open (self))
+    return FALSE;
+
+  return g_strcmp0 (safeguard_level_ruling_peek_level_code (self), "level-decided") == 0;
+}
+
+static void
+describe_reached (SafeguardLevelRuling *self, const Placing *placing, GString *row)
+{
+  SafeguardThresholds *thresholds = self->thresholds;
+  const SafeguardLevelRow *rule = safeguard_level_ruling_peek_row (self);
+  const char *duty = rule->statute != NULL ? rule->statute : safeguard_level_get_duty (rule->level);
+  const char *advised = match_duty (self);
+  /* A level that is lower than a referral does not say which assessment follows. */
+  gboolean is_least = safeguard_duties_is_statutory (advised) && duty != NULL
+                      && !safeguard_duties_is_statutory (duty);
+
+  append_name (row, thresholds,
+               is_settled (self, placing) && !is_least ? "level-is" : "level-is-at-least",
+               rule->level);
+  append_criteria (row, thresholds->suggested, safeguard_level_get_criteria (rule->level, duty));
+  if (is_least)
+    return;
+  /* A referral does not always lead to enquiries. */
+  if (duty == NULL && g_strcmp0 (advised, SAFEGUARD_DUTY_ENQUIRIES) != 0)
+    duty = advised;
+  append_assessment (row, TRUE,
+                     safeguard_thresholds_name_assessment (thresholds, rule, rule->level, duty));
+}
+
+static void
+describe_possible (SafeguardLevelRuling *self, const Placing *placing, GString *row)
+{
+  SafeguardThresholds *thresholds = self->thresholds;
+
+  if (placing->reached != NULL)
+    {
+      append_name (row, thresholds, "level-is-at-least", placing->reached);
+      g_string_append (row, ". ");
+    }
+  append_name (row, thresholds, "level-could-be", placing->could);
+  append_criteria (
+      row, thresholds->suggested,
+      placing->is_brief ? NULL : safeguard_level_get_criteria (placing->could, placing->duty));
+  append_assessment (
+      row, FALSE,
+      safeguard_thresholds_name_assessment (thresholds, NULL, placing->could, placing->duty));
+}
+
+static gboolean
+lists_duty (const SafeguardNode *level, const char *duty)
+{
+  SAFEGUARD_NODE_FOREACH (one, level)
+    if (g_strcmp0 (one->text, duty) == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* These levels have no table, so the row only says which of them the advice could belong to. */
+static void
+describe_unnumbered (SafeguardThresholds *thresholds,
+                     const SafeguardNode *levels,
+                     const SafeguardNode *definitions,
+                     const Placing *placing,
+                     GString *row)
+{
+  const char *duty = placing->duty;
+  g_autoptr (GString) names = g_string_new (NULL);
+  const char *criteria = NULL;
+
+  SAFEGUARD_NODE_FOREACH (level, levels)
+    if (lists_duty (level, duty))
+      {
+        const SafeguardNode *definition = safeguard_node_find_rule (definitions, level->key);
+
+        criteria = names->len == 0 ? safeguard_node_say (definition, "says") : NULL;
+        g_string_append_printf (names, "%s%s", names->len > 0 ? " or " : "",
+                                safeguard_node_say (definition, "name"));
+      }
+  if (names->len == 0)
+    return;
+
+  g_autofree char *text
+      = safeguard_phrase_fill ("level-could-be", "level", names->str, (char *)NULL);
+
+  g_string_append (row, text);
+  append_criteria (row, FALSE, placing->is_brief ? NULL : criteria);
+  append_assessment (row, FALSE,
+                     safeguard_thresholds_name_assessment (thresholds, NULL, NULL, duty));
+}
+
+static void
+add_row (SafeguardLevelRuling *self,
+         const Placing *placing,
+         const char *whose,
+         SafeguardSummaryParts *out)
+{
+  SafeguardThresholds *thresholds = self->thresholds;
+  const SafeguardNode *definitions;
+  const SafeguardNode *unnumbered = safeguard_thresholds_find_unnumbered (thresholds, &definitions);
+  gboolean has_levels = unnumbered != NULL || g_list_model_get_n_items (thresholds->levels) > 0;
+  g_autoptr (GString) row = g_string_new (NULL);
+
+  if (placing->could != NULL)
+    describe_possible (self, placing, row);
+  else if (placing->reached != NULL)
+    describe_reached (self, placing, row);
+  else if (unnumbered != NULL && placing->duty != NULL)
+    describe_unnumbered (thresholds, unnumbered, definitions, placing, row);
+
+  g_autofree char *text = row->len > 0
+                              ? g_strdup (row->str)
+                              : safeguard_phrase_fill (!has_levels ? "level-not-included"
+                                                       : placing->duty == NULL ? "level-not-known"
+                                                                               : "level-check-own",
+                                                       "whose", whose, (char *)NULL);
+
+  safeguard_summary_add_row (out, "level", text);
+}
+
+/* --- whose rule it is */
+
+/* The row of the area's table, if that decided the advice; otherwise NULL. The law comes first
+ * where it asks for the same, and so does guidance where the area's rule has expired. */
+static const SafeguardLevelRow *
+find_deciding_row (SafeguardLevelRuling *advice)
+{
+  const SafeguardLevelRow *row = safeguard_level_ruling_peek_row (advice);
+  SafeguardBasis basis = safeguard_citations_get_basis (row != NULL ? row->citations : NULL,
+                                                        SAFEGUARD_BASIS_GUIDANCE);
+
+  if (advice->duty == NULL || (basis != SAFEGUARD_BASIS_LOCAL && basis != SAFEGUARD_BASIS_EXPIRED)
+      || g_strcmp0 (row->duty, safeguard_duty_get_id (advice->duty)) != 0)
+    return NULL;
+
+  return advice->raised_by_level
+                 || (basis == SAFEGUARD_BASIS_LOCAL && !safeguard_duties_is_statutory (row->duty))
+             ? row
+             : NULL;
+}
+
+/* What the national rule for @duty says; NULL if there are no words for it here. */
+static const char *
+say_national_rule (SafeguardDuty *duty)
+{
+  static const char *const phrases[][2] = {
+      {SAFEGUARD_DUTY_PROTECTION, "rule-protection"},
+      {SAFEGUARD_DUTY_ENQUIRIES, "rule-section-47"},
+      {SAFEGUARD_DUTY_SUSPECTED_HARM, "rule-section-47"},
+      {SAFEGUARD_DUTY_POSSIBLE_HARM, "rule-section-47"},
+      {"medical-help", "rule-protection"},
+      {SAFEGUARD_DUTY_CHILD_IN_NEED, "rule-section-17"},
+      {SAFEGUARD_DUTY_EARLY_HELP, "rule-early-help"},
+      {SAFEGUARD_DUTY_UNIVERSAL, "rule-universal"},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (phrases); i++)
+    if (strcmp (phrases[i][0], safeguard_duty_get_id (duty)) == 0)
+      return safeguard_phrase (phrases[i][1]);
+
+  return NULL;
+}
+
+static void
+set_rule (SafeguardLevelRuling *advice, SafeguardSummaryParts *out)
+{
+  SafeguardThresholds *thresholds = advice->thresholds;
+  const SafeguardLevelRow *row = find_deciding_row (advice);
+
+  if (advice->duty == NULL || advice->action == SAFEGUARD_ACTION_RECORD)
+    safeguard_summary_set_rule (
+        out, thresholds->layers, thresholds->sharing_citations,
+        thresholds->sharing != NULL ? safeguard_phrase ("rule-sharing") : NULL, NULL);
+  else if (row != NULL)
+    {
+      g_autofree char *number = g_strdup_printf ("%d", number_of (row->level));
+      g_autofree char *says = safeguard_phrase_fill ("rule-level", "number", number, (char *)NULL);
+
+      safeguard_summary_set_rule (out, thresholds->layers, row->citations, says, NULL);
+    }
+  else
+    {
+      GListModel *citations = safeguard_duty_get_citations (advice->duty);
+      SafeguardBasis basis = safeguard_citations_get_basis (citations, SAFEGUARD_BASIS_LOCAL);
+      gboolean is_national = basis == SAFEGUARD_BASIS_LAW || basis == SAFEGUARD_BASIS_GUIDANCE;
+
+      safeguard_summary_set_rule (out, thresholds->layers, citations,
+                                  is_national ? say_national_rule (advice->duty) : NULL, NULL);
+    }
+}
+
+void
+safeguard_level_ruling_summarise_level (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
+{
+  Placing placing = place (self);
+  g_autofree char *whose = safeguard_summary_say_whose (self->thresholds->layers);
+
+  placing.is_brief = out->steps->len >= MANY_STEPS;
+  add_row (self, &placing, whose, out);
+  set_rule (safeguard_level_ruling_peek_advice (self), out);
+  if (self->thresholds->suggested && (placing.reached != NULL || placing.could != NULL))
+    {
+      g_autofree char *text
+          = safeguard_phrase_fill ("rule-level-suggested", "whose", whose, (char *)NULL);
+
+      safeguard_summary_add_to_rule (out, text);
+    }
+}

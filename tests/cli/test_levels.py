@@ -1,0 +1,160 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The level in the summary of a concern: its criteria, its contact, the model's levels and an area's own indicators."""
+import json
+import os
+import pathlib
+import unittest
+
+from command import CommandTest
+
+AREAS = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT']) / 'src' / 'packs' / 'areas'
+AT = '2026-12-15T10:00'
+HULL = 'kingston-upon-hull'
+SAFE = ['signs-of-harm', 'immediate-danger']
+OVERLAY = '''safeguard-pack: 1
+id: our-indicators
+overlays: %s
+title: Our indicators
+in-force: {from: 2026-04-01}
+thresholds:
+  indicators: %s
+'''
+
+
+def concern(policy, present, absent=(), **more):
+    return {'verb': 'assess', 'policy': policy, 'at': AT, 'lapsed': True,
+            'input': {'present': list(present), 'absent': list(absent)}, **more}
+
+
+def level_row(answer):
+    [text] = [row['text'] for row in answer['summary']['rows'] if row['name'] == 'level']
+    return text
+
+
+def show_levels(policy, **more):
+    return {'verb': 'policy-show', 'policy': policy, 'on': AT[:10], 'lapsed': True, 'section': 'levels', **more}
+
+
+class Levels(CommandTest):
+    def ask(self, requests, *options):
+        lines = ''.join(json.dumps({'safeguard-request': 1, **request}) + '\n' for request in requests)
+        answers = [json.loads(line) for line in self.text('serve', *options, given=lines.encode()).splitlines()]
+        self.assertEqual([answer['error'] for answer in answers if 'error' in answer], [])
+        self.assertEqual(len(answers), len(requests))
+        return answers
+
+    def test_a_sign_of_harm_names_the_highest_level_in_every_area_with_levels(self):
+        names = sorted({path.stem for path in AREAS.glob('*.yaml')} - {'london', 'sussex', 'kingston-and-richmond'})
+        levels = {area: shown['levels'] for area, shown in zip(names, self.ask([show_levels(one) for one in names]))}
+        areas = [area for area in names if levels[area]]
+        highest = [levels[area][-1]['number'] for area in areas]
+        self.assertGreaterEqual(len(areas), 30)
+        for fact in ('neglect', 'non-mobile-baby-with-bruise'):
+            for area, number, answer in zip(areas, highest, self.ask([concern(area, [fact]) for area in areas])):
+                with self.subTest(area=area, fact=fact):
+                    is_decided = (answer['result']['level'] or {}).get('number') == number
+                    self.assertIn(f'Level {number}' if is_decided else f'Could be level {number}', level_row(answer))
+
+    def test_a_note_only_says_what_the_level_could_be(self):
+        [answer] = self.ask([concern('kent', ['he says dad hits him with a belt'])])
+        self.assertIsNone(answer['result']['level'])
+        self.assertRegex(level_row(answer), '^Could be level 4: Specialist Support')
+
+    def test_the_model_changes_no_advice_and_asks_nothing_more(self):
+        [shown] = self.ask([{**show_levels(HULL), 'section': 'facts'}])
+        facts = [fact['id'] for fact in shown['facts'] if fact['type'] == 'flag']
+        self.assertGreater(len(facts), 70)
+        harm = ['likely-significant-harm', 'significant-harm', 'immediate-danger']
+        requests = [concern(HULL, [fact], [other for other in absent if other != fact])
+                    for fact in facts for absent in ([], harm)]
+        for request in requests[::3]:
+            request['input']['events'] = {'referral-received': '2026-12-14'}
+
+        def advice(answer):
+            summary = answer['summary']
+            return ({key: summary[key] for key in ('headline', 'action', 'urgency', 'steps', 'family', 'why', 'basis')},
+                    answer['result']['duty'], answer['result']['also_owed'], answer['clocks'],
+                    [question['fact'] for question in answer['questions']])
+
+        for request, plain, modelled in zip(requests, self.ask(requests),
+                                            self.ask([{**request, 'model': True} for request in requests])):
+            with self.subTest(request['input']):
+                self.assertIsNone(plain['result']['level'])
+                self.assertEqual(advice(modelled), advice(plain))
+
+    def test_an_area_with_its_own_level_names_gets_none_from_the_model(self):
+        areas = ['leeds', 'birmingham', 'oldham', 'surrey', 'wolverhampton', 'salford', 'kent', 'stockport']
+        requests = [concern(area, ['additional-need'], SAFE) for area in areas]
+        for plain, modelled in zip(self.ask(requests), self.ask([{**one, 'model': True} for one in requests])):
+            self.assertEqual(modelled['result']['level'], plain['result']['level'])
+            self.assertEqual(level_row(modelled), level_row(plain))
+            self.assertEqual(modelled['summary']['rule'], plain['summary']['rule'])
+
+    def test_the_rule_is_the_one_that_decided(self):
+        for policy, fact, basis in (('kent', 'neglect', 'law'), ('kent', 'additional-need', 'guidance'),
+                                    ('kent', 'unexplained-injury', 'local'), ('essex', 'additional-need', 'local'),
+                                    ('essex', 'significant-harm', 'law'), ('stockport', 'additional-need', 'guidance')):
+            with self.subTest(policy=policy, fact=fact):
+                self.assertEqual(self.ask([concern(policy, [fact])])[0]['summary']['basis'], basis)
+
+    def test_the_contact_matches_the_level(self):
+        for area, helps, front_door in (('kent', 'targeted services', 'Integrated Front Door'),
+                                        ('east-sussex', 'Family Hubs', 'SPoA'), ('cornwall', 'Early Help Hub', 'MARU'),
+                                        ('nottinghamshire', 'Early Help Unit', 'MASH'),
+                                        ('coventry', 'Family Hubs', 'MASH'), ('tameside', 'early help', 'MARS')):
+            low, unasked, harm = self.ask([concern(area, ['additional-need'], SAFE), concern(area, ['additional-need']),
+                                           concern(area, ['additional-need', 'neglect'])])
+            with self.subTest(area):
+                self.assertIn(helps, low['summary']['steps'][0]['contact'])
+                self.assertIn(helps, low['result']['route_name'])
+                self.assertNotIn(front_door, json.dumps(low['summary']['steps']))
+                for answer in (unasked, harm):
+                    self.assertIn(front_door, answer['summary']['steps'][0]['contact'])
+                    self.assertNotIn(helps, answer['summary']['steps'][0]['contact'])
+                    self.assertEqual(answer['result']['route'], 'front-door')
+
+    def test_a_long_summary_is_not_cut_inside_a_question(self):
+        shown = self.text('assess', '--policy', HULL, '--at', '2026-12-24T10:00', '-',
+                          given=b'{"present": ["additional-need"]}').splitlines()
+        self.assertLessEqual(len(shown), 25)
+        self.assertRegex([line for line in shown if line.startswith(('  ? ', '    '))][-1], r'\?$')
+
+    def test_policy_show_prints_the_criteria(self):
+        for area, words in (('kent', 'Complex or several needs'), ('leeds', 'What every child'),
+                            (HULL, 'These levels are a suggestion'), (HULL, 'Step up if the help is not working'),
+                            ('staffordshire', 'Services that are open to everyone')):
+            shown = self.text('policy', 'show', area, '--on', AT[:10], '--section', 'levels')
+            self.assertIn(words, ' '.join(shown.split()))
+
+    def test_an_indicator_is_asked_about_and_reaches_its_level(self):
+        packs = ('--packs', self.file('own.yaml', OVERLAY % ('kent', '''
+    2: [Misses school most weeks]
+    intensive support: {excluded-twice: "Has the child been excluded twice?"}
+    specialist-support: [In danger]''')))
+        form, second, third, danger, shown = self.ask([
+            {**concern('kent', [], SAFE), 'verb': 'form', 'about': 'contact'},
+            concern('kent', ['misses-school-most-weeks'], SAFE),
+            concern('kent', ['excluded-twice'], SAFE), concern('kent', ['in-danger']), show_levels('kent')], *packs)
+        asked = {question['id']: question['ask'] for question in form['questions']}
+        self.assertIn('misses-school-most-weeks', asked)
+        self.assertEqual(asked['excluded-twice'], 'Has the child been excluded twice?')
+        self.assertEqual([(answer['result']['level']['number'], answer['summary']['action'], answer['summary']['basis'])
+                          for answer in (second, third)], [(2, 'early-help', 'local'), (3, 'child-in-need', 'local')])
+        self.assertIn('Misses school most weeks', second['summary']['why'])
+        self.assertTrue(danger['summary']['danger'])
+        self.assertEqual([one['fact'] for one in shown['levels'][1]['indicators']], ['misses-school-most-weeks'])
+
+    def test_an_indicator_needs_a_level_of_the_area(self):
+        for area, indicators, code, fragment in (
+                ('kent', '{7: [Often late]}', 'unknown-level', "no level '7'"),
+                (HULL, '{2: [Often late]}', 'unknown-level', 'adopt the model'),
+                ('kent', '{2: ["!"]}', 'wrong-value', 'start with a letter')):
+            pack = self.file('own.yaml', OVERLAY % (area, indicators))
+            status, out, err = self.run_command('policy', 'check', pack)
+            self.assertEqual(status, 1)
+            self.assertIn(code, out + err)
+            self.assertIn(fragment, ' '.join((out + err).split()))
+
+
+if __name__ == '__main__':
+    unittest.main()
