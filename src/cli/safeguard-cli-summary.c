@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-note-private.h"
 
+#include <string.h>
+
+#include "safeguard-cli-first-private.h"
+
 /* The first screen of an answer, laid out as its summary has it. Nothing is decided here. */
 
 /* "Hold the review. (the council; by Tue 26 Jan 2027)" */
@@ -24,23 +28,35 @@ say_step (JsonObject *step, const char *told)
   return g_string_free (text, FALSE);
 }
 
+/* A tight layout has only as much room for the name as a summary needs. */
 static void
-print_steps (JsonObject *summary, SafeguardPage *page)
+print_field (SafeguardPage *page, gboolean is_tight, const char *name, const char *value)
+{
+  g_autofree char *first = is_tight ? g_strdup_printf ("  %-7s ", name) : NULL;
+
+  if (!is_tight)
+    safeguard_page_field (page, name, value);
+  else if (value != NULL)
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, first, value);
+}
+
+static void
+print_steps (JsonObject *summary, gboolean is_tight, SafeguardPage *page)
 {
   guint n = safeguard_json_length (summary, "steps");
   JsonObject *first = n > 0 ? safeguard_json_element (summary, "steps", 0) : NULL;
 
-  safeguard_page_field (page, "do", safeguard_json_text (first, "do"));
-  safeguard_page_field (page, "who", safeguard_json_text (first, "who"));
-  safeguard_page_field (page, "when", safeguard_json_text (first, "by"));
-  safeguard_page_field (page, "contact", safeguard_json_text (first, "contact"));
+  print_field (page, is_tight, "do", safeguard_json_text (first, "do"));
+  print_field (page, is_tight, "who", safeguard_json_text (first, "who"));
+  print_field (page, is_tight, "when", safeguard_json_text (first, "by"));
+  print_field (page, is_tight, "contact", safeguard_json_text (first, "contact"));
   for (guint i = 1; i < n; i++)
     {
       /* Whom to contact is said once. */
       g_autofree char *text = say_step (safeguard_json_element (summary, "steps", i),
                                         safeguard_json_text (first, "contact"));
 
-      safeguard_page_field (page, "then", text);
+      print_field (page, is_tight, "then", text);
     }
 }
 
@@ -83,6 +99,23 @@ safeguard_cli_name_danger (JsonObject *summary)
   return safeguard_json_boolean (summary, "conditional") ? "POSSIBLE DANGER" : "IMMEDIATE DANGER";
 }
 
+static void
+print_body (JsonObject *answer, gboolean is_tight, SafeguardPage *page)
+{
+  JsonObject *summary = safeguard_json_object (answer, "summary");
+
+  print_steps (summary, is_tight, page);
+  for (guint i = 0; i < safeguard_json_length (summary, "rows"); i++)
+    print_field (page, is_tight,
+                 safeguard_json_text (safeguard_json_element (summary, "rows", i), "name"),
+                 safeguard_json_text (safeguard_json_element (summary, "rows", i), "text"));
+  print_field (page, is_tight, "family", safeguard_json_text (summary, "family"));
+  print_field (page, is_tight, "why", safeguard_json_text (summary, "why"));
+  print_field (page, is_tight, "rule", safeguard_json_text (summary, "rule"));
+  if (!json_object_has_member (answer, "suggested"))
+    safeguard_cli_print_questions (answer, page);
+}
+
 void
 safeguard_cli_print_summary (JsonObject *answer, SafeguardPage *page)
 {
@@ -105,14 +138,19 @@ safeguard_cli_print_summary (JsonObject *answer, SafeguardPage *page)
   for (guint i = 0; i < json_array_get_length (notices); i++)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "",
                               json_array_get_string_element (notices, i));
-  print_steps (summary, page);
-  for (guint i = 0; i < safeguard_json_length (summary, "rows"); i++)
-    safeguard_page_field (
-        page, safeguard_json_text (safeguard_json_element (summary, "rows", i), "name"),
-        safeguard_json_text (safeguard_json_element (summary, "rows", i), "text"));
-  safeguard_page_field (page, "family", safeguard_json_text (summary, "family"));
-  safeguard_page_field (page, "why", safeguard_json_text (summary, "why"));
-  safeguard_page_field (page, "rule", safeguard_json_text (summary, "rule"));
-  if (!json_object_has_member (answer, "suggested"))
-    safeguard_cli_print_questions (answer, page);
+
+  gsize start = page->text->len;
+
+  print_body (answer, FALSE, page);
+  if (safeguard_page_count_lines (page, 0) <= SAFEGUARD_FIRST_SCREEN)
+    return;
+
+  /* Save space before anything has to be cut. */
+  g_string_truncate (page->text, start);
+  print_body (answer, TRUE, page);
+
+  const char *blank = strstr (page->text->str + start, "\n\n");
+
+  if (blank != NULL)
+    g_string_erase (page->text, blank - page->text->str, 1);
 }

@@ -289,6 +289,9 @@ add_row (SafeguardLevelRuling *self,
   gboolean has_levels = unnumbered != NULL || g_list_model_get_n_items (thresholds->levels) > 0;
   g_autoptr (GString) row = g_string_new (NULL);
 
+  /* England as a whole has no levels to be missing. */
+  if (!has_levels && safeguard_layers_get_called (thresholds->layers) == NULL)
+    return;
   if (placing->could != NULL)
     describe_possible (self, placing, row);
   else if (placing->reached != NULL)
