@@ -32,6 +32,7 @@ TOLD = {
         r'.+\.(name|title|note|because|says|ask|help|goes-to)|immediate-risk\.route|fund-reserve\.purpose|names\..+'
         r'|sunset\.what|vote\.about|duty(-told)?\.(agreement|by|do|family|headline|short|steps|who|why)|incident-act\.(by|do|who)'
         r'|(first-screen|first-screen-step|screen-step|timescale-screen|timescale-words|duty-step)\..+'
+        r'|level\.(assessment|contact)|thresholds\.unnumbered-levels'
         r'|sign-advice\.(family|steps)|act\.do|stage\.do|decides\.by|fund-tie\.says'
         r'|(pack|reviews|thresholds|escalation|governance)\.(names|steps|families|first-screens|event-names'
         r'|timescale-words|order-of-questions)|timescale\.(applies-to|at-once|at-once-by|first-screen)',

@@ -58,6 +58,7 @@ calendar:
     cite: {document: rules}
 
 thresholds:
+  indicators: {2: [Misses school most weeks]}
   levels:
     - {number: 1, id: all, name: Everybody, cite: {document: rules}}
     - {number: 2, id: some, name: Some, cite: {document: rules}}
