@@ -49,6 +49,8 @@ GType safeguard_timescale_kind_get_type (void) G_GNUC_CONST;
  *   before it
  * @SAFEGUARD_CLOCK_STATE_PAUSED: the clock was stopped where its source lets it be, and had
  *   not been resumed
+ * @SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED: a date that the model arrangements suggest has passed.
+ *   It is not overdue and not a breach. Since: 1.3
  *
  * How a clock stood at a moment.
  *
@@ -67,6 +69,7 @@ typedef enum
   SAFEGUARD_CLOCK_STATE_UNDECIDED = 8,
   SAFEGUARD_CLOCK_STATE_MET_EARLY = 9,
   SAFEGUARD_CLOCK_STATE_PAUSED = 10,
+  SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED = 11,
 } SafeguardClockState;
 
 #define SAFEGUARD_TYPE_CLOCK_STATE (safeguard_clock_state_get_type ())

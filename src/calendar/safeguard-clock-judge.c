@@ -79,9 +79,38 @@ safeguard_clock_is_on_no_set_day (const SafeguardClock *self)
          && (day != 0 || (self->started.day != 0 && self->rule->part != SAFEGUARD_PART_NOT_SAID));
 }
 
+gboolean
+safeguard_clock_suggests (const SafeguardClock *self, SafeguardDayNumber day)
+{
+  return self->rule->proposed && !safeguard_reckon_is_planned (self->rule, day)
+         && safeguard_timescale_rule_get_basis (self->rule) == SAFEGUARD_BASIS_MODEL;
+}
+
+/* Not a date that only follows from an assumed start. */
+static gboolean
+has_suggested_date (const SafeguardClock *self)
+{
+  SafeguardDayNumber day = self->dates.due.day;
+
+  return day != 0 && safeguard_clock_suggests (self, day)
+         && !safeguard_clock_is_assumed (self, day);
+}
+
+gboolean
+safeguard_clock_is_open_suggestion (const SafeguardClock *self)
+{
+  return has_suggested_date (self)
+         && (self->state == SAFEGUARD_CLOCK_STATE_RUNNING
+             || self->state == SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED
+             || (self->state == SAFEGUARD_CLOCK_STATE_NOT_ASKED && self->dates.met.day == 0));
+}
+
 static SafeguardClockState
 judge_open (const SafeguardClock *self, gint64 at)
 {
+  if (has_suggested_date (self) && is_over (self, at))
+    return SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED;
+
   return safeguard_clock_binds_by (self, self->dates.due.day) && is_over (self, at)
              ? SAFEGUARD_CLOCK_STATE_OVERDUE
              : SAFEGUARD_CLOCK_STATE_RUNNING;

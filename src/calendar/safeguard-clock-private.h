@@ -142,5 +142,9 @@ gboolean safeguard_clock_is_assumed (const SafeguardClock *self, SafeguardDayNum
 /* Whether somebody can be late by @day, on which it is due: not if it is assumed, or if its source
  * only proposes it. */
 gboolean safeguard_clock_binds_by (const SafeguardClock *self, SafeguardDayNumber day);
+/* Whether @day is only a suggestion of the model arrangements. */
+gboolean safeguard_clock_suggests (const SafeguardClock *self, SafeguardDayNumber day);
+/* Whether it has a suggested date and has not been done yet. */
+gboolean safeguard_clock_is_open_suggestion (const SafeguardClock *self);
 /* Fills in state, slack and what is left, once start, due day and what met it are known. */
 void safeguard_clock_judge (SafeguardClock *self);

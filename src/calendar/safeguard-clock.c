@@ -42,7 +42,8 @@ G_DEFINE_ENUM_TYPE (SafeguardClockState,
                     G_DEFINE_ENUM_VALUE (SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE, "not-applicable"),
                     G_DEFINE_ENUM_VALUE (SAFEGUARD_CLOCK_STATE_UNDECIDED, "undecided"),
                     G_DEFINE_ENUM_VALUE (SAFEGUARD_CLOCK_STATE_MET_EARLY, "met-early"),
-                    G_DEFINE_ENUM_VALUE (SAFEGUARD_CLOCK_STATE_PAUSED, "paused"))
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_CLOCK_STATE_PAUSED, "paused"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED, "past-suggested"))
 
 static void
 safeguard_clock_finalize (GObject *object)

@@ -94,8 +94,18 @@ print_calendar (SafeguardCommand *command, JsonObject *answer, SafeguardPage *pa
 #define MOST_ENDING 3
 #define ENDING "Ends by itself, perhaps sooner"
 #define MOST_OFF 2
+#define MAX_SUGGESTED 6
+#define SUGGESTED "Suggested dates (not deadlines)"
 /* So many of the three together, and two without a date in any case. */
 #define MOST_TOGETHER 16
+
+/* Whether only the model suggests the entry. */
+static gboolean
+is_suggested (JsonObject *entry)
+{
+  return safeguard_json_boolean (entry, "proposed")
+         && g_strcmp0 (safeguard_json_text (entry, "basis"), "model") == 0;
+}
 
 /* Whether no source or partnership gives the day of an entry: it has none, or one that only follows
  * from an assumed first day. */
@@ -106,9 +116,10 @@ is_undated (JsonObject *entry)
          || safeguard_json_boolean (entry, "proposed");
 }
 
-/* The entries without a day of their own, each duty of a record once however many rounds it has. */
+/* The entries without a day of their own, each duty of a record once however many rounds it has.
+ * @suggested picks the model's entries, or the others. */
 static GPtrArray *
-list_undated (JsonObject *answer)
+list_undated (JsonObject *answer, gboolean suggested)
 {
   static const char *const lists[] = {"entries", "later", "undated"};
   g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
@@ -121,7 +132,7 @@ list_undated (JsonObject *answer)
         const char *clock = safeguard_json_text (entry, "clock");
 
         /* Matters of a kind that have no limit are told one by one. */
-        if (is_undated (entry)
+        if (is_undated (entry) && is_suggested (entry) == suggested
             && (strcmp (lists[i], "undated") == 0
                 || g_hash_table_add (
                     seen, g_strconcat (safeguard_json_text (entry, "record"), "\n", clock, NULL))))
@@ -162,7 +173,9 @@ say_last (JsonObject *entry, const char *member)
 static void
 print_line (JsonObject *entry, gboolean of_records, SafeguardPage *page)
 {
-  gboolean undated = is_undated (entry);
+  gboolean undated = is_suggested (entry) ? safeguard_json_text (entry, "due") == NULL
+                                                || safeguard_json_boolean (entry, "assumed")
+                                          : is_undated (entry);
   g_autofree char *due = undated ? NULL : safeguard_json_moment (entry, "due");
   g_autofree char *holder = safeguard_json_words (entry, "holder");
   g_autofree char *last = undated ? say_last (entry, "last") : NULL;
@@ -355,23 +368,29 @@ print_first (JsonObject *answer, const char *nothing, SafeguardPage *page)
 {
   g_autoptr (GPtrArray) dated = list_dated (answer, "entries", FALSE);
   g_autoptr (GPtrArray) ending = list_dated (answer, "entries", TRUE);
-  g_autoptr (GPtrArray) loose = list_undated (answer);
+  g_autoptr (GPtrArray) loose = list_undated (answer, FALSE);
   guint n_overdue = print_some (answer, dated, TRUE, 0, NULL);
   guint n_next = print_some (answer, dated, FALSE, 0, NULL);
   guint n_undated = loose->len;
+  g_autoptr (GPtrArray) suggested = list_undated (answer, TRUE);
   guint n_before
       = MIN (n_overdue, MOST_OVERDUE) + MIN (n_next, MOST_NEXT) + MIN (ending->len, MOST_ENDING);
   guint n_not_kept = 0;
-  guint most = MIN (MOST_UNDATED, MAX (MOST_TOGETHER - n_before, 2));
+  guint room = MAX (MOST_TOGETHER - n_before, 2);
+  guint most_suggested = MIN (suggested->len, CLAMP (room / 2, 1, MAX_SUGGESTED));
+  guint most = MIN (MOST_UNDATED, room - MIN (room, most_suggested > 0 ? most_suggested + 2 : 0));
   g_autofree char *at = safeguard_json_moment (answer, "at");
-  g_autofree char *undated
-      = n_undated > 0 ? g_strdup_printf (", %u without a date", n_undated) : g_strdup ("");
+  g_autofree char *n_suggested
+      = suggested->len > 0 ? g_strdup_printf (", %u suggested", suggested->len) : g_strdup ("");
+  g_autofree char *undated = n_undated > 0
+                                 ? g_strdup_printf (", %u without a date%s", n_undated, n_suggested)
+                                 : g_strdup (n_suggested);
   g_autofree char *heading
       = g_strdup_printf ("%u overdue, %u due later%s, as of %s", n_overdue, n_next, undated, at);
   /* Without a moment nobody can say what is overdue. */
   g_autofree char *plain = g_strdup_printf ("%u due%s", n_next, undated);
 
-  if (n_overdue + n_next + n_undated + ending->len == 0)
+  if (n_overdue + n_next + n_undated + ending->len + suggested->len == 0)
     {
       print_nothing (answer, nothing, page);
       return;
@@ -396,6 +415,11 @@ print_first (JsonObject *answer, const char *nothing, SafeguardPage *page)
     {
       safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "To be done, without a date");
       print_some (answer, loose, FALSE, most, page);
+    }
+  if (suggested->len > 0)
+    {
+      safeguard_page_line (page, SAFEGUARD_TONE_STRONG, SUGGESTED);
+      print_some (answer, suggested, FALSE, most_suggested, page);
     }
 }
 
@@ -430,6 +454,21 @@ static const SafeguardColumn rounds_columns[] = {
     {NULL},
 };
 
+static char *
+say_suggested (JsonObject *entry, const char *member)
+{
+  return safeguard_json_boolean (entry, "assumed") ? NULL : safeguard_json_moment (entry, member);
+}
+
+static const SafeguardColumn suggestions[] = {
+    {"Suggested", "due", say_suggested},
+    {"What", "name"},
+    {"Who", "holder", safeguard_json_words},
+    {"Record", "record", NULL, TRUE},
+    {"Timescale", "limit"},
+    {NULL},
+};
+
 static void
 print_tables (JsonObject *answer,
               const SafeguardColumn *dated,
@@ -439,7 +478,8 @@ print_tables (JsonObject *answer,
   g_autoptr (GPtrArray) inside = list_dated (answer, "entries", FALSE);
   g_autoptr (GPtrArray) later = list_dated (answer, "later", FALSE);
   g_autoptr (GPtrArray) ending = list_dated (answer, "entries", TRUE);
-  g_autoptr (GPtrArray) loose = list_undated (answer);
+  g_autoptr (GPtrArray) loose = list_undated (answer, FALSE);
+  g_autoptr (GPtrArray) suggested = list_undated (answer, TRUE);
   g_autoptr (GPtrArray) not_kept = list_not_kept (answer);
 
   safeguard_page_table (page, "Not done each time", rounds_columns, not_kept);
@@ -447,6 +487,7 @@ print_tables (JsonObject *answer,
   safeguard_page_table (page, "Running by then, and due after it", dated, later);
   safeguard_page_table (page, ENDING, dated, ending);
   safeguard_page_table (page, "To be done, without a date", undated, loose);
+  safeguard_page_table (page, SUGGESTED, suggestions, suggested);
 }
 
 static void

@@ -60,6 +60,7 @@ safeguard_diary_entry_is_open (SafeguardClock *clock)
   switch (clock->state)
     {
     case SAFEGUARD_CLOCK_STATE_RUNNING:
+    case SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED:
     case SAFEGUARD_CLOCK_STATE_OVERDUE:
     case SAFEGUARD_CLOCK_STATE_NOT_ASKED:
       return clock->started.day != 0 && (repeats || clock->dates.met.day == 0);

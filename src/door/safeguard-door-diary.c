@@ -88,6 +88,7 @@ write_entry (SafeguardDiaryEntry *entry, GDateTime *at, SafeguardJson *builder)
   safeguard_json_add_boolean (builder, "later_round", later);
   safeguard_json_add_boolean (builder, "assumed", safeguard_diary_entry_is_assumed (entry));
   safeguard_json_add_boolean (builder, "proposed", safeguard_diary_entry_is_proposed (entry));
+  safeguard_basis_write (safeguard_timescale_rule_get_basis (clock->rule), builder);
   safeguard_json_add_text (builder, "last", safeguard_clock_get_met_text (clock));
   safeguard_clock_write_at_once (clock, builder);
   safeguard_json_add_list (builder, "citations", citations, safeguard_citation_write);

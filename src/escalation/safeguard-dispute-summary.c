@@ -65,6 +65,8 @@ add_next_stage (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
 static void
 add_stage (gpointer ruling, const char *rule, SafeguardSummaryParts *out)
 {
+  if (safeguard_dispute_has_position (ruling))
+    return;
   if (strcmp (rule, STAGE) == 0)
     safeguard_proceeding_ruling_add_stage (ruling, safeguard_phrase ("summary-agreed-day"), out);
   else if (strcmp (rule, NEXT_STAGE) == 0)
@@ -164,7 +166,7 @@ add_doubts (SafeguardDisputeRuling *self, SafeguardSummaryParts *out)
 
       safeguard_summary_add_notice (out, says);
     }
-  else if (ended != NULL)
+  else if (ended != NULL && !safeguard_procedure_is_suggested (procedure))
     {
       safeguard_day_number_to_ymd (safeguard_pack_get_from (ended), &year, &month, &day);
       g_autofree char *text = g_strdup_printf ("%u", year);
@@ -249,8 +251,61 @@ send_elsewhere (SafeguardDisputeRuling *self,
                                      ladder->citations);
 }
 
-void
-safeguard_dispute_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+/* A suggested date leaves the urgency as it is without the model. */
+static void
+tell_position (SafeguardDisputeRuling *self,
+               const SafeguardScreen *screen,
+               SafeguardSummaryParts *out)
+{
+  SafeguardProceedingRuling *proceeding = SAFEGUARD_PROCEEDING_RULING (self);
+  SafeguardClockState state
+      = safeguard_clock_get_state (safeguard_proceeding_ruling_find_stage_clock (proceeding));
+  gboolean is_late
+      = state == SAFEGUARD_CLOCK_STATE_OVERDUE || state == SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED;
+  gboolean is_general = screen != NULL
+                        && safeguard_citations_get_basis (screen->citations, SAFEGUARD_BASIS_LOCAL)
+                               <= SAFEGUARD_BASIS_GUIDANCE;
+  gboolean is_worded = screen != NULL && out->urgency != SAFEGUARD_URGENCY_UNKNOWN;
+  g_autofree char *headline = is_worded ? g_strdup (out->headline) : NULL;
+  g_autofree char *brief = is_worded ? g_strdup (out->brief) : NULL;
+
+  /* The general advice is about the first conversation. */
+  while (is_general && (is_late || proceeding->progress->stage > 0) && out->steps->len > 0)
+    g_object_unref (g_ptr_array_steal_index (out->steps, 0));
+  if (!is_worded)
+    out->urgency = state == SAFEGUARD_CLOCK_STATE_OVERDUE
+                           || safeguard_procedure_is_suggested (proceeding->procedure)
+                       ? SAFEGUARD_URGENCY_TODAY
+                       : SAFEGUARD_URGENCY_NEXT;
+  safeguard_dispute_tell_position (self, out);
+  /* An area that says itself how soon to act keeps its own words. */
+  if (is_worded)
+    {
+      g_free (out->headline);
+      g_free (out->brief);
+      out->headline = g_steal_pointer (&headline);
+      out->brief = g_steal_pointer (&brief);
+    }
+}
+
+/* A child who is at risk does not wait for the stages. This is not an emergency. */
+static void
+tell_risk (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+{
+  g_free (out->headline);
+  g_free (out->brief);
+  out->headline = g_strdup ("The child is at risk. Escalate to senior managers today.");
+  out->brief = g_strdup ("Today: escalate to senior managers");
+  out->urgency = MAX (out->urgency, SAFEGUARD_URGENCY_TODAY);
+  g_ptr_array_insert (out->steps, 0,
+                      safeguard_summary_step_new (
+                          "Agree how to keep the child safe. Do not wait for the next stage.",
+                          "the senior managers", safeguard_phrase ("summary-today"), ruling->at.day,
+                          NULL));
+}
+
+static void
+tell_dispute (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
   SafeguardDisputeRuling *self = SAFEGUARD_DISPUTE_RULING (ruling);
   SafeguardProceedingRuling *proceeding = SAFEGUARD_PROCEEDING_RULING (ruling);
@@ -294,6 +349,12 @@ safeguard_dispute_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPar
       g_free (out->brief);
       out->brief = g_strdup (safeguard_phrase ("summary-own-policy"));
     }
+  safeguard_dispute_tell_rule (self, out);
+  if (safeguard_dispute_has_position (proceeding))
+    {
+      tell_position (self, screen, out);
+      return;
+    }
   /* A pack may say itself how soon; else the stage does, and where none is known it is today. */
   if (out->urgency == SAFEGUARD_URGENCY_UNKNOWN && screen != NULL)
     out->urgency = SAFEGUARD_URGENCY_TODAY;
@@ -306,4 +367,12 @@ safeguard_dispute_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPar
                                             out);
   if (!safeguard_proceeding_ruling_tell_day (proceeding, out))
     tell_move (proceeding, out);
+}
+
+void
+safeguard_dispute_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+{
+  tell_dispute (ruling, out);
+  if (SAFEGUARD_PROCEEDING_RULING (ruling)->progress->at_risk && !out->danger)
+    tell_risk (ruling, out);
 }

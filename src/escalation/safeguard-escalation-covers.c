@@ -61,6 +61,16 @@ append_choice (GString *text, const SafeguardLadder *ladder)
                           safeguard_procedure_get_name (ladder->procedure));
 }
 
+/* The model's stages keep their ids when a partnership adopts them. */
+static gboolean
+has_own_stages (const SafeguardLadder *ladder)
+{
+  if (safeguard_procedure_get_n_stages (ladder->procedure) == 0)
+    return safeguard_procedure_get_reference (ladder->procedure)->name == NULL;
+
+  return !g_str_has_prefix (safeguard_procedure_get_stage (ladder->procedure, 0)->id, "model-");
+}
+
 /* Of the ladders that fit as well as @most, that for practitioners: where a party such as a school
  * is no statutory partner, and of the others neither a stage nor what they cover is held. Else
  * NULL. */
@@ -84,8 +94,7 @@ break_tie (SafeguardEscalation *self,
         continue;
       if (strcmp (ladder->kind, "between-practitioners") == 0)
         found = ladder;
-      else if (ladder->covers != NULL
-               || safeguard_procedure_get_reference (ladder->procedure)->name == NULL)
+      else if (ladder->covers != NULL || has_own_stages (ladder))
         return NULL;
     }
 

@@ -116,3 +116,9 @@ SafeguardDisputeRuling *safeguard_dispute_ruling_new (SafeguardEscalation *escal
                                                       SafeguardMoment at);
 /* Its first screen, in the words of the packs. */
 void safeguard_dispute_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out);
+/* Whether the summary leads with the stage and its date, which is suggested or overdue. */
+gboolean safeguard_dispute_has_position (SafeguardProceedingRuling *self);
+/* Sets that headline, and adds the steps that follow from it. */
+void safeguard_dispute_tell_position (SafeguardDisputeRuling *self, SafeguardSummaryParts *out);
+/* Says whose stage and date the summary uses. */
+void safeguard_dispute_tell_rule (SafeguardDisputeRuling *self, SafeguardSummaryParts *out);

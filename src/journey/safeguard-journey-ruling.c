@@ -335,6 +335,7 @@ is_next (const SafeguardOwed *owed)
   switch (owed->clock->state)
     {
     case SAFEGUARD_CLOCK_STATE_RUNNING:
+    case SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED:
     case SAFEGUARD_CLOCK_STATE_OVERDUE:
     case SAFEGUARD_CLOCK_STATE_PAUSED:
       return !owed->unknown;

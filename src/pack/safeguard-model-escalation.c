@@ -1,9 +1,318 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Each escalation process is a unit. */
+/* Each escalation process is a unit. An area's own stages replace the model's process. The model
+ * then adds only the stages that we did not include, and a date for each stage that has none. */
 #include "safeguard-model-private.h"
+
+#include <string.h>
+
+/* The stage that ends a process that is only partly included. */
+#define LATER_STAGES "later-stages"
+
+typedef struct
+{
+  SafeguardModelFit *fit;
+  SafeguardNode *ladder; /* in the model's copy */
+  const char *path;      /* of the process */
+  GArray *own;           /* SafeguardRule: the area's stages */
+} Process;
+
+/* The first of one value or a list of values. */
+static const SafeguardNode *
+first_of (const SafeguardNode *values)
+{
+  return values != NULL && values->kind == SAFEGUARD_NODE_LIST ? values->first : values;
+}
+
+static const SafeguardNode *
+next_of (const SafeguardNode *values, const SafeguardNode *value)
+{
+  return value != values ? value->next : NULL;
+}
+
+static void
+replace_text (SafeguardAmendment *amendment,
+              const SafeguardNode *node,
+              const char *old,
+              const char *text)
+{
+  if (node == NULL)
+    return;
+  if (node->kind == SAFEGUARD_NODE_SCALAR && strcmp (node->text, old) == 0)
+    safeguard_amendment_reword (amendment, (SafeguardNode *)node, text);
+  SAFEGUARD_NODE_FOREACH (child, node)
+    replace_text (amendment, child, old, text);
+}
+
+/* Makes @timescale wait for stage @id where it waited for stage @old. */
+static void
+replace_stage (SafeguardAmendment *amendment,
+               const SafeguardNode *timescale,
+               const char *old,
+               const char *id)
+{
+  static const char *const prefixes[] = {"entered-", "left-"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (prefixes); i++)
+    {
+      g_autofree char *before = g_strconcat (prefixes[i], old, NULL);
+      g_autofree char *after = g_strconcat (prefixes[i], id, NULL);
+
+      replace_text (amendment, timescale, before, after);
+    }
+}
+
+/* Sets @key to a copy of @text. @like is any scalar, and gives the place for error messages. */
+static const SafeguardNode *
+set_text (SafeguardAmendment *amendment,
+          SafeguardNode *map,
+          const char *key,
+          const SafeguardNode *like,
+          const char *text)
+{
+  safeguard_amendment_set (amendment, map, key, like);
+
+  SafeguardNode *node = (SafeguardNode *)safeguard_node_get (map, key);
+
+  safeguard_amendment_reword (amendment, node, text);
+
+  return node;
+}
+
+static SafeguardNode *
+amend_stage (Process *process, const SafeguardRule *stage, SafeguardAmendment **amendment)
+{
+  g_autofree char *path = g_strconcat (process->path, ".stages.", stage->id, NULL);
+
+  return safeguard_model_amend_local (process->fit, stage->layer, path, amendment);
+}
+
+/* The model's stage at @position, or its last. */
+static const SafeguardNode *
+find_model_stage (Process *process, guint position)
+{
+  const SafeguardNode *stage = safeguard_node_get (process->ladder, "stages")->first;
+
+  for (; position > 0 && stage->next != NULL; position--)
+    stage = stage->next;
+
+  return stage;
+}
+
+/* --- a date for each stage */
+
+/* A partnership that writes `limit: none` in its own overlay has chosen not to have a date. */
+static gboolean
+needs_date (Process *process, const SafeguardRule *stage, const SafeguardNode **own_limit)
+{
+  const SafeguardNode *clocks = safeguard_node_get (stage->node, "clocks");
+  g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
+  g_autoptr (GArray) timescales
+      = safeguard_layers_collect (process->fit->layers, "timescales", unheard);
+
+  for (guint i = 0; i < timescales->len; i++)
+    {
+      const SafeguardRule *timescale = &g_array_index (timescales, SafeguardRule, i);
+      const SafeguardNode *limit = safeguard_node_get (timescale->node, "limit");
+      gboolean applies = g_strcmp0 (safeguard_node_say (timescale->node, "stage"), stage->id) == 0;
+
+      for (const SafeguardNode *id = first_of (clocks); id != NULL; id = next_of (clocks, id))
+        applies = applies || g_strcmp0 (id->text, timescale->id) == 0;
+      if (!applies || limit == NULL)
+        continue;
+      if (g_strcmp0 (limit->text, "none") == 0)
+        {
+          if (safeguard_pack_is_overlay (timescale->pack))
+            return FALSE;
+        }
+      else if (g_strcmp0 (safeguard_node_say (timescale->node, "starts"), "not-stated") == 0)
+        *own_limit = limit;
+      else
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+/* Adds @id to the stage's `clocks`. @list is any list, and gives the place for error messages. */
+static void
+add_clock (SafeguardAmendment *amendment,
+           SafeguardNode *stage,
+           const SafeguardNode *list,
+           const SafeguardNode *id)
+{
+  const SafeguardNode *old = safeguard_node_get (stage, "clocks");
+  SafeguardNode made = *list, added = *id;
+
+  added.key = NULL;
+  added.next = first_of (old);
+
+  /* A single id is followed by the stage's next key, which must not be copied. */
+  SafeguardNode single = added.next != NULL ? *added.next : added;
+
+  if (old != NULL && added.next == old)
+    {
+      single.key = NULL;
+      single.next = NULL;
+      added.next = &single;
+    }
+  made.first = &added;
+  made.n_children = 0;
+  SAFEGUARD_NODE_FOREACH (child, &made)
+    made.n_children++;
+  safeguard_amendment_set (amendment, stage, "clocks", &made);
+}
+
+/* Copies the timescale of the model's stage at the same position. */
+static void
+suggest_date (Process *process, guint position)
+{
+  const SafeguardRule *stage = &g_array_index (process->own, SafeguardRule, position);
+  const SafeguardNode *own_limit = NULL;
+  SafeguardAmendment *model = process->fit->model, *local;
+  const SafeguardNode *like = find_model_stage (process, position);
+  const SafeguardNode *clocks = safeguard_node_get (like, "clocks");
+  SafeguardNode *timescales = safeguard_model_find (process->fit, "timescales");
+  const SafeguardNode *pattern = safeguard_node_get (timescales, clocks->first->text);
+
+  if (pattern == NULL || !needs_date (process, stage, &own_limit))
+    return;
+
+  g_autofree char *text = g_strconcat ("model-", process->ladder->key, "-", stage->id, NULL);
+  g_autofree char *entered = g_strconcat ("entered-", stage->id, NULL);
+  const SafeguardNode *like_id = safeguard_node_get (like, "id");
+  const char *name = safeguard_node_say (stage->node, "name");
+  SafeguardNode id = *like_id;
+
+  /* The amendment keeps the text, which the key and the stage then borrow. */
+  safeguard_amendment_reword (model, &id, text);
+  safeguard_amendment_set (model, timescales, id.text, pattern);
+
+  SafeguardNode *timescale = (SafeguardNode *)safeguard_node_get (timescales, id.text);
+
+  replace_stage (model, timescale, like_id->text, stage->id);
+  set_text (model, timescale, "starts", like_id, entered);
+  set_text (model, timescale, "name", like_id, name != NULL ? name : stage->id);
+  safeguard_amendment_drop_key (model, timescale, "holder");
+  if (own_limit != NULL)
+    safeguard_amendment_set (model, timescale, "limit", own_limit);
+
+  SafeguardNode *own = amend_stage (process, stage, &local);
+
+  safeguard_amendment_reword (local, &id, text);
+  add_clock (local, own, clocks, &id);
+}
+
+/* --- the later stages */
+
+static void
+redirect (Process *process, const SafeguardRule *stage, const char *to)
+{
+  SafeguardAmendment *amendment;
+  const SafeguardNode *copy = amend_stage (process, stage, &amendment);
+  const SafeguardNode *clocks = safeguard_node_get (stage->node, "clocks");
+
+  replace_text (amendment, safeguard_node_get (copy, "leads-to"), LATER_STAGES, to);
+  for (const SafeguardNode *id = first_of (clocks); id != NULL; id = next_of (clocks, id))
+    {
+      g_autofree char *path = g_strconcat ("timescales.", id->text, NULL);
+      guint layer;
+
+      if (safeguard_model_find_local (process->fit, path, &layer) == NULL)
+        continue;
+      copy = safeguard_model_amend_local (process->fit, layer, path, &amendment);
+      replace_stage (amendment, copy, LATER_STAGES, to);
+    }
+}
+
+/* Puts the model's stages from @position on in the place of the area's stage at @position. */
+static void
+add_later_stages (Process *process, guint position)
+{
+  const SafeguardRule *later = &g_array_index (process->own, SafeguardRule, position);
+  SafeguardAmendment *model = process->fit->model, *local;
+  SafeguardNode *first = (SafeguardNode *)find_model_stage (process, position);
+  const SafeguardNode *stages = first->parent;
+  const char *id = safeguard_node_say (first, "id");
+
+  for (guint i = 0; i < process->own->len; i++)
+    redirect (process, &g_array_index (process->own, SafeguardRule, i), id);
+  while (stages->first != first)
+    safeguard_amendment_drop (model, (SafeguardNode *)stages->first);
+  /* Stored records may say that they were escalated to the placeholder. */
+  safeguard_amendment_reword (model, (SafeguardNode *)safeguard_node_get (first, "also")->first,
+                              LATER_STAGES);
+
+  SafeguardNode *placeholder = amend_stage (process, later, &local);
+  SafeguardNode *ladder = (SafeguardNode *)placeholder->parent->parent;
+  SafeguardNode only_stages = *stages, values = *process->ladder;
+
+  only_stages.next = NULL;
+  values.first = &only_stages;
+  safeguard_amendment_merge (local, ladder, &values, NULL);
+  safeguard_amendment_drop (local, placeholder);
+}
+
+static void
+fit_process (SafeguardModelFit *self, SafeguardNode *ladder)
+{
+  g_autofree char *path = g_strconcat ("escalation.ladders.", ladder->key, NULL);
+  g_autofree char *section = g_strconcat (path, ".stages", NULL);
+  /* Errors are reported when the layers are compiled. */
+  g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
+  g_autoptr (GArray) own = safeguard_layers_collect (self->layers, section, unheard);
+  Process process = {self, ladder, path, own};
+  guint later = own->len;
+
+  if (own->len == 0)
+    return;
+  for (guint i = 0; i < own->len; i++)
+    {
+      const SafeguardRule *stage = &g_array_index (own, SafeguardRule, i);
+
+      if (i > 0 && strcmp (stage->id, LATER_STAGES) == 0 && stage->below == NULL)
+        later = i;
+      else
+        suggest_date (&process, i);
+    }
+  if (later == own->len)
+    {
+      safeguard_amendment_drop (self->model, ladder);
+      return;
+    }
+  add_later_stages (&process, later);
+  /* Only the acts of the added stages remain. */
+  safeguard_amendment_drop_key (self->model, ladder, "stages");
+}
+
+/* An area's own process for practitioners may cover what the model would send elsewhere. */
+static void
+fit_elsewhere (SafeguardModelFit *self)
+{
+  const SafeguardNode *elsewhere = safeguard_model_find (self, "escalation.elsewhere");
+  g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
+  g_autoptr (GArray) ladders
+      = safeguard_layers_collect (self->layers, "escalation.ladders", unheard);
+
+  safeguard_model_yield_each (self, "escalation.elsewhere");
+  for (guint i = 0; elsewhere != NULL && i < ladders->len; i++)
+    {
+      const SafeguardRule *ladder = &g_array_index (ladders, SafeguardRule, i);
+
+      if (safeguard_node_get (ladder->node, "covers") != NULL
+          || (safeguard_node_get (ladder->node, "stages") != NULL
+              && strcmp (ladder->id, "between-partners") != 0))
+        safeguard_model_drop (self, "escalation.elsewhere");
+    }
+}
 
 void
 safeguard_model_fit_escalation (SafeguardModelFit *self)
 {
-  safeguard_model_yield (self, "escalation");
+  const SafeguardNode *ladders = safeguard_model_find (self, "escalation.ladders");
+
+  fit_elsewhere (self);
+  /* A dropped node still leads to the next. */
+  if (ladders != NULL)
+    SAFEGUARD_NODE_FOREACH (ladder, ladders)
+      fit_process (self, (SafeguardNode *)ladder);
 }

@@ -85,6 +85,8 @@ safeguard_picture_say_clock (SafeguardClock *clock)
       return due != NULL
                  ? g_strdup_printf ("%s %s; whether it was met is not said", lead_in (clock), due)
                  : g_strdup ("by when is not said");
+    case SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED:
+      return g_strdup_printf ("the suggested date, %s, has passed", due);
     case SAFEGUARD_CLOCK_STATE_NOT_ASKED:
     case SAFEGUARD_CLOCK_STATE_RUNNING:
     case SAFEGUARD_CLOCK_STATE_PAUSED:

@@ -21,6 +21,7 @@ safeguard_sources += files(
   'safeguard-proceeding.c',
   'safeguard-progress-next.c',
   'safeguard-progress.c',
+  'safeguard-returns.c',
   'safeguard-spread.c',
   'safeguard-stage-statistic.c',
   'safeguard-stage-visit.c',

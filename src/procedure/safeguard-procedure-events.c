@@ -96,6 +96,14 @@ take_events_of (SafeguardProcedure *self, const char *section, const char *clock
   take_event (self, section, rule->resumed_by);
 }
 
+gboolean
+safeguard_procedure_is_step_of (const SafeguardTimescaleRule *rule, const char *stage)
+{
+  const SafeguardNode *node = safeguard_timescale_rule_find_told (rule, "stage");
+
+  return node != NULL && g_strcmp0 (safeguard_node_say (node, "stage"), stage) == 0;
+}
+
 void
 safeguard_procedure_name_events (SafeguardProcedure *self, const char *section, GArray *stages)
 {
@@ -104,6 +112,13 @@ safeguard_procedure_name_events (SafeguardProcedure *self, const char *section, 
       const SafeguardNode *clocks
           = safeguard_node_get (g_array_index (stages, SafeguardRule, i).node, "clocks");
 
+      for (guint j = 0; j < safeguard_timescales_get_n (self->timescales); j++)
+        {
+          const SafeguardTimescaleRule *rule = safeguard_timescales_peek_nth (self->timescales, j);
+
+          if (safeguard_procedure_is_step_of (rule, g_array_index (stages, SafeguardRule, i).id))
+            take_events_of (self, section, rule->id);
+        }
       if (clocks == NULL)
         continue;
       take_events_of (self, section, clocks->text);

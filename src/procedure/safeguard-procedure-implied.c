@@ -15,7 +15,9 @@ only_starts_clocks (const SafeguardProcedure *self, const char *act)
     {
       const SafeguardTimescaleRule *rule = safeguard_timescales_peek_nth (self->timescales, i);
 
-      if (g_strv_contains ((const char *const *)rule->met_by, act))
+      /* A step must not stop the stage's own timescale from starting. */
+      if (safeguard_timescale_rule_find_told (rule, "stage") == NULL
+          && g_strv_contains ((const char *const *)rule->met_by, act))
         return FALSE;
       starts = starts
                || (rule->start.kind != SAFEGUARD_START_DUE_OF && rule->start.events != NULL

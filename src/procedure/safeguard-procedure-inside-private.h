@@ -48,3 +48,5 @@ void
 safeguard_procedure_read_stages (SafeguardProcedure *self, GArray *rules, SafeguardIssueLog *log);
 void
 safeguard_procedure_read_acts (SafeguardProcedure *self, GArray *rules, SafeguardIssueLog *log);
+/* Whether @rule, or a timescale that it replaces, names @stage as its `stage`. */
+gboolean safeguard_procedure_is_step_of (const SafeguardTimescaleRule *rule, const char *stage);

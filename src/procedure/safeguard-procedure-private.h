@@ -171,6 +171,11 @@ void safeguard_procedure_add_danger (const SafeguardProcedure *procedure,
                                      const char *const *facts,
                                      GPtrArray *out);
 
+/* Whether the stage is only a suggestion of the model arrangements. */
+gboolean safeguard_stage_rule_is_suggested (const SafeguardStageRule *self);
+/* Whether the whole process is such a suggestion. */
+gboolean safeguard_procedure_is_suggested (const SafeguardProcedure *self);
+
 /* Who holds a stage on a day: ids, ends in NULL. @gap gets the gap of a term of which it is not
  * decided, or NULL. (transfer container) */
 const char **safeguard_stage_rule_list_holders (const SafeguardStageRule *self,

@@ -322,7 +322,27 @@ safeguard_procedure_add_names (SafeguardProcedure *self)
 
       safeguard_names_add (self->stage_names, stage->id, NULL);
       safeguard_names_add (self->stage_names, stage->id, stage->name);
+
+      g_autofree const char **also
+          = safeguard_node_as_texts (safeguard_node_get (stage->node, "also"), NULL);
+
+      for (guint j = 0; also != NULL && also[j] != NULL; j++)
+        safeguard_names_add (self->stage_names, stage->id, also[j]);
     }
+}
+
+gboolean
+safeguard_stage_rule_is_suggested (const SafeguardStageRule *self)
+{
+  return safeguard_citations_get_basis (self->citations, SAFEGUARD_BASIS_LOCAL)
+         == SAFEGUARD_BASIS_MODEL;
+}
+
+gboolean
+safeguard_procedure_is_suggested (const SafeguardProcedure *self)
+{
+  return self->stages->len > 0
+         && safeguard_stage_rule_is_suggested (g_ptr_array_index (self->stages, 0));
 }
 
 int

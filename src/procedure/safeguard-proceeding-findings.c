@@ -89,6 +89,17 @@ make_when (const SafeguardMoment *when, guint times)
   return g_strdup_printf ("%s and %u times more", first, times - 1);
 }
 
+/* Departing from a suggestion is not a breach. */
+static gboolean
+is_about_suggestion (SafeguardProceedingRuling *self, const SafeguardRemark *remark)
+{
+  if (remark->kind == SAFEGUARD_REMARK_NOT_PROVIDED)
+    return safeguard_procedure_is_suggested (self->procedure);
+
+  return safeguard_citations_get_basis (cite (self, remark), SAFEGUARD_BASIS_LOCAL)
+         == SAFEGUARD_BASIS_MODEL;
+}
+
 static void
 add_remark (SafeguardProceedingRuling *self, const SafeguardRemark *remark, GPtrArray *out)
 {
@@ -100,11 +111,13 @@ add_remark (SafeguardProceedingRuling *self, const SafeguardRemark *remark, GPtr
 
   if (remark->kind == SAFEGUARD_REMARK_BY_ANOTHER)
     who = safeguard_actors_name (actors, who);
-  g_ptr_array_add (out, safeguard_finding_new (
-                            remarks[remark->kind].code, cite (self, remark), NULL, "act", act->name,
-                            "act-id", act->id, "when", when, "other", name_other (self, remark),
-                            "who", who != NULL ? who : "", "holders", holders, "procedure",
-                            safeguard_procedure_get_name (self->procedure), NULL));
+  g_autoptr (SafeguardFinding) finding = safeguard_finding_new (
+      remarks[remark->kind].code, cite (self, remark), NULL, "act", act->name, "act-id", act->id,
+      "when", when, "other", name_other (self, remark), "who", who != NULL ? who : "", "holders",
+      holders, "procedure", safeguard_procedure_get_name (self->procedure), NULL);
+  if (safeguard_finding_get_severity (finding) != SAFEGUARD_FINDING_SEVERITY_BREACH
+      || !is_about_suggestion (self, remark))
+    g_ptr_array_add (out, g_steal_pointer (&finding));
 }
 
 static void
@@ -177,6 +190,8 @@ add_standing (SafeguardProceedingRuling *self, GPtrArray *out)
   g_autofree char *closed
       = progress->outcome != NULL ? safeguard_moment_to_text (&progress->closed) : NULL;
 
+  if (progress->at_risk)
+    g_ptr_array_add (out, safeguard_finding_new ("child-at-risk", NULL, NULL, NULL));
   if (progress->outcome != NULL)
     g_ptr_array_add (out, safeguard_finding_new ("matter-closed", NULL, NULL, "when", closed,
                                                  "outcome", progress->outcome, NULL));

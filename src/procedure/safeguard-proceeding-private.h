@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-progress-private.h"
+#include "safeguard-returns-private.h"
 #include "safeguard-ruling-private.h"
 #include "safeguard-started-clocks-private.h"
 
@@ -48,6 +49,7 @@ struct _SafeguardProceedingRuling
   char **party_ids;
   SafeguardParties parties; /* its ids are party_ids */
   SafeguardProgress *progress;
+  SafeguardReturns *returns;
   SafeguardStartedClocks clocks;
 };
 
@@ -93,3 +95,6 @@ SafeguardClock *safeguard_proceeding_ruling_find_soonest (SafeguardProceedingRul
 void safeguard_proceeding_ruling_tell_stage (SafeguardProceedingRuling *self,
                                              const char *by,
                                              SafeguardSummaryParts *out);
+/* The open timescale of the current stage: a binding one if there is one, otherwise a suggested
+ * one. Borrowed, or NULL. */
+SafeguardClock *safeguard_proceeding_ruling_find_stage_clock (SafeguardProceedingRuling *self);

@@ -39,6 +39,7 @@ safeguard_proceeding_ruling_finalize (GObject *object)
   g_free (self->kind);
   g_strfreev (self->party_ids);
   g_clear_pointer (&self->progress, safeguard_progress_free);
+  g_clear_pointer (&self->returns, safeguard_returns_free);
   safeguard_started_clocks_clear (&self->clocks);
 
   G_OBJECT_CLASS (safeguard_proceeding_ruling_parent_class)->finalize (object);
@@ -162,6 +163,7 @@ write_position (SafeguardProceedingRuling *self, SafeguardJson *builder)
   safeguard_json_add_text (builder, "state", safeguard_proceeding_ruling_get_state (self));
   safeguard_json_add_boolean (builder, "closed", self->progress->outcome != NULL);
   safeguard_json_add_boolean (builder, "immediate_risk", self->progress->risk);
+  safeguard_json_add_boolean (builder, "at_risk", self->progress->at_risk);
 }
 
 static void
@@ -277,6 +279,9 @@ make_chronology (SafeguardProceedingRuling *self, SafeguardRecord *record)
   append_happened (self, record, chronology);
   safeguard_procedure_append_implied (self->procedure, record, chronology,
                                       at->day != 0 ? safeguard_moment_end (at) : G_MAXINT64);
+  if (self->returns->complete.day != 0)
+    safeguard_record_append_at (chronology, SAFEGUARD_EVENT_RETURNS_COMPLETE,
+                                &self->returns->complete, NULL);
   for (guint i = 0; i < visits->len; i++)
     {
       const SafeguardVisit *visit = &g_array_index (visits, SafeguardVisit, i);
@@ -377,6 +382,8 @@ safeguard_proceeding_ruling_set_up (SafeguardProceedingRuling *self,
                            safeguard_procedure_peek_layers (self->procedure), at);
   self->progress = safeguard_progress_new (self->procedure, record, &self->parties,
                                            at.day != 0 ? safeguard_moment_end (&at) : G_MAXINT64);
+  self->returns = safeguard_returns_new (self->procedure, record,
+                                         at.day != 0 ? safeguard_moment_end (&at) : G_MAXINT64);
   start_clocks (self, record);
   give_holders (self);
 }

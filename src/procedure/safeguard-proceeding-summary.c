@@ -11,6 +11,32 @@
 
 /* What the stage that a matter is at asks for, as a step of a first screen. */
 
+static gboolean
+is_clock_of (const SafeguardStageRule *stage, SafeguardClock *clock)
+{
+  for (guint i = 0; i < stage->clocks->len; i++)
+    if (strcmp (g_array_index (stage->clocks, const char *, i), safeguard_clock_get_id (clock))
+        == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Only a review lists steps apart from its due date. */
+static gboolean
+has_steps (SafeguardProceedingRuling *self)
+{
+  return g_str_has_prefix (safeguard_procedure_get_place (self->procedure), "reviews/");
+}
+
+/* A step inside a review never takes the headline from the review's own due date. */
+static gboolean
+may_lead (SafeguardProceedingRuling *self, SafeguardClock *clock)
+{
+  return safeguard_summary_is_owed (clock)
+         && (!has_steps (self) || safeguard_timescale_rule_tell (clock->rule, "stage") == NULL);
+}
+
 /* What is due at the stage by a day; NULL if its source sets none. */
 static SafeguardClock *
 find_clock (SafeguardProceedingRuling *self, const SafeguardStageRule *stage)
@@ -19,13 +45,32 @@ find_clock (SafeguardProceedingRuling *self, const SafeguardStageRule *stage)
     {
       SafeguardClock *clock = g_ptr_array_index (self->clocks.clocks, i);
 
-      for (guint j = 0; safeguard_summary_is_owed (clock) && j < stage->clocks->len; j++)
-        if (strcmp (g_array_index (stage->clocks, const char *, j), safeguard_clock_get_id (clock))
-            == 0)
-          return clock;
+      if (may_lead (self, clock) && is_clock_of (stage, clock))
+        return clock;
     }
 
   return NULL;
+}
+
+SafeguardClock *
+safeguard_proceeding_ruling_find_stage_clock (SafeguardProceedingRuling *self)
+{
+  if (self->progress->stage == SAFEGUARD_NO_STAGE)
+    return NULL;
+
+  const SafeguardStageRule *stage
+      = safeguard_procedure_get_stage (self->procedure, (guint)self->progress->stage);
+  SafeguardClock *found = find_clock (self, stage);
+
+  for (guint i = 0; found == NULL && i < self->clocks.clocks->len; i++)
+    {
+      SafeguardClock *clock = g_ptr_array_index (self->clocks.clocks, i);
+
+      if (safeguard_clock_is_open_suggestion (clock) && is_clock_of (stage, clock))
+        found = clock;
+    }
+
+  return found;
 }
 
 SafeguardClock *
@@ -64,8 +109,7 @@ find_sooner (SafeguardProceedingRuling *self, SafeguardClock *stage_clock)
     {
       SafeguardClock *clock = g_ptr_array_index (self->clocks.clocks, i);
 
-      if (safeguard_summary_is_owed (clock)
-          && (found == NULL || clock->dates.due.day < found->dates.due.day))
+      if (may_lead (self, clock) && (found == NULL || clock->dates.due.day < found->dates.due.day))
         found = clock;
     }
 
@@ -80,7 +124,8 @@ add_other_clocks (SafeguardProceedingRuling *self,
   GPtrArray *others = g_ptr_array_new ();
 
   for (guint i = 0; i < self->clocks.clocks->len; i++)
-    if (g_ptr_array_index (self->clocks.clocks, i) != stage_clock)
+    if (g_ptr_array_index (self->clocks.clocks, i) != stage_clock
+        && may_lead (self, g_ptr_array_index (self->clocks.clocks, i)))
       g_ptr_array_add (others, g_object_ref (g_ptr_array_index (self->clocks.clocks, i)));
 
   g_autoptr (GListModel) list = safeguard_list_new_take (SAFEGUARD_TYPE_CLOCK, others);

@@ -52,6 +52,8 @@ check_payload (SafeguardProceeding *self,
                            "the payload of '%.80s' is no JSON object", act->id);
       return FALSE;
     }
+  if (strcmp (act->id, SAFEGUARD_EVENT_INFORMATION_REQUESTED) == 0)
+    return safeguard_returns_check_request (self->procedure, payload, error);
   if (act->role != SAFEGUARD_ACT_ESCALATES)
     return TRUE;
 

@@ -4,6 +4,9 @@
 #include "safeguard-procedure-private.h"
 #include "safeguard-record-private.h"
 
+#define SAFEGUARD_EVENT_AT_RISK "at-risk"
+#define SAFEGUARD_EVENT_AT_RISK_ENDED "at-risk-ended"
+
 /* What a rule was found to say against an act, or of it. */
 typedef enum
 {
@@ -66,6 +69,7 @@ typedef struct
   const char *task;     /* what the last act leaves to do at the stage; NULL: what the stage says */
   gboolean risk;        /* a child is at immediate risk */
   SafeguardMoment risk_since;
+  gboolean at_risk; /* a child is at risk, which needs action today but is not an emergency */
 } SafeguardProgress;
 
 /* Replays the events that happened by @at (G_MAXINT64: all), in the order in which they happened.

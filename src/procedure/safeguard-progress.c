@@ -340,7 +340,7 @@ judge_move (Replay *replay, guint to)
   const SafeguardProgress *progress = replay->progress;
   gboolean led = is_led_to (replay, to);
 
-  if (!led && progress->risk && (int)to > progress->stage)
+  if (!led && (progress->risk || progress->at_risk) && (int)to > progress->stage)
     {
       remark (replay, SAFEGUARD_REMARK_JUMPED, (int)to, NULL);
       return;
@@ -483,6 +483,7 @@ move (Replay *replay)
       leave (progress, replay->when);
       progress->outcome = rule->closes;
       progress->closed = *replay->when;
+      progress->at_risk = FALSE;
     }
 }
 
@@ -536,6 +537,10 @@ replay_act (Replay *replay)
     {
       if (strcmp (replay->rule->id, SAFEGUARD_EVENT_PAUSED) == 0)
         g_array_append_vals (progress->pauses, replay->when, 1);
+      else if (strcmp (replay->rule->id, SAFEGUARD_EVENT_AT_RISK) == 0)
+        progress->at_risk = TRUE;
+      else if (strcmp (replay->rule->id, SAFEGUARD_EVENT_AT_RISK_ENDED) == 0)
+        progress->at_risk = FALSE;
       progress->counts[replay->act]++;
       return;
     }

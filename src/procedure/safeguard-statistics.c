@@ -192,6 +192,7 @@ add_clock (SafeguardStatistics *self, SafeguardClock *clock)
       holder->counts.overdue++;
       break;
     case SAFEGUARD_CLOCK_STATE_RUNNING:
+    case SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED:
       holder->counts.running++;
       break;
     case SAFEGUARD_CLOCK_STATE_NOT_ASKED:

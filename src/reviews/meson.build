@@ -7,6 +7,7 @@ safeguard_sources += files(
   'safeguard-incident-summary.c',
   'safeguard-incident.c',
   'safeguard-review-ruling.c',
+  'safeguard-review-steps.c',
   'safeguard-review-summary.c',
   'safeguard-review.c',
   'safeguard-reviews-check.c',

@@ -90,10 +90,21 @@ safeguard_review_ruling_add_undecided (SafeguardRuling *ruling, GPtrArray *out)
 }
 
 static void
+write_ids (const char *name, const GPtrArray *ids, SafeguardJson *builder)
+{
+  safeguard_json_begin_list (builder, name);
+  for (guint i = 0; i < ids->len; i++)
+    safeguard_json_put_text (builder, g_ptr_array_index (ids, i));
+  safeguard_json_end_array (builder);
+}
+
+static void
 safeguard_review_ruling_write_more (SafeguardProceedingRuling *ruling, SafeguardJson *builder)
 {
   SafeguardReviewRuling *self = SAFEGUARD_REVIEW_RULING (ruling);
 
+  write_ids ("returns_requested", ruling->returns->asked, builder);
+  write_ids ("returns_missing", ruling->returns->missing, builder);
   safeguard_json_set_name (builder, "partners_view");
   if (self->view == NULL)
     {

@@ -61,4 +61,5 @@ safeguard_review_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPart
   safeguard_proceeding_ruling_tell_stage (self, NULL, out);
   if (is_left_to_send (self))
     tell_of_sending (self, out);
+  safeguard_review_tell_steps (self, out);
 }

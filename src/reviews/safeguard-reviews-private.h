@@ -173,3 +173,5 @@ void safeguard_review_ruling_summarise (SafeguardRuling *ruling, SafeguardSummar
 const SafeguardCommonAct *safeguard_review_common_acts (guint *n_acts);
 /* Adds to @facts those that other facts show. */
 void safeguard_reviews_add_shown (const SafeguardReviews *self, SafeguardFacts *facts);
+/* Adds the missing returns, the steps that come before the due date, and whose rule each is. */
+void safeguard_review_tell_steps (SafeguardProceedingRuling *self, SafeguardSummaryParts *out);

@@ -32,10 +32,25 @@ is_done (SafeguardClock *clock)
          && safeguard_clock_get_kind (clock) == SAFEGUARD_TIMESCALE_KIND_DUTY;
 }
 
+/* A suggestion is never a duty, so it has findings of its own. */
+static const char *
+suggestion_code (SafeguardClock *clock)
+{
+  if (clock->state == SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED)
+    return "clock-past-suggested";
+  if (safeguard_clock_is_open_suggestion (clock))
+    return "clock-suggested";
+
+  return is_done (clock) ? "clock-suggestion-done" : NULL;
+}
+
 static const char *
 finding_code (SafeguardClock *clock, gboolean has_due)
 {
   SafeguardMoment since;
+
+  if (safeguard_clock_suggests (clock, clock->dates.due.day))
+    return suggestion_code (clock);
 
   switch (safeguard_clock_get_state (clock))
     {
@@ -51,6 +66,7 @@ finding_code (SafeguardClock *clock, gboolean has_due)
       return "clock-met-early";
     case SAFEGUARD_CLOCK_STATE_NOT_ASKED:
     case SAFEGUARD_CLOCK_STATE_RUNNING:
+    case SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED:
       break;
     case SAFEGUARD_CLOCK_STATE_NOT_STARTED:
       return "clock-waits";

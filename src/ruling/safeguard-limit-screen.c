@@ -70,6 +70,8 @@ safeguard_limit_screen_rate (const SafeguardLimitScreen *self, SafeguardClock *c
 {
   SafeguardDayNumber day = safeguard_limit_find_day (clock);
 
+  if (safeguard_clock_suggests (clock, day))
+    return SAFEGUARD_URGENCY_NEXT;
   if (safeguard_limit_is_now (clock))
     return SAFEGUARD_URGENCY_NOW;
   if (is_undated (clock))
@@ -94,6 +96,8 @@ safeguard_limit_screen_say_by (const SafeguardLimitScreen *self, SafeguardClock 
 
   if (clock != NULL && is_undated (clock) && !safeguard_limit_is_now (clock))
     return g_strdup (say_rhythm (clock));
+  if (clock != NULL && safeguard_clock_is_open_suggestion (clock))
+    return safeguard_summary_say_by (clock);
   if (due == 0 || due == self->at->day)
     return g_strdup (self->when);
 

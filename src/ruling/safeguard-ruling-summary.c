@@ -23,7 +23,7 @@ safeguard_summary_is_owed (SafeguardClock *clock)
   SafeguardClockState state = safeguard_clock_get_state (clock);
 
   return safeguard_clock_get_kind (clock) == SAFEGUARD_TIMESCALE_KIND_DUTY
-         && clock->dates.due.day != 0
+         && clock->dates.due.day != 0 && !safeguard_clock_suggests (clock, clock->dates.due.day)
          && (state == SAFEGUARD_CLOCK_STATE_RUNNING || state == SAFEGUARD_CLOCK_STATE_OVERDUE
              || (state == SAFEGUARD_CLOCK_STATE_NOT_ASKED && clock->dates.met.day == 0));
 }
@@ -42,6 +42,11 @@ safeguard_summary_say_by (SafeguardClock *clock)
 {
   gboolean late = safeguard_clock_get_state (clock) == SAFEGUARD_CLOCK_STATE_OVERDUE;
   g_autofree char *day = safeguard_clock_name_due (clock);
+
+  if (clock->state == SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED)
+    return g_strdup_printf ("when you can: the suggested date, %s, has passed", day);
+  if (safeguard_clock_suggests (clock, clock->dates.due.day))
+    return g_strdup_printf ("by %s (suggested)", day);
 
   return safeguard_phrase_fill (late ? "summary-was-due" : "summary-by", "day", day, (char *)NULL);
 }

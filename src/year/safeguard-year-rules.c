@@ -145,6 +145,7 @@ timing_of (SafeguardClockState state)
   switch (state)
     {
     case SAFEGUARD_CLOCK_STATE_RUNNING:
+    case SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED:
       return SAFEGUARD_YEAR_TIMING_DUE;
     case SAFEGUARD_CLOCK_STATE_OVERDUE:
       return SAFEGUARD_YEAR_TIMING_LATE;

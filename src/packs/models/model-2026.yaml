@@ -126,8 +126,8 @@ actors:
   quality-assurance: {name: the quality assurance subgroup, cite: *groups}
   practice-improvement: {name: the practice and learning subgroup, cite: *groups}
   business-manager: {name: the business manager, cite: *groups}
-  line-managers: {name: the line managers or safeguarding leads, cite: *escalation}
-  senior-managers: {name: the senior managers of both agencies, cite: *escalation}
+  line-managers: {name: the line managers, cite: *escalation}
+  senior-managers: {name: the senior managers, cite: *escalation}
 
 timescales:
   # Meetings. Basis: common. The executive meets 4 times a year in Stockport 2019 and Salford, and every 2 months
@@ -148,14 +148,14 @@ timescales:
   # Disagreements between practitioners. Basis: common. Of 12 areas or regions, 8 give timescales: 1 to 5 working
   # days at stage 1, 1 to 5 at stage 2, and 2 to 7 at stage 3. The 10 days at stage 4 are our own.
   model-stage-1:
-    name: Stage 1, the practitioners agree (suggested)
+    name: The practitioners agree
     limit: 2 working days
     starts: raised
     met-by: [resolved, withdrawn, left-model-practitioners]
     proposed: true
     cite: *escalation
   model-stage-2:
-    name: Stage 2, the line managers agree (suggested)
+    name: The line managers agree
     limit: 3 working days
     starts: entered-model-line-managers
     met-by: [resolved, withdrawn, left-model-line-managers]
@@ -163,7 +163,7 @@ timescales:
     proposed: true
     cite: *escalation
   model-stage-3:
-    name: Stage 3, the senior managers agree (suggested)
+    name: The senior managers agree
     limit: 5 working days
     starts: entered-model-senior-managers
     met-by: [resolved, withdrawn, left-model-senior-managers]
@@ -171,103 +171,97 @@ timescales:
     proposed: true
     cite: *escalation
   model-stage-4:
-    name: Stage 4, the delegated safeguarding partners decide (suggested)
+    name: The delegated safeguarding partners decide
     limit: 10 working days
     starts: entered-model-delegated-partners
-    met-by: [decided, resolved, withdrawn]
+    met-by: [decided, resolved, withdrawn, left-model-delegated-partners]
     holder: delegated-safeguarding-partners
     proposed: true
     cite: *escalation
   # Basis: common. The child's safety never waits for the process. West Yorkshire allows 24 hours.
   model-child-at-risk:
-    name: Senior managers agree how to keep the child safe (suggested)
+    name: Senior managers agree how to keep the child safe
     limit: at once
-    starts: immediate-risk
-    met-by: [immediate-risk-ended, resolved, decided]
+    starts: at-risk
+    met-by: [at-risk-ended, resolved, decided, withdrawn]
     holder: senior-managers
     proposed: true
     cite: *escalation
 
   # Disagreements between the partners. Basis: our own. None of the five documents gives a number of days.
   model-partners-stage-1:
-    {name: The delegated partners meet and agree (suggested), limit: 5 working days, starts: raised,
+    {name: The delegated partners meet and agree, limit: 5 working days, starts: raised,
      met-by: [resolved, withdrawn, left-model-partners-meet], proposed: true, cite: *escalation}
   model-partners-stage-2:
-    {name: The executive agrees (suggested), limit: 10 working days, starts: entered-model-executive,
+    {name: The executive agrees, limit: 10 working days, starts: entered-model-executive,
      met-by: [resolved, withdrawn, left-model-executive], holder: executive, proposed: true, cite: *escalation}
   model-partners-stage-3:
-    {name: The lead partners decide (suggested), limit: 10 working days, starts: entered-model-lead-partners,
+    {name: The lead partners decide, limit: 10 working days, starts: entered-model-lead-partners,
      met-by: [decided, resolved, withdrawn, left-model-lead-partners], holder: lead-safeguarding-partners,
      proposed: true, cite: *escalation}
 
   # Inside the rapid review. Day 0 is the date of the notification. Day 15 is the national timescale `rapid-review`,
   # which the model does not replace. Basis: the order is common (8 partnerships); the days are limited (1 partnership).
   agencies-asked:
-    {name: Ask agencies for information (suggested), limit: 1 working day, starts: notification-sent,
-     met-by: [agencies-asked, returns-complete], falls-away-with: &review-over [criteria-not-met, review-undertaken, rapid-review-sent],
+    {name: Ask agencies for information, stage: rapid-review,
+     limit: 1 working day, starts: notification-sent,
+     met-by: [information-requested, information-received, returns-complete, facts-gathered, rapid-review-convened],
+     falls-away-with: &review-over [criteria-not-met, review-undertaken, rapid-review-sent],
      holder: business-manager, proposed: true, cite: *reviews}
   agency-returns:
-    {name: Agencies send their returns (suggested), limit: 10 working days, starts: notification-sent,
+    {name: Collect the agencies' returns, stage: rapid-review,
+     limit: 10 working days, starts: notification-sent,
      met-by: [returns-complete, facts-gathered], falls-away-with: *review-over, holder: relevant-agencies,
      proposed: true, cite: *reviews}
   rapid-review-meeting:
-    {name: The rapid review panel meets (suggested), limit: 12 working days, starts: notification-sent,
+    {name: Meet as the rapid review panel, stage: rapid-review,
+     limit: 12 working days, starts: notification-sent,
      met-by: [rapid-review-convened, review-undertaken], falls-away-with: [criteria-not-met, rapid-review-sent],
      holder: rapid-review-panel, proposed: true, cite: *reviews}
   rapid-review-sign-off:
-    {name: The delegated partners sign off the rapid review (suggested), limit: 14 working days, starts: notification-sent,
+    {name: Sign off the rapid review, stage: rapid-review,
+     limit: 14 working days, starts: notification-sent,
      met-by: rapid-review-signed-off, falls-away-with: [criteria-not-met, rapid-review-sent],
      holder: delegated-safeguarding-partners, proposed: true, cite: *reviews}
 
   # A local review, counted back from the last date for publication (6 months after the decision).
   # Basis: the 6 months and the 7 working days are national. The other dates are our own.
   review-commissioned:
-    {name: Appoint the reviewer and agree the terms of reference (suggested), limit: 22 weeks, direction: before,
+    {name: Appoint the reviewer and agree the terms of reference, stage: local-review,
+     limit: 22 weeks, direction: before,
      starts: {due-of: publish-local-review}, met-by: [local-review-commissioned, review-written],
      falls-away-with: &published [local-review-published, publication-withheld], holder: practice-improvement,
      proposed: true, cite: *reviews}
   review-draft:
-    {name: The reviewer sends the draft report (suggested), limit: 40 working days, direction: before,
+    {name: Get the draft report from the reviewer, stage: local-review,
+     limit: 40 working days, direction: before,
      starts: {due-of: publish-local-review}, met-by: review-written, falls-away-with: *published,
      holder: independent-reviewer, proposed: true, cite: *reviews}
   review-sign-off:
-    {name: The executive signs off the report (suggested), limit: 20 working days, direction: before,
+    {name: Have the executive sign off the report, stage: local-review,
+     limit: 20 working days, direction: before,
      starts: {due-of: publish-local-review}, met-by: local-review-signed-off, falls-away-with: *published,
      holder: executive, proposed: true, cite: *reviews}
   review-shared-with-family:
-    {name: Share the report with the family (suggested), limit: 10 working days, direction: before,
+    {name: Share the report with the family, stage: local-review,
+     limit: 10 working days, direction: before,
      starts: {due-of: publish-local-review}, met-by: report-shared-with-family, falls-away-with: *published,
      holder: business-manager, proposed: true, cite: *reviews}
   review-last-date-for-panel:
-    {name: Send the report to the national panel in time to publish, limit: 7 working days, direction: before,
+    {name: Send the report to the national panel in time to publish, stage: local-review,
+     limit: 7 working days, direction: before,
      starts: {due-of: publish-local-review}, met-by: report-sent-before-publication, falls-away-with: *published,
      holder: safeguarding-partners, proposed: true, cite: *reviews}
 
 # ---------------------------------------------------------------------------------------------------- Reviews
 reviews:
   procedure:
-    # A stage can only be replaced whole, so these repeat the national stages and add the model's timescales.
-    stages:
-      - id: rapid-review
-        name: Rapid review
-        do: gather the facts, agree what keeps children safe now, decide what follows, and send the review to the Panel
-        holder: safeguarding-partners
-        leads-to: [with-the-panel]
-        clocks: [agencies-asked, agency-returns, rapid-review-meeting, rapid-review-sign-off, rapid-review]
-        cite: *reviews
-      - id: local-review
-        name: Local child safeguarding practice review
-        do: carry out the review with the family, and have the report written
-        holder: safeguarding-partners
-        leads-to: [publication]
-        when: local-review-decided
-        clocks: [review-commissioned, review-draft, review-sign-off, review-shared-with-family,
-                 review-last-date-for-panel, publish-local-review]
-        cite: *reviews
     # No act has `by`, `after` or `in`, because breaking any of those is reported as a breach.
     acts:
-      agencies-asked: {name: Agencies are asked for information, stage: rapid-review, repeats: true, cite: *reviews}
-      return-received: {name: An agency sends its return, stage: rapid-review, repeats: true, cite: *reviews}
+      information-requested:
+        {name: Agencies are asked for information, also: [agencies-asked], stage: rapid-review, repeats: true, cite: *reviews}
+      information-received:
+        {name: An agency sends its return, also: [return-received], stage: rapid-review, repeats: true, cite: *reviews}
       returns-complete: {name: Every agency has sent its return, stage: rapid-review, cite: *reviews}
       rapid-review-signed-off: {name: The rapid review is signed off, stage: rapid-review, cite: *reviews}
       local-review-signed-off: {name: The report is signed off, stage: publication, cite: *reviews}
@@ -275,46 +269,38 @@ reviews:
 
 # ------------------------------------------------------------------------------------------------- Escalation
 escalation:
-  first-screens:
-    - id: model-between-practitioners
-      fits: between-practitioners
-      headline: Talk today about what the child needs.
-      steps:
-        - {do: Say what worries you and what you want to happen. Keep helping the child., who: those who disagree, by: today}
-        - stage
-        - next-stage
-        - {do: "If the child is at risk, go to senior managers.", who: either of you, by: today}
-      family: Tell them what help continues.
-      why: These stages and dates are a suggestion. Follow your partnership's own process if it has one.
-      cite: *escalation
   ladders:
     # Basis: common. Practitioners, then line managers, then senior managers, then the partnership.
     between-practitioners:
       name: A disagreement between practitioners or their agencies about a child
       stages:
         - id: model-practitioners
-          name: Stage 1, the practitioners
+          also: [stage-1, practitioners]
+          name: The practitioners
           do: discuss the concern, and record what you agree
           holder: parties
           leads-to: [model-line-managers, model-senior-managers]
           clocks: [model-stage-1, model-child-at-risk]
           cite: *escalation
         - id: model-line-managers
-          name: Stage 2, the line managers
+          also: [stage-2, line-managers]
+          name: The line managers
           do: discuss the concern, and confirm the outcome in writing
           holder: line-managers
           leads-to: [model-senior-managers]
           clocks: [model-stage-2]
           cite: *escalation
         - id: model-senior-managers
-          name: Stage 3, the senior managers
+          also: [stage-3, senior-managers]
+          name: The senior managers
           do: meet, agree a plan, and inform the business unit
           holder: senior-managers
           leads-to: [model-delegated-partners]
           clocks: [model-stage-3]
           cite: *escalation
         - id: model-delegated-partners
-          name: Stage 4, the delegated safeguarding partners
+          also: [stage-4, delegated-partners]
+          name: The delegated safeguarding partners
           do: decide, and record what can be learnt
           holder: delegated-safeguarding-partners
           final: true
@@ -329,21 +315,24 @@ escalation:
       name: A disagreement between the safeguarding partners
       stages:
         - id: model-partners-meet
-          name: Stage 1, the delegated partners who disagree
+          also: [stage-1, partners-meet]
+          name: The delegated partners who disagree
           do: meet, and set out what each option means for children
           holder: parties
           leads-to: [model-executive]
-          clocks: [model-partners-stage-1]
+          clocks: [model-partners-stage-1, model-child-at-risk]
           cite: *escalation
         - id: model-executive
-          name: Stage 2, the executive
+          also: [stage-2, executive]
+          name: The executive
           do: seek agreement, with the independent scrutineer's help if needed
           holder: executive
           leads-to: [model-lead-partners]
           clocks: [model-partners-stage-2]
           cite: *escalation
         - id: model-lead-partners
-          name: Stage 3, the lead safeguarding partners
+          also: [stage-3, lead-partners]
+          name: The lead safeguarding partners
           do: decide together
           holder: lead-safeguarding-partners
           final: true

@@ -1,0 +1,289 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The parts of a summary that give the stage of a disagreement, its date and whose rule that is. */
+#include "safeguard-escalation-private.h"
+
+#include "safeguard-clock-findings-private.h"
+#include "safeguard-clock-private.h"
+#include "safeguard-stage-private.h"
+
+#include <string.h>
+
+#define IF_AT_RISK "If the child is at risk, escalate now. Keep helping the child."
+
+static const SafeguardStageRule *
+get_stage (SafeguardProceedingRuling *self, int position)
+{
+  return position != SAFEGUARD_NO_STAGE
+             ? safeguard_procedure_get_stage (self->procedure, (guint)position)
+             : NULL;
+}
+
+static const SafeguardStageRule *
+find_next (SafeguardProceedingRuling *self)
+{
+  return get_stage (
+      self, safeguard_progress_find_next_stage (self->progress, self->procedure, &self->parties));
+}
+
+/* Whether the model's stages follow the area's own. */
+static gboolean
+is_partly_included (const SafeguardProcedure *procedure)
+{
+  for (guint i = 1; i < safeguard_procedure_get_n_stages (procedure); i++)
+    if (safeguard_stage_rule_is_suggested (safeguard_procedure_get_stage (procedure, i)))
+      return !safeguard_procedure_is_suggested (procedure);
+
+  return FALSE;
+}
+
+/* Who acts at @stage, for the middle of a sentence. Many stages say that only in their name.
+ * (transfer full) */
+static char *
+name_people (SafeguardProceedingRuling *self, const SafeguardStageRule *stage)
+{
+  static const char *const openings[] = {"The ", "Their ", "A ", "An ", "Step", "Stage"};
+  SafeguardDayNumber day = safeguard_proceeding_ruling_get_day (self);
+  const char *gap;
+  g_autofree const char **holders = safeguard_stage_rule_list_holders (stage, day, &gap);
+  gboolean needs_article = TRUE;
+
+  if (holders[0] != NULL && !g_strv_contains (holders, SAFEGUARD_ACTOR_PARTIES))
+    return safeguard_stage_rule_name_holders (
+        stage, safeguard_procedure_peek_actors (self->procedure), day);
+  for (guint i = 0; i < G_N_ELEMENTS (openings); i++)
+    needs_article = needs_article && !g_str_has_prefix (stage->name, openings[i]);
+  if (stage == get_stage (self, 0) && strcmp (self->kind, "between-practitioners") != 0)
+    return g_strdup ("the agencies that disagree");
+  if (stage == get_stage (self, 0) && needs_article)
+    return g_strdup ("the practitioners");
+
+  char *name = g_strdup (stage->name);
+
+  /* "GP leads" keeps its capitals. */
+  if (name[0] != '\0' && !g_ascii_isupper (name[1]))
+    name[0] = g_ascii_tolower (name[0]);
+  if (!needs_article)
+    return name;
+
+  g_autofree char *bare = name;
+
+  return g_strconcat ("the ", bare, NULL);
+}
+
+/* "the line managers (stage 2 of 4)". We do not know how many stages a partly included process has.
+ * (transfer full) */
+static char *
+name_position (SafeguardProceedingRuling *self)
+{
+  g_autofree char *people = name_people (self, get_stage (self, self->progress->stage));
+
+  return is_partly_included (self->procedure)
+             ? g_strdup_printf ("%s (stage %d)", people, self->progress->stage + 1)
+             : g_strdup_printf ("%s (stage %d of %u)", people, self->progress->stage + 1,
+                                safeguard_procedure_get_n_stages (self->procedure));
+}
+
+gboolean
+safeguard_dispute_has_position (SafeguardProceedingRuling *self)
+{
+  SafeguardClock *clock = safeguard_proceeding_ruling_find_stage_clock (self);
+
+  if (clock == NULL)
+    return FALSE;
+
+  SafeguardClock *soonest = safeguard_proceeding_ruling_find_soonest (self);
+
+  /* A binding date of another timescale keeps the headline. */
+  if (soonest != NULL && soonest != clock)
+    return FALSE;
+
+  return safeguard_clock_is_open_suggestion (clock)
+         || clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE;
+}
+
+static void
+tell_overdue (SafeguardProceedingRuling *self,
+              SafeguardClock *clock,
+              const char *next,
+              SafeguardSummaryParts *out)
+{
+  g_autofree char *position = name_position (self);
+  g_autofree char *day = safeguard_clock_name_due (clock);
+  g_autofree char *ago
+      = clock->slack < 0
+            ? g_strdup_printf (", %d %.*s ago", -clock->slack,
+                               (int)strlen (clock->slack_unit) - (clock->slack == -1 ? 1 : 0),
+                               clock->slack_unit)
+            : g_strdup ("");
+  g_autofree char *act = next != NULL ? g_strdup_printf ("Agree today, or escalate to %s.", next)
+                                      : g_strdup ("Reach a decision today.");
+  g_autofree char *who = name_people (self, get_stage (self, self->progress->stage));
+  g_autofree char *by = safeguard_summary_say_by (clock);
+  /* The name can be one person or one board. */
+  const char *verb = g_str_has_suffix (who, "s") || strstr (who, "s ") != NULL ? "were" : "was";
+
+  out->headline = g_strdup_printf ("Overdue: %s %s due to %s by %s%s.", position, verb,
+                                   next != NULL ? "agree" : "decide", day, ago);
+  out->brief
+      = g_strdup (next != NULL ? "Overdue: agree today, or escalate" : "Overdue: decide today");
+  safeguard_summary_add_step (out, act, who, by, clock->dates.due.day);
+}
+
+static void
+tell_passed (SafeguardProceedingRuling *self,
+             SafeguardClock *clock,
+             const char *next,
+             SafeguardSummaryParts *out)
+{
+  g_autofree char *position = name_position (self);
+  g_autofree char *day = safeguard_clock_name_due (clock);
+  g_autofree char *act = next != NULL ? g_strdup_printf ("Consider escalating to %s.", next)
+                                      : g_strdup ("Ask when a decision will be made.");
+
+  out->headline = g_strdup_printf (
+      "The disagreement is with %s. The suggested date, %s, has passed.", position, day);
+  out->brief = g_strdup ("The suggested date has passed");
+  safeguard_summary_add_step (out, act, "those who disagree", NULL, 0);
+}
+
+static void
+tell_suggested (SafeguardProceedingRuling *self,
+                SafeguardClock *clock,
+                const char *next,
+                SafeguardSummaryParts *out)
+{
+  const SafeguardStageRule *stage = get_stage (self, self->progress->stage);
+  gboolean is_own = !safeguard_stage_rule_is_suggested (stage);
+  g_autofree char *position = name_position (self);
+  g_autofree char *day = safeguard_clock_name_due (clock);
+  g_autofree char *by = safeguard_summary_say_by (clock);
+  g_autofree char *who = name_people (self, stage);
+  const char *task = self->progress->task != NULL ? self->progress->task
+                                                  : safeguard_node_say (stage->node, "do");
+  g_autofree char *act = NULL;
+
+  out->headline = is_own
+                      ? g_strdup_printf ("The disagreement is with %s.", position)
+                      : g_strdup_printf ("The disagreement is with %s. The suggested date is %s.",
+                                         position, day);
+  out->brief = g_strdup_printf ("Suggested: agree by %s", day);
+  if (is_own)
+    {
+      act = g_strdup_printf ("Agree a date. We suggest %s%s%s.", day, next != NULL ? ", then " : "",
+                             next != NULL ? next : "");
+      safeguard_summary_add_step (out, act, who, NULL, 0);
+    }
+  safeguard_screen_add_rule (out, task != NULL ? task : stage->name, who, by, clock->dates.due.day,
+                             NULL);
+  if (!is_own && next != NULL)
+    {
+      act = g_strdup_printf ("If you cannot agree, escalate to %s.", next);
+      safeguard_summary_add_step (out, act, "those who disagree", NULL, 0);
+    }
+}
+
+void
+safeguard_dispute_tell_position (SafeguardDisputeRuling *dispute, SafeguardSummaryParts *out)
+{
+  SafeguardProceedingRuling *self = SAFEGUARD_PROCEEDING_RULING (dispute);
+  SafeguardClock *clock = safeguard_proceeding_ruling_find_stage_clock (self);
+  const SafeguardStageRule *next_stage = find_next (self);
+  g_autofree char *next = next_stage != NULL ? name_people (self, next_stage) : NULL;
+
+  g_clear_pointer (&out->headline, g_free);
+  g_clear_pointer (&out->brief, g_free);
+  if (clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE)
+    tell_overdue (self, clock, next, out);
+  else if (clock->state == SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED)
+    tell_passed (self, clock, next, out);
+  else
+    tell_suggested (self, clock, next, out);
+  if (!self->progress->at_risk)
+    safeguard_summary_add_step (out, IF_AT_RISK, "anyone involved", NULL, 0);
+}
+
+/* --- whose rule it is */
+
+static void
+tell_model_rule (SafeguardDisputeRuling *dispute, const char *limit, SafeguardSummaryParts *out)
+{
+  SafeguardProceedingRuling *self = SAFEGUARD_PROCEEDING_RULING (dispute);
+  const SafeguardLayers *layers = dispute->escalation->layers;
+  g_autofree char *whose = safeguard_summary_say_whose (layers);
+  g_autofree char *path = g_strconcat ("escalation.ladders.", self->kind, ".by-reference", NULL);
+  SafeguardPack *pack = NULL;
+  const SafeguardNode *reference = safeguard_layers_get (layers, path, &pack);
+  const char *document
+      = reference != NULL && safeguard_pack_get_basis (pack) != SAFEGUARD_BASIS_GUIDANCE
+            ? safeguard_node_say (reference, "name")
+            : NULL;
+  g_autofree char *check
+      = is_partly_included (self->procedure)
+            ? g_strdup_printf ("Check the later stages of %s own process, which libsafeguard does "
+                               "not include.",
+                               whose)
+            : g_strdup_printf ("Check %s own process%s%s%s, which libsafeguard does not include.",
+                               whose, document != NULL ? " (" : "",
+                               document != NULL ? document : "", document != NULL ? ")" : "");
+
+  safeguard_summary_set_rule (out, layers, get_stage (self, self->progress->stage)->citations,
+                              limit, NULL);
+  if (limit != NULL)
+    safeguard_summary_add_to_rule (out, "This is not a deadline.");
+  safeguard_summary_add_to_rule (out, check);
+}
+
+/* The stage is the area's own, and its date is the model's. */
+static void
+tell_mixed_rule (SafeguardDisputeRuling *dispute, SafeguardSummaryParts *out)
+{
+  SafeguardProceedingRuling *self = SAFEGUARD_PROCEEDING_RULING (dispute);
+  const SafeguardStageRule *next = find_next (self);
+  g_autofree char *whose = safeguard_summary_say_whose (dispute->escalation->layers);
+  g_autofree char *reason
+      = is_partly_included (self->procedure)
+            ? g_strdup_printf ("we include only part of %s process", whose)
+            : g_strdup ("the documents that we include give no date for this stage");
+
+  out->basis = safeguard_citations_get_basis (get_stage (self, self->progress->stage)->citations,
+                                              SAFEGUARD_BASIS_LOCAL);
+  g_free (out->rule);
+  out->rule
+      = g_strdup_printf ("The stage is %s%s %s. The date %s, because %s.",
+                         out->basis == SAFEGUARD_BASIS_EXPIRED ? "from " : "", whose,
+                         out->basis == SAFEGUARD_BASIS_EXPIRED ? "expired arrangements" : "own",
+                         next != NULL && safeguard_stage_rule_is_suggested (next)
+                             ? "and the next stage are suggestions"
+                             : "is a suggestion",
+                         reason);
+}
+
+void
+safeguard_dispute_tell_rule (SafeguardDisputeRuling *dispute, SafeguardSummaryParts *out)
+{
+  SafeguardProceedingRuling *self = SAFEGUARD_PROCEEDING_RULING (dispute);
+  const SafeguardLayers *layers = dispute->escalation->layers;
+  const SafeguardStageRule *stage = get_stage (self, self->progress->stage);
+
+  if (stage == NULL)
+    return;
+
+  SafeguardClock *clock = safeguard_proceeding_ruling_find_stage_clock (self);
+  const SafeguardStageRule *next = find_next (self);
+  g_autofree char *limit = clock != NULL ? safeguard_limit_to_text (&clock->rule->stated) : NULL;
+
+  if (clock != NULL && !safeguard_clock_is_open_suggestion (clock))
+    {
+      g_autofree char *says = g_strdup_printf ("%s at stage %d", limit, self->progress->stage + 1);
+
+      safeguard_summary_set_rule (out, layers, clock->rule->citations, says, NULL);
+      if (next != NULL && safeguard_stage_rule_is_suggested (next))
+        safeguard_summary_add_to_rule (out, "The next stage is a suggestion.");
+    }
+  else if (safeguard_stage_rule_is_suggested (stage))
+    tell_model_rule (dispute, limit, out);
+  else if (clock != NULL)
+    tell_mixed_rule (dispute, out);
+  else
+    safeguard_summary_set_rule (out, layers, stage->citations, NULL, NULL);
+}

@@ -1,0 +1,216 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The parts of a summary that give the steps inside a review, and the missing returns. */
+#include "safeguard-reviews-private.h"
+
+#include "safeguard-clock-findings-private.h"
+#include "safeguard-clock-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-stage-private.h"
+
+#include <string.h>
+
+#define RAPID_REVIEW "rapid-review"
+#define AGENCY_RETURNS "agency-returns"
+#define MAX_STEPS_SHOWN 4
+
+static int
+compare_due (gconstpointer a, gconstpointer b)
+{
+  SafeguardDayNumber one = (*(SafeguardClock *const *)a)->dates.due.day;
+  SafeguardDayNumber other = (*(SafeguardClock *const *)b)->dates.due.day;
+
+  return one < other ? -1 : one > other;
+}
+
+/* The open steps, earliest first. A suggestion after the binding date of @binding would mislead.
+ * (transfer container) */
+static GPtrArray *
+list_steps (SafeguardProceedingRuling *self, SafeguardClock *binding)
+{
+  GPtrArray *steps = g_ptr_array_new ();
+
+  for (guint i = 0; i < self->clocks.clocks->len; i++)
+    {
+      SafeguardClock *clock = g_ptr_array_index (self->clocks.clocks, i);
+
+      if (safeguard_clock_is_open_suggestion (clock)
+              ? binding == NULL || clock->dates.due.day <= binding->dates.due.day
+              : safeguard_summary_is_owed (clock)
+                    && safeguard_timescale_rule_tell (clock->rule, "stage") != NULL)
+        g_ptr_array_add (steps, clock);
+    }
+  g_ptr_array_sort (steps, compare_due);
+
+  return steps;
+}
+
+static void
+append_step (GString *text, const char *act, SafeguardClock *clock)
+{
+  g_autofree char *day = safeguard_clock_name_due (clock);
+
+  g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "", act);
+  if (clock->state == SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED)
+    g_string_append_printf (text, " (the suggested date, %s, has passed).", day);
+  else if (clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE)
+    g_string_append_printf (text, " today (overdue since %s).", day);
+  else
+    g_string_append_printf (text, " by %s.", day);
+}
+
+/* "2 of 4 returns are missing: the school and the GP." */
+static void
+append_missing (GString *text, SafeguardProceedingRuling *self)
+{
+  const GPtrArray *missing = self->returns->missing;
+  guint n_asked = self->returns->asked->len;
+
+  g_string_append_printf (text, "%u of %u %s missing: ", missing->len, n_asked,
+                          n_asked == 1        ? "return is"
+                          : missing->len == 1 ? "returns is"
+                                              : "returns are");
+  for (guint i = 0; i < missing->len; i++)
+    g_string_append_printf (
+        text, "%s%s",
+        i == 0                 ? ""
+        : i + 1 < missing->len ? ", "
+                               : " and ",
+        safeguard_actors_name (safeguard_procedure_peek_actors (self->procedure),
+                               missing->pdata[i]));
+  g_string_append_c (text, '.');
+}
+
+static void
+add_rows (SafeguardProceedingRuling *self,
+          const GPtrArray *steps,
+          gboolean chase,
+          SafeguardSummaryParts *out)
+{
+  g_autoptr (GString) now = g_string_new (NULL);
+  g_autoptr (GString) then = g_string_new (NULL);
+
+  if (chase)
+    append_missing (now, self);
+  for (guint i = 0; i < MIN (steps->len, MAX_STEPS_SHOWN); i++)
+    {
+      SafeguardClock *clock = g_ptr_array_index (steps, i);
+
+      if (chase && strcmp (clock->rule->id, AGENCY_RETURNS) == 0)
+        append_step (now, self->returns->missing->len == 1 ? "Ask for it" : "Ask for them", clock);
+      else
+        append_step (now->len == 0 ? now : then, safeguard_clock_get_name (clock), clock);
+    }
+  if (now->len > 0)
+    safeguard_summary_add_row (out, "now", now->str);
+  if (then->len > 0)
+    safeguard_summary_add_row (out, "then", then->str);
+}
+
+static void
+tell_rule (SafeguardProceedingRuling *self,
+           SafeguardClock *binding,
+           const GPtrArray *steps,
+           SafeguardSummaryParts *out)
+{
+  const SafeguardLayers *layers = SAFEGUARD_RULING (self)->layers;
+  g_autoptr (GListModel) citations
+      = binding != NULL ? safeguard_clock_get_citations (binding)
+                        : g_object_ref (safeguard_procedure_get_stage (self->procedure,
+                                                                       (guint)self->progress->stage)
+                                            ->citations);
+  const SafeguardPack *newer
+      = g_list_model_get_n_items (citations) > 0
+            ? safeguard_layers_find_unchecked (layers, safeguard_list_peek (citations, 0))
+            : NULL;
+  g_autofree char *says = binding != NULL ? g_strdup (safeguard_clock_get_limit (binding)) : NULL;
+  guint n_suggested = 0, year, month, day;
+
+  if (newer != NULL && says != NULL)
+    {
+      g_autofree char *limit = g_steal_pointer (&says);
+
+      safeguard_day_number_to_ymd (safeguard_pack_get_from (newer), &year, &month, &day);
+      says = g_strdup_printf ("%s (not checked against the %u guidance)", limit, year);
+    }
+  safeguard_summary_set_rule (out, layers, citations, says, NULL);
+  for (guint i = 0; i < steps->len; i++)
+    n_suggested += safeguard_clock_is_open_suggestion (g_ptr_array_index (steps, i)) ? 1 : 0;
+  if (steps->len == 0)
+    return;
+
+  g_autofree char *whose = safeguard_summary_say_whose (layers);
+  g_autofree char *sentence
+      = n_suggested == steps->len ? g_strdup ("The earlier dates are suggestions.")
+        : n_suggested == 0        ? g_strdup_printf ("The earlier dates are %s own.", whose)
+                                  : NULL;
+
+  if (sentence != NULL)
+    {
+      safeguard_summary_add_to_rule (out, sentence);
+      return;
+    }
+  for (guint i = 0; i < steps->len; i++)
+    if (!safeguard_clock_is_open_suggestion (g_ptr_array_index (steps, i)))
+      {
+        g_autofree char *own = g_strdup_printf ("The date for '%s' is %s own.",
+                                                safeguard_clock_get_name (steps->pdata[i]), whose);
+
+        safeguard_summary_add_to_rule (out, own);
+      }
+  safeguard_summary_add_to_rule (out, "The other earlier dates are suggestions.");
+}
+
+/* With the steps listed, the headline names the last one. */
+static void
+tell_working_day (SafeguardClock *clock, SafeguardSummaryParts *out)
+{
+  int limit = (int)clock->rule->limit.count, day = limit - clock->slack;
+  gboolean is_counted = clock->state == SAFEGUARD_CLOCK_STATE_RUNNING && clock->slack_unit != NULL
+                        && clock->rule->limit.unit == SAFEGUARD_UNIT_WORKING_DAYS && day > 0;
+
+  if (clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE)
+    return;
+
+  g_autofree char *by = safeguard_summary_say_by (clock);
+  g_autofree char *count = NULL;
+
+  if (is_counted)
+    {
+      SafeguardDayNumber today = safeguard_moment_from_instant (clock->circumstances->at).day;
+      SafeguardCounting counting = safeguard_reckon_counting (
+          clock->rule, safeguard_timescales_peek_calendar (clock->circumstances->set));
+
+      count = safeguard_counting_between (&counting, today - 1, today) > 0
+                  ? g_strdup_printf (" Today is working day %d of %d.", day, limit)
+                  : g_strdup_printf (" %d of the %d working days %s passed.", day, limit,
+                                     day == 1 ? "has" : "have");
+    }
+  g_free (out->headline);
+  out->headline
+      = g_strconcat ("Send the rapid review to the national panel ", by, ".", count, NULL);
+}
+
+void
+safeguard_review_tell_steps (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
+{
+  SafeguardClock *binding = safeguard_proceeding_ruling_find_soonest (self);
+  g_autoptr (GPtrArray) steps = list_steps (self, binding);
+  gboolean is_rapid = binding != NULL && strcmp (binding->rule->id, RAPID_REVIEW) == 0;
+  gboolean chase = self->returns->missing->len > 0
+                   && self->progress->stage
+                          <= safeguard_procedure_find_stage (self->procedure, RAPID_REVIEW, NULL);
+
+  add_rows (self, steps, chase, out);
+  tell_rule (self, binding, steps, out);
+  if (is_rapid && steps->len > 0)
+    tell_working_day (binding, out);
+  for (guint i = 0; i < steps->len; i++)
+    {
+      SafeguardClock *step = g_ptr_array_index (steps, i);
+
+      if (safeguard_summary_is_owed (step)
+          && (step->state == SAFEGUARD_CLOCK_STATE_OVERDUE
+              || step->dates.due.day == SAFEGUARD_RULING (self)->at.day))
+        out->urgency = MAX (out->urgency, SAFEGUARD_URGENCY_TODAY);
+    }
+}

@@ -1,0 +1,118 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Suggested dates in disagreements and reviews. Dates are counted by hand from the calendar."""
+import json
+import unittest
+
+from command import CommandTest
+
+RAISED = {'type': 'raised', 'at': '2026-12-14'}
+ESCALATED = {'type': 'escalated', 'at': '2026-12-16'}
+NOTIFIED = {'type': 'notification-sent', 'at': '2026-12-14'}
+ASKED = {'type': 'information-requested', 'at': '2026-12-15', 'agencies': ['police', 'school', 'health', 'GP']}
+OVERLAY = '''safeguard-pack: 1
+id: hull-own
+overlays: kingston-upon-hull
+in-force: {from: 2026-04-01}
+sources: {own: {title: Our procedures}}
+'''
+OWN_PROCESS = OVERLAY + '''
+timescales:
+  managers-agree: {limit: 3 working days, starts: entered-managers, met-by: left-managers, cite: &own {document: own}}
+escalation:
+  ladders:
+    between-practitioners:
+      stages:
+        - {id: workers, name: Worker to worker, holder: parties, leads-to: [managers], cite: *own}
+        - {id: managers, name: Team managers, holder: parties, leads-to: [heads], clocks: [managers-agree], cite: *own}
+        - {id: heads, name: Heads of service, holder: parties, leads-to: [board], cite: *own}
+        - {id: board, name: The board, holder: parties, final: true, cite: *own}
+      cite: *own
+'''
+OWN_STEP = OVERLAY + '''
+timescales:
+  agency-returns: {limit: 7 working days, starts: notification-sent, met-by: returns-complete, cite: {document: own}}
+'''
+
+
+def received(*agencies):
+    return [{'type': 'information-received', 'at': '2026-12-17', 'by': agency} for agency in agencies]
+
+
+def clock(answer, name):
+    return next(one for one in answer['clocks'] if one['id'] == name)
+
+
+class SuggestedDatesTest(CommandTest):
+    def ask(self, verb, area, record, at, *options):
+        return self.answer(verb, '--policy', area, '--at', at + 'T12:00', *(options or ['--model']), '-',
+                           given=json.dumps({'id': 'r-1', **record}).encode())
+
+    def dispute(self, area, events, at, *options, kind='between-practitioners'):
+        return self.ask('dispute', area, {'kind': kind, 'events': events}, at, *options)
+
+    def test_a_new_disagreement_has_a_date_and_keeps_its_urgency(self):
+        for area in ('kingston-upon-hull', 'leeds', 'birmingham', 'manchester', 'stockport', 'salford'):
+            for kind in ('between-practitioners', 'between-partners'):
+                with self.subTest(area=area, kind=kind):
+                    answer = self.dispute(area, [RAISED], '2026-12-14', kind=kind)
+                    plain = self.dispute(area, [RAISED], '2026-12-14', '--lapsed', kind=kind)
+                    self.assertTrue(any(step['due'] for step in answer['summary']['steps']))
+                    self.assertEqual(answer['summary']['urgency'], plain['summary']['urgency'])
+
+    def test_a_missed_suggestion_is_not_a_breach(self):
+        answer = self.dispute('kingston-upon-hull', [RAISED, ESCALATED], '2026-12-24')
+        stage = clock(answer, 'model-stage-2')
+        self.assertEqual((stage['due'], stage['state'], stage['proposed'], stage['basis']),
+                         ('2026-12-21', 'past-suggested', True, 'model'))
+        self.assertEqual(answer['result']['breaches'], [])
+
+    def test_the_model_replaces_the_later_stages(self):
+        for step in ({}, {'to': 'later-stages'}):
+            answer = self.dispute('birmingham', [RAISED, {**ESCALATED, **step}], '2026-12-24')
+            self.assertEqual(answer['result']['stage'], 'model-line-managers')
+            self.assertEqual(clock(answer, 'professionals-agree')['state'], 'met')
+
+    def test_an_own_timescale_is_overdue(self):
+        answer = self.dispute('kingston-upon-hull', [RAISED, ESCALATED], '2026-12-24',
+                              '--model', '--packs', self.file('own.yaml', OWN_PROCESS))
+        self.assertEqual(clock(answer, 'managers-agree')['state'], 'overdue')
+        self.assertEqual((answer['summary']['basis'], answer['summary']['urgency']), ('local', 'today'))
+        self.assertEqual(answer['summary']['headline'], 'Overdue: the team managers (stage 2 of 4) were due to '
+                         'agree by Mon 21 Dec 2026, 3 working days ago.')
+
+    def test_a_child_at_risk_needs_action_today(self):
+        risk = {'type': 'at-risk', 'at': '2026-12-15'}
+        for area in ('kingston-upon-hull', 'leeds'):
+            summary = self.dispute(area, [RAISED, risk], '2026-12-15')['summary']
+            self.assertEqual((summary['urgency'], summary['danger'], summary['steps'][0]['due']),
+                             ('today', False, '2026-12-15'))
+        ended = self.dispute('leeds', [RAISED, risk, {'type': 'at-risk-ended', 'at': '2026-12-16'}], '2026-12-16')
+        self.assertFalse(ended['result']['at_risk'])
+        danger = self.dispute('leeds', [RAISED, {**risk, 'type': 'child-at-risk'}], '2026-12-15')
+        self.assertTrue(danger['summary']['danger'])
+
+    def test_a_school_still_gets_the_process_for_practitioners(self):
+        answer = self.ask('dispute', 'kingston-upon-hull',
+                          {'parties': ['school', 'local-authority'], 'events': [RAISED]}, '2026-12-14')
+        self.assertEqual(answer['result']['kind'], 'between-practitioners')
+
+    def test_missing_returns(self):
+        events = [NOTIFIED, ASKED, *received('police', 'health')]
+        for area in ('kingston-upon-hull', 'stockport'):
+            answer = self.ask('review', area, {'events': events}, '2026-12-24')
+            self.assertEqual(answer['result']['returns_missing'], ['school', 'general-practice'])
+            self.assertEqual(clock(answer, 'rapid-review')['due'], '2027-01-07')
+            answer = self.ask('review', area, {'events': events + received('school', 'GP')}, '2026-12-24')
+            self.assertEqual(clock(answer, 'agency-returns')['state'], 'met')
+
+    def test_an_overlay_replaces_one_step(self):
+        answer = self.ask('review', 'kingston-upon-hull', {'events': [NOTIFIED, ASKED]}, '2026-12-24',
+                          '--model', '--packs', self.file('own.yaml', OWN_STEP))
+        returns = clock(answer, 'agency-returns')
+        self.assertEqual((returns['due'], returns['state'], returns['basis']), ('2026-12-23', 'overdue', 'local'))
+        self.assertEqual(clock(answer, 'rapid-review-meeting')['basis'], 'model')
+        self.assertIn('7 Jan 2027', answer['summary']['headline'])
+
+
+if __name__ == '__main__':
+    unittest.main()
