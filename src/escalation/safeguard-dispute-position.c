@@ -194,6 +194,8 @@ safeguard_dispute_tell_position (SafeguardDisputeRuling *dispute, SafeguardSumma
   g_clear_pointer (&out->brief, g_free);
   if (clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE)
     tell_overdue (self, clock, next, out);
+  else if (self->progress->at_risk) /* a later suggested date would compete with today */
+    return;
   else if (clock->state == SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED)
     tell_passed (self, clock, next, out);
   else
@@ -222,9 +224,9 @@ tell_model_rule (SafeguardDisputeRuling *dispute, const char *limit, SafeguardSu
             ? g_strdup_printf ("Check the later stages of %s own process, which libsafeguard does "
                                "not include.",
                                whose)
-            : g_strdup_printf ("Check %s own process%s%s%s, which libsafeguard does not include.",
-                               whose, document != NULL ? " (" : "",
-                               document != NULL ? document : "", document != NULL ? ")" : "");
+        : document != NULL
+            ? g_strdup_printf ("Check %s, which libsafeguard does not include.", document)
+            : g_strdup_printf ("Check %s own process, which libsafeguard does not include.", whose);
 
   safeguard_summary_set_rule (out, layers, get_stage (self, self->progress->stage)->citations,
                               limit, NULL);

@@ -288,6 +288,24 @@ tell_position (SafeguardDisputeRuling *self,
     }
 }
 
+static void
+tell_risk_rule (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+{
+  const GPtrArray *clocks = SAFEGUARD_PROCEEDING_RULING (ruling)->clocks.clocks;
+
+  for (guint i = 0; i < clocks->len; i++)
+    if (strcmp (safeguard_clock_get_starts (clocks->pdata[i]), SAFEGUARD_EVENT_AT_RISK) == 0)
+      {
+        g_autoptr (GListModel) citations = safeguard_clock_get_citations (clocks->pdata[i]);
+
+        safeguard_summary_set_rule (out, ruling->layers, citations,
+                                    "the same day if the child is at risk", "rule for this");
+        return;
+      }
+  if (out->rule != NULL)
+    safeguard_summary_add_to_rule (out, "Escalating today is libsafeguard's advice.");
+}
+
 /* A child who is at risk does not wait for the stages. This is not an emergency. */
 static void
 tell_risk (SafeguardRuling *ruling, SafeguardSummaryParts *out)
@@ -297,11 +315,12 @@ tell_risk (SafeguardRuling *ruling, SafeguardSummaryParts *out)
   out->headline = g_strdup ("The child is at risk. Escalate to senior managers today.");
   out->brief = g_strdup ("Today: escalate to senior managers");
   out->urgency = MAX (out->urgency, SAFEGUARD_URGENCY_TODAY);
-  g_ptr_array_insert (out->steps, 0,
-                      safeguard_summary_step_new (
-                          "Agree how to keep the child safe. Do not wait for the next stage.",
-                          "the senior managers", safeguard_phrase ("summary-today"), ruling->at.day,
-                          NULL));
+  tell_risk_rule (ruling, out);
+  g_ptr_array_insert (
+      out->steps, 0,
+      safeguard_summary_step_new ("Agree how to keep the child safe. Keep helping the child.",
+                                  "the senior managers", safeguard_phrase ("summary-today"),
+                                  ruling->at.day, NULL));
 }
 
 static void

@@ -70,13 +70,17 @@ append_missing (GString *text, SafeguardProceedingRuling *self)
                           : missing->len == 1 ? "returns is"
                                               : "returns are");
   for (guint i = 0; i < missing->len; i++)
-    g_string_append_printf (
-        text, "%s%s",
-        i == 0                 ? ""
-        : i + 1 < missing->len ? ", "
-                               : " and ",
-        safeguard_actors_name (safeguard_procedure_peek_actors (self->procedure),
-                               missing->pdata[i]));
+    {
+      const char *name = safeguard_actors_name (safeguard_procedure_peek_actors (self->procedure),
+                                                missing->pdata[i]);
+      /* A particular school was asked, so "a school" becomes "the school". */
+      gboolean is_indefinite = g_str_has_prefix (name, "a ") || g_str_has_prefix (name, "an ");
+
+      if (i > 0)
+        g_string_append (text, i + 1 < missing->len ? ", " : " and ");
+      g_string_append_printf (text, "%s%s", is_indefinite ? "the" : "",
+                              is_indefinite ? strchr (name, ' ') : name);
+    }
   g_string_append_c (text, '.');
 }
 
