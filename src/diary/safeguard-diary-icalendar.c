@@ -33,6 +33,13 @@ is_on_no_set_day (const SafeguardDiaryEntry *entry)
   return safeguard_diary_entry_is_duty (entry) && !safeguard_diary_entry_binds (entry);
 }
 
+static gboolean
+is_suggested_date (const SafeguardDiaryEntry *entry)
+{
+  return safeguard_clock_suggests (entry->clock, entry->due.day)
+         && !safeguard_diary_entry_is_assumed (entry);
+}
+
 static char *
 make_summary (const SafeguardDiaryEntry *entry)
 {
@@ -42,6 +49,9 @@ make_summary (const SafeguardDiaryEntry *entry)
          [SAFEGUARD_TIMESCALE_KIND_NOT_BEFORE] = ": not before this day"};
   const SafeguardTimescaleRule *rule = entry->clock->rule;
 
+  if (is_suggested_date (entry))
+    return g_strdup_printf ("Suggested: %s (record %s)", safeguard_clock_get_name (entry->clock),
+                            entry->record);
   if (is_on_no_set_day (entry))
     return g_strdup_printf ("%s: %s, on no set day (record %s)",
                             safeguard_clock_get_name (entry->clock), rule->limit_text,
@@ -57,7 +67,9 @@ append_due (GString *text, const SafeguardDiaryEntry *entry)
   SafeguardMoment due = safeguard_due_to_moment (&entry->due);
   g_autofree char *day = safeguard_moment_to_text (&due);
 
-  if (is_on_no_set_day (entry))
+  if (is_suggested_date (entry))
+    g_string_append_printf (text, "Suggested date: %s. This is not a deadline.\n", day);
+  else if (is_on_no_set_day (entry))
     g_string_append_printf (
         text, "No day is set; this one, %s, only follows from an assumed first day\n", day);
   else

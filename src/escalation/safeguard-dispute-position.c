@@ -212,21 +212,9 @@ tell_model_rule (SafeguardDisputeRuling *dispute, const char *limit, SafeguardSu
   SafeguardProceedingRuling *self = SAFEGUARD_PROCEEDING_RULING (dispute);
   const SafeguardLayers *layers = dispute->escalation->layers;
   g_autofree char *whose = safeguard_summary_say_whose (layers);
-  g_autofree char *path = g_strconcat ("escalation.ladders.", self->kind, ".by-reference", NULL);
-  SafeguardPack *pack = NULL;
-  const SafeguardNode *reference = safeguard_layers_get (layers, path, &pack);
-  const char *document
-      = reference != NULL && safeguard_pack_get_basis (pack) != SAFEGUARD_BASIS_GUIDANCE
-            ? safeguard_node_say (reference, "name")
-            : NULL;
   g_autofree char *check
-      = is_partly_included (self->procedure)
-            ? g_strdup_printf ("Check the later stages of %s own process, which libsafeguard does "
-                               "not include.",
-                               whose)
-        : document != NULL
-            ? g_strdup_printf ("Check %s, which libsafeguard does not include.", document)
-            : g_strdup_printf ("Check %s own process, which libsafeguard does not include.", whose);
+      = g_strdup_printf ("Check %s%s own process, which libsafeguard does not include.",
+                         is_partly_included (self->procedure) ? "the later stages of " : "", whose);
 
   safeguard_summary_set_rule (out, layers, get_stage (self, self->progress->stage)->citations,
                               limit, NULL);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-escalation-private.h"
 
+#include "safeguard-clock-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-ruling-findings-private.h"
@@ -147,6 +148,28 @@ find_ended (const SafeguardLayers *layers, GListModel *citations)
   return NULL;
 }
 
+/* The document that has the area's process, if we do not include it; or NULL. The model's stages
+ * do not replace a named local document. */
+static const char *
+find_reference (SafeguardDisputeRuling *self)
+{
+  if (!safeguard_procedure_is_suggested (self->ladder->procedure))
+    return safeguard_procedure_get_reference (self->ladder->procedure)->name;
+
+  g_autofree char *path
+      = g_strconcat ("escalation.ladders.", self->ladder->kind, ".by-reference", NULL);
+  SafeguardPack *pack = NULL;
+  const SafeguardNode *reference = safeguard_layers_get (self->escalation->layers, path, &pack);
+
+  /* At a stage, the rule line already gives the national pack's general advice. */
+  if (reference == NULL
+      || (safeguard_pack_get_basis (pack) == SAFEGUARD_BASIS_GUIDANCE
+          && find_stage (SAFEGUARD_PROCEEDING_RULING (self)) != NULL))
+    return NULL;
+
+  return safeguard_node_say (reference, "name");
+}
+
 /* What there is to know of the steps themselves. */
 static void
 add_doubts (SafeguardDisputeRuling *self, SafeguardSummaryParts *out)
@@ -154,15 +177,15 @@ add_doubts (SafeguardDisputeRuling *self, SafeguardSummaryParts *out)
   const SafeguardProcedure *procedure = self->ladder->procedure;
   SafeguardPack *ended
       = find_ended (self->escalation->layers, safeguard_procedure_get_citations (procedure));
+  const char *reference = find_reference (self);
   guint year;
   guint month;
   guint day;
 
-  if (safeguard_procedure_get_reference (procedure)->name != NULL)
+  if (reference != NULL)
     {
-      g_autofree char *says = safeguard_phrase_fill (
-          "summary-no-steps", "policy", safeguard_procedure_get_reference (procedure)->name,
-          (char *)NULL);
+      g_autofree char *says
+          = safeguard_phrase_fill ("summary-no-steps", "policy", reference, (char *)NULL);
 
       safeguard_summary_add_notice (out, says);
     }
@@ -291,18 +314,21 @@ tell_position (SafeguardDisputeRuling *self,
 static void
 tell_risk_rule (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
-  const GPtrArray *clocks = SAFEGUARD_PROCEEDING_RULING (ruling)->clocks.clocks;
+  SafeguardProceedingRuling *self = SAFEGUARD_PROCEEDING_RULING (ruling);
+  SafeguardClock *clock = safeguard_proceeding_ruling_find_stage_clock (self);
 
-  for (guint i = 0; i < clocks->len; i++)
-    if (strcmp (safeguard_clock_get_starts (clocks->pdata[i]), SAFEGUARD_EVENT_AT_RISK) == 0)
-      {
-        g_autoptr (GListModel) citations = safeguard_clock_get_citations (clocks->pdata[i]);
-
-        safeguard_summary_set_rule (out, ruling->layers, citations,
-                                    "the same day if the child is at risk", "rule for this");
-        return;
-      }
-  if (out->rule != NULL)
+  /* The suggested date of the stage is not shown. */
+  if (clock != NULL && !safeguard_clock_is_open_suggestion (clock))
+    clock = NULL;
+  for (guint i = 0; i < self->clocks.clocks->len; i++)
+    if (g_strcmp0 (safeguard_clock_get_starts (self->clocks.clocks->pdata[i]),
+                   SAFEGUARD_EVENT_AT_RISK)
+        == 0)
+      clock = g_ptr_array_index (self->clocks.clocks, i);
+  if (clock != NULL)
+    safeguard_summary_set_rule (out, ruling->layers, clock->rule->citations,
+                                "the same day if the child is at risk", "rule for this");
+  else if (out->rule != NULL)
     safeguard_summary_add_to_rule (out, "Escalating today is libsafeguard's advice.");
 }
 

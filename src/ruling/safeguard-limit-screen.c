@@ -70,7 +70,7 @@ safeguard_limit_screen_rate (const SafeguardLimitScreen *self, SafeguardClock *c
 {
   SafeguardDayNumber day = safeguard_limit_find_day (clock);
 
-  if (safeguard_clock_suggests (clock, day))
+  if (day != 0 && safeguard_clock_suggests (clock, day))
     return SAFEGUARD_URGENCY_NEXT;
   if (safeguard_limit_is_now (clock))
     return SAFEGUARD_URGENCY_NOW;
@@ -372,9 +372,14 @@ safeguard_limit_screen_tell_undated (const SafeguardLimitScreen *self, Safeguard
     return FALSE;
 
   self->out->urgency = SAFEGUARD_URGENCY_NEXT;
-  self->out->headline
-      = safeguard_phrase_fill ("summary-limit", "name", safeguard_clock_get_name (clock), "limit",
-                               say_rhythm (clock), (char *)NULL);
+
+  g_autofree char *when
+      = safeguard_clock_suggests (clock, clock->dates.due.day) && !is_undated (clock)
+            ? safeguard_summary_say_by (clock)
+            : g_strdup (say_rhythm (clock));
+
+  self->out->headline = safeguard_phrase_fill (
+      "summary-limit", "name", safeguard_clock_get_name (clock), "limit", when, (char *)NULL);
   add_name (self, clock);
 
   return TRUE;

@@ -44,7 +44,7 @@ safeguard_summary_say_by (SafeguardClock *clock)
   g_autofree char *day = safeguard_clock_name_due (clock);
 
   if (clock->state == SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED)
-    return g_strdup_printf ("when you can: the suggested date, %s, has passed", day);
+    return g_strdup_printf ("as soon as you can (the suggested date was %s)", day);
   if (safeguard_clock_suggests (clock, clock->dates.due.day))
     return g_strdup_printf ("by %s (suggested)", day);
 
@@ -263,6 +263,13 @@ fill_rule (SafeguardRuling *self, SafeguardSummaryParts *parts)
       if (safeguard_summary_is_owed (clock) && (first == NULL || compare_due (&clock, &first) < 0))
         first = clock;
     }
+  /* An answer about one timescale uses that rule, even if nothing is due. */
+  if (first == NULL && g_list_model_get_n_items (clocks) == 1
+      && safeguard_timescale_rule_get_basis (
+             SAFEGUARD_CLOCK (safeguard_list_peek (clocks, 0))->rule)
+             == SAFEGUARD_BASIS_MODEL
+      && findings->len == 0)
+    first = safeguard_list_peek (clocks, 0);
   if (first != NULL)
     citations = safeguard_clock_get_citations (first);
   for (guint i = 0; citations == NULL && i < findings->len; i++)

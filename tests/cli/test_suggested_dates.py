@@ -96,6 +96,14 @@ class SuggestedDatesTest(CommandTest):
                           {'parties': ['school', 'local-authority'], 'events': [RAISED]}, '2026-12-14')
         self.assertEqual(answer['result']['kind'], 'between-practitioners')
 
+    def test_the_diary_lists_suggestions_apart(self):
+        record = self.file('review.json', json.dumps({'id': 'r-1', 'events': [NOTIFIED, ASKED]}))
+        words = ('diary', '--policy', 'hull', '--at', '2026-12-31T12:00', record)
+        self.assertEqual([(one['clock'], one['basis'], one['overdue'])
+                          for one in self.answer(*words, '--model')['entries'] if one['due'] == '2026-12-30'],
+                         [('agency-returns', 'model', False)])
+        self.assertRegex(self.text(*words), r'Suggested dates.*\n +Wed 30 Dec 2026')
+
     def test_missing_returns(self):
         events = [NOTIFIED, ASKED, *received('police', 'health')]
         for area in ('kingston-upon-hull', 'stockport'):
