@@ -66,6 +66,12 @@ class SuggestedDatesTest(CommandTest):
                          ('2026-12-21', 'past-suggested', True, 'model'))
         self.assertEqual(answer['result']['breaches'], [])
 
+    def test_a_suggestion_is_information_and_not_a_duty(self):
+        for at, code in (('2026-12-17', 'clock-suggested'), ('2026-12-24', 'clock-past-suggested')):
+            findings = self.dispute('kingston-upon-hull', [RAISED, ESCALATED], at)['findings']
+            self.assertEqual({one['code']: one['severity'] for one in findings if one['code'].startswith('clock-')},
+                             {'clock-suggestion-done': 'information', code: 'information'})
+
     def test_the_model_replaces_the_later_stages(self):
         for step in ({}, {'to': 'later-stages'}):
             answer = self.dispute('birmingham', [RAISED, {**ESCALATED, **step}], '2026-12-24')
