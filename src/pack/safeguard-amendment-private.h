@@ -7,6 +7,9 @@
  * so that a complaint about an amended rule points to the file where it stands. */
 typedef struct _SafeguardAmendment SafeguardAmendment;
 
+/* In a citation: the overlay is its own source. The value is the section. */
+#define SAFEGUARD_PACK_ITSELF "x-itself"
+
 SafeguardAmendment *safeguard_amendment_new (SafeguardPack *pack);
 /* Ends the amendment: the amended pack, or a reference to the pack if nothing was changed. */
 SafeguardPack *safeguard_amendment_end (SafeguardAmendment *self, GPtrArray *kin);
@@ -24,6 +27,18 @@ void safeguard_amendment_set (SafeguardAmendment *self,
                               SafeguardNode *map,
                               const char *key,
                               const SafeguardNode *value);
+/* Adds an empty node that counts as written at @at. It takes the place of one with the same @key,
+ * which is copied, and is NULL in a list. */
+SafeguardNode *safeguard_amendment_add (SafeguardAmendment *self,
+                                        SafeguardNode *parent,
+                                        const char *key,
+                                        SafeguardNodeKind kind,
+                                        const SafeguardNode *at);
+/* The same for a copy of @text, which counts as written where @parent is. */
+SafeguardNode *safeguard_amendment_add_text (SafeguardAmendment *self,
+                                             SafeguardNode *parent,
+                                             const char *key,
+                                             const char *text);
 void safeguard_amendment_drop (SafeguardAmendment *self, SafeguardNode *node);
 void safeguard_amendment_drop_key (SafeguardAmendment *self, SafeguardNode *map, const char *key);
 /* Adds the citations in @cites (nodes) to those of the rule that @node is or is part of. */

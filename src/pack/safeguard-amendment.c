@@ -192,6 +192,41 @@ safeguard_amendment_set (SafeguardAmendment *self,
     append (map, made);
 }
 
+SafeguardNode *
+safeguard_amendment_add (SafeguardAmendment *self,
+                         SafeguardNode *parent,
+                         const char *key,
+                         SafeguardNodeKind kind,
+                         const SafeguardNode *at)
+{
+  const SafeguardNode *old = key != NULL ? safeguard_node_get (parent, key) : NULL;
+  SafeguardNode *made = make_node (self, kind, at);
+
+  self->changed = TRUE;
+  if (key != NULL)
+    made->key = safeguard_document_keep_text (self->document, key, strlen (key));
+  if (old != NULL)
+    replace (writable (old), made);
+  else
+    append (parent, made);
+
+  return made;
+}
+
+SafeguardNode *
+safeguard_amendment_add_text (SafeguardAmendment *self,
+                              SafeguardNode *parent,
+                              const char *key,
+                              const char *text)
+{
+  SafeguardNode *made = safeguard_amendment_add (self, parent, key, SAFEGUARD_NODE_SCALAR, parent);
+
+  made->quoted = TRUE;
+  safeguard_amendment_reword (self, made, text);
+
+  return made;
+}
+
 void
 safeguard_amendment_drop (SafeguardAmendment *self, SafeguardNode *node)
 {

@@ -3,11 +3,14 @@
 
 #include <string.h>
 
+#include "safeguard-adopts-private.h"
 #include "safeguard-beside-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-nearest-private.h"
 
 /* Which editions answer for an area on a day, and in which order they lie upon each other. */
+
+#define NATIONAL "england"
 
 static SafeguardPack *
 find_edition (const SafeguardEditions *self, const char *area, SafeguardDayNumber day)
@@ -288,6 +291,31 @@ add_overlays_of (Resolution *resolution, const char *area)
     }
 }
 
+/* The layers of an area whose only rules in force are those that it has adopted. They replace its
+ * expired edition, unless that is @readopted. */
+static SafeguardLayers *
+resolve_adopted (Resolution *self, const char *area, SafeguardPack *readopted)
+{
+  g_autoptr (GPtrArray) ended = self->ended = g_ptr_array_new ();
+  SafeguardLayers *layers;
+
+  if (readopted != NULL)
+    g_ptr_array_add (ended, readopted);
+  if (readopted != NULL ? !resolve_layer (self, readopted) : !resolve_below (self, NATIONAL))
+    return NULL;
+  if (readopted == NULL)
+    add_overlays_of (self, area);
+  g_ptr_array_remove (ended, readopted);
+  g_ptr_array_add (self->missing, NULL);
+  layers = safeguard_layers_new (area, self->day, self->packs,
+                                 (const char *const *)self->missing->pdata,
+                                 safeguard_editions_get_known (self->editions));
+  if (ended->len > 0)
+    safeguard_layers_take_ended (layers, g_steal_pointer (&ended));
+
+  return layers;
+}
+
 /* @self says what is asked for. @over: an area whose overlays lie on top of all, or NULL. */
 static SafeguardLayers *
 resolve (Resolution self, const char *area, const char *over)
@@ -295,8 +323,17 @@ resolve (Resolution self, const char *area, const char *over)
   g_autoptr (GPtrArray) packs = self.packs = g_ptr_array_new ();
   g_autoptr (GPtrArray) open = self.open = g_ptr_array_new ();
   g_autoptr (GPtrArray) missing = self.missing = g_ptr_array_new ();
-  SafeguardPack *top = find_layer (&self, area);
+  SafeguardPack *readopter = safeguard_adopts_find (self.editions, area, self.day, "edition");
+  SafeguardPack *readopted = NULL, *top;
 
+  if (self.overlaid && readopter != NULL
+      && (readopted = safeguard_adopts_find_edition (self.editions, readopter, self.error)) == NULL)
+    return NULL;
+  if (self.overlaid && safeguard_adopts_find (self.editions, area, self.day, "by") != NULL
+      && find_edition (self.editions, area, self.day) == NULL)
+    return resolve_adopted (&self, area, readopted);
+
+  top = find_layer (&self, area);
   if (top == NULL && safeguard_editions_find_area (self.editions, area) == NULL)
     {
       refuse_area (self.editions, area, self.error);
@@ -346,8 +383,6 @@ safeguard_editions_resolve_lapsed (const SafeguardEditions *self,
   return layers;
 }
 
-#define NATIONAL "england"
-
 SafeguardLayers *
 safeguard_editions_resolve_national (const SafeguardEditions *self,
                                      const char *area,
@@ -355,7 +390,8 @@ safeguard_editions_resolve_national (const SafeguardEditions *self,
                                      GError **error)
 {
   /* Those of an area that is held lie upon its own edition. */
-  gboolean held = area == NULL || safeguard_editions_find_area (self, area) != NULL;
+  gboolean held = area == NULL || safeguard_editions_find_area (self, area) != NULL
+                  || safeguard_adopts_find (self, area, day, "by") != NULL;
 
   return resolve ((Resolution){.editions = self, .day = day, .overlaid = TRUE, .error = error},
                   NATIONAL, held ? NULL : area);
@@ -368,7 +404,8 @@ safeguard_editions_resolve_pack (const SafeguardEditions *self,
                                  GError **error)
 {
   const char *area = safeguard_pack_get_area (pack);
-  gboolean lapsed = safeguard_pack_is_overlay (pack) && find_edition (self, area, day) == NULL;
+  gboolean lapsed = safeguard_pack_is_overlay (pack) && find_edition (self, area, day) == NULL
+                    && safeguard_adopts_find (self, area, day, "by") == NULL;
 
   if (lapsed && safeguard_editions_find_area (self, area) == NULL)
     return safeguard_editions_resolve_national (self, area, day, error);

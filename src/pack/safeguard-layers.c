@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-adopts-private.h"
 #include "safeguard-decides-private.h"
 #include "safeguard-index-private.h"
 #include "safeguard-json-private.h"
@@ -59,6 +60,19 @@ copy_pack (gconstpointer pack, gpointer data)
   return safeguard_pack_ref ((gpointer)pack);
 }
 
+/* An overlay that adopts rules is the area's edition, unless another edition is in force. */
+static gboolean
+is_adopted_edition (const SafeguardLayers *self, const SafeguardPack *overlay)
+{
+  const SafeguardPack *own = safeguard_layers_get_own (self);
+
+  return safeguard_adopts_get (overlay, "by") != NULL
+         && strcmp (safeguard_pack_get_area (overlay), self->area) == 0
+         && self->on <= safeguard_last_day_of (overlay)
+         && (safeguard_pack_is_overlay (own) || safeguard_last_day_of (own) < self->on
+             || strcmp (safeguard_pack_get_area (own), self->area) != 0);
+}
+
 SafeguardLayers *
 safeguard_layers_new (const char *area,
                       SafeguardDayNumber on,
@@ -80,7 +94,7 @@ safeguard_layers_new (const char *area,
 
       g_ptr_array_add (self->packs, safeguard_pack_ref (pack));
       self->ids[i] = safeguard_pack_get_id (pack);
-      if (!safeguard_pack_is_overlay (pack))
+      if (!safeguard_pack_is_overlay (pack) || is_adopted_edition (self, pack))
         self->own = i;
     }
   self->missing = g_strdupv ((char **)missing);

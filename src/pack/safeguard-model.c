@@ -39,6 +39,9 @@ safeguard_model_find_local (SafeguardModelFit *self, const char *path, guint *la
                 ? NULL
                 : safeguard_pack_find (safeguard_layers_get_pack (self->layers, i), path);
 
+      /* The rule that is switched off may be the model's own. */
+      if (safeguard_node_get (node, "off") != NULL)
+        continue;
       if (node != NULL && layer != NULL)
         *layer = i;
       if (node != NULL)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-catalogue-private.h"
 
+#include "safeguard-adopts-private.h"
 #include "safeguard-nearest-private.h"
 
 #include <string.h>
@@ -68,7 +69,8 @@ safeguard_catalogue_find_policy_on (SafeguardCatalogue *self,
   SafeguardPack *edition = safeguard_editions_find (editions, name);
 
   /* Where an area has one edition of the same name, a day still asks for the area. */
-  if (day != 0 && is_area (editions, name))
+  if (day != 0
+      && (is_area (editions, name) || safeguard_adopts_find (editions, name, day, "by") != NULL))
     return safeguard_catalogue_get_policy_on (self, name, day, error);
   if (edition != NULL)
     {

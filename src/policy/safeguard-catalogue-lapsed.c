@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-adopts-private.h"
 #include "safeguard-authorities-private.h"
 #include "safeguard-bundled-model-private.h"
 #include "safeguard-nearest-private.h"
@@ -296,7 +297,9 @@ safeguard_catalogue_get_best (SafeguardCatalogue *self,
 {
   const SafeguardEditions *editions = safeguard_catalogue_peek_editions (self);
   const char *area = safeguard_catalogue_find_area (self, name);
-  gboolean held = area != NULL && safeguard_editions_find_area (editions, area) != NULL;
+  gboolean held = area != NULL
+                  && (safeguard_editions_find_area (editions, area) != NULL
+                      || safeguard_adopts_find (editions, area, day, "by") != NULL);
   g_autoptr (GError) failure = NULL;
   SafeguardPolicy *policy
       = held ? safeguard_catalogue_get_in_force (self, area, day, with_model, &failure) : NULL;

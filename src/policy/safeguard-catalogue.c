@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-catalogue-private.h"
 
+#include "safeguard-adopts-private.h"
 #include "safeguard-digest-private.h"
 #include "safeguard-document-image-private.h"
 #include "safeguard-file-private.h"
@@ -784,7 +785,8 @@ safeguard_catalogue_get_in_force (SafeguardCatalogue *self,
   if (policy != NULL)
     return policy;
 
-  if (safeguard_editions_find_area (self->editions, area) == NULL)
+  if (safeguard_editions_find_area (self->editions, area) == NULL
+      && safeguard_adopts_find (self->editions, area, day, "by") == NULL)
     safeguard_catalogue_refuse_area (self, area, error);
   else
     layers = safeguard_editions_resolve (self->editions, area, day, error);

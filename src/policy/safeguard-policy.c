@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-policy-private.h"
 
+#include "safeguard-adoption-private.h"
 #include "safeguard-bundled-model-private.h"
 #include "safeguard-calendar-private.h"
 #include "safeguard-governance-diff-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-model-private.h"
 #include "safeguard-pack-check-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-policy-diff-private.h"
@@ -291,6 +291,15 @@ is_tried (const SafeguardLayers *layers)
          && safeguard_layers_get_known (layers) == G_MAXINT64;
 }
 
+static void
+complete_layers (SafeguardLayers *layers, SafeguardIssueLog *log)
+{
+  static const SafeguardModels models = {safeguard_bundled_model_get, SAFEGUARD_MODEL_YEAR};
+
+  safeguard_layers_lapse (layers);
+  safeguard_adoption_apply (layers, &models, log);
+}
+
 SafeguardPolicy *
 safeguard_policy_compile (SafeguardLayers *layers, SafeguardIssueLog *log)
 {
@@ -298,9 +307,7 @@ safeguard_policy_compile (SafeguardLayers *layers, SafeguardIssueLog *log)
   guint errors = safeguard_issue_log_get_n_errors (log);
 
   self->layers = layers;
-  safeguard_layers_lapse (layers);
-  if (safeguard_layers_wants_model (layers))
-    safeguard_model_add (layers, safeguard_bundled_model_get (SAFEGUARD_MODEL_YEAR));
+  complete_layers (layers, log);
   /* For consumers: what a frame says beyond this version belongs to what its rulings warn of. */
   for (guint i = 0;
        !safeguard_issue_log_is_strict (log) && i < safeguard_layers_get_n_packs (layers); i++)
@@ -460,7 +467,7 @@ safeguard_policy_check (SafeguardLayers *layers, SafeguardIssueLog *log)
   guint errors = safeguard_issue_log_get_n_errors (log);
 
   self->layers = layers;
-  safeguard_layers_lapse (layers);
+  complete_layers (layers, log);
   if (!compile_ground (self, log))
     return FALSE;
 
@@ -487,7 +494,7 @@ safeguard_policy_check_limits (SafeguardLayers *layers, SafeguardIssueLog *log)
   g_autoptr (SafeguardPolicy) self = g_object_new (SAFEGUARD_TYPE_POLICY, NULL);
 
   self->layers = layers;
-  safeguard_layers_lapse (layers);
+  complete_layers (layers, log);
   if (compile_ground (self, log))
     safeguard_timescales_check_looser (self->timescales, layers, log);
 }

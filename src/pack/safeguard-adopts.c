@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads the `adopts` key of an overlay. */
+#include "safeguard-adopts-private.h"
+
+#include "safeguard-keys-private.h"
+
+const SafeguardNode *
+safeguard_adopts_get (const SafeguardPack *pack, const char *key)
+{
+  return safeguard_pack_is_overlay (pack)
+             ? safeguard_node_get (safeguard_pack_find (pack, "adopts"), key)
+             : NULL;
+}
+
+void
+safeguard_adopts_check (const SafeguardNode *root, SafeguardIssueLog *log)
+{
+  const SafeguardNode *adopts = safeguard_node_get (root, "adopts");
+  const SafeguardNode *model = safeguard_node_get (adopts, "model");
+  const SafeguardNode *edition = safeguard_node_get (adopts, "edition");
+  const SafeguardNode *except = safeguard_node_get (adopts, "except");
+  gint64 year;
+
+  if (adopts == NULL || !safeguard_node_refuse_keys (adopts, safeguard_pack_adopts_keys, log))
+    return;
+
+  if (safeguard_node_get (root, "overlays") == NULL || safeguard_node_get (root, "beside") != NULL)
+    safeguard_node_complain (adopts, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                             "only a partnership's overlay can adopt rules. Name the area with "
+                             "'overlays', and leave out 'area' and 'beside'");
+  if (model == NULL && edition == NULL)
+    safeguard_node_complain (adopts, log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
+                             "nothing is adopted. Give 'model', 'edition' or both");
+  else if (model == NULL && except != NULL)
+    safeguard_node_complain (except, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                             "'except' lists parts of the model. Add 'model', or remove 'except'");
+  safeguard_node_as_integer (model, 0, G_MAXINT, log, &year);
+  safeguard_node_as_id (edition, log);
+  safeguard_node_require_text (adopts, "by", log);
+  g_free (safeguard_node_as_texts (except, log));
+}
+
+SafeguardPack *
+safeguard_adopts_find (const SafeguardEditions *editions,
+                       const char *area,
+                       SafeguardDayNumber day,
+                       const char *key)
+{
+  const GPtrArray *overlays = safeguard_editions_get_overlays (editions, area);
+
+  for (guint i = overlays->len; i-- > 0;)
+    {
+      SafeguardPack *overlay = g_ptr_array_index (overlays, i);
+
+      if (safeguard_pack_get_from (overlay) <= day && day <= safeguard_last_day_of (overlay)
+          && safeguard_adopts_get (overlay, key) != NULL)
+        return overlay;
+    }
+
+  return NULL;
+}
+
+SafeguardPack *
+safeguard_adopts_find_edition (const SafeguardEditions *editions,
+                               const SafeguardPack *overlay,
+                               GError **error)
+{
+  const SafeguardNode *named = safeguard_adopts_get (overlay, "edition");
+  const GPtrArray *own = safeguard_editions_get_of (editions, safeguard_pack_get_area (overlay));
+  SafeguardPlace place = {safeguard_document_get_name (named->document), named->line, named->column,
+                          "adopts.edition"};
+  const char *latest = NULL;
+
+  for (guint i = 0; i < own->len; i++)
+    {
+      SafeguardPack *edition = g_ptr_array_index (own, i);
+
+      if (safeguard_pack_get_from (edition) > safeguard_pack_get_from (overlay))
+        continue;
+      latest = safeguard_pack_get_id (edition);
+      if (g_str_equal (latest, named->text))
+        return edition;
+    }
+  safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EDITION, &place, latest,
+                       "libsafeguard does not include an earlier edition '%.60s' for %s",
+                       named->text, safeguard_pack_get_area (overlay));
+
+  return NULL;
+}

@@ -1,0 +1,227 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The short form of a group: changes to an existing group, or a new subgroup. */
+#include "safeguard-short-private.h"
+
+#include <string.h>
+
+#define BODIES "governance/bodies"
+
+static gboolean
+is_scalar (const SafeguardNode *node)
+{
+  return node != NULL && node->kind == SAFEGUARD_NODE_SCALAR;
+}
+
+static const char *const adverbs[] = {"weekly", "monthly", "quarterly", "termly", "yearly", NULL};
+static const char *const periods[] = {"week", "month", "quarter", "term", "year", NULL};
+
+/* Anything else under `meets` is the id of a timescale. */
+static gboolean
+is_frequency (const SafeguardNode *meets)
+{
+  return is_scalar (meets)
+         && (strchr (meets->text, ' ') != NULL || g_strv_contains (adverbs, meets->text));
+}
+
+static gboolean
+is_short (const SafeguardNode *group)
+{
+  return group->kind == SAFEGUARD_NODE_MAP && safeguard_short_get_id (group) != NULL
+         && safeguard_node_get (group, "off") == NULL
+         && (safeguard_node_get (group, "cite") == NULL
+             || is_scalar (safeguard_node_get (group, "quorum"))
+             || is_frequency (safeguard_node_get (group, "meets")));
+}
+
+static gboolean
+read_frequency (SafeguardShort *self, const char *text, SafeguardNode *repeats)
+{
+  g_auto (GStrv) words = g_strsplit (text, " ", 5);
+  guint n = g_strv_length (words);
+  const char *times = NULL, *per = n >= 3 ? words[n - 1] : NULL;
+
+  if (g_str_has_prefix (text, "every ") && n == 3)
+    return safeguard_amendment_add_text (self->own, repeats, "every", text + strlen ("every "))
+           != NULL;
+  for (guint i = 0; adverbs[i] != NULL; i++)
+    if (g_str_equal (text, adverbs[i])
+        || (n == 2 && g_str_equal (words[0], "every") && g_str_equal (words[1], periods[i])))
+      {
+        times = "1";
+        per = periods[i];
+      }
+  if (n >= 3 && !g_str_equal (words[n - 2], "a") && !g_str_equal (words[n - 2], "per"))
+    return FALSE;
+  if (n == 3)
+    times = g_str_equal (words[0], "once") ? "1" : g_str_equal (words[0], "twice") ? "2" : NULL;
+  else if (n == 4 && g_str_equal (words[1], "times"))
+    times = words[0];
+  if (times == NULL || !g_strv_contains (periods, per))
+    return FALSE;
+  safeguard_amendment_add_text (self->own, repeats, "times", times)->quoted = FALSE;
+  safeguard_amendment_add_text (self->own, repeats, "per", per);
+
+  return TRUE;
+}
+
+/* The timescale takes the place of the group's existing one, and is met by the same event. */
+static void
+expand_meets (SafeguardShort *self, SafeguardNode *group, const SafeguardNode *base)
+{
+  const SafeguardNode *meets = safeguard_node_get (group, "meets");
+  const SafeguardNode *before = safeguard_node_get (base, "meets");
+  const char *group_id = safeguard_short_get_id (group);
+
+  if (before != NULL && before->n_children == 1)
+    before = before->first;
+
+  g_autofree char *id
+      = is_scalar (before) ? g_strdup (before->text) : g_strconcat (group_id, "-meeting", NULL);
+  g_autofree char *path = g_strconcat ("timescales/", id, "/met-by", NULL);
+  const SafeguardNode *met_by = safeguard_short_find (self, path);
+  g_autofree char *met = g_strconcat (group_id, "-met", NULL);
+  g_autofree char *name = g_strconcat ("Meeting of ", safeguard_node_say (group, "name"), NULL);
+  SafeguardNode *timescale = safeguard_short_add_rule (self->own, "timescales", id, meets);
+
+  if (!read_frequency (
+          self, meets->text,
+          safeguard_amendment_add (self->own, timescale, "repeats", SAFEGUARD_NODE_MAP, meets)))
+    {
+      safeguard_node_complain (meets, self->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                               "'%.60s' does not say how often the group meets. Write '6 times a "
+                               "year', 'twice a term', 'monthly' or 'every 6 weeks'",
+                               meets->text);
+      safeguard_amendment_drop (self->own, timescale);
+      safeguard_amendment_drop_key (self->own, group, "meets");
+      return;
+    }
+  safeguard_amendment_add_text (self->own, timescale, "name", name);
+  safeguard_amendment_add_text (self->own, timescale, "starts", "arrangements-in-force");
+  safeguard_amendment_add_text (self->own, timescale, "holder", group_id);
+  if (met_by != NULL)
+    safeguard_amendment_set (self->own, timescale, "met-by", met_by);
+  else
+    safeguard_amendment_add_text (self->own, timescale, "met-by", met);
+  safeguard_amendment_add_text (
+      self->own, safeguard_amendment_add (self->own, group, "meets", SAFEGUARD_NODE_LIST, meets),
+      NULL, id);
+}
+
+static void
+expand_quorum (SafeguardShort *self,
+               const SafeguardNode *phrase,
+               const SafeguardNode *otherwise,
+               const SafeguardNode *size)
+{
+  SafeguardNode *quorum = safeguard_amendment_add (self->own, (SafeguardNode *)phrase->parent,
+                                                   phrase->key, SAFEGUARD_NODE_MAP, phrase);
+
+  if (!safeguard_short_read_quorum (self, quorum, phrase, otherwise, size))
+    safeguard_amendment_drop (self->own, quorum);
+}
+
+/* Inside {...}, YAML ends a phrase at a comma and reads the rest as a key. Using only the first
+ * part would make the quorum too easy to meet. */
+static void
+check_commas (SafeguardShort *self, SafeguardNode *group)
+{
+  SAFEGUARD_NODE_FOREACH (value, group)
+    if (is_scalar (value) && *value->text == '\0' && !value->quoted)
+      {
+        safeguard_node_complain_key_at (value, self->log, SAFEGUARD_ERROR_WRONG_VALUE,
+                                        SAFEGUARD_ISSUE_SEVERITY_ERROR, NULL,
+                                        "'%.60s' has no value. If it is part of a phrase with a "
+                                        "comma, put the phrase in quotation marks",
+                                        value->key);
+        safeguard_amendment_drop (self->own, (SafeguardNode *)value);
+      }
+}
+
+/* Without adoption, the model gives a group its name and kind but none of its rules. */
+static void
+describe_new (SafeguardShort *self, SafeguardNode *group, const char *path)
+{
+  const SafeguardNode *model = safeguard_short_find_model (self, path);
+  const char *id = safeguard_short_get_id (group);
+  g_autofree char *name = g_strdelimit (g_strconcat ("the ", id, " group", NULL), "-", ' ');
+
+  if (safeguard_node_get (group, "name") == NULL)
+    safeguard_amendment_add_text (self->own, group, "name",
+                                  model != NULL ? safeguard_node_say (model, "name") : name);
+  if (safeguard_node_get (group, "kind") == NULL)
+    safeguard_amendment_add_text (self->own, group, "kind",
+                                  model != NULL ? safeguard_node_say (model, "kind") : "group");
+  if (safeguard_node_get (group, "reports-to") == NULL
+      && (model == NULL || g_strcmp0 (safeguard_node_say (model, "reports-to"), "executive") == 0)
+      && safeguard_short_find (self, BODIES "/executive") != NULL)
+    safeguard_amendment_add_text (self->own, group, "reports-to", "executive");
+}
+
+/* The changes are made in the adopted model, so that the group keeps the model's members. */
+static void
+move_to_adopted (SafeguardShort *self, SafeguardNode *group, SafeguardNode *adopted)
+{
+  g_autofree char *path = g_strconcat ("actors/", adopted->key, NULL);
+  SafeguardNode *actor = safeguard_short_find_adopted (self, path);
+
+  SAFEGUARD_NODE_FOREACH (value, group)
+    if (!g_str_equal (value->key, "id"))
+      safeguard_amendment_set (self->adopted, adopted, value->key, value);
+  if (actor != NULL)
+    safeguard_amendment_set (self->adopted, actor, "name", safeguard_node_get (group, "name"));
+  safeguard_amendment_drop (self->own, group);
+}
+
+static void
+expand_group (SafeguardShort *self, SafeguardNode *group)
+{
+  const char *id = safeguard_short_get_id (group);
+  g_autofree char *path = g_strconcat (BODIES "/", id, NULL);
+  g_autofree char *separate = g_strconcat ("governance/quorum/", id, NULL);
+  const SafeguardNode *below = safeguard_short_find_below (self, path);
+  SafeguardNode *adopted = below == NULL ? safeguard_short_find_adopted (self, path) : NULL;
+  const SafeguardNode *base = below != NULL ? below : adopted;
+  const SafeguardNode *otherwise = safeguard_node_get (group, "otherwise");
+
+  check_commas (self, group);
+  safeguard_amendment_drop_key (self->own, group, "otherwise");
+  if (safeguard_node_get (group, "quorum") != NULL)
+    safeguard_short_replace_below (self, separate);
+  safeguard_short_inherit (self, group, base, NULL);
+  if (base == NULL)
+    describe_new (self, group, path);
+  if (safeguard_node_say (group, "name") == NULL)
+    return;
+  safeguard_short_add_actor (self, id, safeguard_node_say (group, "name"), group);
+  if (is_scalar (safeguard_node_get (group, "quorum")))
+    expand_quorum (self, safeguard_node_get (group, "quorum"), otherwise,
+                   safeguard_node_get (group, "size"));
+  else if (otherwise != NULL)
+    safeguard_node_complain (otherwise, self->log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
+                             "'otherwise' goes with a quorum phrase. Add one, such as 'quorum: all "
+                             "three partners'");
+  if (is_frequency (safeguard_node_get (group, "meets")))
+    expand_meets (self, group, base);
+  if (adopted != NULL)
+    move_to_adopted (self, group, adopted);
+}
+
+void
+safeguard_short_expand_groups (SafeguardShort *self)
+{
+  const SafeguardNode *groups = safeguard_short_find_own (self, BODIES);
+  const SafeguardNode *quorums = safeguard_short_find_own (self, "governance/quorum");
+
+  if (groups != NULL)
+    SAFEGUARD_NODE_FOREACH (group, groups)
+      if (is_short (group) && safeguard_short_count (self, group))
+        expand_group (self, (SafeguardNode *)group);
+  if (quorums != NULL && quorums->kind == SAFEGUARD_NODE_MAP)
+    SAFEGUARD_NODE_FOREACH (phrase, quorums)
+      if (is_scalar (phrase) && safeguard_short_count (self, phrase))
+        {
+          g_autofree char *size = g_strconcat (BODIES "/", phrase->key, "/size", NULL);
+
+          expand_quorum (self, phrase, NULL, safeguard_short_find (self, size));
+        }
+}

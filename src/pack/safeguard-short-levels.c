@@ -1,0 +1,233 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The short form `levels: {Extra help: early-help}`. Each level gets the model's rows for its
+ * national duties. */
+#include "safeguard-short-private.h"
+
+#include <string.h>
+
+#define MAX_LEVELS 9
+
+/* From the lowest need to the highest. */
+static const char *const duties[] = {"universal", "early-help", "section-17", "section-47", NULL};
+#define N_DUTIES (G_N_ELEMENTS (duties) - 1)
+
+typedef struct
+{
+  SafeguardShort *overlay;
+  SafeguardNode *list;               /* the levels in their long form */
+  const SafeguardNode *at[N_DUTIES]; /* the lowest level that has each duty, as it was written */
+  guint number[N_DUTIES];            /* of that level */
+  int highest;                       /* the highest duty so far */
+} Levels;
+
+static gboolean
+is_short (const SafeguardNode *level)
+{
+  return level->kind != SAFEGUARD_NODE_MAP
+         || (safeguard_node_get (level, "duty") != NULL
+             && safeguard_node_get (level, "number") == NULL);
+}
+
+static const char *
+get_level_of_row (const SafeguardNode *row)
+{
+  return safeguard_node_say (safeguard_node_get (row, "then"), "level");
+}
+
+/* The model's level for a duty. A level that does not name its duty has a row that does. */
+static const SafeguardNode *
+find_model_level (SafeguardShort *self, const char *duty)
+{
+  const char *number = NULL;
+
+  SAFEGUARD_NODE_FOREACH (row, safeguard_short_find_model (self, "thresholds/table/rows"))
+    if (g_strcmp0 (safeguard_node_say (safeguard_node_get (row, "then"), "statute"), duty) == 0)
+      number = get_level_of_row (row);
+  SAFEGUARD_NODE_FOREACH (level, safeguard_short_find_model (self, "thresholds/levels"))
+    if (g_strcmp0 (safeguard_node_say (level, "duty"), duty) == 0
+        || g_strcmp0 (safeguard_node_say (level, "number"), number) == 0)
+      return level;
+
+  g_return_val_if_reached (NULL);
+}
+
+/* The duties that @named lists, as bits; 0 after an error. */
+static guint
+read_duties (Levels *self, const SafeguardNode *named, guint number)
+{
+  gboolean is_list = named->kind == SAFEGUARD_NODE_LIST && named->first != NULL;
+  int below = self->highest;
+  guint bits = 0;
+
+  for (const SafeguardNode *node = is_list ? named->first : named; node != NULL;
+       node = is_list ? node->next : NULL)
+    {
+      int duty = safeguard_node_as_choice (node, duties, self->overlay->log);
+
+      if (duty >= 0 && duty < below)
+        safeguard_node_complain (node, self->overlay->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                                 "%s comes after %s. List the levels from the lowest need to the "
+                                 "highest",
+                                 duties[duty], duties[below]);
+      if (duty < 0 || duty < below)
+        return 0;
+      bits |= 1u << duty;
+      self->highest = MAX (self->highest, duty);
+      if (self->at[duty] == NULL)
+        {
+          self->at[duty] = node;
+          self->number[duty] = number;
+        }
+    }
+
+  return bits;
+}
+
+/* A level with several duties has the criteria of them all, and no single assessment. */
+static void
+describe (SafeguardShort *self, SafeguardNode *level, guint bits)
+{
+  g_autoptr (GString) says = g_string_new (NULL);
+
+  for (guint i = 0; i < N_DUTIES; i++)
+    {
+      const SafeguardNode *base = bits & (1u << i) ? find_model_level (self, duties[i]) : NULL;
+      const char *text = safeguard_node_say (base, "says");
+
+      if (bits == 1u << i)
+        safeguard_short_inherit (self, level, base, NULL);
+      else if (text != NULL)
+        g_string_append_printf (says, "%s%s", says->len > 0 ? "; or " : "", text);
+    }
+  if (says->len > 0 && safeguard_node_get (level, "says") == NULL)
+    safeguard_amendment_add_text (self->own, level, "says", says->str);
+}
+
+static void
+add_number (SafeguardShort *self, SafeguardNode *map, const char *key, guint number)
+{
+  g_autofree char *text = g_strdup_printf ("%u", number);
+
+  safeguard_amendment_add_text (self->own, map, key, text)->quoted = FALSE;
+}
+
+static gboolean
+add_level (Levels *self, const SafeguardNode *written, guint number)
+{
+  static const char *const without[] = {"duty", NULL};
+  SafeguardAmendment *own = self->overlay->own;
+  const SafeguardNode *named
+      = written->kind == SAFEGUARD_NODE_MAP ? safeguard_node_get (written, "duty") : written;
+  guint bits = named != NULL ? read_duties (self, named, number) : 0;
+  g_autofree char *id = safeguard_short_make_id (written->key);
+  SafeguardNode *level
+      = safeguard_amendment_add (own, self->list, NULL, SAFEGUARD_NODE_MAP, written);
+
+  if (named != NULL && bits == 0)
+    return FALSE;
+  safeguard_amendment_add_text (own, level, "id", id);
+  safeguard_short_inherit (self->overlay, level, written, is_short (written) ? without : NULL);
+  if (safeguard_node_get (written, "cite") != NULL)
+    safeguard_amendment_set (own, level, "cite", safeguard_node_get (written, "cite"));
+  if (safeguard_node_get (level, "name") == NULL)
+    safeguard_amendment_add_text (own, level, "name", written->key);
+  if (safeguard_node_get (level, "number") == NULL)
+    add_number (self->overlay, level, "number", number);
+  describe (self->overlay, level, bits);
+  safeguard_short_claim (self->overlay, level, written);
+
+  return TRUE;
+}
+
+static void
+add_rows (Levels *self, guint duty)
+{
+  SafeguardShort *overlay = self->overlay;
+  const char *level = safeguard_node_say (find_model_level (overlay, duties[duty]), "number");
+
+  SAFEGUARD_NODE_FOREACH (base, safeguard_short_find_model (overlay, "thresholds/table/rows"))
+    {
+      const char *id = safeguard_short_get_id (base);
+      g_autofree char *path = g_strconcat ("thresholds/table/rows/", id, NULL);
+      SafeguardNode *row;
+
+      if (g_strcmp0 (get_level_of_row (base), level) != 0
+          || safeguard_short_find_own (overlay, path) != NULL)
+        continue;
+      row = safeguard_short_add_rule (overlay->own, "thresholds/table/rows", id, self->at[duty]);
+      safeguard_short_inherit (overlay, row, base, NULL);
+      add_number (overlay, (SafeguardNode *)safeguard_node_get (row, "then"), "level",
+                  self->number[duty]);
+      safeguard_short_claim (overlay, row, self->at[duty]);
+    }
+}
+
+static gboolean
+add_levels (Levels *self, const SafeguardNode *written)
+{
+  guint number = 0;
+
+  if (written->n_children > MAX_LEVELS)
+    {
+      safeguard_node_complain (written, self->overlay->log, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
+                               "there are %u levels. Give at most %d", written->n_children,
+                               MAX_LEVELS);
+      return FALSE;
+    }
+  SAFEGUARD_NODE_FOREACH (level, written)
+    {
+      gint64 given = number + 1;
+
+      safeguard_node_as_integer (safeguard_node_get (level, "number"), 1, MAX_LEVELS,
+                                 self->overlay->log, &given);
+      number = (guint)given;
+      if (!add_level (self, level, number))
+        return FALSE;
+    }
+  /* Some areas start counting at early help. Any other duty without a level would put a child too
+   * low. */
+  for (guint i = 1; i < N_DUTIES; i++)
+    if (self->at[i] == NULL)
+      {
+        safeguard_node_complain (written, self->overlay->log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
+                                 "no level has the duty %s. Add a level, or give one a list such "
+                                 "as [section-17, section-47]",
+                                 duties[i]);
+        return FALSE;
+      }
+
+  return TRUE;
+}
+
+void
+safeguard_short_expand_levels (SafeguardShort *self)
+{
+  static const char *const without[] = {"levels", "table", NULL};
+  SafeguardNode *written = safeguard_short_find_own (self, "thresholds/levels");
+  Levels levels = {self};
+  gboolean has_short = FALSE;
+
+  if (written != NULL && written->kind == SAFEGUARD_NODE_MAP)
+    SAFEGUARD_NODE_FOREACH (level, written)
+      has_short = has_short || is_short (level);
+  if (!has_short || written->parent->kind != SAFEGUARD_NODE_MAP)
+    return;
+
+  SafeguardNode *thresholds = (SafeguardNode *)written->parent;
+
+  levels.list
+      = safeguard_amendment_add (self->own, thresholds, "levels", SAFEGUARD_NODE_LIST, written);
+  if (!add_levels (&levels, written))
+    {
+      safeguard_amendment_drop (self->own, thresholds);
+      return;
+    }
+  for (guint i = N_DUTIES; i-- > 0;)
+    if (levels.at[i] != NULL)
+      add_rows (&levels, i);
+  safeguard_short_inherit (self, thresholds, safeguard_short_find_model (self, "thresholds"),
+                           without);
+  safeguard_short_claim (self, thresholds, written);
+  safeguard_short_replace_below (self, "thresholds/levels");
+  safeguard_short_replace_below (self, "thresholds/table");
+}

@@ -1,0 +1,281 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads a quorum phrase, such as "half of the members and all three partners". */
+#include "safeguard-short-private.h"
+
+#include <string.h>
+
+#define MAX_LENGTH 500
+#define CHOICES                                                                                    \
+  "'all three partners', 'two partners', 'the police', 'health or nhs-trust', '2 of school, "      \
+  "probation, health', '5 members', '3 agencies', or 'half', 'more than half', 'a third' or 'two " \
+  "thirds' followed by 'of the members'"
+
+typedef struct
+{
+  SafeguardShort *overlay;
+  const SafeguardNode *phrase;
+  const SafeguardNode *size;
+  SafeguardNode *all; /* the list of conditions */
+} Quorum;
+
+static SafeguardNode *
+add (Quorum *self, SafeguardNode *parent, const char *key, SafeguardNodeKind kind)
+{
+  return safeguard_amendment_add (self->overlay->own, parent, key, kind, self->phrase);
+}
+
+/* Adds the condition {@key: {}}, and returns the inner map. */
+static SafeguardNode *
+add_condition (Quorum *self, const char *key)
+{
+  return add (self, add (self, self->all, NULL, SAFEGUARD_NODE_MAP), key, SAFEGUARD_NODE_MAP);
+}
+
+static void
+add_count (Quorum *self, SafeguardNode *map, const char *key, guint count)
+{
+  g_autofree char *text = g_strdup_printf ("%u", count);
+
+  safeguard_amendment_add_text (self->overlay->own, map, key, text)->quoted = FALSE;
+}
+
+/* @count of the agencies in @ids are present. */
+static void
+add_present (Quorum *self, guint count, const GPtrArray *ids)
+{
+  SafeguardNode *present = add_condition (self, "present"), *list;
+
+  if (count == ids->len || count == 1)
+    list = add (self, present, count == ids->len ? "all" : "any", SAFEGUARD_NODE_LIST);
+  else
+    {
+      SafeguardNode *at_least = add (self, present, "at-least", SAFEGUARD_NODE_MAP);
+
+      add_count (self, at_least, "count", count);
+      list = add (self, at_least, "of", SAFEGUARD_NODE_LIST);
+    }
+  for (guint i = 0; i < ids->len; i++)
+    safeguard_amendment_add_text (self->overlay->own, list, NULL, ids->pdata[i]);
+}
+
+static gboolean
+reject (Quorum *self, const char *part)
+{
+  safeguard_node_complain (self->phrase, self->overlay->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                           "'%.60s' is not a quorum phrase or a known agency. Use " CHOICES
+                           ". Join them with 'and'",
+                           part);
+  return FALSE;
+}
+
+static const char *
+skip (const char *text, const char *prefix)
+{
+  return g_str_has_prefix (text, prefix) ? text + strlen (prefix) : text;
+}
+
+/* The number that @text starts with, or 0. @rest is what follows it. */
+static guint
+read_count (const char *text, const char **rest)
+{
+  static const char *const words[] = {"one",   "two",   "three", "four", "five",   "six",
+                                      "seven", "eight", "nine",  "ten",  "eleven", "twelve"};
+  const char *space = strchr (text, ' ');
+  g_autofree char *word = space != NULL ? g_strndup (text, (gsize)(space - text)) : NULL;
+  guint64 count = 0;
+
+  if (word == NULL)
+    return 0;
+  *rest = space + 1;
+  for (guint i = 0; i < G_N_ELEMENTS (words); i++)
+    if (g_str_equal (word, words[i]))
+      return i + 1;
+
+  return g_ascii_string_to_unsigned (word, 10, 1, 999, &count, NULL) ? (guint)count : 0;
+}
+
+/* Adds the actors that @text lists, divided by commas or "or". */
+static gboolean
+read_agencies (Quorum *self, const char *text, GPtrArray *ids)
+{
+  g_auto (GStrv) names = g_regex_split_simple (", or |, | or ", text, 0, 0);
+
+  for (char **name = names; *name != NULL; name++)
+    {
+      const char *id = safeguard_short_find_actor (self->overlay, skip (skip (*name, "a "), "an "));
+
+      if (id == NULL)
+        return reject (self, *name);
+      if (!g_ptr_array_find_with_equal_func (ids, id, g_str_equal, NULL))
+        g_ptr_array_add (ids, (char *)id);
+    }
+
+  return ids->len > 0 || reject (self, text);
+}
+
+static gboolean
+read_partners (Quorum *self, const char *part, guint count, gboolean is_all)
+{
+  g_autoptr (GPtrArray) ids = g_ptr_array_new ();
+
+  if (!read_agencies (self, "local-authority, health, police", ids))
+    return FALSE;
+  if (count > ids->len || (count == 0 && !is_all) || (is_all && count != 0 && count != ids->len))
+    return reject (self, part);
+  add_present (self, is_all ? ids->len : count, ids);
+
+  return TRUE;
+}
+
+static gboolean
+read_some_of (Quorum *self, guint count, const char *list)
+{
+  g_autoptr (GPtrArray) ids = g_ptr_array_new ();
+
+  if (!read_agencies (self, list, ids))
+    return FALSE;
+  if (count >= ids->len)
+    {
+      safeguard_node_complain (self->phrase, self->overlay->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                               "'%u of' needs a list of more than %u agencies, divided by commas "
+                               "and not by 'and'. Inside {...}, put the phrase in quotation marks",
+                               count, count);
+      return FALSE;
+    }
+  add_present (self, count, ids);
+
+  return TRUE;
+}
+
+/* "half of the members" as "half"; or NULL. */
+static const char *
+find_fraction (const char *text)
+{
+  static const char *const fractions[][2] = {
+      {"half", "half"},         {"more-than-half", "more-than-half"}, {"a-third", "a-third"},
+      {"one-third", "a-third"}, {"a-majority", "more-than-half"},     {"two-thirds", "two-thirds"},
+  };
+  static const char *const endings[] = {"", "-of-the-members", "-the-members", "-of-members", NULL};
+  g_autofree char *id = safeguard_short_make_id (text);
+
+  for (guint i = 0; i < G_N_ELEMENTS (fractions); i++)
+    if (g_str_has_prefix (id, fractions[i][0])
+        && g_strv_contains (endings, id + strlen (fractions[i][0])))
+      return fractions[i][1];
+
+  return NULL;
+}
+
+static gboolean
+read_fraction (Quorum *self, const char *part, const char *fraction)
+{
+  if (self->size == NULL)
+    safeguard_node_complain (self->phrase, self->overlay->log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
+                             "'%.60s' needs the number of members. Give the group a 'size', such "
+                             "as 'size: 9'",
+                             part);
+  else
+    safeguard_amendment_add_text (self->overlay->own, add_condition (self, "members"), "at-least",
+                                  fraction);
+
+  return self->size != NULL;
+}
+
+static gboolean
+read_part (Quorum *self, const char *part)
+{
+  static const char *const partners[]
+      = {"partner", "partners", "safeguarding partners", "statutory partners", NULL};
+  const char *text = skip (part, "at least "), *rest = NULL;
+  const char *counted = skip (text, "all ");
+  guint count = read_count (counted, &rest);
+  g_autoptr (GPtrArray) ids = g_ptr_array_new ();
+
+  if (find_fraction (text) != NULL)
+    return read_fraction (self, part, find_fraction (text));
+  if (g_strv_contains (partners, count > 0 ? skip (skip (rest, "of the "), "three ") : counted))
+    return read_partners (self, part, count, counted != text);
+  if (count > 0 && g_str_has_prefix (rest, "of "))
+    return read_some_of (self, count, skip (rest, "of "));
+
+  if (count > 0 && (g_str_equal (rest, "members") || g_str_equal (rest, "member")))
+    add_count (self, add_condition (self, "members"), "at-least", count);
+  else if (count > 0 && (g_str_equal (rest, "agencies") || g_str_equal (rest, "agency")))
+    add_count (self, add_condition (self, "agencies"), "at-least", count);
+  else if (read_agencies (self, text, ids))
+    add_present (self, strstr (text, " or ") != NULL ? 1 : ids->len, ids);
+  else
+    return FALSE;
+
+  return TRUE;
+}
+
+static SafeguardNode *
+add_row (Quorum *self, SafeguardNode *rows, const char *id, const char *then)
+{
+  SafeguardNode *row = add (self, rows, NULL, SAFEGUARD_NODE_MAP);
+
+  safeguard_amendment_add_text (self->overlay->own, row, "id", id);
+  safeguard_amendment_add_text (self->overlay->own, row, "then", then);
+  safeguard_short_cite (self->overlay, row, self->phrase);
+
+  return row;
+}
+
+/* In lower case, with one space between words and after each comma. */
+static char *
+tidy (const char *phrase)
+{
+  g_autofree char *lower = g_ascii_strdown (phrase, -1);
+  GString *text = g_string_new (NULL);
+
+  for (const char *at = g_strstrip (lower); *at != '\0'; at++)
+    if (*at == ',')
+      g_string_append (text, ", ");
+    else if (!g_ascii_isspace (*at))
+      g_string_append_c (text, *at);
+    else if (!g_str_has_suffix (text->str, " "))
+      g_string_append_c (text, ' ');
+
+  return g_string_free (text, FALSE);
+}
+
+gboolean
+safeguard_short_read_quorum (SafeguardShort *self,
+                             SafeguardNode *quorum,
+                             const SafeguardNode *phrase,
+                             const SafeguardNode *otherwise,
+                             const SafeguardNode *size)
+{
+  static const char *const results[] = {"not-quorate", "chair-decides", NULL};
+  int result = otherwise != NULL ? safeguard_node_as_choice (otherwise, results, self->log) : 0;
+  Quorum reading = {self, phrase, size, NULL};
+
+  if (result < 0)
+    return FALSE;
+  if (strlen (phrase->text) > MAX_LENGTH)
+    {
+      safeguard_node_complain (phrase, self->log, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
+                               "a quorum phrase can have at most %d characters. Use 'rows' instead",
+                               MAX_LENGTH);
+      return FALSE;
+    }
+
+  g_autofree char *text = tidy (phrase->text);
+  g_auto (GStrv) parts = g_regex_split_simple (",? and ", text, 0, 0);
+  SafeguardNode *rows = add (&reading, quorum, "rows", SAFEGUARD_NODE_LIST);
+  SafeguardNode *met = add_row (&reading, rows, "quorum-met", "quorate");
+
+  if (parts[0] == NULL)
+    return reject (&reading, text);
+  reading.all
+      = add (&reading, add (&reading, met, "when", SAFEGUARD_NODE_MAP), "all", SAFEGUARD_NODE_LIST);
+  for (char **part = parts; *part != NULL; part++)
+    if (!read_part (&reading, *part))
+      return FALSE;
+  safeguard_amendment_add_text (
+      self->own, add_row (&reading, rows, "quorum-not-met", results[result]), "when", "otherwise");
+  safeguard_short_cite (self, quorum, phrase);
+
+  return TRUE;
+}
