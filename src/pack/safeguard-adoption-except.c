@@ -66,7 +66,11 @@ add_governance (Units *units, const SafeguardNode *governance)
 
   add_unit (units, "attendance", safeguard_node_get (governance, "attendance"));
   add_unit (units, "risks", safeguard_node_get (governance, "risks"));
+  add_unit (units, "quorums", safeguard_node_get (governance, "other-groups"));
   add_unit (units, "votes", safeguard_node_get (governance, "votes"));
+  add_unit (units, "votes", safeguard_node_get (governance, "other-votes"));
+  add_unit (units, safeguard_node_say (governance, "other-votes"),
+            safeguard_node_get (governance, "other-votes"));
   for (node = first_at (governance, "votes"); node != NULL; node = node->next)
     add_unit (units, node->key, node);
   for (node = first_at (governance, "bodies"); node != NULL; node = node->next)

@@ -94,13 +94,13 @@ add_timescale (Process *self,
   g_autofree char *name = g_strdup_printf ("Stage %u, %s", self->stages->n_children, written->key);
   g_autofree char *entered = g_strconcat ("entered-", stage_id, NULL);
   g_autofree char *left = g_strconcat ("left-", stage_id, NULL);
-  SafeguardNode *timescale = safeguard_short_add_rule (self->pack, "timescales", id, written);
+  SafeguardNode *timescale = safeguard_short_add_rule (self->overlay->own, "timescales", id, written);
   SafeguardNode *met_by = add_list (self, timescale, "met-by");
 
   if (g_str_has_suffix (limit, ","))
     limit[strlen (limit) - 1] = '\0';
   add_text (self, timescale, "name", name);
-  add_text (self, timescale, "limit", limit);
+  add_text (self, timescale, "limit", g_str_equal (limit, "no limit") ? "none" : limit);
   add_text (self, timescale, "starts", from_start || holder == NULL ? "raised" : entered);
   add_text (self, met_by, NULL, "resolved");
   add_text (self, met_by, NULL, "withdrawn");
@@ -133,8 +133,7 @@ add_stage (Process *self, const SafeguardNode *item)
                 next != NULL ? "discuss the concern, and record what you agree"
                              : "decide, and record the decision");
       add_text (self, stage, "holder", holder != NULL ? holder : "parties");
-      if (!g_str_equal (written->text, "no limit"))
-        add_timescale (self, stage, written, holder, next == NULL);
+      add_timescale (self, stage, written, holder, next == NULL);
     }
   if (written == NULL && cite != NULL)
     safeguard_amendment_set (self->pack, stage, "cite", cite);

@@ -1,0 +1,184 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""An overlay adopts the model or an expired edition, and adjusts it in short forms."""
+import itertools
+import json
+import os
+import pathlib
+import unittest
+
+from command import CommandTest
+
+ROOT = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'])
+EXAMPLE = (ROOT / 'examples' / 'overlay' / 'wigan-arrangements.yaml').read_text('utf-8')
+FRAME = 'safeguard-pack: 1\nid: ours\noverlays: {area}\nin-force: {{from: 2026-04-01}}\n'
+ADOPTS = 'adopts: {model: 2026, by: the partners}\n'
+PARTNERS = ('local-authority', 'health', 'police')
+STAGES = ('escalation:\n  ladders:\n    between-practitioners:\n'
+          '      - Workers: 1 working day\n      - Managers: 3 working days\n')
+
+
+def meeting(*agencies, body='executive'):
+    return {'verb': 'meeting', 'input': {'body': body, 'at': '2026-11-10T10:00', 'present': [
+        {'person': f'p{i}', 'agency': agency} for i, agency in enumerate(agencies)]}}
+
+
+def dispute(raised, *escalated):
+    return {'verb': 'dispute', 'input': {'id': 'd', 'kind': 'between-practitioners', 'events': [
+        {'type': 'raised', 'at': raised}, *({'type': 'escalated', 'at': day} for day in escalated)]}}
+
+
+def concern(fact):
+    return {'verb': 'assess', 'input': {'present': [fact]}}
+
+
+REVIEW = {'verb': 'review', 'input': {'id': 'r', 'events': [{'type': 'notification-sent', 'at': '2026-11-02'}]}}
+
+
+def clocks(answer):
+    return {one['id']: (one['due'], one['state'], one['basis']) for one in answer['clocks'] if one['due']}
+
+
+def basis(answer):
+    return answer['summary']['basis']
+
+
+class AdoptionTest(CommandTest):
+    def issues(self, text):
+        _, out, _ = self.run_command('policy', 'check', '--json', self.file('ours.yaml', text))
+        return [one for one in json.loads(out)['issues'] if one['severity'] == 'error']
+
+    def ask(self, area, text, *requests, **options):
+        text = text if 'overlays:' in text else FRAME.format(area=area) + text
+        self.assertEqual(self.issues(text), [])
+        given = ''.join(json.dumps({'safeguard-request': 1, 'policy': area, 'at': '2026-11-20T10:00',
+                                    **options, **request}) + '\n' for request in requests)
+        return [json.loads(line) for line in
+                self.text('serve', '--packs', 'ours.yaml', given=given.encode()).splitlines()]
+
+    def test_the_example_is_an_edition_in_force(self):
+        for options in ({}, {'model': True}):
+            for answer in self.ask('wigan', EXAMPLE, meeting(*PARTNERS), dispute('2026-11-02'), **options):
+                self.assertEqual((answer['area'], answer['edition'], basis(answer)),
+                                 ('wigan', 'wigan-arrangements', 'local'))
+                self.assertNotIn('lapsed', answer)
+
+    def test_stages_and_timescales(self):
+        first, second, third, last, review = map(clocks, self.ask(
+            'wigan', EXAMPLE, dispute('2026-11-02'), dispute('2026-11-02', '2026-11-03'),
+            dispute('2026-11-02', '2026-11-03', '2026-11-04'),
+            dispute('2026-11-02', '2026-11-03', '2026-11-04', '2026-11-05'), REVIEW))
+        self.assertEqual(list(first.values()), [('2026-11-04', 'overdue', 'local')])
+        self.assertEqual(second['between-practitioners-team-managers'], ('2026-11-09', 'overdue', 'local'))
+        self.assertEqual(third['between-practitioners-service-managers'], ('2026-11-18', 'overdue', 'local'))
+        self.assertEqual({state for _, state, _ in last.values()}, {'met'})
+        self.assertEqual(review['agency-returns'], ('2026-11-12', 'overdue', 'local'))
+        self.assertEqual(review['rapid-review'][::2], ('2026-11-23', 'guidance'))
+
+    def test_a_matter_that_started_earlier_keeps_its_suggestions(self):
+        answer, = self.ask('wigan', EXAMPLE, dispute('2026-03-30'), model=True)
+        self.assertEqual({whose for _, _, whose in clocks(answer).values()}, {'model'})
+
+    def test_levels_and_stages_replace_those_of_the_area(self):
+        text = 'thresholds: {levels: {Low: universal, Middle: early-help, High: [section-17, section-47]}}\n' + STAGES
+        for area, adopts in itertools.product(('wigan', 'kent', 'leeds', 'birmingham', 'stockport'), ('', ADOPTS)):
+            with self.subTest(area=area, adopts=adopts):
+                *levels, raised = self.ask(
+                    area, adopts + text, concern('additional-need'), concern('disabled'), concern('significant-harm'),
+                    dispute('2026-11-02'), lapsed=True)
+                self.assertEqual([(one['result']['level']['number'], one['result']['level']['name'])
+                                  for one in levels], [(2, 'Middle'), (3, 'High'), (3, 'High')])
+                self.assertEqual(list(clocks(raised).values()), [('2026-11-03', 'overdue', 'local')])
+
+    def test_quorum_phrases(self):
+        agencies = (*PARTNERS, 'school')
+        groups = [set(one) for n in range(1, 5) for one in itertools.combinations(agencies, n)]
+        for phrase, needs in {
+            'All three partners': lambda came: came >= set(PARTNERS),
+            'two partners and a school': lambda came: len(came - {'school'}) >= 2 and 'school' in came,
+            'the police and health or school': lambda came: 'police' in came and bool(came & {'health', 'school'}),
+            'the council, health and the police': lambda came: came >= set(PARTNERS),
+            '2 of school, health, police': lambda came: len(came - {'local-authority'}) >= 2,
+            '3 agencies': lambda came: len(came) >= 3,
+            '2 members and the police': lambda came: len(came) >= 2 and 'police' in came,
+        }.items():
+            for adopts, body in ((ADOPTS, 'executive'), (ADOPTS, 'neglect'), ('', 'executive')):
+                with self.subTest(phrase=phrase, adopts=adopts, body=body):
+                    text = f'{adopts}governance: {{bodies: {{{body}: {{quorum: "{phrase}"}}}}}}\n'
+                    answers = self.ask('wigan', text, *(meeting(*came, body=body) for came in groups), lapsed=True)
+                    self.assertEqual([one['result']['quorum'] for one in answers],
+                                     ['quorate' if needs(came) else 'not-quorate' for came in groups])
+
+    def test_a_fraction_rounds_up(self):
+        text = ADOPTS + ('governance: {bodies: {executive: '
+                         '{size: 7, quorum: half of the members, otherwise: chair-decides}}}\n')
+        answers = self.ask('wigan', text, meeting(*PARTNERS), meeting(*PARTNERS, 'school'))
+        self.assertEqual([one['result']['quorum'] for one in answers], ['chair-decides', 'quorate'])
+
+    def test_exceptions_stay_suggestions(self):
+        for unit, expected in {
+            'executive-quorum': ['model', 'local'], 'quorums': ['model', 'local'], 'governance': ['model', 'local'],
+            'between-practitioners': ['local', 'model'], 'escalation': ['local', 'model'],
+            '[levels, fund, reviews, votes, risks, attendance, quality-assurance]': ['local', 'local'],
+        }.items():
+            with self.subTest(unit=unit):
+                text = f'adopts: {{model: 2026, by: the partners, except: {unit}}}\n'
+                answers = self.ask('wigan', text, meeting(*PARTNERS), dispute('2026-11-02'), model=True)
+                self.assertEqual([basis(one) for one in answers], expected)
+
+    def test_a_review_step_can_be_left_out_changed_or_switched_off(self):
+        for text, expected in (
+            ('adopts: {model: 2026, by: the partners, except: agency-returns}\n', ('2026-11-16', 'model')),
+            ('timescales: {agency-returns: 5 working days}\n', ('2026-11-09', 'local')),
+            (ADOPTS + 'timescales: {agency-returns: {"off": we ask at the meeting}}\n', ()),
+        ):
+            answer, = self.ask('wigan', text, REVIEW, model=True)
+            self.assertEqual(clocks(answer).get('agency-returns', ())[::2], expected)
+
+    def test_an_expired_edition_is_replaced_or_adopted_again(self):
+        for adopts, has_edition in (('model: 2026', False), ('edition: stockport-2019', True),
+                                    ('edition: stockport-2019, model: 2026', True)):
+            with self.subTest(adopts=adopts):
+                raised = dispute('2026-11-02')
+                raised['input']['kind'] = 'between-partners'
+                answer, review = self.ask('stockport', f'adopts: {{{adopts}, by: the executive}}\n', raised, REVIEW)
+                self.assertEqual((answer['edition'], basis(answer)), ('ours', 'local'))
+                self.assertEqual('stockport-2019' in answer['layers'], has_edition)
+                self.assertEqual(clocks(review)['rapid-review'][::2], ('2026-11-23', 'guidance'))
+
+    def test_a_rule_without_a_citation_cites_the_overlay(self):
+        text = 'timescales:\n  assessment: {limit: 30 working days, starts: referral-received}\n'
+        self.assertEqual(self.issues(FRAME.format(area='kent') + text), [])
+        shown = self.answer('policy', 'show', 'kent', '--packs', 'ours.yaml', '--on', '2026-11-02')
+        self.assertEqual([(one['rule'], one['edition']) for one in shown['replaced']],
+                         [('timescales/assessment', 'ours')])
+
+    def test_errors_point_at_the_line(self):
+        group = ADOPTS + 'governance:\n  bodies:\n    executive: '
+        for text, code in (
+            ('adopts: {model: 2031, by: the partners}', 'wrong-value'),
+            ('adopts: {model: 2026}', 'missing-key'),
+            ('adopts: {by: the partners}', 'missing-key'),
+            ('adopts: {model: 2026, by: the partners, except: [atendance]}', 'wrong-value'),
+            ('adopts: {edition: stockport-2019, by: the partners}', 'unknown-edition'),
+            (group + '{quorum: whoever comes}', 'wrong-value'),
+            (group + '{quorum: four partners}', 'wrong-value'),
+            (group + '{quorum: half of the members}', 'missing-key'),
+            (group + '{quorum: the council, health and the police}', 'wrong-value'),
+            (group + '{quorum: "2 of school, health and police"}', 'wrong-value'),
+            (group + '{quorum: the police, otherwise: quorate}', 'wrong-value'),
+            (group + '{meets: now and then}', 'wrong-value'),
+            ('thresholds: {levels: {Low: early-help, High: section-17}}', 'missing-key'),
+            ('thresholds: {levels: {High: section-47, Low: early-help}}', 'wrong-value'),
+            ('timescales: {agency-retruns: 5 working days}', 'unknown-timescale'),
+            (ADOPTS + 'timescales: {agency-returns: soon}', 'wrong-value'),
+            (ADOPTS + STAGES + '      - Directors: soon', 'wrong-value'),
+            (ADOPTS + STAGES + '      - Directors', 'wrong-value'),
+        ):
+            with self.subTest(text=text):
+                text = FRAME.format(area='wigan') + text + '\n'
+                first = self.issues(text)[0]
+                self.assertEqual((first['code'], first['source'], first['line']), (code, 'ours.yaml', text.count('\n')))
+
+
+if __name__ == '__main__':
+    unittest.main()
