@@ -38,7 +38,8 @@ reject (SafeguardShort *self, const SafeguardNode *limit)
   g_autoptr (GPtrArray) ids = g_ptr_array_new ();
 
   SAFEGUARD_NODE_FOREACH (timescale, safeguard_short_find_model (self, "timescales"))
-    g_ptr_array_add (ids, (char *)timescale->key);
+    if (safeguard_node_get (timescale, "limit") != NULL)
+      g_ptr_array_add (ids, (char *)timescale->key);
   g_ptr_array_add (ids, NULL);
   safeguard_node_complain_key_at (
       limit, self->log, SAFEGUARD_ERROR_UNKNOWN_TIMESCALE, SAFEGUARD_ISSUE_SEVERITY_ERROR,

@@ -58,7 +58,7 @@ class AdoptionTest(CommandTest):
     def test_the_example_is_an_edition_in_force(self):
         for options in ({}, {'model': True}):
             for answer in self.ask('wigan', EXAMPLE, meeting(*PARTNERS), dispute('2026-11-02'), **options):
-                self.assertEqual((answer['area'], answer['edition'], basis(answer)),
+                self.assertEqual((answer['policy']['area'], answer['policy']['edition'], basis(answer)),
                                  ('wigan', 'wigan-arrangements', 'local'))
                 self.assertNotIn('lapsed', answer)
 
@@ -141,8 +141,8 @@ class AdoptionTest(CommandTest):
                 raised = dispute('2026-11-02')
                 raised['input']['kind'] = 'between-partners'
                 answer, review = self.ask('stockport', f'adopts: {{{adopts}, by: the executive}}\n', raised, REVIEW)
-                self.assertEqual((answer['edition'], basis(answer)), ('ours', 'local'))
-                self.assertEqual('stockport-2019' in answer['layers'], has_edition)
+                self.assertEqual((answer['policy']['edition'], basis(answer)), ('ours', 'local'))
+                self.assertEqual('stockport-2019' in answer['policy']['layers'], has_edition)
                 self.assertEqual(clocks(review)['rapid-review'][::2], ('2026-11-23', 'guidance'))
 
     def test_a_rule_without_a_citation_cites_the_overlay(self):
@@ -177,7 +177,8 @@ class AdoptionTest(CommandTest):
             with self.subTest(text=text):
                 text = FRAME.format(area='wigan') + text + '\n'
                 first = self.issues(text)[0]
-                self.assertEqual((first['code'], first['source'], first['line']), (code, 'ours.yaml', text.count('\n')))
+                self.assertEqual((first['code'], first['source'], first['at']['line']),
+                                 (code, 'ours.yaml', text.count('\n')))
 
 
 if __name__ == '__main__':
