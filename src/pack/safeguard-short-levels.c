@@ -3,8 +3,6 @@
  * national duties. */
 #include "safeguard-short-private.h"
 
-#include <string.h>
-
 #define MAX_LEVELS 9
 
 /* From the lowest need to the highest. */
@@ -83,24 +81,14 @@ read_duties (Levels *self, const SafeguardNode *named, guint number)
   return bits;
 }
 
-/* A level with several duties has the criteria of them all, and no single assessment. */
+/* A level with several duties takes no criteria from the model, because those of one duty would be
+ * wrong for another. */
 static void
 describe (SafeguardShort *self, SafeguardNode *level, guint bits)
 {
-  g_autoptr (GString) says = g_string_new (NULL);
-
   for (guint i = 0; i < N_DUTIES; i++)
-    {
-      const SafeguardNode *base = bits & (1u << i) ? find_model_level (self, duties[i]) : NULL;
-      const char *text = safeguard_node_say (base, "says");
-
-      if (bits == 1u << i)
-        safeguard_short_inherit (self, level, base, NULL);
-      else if (text != NULL)
-        g_string_append_printf (says, "%s%s", says->len > 0 ? "; or " : "", text);
-    }
-  if (says->len > 0 && safeguard_node_get (level, "says") == NULL)
-    safeguard_amendment_add_text (self->own, level, "says", says->str);
+    if (bits == 1u << i)
+      safeguard_short_inherit (self, level, find_model_level (self, duties[i]), NULL);
 }
 
 static void
@@ -229,5 +217,6 @@ safeguard_short_expand_levels (SafeguardShort *self)
                            without);
   safeguard_short_claim (self, thresholds, written);
   safeguard_short_replace_below (self, "thresholds/levels");
+  safeguard_short_replace_below (self, "thresholds/unnumbered-levels");
   safeguard_short_replace_below (self, "thresholds/table");
 }

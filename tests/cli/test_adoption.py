@@ -105,14 +105,14 @@ class AdoptionTest(CommandTest):
                 with self.subTest(phrase=phrase, adopts=adopts, body=body):
                     text = f'{adopts}governance: {{bodies: {{{body}: {{quorum: "{phrase}"}}}}}}\n'
                     answers = self.ask('wigan', text, *(meeting(*came, body=body) for came in groups), lapsed=True)
-                    self.assertEqual([one['result']['quorum'] for one in answers],
-                                     ['quorate' if needs(came) else 'not-quorate' for came in groups])
+                    self.assertEqual([one['result']['quorate'] for one in answers],
+                                     ['yes' if needs(came) else 'no' for came in groups])
 
     def test_a_fraction_rounds_up(self):
         text = ADOPTS + ('governance: {bodies: {executive: '
                          '{size: 7, quorum: half of the members, otherwise: chair-decides}}}\n')
         answers = self.ask('wigan', text, meeting(*PARTNERS), meeting(*PARTNERS, 'school'))
-        self.assertEqual([one['result']['quorum'] for one in answers], ['chair-decides', 'quorate'])
+        self.assertEqual([one['result']['quorate'] for one in answers], ['chair-decides', 'yes'])
 
     def test_exceptions_stay_suggestions(self):
         for unit, expected in {
