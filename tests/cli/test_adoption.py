@@ -9,7 +9,7 @@ import unittest
 from command import CommandTest
 
 ROOT = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'])
-EXAMPLE = (ROOT / 'examples' / 'overlay' / 'wigan-arrangements.yaml').read_text('utf-8')
+EXAMPLE = (ROOT / 'examples' / 'overlay' / 'rutland-arrangements.yaml').read_text('utf-8')
 FRAME = 'safeguard-pack: 1\nid: ours\noverlays: {area}\nin-force: {{from: 2026-04-01}}\n'
 ADOPTS = 'adopts: {model: 2026, by: the partners}\n'
 PARTNERS = ('local-authority', 'health', 'police')
@@ -57,14 +57,14 @@ class AdoptionTest(CommandTest):
 
     def test_the_example_is_an_edition_in_force(self):
         for options in ({}, {'model': True}):
-            for answer in self.ask('wigan', EXAMPLE, meeting(*PARTNERS), dispute('2026-11-02'), **options):
+            for answer in self.ask('rutland', EXAMPLE, meeting(*PARTNERS), dispute('2026-11-02'), **options):
                 self.assertEqual((answer['policy']['area'], answer['policy']['edition'], basis(answer)),
-                                 ('wigan', 'wigan-arrangements', 'local'))
+                                 ('rutland', 'rutland-arrangements', 'local'))
                 self.assertNotIn('lapsed', answer)
 
     def test_stages_and_timescales(self):
         first, second, third, last, review = map(clocks, self.ask(
-            'wigan', EXAMPLE, dispute('2026-11-02'), dispute('2026-11-02', '2026-11-03'),
+            'rutland', EXAMPLE, dispute('2026-11-02'), dispute('2026-11-02', '2026-11-03'),
             dispute('2026-11-02', '2026-11-03', '2026-11-04'),
             dispute('2026-11-02', '2026-11-03', '2026-11-04', '2026-11-05'), REVIEW))
         self.assertEqual(list(first.values()), [('2026-11-04', 'overdue', 'local')])
@@ -75,12 +75,12 @@ class AdoptionTest(CommandTest):
         self.assertEqual(review['rapid-review'][::2], ('2026-11-23', 'guidance'))
 
     def test_a_matter_that_started_earlier_keeps_its_suggestions(self):
-        answer, = self.ask('wigan', EXAMPLE, dispute('2026-03-30'), model=True)
+        answer, = self.ask('rutland', EXAMPLE, dispute('2026-03-30'), model=True)
         self.assertEqual({whose for _, _, whose in clocks(answer).values()}, {'model'})
 
     def test_levels_and_stages_replace_those_of_the_area(self):
         text = 'thresholds: {levels: {Low: universal, Middle: early-help, High: [section-17, section-47]}}\n' + STAGES
-        for area, adopts in itertools.product(('wigan', 'kent', 'leeds', 'birmingham', 'stockport'), ('', ADOPTS)):
+        for area, adopts in itertools.product(('rutland', 'kent', 'leeds', 'birmingham', 'stockport'), ('', ADOPTS)):
             with self.subTest(area=area, adopts=adopts):
                 *levels, raised = self.ask(
                     area, adopts + text, concern('additional-need'), concern('disabled'), concern('significant-harm'),
@@ -104,14 +104,14 @@ class AdoptionTest(CommandTest):
             for adopts, body in ((ADOPTS, 'executive'), (ADOPTS, 'neglect'), ('', 'executive')):
                 with self.subTest(phrase=phrase, adopts=adopts, body=body):
                     text = f'{adopts}governance: {{bodies: {{{body}: {{quorum: "{phrase}"}}}}}}\n'
-                    answers = self.ask('wigan', text, *(meeting(*came, body=body) for came in groups), lapsed=True)
+                    answers = self.ask('rutland', text, *(meeting(*came, body=body) for came in groups), lapsed=True)
                     self.assertEqual([one['result']['quorate'] for one in answers],
                                      ['yes' if needs(came) else 'no' for came in groups])
 
     def test_a_fraction_rounds_up(self):
         text = ADOPTS + ('governance: {bodies: {executive: '
                          '{size: 7, quorum: half of the members, otherwise: chair-decides}}}\n')
-        answers = self.ask('wigan', text, meeting(*PARTNERS), meeting(*PARTNERS, 'school'))
+        answers = self.ask('rutland', text, meeting(*PARTNERS), meeting(*PARTNERS, 'school'))
         self.assertEqual([one['result']['quorate'] for one in answers], ['chair-decides', 'yes'])
 
     def test_exceptions_stay_suggestions(self):
@@ -122,7 +122,7 @@ class AdoptionTest(CommandTest):
         }.items():
             with self.subTest(unit=unit):
                 text = f'adopts: {{model: 2026, by: the partners, except: {unit}}}\n'
-                answers = self.ask('wigan', text, meeting(*PARTNERS), dispute('2026-11-02'), model=True)
+                answers = self.ask('rutland', text, meeting(*PARTNERS), dispute('2026-11-02'), model=True)
                 self.assertEqual([basis(one) for one in answers], expected)
 
     def test_a_review_step_can_be_left_out_changed_or_switched_off(self):
@@ -131,7 +131,7 @@ class AdoptionTest(CommandTest):
             ('timescales: {agency-returns: 5 working days}\n', ('2026-11-09', 'local')),
             (ADOPTS + 'timescales: {agency-returns: {"off": we ask at the meeting}}\n', ()),
         ):
-            answer, = self.ask('wigan', text, REVIEW, model=True)
+            answer, = self.ask('rutland', text, REVIEW, model=True)
             self.assertEqual(clocks(answer).get('agency-returns', ())[::2], expected)
 
     def test_an_expired_edition_is_replaced_or_adopted_again(self):
@@ -175,7 +175,7 @@ class AdoptionTest(CommandTest):
             (ADOPTS + STAGES + '      - Directors', 'wrong-value'),
         ):
             with self.subTest(text=text):
-                text = FRAME.format(area='wigan') + text + '\n'
+                text = FRAME.format(area='rutland') + text + '\n'
                 first = self.issues(text)[0]
                 self.assertEqual((first['code'], first['source'], first['at']['line']),
                                  (code, 'ours.yaml', text.count('\n')))

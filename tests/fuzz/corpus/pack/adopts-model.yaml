@@ -1,6 +1,6 @@
 safeguard-pack: 1
-id: wigan-arrangements
-overlays: wigan
+id: rutland-arrangements
+overlays: rutland
 title: Our safeguarding arrangements
 in-force: {from: 2026-04-01}
 adopts: {model: 2026, by: the lead safeguarding partners, except: [attendance]}

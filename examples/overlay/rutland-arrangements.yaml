@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# A partnership adopts the model arrangements and gives only what differs. These rules are made up: they are not Wigan's.
+# A partnership adopts the model arrangements and gives only what differs. These rules are made up: they are not Rutland's.
 safeguard-pack: 1
-id: wigan-arrangements
-overlays: wigan
+id: rutland-arrangements
+overlays: rutland
 title: Our safeguarding arrangements
 in-force: {from: 2026-04-01}
 adopts: {model: 2026, by: the lead safeguarding partners, except: [attendance]}
