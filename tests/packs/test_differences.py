@@ -49,6 +49,7 @@ TOLD = {
     'compared by the rules that name it, or that it names':
         r'pack\.(actors|facts)|(substitutes|two-seats)\.gap'
         r'|(checklist-test|criterion|decision-row|level-row|risk-row)\.(gap|readings)',
+    'expanded into other keys, which are compared': r'pack\.adopts|(adopts|short-group)\..+',
     'there is one way': r'level-table\.pick',
 }
 TYPES = {'object': dict, 'array': list, 'string': (str, int), 'boolean': bool, 'integer': int, 'number': (int, float)}
