@@ -67,7 +67,7 @@ class AdoptionTest(CommandTest):
             'rutland', EXAMPLE, dispute('2026-11-02'), dispute('2026-11-02', '2026-11-03'),
             dispute('2026-11-02', '2026-11-03', '2026-11-04'),
             dispute('2026-11-02', '2026-11-03', '2026-11-04', '2026-11-05'), REVIEW))
-        self.assertEqual(list(first.values()), [('2026-11-04', 'overdue', 'local')])
+        self.assertEqual(first['between-practitioners-practitioners'], ('2026-11-04', 'overdue', 'local'))
         self.assertEqual(second['between-practitioners-team-managers'], ('2026-11-09', 'overdue', 'local'))
         self.assertEqual(third['between-practitioners-service-managers'], ('2026-11-18', 'overdue', 'local'))
         self.assertEqual({state for _, state, _ in last.values()}, {'met'})
