@@ -94,7 +94,8 @@ add_timescale (Process *self,
   g_autofree char *name = g_strdup_printf ("Stage %u, %s", self->stages->n_children, written->key);
   g_autofree char *entered = g_strconcat ("entered-", stage_id, NULL);
   g_autofree char *left = g_strconcat ("left-", stage_id, NULL);
-  SafeguardNode *timescale = safeguard_short_add_rule (self->overlay->own, "timescales", id, written);
+  SafeguardNode *timescale
+      = safeguard_short_add_rule (self->overlay->own, "timescales", id, written);
   SafeguardNode *met_by = add_list (self, timescale, "met-by");
 
   if (g_str_has_suffix (limit, ","))
