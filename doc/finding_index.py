@@ -27,7 +27,7 @@ number, nor a day, by its id.
 '''
 _FINDING = re.compile(r'FINDING \("([a-z-]+)",\s*(\w+),\s*"((?:[^"\\]|\\.)*)"\)')
 _INCLUDE = re.compile(r'^#include "([^"]+)"$', re.MULTILINE)
-_PHRASE = re.compile(r'PHRASE \("([a-z-]+)", "((?:[^"\\]|\\.)*)"\)')
+_PHRASE = re.compile(r'PHRASE \("([a-z0-9-]+)", "((?:[^"\\]|\\.)*)"\)')
 
 
 def read(registry):
