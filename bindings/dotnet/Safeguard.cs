@@ -154,6 +154,14 @@ namespace Safeguard
         [DataMember(Name = "ask")] public string Ask { get; private set; }
     }
 
+    /// <summary>A line that only some summaries have, such as the level of need.</summary>
+    [DataContract]
+    public sealed class SummaryRow
+    {
+        [DataMember(Name = "name")] public string Name { get; private set; }
+        [DataMember(Name = "text")] public string Text { get; private set; }
+    }
+
     /// <summary>The first screen of an answer, ready to be shown in this order.</summary>
     [DataContract]
     public sealed class Summary
@@ -169,6 +177,7 @@ namespace Safeguard
         [DataMember(Name = "headline")] public string Headline { get; private set; }
         [DataMember(Name = "notices")] public IList<string> Notices { get; private set; }
         [DataMember(Name = "steps")] public IList<Step> Steps { get; private set; }
+        [DataMember(Name = "rows")] public IList<SummaryRow> Rows { get; private set; }
         [DataMember(Name = "family")] public string Family { get; private set; }
         [DataMember(Name = "why")] public string Why { get; private set; }
         [DataMember(Name = "basis")] public string Basis { get; private set; }

@@ -103,6 +103,9 @@ class ShownTest(unittest.TestCase):
                 self.assertEqual('img' in page.names, hasattr(ruling, '_repr_svg_'))
                 self.assertIn(ruling.edition, page.text)
                 self.assertIn(ruling.summary.headline, page.text)
+                self.assertIn(ruling.summary.rule, page.text)
+                for name in ruling.summary.row_names:
+                    self.assertIn(ruling.summary.get_row(name), page.text)
                 for clock in ruling.clocks:
                     self.assertIn(clock.name, page.text)
                     self.assertIn(str(clock.due) if clock.due else '', page.text)

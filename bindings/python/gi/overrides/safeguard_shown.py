@@ -150,8 +150,10 @@ def page_of(ruling: Any) -> str:
     asked = [question.ask for question in summary.questions if question.ask]
     parts = [_picture(ruling), f'<p><strong>{_line(summary.headline)}</strong></p>',
              _list(summary.notices), _steps(summary.steps),
+             *(f'<p>{_line(name.capitalize())}: {_line(summary.get_row(name))}</p>' for name in summary.row_names),
              f'<p>{_line(summary.family)}</p>' if summary.family else '',
              f'<p><em>{_line(summary.why)}</em></p>' if summary.why else '',
+             f'<p>{_line(summary.rule)}</p>' if summary.rule else '',
              f'<p>What would change this</p>{_list(asked)}' if asked else '',
              _table(ruling.clocks), f'<p>{_line(ruling.edition)}, {_line(ruling.on)}</p>',
              '<details><summary>Why</summary>',
