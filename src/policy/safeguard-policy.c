@@ -278,7 +278,7 @@ compile_ground (SafeguardPolicy *self, SafeguardIssueLog *log)
 
 /* The packs that come with the library are tried together, as they are in force on each day, and
  * have nothing to complain of: then who asks for the levels of need waits for no other room.
- * Without what was published later, or upon an edition that has run out, they may not fit. */
+ * Without what was published later, they may not fit. */
 static gboolean
 is_tried (const SafeguardLayers *layers)
 {
@@ -286,8 +286,7 @@ is_tried (const SafeguardLayers *layers)
     if (!safeguard_pack_is_bundled (safeguard_layers_get_pack (layers, i)))
       return FALSE;
 
-  return safeguard_layers_get_ended (layers) == NULL
-         && safeguard_layers_get_missing (layers)[0] == NULL
+  return safeguard_layers_get_missing (layers)[0] == NULL
          && safeguard_layers_get_known (layers) == G_MAXINT64;
 }
 

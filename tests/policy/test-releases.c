@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "safeguard-catalogue-private.h"
+#include "safeguard-policy-private.h"
 #include "safeguard-releases-private.h"
 
 #define FIRST "2026.12.23"
@@ -70,6 +71,56 @@ test_each_edition_is_read (gconstpointer version)
       g_assert_no_error (error);
       g_assert_nonnull (policy);
     }
+}
+
+static void
+assert_whole (SafeguardCatalogue *known, const char *area, SafeguardDayNumber day)
+{
+  for (gboolean with_model = FALSE; with_model <= TRUE; with_model++)
+    {
+      g_autoptr (GError) error = NULL;
+      g_autoptr (SafeguardPolicy) policy
+          = safeguard_catalogue_get_best (known, area, day, with_model, &error);
+
+      g_assert_no_error (error);
+      g_assert_cmpstr (safeguard_policy_get_area (policy), ==, area);
+      g_assert_cmpuint (g_list_model_get_n_items (
+                            safeguard_layers_get_issues (safeguard_policy_peek_layers (policy))),
+                        ==, 0);
+    }
+}
+
+/* The library compiles bundled packs only when they are needed, so an expired edition must fit
+ * every later edition of the national rules. */
+static void
+test_expired_editions_are_read (gconstpointer version)
+{
+  g_autoptr (SafeguardCatalogue) release = safeguard_releases_open (version, NULL, NULL);
+  g_autoptr (SafeguardCatalogue) known = safeguard_catalogue_as_known_at (release, G_MAXINT64 - 1);
+  const SafeguardEditions *editions = safeguard_catalogue_peek_editions (known);
+  guint n = safeguard_editions_get_n_packs (editions), n_tried = 0;
+
+  for (guint i = 0; i < n; i++)
+    {
+      const SafeguardPack *pack = safeguard_editions_get_pack (editions, i);
+      const char *area = safeguard_pack_get_area (pack);
+      SafeguardDayNumber last = safeguard_pack_get_to (pack);
+
+      if (last == 0 || safeguard_pack_get_basis (pack) != SAFEGUARD_BASIS_LOCAL)
+        continue;
+      assert_whole (known, area, last + 1);
+      n_tried++;
+      for (guint j = 0; j < n; j++)
+        {
+          const SafeguardPack *later = safeguard_editions_get_pack (editions, j);
+
+          if (safeguard_pack_get_from (later) > last
+              && (safeguard_pack_get_basis (later) == SAFEGUARD_BASIS_GUIDANCE
+                  || strcmp (safeguard_pack_get_area (later), area) == 0))
+            assert_whole (known, area, safeguard_pack_get_from (later));
+        }
+    }
+  g_assert_cmpuint (n_tried, >=, 3);
 }
 
 static SafeguardPolicy *
@@ -164,8 +215,10 @@ main (int argc, char **argv)
   for (const char *const *version = safeguard_releases_list (); *version != NULL; version++)
     {
       g_autofree char *name = g_strconcat ("/releases/each-edition-is-read/", *version, NULL);
+      g_autofree char *expired = g_strconcat ("/releases/expired/", *version, NULL);
 
       g_test_add_data_func (name, *version, test_each_edition_is_read);
+      g_test_add_data_func (expired, *version, test_expired_editions_are_read);
     }
   g_test_add_func ("/releases/told", test_only_older_packs_that_are_pinned_are_told_of);
   g_test_add_func ("/releases/not-held", test_not_held);
