@@ -7,6 +7,8 @@
 #define SAFEGUARD_MODEL_PREFIX "model-"
 /* The model that is suggested. */
 #define SAFEGUARD_MODEL_YEAR 2026
+/* The first version of the packs that has a model. */
+#define SAFEGUARD_MODEL_FIRST_PACKS "2026.12.27"
 
 /* The model of that year, which lives as long as the process; NULL if there is none. */
 SafeguardPack *safeguard_bundled_model_get (guint year);

@@ -103,7 +103,7 @@ day_to_text (SafeguardDayNumber day)
   return g_strdup (strchr (text, ' ') + 1);
 }
 
-/* "Stockport: its own arrangements of 2019 ran out by 31 December 2024" */
+/* "Stockport's 2019 arrangements had expired by 31 Dec 2024" */
 static char *
 tell_ended (const SafeguardLayers *layers)
 {
@@ -114,8 +114,9 @@ tell_ended (const SafeguardLayers *layers)
 
   safeguard_day_number_to_ymd (safeguard_pack_get_from (own), &year, &month, &day);
 
-  return g_strdup_printf ("%s: its own arrangements of %u ran out %s %s", name, year,
-                          safeguard_pack_is_in_force_verified (own) ? "on" : "by", to);
+  return g_strdup_printf (
+      "%s's %u arrangements %s %s", name, year,
+      safeguard_pack_is_in_force_verified (own) ? "expired on" : "had expired by", to);
 }
 
 static void
@@ -126,8 +127,8 @@ tell_lapsed (SafeguardLayers *layers)
 
   safeguard_layers_take_notice (
       layers, g_strdup (safeguard_layers_get_area (layers)),
-      g_strdup_printf ("%s and no newer ones are held; duties and dates are the national ones of "
-                       "%s.",
+      g_strdup_printf ("%s, and libsafeguard does not include newer ones. This answer uses the "
+                       "national duties and timescales in force on %s.",
                        ended, on));
 }
 
@@ -288,6 +289,14 @@ safeguard_catalogue_get_lapsed_on (SafeguardCatalogue *self,
   return safeguard_catalogue_get_best (self, name, day, FALSE, error);
 }
 
+/* Someone who pins older packs gets no suggestions from newer ones. */
+static gboolean
+has_model (SafeguardCatalogue *self)
+{
+  return safeguard_catalogue_get_pin_notice (self) == NULL
+         || strcmp (safeguard_catalogue_get_packs_version (self), SAFEGUARD_MODEL_FIRST_PACKS) >= 0;
+}
+
 SafeguardPolicy *
 safeguard_catalogue_get_best (SafeguardCatalogue *self,
                               const char *name,
@@ -300,6 +309,9 @@ safeguard_catalogue_get_best (SafeguardCatalogue *self,
   gboolean held = area != NULL
                   && (safeguard_editions_find_area (editions, area) != NULL
                       || safeguard_adopts_find (editions, area, day, "by") != NULL);
+
+  with_model = with_model && has_model (self);
+
   g_autoptr (GError) failure = NULL;
   SafeguardPolicy *policy
       = held ? safeguard_catalogue_get_in_force (self, area, day, with_model, &failure) : NULL;

@@ -40,7 +40,7 @@ class Beside(CommandTest):
             with self.subTest(area=area, at=at):
                 shown = self.told('assess', area, at, HARM)
                 self.assertIn(number + ' (not confirmed; check it)', shown)
-                self.assertIn('ran out by 31 Dec 2024', shown)
+                self.assertIn('had expired by 31 Dec 2024', shown)
                 self.assertNotIn(number, self.told('assess', area, BEFORE, HARM))
         self.assertIn('(as printed in 2019; check it), 0161 217 6028', self.told('assess', 'stockport', DAY, HARM))
 

@@ -32,21 +32,21 @@ class LapsedTest(CommandTest):
                           ('policy', 'show', 'stockport', *TODAY)):
             with self.subTest(arguments=arguments):
                 first, _ = self.first_lines(*arguments)
-                self.assertIn('Stockport: its own arrangements of 2019 ran out by 31 Dec 2024', first)
+                self.assertIn("Stockport's 2019 arrangements had expired by 31 Dec 2024", first)
 
     def test_what_an_area_decided_on_top_of_what_has_run_out(self):
         """An overlay is no law, so none of the old rules gives way to it."""
         overlay = os.path.join(os.environ['SAFEGUARD_SOURCE_ROOT'], 'examples', 'overlay')
         first, shown = self.first_lines('assess', '--policy', 'stockport', '--packs', overlay,
                                         *TODAY, self.file('concern.json', DANGER))
-        self.assertIn('duties and dates are the national ones of 18 Dec 2026', first)
+        self.assertIn('national duties and timescales in force on 18 Dec 2026', first)
         self.assertIn('999', shown)
 
     def test_what_is_in_force_is_told_as_ever(self):
         concern = self.file('concern.json', DANGER)
         shown = self.text('assess', '--policy', 'stockport', '--on', '2024-12-31', concern)
-        self.assertNotIn('ran out', shown)
-        self.assertNotIn('ran out', self.text('working-days', '--policy', 'stockport', '2026-12-18',
+        self.assertNotIn('expired', shown)
+        self.assertNotIn('expired', self.text('working-days', '--policy', 'stockport', '2026-12-18',
                                               '5'))
 
     def test_a_day_before_the_first_edition(self):
@@ -129,7 +129,7 @@ class LapsedTest(CommandTest):
                 self.assertEqual(self.answer(verb, *TODAY, file)['policy']['area'], 'england')
 
     def test_what_no_national_rule_answers_names_the_option(self):
-        _, _, err = self.run_command('may', *TODAY, 'executive', 'decide', 'improvement')
+        _, _, err = self.run_command('may', '--no-model', *TODAY, 'executive', 'decide', 'improvement')
         self.assertTrue(err.startswith('No --policy is given, so the national rules answer.'), err)
         dispute = self.file('dispute.json', '{"id": "d", "kind": "between-practitioners", "events": []}')
         self.assertIn('Follow the escalation policy of your safeguarding partnership',
@@ -151,7 +151,7 @@ class LapsedTest(CommandTest):
                 told = [finding['message'] for finding in answer['findings']
                         if finding['code'] == 'arrangements-lapsed']
                 self.assertEqual(told, [lapsed['says']])
-                self.assertEqual(lapsed.pop('says').split(':')[0], area.capitalize())
+                self.assertTrue(lapsed.pop('says').startswith(area.capitalize()))
                 self.assertEqual(lapsed, {'area': area, 'edition': edition, 'until': until})
 
     def test_an_area_in_force_has_no_such_member(self):
