@@ -361,8 +361,10 @@ test_write (void)
       "\"2019-10-14\",\"opens\":null,\"state\":\"running\",\"left\":\"2 working "
       "days\",\"slack\":2,\"slack_unit\":\"working days\",\"met\":null,\"citations\":"
       "[{\"document\":\"Arrangements of the town\",\"source\":\"doc\",\"edition\":\"town-2019\","
-      "\"verified\":true}],\"kind\":\"duty\",\"edition\":\"town-2019\",\"verified\":true,"
-      "\"rests_on_rules_alone\":false,\"readings\":[],\"overrides\":null}");
+      "\"verified\":true,\"basis\":\"local\"}],\"kind\":\"duty\",\"edition\":\"town-2019\","
+      "\"verified\":true,"
+      "\"rests_on_rules_alone\":false,\"proposed\":false,\"basis\":\"local\",\"readings\":[],"
+      "\"overrides\":null}");
 
   g_autoptr (SafeguardClock) waiting = clock_of (set, "rapid-review", "", NULL);
   g_autofree char *nulls = write_clock (waiting, TRUE);

@@ -360,7 +360,8 @@ class NothingIsUntold(NewsTest):
                         if self.is_told(pack, leaf):
                             seen.add(part)
         sections = set(json.loads((PACKS / 'safeguard-pack.schema.json').read_text())['properties'])
-        frame = {'id', 'area', 'safeguard-pack', 'needs-library', 'overlays', 'beside', 'decides', 'replaced', 'note'}
+        frame = {'id', 'area', 'safeguard-pack', 'needs-library', 'overlays', 'beside', 'decides', 'replaced', 'note',
+                 'adopts'}
         self.assertEqual(sections - frame - {part[0] for part in seen}, set())
 
     def is_told(self, pack, leaf):

@@ -119,7 +119,8 @@ class ShortPacks(CommandTest):
     def test_the_first_screen_has_the_front_door_and_the_age_of_the_text(self):
         for area, told in (('newcastle', 'of March 2018'), ('norfolk', '(CADS), by telephone'),
                            ('nottinghamshire', 'as named in 2014'), ('sheffield', 'Safeguarding Hub (at any hour'),
-                           ('staffordshire', 'as named in 2016'), ('surrey', '(C-SPA)'), ('tameside', 'early help services'),
+                           ('staffordshire', 'as named in 2016'), ('surrey', '(C-SPA)'),
+                           ('tameside', 'early help services'),
                            ('trafford', 'First Response'), ('wakefield', '(IFD)'), ('wolverhampton', 'an old page')):
             with self.subTest(area=area):
                 shown = self.text('assess', '--policy', area, '--at', '2026-12-18T10:00', '-', given=NEEDS)

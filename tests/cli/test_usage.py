@@ -117,11 +117,14 @@ class UsageTest(CommandTest):
         caseload = [('caseload', 'children.csv', *form) for form in (
             (), ('--overdue',), ('--overdue', '--csv'), ('--children',), ('--ics',), ('--json',), ('--publish',),
             ('--measures', '--csv'))]
+        reader, closed_pipe = os.pipe()
+        os.close(reader)
+        self.addCleanup(os.close, closed_pipe)
         for arguments in (('policy', 'list'), ('assess', 'case.json'), *caseload,
                           *(('assess', file, *form) for file in ('cases.jsonl', 'list.json') for form in ((), ('--json',)))):
-            for end in ('>/dev/full', '| true', '>&-'):
+            for end in ('>/dev/full', f'>&{closed_pipe}', '>&-'):
                 with self.subTest(arguments=arguments, end=end):
-                    done = subprocess.run(['bash', '-c', f'set -o pipefail; "$@" {end}', 'sh', PROGRAM, *arguments],
+                    done = subprocess.run(['bash', '-c', f'"$@" {end}', 'sh', PROGRAM, *arguments], pass_fds=[closed_pipe],
                                           cwd=self.folder, stderr=subprocess.PIPE, timeout=60, check=False)
                     self.assertEqual((done.returncode, b'could not be written' in done.stderr), (1, True), done.stderr)
                     self.assertEqual(done.stderr.count(b'\n'), 1)

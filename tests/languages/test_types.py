@@ -17,7 +17,7 @@ TYPES = {'Citation': 'citation', 'Finding': 'finding', 'Lapsed': 'lapsed', 'Cloc
          'Ruling': 'ruling'}
 # In every answer; those that somebody stored with an earlier version have none.
 SINCE_1_2 = {'summary', 'library_version', 'packs_version', 'headline', 'short'}
-SINCE_1_3 = {'action', 'emergency_service', 'tell_family', 'provisional', 'conditional'}
+SINCE_1_3 = {'action', 'emergency_service', 'tell_family', 'provisional', 'conditional', 'basis', 'rule', 'rows'}
 STRICT = [os.environ['TSC'], '--strict', '--noEmit', '--skipLibCheck', '--target', 'es2022', '--lib', 'es2022']
 
 

@@ -161,11 +161,12 @@ test_bundled (void)
       safeguard_packs_get_resource (), "/org/safeguard/packs", G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
 
   g_assert_cmpuint (g_strv_length (names), >, 10);
-  /* And the list of authorities. */
-  g_assert_cmpuint (g_strv_length (names) + 1, ==, g_variant_n_children (images));
+  /* And the list of authorities, and the model. */
+  g_assert_cmpuint (g_strv_length (names) + 2, ==, g_variant_n_children (images));
   for (guint i = 0; names[i] != NULL; i++)
     check_bundled (images, "packs", names[i]);
   check_bundled (images, "authorities", "england.yaml");
+  check_bundled (images, "models", "model-2026.yaml");
 }
 
 int
