@@ -2,6 +2,7 @@
 #include "safeguard-timescales-private.h"
 
 #include "safeguard-names-private.h"
+#include "safeguard-short-mark-private.h"
 
 /* A duty may be due sooner here than in the layer below, and should not be due later. */
 
@@ -97,12 +98,51 @@ compare (const SafeguardTimescaleRule *self,
     check_comparable (self, below, whose, node, log);
 }
 
+/* Whether @self could give more time than @below. A limit that counts back does so by being
+ * shorter. */
+static gboolean
+may_be_later (const SafeguardTimescaleRule *self, const SafeguardTimescaleRule *below)
+{
+  guint64 own = safeguard_limit_estimate_hours (&self->limit);
+  guint64 other = safeguard_limit_estimate_hours (&below->limit);
+  guint64 added = stretch_hours (&self->limit);
+
+  if (other == G_MAXUINT64 || own == G_MAXUINT64)
+    return other != G_MAXUINT64;
+  if (self->before)
+    return own < other;
+
+  return own + (added > stretch_hours (&below->limit) ? added : 0) > other;
+}
+
+/* A short form takes the place of the national timescale, so it would hide the national date. */
+static gboolean
+check_short_form (const SafeguardTimescaleRule *self,
+                  const SafeguardNode *node,
+                  SafeguardIssueLog *log)
+{
+  const SafeguardTimescaleRule *national = self->overridden;
+
+  while (national != NULL && safeguard_pack_get_basis (national->pack) != SAFEGUARD_BASIS_GUIDANCE)
+    national = national->overridden;
+  if (national == NULL || safeguard_node_get (node, SAFEGUARD_SHORT_MARK) == NULL
+      || !may_be_later (self, national))
+    return TRUE;
+  safeguard_node_complain_at (node, log, SAFEGUARD_ERROR_LOOSER_TIMESCALE,
+                              SAFEGUARD_ISSUE_SEVERITY_ERROR, NULL,
+                              "%s can end after the national limit, which is %s. Give a stricter "
+                              "limit, or remove this line",
+                              self->limit_text, national->limit_text);
+
+  return FALSE;
+}
+
 void
 safeguard_timescale_rule_check_looser (const SafeguardTimescaleRule *self,
                                        const SafeguardNode *node,
                                        SafeguardIssueLog *log)
 {
-  if (self->overridden == NULL)
+  if (self->overridden == NULL || !check_short_form (self, node, log))
     return;
 
   g_autofree char *whose = g_strconcat (self->overridden->edition, ", which it overrides", NULL);

@@ -4,16 +4,14 @@
 
 #include <string.h>
 
+/* @path has the form "governance.votes". */
 static SafeguardNode *
-find_path (const SafeguardNode *node, const char *path, const char *divider)
+find_in (SafeguardAmendment *pack, const char *path)
 {
-  g_auto (GStrv) keys = g_strsplit (path, divider, -1);
+  g_autofree char *rule_path = g_strdelimit (g_strdup (path), ".", '/');
 
-  for (char **key = keys; *key != NULL && node != NULL; key++)
-    node = node->kind == SAFEGUARD_NODE_LIST ? safeguard_node_find_rule (node, *key)
-                                             : safeguard_node_get (node, *key);
-
-  return (SafeguardNode *)node;
+  return (SafeguardNode *)safeguard_node_find_rule_path (safeguard_amendment_get_root (pack),
+                                                         rule_path);
 }
 
 static gboolean
@@ -26,7 +24,7 @@ is_national (const SafeguardLayers *layers, guint layer)
 SafeguardNode *
 safeguard_model_find (SafeguardModelFit *self, const char *path)
 {
-  return find_path (safeguard_amendment_get_root (self->model), path, ".");
+  return find_in (self->model, path);
 }
 
 const SafeguardNode *
@@ -61,7 +59,7 @@ safeguard_model_amend_local (SafeguardModelFit *self,
     self->local[layer] = safeguard_amendment_new (safeguard_layers_get_pack (self->layers, layer));
   *amendment = self->local[layer];
 
-  return find_path (safeguard_amendment_get_root (*amendment), path, ".");
+  return find_in (*amendment, path);
 }
 
 void
@@ -159,8 +157,8 @@ static void
 fit_gaps (SafeguardModelFit *self)
 {
   SAFEGUARD_NODE_FOREACH (gap, safeguard_model_find (self, "gaps"))
-    if (find_path (safeguard_amendment_get_root (self->model),
-                   safeguard_node_get (gap, "where")->text, "/")
+    if (safeguard_node_find_rule_path (safeguard_amendment_get_root (self->model),
+                                       safeguard_node_get (gap, "where")->text)
         == NULL)
       safeguard_amendment_drop (self->model, (SafeguardNode *)gap);
 }

@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "safeguard-nearest-private.h"
+
 #define BODIES "governance/bodies"
 
 static gboolean
@@ -137,6 +139,38 @@ check_commas (SafeguardShort *self, SafeguardNode *group)
       }
 }
 
+/* The id in @groups that @id looks like a mistake for; or NULL. */
+static const char *
+find_alike (const SafeguardNode *groups, const char *id)
+{
+  if (groups != NULL)
+    SAFEGUARD_NODE_FOREACH (group, groups)
+      if (safeguard_short_get_id (group) != NULL
+          && safeguard_nearly_alike (id, safeguard_short_get_id (group)))
+        return safeguard_short_get_id (group);
+
+  return NULL;
+}
+
+/* A mistyped id would make a new subgroup, and leave the intended group unchanged. A group with a
+ * name may really be new, so it only gets a warning. */
+static void
+check_spelling (SafeguardShort *self, const SafeguardNode *group, const char *path)
+{
+  const char *id = safeguard_short_get_id (group);
+  const char *meant = find_alike (safeguard_short_find_model (self, BODIES), id);
+
+  for (guint i = self->layer; meant == NULL && i-- > 0;)
+    meant = find_alike (safeguard_node_find_rule_path (safeguard_short_get_root (self, i), BODIES),
+                        id);
+  if (meant != NULL && safeguard_short_find_model (self, path) == NULL)
+    safeguard_node_complain_at (
+        group, self->log, SAFEGUARD_ERROR_WRONG_VALUE,
+        safeguard_node_get (group, "name") != NULL ? SAFEGUARD_ISSUE_SEVERITY_WARNING
+                                                   : SAFEGUARD_ISSUE_SEVERITY_ERROR,
+        meant, "'%.60s' would be a new subgroup, but its id is almost that of another group", id);
+}
+
 /* Without adoption, the model gives a group its name and kind but none of its rules. */
 static void
 describe_new (SafeguardShort *self, SafeguardNode *group, const char *path)
@@ -189,7 +223,10 @@ expand_group (SafeguardShort *self, SafeguardNode *group)
     safeguard_short_replace_below (self, separate);
   safeguard_short_inherit (self, group, base, NULL);
   if (base == NULL)
-    describe_new (self, group, path);
+    {
+      check_spelling (self, group, path);
+      describe_new (self, group, path);
+    }
   if (safeguard_node_say (group, "name") == NULL)
     return;
   safeguard_short_add_actor (self, id, safeguard_node_say (group, "name"), group);

@@ -181,6 +181,27 @@ read_fraction (Quorum *self, const char *part, const char *fraction)
   return self->size != NULL;
 }
 
+/* At least @count "members" or "agencies" are present. */
+static gboolean
+read_at_least (Quorum *self, const char *key, guint count)
+{
+  guint64 size = 0;
+
+  if (self->size != NULL && self->size->text != NULL
+      && g_ascii_string_to_unsigned (self->size->text, 10, 1, G_MAXUINT, &size, NULL)
+      && size < count)
+    {
+      safeguard_node_complain (
+          self->phrase, self->overlay->log, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
+          "the quorum needs %u %s, but the size of the group is %u. Correct the quorum or the size",
+          count, key, (guint)size);
+      return FALSE;
+    }
+  add_count (self, add_condition (self, key), "at-least", count);
+
+  return TRUE;
+}
+
 static gboolean
 read_part (Quorum *self, const char *part)
 {
@@ -199,13 +220,12 @@ read_part (Quorum *self, const char *part)
     return read_some_of (self, count, skip (rest, "of "));
 
   if (count > 0 && (g_str_equal (rest, "members") || g_str_equal (rest, "member")))
-    add_count (self, add_condition (self, "members"), "at-least", count);
-  else if (count > 0 && (g_str_equal (rest, "agencies") || g_str_equal (rest, "agency")))
-    add_count (self, add_condition (self, "agencies"), "at-least", count);
-  else if (read_agencies (self, text, ids))
-    add_present (self, strstr (text, " or ") != NULL ? 1 : ids->len, ids);
-  else
+    return read_at_least (self, "members", count);
+  if (count > 0 && (g_str_equal (rest, "agencies") || g_str_equal (rest, "agency")))
+    return read_at_least (self, "agencies", count);
+  if (!read_agencies (self, text, ids))
     return FALSE;
+  add_present (self, strstr (text, " or ") != NULL ? 1 : ids->len, ids);
 
   return TRUE;
 }

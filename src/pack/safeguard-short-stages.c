@@ -5,6 +5,8 @@
 
 #include <string.h>
 
+#include "safeguard-short-mark-private.h"
+
 #define LADDERS "escalation/ladders"
 #define FROM_THE_START " from the start"
 
@@ -100,6 +102,7 @@ add_timescale (Process *self,
 
   if (g_str_has_suffix (limit, ","))
     limit[strlen (limit) - 1] = '\0';
+  add_text (self, timescale, SAFEGUARD_SHORT_MARK, "stage");
   add_text (self, timescale, "name", name);
   add_text (self, timescale, "limit", g_str_equal (limit, "no limit") ? "none" : limit);
   add_text (self, timescale, "starts", from_start || holder == NULL ? "raised" : entered);

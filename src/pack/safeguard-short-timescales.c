@@ -3,6 +3,7 @@
 #include "safeguard-short-private.h"
 
 #include "safeguard-nearest-private.h"
+#include "safeguard-short-mark-private.h"
 
 /* Copies a rule that the model's timescale names, unless the area already has it. */
 static void
@@ -75,6 +76,7 @@ expand (SafeguardShort *self, SafeguardNode *limit)
   safeguard_short_cite (self, rule, limit);
   if (adopted != NULL)
     return;
+  safeguard_amendment_add_text (self->own, rule, SAFEGUARD_SHORT_MARK, "limit");
   safeguard_short_inherit (self, rule, base, without);
   if (below != NULL)
     return;

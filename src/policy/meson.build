@@ -41,6 +41,7 @@ safeguard_sources += files(
   'safeguard-pack-recipes.c',
   'safeguard-pack-report.c',
   'safeguard-pack-starter.c',
+  'safeguard-pack-steps.c',
   'safeguard-pack-texts.c',
   'safeguard-particulars-diff.c',
   'safeguard-particulars-write.c',

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "safeguard-authorities-private.h"
+#include "safeguard-bundled-model-private.h"
 #include "safeguard-decides-private.h"
 #include "safeguard-pack-check-private.h"
 
@@ -233,6 +234,52 @@ check_later_days (const SafeguardEditions *editions,
     }
 }
 
+/* Returns FALSE if @pack cannot be used on @day. */
+static gboolean
+compiles (const SafeguardEditions *editions,
+          const SafeguardPack *pack,
+          SafeguardDayNumber day,
+          gboolean with_model,
+          SafeguardIssueLog *log)
+{
+  SafeguardLayers *layers = safeguard_editions_resolve_pack (editions, pack, day, NULL);
+
+  if (layers == NULL)
+    return FALSE;
+  if (with_model)
+    safeguard_bundled_model_suggest (layers);
+
+  g_autoptr (SafeguardPolicy) policy = safeguard_policy_compile (layers, log);
+
+  return policy != NULL;
+}
+
+/* People get the model by default, so a pack has to work with it too. */
+static void
+check_with_model (const SafeguardEditions *editions, SafeguardPack *pack, SafeguardIssueLog *log)
+{
+  SafeguardDayNumber day
+      = MAX (first_day (pack),
+             safeguard_pack_get_from (safeguard_bundled_model_get (SAFEGUARD_MODEL_YEAR)));
+  g_autoptr (SafeguardIssueLog) with = safeguard_issue_log_new (FALSE);
+  g_autoptr (SafeguardIssueLog) without = safeguard_issue_log_new (FALSE);
+
+  if (day > safeguard_last_day_of (pack) || compiles (editions, pack, day, TRUE, with)
+      || !compiles (editions, pack, day, FALSE, without))
+    return;
+
+  g_autoptr (GListModel) found = safeguard_issue_log_to_list (with);
+
+  safeguard_node_complain (
+      safeguard_pack_get_root (pack), log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+      "this pack does not load with the model arrangements, which the command uses by default. "
+      "Keep what the other errors name, or replace the model's rule with your own");
+  for (guint i = 0; i < g_list_model_get_n_items (found); i++)
+    if (safeguard_issue_get_severity (safeguard_list_peek (found, i))
+        == SAFEGUARD_ISSUE_SEVERITY_ERROR)
+      safeguard_issue_log_add_issue (log, safeguard_list_peek (found, i));
+}
+
 /* Gives what the layers below have wrong by themselves. */
 static GListModel *
 check_pack (SafeguardCatalogue *self, SafeguardPack *pack, SafeguardIssueLog *log)
@@ -264,6 +311,8 @@ check_pack (SafeguardCatalogue *self, SafeguardPack *pack, SafeguardIssueLog *lo
   safeguard_pack_check_texts (root, kept, log);
   if (safeguard_issue_log_get_n_errors (log) == 0)
     safeguard_pack_check_answers (root, kept, log);
+  if (safeguard_issue_log_get_n_errors (log) == 0)
+    check_with_model (editions, pack, log);
 
   return below;
 }

@@ -11,6 +11,11 @@ void safeguard_policy_add_room_sections (GPtrArray *names);
 
 /* Duties that nothing meets, and starts of which an event was forgotten. */
 void safeguard_pack_check_clocks (SafeguardLayers *layers, SafeguardIssueLog *log);
+/* Steps of a stage that does not exist, and steps or stages that are due in an impossible order.
+ * @procedures: of const SafeguardProcedure. */
+void safeguard_pack_check_steps (SafeguardTimescales *timescales,
+                                 const GPtrArray *procedures,
+                                 SafeguardIssueLog *log);
 /* Gaps that are not declared, whose readings are others, or whose place is none, in the highest
  * layer. */
 void safeguard_pack_check_gaps (SafeguardLayers *layers, SafeguardIssueLog *log);
