@@ -250,6 +250,9 @@ static const Option options[] = {
      {"output", 'o', G_OPTION_ARG_FILENAME, G_STRUCT_OFFSET (SafeguardCommand, output),
       "write the pack to a file", "FILE"}},
     {SAFEGUARD_TAKES_STARTER,
+     {"model", 0, G_OPTION_ARG_NONE, G_STRUCT_OFFSET (SafeguardCommand, model),
+      "without a terminal, write a short file that adopts the model", NULL}},
+    {SAFEGUARD_TAKES_STARTER,
      {"full", 0, G_OPTION_ARG_NONE, G_STRUCT_OFFSET (SafeguardCommand, full),
       "ask about a whole document, instead of starting from the model", NULL}},
     {SAFEGUARD_TAKES_STARTER,
@@ -494,6 +497,11 @@ safeguard_command_parse (SafeguardCommand *self, char ***words, int *status)
     take_negative (self, *words);
   if (g_option_context_parse_strv (context, words, &error))
     {
+      if (self->model && self->no_model)
+        {
+          *status = safeguard_command_misuse (self, "give --model or --no-model, not both");
+          return FALSE;
+        }
       name_policy (self);
       safeguard_command_take_days (self);
       if (self->fund == NULL)

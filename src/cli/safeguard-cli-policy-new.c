@@ -130,6 +130,8 @@ begin_pack (SafeguardCommand *command)
 {
   g_free (command->policy);
   command->policy = g_strdup (command->rest[0]);
+  /* Scripts get a whole pack unless they ask for the model. */
+  command->no_model = !command->model;
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
   safeguard_command_add (request, "name", command->name);
@@ -227,8 +229,10 @@ begin (SafeguardCommand *command)
     return SAFEGUARD_EXIT_REFUSED;
 
   g_autofree char *name = g_filename_display_name (command->output);
-  safeguard_cli_print_line (
-      stdout, "%s: begun; safeguard policy check lists what is to be filled in", name);
+  safeguard_cli_print_line (stdout, "%s: %s", name,
+                            command->model
+                                ? "written. Edit it to give your own rules"
+                                : "begun; safeguard policy check lists what is to be filled in");
 
   return SAFEGUARD_EXIT_ANSWERED;
 }
@@ -286,13 +290,17 @@ static int
 ask (SafeguardCliAnswers *answers)
 {
   g_autofree char *path = NULL;
+  g_autofree char *wanted = g_steal_pointer (&answers->command->output);
 
   for (gboolean again = TRUE; again;)
     {
       if (!safeguard_cli_ask_questions (answers))
         return stop_asking (answers);
       again = FALSE;
-      if (isatty (STDOUT_FILENO))
+      if (wanted != NULL
+          && save (answers->command, wanted, safeguard_cli_answers_get (answers, "pack"), stdout))
+        path = g_steal_pointer (&wanted);
+      else if (isatty (STDOUT_FILENO))
         path
             = save_as_asked (answers->command, safeguard_cli_answers_get (answers, "pack"), &again);
     }
@@ -350,8 +358,11 @@ write_answered (const SafeguardCliAnswers *answers)
 static gboolean
 is_asked (const SafeguardCommand *command)
 {
-  if (command->json || command->output != NULL || g_strcmp0 (command->answers_file, "-") == 0)
+  if (command->json || g_strcmp0 (command->answers_file, "-") == 0)
     return FALSE;
+  if (command->output != NULL)
+    return safeguard_cli_can_interview () && command->from == NULL && command->name == NULL
+           && command->answers_file == NULL;
 
   return safeguard_cli_can_interview ()
          || (isatty (STDIN_FILENO) && isatty (STDERR_FILENO) && command->from == NULL
@@ -410,6 +421,9 @@ run (SafeguardCommand *command)
     return SAFEGUARD_EXIT_MISUSED;
   if (has_recipe && command->answers_file != NULL)
     return safeguard_command_misuse (command, "--answers goes with no --recipe and no --answer");
+  if (command->model && (has_recipe || command->full || command->name != NULL))
+    return safeguard_command_misuse (
+        command, "--model cannot be used with --full, --name, --recipe or --answer");
 
   return command->answers_file != NULL || (!has_recipe && is_asked (command))
              ? use_questions (command)
@@ -428,9 +442,8 @@ const SafeguardCliVerb safeguard_cli_policy_new = {
       "the\n"
       "end. The answers are kept in AREA.answers, and the next run offers to go on with\n"
       "them. --answers takes such a file, without a terminal too; - reads standard input.\n\n"
-      "Without a terminal, with --output or --recipe, or with --from or --name and > FILE, it "
-      "writes\n"
-      "a beginning with comments, of which policy check lists what is to be filled in.\n"
+      "It asks nothing without a terminal, with --recipe, or with --from or --name and a file to\n"
+      "write. It then writes a whole pack to fill in, or with --model a short file to edit.\n"
       "Recipes are rules that many documents have, with their numbers:\n"
       "  quorum-and-chair  a quorum, and the chair decides where it is missed: members=5\n"
       "  timed-ladder      disagreements go up in steps: managers=5, executive=10 (working days)\n"
@@ -438,6 +451,7 @@ const SafeguardCliVerb safeguard_cli_policy_new = {
       "  flat-grant        each partner gives the fund the same sum: pounds=50000\n\n"
       "Examples:\n"
       "  safeguard policy new Milton Keynes\n"
+      "  safeguard policy new --model --from \"April 2027\" rutland > rutland.yaml\n"
       "  safeguard policy new --from \"April 2027\" borchester > borchester-2027.yaml\n"
       "  safeguard policy new --name \"Borchester Safeguarding Partnership\" \\\n"
       "      --output borchester-draft.yaml borchester\n"

@@ -116,6 +116,12 @@ safeguard_cli_answers_are_refused (const SafeguardCliAnswers *self)
   return json_object_has_member (json_node_get_object (self->reply), "error");
 }
 
+gboolean
+safeguard_cli_answers_are_from_model (const SafeguardCliAnswers *self)
+{
+  return g_strcmp0 (safeguard_json_text (self->typed, "start"), "model") == 0;
+}
+
 guint
 safeguard_cli_answers_find (const SafeguardCliAnswers *self, const char *key)
 {
@@ -132,11 +138,12 @@ char *
 safeguard_cli_answers_dup_area (const SafeguardCliAnswers *self)
 {
   const char *pack = safeguard_cli_answers_get (self, "pack");
-  const char *area = pack != NULL ? strstr (pack, "\narea: ") : NULL;
+  const char *key = safeguard_cli_answers_are_from_model (self) ? "\noverlays: " : "\narea: ";
+  const char *area = pack != NULL ? strstr (pack, key) : NULL;
 
   if (area == NULL)
     return NULL;
-  area += strlen ("\narea: ");
+  area += strlen (key);
   area += strspn (area, "\"");
 
   return g_strndup (area, strcspn (area, "\" \n"));

@@ -21,6 +21,7 @@ typedef struct
 
 /* What the command line gives is answered. */
 SafeguardCliAnswers *safeguard_cli_answers_new (SafeguardCommand *command);
+gboolean safeguard_cli_answers_are_from_model (const SafeguardCliAnswers *self);
 void safeguard_cli_answers_free (SafeguardCliAnswers *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardCliAnswers, safeguard_cli_answers_free)
 

@@ -347,7 +347,10 @@ look_over (Dialogue *self, guint *at)
   guint n = self->answers->questions->len;
 
   show_all (self);
-  safeguard_cli_say (SAFEGUARD_TONE_STRONG, "", "Is all as the document has it?");
+  safeguard_cli_say (SAFEGUARD_TONE_STRONG, "", "%s",
+                     safeguard_cli_answers_are_from_model (self->answers)
+                         ? "Are these answers right?"
+                         : "Is all as the document has it?");
   for (;;)
     {
       g_autofree char *line
@@ -418,8 +421,12 @@ safeguard_cli_ask_questions (SafeguardCliAnswers *answers)
 
   if (answers->path == NULL)
     safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "",
-                       "Have the document beside you, and answer from it alone. Every answer can "
-                       "be changed at the end. Ctrl-C stops, and the next run goes on from there.");
+                       "%s Every answer can be changed at the end. Ctrl-C stops, and the next run "
+                       "goes on from there.",
+                       safeguard_cli_answers_are_from_model (answers)
+                           ? "Answer where your arrangements differ from the suggestion, or press "
+                             "Enter to keep it."
+                           : "Have the document beside you, and answer from it alone.");
   /* It may be a slip, and is not asked again. */
   if (area < find_open (answers))
     safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "The area: ", "%s",

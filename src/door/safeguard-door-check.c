@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-interview-private.h"
 #include "safeguard-code-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
@@ -297,6 +298,19 @@ read_first_day (const SafeguardNode *from, SafeguardIssueLog *log)
   return day;
 }
 
+/* These belong to a whole pack, and an overlay that adopts the model is not one. */
+static void
+reject_with_model (SafeguardRequest *request)
+{
+  static const char *const keys[] = {"name", "recipes", "answers"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
+    if (safeguard_node_get (request->root, keys[i]) != NULL)
+      safeguard_node_complain (safeguard_node_get (request->root, keys[i]), request->log,
+                               SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                               "'%s' cannot be used with 'model'. Leave one of them out", keys[i]);
+}
+
 gboolean
 safeguard_door_policy_new (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
@@ -314,12 +328,25 @@ safeguard_door_policy_new (SafeguardRequest *request, SafeguardJson *builder, GE
     day = read_first_day (from, request->log);
   else if (day == 0)
     safeguard_node_require (request->root, "from", request->log);
+  if (request->model)
+    reject_with_model (request);
   if (!safeguard_request_check (request, error))
     return FALSE;
 
   g_autoptr (GDate) first = safeguard_day_number_to_date (day);
-  g_autofree char *text = safeguard_catalogue_start_pack_with (
-      request->catalogue, area, name, first, recipes, (const char *const *)answers, error);
+  g_autofree char *text
+      = request->model
+            ? safeguard_interview_start_overlay (request->catalogue, area, day, error)
+            : safeguard_catalogue_start_pack_with (request->catalogue, area, name, first, recipes,
+                                                   (const char *const *)answers, error);
+  if (text == NULL && request->model)
+    {
+      safeguard_request_place (
+          request,
+          safeguard_catalogue_find_area (request->catalogue, area) == NULL ? "policy" : "from",
+          error);
+      return FALSE;
+    }
   if (text == NULL)
     {
       safeguard_request_place (

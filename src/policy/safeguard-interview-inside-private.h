@@ -28,6 +28,7 @@ typedef struct
   char *value;      /* as a pack has it; of several choices joined by ", " */
   gint64 number;    /* a count, pence, a day */
   const char *sort; /* of what kind the value is, where that decides what else is asked */
+  char *suggests;   /* what an empty answer keeps; may be NULL */
   char *understood;
   char *problem;
 } SafeguardReply;
@@ -39,6 +40,7 @@ typedef struct
   const SafeguardNode *national; /* the pack of the facts that all areas ask for; may be NULL */
   GHashTable *replies;           /* from key to SafeguardReply, of what applies */
   gboolean from_model;           /* it asks only what differs from the model */
+  SafeguardPolicy *adopted; /* the rules that apply if nothing is changed, once they are needed */
 } SafeguardInterview;
 
 /* --- replies */
@@ -63,7 +65,15 @@ SafeguardReplyReader safeguard_reply_read_area, safeguard_reply_read_first_day,
 /* For the questions that start from the model. */
 SafeguardReplyReader safeguard_reply_read_council, safeguard_reply_read_start_date,
     safeguard_reply_read_names, safeguard_reply_read_day_counts, safeguard_reply_read_quorum,
-    safeguard_reply_read_share, safeguard_reply_read_last_share;
+    safeguard_reply_read_share;
+
+/* Refuses @reply, which was taken, if the part of the overlay that its question `checks` cannot be
+ * loaded with it. */
+void safeguard_reply_check (const SafeguardInterview *interview, SafeguardReply *reply);
+/* What an empty answer to @question keeps; or NULL. (transfer full) */
+char *safeguard_interview_suggest (SafeguardInterview *self, const SafeguardNode *question);
+/* The area's latest edition, if it has expired by the first day; otherwise NULL. */
+const SafeguardPack *safeguard_interview_find_expired (const SafeguardInterview *self);
 
 void safeguard_reply_take (SafeguardReply *self, const char *value, const char *understood);
 void safeguard_reply_refuse (SafeguardReply *self, const char *format, ...) G_GNUC_PRINTF (2, 3);

@@ -6,10 +6,13 @@
 
 #include "safeguard-authorities-private.h"
 #include "safeguard-bundled-model-private.h"
+#include "safeguard-error-private.h"
+#include "safeguard-short-private.h"
 
-#define MAX_LIST 12
+#define MAX_LIST 9
 #define MAX_STAGE_DAYS 100
 #define THE_REST "the rest"
+#define LEAD_PARTNERS "the lead safeguarding partners"
 
 #define SAY(key, nth) safeguard_interview_say (self->interview, key, nth)
 #define QUOTE(text) safeguard_new_pack_quote (self, text)
@@ -20,26 +23,65 @@ get_model_start (void)
   return safeguard_pack_get_from (safeguard_bundled_model_get (SAFEGUARD_MODEL_YEAR));
 }
 
+static SafeguardDayNumber
+get_first_day (const SafeguardInterview *self)
+{
+  const SafeguardReply *first = safeguard_interview_get (self, "first-day", 0);
+
+  return first->value != NULL ? (SafeguardDayNumber)first->number
+                              : MAX (self->today, get_model_start ());
+}
+
+static const SafeguardPack *
+find_expired (SafeguardCatalogue *catalogue, const char *area, SafeguardDayNumber day)
+{
+  const GPtrArray *editions
+      = safeguard_editions_get_of (safeguard_catalogue_peek_editions (catalogue), area);
+
+  for (guint i = editions->len; i-- > 0;)
+    if (safeguard_pack_get_from (editions->pdata[i]) <= day)
+      return safeguard_last_day_of (editions->pdata[i]) < day ? editions->pdata[i] : NULL;
+
+  return NULL;
+}
+
+const SafeguardPack *
+safeguard_interview_find_expired (const SafeguardInterview *self)
+{
+  const char *area = safeguard_interview_say (self, "area", 0);
+
+  return area != NULL ? find_expired (self->catalogue, area, get_first_day (self)) : NULL;
+}
+
 /* --- writing */
 
-static const char *
+/* @edition is the expired edition to adopt again, and may be NULL. @by is already quoted. */
+static void
+write_adoption (GString *text,
+                const char *area,
+                SafeguardDayNumber day,
+                const SafeguardPack *edition,
+                const char *by)
+{
+  g_autofree char *from = safeguard_day_number_to_iso (day);
+
+  g_string_append_printf (
+      text, "safeguard-pack: 1\nid: %s-arrangements\noverlays: %s\nin-force: {from: %s}\nadopts: {",
+      area, area, from);
+  if (edition != NULL)
+    g_string_append_printf (text, "edition: %s, ", safeguard_pack_get_id (edition));
+  g_string_append_printf (text, "model: %d, by: %s}\n", SAFEGUARD_MODEL_YEAR, by);
+}
+
+static void
 write_frame (SafeguardNewPack *self, GString *text)
 {
-  const char *area = SAY ("area", 0) != NULL ? SAY ("area", 0) : "england";
-  const char *id = safeguard_new_pack_print (self, "%s-arrangements", area);
-  const SafeguardReply *first = safeguard_interview_get (self->interview, "first-day", 0);
-  g_autofree char *from = safeguard_day_number_to_iso (
-      first->value != NULL ? (SafeguardDayNumber)first->number
-                           : MAX (self->interview->today, get_model_start ()));
-
-  g_string_append_printf (text,
-                          "safeguard-pack: 1\nid: %s\noverlays: %s\nin-force: {from: %s}\nadopts: "
-                          "{model: %d, by: %s}\n",
-                          id, area, from, SAFEGUARD_MODEL_YEAR,
-                          QUOTE (SAY ("adopted-by", 0) != NULL ? SAY ("adopted-by", 0)
-                                                               : "the lead safeguarding partners"));
-
-  return id;
+  write_adoption (text, SAY ("area", 0) != NULL ? SAY ("area", 0) : "england",
+                  get_first_day (self->interview),
+                  g_strcmp0 (SAY ("expired-edition", 0), "adopt") == 0
+                      ? safeguard_interview_find_expired (self->interview)
+                      : NULL,
+                  QUOTE (SAY ("adopted-by", 0) != NULL ? SAY ("adopted-by", 0) : LEAD_PARTNERS));
 }
 
 static void
@@ -165,16 +207,26 @@ write_timescales (SafeguardNewPack *self, GString *text)
                             say_days (self, SAY ("agency-returns", 0)));
 }
 
+/* Until every share is given, the council has the rest if nobody else does. */
 static void
-write_shares (SafeguardNewPack *self, GString *text, const char *council)
+write_shares (SafeguardNewPack *self, GString *text)
 {
-  if (SAY ("total", 0) != NULL && SAY ("police-share", 0) != NULL
-      && SAY ("health-share", 0) != NULL)
-    g_string_append_printf (text,
-                            "funding:\n  shares:\n    total: %s\n    police: %s\n    health: %s\n  "
-                            "  local-authority: %s\n",
-                            SAY ("total", 0), SAY ("police-share", 0), SAY ("health-share", 0),
-                            council != NULL ? council : THE_REST);
+  static const char *const partners[] = {"police", "health", "local-authority"};
+  gboolean has_rest = FALSE;
+
+  if (SAY ("total", 0) == NULL || SAY ("police-share", 0) == NULL)
+    return;
+  g_string_append_printf (text, "funding:\n  shares:\n    total: %s\n", SAY ("total", 0));
+  for (guint i = 0; i < G_N_ELEMENTS (partners); i++)
+    {
+      const char *share = SAY (safeguard_new_pack_print (self, "%s-share", partners[i]), 0);
+
+      if (share == NULL && i + 1 == G_N_ELEMENTS (partners) && !has_rest)
+        share = THE_REST;
+      if (share != NULL)
+        g_string_append_printf (text, "    %s: %s\n", partners[i], share);
+      has_rest |= g_strcmp0 (share, THE_REST) == 0;
+    }
 }
 
 static void
@@ -204,42 +256,189 @@ safeguard_interview_write_overlay (const SafeguardInterview *interview, Safeguar
       = safeguard_editions_resolve (safeguard_catalogue_peek_editions (interview->catalogue),
                                     "england", MAX (interview->today, get_model_start ()), NULL);
 
-  const char *id = write_frame (self, text);
-
+  write_frame (self, text);
   write_contacts (self, text);
   write_levels (self, text);
   write_groups (self, text);
   write_timescales (self, text);
-  write_shares (self, text, SAY ("local-authority-share", 0));
+  write_shares (self, text);
   safeguard_json_add_text (builder, "file",
-                           SAY ("area", 0) != NULL ? safeguard_new_pack_print (self, "%s.yaml", id)
+                           SAY ("area", 0) != NULL ? safeguard_new_pack_print (
+                               self, "%s-arrangements.yaml", SAY ("area", 0))
                                                    : NULL);
   safeguard_json_add_text (builder, "pack", SAY ("area", 0) != NULL ? text->str : NULL);
   end_pack (self);
 }
 
+char *
+safeguard_interview_start_overlay (SafeguardCatalogue *catalogue,
+                                   const char *council,
+                                   SafeguardDayNumber day,
+                                   GError **error)
+{
+  const char *area = safeguard_catalogue_find_area (catalogue, council);
+  g_autofree char *start = safeguard_day_number_to_text (get_model_start ());
+
+  if (area == NULL)
+    {
+      safeguard_catalogue_refuse_area (catalogue, council, error);
+      return NULL;
+    }
+  if (day < get_model_start ())
+    {
+      safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
+                           "the model applies from %s. Give that date or a later one", start);
+      return NULL;
+    }
+
+  const SafeguardPack *expired = find_expired (catalogue, area, day);
+  GString *text = g_string_new (
+      "## This file makes the model your own rules. Check the date and who agreed them.\n");
+
+  write_adoption (text, area, day, NULL, LEAD_PARTNERS);
+  if (expired != NULL)
+    g_string_append_printf (text,
+                            "## The model replaces your expired arrangements. To keep them, add "
+                            "'edition: %s' to 'adopts'.\n",
+                            safeguard_pack_get_id (expired));
+  g_string_append (
+      text,
+      "## The lines below are examples. To use one, remove its # and give your own rule.\n"
+      "# thresholds:\n"
+      "#   levels: {Universal: universal, Early help: early-help, Social care: [section-17, "
+      "section-47]}\n"
+      "# governance:\n"
+      "#   bodies:\n"
+      "#     executive: {name: the Partnership Board, quorum: 5 members and all three partners}\n"
+      "# escalation:\n"
+      "#   ladders:\n"
+      "#     between-practitioners:\n"
+      "#       - The practitioners: 2 working days\n"
+      "#       - Service managers: 5 working days\n"
+      "# timescales: {agency-returns: 8 working days}\n"
+      "# funding:\n"
+      "#   shares: {police: 10%, health: 30%, local-authority: the rest}\n");
+
+  return g_string_free (text, FALSE);
+}
+
 /* --- reading */
 
-/* The pack reader decides what is valid. Takes @value if a pack with these @lines can be read. */
-static void
-take_if_valid (SafeguardNewPack *self, SafeguardReply *reply, const char *lines, const char *value)
+/* The pack reader decides what is valid. Loads an overlay that has these @lines. */
+static SafeguardPolicy *
+load (const SafeguardInterview *interview, const char *lines, GError **error)
 {
   g_autoptr (GString) text = g_string_new (NULL);
-  g_autoptr (GError) error = NULL;
+  SafeguardNewPack pack;
 
-  write_frame (self, text);
+  begin_pack (&pack, interview);
+  write_frame (&pack, text);
+  end_pack (&pack);
   g_string_append (text, lines);
 
-  g_autoptr (GBytes) bytes = g_bytes_new_static (text->str, text->len);
-  g_autoptr (SafeguardPolicy) policy = safeguard_catalogue_read_policy_text (
-      self->interview->catalogue, &(SafeguardPackText){.name = "answers", .bytes = bytes}, 0,
-      &error);
+  g_autoptr (GBytes) bytes = g_bytes_new (text->str, text->len);
 
-  if (policy != NULL)
-    safeguard_reply_take (reply, value, value);
-  else
-    safeguard_reply_refuse (reply, "That cannot be used: %s.",
-                            safeguard_issue_get_message (safeguard_error_peek_issue (error)));
+  return safeguard_catalogue_read_policy_text (
+      interview->catalogue, &(SafeguardPackText){.name = "answers", .bytes = bytes}, 0, error);
+}
+
+static void
+refuse_for (SafeguardReply *reply, const GError *error)
+{
+  safeguard_reply_refuse (reply, "That cannot be used: %s.",
+                          safeguard_issue_get_message (safeguard_error_peek_issue (error)));
+}
+
+void
+safeguard_reply_check (const SafeguardInterview *interview, SafeguardReply *reply)
+{
+  const char *part = safeguard_node_say (reply->question, "checks");
+  SafeguardNewPack pack, *self = &pack;
+
+  if (part == NULL)
+    return;
+
+  g_autoptr (GString) lines = g_string_new (NULL);
+  g_autoptr (GError) error = NULL;
+
+  begin_pack (self, interview);
+  if (g_str_equal (part, "shares"))
+    write_shares (self, lines);
+  else if (g_str_equal (part, "stages"))
+    write_timescales (self, lines);
+  else if (g_str_equal (part, "size"))
+    {
+      g_string_append (lines, "governance:\n  bodies:\n");
+      write_group (self, lines, "executive", reply->nth > 0 ? "group-N" : "executive", reply->nth);
+    }
+  /* Only the complete list of levels has every duty. */
+  else if (reply->nth == safeguard_interview_count (interview, "level-names"))
+    write_levels (self, lines);
+  end_pack (self);
+
+  g_autoptr (SafeguardPolicy) policy = lines->len > 0 ? load (interview, lines->str, &error) : NULL;
+
+  if (error != NULL)
+    refuse_for (reply, error);
+}
+
+static gboolean
+is_from_model (const SafeguardNode *node)
+{
+  return g_str_has_prefix (safeguard_document_get_name (node->document), SAFEGUARD_MODEL_PREFIX);
+}
+
+/* The area's own rule at one of @paths, which adopting the model does not replace; or NULL. */
+static const SafeguardNode *
+find_own_rule (SafeguardInterview *self, const SafeguardNode *paths)
+{
+  if (paths == NULL || safeguard_interview_say (self, "area", 0) == NULL)
+    return NULL;
+  if (self->adopted == NULL)
+    self->adopted = load (self, "", NULL);
+  if (self->adopted == NULL)
+    return NULL;
+
+  const SafeguardLayers *layers = safeguard_policy_peek_layers (self->adopted);
+
+  for (guint i = safeguard_layers_get_n_packs (layers); i-- > 0;)
+    SAFEGUARD_NODE_FOREACH (path, paths)
+      {
+        const SafeguardPack *pack = safeguard_layers_get_pack (layers, i);
+        const SafeguardNode *rule
+            = safeguard_node_find_rule_path (safeguard_pack_get_root (pack), path->text);
+
+        if (rule != NULL && safeguard_pack_get_basis (pack) != SAFEGUARD_BASIS_GUIDANCE
+            && !g_str_equal (safeguard_pack_get_area (pack), "model") && !is_from_model (rule))
+          return rule;
+      }
+
+  return NULL;
+}
+
+char *
+safeguard_interview_suggest (SafeguardInterview *self, const SafeguardNode *question)
+{
+  const SafeguardNode *own = find_own_rule (self, safeguard_node_get (question, "unless"));
+
+  if (own == NULL)
+    return g_strdup (safeguard_node_say (question, "suggests"));
+  if (own->kind == SAFEGUARD_NODE_SCALAR)
+    return g_strdup (own->text);
+
+  GString *text = g_string_new (NULL);
+  const char *divider = ": ";
+
+  g_string_printf (text, "what libsafeguard already includes for %s",
+                   safeguard_interview_get (self, "area", 0)->understood);
+  SAFEGUARD_NODE_FOREACH (entry, own)
+    if (safeguard_node_say (entry, "name") != NULL && !is_from_model (entry))
+      {
+        g_string_append_printf (text, "%s%s", divider, safeguard_node_say (entry, "name"));
+        divider = ", ";
+      }
+
+  return g_string_free (text, FALSE);
 }
 
 void
@@ -279,6 +478,7 @@ read_list (SafeguardReply *reply, const char *text, const char *dividers, gboole
 {
   g_auto (GStrv) parts = g_strsplit_set (text, dividers, -1);
   g_autoptr (GPtrArray) entries = g_ptr_array_new ();
+  g_autoptr (GHashTable) ids = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   gboolean is_valid = TRUE;
 
   for (char **part = parts; *part != NULL; part++)
@@ -286,13 +486,13 @@ read_list (SafeguardReply *reply, const char *text, const char *dividers, gboole
       {
         is_valid &= has_numbers
                         ? g_ascii_string_to_unsigned (*part, 10, 1, MAX_STAGE_DAYS, NULL, NULL)
-                        : !g_ptr_array_find_with_equal_func (entries, *part, g_str_equal, NULL);
+                        : g_hash_table_add (ids, safeguard_short_make_id (*part));
         g_ptr_array_add (entries, *part);
       }
 
   guint n = entries->len;
 
-  if (!is_valid || n < 2 || n > MAX_LIST)
+  if (!is_valid || g_hash_table_contains (ids, "") || n < 2 || n > MAX_LIST)
     {
       safeguard_reply_refuse (reply, "Type from 2 to %d %s, separated by commas.", MAX_LIST,
                               has_numbers ? "numbers of days" : "different names");
@@ -328,16 +528,32 @@ safeguard_reply_read_quorum (const SafeguardInterview *interview,
                              const char *text)
 {
   g_autofree char *small = g_ascii_strdown (text, -1);
+  g_autoptr (GError) error = NULL;
   SafeguardNewPack pack, *self = &pack;
 
   begin_pack (self, interview);
-  reply->sort
-      = strstr (small, "half") != NULL || strstr (small, "third") != NULL ? "fraction" : NULL;
-  take_if_valid (
-      self, reply,
-      safeguard_new_pack_print (
-          self, "governance: {bodies: {executive: {size: 100, quorum: %s}}}\n", QUOTE (small)),
-      small);
+
+  g_autoptr (SafeguardPolicy) policy
+      = load (interview,
+              safeguard_new_pack_print (self, "governance: {bodies: {executive: {quorum: %s}}}\n",
+                                        QUOTE (small)),
+              &error);
+
+  /* The only key that a phrase can need is the size, which is asked next. */
+  if (g_error_matches (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_MISSING_KEY))
+    {
+      reply->sort = "fraction";
+      g_clear_error (&error);
+      policy = load (
+          interview,
+          safeguard_new_pack_print (
+              self, "governance: {bodies: {executive: {size: 100, quorum: %s}}}\n", QUOTE (small)),
+          &error);
+    }
+  if (policy != NULL)
+    safeguard_reply_take (reply, small, small);
+  else
+    refuse_for (reply, error);
   end_pack (self);
 }
 
@@ -346,36 +562,12 @@ safeguard_reply_read_share (const SafeguardInterview *interview,
                             SafeguardReply *reply,
                             const char *text)
 {
-  char *end;
-  double percent = g_ascii_strtod (text, &end);
-
   if (g_ascii_strcasecmp (text, THE_REST) == 0 || g_ascii_strcasecmp (text, "rest") == 0)
     safeguard_reply_take (reply, THE_REST, THE_REST);
   else if (strchr (text, '%') == NULL)
     safeguard_reply_read_money (interview, reply, text);
-  else if (g_ascii_isdigit (*text) && strcmp (end, "%") == 0 && percent <= 100)
+  else if (g_ascii_isdigit (*text) && strcmp (text + strspn (text, "0123456789."), "%") == 0)
     safeguard_reply_take (reply, text, text);
   else
     safeguard_reply_refuse (reply, "Type a percentage from 0%% to 100%%.");
-}
-
-/* The last share also has to agree with the others. */
-void
-safeguard_reply_read_last_share (const SafeguardInterview *interview,
-                                 SafeguardReply *reply,
-                                 const char *text)
-{
-  safeguard_reply_read_share (interview, reply, text);
-  if (reply->value == NULL)
-    return;
-
-  g_autofree char *value = g_steal_pointer (&reply->value);
-  g_autoptr (GString) lines = g_string_new (NULL);
-  SafeguardNewPack pack;
-
-  g_clear_pointer (&reply->understood, g_free);
-  begin_pack (&pack, interview);
-  write_shares (&pack, lines, value);
-  take_if_valid (&pack, reply, lines->str, value);
-  end_pack (&pack);
 }

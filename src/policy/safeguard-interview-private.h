@@ -13,3 +13,11 @@ void safeguard_interview_write (SafeguardCatalogue *catalogue,
                                 const SafeguardNode *answers,
                                 SafeguardDayNumber today,
                                 SafeguardJson *builder);
+
+/* An overlay that adopts the model for @council from @day, with examples of the short forms in
+ * comments. NULL if there is no such council, or the model does not apply on @day. (transfer full)
+ */
+char *safeguard_interview_start_overlay (SafeguardCatalogue *catalogue,
+                                         const char *council,
+                                         SafeguardDayNumber day,
+                                         GError **error);

@@ -38,7 +38,6 @@ static const Reading readings[] = {
     {"day-counts", "text", safeguard_reply_read_day_counts},
     {"quorum", "text", safeguard_reply_read_quorum},
     {"share", "text", safeguard_reply_read_share},
-    {"last-share", "text", safeguard_reply_read_last_share},
 };
 
 static const Reading *
@@ -149,6 +148,7 @@ free_reply (gpointer data)
   g_ptr_array_unref (self->labels);
   g_free (self->key);
   g_free (self->value);
+  g_free (self->suggests);
   g_free (self->understood);
   g_free (self->problem);
   g_free (self);
@@ -196,10 +196,14 @@ read_reply (const SafeguardInterview *self, SafeguardReply *reply)
   int most = reply->values->len > 0 ? SAFEGUARD_REPLY_MAX_CHOICES : SAFEGUARD_REPLY_MAX_TEXT;
 
   /* The share that is suggested may not agree with those that were given. */
-  if (*text == '\0' && find_reading (reply->question)->read == safeguard_reply_read_last_share)
-    safeguard_reply_read_last_share (self, reply, safeguard_node_say (reply->question, "suggests"));
+  if (*text == '\0' && reply->suggests != NULL
+      && find_reading (reply->question)->read == safeguard_reply_read_share)
+    safeguard_reply_read_share (self, reply, reply->suggests);
   else if (*text == '\0' && may_skip (reply))
-    reply->state = SAFEGUARD_REPLY_SKIPPED;
+    {
+      reply->state = SAFEGUARD_REPLY_SKIPPED;
+      reply->understood = g_strdup (reply->suggests);
+    }
   else if (*text == '\0' || (says_not_stated (text) && !may_not_say (self, reply)))
     safeguard_reply_refuse (reply, "This needs an answer%s.",
                             may_not_say (self, reply) ? ", or that the document does not say" : "");
@@ -214,6 +218,8 @@ read_reply (const SafeguardInterview *self, SafeguardReply *reply)
     safeguard_reply_refuse (reply, "That has a sign that cannot be printed. Type it again.");
   else
     find_reading (reply->question)->read (self, reply, text);
+  if (reply->state == SAFEGUARD_REPLY_GIVEN)
+    safeguard_reply_check (self, reply);
 }
 
 static void
@@ -248,9 +254,10 @@ applies (const SafeguardInterview *self, const SafeguardNode *question, guint nt
   const SafeguardNode *when = safeguard_node_get (question, "when");
 
   if (only != NULL
-      && !(strcmp (only, "first") == 0   ? nth == 1
-           : strcmp (only, "later") == 0 ? nth > 1
-                                         : nth == n))
+      && !(strcmp (only, "first") == 0     ? nth == 1
+           : strcmp (only, "later") == 0   ? nth > 1
+           : strcmp (only, "expired") == 0 ? safeguard_interview_find_expired (self) != NULL
+                                           : nth == n))
     return FALSE;
   if (when != NULL)
     SAFEGUARD_NODE_FOREACH (wanted, when)
@@ -283,7 +290,7 @@ write_reply (const SafeguardInterview *self, const SafeguardReply *reply, Safegu
   safeguard_json_add_text (builder, "key", reply->key);
   add_words (builder, reply->question, "ask", reply->nth);
   add_words (builder, reply->question, "help", reply->nth);
-  add_words (builder, reply->question, "suggests", reply->nth);
+  safeguard_json_add_text (builder, "suggests", reply->suggests);
   safeguard_json_add_text (builder, "kind", find_reading (reply->question)->kind);
   safeguard_json_begin_list (builder, "choices");
   for (guint i = 0; i < reply->values->len; i++)
@@ -325,9 +332,10 @@ ask (Walk *walk, const SafeguardNode *question, const char *screen, guint nth)
   reply->labels = g_ptr_array_new ();
   reply->typed = g_hash_table_lookup (walk->typed, reply->key);
   list_choices (walk->interview, reply);
+  reply->suggests = safeguard_interview_suggest (walk->interview, question);
+  g_hash_table_insert (walk->interview->replies, reply->key, reply);
   if (reply->typed != NULL)
     read_reply (walk->interview, reply);
-  g_hash_table_insert (walk->interview->replies, reply->key, reply);
   if (walk->next == NULL && reply->state == SAFEGUARD_REPLY_NONE)
     walk->next = reply->key;
   write_reply (walk->interview, reply, walk->builder);
@@ -384,4 +392,5 @@ safeguard_interview_write (SafeguardCatalogue *catalogue,
   safeguard_json_add_text (builder, "next", walk.next);
   (self.from_model ? safeguard_interview_write_overlay : safeguard_interview_write_pack) (&self,
                                                                                           builder);
+  g_clear_object (&self.adopted);
 }

@@ -6,8 +6,9 @@ import unittest
 import yaml
 
 from command import PROGRAM, CommandTest
-from typist import REVIEW, Typist
+from typist import Typist
 
+REVIEW = 'Are these answers right?'
 TYPICAL = {'area': 'Hull', 'first-day': '1 April 2026', 'adopted-by': '', 'by-day': '01632 960001', 'at-night': '',
            'level-names': 'Universal, Extra help, Family help, Safeguarding', 'executive-name': 'the Executive Board',
            'executive-quorum': '5 members and the police', 'groups': '', 'stage-days': '1, 3, 5, 10',
@@ -72,20 +73,56 @@ class ModelQuestionsTest(CommandTest):
     def test_answers_that_cannot_be_used(self):
         for key, text in (('area', 'Atlantis'), ('first-day', '1 April 2020'), ('level-names', 'One, One'),
                           ('executive-quorum', 'whoever turns up'), ('stage-days', '2, soon'),
+                          ('police-share', '33.333%'), ('level-names', 'Early help, early-help'),
+                          ('level-names', ', '.join('ABCDEFGHIJ')),
                           ('health-share', '130%'), ('local-authority-share', '90%')):
             answer, asked = self.interview({**TYPICAL, key: text})
             self.assertEqual(answer['next'], key)
             self.assertTrue(asked[key]['problem'], key)
 
+    def test_an_answer_that_does_not_fit_the_earlier_ones(self):
+        for answers, key in (
+            ({'executive-quorum': 'a majority of the members'}, 'executive-size'),
+            ({'executive-quorum': 'half of the members and 5 members', 'executive-size': '4'}, 'executive-size'),
+            ({'level-names': 'A, B, C', 'level-1-duty': 'universal', 'level-2-duty': 'early-help',
+              'level-3-duty': 'section-47'}, 'level-3-duty'),
+            ({'stage-days': '2, 3', 'stage-1-who': 'Managers', 'stage-2-who': 'managers'}, 'stage-2-who'),
+            ({'police-share': 'the rest', 'health-share': 'the rest'}, 'health-share'),
+        ):
+            self.assertEqual(self.interview({**TYPICAL, **answers})[0]['next'], key)
+
+    def test_enter_keeps_the_levels_that_an_area_already_has(self):
+        for area in ('Hull', 'Kent'):
+            empty = {**dict.fromkeys(TYPICAL, ''), 'area': area}
+            self.write(empty)
+            shown = self.answer('policy', 'show', area, '--packs', 'own.yaml', '--on', '2026-12-01')
+            self.assertIn(', '.join(level['name'] for level in shown['levels']),
+                          self.interview(empty)[1]['level-names']['understood'])
+
+    def test_an_expired_edition_can_be_adopted_again(self):
+        self.assertEqual(self.interview({**TYPICAL, 'area': 'Stockport'})[0]['next'], 'expired-edition')
+        for answer, edition in (('', None), ('adopt', 'stockport-2019')):
+            pack = yaml.safe_load(self.write({**TYPICAL, 'area': 'Stockport', 'expired-edition': answer}))
+            self.assertEqual(pack['adopts'].get('edition'), edition)
+
+    def test_a_script_gets_the_short_file_only_if_it_asks(self):
+        new = ('policy', 'new', '--from', '2027-04-01', 'hull')
+        self.assertNotIn('adopts', yaml.safe_load(self.text(*new)))
+        text = self.text(*new, '--model')
+        self.assertEqual(yaml.safe_load(text)['adopts']['model'], 2026)
+        for version in (text, text.replace('\n# ', '\n')):
+            issues = self.answer('policy', 'check', self.file('own.yaml', version))['issues']
+            self.assertEqual([one for one in issues if one['severity'] == 'error'], [])
+
     def test_enter_keeps_every_suggestion(self):
-        keys = Typist(self, [PROGRAM, 'policy', 'new', 'Hull'], self.folder)
+        keys = Typist(self, [PROGRAM, 'policy', 'new', 'Hull', '--output', 'own.yaml'], self.folder)
         for _ in range(14):
             if REVIEW not in keys.said:
                 keys.type('')
         keys.answer(REVIEW, '')
-        keys.answer('Which file', '')
         self.assertEqual(keys.status(), 0, keys.said)
-        pack = yaml.safe_load((self.folder / 'kingston-upon-hull-arrangements.yaml').read_text('utf-8'))
+        self.assertIn('--policy kingston-upon-hull', keys.said)
+        pack = yaml.safe_load((self.folder / 'own.yaml').read_text('utf-8'))
         self.assertEqual(set(pack), {'safeguard-pack', 'id', 'overlays', 'in-force', 'adopts'})
 
 

@@ -22,7 +22,7 @@ TAKES = {
     'policy list': {'--known-on', '--to-check', '--on', '--explain'},
     'policy show': {'--on', '--known-on', '--lapsed', '--model', '--no-model', '--explain', '--section', '--of'},
     'policy check': {'--profile', '--explain'},
-    'policy new': {'--name', '--from', '--output', '--recipe', '--answer', '--answers', '--full'},
+    'policy new': {'--name', '--from', '--output', '--recipe', '--answer', '--answers', '--full', '--model'},
     'policy sign': set(),
     'policy verify': set(),
     'working-days': CASE - {'--at'},
