@@ -201,8 +201,9 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   safeguard_page_table (page, NULL, columns, rows);
   print_standing (answer, today, page);
   print_in_part (answer, page);
-  safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "",
-                            "Any other area of England is answered by the national rules.");
+  safeguard_page_paragraph (
+      page, SAFEGUARD_TONE_PLAIN, "",
+      "Any other council gets the national rules and the model's suggestions.");
 }
 
 static int

@@ -165,18 +165,56 @@ counted_from (JsonObject *timescale, const char *member)
 static char *
 held_or_not (JsonObject *body, const char *member)
 {
-  return g_strdup (safeguard_json_boolean (body, member) ? "held" : "not held");
+  if (safeguard_json_boolean (body, "quorum_suggested"))
+    return g_strdup ("suggested");
+
+  return g_strdup (safeguard_json_boolean (body, member) ? "included" : "not included");
+}
+
+static char *
+mark_suggestion (JsonObject *rule, const char *member)
+{
+  gboolean is_suggested = g_strcmp0 (safeguard_json_text (rule, "basis"), "model") == 0;
+
+  return g_strconcat (safeguard_json_text (rule, member), is_suggested ? " (suggested)" : "", NULL);
+}
+
+/* The council that was asked for, even if only the national rules and the model answer for it. */
+static const char *
+get_asked_area (JsonObject *answer)
+{
+  const char *asked = safeguard_json_text (safeguard_json_object (answer, "lapsed"), "area");
+
+  return asked != NULL ? asked : safeguard_json_text (answer, "area");
+}
+
+static char *
+name_policy (JsonObject *answer)
+{
+  g_autofree char *on = safeguard_json_moment (answer, "on");
+
+  if (g_strcmp0 (get_asked_area (answer), safeguard_json_text (answer, "area")) == 0)
+    return safeguard_cli_name_edition (answer);
+
+  return g_strdup_printf ("%s, with the national rules of %s, as in force on %s",
+                          get_asked_area (answer), safeguard_json_text (answer, "edition"), on);
 }
 
 static void
 print_governance (JsonObject *answer, SafeguardPage *page)
 {
-  static const SafeguardColumn bodies[]
-      = {{"Body", "id"}, {"Name", "name"}, {"Quorum", "quorum_held", held_or_not}, {NULL}};
-  static const SafeguardColumn seats[]
-      = {{"Seat", "id"}, {"Name", "name"}, {"On", "bodies", safeguard_json_names}, {NULL}};
-  static const SafeguardColumn votes[]
-      = {{"Vote", "id"}, {"Name", "name"}, {"Who votes", "voters", safeguard_json_names}, {NULL}};
+  static const SafeguardColumn bodies[] = {{"Body", "id"},
+                                           {"Name", "name", mark_suggestion},
+                                           {"Quorum", "quorum_held", held_or_not},
+                                           {NULL}};
+  static const SafeguardColumn seats[] = {{"Seat", "id"},
+                                          {"Name", "name", mark_suggestion},
+                                          {"On", "bodies", safeguard_json_names},
+                                          {NULL}};
+  static const SafeguardColumn votes[] = {{"Vote", "id"},
+                                          {"Name", "name", mark_suggestion},
+                                          {"Who votes", "voters", safeguard_json_names},
+                                          {NULL}};
   /* What `safeguard check` takes. */
   static const SafeguardColumn checklists[] = {{"Checklist", "id"}, {"Name", "name"}, {NULL}};
 
@@ -221,7 +259,7 @@ print_whole (JsonObject *answer, gboolean remarks, SafeguardPage *page)
       {"Counted", "starts", counted_from},
       {NULL},
   };
-  g_autofree char *text = safeguard_cli_name_edition (answer);
+  g_autofree char *text = name_policy (answer);
 
   safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "", text);
   print_layers (answer, page);
@@ -385,7 +423,7 @@ static void
 print_held (JsonObject *answer, gboolean has_room, SafeguardPage *page)
 {
   g_autofree char *on = safeguard_json_moment (answer, "on");
-  const char *area = safeguard_json_text (answer, "area");
+  const char *area = get_asked_area (answer);
   g_autofree char *heading = g_strdup_printf ("What is held for %s, as in force on %s", area, on);
   g_autofree char *ask = g_strdup_printf (
       "safeguard policy show --section NAME %s, where NAME is layers, levels, governance, seats, "

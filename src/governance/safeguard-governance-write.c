@@ -7,6 +7,20 @@
 /* Who sits where, and who decides what, as a policy is shown. */
 
 static void
+write_basis (GListModel *citations, SafeguardJson *builder)
+{
+  safeguard_basis_write (safeguard_citations_get_basis (citations, SAFEGUARD_BASIS_LOCAL), builder);
+}
+
+static gboolean
+is_suggested (const SafeguardDecision *quorum)
+{
+  return quorum->table != NULL && quorum->citations->len > 0
+         && safeguard_citations_get_basis (quorum->citations->pdata[0], SAFEGUARD_BASIS_LOCAL)
+                == SAFEGUARD_BASIS_MODEL;
+}
+
+static void
 write_body (gpointer item, SafeguardJson *builder)
 {
   const SafeguardBody *body = item;
@@ -20,6 +34,8 @@ write_body (gpointer item, SafeguardJson *builder)
   safeguard_json_add_text (builder, "reports_to", body->reports_to);
   safeguard_json_add_text (builder, "chair", body->chair);
   safeguard_json_add_boolean (builder, "quorum_held", body->quorum->table != NULL);
+  safeguard_json_add_boolean (builder, "quorum_suggested", is_suggested (body->quorum));
+  write_basis (body->citations, builder);
   safeguard_json_add_list (builder, "citations", body->citations, safeguard_citation_write);
   safeguard_json_end_object (builder);
 }
@@ -40,6 +56,7 @@ write_seat (gpointer item, SafeguardJson *builder)
   else
     safeguard_json_add_boolean (builder, "votes", seat->votes);
   safeguard_json_add_integer (builder, "count", seat->count);
+  write_basis (seat->citations, builder);
   safeguard_json_end_object (builder);
 }
 
@@ -54,6 +71,7 @@ write_vote (gpointer item, SafeguardJson *builder)
   safeguard_json_add_text (builder, "body", vote->body);
   safeguard_json_add_texts (builder, "voters", (const char *const *)vote->voters);
   safeguard_json_add_text (builder, "sign_off", vote->sign_off);
+  write_basis (vote->citations, builder);
   safeguard_json_add_list (builder, "citations", vote->citations, safeguard_citation_write);
   safeguard_json_end_object (builder);
 }

@@ -152,6 +152,31 @@ class AdoptionTest(CommandTest):
         self.assertEqual([(one['rule'], one['edition']) for one in shown['replaced']],
                          [('timescales/assessment', 'ours')])
 
+    def test_an_overlay_is_also_checked_with_the_model(self):
+        text = FRAME.format(area='rutland') + 'actors: {cafcass: {"off": it does not work here}}\n'
+        self.assertEqual({one['source'] for one in self.issues(text)}, {'ours.yaml', 'model-2026.yaml'})
+
+    def test_limits_that_just_fit(self):
+        text = ADOPTS + ('timescales: {rapid-review: 15 working days, agency-returns: 15 working days}\n'
+                         'governance: {bodies: {executive: {size: 5, quorum: 5 members}}}\n')
+        answer, = self.ask('rutland', text, REVIEW)
+        self.assertEqual(clocks(answer)['rapid-review'][0], '2026-11-23')
+
+    def test_an_overlay_without_a_title_is_not_called_by_its_id(self):
+        self.file('ours.yaml', FRAME.format(area='rutland') + ADOPTS)
+        top = self.answer('policy', 'show', 'rutland', '--packs', 'ours.yaml', '--on', '2026-11-02')['layers'][-1]
+        self.assertEqual((top['id'], top['title']), ('ours', "the partnership's own arrangements"))
+
+    def test_suggested_governance_is_marked(self):
+        self.file('ours.yaml', FRAME.format(area='rutland') + ADOPTS)
+        for area, whose in (('hull', 'model'), ('rutland', 'local')):
+            shown = self.answer('policy', 'show', area, '--model', '--section', 'governance', '--packs', 'ours.yaml',
+                                '--on', '2026-11-02')
+            executive, = (one for one in shown['bodies'] if one['id'] == 'executive')
+            self.assertEqual({one['basis'] for one in (executive, *shown['seats'], *shown['votes'])}, {whose})
+            self.assertEqual(executive['quorum_suggested'], whose == 'model')
+        self.assert_misused(['policy', 'show', 'hull', '--model', '--no-model'], '--no-model')
+
     def test_errors_point_at_the_line(self):
         group = ADOPTS + 'governance:\n  bodies:\n    executive: '
         for text, code in (
@@ -173,6 +198,15 @@ class AdoptionTest(CommandTest):
             (ADOPTS + 'timescales: {agency-returns: soon}', 'wrong-value'),
             (ADOPTS + STAGES + '      - Directors: soon', 'wrong-value'),
             (ADOPTS + STAGES + '      - Directors', 'wrong-value'),
+            (ADOPTS + STAGES + '      - Directors: 2 working days from the start', 'out-of-range'),
+            (ADOPTS + 'timescales: {rapid-review: 30 working days}', 'looser-timescale'),
+            ('timescales: {rapid-review: 15 school days}', 'looser-timescale'),
+            ('timescales: {referral-decision: 10 working days}', 'looser-timescale'),
+            (ADOPTS + 'timescales: {agency-returns: 16 working days}', 'out-of-range'),
+            ('timescales: {agency-returns: 20 working days}', 'out-of-range'),
+            ('timescales: {a: {limit: 2 days, starts: notification-sent, stage: rapid-reveiw}}', 'unknown-stage'),
+            (group + '{size: 4, quorum: 5 members}', 'out-of-range'),
+            (ADOPTS + 'governance: {bodies: {exective: {quorum: 5 members}}}', 'wrong-value'),
         ):
             with self.subTest(text=text):
                 text = FRAME.format(area='rutland') + text + '\n'
