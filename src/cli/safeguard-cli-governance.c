@@ -4,7 +4,7 @@
 /* Ways shown on the first screen; --explain has them all. */
 #define FIRST_WAYS 3
 
-/* "health: present, now absent; heads: 4, now 3" */
+/* "health: present instead of absent; heads: 4 instead of 3" */
 static void
 print_missing (SafeguardCommand *command, JsonObject *result, SafeguardPage *page)
 {
@@ -22,7 +22,7 @@ print_missing (SafeguardCommand *command, JsonObject *result, SafeguardPage *pag
           JsonObject *step = safeguard_json_element (way, "change", j);
           g_autofree char *fact = safeguard_json_words (step, "fact");
 
-          g_string_append_printf (text, "%s%s: %s, now %s", j > 0 ? "; " : "", fact,
+          g_string_append_printf (text, "%s%s: %s instead of %s", j > 0 ? "; " : "", fact,
                                   safeguard_json_text (step, "to"),
                                   safeguard_json_text (step, "from"));
         }
@@ -85,7 +85,8 @@ print_vote (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   g_autofree char *dissent = safeguard_json_names (result, "dissent");
 
   safeguard_cli_print_summary (answer, page);
-  safeguard_page_field (page, "who turned it", pivotal);
+  if (dissent != NULL)
+    safeguard_page_field (page, "deciding votes", pivotal);
   safeguard_page_field (page, "who disagreed", dissent);
   safeguard_cli_print_ruling (command, answer, page);
   if (!command->explain)

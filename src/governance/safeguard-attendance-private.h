@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-governance-private.h"
+#include "safeguard-governance-unlisted-private.h"
 
 /* What is known of a seat beyond what the packs say. */
 typedef struct
@@ -16,6 +16,7 @@ struct _SafeguardAttendance
 
   SafeguardGovernance *governance;
   char *body;
+  SafeguardNaming naming;
   SafeguardDayNumber from;
   SafeguardDayNumber to;
   GHashTable *supplied; /* seat -> SafeguardSuppliedTerms */
@@ -25,6 +26,9 @@ struct _SafeguardAttendanceClass
 {
   SafeguardRecordClass parent_class;
 };
+
+/* Records that the group has this member, even if it attended no meeting. */
+void safeguard_attendance_expect (SafeguardAttendance *self, const char *seat);
 
 /* The numbers of one seat. */
 typedef struct

@@ -24,6 +24,7 @@ struct _SafeguardAttendanceRuling
 
   SafeguardGovernance *governance;
   char *body;
+  SafeguardNaming naming;
   SafeguardDayNumber from;
   SafeguardDayNumber to;
   GArray *planned;     /* of SafeguardDayNumber, in order */
@@ -63,6 +64,10 @@ safeguard_attendance_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *ou
     safeguard_seat_attendance_add_findings (g_ptr_array_index (self->seats, i), out);
   for (guint i = 0; i < self->findings->len; i++)
     g_ptr_array_add (out, g_object_ref (g_ptr_array_index (self->findings, i)));
+  if (self->naming == SAFEGUARD_NAMING_OTHER_NAME)
+    g_ptr_array_add (out,
+                     safeguard_finding_new ("group-name-matched", NULL, NULL, "body",
+                                            safeguard_attendance_ruling_get_name (self), NULL));
 }
 
 static void
@@ -82,6 +87,9 @@ safeguard_attendance_ruling_add_undecided (SafeguardRuling *ruling, GPtrArray *o
 const char *
 safeguard_attendance_ruling_get_name (const SafeguardAttendanceRuling *self)
 {
+  if (self->naming == SAFEGUARD_NAMING_UNLISTED)
+    return self->body;
+
   return safeguard_assurance_rules_body_name (
       safeguard_governance_peek_assurance (self->governance), self->body);
 }
@@ -153,6 +161,10 @@ safeguard_attendance_ruling_summarise (SafeguardRuling *ruling, SafeguardSummary
     }
 
   set_suggested_rule (self, out);
+  safeguard_governance_add_notice (ruling, "group-name-matched", out);
+  if (self->naming == SAFEGUARD_NAMING_UNLISTED)
+    safeguard_summary_add_notice (out, "This group is not listed, so its members are taken to be "
+                                       "the 3 partners and anyone who attended.");
 
   const char *missed = out->rule != NULL ? "summary-below-suggested" : "summary-not-attended";
   g_autofree char *n = g_strdup_printf ("%u", below);
@@ -187,6 +199,8 @@ safeguard_attendance_ruling_init (SafeguardAttendanceRuling *self)
   self->seats = g_ptr_array_new_with_free_func (g_object_unref);
   self->findings = g_ptr_array_new_with_free_func (g_object_unref);
 }
+
+static const char *const partners[] = {"local-authority", "health", "police", NULL};
 
 /* The meetings that count, one a day and hour. */
 typedef struct
@@ -340,18 +354,47 @@ count_seat (SafeguardAttendanceRuling *self,
   g_ptr_array_add (self->seats, attended);
 }
 
+/* A member that only the model suggests is counted once the record names it. */
+static gboolean
+is_expected (SafeguardAttendance *attendance, const SafeguardSeatTerms *seat)
+{
+  return seat->is_member
+         && (g_hash_table_contains (attendance->supplied, seat->id)
+             || !safeguard_seat_is_assumed (
+                 safeguard_governance_find_seat (attendance->governance, seat->id, NULL)));
+}
+
+static void
+count_partners (SafeguardAttendanceRuling *self,
+                SafeguardAttendance *attendance,
+                const Tally *tally)
+{
+  for (guint i = 0; partners[i] != NULL; i++)
+    {
+      const SafeguardSeatTerms partner
+          = {.id = (char *)partners[i],
+             .name = (char *)safeguard_actors_name (self->governance->actors, partners[i]),
+             .seat_class = (char *)"statutory"};
+
+      count_seat (self, attendance, &partner, tally);
+    }
+}
+
 /* The seats of the body, then the agencies that came and have none of their own. */
 static void
 count_seats (SafeguardAttendanceRuling *self, SafeguardAttendance *attendance, const Tally *tally)
 {
   const SafeguardAssuranceRules *rules = self->governance->assurance;
+  gboolean is_unlisted = self->naming == SAFEGUARD_NAMING_UNLISTED;
 
+  if (is_unlisted)
+    count_partners (self, attendance, tally);
   for (guint i = 0; i < rules->seats->len; i++)
     {
       const SafeguardSeatTerms *seat = g_ptr_array_index (rules->seats, i);
 
       if (safeguard_seat_terms_is_of (seat, self->body)
-          && (seat->is_member || g_hash_table_contains (tally->attended, seat->id)))
+          && (is_expected (attendance, seat) || g_hash_table_contains (tally->attended, seat->id)))
         count_seat (self, attendance, seat, tally);
     }
   for (guint i = 0; i < tally->present->len; i++)
@@ -360,7 +403,8 @@ count_seats (SafeguardAttendanceRuling *self, SafeguardAttendance *attendance, c
       const SafeguardSeatTerms agency
           = {.id = id, .name = (char *)safeguard_actors_name (rules->actors, id)};
 
-      if (safeguard_seats_find (rules, self->body, id, NULL) == NULL)
+      if (safeguard_seats_find (rules, self->body, id, NULL) == NULL
+          && !(is_unlisted && g_strv_contains (partners, id)))
         count_seat (self, attendance, &agency, tally);
     }
 }
@@ -434,6 +478,7 @@ safeguard_governance_assess_attendance (SafeguardGovernance *self,
   ruling->governance = g_object_ref (self);
   ruling->body = g_strdup (attendance->body);
   SAFEGUARD_RULING (ruling)->places = list_places (self, attendance->body);
+  ruling->naming = attendance->naming;
   ruling->from = attendance->from;
   ruling->to = attendance->to;
   for (guint i = 0; i < events->len; i++)

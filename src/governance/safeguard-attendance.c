@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-attendance-private.h"
-#include "safeguard-offices-private.h"
 
 #include <string.h>
 
@@ -56,9 +55,16 @@ supply (SafeguardAttendance *self, const char *seat)
   return supplied;
 }
 
+void
+safeguard_attendance_expect (SafeguardAttendance *self, const char *seat)
+{
+  supply (self, seat);
+}
+
 static SafeguardAttendance *
 attendance_new (SafeguardGovernance *governance,
                 const char *body,
+                SafeguardNaming naming,
                 SafeguardDayNumber from,
                 SafeguardDayNumber to)
 {
@@ -66,6 +72,7 @@ attendance_new (SafeguardGovernance *governance,
 
   self->governance = g_object_ref (governance);
   self->body = g_strdup (body);
+  self->naming = naming;
   self->from = from;
   self->to = to;
 
@@ -77,7 +84,8 @@ static SafeguardRecord *
 safeguard_attendance_copy_as_known (SafeguardRecord *record, GDateTime *known)
 {
   SafeguardAttendance *self = SAFEGUARD_ATTENDANCE (record);
-  SafeguardAttendance *copy = attendance_new (self->governance, self->body, self->from, self->to);
+  SafeguardAttendance *copy
+      = attendance_new (self->governance, self->body, self->naming, self->from, self->to);
   GHashTableIter iter;
   gpointer seat, terms;
 
@@ -227,14 +235,14 @@ safeguard_attendance_new (SafeguardGovernance *governance,
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
   SafeguardDayNumber first, last;
+  SafeguardNaming naming;
+  const SafeguardBody *found = safeguard_governance_match_group (governance, body, &naming, error);
 
-  g_autofree char *id = safeguard_offices_understand (governance, body);
-
-  if (!safeguard_assurance_rules_require_body (governance->assurance, id, error)
-      || !safeguard_period_read (from, to, &first, &last, error))
+  if (found == NULL || !safeguard_period_read (from, to, &first, &last, error))
     return NULL;
 
-  return attendance_new (governance, id, first, last);
+  return attendance_new (governance, naming == SAFEGUARD_NAMING_UNLISTED ? body : found->id, naming,
+                         first, last);
 }
 
 /**

@@ -1,13 +1,20 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Decides whether a group or decision that the policy does not list gets the general rule. A typo
- * must not: the executive and the vote to notify have stricter rules of their own. */
-#include "safeguard-governance-private.h"
+/* Decides what a name means when the policy does not list it. The general rules are lenient, so a
+ * meeting about a child, the executive and the vote to notify must never get them. */
+#include "safeguard-governance-unlisted-private.h"
 
 #include "safeguard-nearest-private.h"
+#include "safeguard-offices-private.h"
+#include "safeguard-ruling-findings-private.h"
 
 #include <string.h>
 
 #define MAX_NAME_BYTES 200
+#define CONFERENCE "child-protection-conference"
+#define NOTIFY_DUTY "authority-notifies-incident"
+
+/* A list of words has a space before and after each word. */
+#define SMALL_WORDS " the a an and of on for to about s "
 
 static gboolean
 is_name (const char *name)
@@ -21,55 +28,359 @@ is_name (const char *name)
   return FALSE;
 }
 
-/* Whether a word of @name begins with @start, or is a typo for @word. */
-static gboolean
-has_word (const char *name, const char *start, const char *word)
+static char **
+split (const char *name)
 {
-  g_auto (GStrv) words = g_str_tokenize_and_fold (name, NULL, NULL);
+  return g_str_tokenize_and_fold (name, NULL, NULL);
+}
 
-  for (char **each = words; *each != NULL; each++)
-    if (g_str_has_prefix (*each, start) || safeguard_nearly_alike (*each, word))
+static gboolean
+is_in (const char *word, const char *list)
+{
+  g_autofree char *spaced = g_strconcat (" ", word, " ", NULL);
+
+  return strstr (list, spaced) != NULL;
+}
+
+static gboolean
+has_any (char **words, const char *list)
+{
+  for (; *words != NULL; words++)
+    if (is_in (*words, list))
       return TRUE;
 
   return FALSE;
 }
 
-gboolean
-safeguard_governance_covers_group (SafeguardGovernance *self, const char *name, const char **meant)
+static gboolean
+has_only (char **words, const char *list)
 {
-  *meant = NULL;
-  if (self->other_groups == NULL || !is_name (name))
-    return FALSE;
+  for (; *words != NULL; words++)
+    if (!is_in (*words, list))
+      return FALSE;
 
-  *meant = safeguard_nearest (name, (const char *const *)self->body_ids);
-  for (guint i = 0; *meant == NULL && i < self->bodies->len; i++)
+  return TRUE;
+}
+
+/* Whether one of @words begins with @start, or is a typo for @word. */
+static gboolean
+has_like (char **words, const char *start, const char *word)
+{
+  for (; *words != NULL; words++)
+    if (g_str_has_prefix (*words, start) || safeguard_nearly_alike (*words, word))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* The words of @name that are not in @ignored, joined by spaces. */
+static char *
+make_key (const char *name, const char *ignored)
+{
+  g_auto (GStrv) words = split (name != NULL ? name : "");
+  GString *key = g_string_new (NULL);
+
+  for (char **word = words; *word != NULL; word++)
+    if (!is_in (*word, ignored))
+      g_string_append_printf (key, "%s%s", key->len > 0 ? " " : "", *word);
+
+  return g_string_free (key, FALSE);
+}
+
+static gboolean
+has_key (const char *name, const char *key, const char *ignored)
+{
+  g_autofree char *own = make_key (name, ignored);
+
+  return *key != '\0' && strcmp (own, key) == 0;
+}
+
+void
+safeguard_governance_add_notice (SafeguardRuling *ruling,
+                                 const char *code,
+                                 SafeguardSummaryParts *out)
+{
+  const GPtrArray *findings = safeguard_ruling_peek_own_findings (ruling);
+
+  for (guint i = 0; i < findings->len; i++)
+    if (strcmp (safeguard_finding_get_code (findings->pdata[i]), code) == 0)
+      safeguard_summary_add_notice (out, safeguard_finding_get_message (findings->pdata[i]));
+}
+
+/* --- groups */
+
+static gboolean
+is_executive (const SafeguardBody *body)
+{
+  return g_strcmp0 (body->kind, "executive") == 0;
+}
+
+static const char *
+find_executive (SafeguardGovernance *self)
+{
+  for (guint i = 0; i < self->bodies->len; i++)
+    if (is_executive (self->bodies->pdata[i]))
+      return ((const SafeguardBody *)self->bodies->pdata[i])->id;
+
+  return NULL;
+}
+
+/* The only group that has this name, apart from words such as "board" and the name of the area. */
+static const SafeguardBody *
+find_same_group (SafeguardGovernance *self, const char *name)
+{
+  g_autofree char *area = make_key (safeguard_layers_get_called (self->layers), "");
+  g_autofree char *ignored
+      = g_strconcat (SMALL_WORDS "board group subgroup sub committee meeting joint working "
+                                 "safeguarding children childrens partnership ",
+                     area, " ", NULL);
+  g_autofree char *key = make_key (name, ignored);
+  gboolean means_executive
+      = is_in (key, " executive exec dsp dsps ") || strcmp (key, "delegated partners") == 0;
+  const SafeguardBody *found = NULL;
+
+  for (guint i = 0; i < self->bodies->len; i++)
     {
       const SafeguardBody *body = g_ptr_array_index (self->bodies, i);
 
-      if (g_strcmp0 (body->kind, "executive") == 0 && has_word (name, "exec", "executive"))
-        *meant = body->id;
+      if (!has_key (body->id, key, ignored) && !has_key (body->name, key, ignored)
+          && !(means_executive && is_executive (body)))
+        continue;
+      if (found != NULL)
+        return NULL;
+      found = body;
     }
 
-  return *meant == NULL;
+  return found;
+}
+
+static gboolean
+is_conference (char **words)
+{
+  return has_any (words, " conference icpc rcpc cpc cpcc ")
+         && has_only (words, SMALL_WORDS "conference icpc rcpc cpc cpcc child protection cp case "
+                                         "initial review pre birth prebirth transfer in meeting ");
+}
+
+static gboolean
+is_named_as_group (char **words)
+{
+  return has_any (words, " group subgroup committee subcommittee workstream forum ");
+}
+
+static gboolean
+is_about_a_child (char **words)
+{
+  if (has_any (words, " sub subgroup subcommittee "))
+    return FALSE;
+  if (is_named_as_group (words))
+    return has_any (words, " core fgc icpc rcpc cin need around taf tac ")
+           || (has_any (words, " family ") && has_like (words, "conference", "conference"));
+
+  return has_like (words, "strat", "strategy") || has_like (words, "conference", "conference")
+         || has_any (words, " icpc rcpc cpc cpcc cp cin lac cla taf tac fgc pep s47 47 jar cdrm "
+                            "marac mappa lado core case around need looked discharge "
+                            "professionals allegation ");
+}
+
+/* The name of a meeting or of a body in its own right, which may not be a subgroup. */
+static gboolean
+is_other_meeting (char **words)
+{
+  return !is_named_as_group (words)
+         && has_any (words, " board partnership partners panel cdop lscp lscb scp lsp lsps meeting "
+                            "discussion review plan planning team response ");
+}
+
+/* Whether the rules for subgroups apply to @name. Sets @error if they do not. */
+static gboolean
+check_subgroup (SafeguardGovernance *self, const char *name, char **words, GError **error)
+{
+  const char *similar = has_like (words, "exec", "executive") ? find_executive (self) : NULL;
+
+  if (similar == NULL)
+    similar = safeguard_nearest (name, (const char *const *)self->body_ids);
+  if (is_about_a_child (words))
+    safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, similar,
+                         "'%.80s' looks like a meeting about a child, so the rules for subgroups "
+                         "do not apply. Check your local procedures for who must attend, and do "
+                         "not delay action to protect the child",
+                         name);
+  else if (similar != NULL)
+    safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, similar,
+                         "'%.80s' is not a listed group, but is similar to '%s'. If it is a "
+                         "different group, add it to your pack",
+                         name, similar);
+  else if (is_other_meeting (words))
+    safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL,
+                         has_any (words, " board partnership partners ") ? find_executive (self)
+                                                                         : NULL,
+                         "'%.80s' is not a listed group, and may not be a subgroup. If it is one, "
+                         "put the word subgroup in its name. Otherwise add it to your pack",
+                         name);
+  else
+    return TRUE;
+
+  return FALSE;
+}
+
+const SafeguardBody *
+safeguard_governance_match_group (SafeguardGovernance *self,
+                                  const char *name,
+                                  SafeguardNaming *naming,
+                                  GError **error)
+{
+  g_autofree char *id = safeguard_offices_understand (self, name);
+  const SafeguardBody *body = safeguard_governance_find_body (self, id, NULL);
+
+  *naming = SAFEGUARD_NAMING_LISTED;
+  if (body != NULL || !is_name (name))
+    return safeguard_governance_find_body (self, id, error);
+
+  g_auto (GStrv) words = split (name);
+
+  *naming = SAFEGUARD_NAMING_OTHER_NAME;
+  if (is_conference (words))
+    body = safeguard_governance_find_body (self, CONFERENCE, NULL);
+  else if (!is_about_a_child (words))
+    body = find_same_group (self, name);
+  if (body != NULL)
+    return body;
+  if (self->other_groups == NULL)
+    return safeguard_governance_find_body (self, id, error);
+  *naming = SAFEGUARD_NAMING_UNLISTED;
+
+  return check_subgroup (self, name, words, error) ? self->other_groups : NULL;
 }
 
 gboolean
-safeguard_governance_covers_vote (SafeguardGovernance *self, const char *name, const char **meant)
+safeguard_seat_is_assumed (const SafeguardSeat *seat)
 {
-  *meant = NULL;
-  if (self->other_votes == NULL || !is_name (name))
-    return FALSE;
+  return seat->klass != SAFEGUARD_SEAT_STATUTORY
+         && safeguard_citations_get_basis (seat->citations, SAFEGUARD_BASIS_LOCAL)
+                == SAFEGUARD_BASIS_MODEL;
+}
 
-  for (guint i = 0; *meant == NULL && i < self->votes->len; i++)
+/* --- votes */
+
+#define NOTIFYING " notify notifying notified notification sin incident "
+#define TELLING " tell telling inform informing refer referring referral report reporting "
+#define TOLD " panel csprp ofsted dfe secretary death "
+
+gboolean
+safeguard_vote_rule_is_to_notify (const SafeguardVoteRule *vote)
+{
+  return g_strcmp0 (vote->duty, NOTIFY_DUTY) == 0;
+}
+
+static gboolean
+may_be_notifying (char **words)
+{
+  return has_any (words, NOTIFYING) || has_like (words, "notif", "notify")
+         || has_like (words, "incident", "incident")
+         || (has_any (words, TELLING) && has_any (words, TOLD));
+}
+
+/* Any other word, such as "not" or "parents", could change the meaning. */
+static gboolean
+is_notifying (char **words)
+{
+  return may_be_notifying (words)
+         && has_only (words, SMALL_WORDS NOTIFYING TELLING TOLD
+                      "whether should we vote decision send make submit serious national child "
+                      "safeguarding practice review state case harm ");
+}
+
+static const SafeguardVoteRule *
+find_listed_vote (SafeguardGovernance *self, const char *name)
+{
+  g_autoptr (SafeguardNames) names = safeguard_names_new ();
+
+  for (guint i = 0; i < self->votes->len; i++)
     {
       const SafeguardVoteRule *vote = g_ptr_array_index (self->votes, i);
 
-      if (vote->duty != NULL
-          && (has_word (name, "notif", "notify") || has_word (name, "incident", "incident")))
-        *meant = vote->id;
+      safeguard_names_add (names, vote->id, NULL);
+      safeguard_names_add (names, vote->id, vote->name);
     }
-  if (*meant == NULL)
-    *meant = safeguard_nearest (name, (const char *const *)self->vote_ids);
 
-  return *meant == NULL;
+  const char *id = safeguard_names_understand (names, name);
+
+  return safeguard_governance_find_vote (self, id != NULL ? id : name, NULL);
+}
+
+/* The only vote that has this name or subject, apart from words such as "approve". */
+static const SafeguardVoteRule *
+find_same_vote (SafeguardGovernance *self, const char *name, char **words)
+{
+  static const char ignored[] = SMALL_WORDS "whether vote approve approval agree set annual ";
+  g_autofree char *key = make_key (name, ignored);
+  gboolean means_notifying = is_notifying (words);
+  const SafeguardVoteRule *found = NULL;
+
+  for (guint i = 0; i < self->votes->len; i++)
+    {
+      const SafeguardVoteRule *vote = g_ptr_array_index (self->votes, i);
+
+      if (!has_key (vote->id, key, ignored) && !has_key (vote->name, key, ignored)
+          && !has_key (vote->about, key, ignored)
+          && !(means_notifying && safeguard_vote_rule_is_to_notify (vote)))
+        continue;
+      if (found != NULL)
+        return NULL;
+      found = vote;
+    }
+
+  return found;
+}
+
+static const char *
+find_similar_vote (SafeguardGovernance *self, const char *name, char **words)
+{
+  for (guint i = 0; i < self->votes->len; i++)
+    {
+      const SafeguardVoteRule *vote = g_ptr_array_index (self->votes, i);
+
+      if (safeguard_vote_rule_is_to_notify (vote) && may_be_notifying (words))
+        return vote->id;
+    }
+
+  return safeguard_nearest (name, (const char *const *)self->vote_ids);
+}
+
+const SafeguardVoteRule *
+safeguard_governance_match_vote (SafeguardGovernance *self,
+                                 const char *name,
+                                 SafeguardNaming *naming,
+                                 GError **error)
+{
+  const SafeguardVoteRule *vote = find_listed_vote (self, name);
+
+  *naming = SAFEGUARD_NAMING_LISTED;
+  if (vote != NULL)
+    return vote;
+  if (!is_name (name))
+    return safeguard_governance_find_vote (self, name, error);
+
+  g_auto (GStrv) words = split (name);
+
+  *naming = SAFEGUARD_NAMING_OTHER_NAME;
+  vote = find_same_vote (self, name, words);
+  if (vote != NULL)
+    return vote;
+  if (self->other_votes == NULL)
+    return safeguard_governance_find_vote (self, name, error);
+
+  const char *similar = find_similar_vote (self, name, words);
+
+  *naming = SAFEGUARD_NAMING_UNLISTED;
+  if (similar == NULL)
+    return self->other_votes;
+  /* The last id has no quotes, because quoted words from the record are hidden. */
+  safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_DECISION, NULL, similar,
+                       "'%.80s' is not a listed decision, but is similar to '%s'. If it is a "
+                       "different decision, use the general id: %s",
+                       name, similar, self->other_votes->id);
+
+  return NULL;
 }

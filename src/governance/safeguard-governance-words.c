@@ -11,6 +11,7 @@ typedef struct
   SafeguardGovernance *governance;
   guint size;
   const char *family; /* "present", "seat" or "yes": the key that the names are under */
+  guint *n_ands;      /* how many lists have been joined with "and" so far */
 } Wording;
 
 static const char *
@@ -84,6 +85,9 @@ say_each (const Wording *wording, const SafeguardNode *node, gboolean any)
     return say (wording, node);
   if (are_the_partners (wording, node))
     return g_strdup (any ? "1 of the 3 partners" : "all 3 partners");
+
+  guint n_ands = *wording->n_ands;
+
   SAFEGUARD_NODE_FOREACH (child, node)
     {
       char *part = child->key != NULL ? say_entry (wording, child) : say (wording, child);
@@ -92,9 +96,11 @@ say_each (const Wording *wording, const SafeguardNode *node, gboolean any)
         return NULL;
       g_ptr_array_add (parts, part);
       /* "A or B and C" can be read in two ways. */
-      if (any && strstr (part, " and ") != NULL)
+      if (any && *wording->n_ands > n_ands)
         return NULL;
     }
+  if (!any && parts->len > 1)
+    (*wording->n_ands)++;
 
   g_autofree char *text = join (parts, any ? " or " : " and ");
 
@@ -111,8 +117,6 @@ say_some (const Wording *wording, const SafeguardNode *node)
     return NULL;
   if (are_the_partners (wording, of))
     return g_strdup_printf ("%s of the 3 partners", count->text);
-  if (of->n_children > 4 && g_strcmp0 (wording->family, "present") == 0)
-    return g_strdup_printf ("%s of the %u listed agencies", count->text, of->n_children);
 
   g_autofree char *names = say_each (wording, of, FALSE);
 
@@ -141,7 +145,7 @@ say_entry (const Wording *wording, const SafeguardNode *entry)
 {
   static const char *const families[] = {"present", "seat", "yes", NULL};
   const char *key = entry->key;
-  Wording within = {wording->governance, wording->size, key};
+  Wording within = {wording->governance, wording->size, key, wording->n_ands};
 
   if (strcmp (key, "all") == 0 || strcmp (key, "any") == 0)
     return say_each (wording, entry, strcmp (key, "any") == 0);
@@ -171,6 +175,18 @@ say (const Wording *wording, const SafeguardNode *node)
   return seat != NULL ? g_strdup (seat->name) : NULL;
 }
 
+/* Whether the whole condition is that the 3 partners are present. */
+static gboolean
+needs_only_partners (const Wording *wording, const SafeguardNode *node)
+{
+  while (node->kind != SAFEGUARD_NODE_SCALAR && node->n_children == 1
+         && (node->first->key == NULL || strcmp (node->first->key, "present") == 0
+             || strcmp (node->first->key, "all") == 0))
+    node = node->first;
+
+  return are_the_partners (wording, node);
+}
+
 char *
 safeguard_governance_describe (SafeguardGovernance *self,
                                const SafeguardDecision *decision,
@@ -180,7 +196,8 @@ safeguard_governance_describe (SafeguardGovernance *self,
   g_autofree char *section = g_strconcat (decision->section, ".rows", NULL);
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
   g_autoptr (GArray) rules = safeguard_layers_collect (self->layers, section, log);
-  const Wording wording = {self, size, NULL};
+  guint n_ands = 0;
+  const Wording wording = {self, size, NULL, &n_ands};
   const SafeguardNode *when = NULL;
 
   /* The words are the whole rule only if the first row, and no other, has this result. */
@@ -195,5 +212,9 @@ safeguard_governance_describe (SafeguardGovernance *self,
       when = safeguard_node_get (row, "when");
     }
 
-  return when != NULL ? say (&wording, when) : NULL;
+  if (when == NULL)
+    return NULL;
+
+  return needs_only_partners (&wording, when) ? g_strdup ("all 3 partners attend")
+                                              : say (&wording, when);
 }

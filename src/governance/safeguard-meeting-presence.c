@@ -210,7 +210,7 @@ safeguard_roll_list_absent (const SafeguardRoll *self)
 
       /* Some get the papers, come for one item, or are no members. */
       if (seat->standing == SAFEGUARD_STANDING_MEMBER && seat->klass != SAFEGUARD_SEAT_PAPERS_ONLY
-          && seat->klass != SAFEGUARD_SEAT_ITEM_ONLY
+          && seat->klass != SAFEGUARD_SEAT_ITEM_ONLY && !safeguard_seat_is_assumed (seat)
           && safeguard_seat_is_of (seat, self->meeting->body->id) && !is_filled (self, seat))
         g_ptr_array_add (absent, seat);
     }

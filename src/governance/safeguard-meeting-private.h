@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-governance-private.h"
+#include "safeguard-governance-unlisted-private.h"
 
 typedef enum
 {
@@ -38,6 +38,7 @@ struct _SafeguardMeeting
   SafeguardGovernance *governance;
   const SafeguardBody *body;
   SafeguardBody *unlisted; /* the same as @body if the policy does not list it; otherwise NULL */
+  SafeguardNaming naming;
   SafeguardMoment moment;
   GPtrArray *attendees;   /* of SafeguardAttendee */
   SafeguardIndex *people; /* the last entry of each */

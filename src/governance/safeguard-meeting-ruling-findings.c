@@ -222,6 +222,9 @@ safeguard_meeting_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
   if (self->meeting->unlisted != NULL)
     g_ptr_array_add (out, safeguard_finding_new ("group-not-listed", NULL, NULL, "body",
                                                  self->meeting->body->name, NULL));
+  if (self->meeting->naming == SAFEGUARD_NAMING_OTHER_NAME)
+    g_ptr_array_add (out, safeguard_finding_new ("group-name-matched", NULL, NULL, "body",
+                                                 self->meeting->body->name, NULL));
   safeguard_meeting_add_existence (self->meeting, out);
   add_items (self, out);
   add_attendees (self, out);

@@ -4,8 +4,6 @@
 
 #include "safeguard-ruling-findings-private.h"
 
-#include <string.h>
-
 /* More people than any quorum needs. */
 #define EVERYONE 1000000
 
@@ -236,8 +234,7 @@ set_rule (SafeguardMeetingRuling *self, SafeguardSummaryParts *out)
 
   safeguard_summary_set_rule (
       out, meeting->governance->layers,
-      safeguard_decision_get_citations (body->quorum, MAX (self->answer.row, 0)),
-      g_strcmp0 (needs, "all 3 partners") == 0 ? "all 3 partners attend" : needs,
+      safeguard_decision_get_citations (body->quorum, MAX (self->answer.row, 0)), needs,
       is_mixed ? NULL : "quorum");
   if (is_mixed)
     safeguard_summary_add_to_rule (
@@ -252,6 +249,7 @@ safeguard_meeting_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPar
 {
   SafeguardMeetingRuling *self = SAFEGUARD_MEETING_RULING (ruling);
 
+  safeguard_governance_add_notice (ruling, "group-name-matched", out);
   if (self->meeting->body->quorum->table == NULL)
     return;
   set_rule (self, out);

@@ -116,6 +116,7 @@ safeguard_meeting_copy_as_known (SafeguardRecord *record, GDateTime *known)
   copy->body = self->body;
   if (self->unlisted != NULL)
     set_unlisted (copy, self->unlisted->id);
+  copy->naming = self->naming;
   copy->moment = self->moment;
   for (guint i = 0; i < self->attendees->len; i++)
     {
@@ -273,27 +274,17 @@ safeguard_meeting_new (SafeguardGovernance *governance,
   g_return_val_if_fail (when != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  const SafeguardBody *found = find_body (governance, body, NULL);
-  const char *meant = NULL;
+  SafeguardNaming naming;
+  const SafeguardBody *found = safeguard_governance_match_group (governance, body, &naming, error);
   SafeguardMoment moment;
 
-  if (found == NULL && !safeguard_governance_covers_group (governance, body, &meant))
-    {
-      if (meant != NULL)
-        safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, meant,
-                             "'%.80s' is not a listed group, but is very like one. If it is a "
-                             "different group, add it to your pack",
-                             body);
-      else
-        find_body (governance, body, error);
-      return NULL;
-    }
-  if (!safeguard_moment_parse (when, NULL, &moment, error))
+  if (found == NULL || !safeguard_moment_parse (when, NULL, &moment, error))
     return NULL;
 
   SafeguardMeeting *self = make (governance, found, moment);
 
-  if (found == NULL)
+  self->naming = naming;
+  if (naming == SAFEGUARD_NAMING_UNLISTED)
     set_unlisted (self, body);
 
   return self;

@@ -227,19 +227,115 @@ safeguard_risk_ruling_take_stance (SafeguardRuling *ruling, SafeguardStance *out
   safeguard_stance_add_rule (out, "governance", SAFEGUARD_ASPECT_RISK, "risks");
 }
 
+static SafeguardRiskHandling
+judge (const SafeguardAssuranceRules *rules, const SafeguardFacts *facts, int *row);
+
+/* Adds each number under @node and the next one. The outcome can only change at those scores. */
+static void
+add_boundaries (const SafeguardNode *node, GArray *scores)
+{
+  gint64 score;
+
+  if (node->kind != SAFEGUARD_NODE_SCALAR)
+    SAFEGUARD_NODE_FOREACH (child, node)
+      add_boundaries (child, scores);
+  else if (g_ascii_string_to_signed (node->text, 10, 0, G_MAXINT64 - 1, &score, NULL))
+    g_array_append_vals (scores, (gint64[]){score, score + 1}, 2);
+}
+
+static int
+compare_scores (gconstpointer a, gconstpointer b)
+{
+  gint64 one = *(const gint64 *)a, two = *(const gint64 *)b;
+
+  return one < two ? -1 : one > two;
+}
+
+/* The row that decides @score; or NULL. */
+static const SafeguardRiskRow *
+find_row (const SafeguardAssuranceRules *rules, gint64 score)
+{
+  g_autoptr (SafeguardFacts) facts = safeguard_facts_new (rules->risks.vocabulary);
+  int row = -1;
+
+  safeguard_facts_set_number (facts, 0, score, NULL);
+  judge (rules, facts, &row);
+
+  return row >= 0 ? g_ptr_array_index (rules->risks.rows, (guint)row) : NULL;
+}
+
+/* @last is -1 if there is no upper limit. */
+static void
+append_range (GString *text,
+              const SafeguardAssuranceRules *rules,
+              const SafeguardRiskRow *row,
+              gint64 first,
+              gint64 last)
+{
+  g_string_append_printf (text, "%s%" G_GINT64_FORMAT,
+                          text->len == 0 ? "a risk scored " : ", and one scored ", first);
+  if (last < 0)
+    g_string_append (text, " or more");
+  else if (last > first)
+    g_string_append_printf (text, " to %" G_GINT64_FORMAT, last);
+  if (row->escalated)
+    g_string_append_printf (text, " goes to %s",
+                            safeguard_assurance_rules_body_name (rules, row->to));
+  else
+    g_string_append (text, " stays with its group");
+}
+
+/* "a risk scored 0 to 11 stays with its group, and one scored 12 or more goes to the executive".
+ * NULL if no score is decided. */
+static char *
+describe_ranges (const SafeguardAssuranceRules *rules)
+{
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
+  g_autoptr (GArray) rows = safeguard_layers_collect (rules->layers, "governance.risks.rows", log);
+  g_autoptr (GArray) scores = g_array_new (FALSE, FALSE, sizeof (gint64));
+  GString *text = g_string_new (NULL);
+  const SafeguardRiskRow *row = find_row (rules, 0);
+  gint64 first = 0;
+
+  for (guint i = 0; i < rows->len; i++)
+    add_boundaries (g_array_index (rows, SafeguardRule, i).node, scores);
+  g_array_sort (scores, compare_scores);
+  for (guint i = 0; i < scores->len; i++)
+    {
+      gint64 score = g_array_index (scores, gint64, i);
+      const SafeguardRiskRow *next = find_row (rules, score);
+
+      if (next == row)
+        continue;
+      if (row != NULL)
+        append_range (text, rules, row, first, score - 1);
+      row = next;
+      first = score;
+    }
+  if (row != NULL)
+    append_range (text, rules, row, first, -1);
+
+  return g_string_free (text, text->len == 0);
+}
+
 static void
 safeguard_risk_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
   const SafeguardAssuranceRules *rules = rules_of (SAFEGUARD_RISK_RULING (ruling));
 
-  if (rules->risks.max_impact == 0)
+  if (rules->risks.table == NULL)
     return;
 
-  g_autofree char *scale
-      = g_strdup_printf ("the score is likelihood (1 to %d) multiplied by impact (1 to %d)",
-                         (int)rules->risks.max_likelihood, (int)rules->risks.max_impact);
+  const SafeguardRiskRow *row = row_of (SAFEGUARD_RISK_RULING (ruling));
+  g_autofree char *says
+      = rules->risks.max_impact == 0
+            ? describe_ranges (rules)
+            : g_strdup_printf ("the score is likelihood (1 to %d) multiplied by impact (1 to %d)",
+                               (int)rules->risks.max_likelihood, (int)rules->risks.max_impact);
 
-  safeguard_summary_set_rule (out, rules->layers, rules->risks.citations, scale, "risk rules");
+  safeguard_summary_set_rule (out, rules->layers,
+                              row != NULL ? row->citations : rules->risks.citations, says,
+                              "risk rules");
 }
 
 static void

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-governance-private.h"
+#include "safeguard-governance-unlisted-private.h"
 
 /* A vote, or a conflict declared, by an agency or by the holder of a seat. */
 typedef struct
@@ -19,7 +19,8 @@ struct _SafeguardVote
 
   SafeguardGovernance *governance;
   const SafeguardVoteRule *rule;
-  char *unlisted;         /* the name of the decision if the policy does not list it; or NULL */
+  char *unlisted; /* the name of the decision if the policy does not list it; or NULL */
+  SafeguardNaming naming;
   SafeguardDayNumber day; /* of the vote; 0 if it is not known */
   GPtrArray *entries;     /* of SafeguardVoterEntry, in the order of their recording */
 };

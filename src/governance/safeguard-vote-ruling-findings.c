@@ -166,6 +166,11 @@ safeguard_vote_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
   if (self->vote->unlisted != NULL)
     g_ptr_array_add (out, safeguard_finding_new ("decision-not-listed", NULL, NULL, "decision",
                                                  self->vote->unlisted, NULL));
+  if (self->vote->naming == SAFEGUARD_NAMING_OTHER_NAME)
+    g_ptr_array_add (out, safeguard_finding_new ("decision-name-matched", NULL, NULL, "decision",
+                                                 self->vote->rule->name, NULL));
+  if (self->vote->rule == self->vote->governance->other_votes)
+    g_ptr_array_add (out, safeguard_finding_new ("council-decides-notifying", NULL, NULL, NULL));
   add_duty (self, out);
   for (guint i = 0; i < self->vote->entries->len; i++)
     add_entry (self, g_ptr_array_index (self->vote->entries, i), out);

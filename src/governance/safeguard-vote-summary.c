@@ -58,15 +58,23 @@ has_finding (SafeguardVoteRuling *self, const char *code)
   return FALSE;
 }
 
-/* --- a vote on whether to notify, where the law decides */
+/* --- a vote on whether to notify */
 
 static gboolean
 follows_law (const SafeguardVoteRule *rule)
 {
-  return rule->duty != NULL && rule->decision->table != NULL
+  return rule->decision->table != NULL
          && safeguard_citations_get_basis (safeguard_decision_get_citations (rule->decision, 0),
                                            SAFEGUARD_BASIS_LOCAL)
                 == SAFEGUARD_BASIS_LAW;
+}
+
+static gboolean
+did_council_vote (SafeguardVoteRuling *self, SafeguardBallot ballot)
+{
+  g_auto (GStrv) ids = safeguard_vote_ruling_list_voters (self, ballot);
+
+  return g_strv_contains ((const char *const *)ids, "local-authority");
 }
 
 static void
@@ -76,7 +84,7 @@ add_notify_votes (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
       = {"voted to notify", "voted against", "abstained", "did not attend"};
   static const char *const against_first[]
       = {"voted for it", "voted against notifying", "abstained", "did not attend"};
-  gboolean against = self->outcome == SAFEGUARD_VOTE_OUTCOME_NOT_CARRIED;
+  gboolean against = did_council_vote (self, SAFEGUARD_BALLOT_NO);
   g_autoptr (GPtrArray) clauses = against ? list_clauses (self, against_first, SAFEGUARD_BALLOT_NO)
                                           : list_clauses (self, for_first, SAFEGUARD_BALLOT_YES);
   g_autoptr (GString) text = g_string_new (NULL);
@@ -109,45 +117,21 @@ find_latest_date (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
 }
 
 static void
-summarise_notifying (SafeguardVoteRuling *self,
-                     const SafeguardTimescaleRule *timescale,
-                     SafeguardSummaryParts *out)
+add_notify_step (SafeguardVoteRuling *self,
+                 const char *by,
+                 SafeguardDayNumber due,
+                 SafeguardSummaryParts *out)
 {
-  const SafeguardVote *vote = self->vote;
-  GListModel *law = safeguard_decision_get_citations (vote->rule->decision, 0);
-  SafeguardDayNumber due = find_latest_date (self, out);
-  g_autofree char *date = due != 0 ? safeguard_day_number_to_text (due) : NULL;
-  g_autofree char *by
-      = due != 0 ? g_strconcat ("by ", date, NULL)
-                 : g_strconcat ("within ", timescale->limit_text, " of becoming aware", NULL);
-  g_autofree char *headline = g_strdup_printf (
-      "The council must notify the national panel %s if the criteria are met.", by);
-  g_autofree char *says = safeguard_summary_cite ("the duty to notify is the council's", law);
-  g_autofree char *limit = g_strdup_printf (
-      "The %s are %s.", timescale->limit_text,
-      safeguard_citations_get_basis (timescale->citations, SAFEGUARD_BASIS_GUIDANCE)
-              == SAFEGUARD_BASIS_GUIDANCE
-          ? "national guidance"
-          : "the local timescale");
-  g_auto (GStrv) dissent = safeguard_vote_ruling_get_dissent (self);
+  g_auto (GStrv) in_favour = safeguard_vote_ruling_list_voters (self, SAFEGUARD_BALLOT_YES);
 
-  g_free (out->headline);
-  out->headline = g_steal_pointer (&headline);
-  out->brief = g_strdup ("The council must notify if the criteria are met");
-  g_free (out->why);
-  out->why = safeguard_summary_cite (NULL, law);
-  out->urgency = MAX (out->urgency, SAFEGUARD_URGENCY_BY);
-  if (due != 0)
-    safeguard_summary_add_notice (out, "This date is counted from the vote. If the council knew of "
-                                       "the incident before that day, the due date is earlier.");
-  add_notify_votes (self, out);
-  if (self->outcome == SAFEGUARD_VOTE_OUTCOME_CARRIED)
+  if (self->outcome == SAFEGUARD_VOTE_OUTCOME_CARRIED
+      || did_council_vote (self, SAFEGUARD_BALLOT_YES))
     safeguard_summary_add_step (out, "Notify the national panel.", "the council", by, due);
-  else if (self->outcome != SAFEGUARD_VOTE_OUTCOME_NOT_CARRIED)
+  else if (!did_council_vote (self, SAFEGUARD_BALLOT_NO))
     safeguard_summary_add_step (
         out, "Ask the council for its decision today. The due date does not change.", NULL, NULL,
         0);
-  else if (dissent[0] != NULL)
+  else if (self->outcome != SAFEGUARD_VOTE_OUTCOME_NOT_CARRIED || in_favour[0] != NULL)
     safeguard_summary_add_step (
         out,
         "If you still disagree, go to the lead safeguarding partners today. "
@@ -156,7 +140,53 @@ summarise_notifying (SafeguardVoteRuling *self,
   else
     safeguard_summary_add_step (out, "Record why the criteria are not met.", "the council", NULL,
                                 0);
-  safeguard_summary_set_rule (out, vote->governance->layers, law, says, NULL);
+}
+
+/* The due date comes first under every rule. An area's own rule keeps its outcome and source. */
+static void
+summarise_notifying (SafeguardVoteRuling *self,
+                     const SafeguardTimescaleRule *timescale,
+                     SafeguardSummaryParts *out)
+{
+  const SafeguardVote *vote = self->vote;
+  SafeguardDayNumber due = find_latest_date (self, out);
+  g_autofree char *date = due != 0 ? safeguard_day_number_to_text (due) : NULL;
+  g_autofree char *by
+      = due != 0 ? g_strconcat ("by ", date, NULL)
+                 : g_strconcat ("within ", timescale->limit_text, " of becoming aware", NULL);
+  g_autofree char *headline = g_strdup_printf (
+      "The council must notify the national panel %s if the criteria are met.", by);
+  g_autofree char *limit = g_strdup_printf (
+      "The %s are %s.", timescale->limit_text,
+      safeguard_citations_get_basis (timescale->citations, SAFEGUARD_BASIS_GUIDANCE)
+              == SAFEGUARD_BASIS_GUIDANCE
+          ? "national guidance"
+          : "the local timescale");
+  g_autofree char *outcome = g_steal_pointer (&out->headline);
+
+  out->headline = g_steal_pointer (&headline);
+  out->brief = g_strdup ("The council must notify if the criteria are met");
+  if (due != 0)
+    safeguard_summary_add_notice (out, "This date is counted from the vote. If the council knew of "
+                                       "the incident before that day, the due date is earlier.");
+  add_notify_votes (self, out);
+  add_notify_step (self, by, due, out);
+  if (follows_law (vote->rule))
+    {
+      GListModel *law = safeguard_decision_get_citations (vote->rule->decision, 0);
+      g_autofree char *says = safeguard_summary_cite ("the duty to notify is the council's", law);
+
+      out->urgency = MAX (out->urgency, SAFEGUARD_URGENCY_BY);
+      g_free (out->why);
+      out->why = safeguard_summary_cite (NULL, law);
+      safeguard_summary_set_rule (out, vote->governance->layers, law, says, NULL);
+    }
+  else
+    {
+      safeguard_summary_add_row (out, "outcome", outcome);
+      safeguard_summary_add_to_rule (
+          out, "Whatever the vote, the local authority has to notify if the criteria are met.");
+    }
   safeguard_summary_add_to_rule (out, limit);
 }
 
@@ -227,9 +257,9 @@ safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
   const SafeguardVoteRule *rule = self->vote->rule;
   const GPtrArray *findings = safeguard_ruling_peek_own_findings (ruling);
   const SafeguardTimescaleRule *timescale
-      = follows_law (rule) ? safeguard_timescales_find (
+      = safeguard_vote_rule_is_to_notify (rule) ? safeguard_timescales_find (
             self->vote->governance->assurance->timescales, NOTIFY_TIMESCALE, NULL)
-                           : NULL;
+                                                : NULL;
   gboolean is_notifying = timescale != NULL && timescale->limit_text != NULL;
   const char *referee = safeguard_vote_ruling_get_referee (self);
 
@@ -244,11 +274,12 @@ safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
       else if (strcmp (code, "vote-right-open") == 0)
         safeguard_summary_add_notice (out, safeguard_finding_get_message (finding));
     }
+  safeguard_governance_add_notice (ruling, "decision-name-matched", out);
+  safeguard_governance_add_notice (ruling, "council-decides-notifying", out);
+  set_rule (self, out);
   if (is_notifying)
     summarise_notifying (self, timescale, out);
-  else
-    set_rule (self, out);
-  if (referee != NULL)
+  if (referee != NULL && !(is_notifying && follows_law (rule)))
     add_step_for (self, "Refer it to ", referee, ".", out);
   if (is_notifying || rule->about == NULL || self->row == SAFEGUARD_NO_ROW)
     return;

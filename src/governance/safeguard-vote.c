@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-vote-private.h"
 
-#include "safeguard-names-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-rights-private.h"
 
@@ -55,6 +54,7 @@ safeguard_vote_copy_as_known (SafeguardRecord *record, GDateTime *known)
   copy->governance = g_object_ref (self->governance);
   copy->rule = self->rule;
   copy->unlisted = g_strdup (self->unlisted);
+  copy->naming = self->naming;
   copy->day = self->day;
   for (guint i = 0; i < self->entries->len; i++)
     {
@@ -140,25 +140,6 @@ safeguard_vote_init (SafeguardVote *self)
   self->entries = g_ptr_array_new_with_free_func ((GDestroyNotify)entry_free);
 }
 
-/* The id of the vote that people call so; else @said. Borrowed. */
-static const char *
-understand (const SafeguardGovernance *governance, const char *said)
-{
-  g_autoptr (SafeguardNames) names = safeguard_names_new ();
-  const char *found;
-
-  for (guint i = 0; i < governance->votes->len; i++)
-    {
-      const SafeguardVoteRule *vote = g_ptr_array_index (governance->votes, i);
-
-      safeguard_names_add (names, vote->id, NULL);
-      safeguard_names_add (names, vote->id, vote->name);
-    }
-  found = safeguard_names_understand (names, said);
-
-  return found != NULL ? found : said;
-}
-
 /**
  * safeguard_vote_new:
  * @governance: the rules of the policy
@@ -180,27 +161,19 @@ safeguard_vote_new (SafeguardGovernance *governance, const char *decision, GErro
   g_return_val_if_fail (decision != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
+  SafeguardNaming naming;
   const SafeguardVoteRule *rule
-      = safeguard_governance_find_vote (governance, understand (governance, decision), NULL);
-  const char *meant = NULL;
+      = safeguard_governance_match_vote (governance, decision, &naming, error);
 
-  if (rule == NULL && !safeguard_governance_covers_vote (governance, decision, &meant))
-    {
-      if (meant != NULL)
-        safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_DECISION, NULL, meant,
-                             "'%.80s' is not a listed decision, but is very like one. If it is a "
-                             "different decision, use '%s'",
-                             decision, governance->other_votes->id);
-      else
-        safeguard_governance_find_vote (governance, decision, error);
-      return NULL;
-    }
+  if (rule == NULL)
+    return NULL;
 
   SafeguardVote *self = g_object_new (SAFEGUARD_TYPE_VOTE, NULL);
 
   self->governance = g_object_ref (governance);
-  self->rule = rule != NULL ? rule : governance->other_votes;
-  self->unlisted = rule != NULL ? NULL : g_strdup (decision);
+  self->rule = rule;
+  self->naming = naming;
+  self->unlisted = naming == SAFEGUARD_NAMING_UNLISTED ? g_strdup (decision) : NULL;
 
   return self;
 }

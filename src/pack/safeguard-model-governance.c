@@ -42,16 +42,6 @@ first_of (const SafeguardNode *map, const char *key)
 }
 
 static void
-add_ids (GHashTable *set, const SafeguardNode *node)
-{
-  if (node != NULL && node->kind == SAFEGUARD_NODE_SCALAR)
-    g_hash_table_add (set, (char *)node->text);
-  else if (node != NULL)
-    SAFEGUARD_NODE_FOREACH (child, node)
-      add_ids (set, child);
-}
-
-static void
 read_quorum (Own *own, const char *body, const SafeguardNode *quorum)
 {
   if (safeguard_node_get (quorum, "rows") != NULL || safeguard_node_get (quorum, "off") != NULL)
@@ -65,6 +55,9 @@ read_layer (Own *own, const SafeguardNode *governance)
 
   for (rule = first_of (governance, "bodies"); rule != NULL; rule = rule->next)
     {
+      /* The missing id is reported when the pack is compiled. */
+      if (*id_of (rule) == '\0')
+        continue;
       g_hash_table_insert (own->bodies, (char *)id_of (rule), (gpointer)rule);
       if (safeguard_node_get (rule, "off") != NULL)
         g_hash_table_add (own->off, (char *)id_of (rule));
@@ -77,10 +70,10 @@ read_layer (Own *own, const SafeguardNode *governance)
   for (rule = first_of (governance, "seats"); rule != NULL; rule = rule->next)
     {
       g_hash_table_add (own->seats, (char *)id_of (rule));
-      add_ids (own->seated, safeguard_node_get (rule, "body"));
+      safeguard_model_add_texts (safeguard_node_get (rule, "body"), own->seated);
     }
   for (rule = first_of (governance, "rights"); rule != NULL; rule = rule->next)
-    add_ids (own->matters, safeguard_node_get (rule, "matter"));
+    safeguard_model_add_texts (safeguard_node_get (rule, "matter"), own->matters);
 }
 
 static void
@@ -124,7 +117,7 @@ add_quorums (Own *own, SafeguardNode *governance)
       const SafeguardNode *quorum
           = suggest_quorum (governance, g_hash_table_lookup (own->bodies, *id));
 
-      if (quorum == NULL || **id == '\0' || g_hash_table_contains (own->quorums, *id)
+      if (quorum == NULL || g_hash_table_contains (own->quorums, *id)
           || g_hash_table_contains (own->off, *id))
         continue;
       if (safeguard_node_get (governance, "quorum") == NULL)
@@ -239,7 +232,8 @@ void
 safeguard_model_fit_governance (SafeguardModelFit *self)
 {
   SafeguardNode *governance = safeguard_model_find (self, "governance");
-  Own own = {.fit = self, .adopted = safeguard_model_find_local (self, "adopts", NULL) != NULL};
+  Own own
+      = {.fit = self, .adopted = safeguard_model_find_local (self, "adopts.model", NULL) != NULL};
   GHashTable **sets[]
       = {&own.bodies, &own.off, &own.seats, &own.seated, &own.quorums, &own.matters};
 

@@ -32,6 +32,8 @@ SafeguardNode *safeguard_model_amend_local (SafeguardModelFit *self,
                                             guint layer,
                                             const char *path,
                                             SafeguardAmendment **amendment);
+/* Adds the text of every scalar under @node, which may be NULL, to the set @texts. */
+void safeguard_model_add_texts (const SafeguardNode *node, GHashTable *texts);
 /* Drops the node at @path from the model, if it is there. */
 void safeguard_model_drop (SafeguardModelFit *self, const char *path);
 /* The same, but only if a local layer has that path too. */

@@ -96,14 +96,14 @@ safeguard_model_yield_each (SafeguardModelFit *self, const char *path)
 
 /* --- what the units share */
 
-static void
-add_texts (const SafeguardNode *node, GHashTable *texts)
+void
+safeguard_model_add_texts (const SafeguardNode *node, GHashTable *texts)
 {
   if (node != NULL && node->kind == SAFEGUARD_NODE_SCALAR)
     g_hash_table_add (texts, (char *)node->text);
   else if (node != NULL)
     SAFEGUARD_NODE_FOREACH (child, node)
-      add_texts (child, texts);
+      safeguard_model_add_texts (child, texts);
 }
 
 /* Keeps those that a remaining unit names, or that name their own stage. */
@@ -117,10 +117,10 @@ fit_timescales (SafeguardModelFit *self)
   safeguard_model_yield_each (self, "timescales");
   for (guint i = 0; i < G_N_ELEMENTS (subjects); i++)
     {
-      add_texts (safeguard_model_find (self, subjects[i]), named);
+      safeguard_model_add_texts (safeguard_model_find (self, subjects[i]), named);
       for (guint j = 0; j < safeguard_layers_get_n_packs (self->layers); j++)
         if (self->local[j] != NULL)
-          add_texts (
+          safeguard_model_add_texts (
               safeguard_node_get (safeguard_amendment_get_root (self->local[j]), subjects[i]),
               named);
     }
@@ -145,7 +145,7 @@ fit_actors (SafeguardModelFit *self)
         SAFEGUARD_NODE_FOREACH (actor, actors)
           {
             g_hash_table_add (taken, (char *)actor->key);
-            add_texts (safeguard_node_get (actor, "also"), taken);
+            safeguard_model_add_texts (safeguard_node_get (actor, "also"), taken);
           }
     }
   SAFEGUARD_NODE_FOREACH (actor, safeguard_model_find (self, "actors"))

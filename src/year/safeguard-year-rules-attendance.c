@@ -103,6 +103,8 @@ judge (const Group *group, const char *agency, GError **error)
 
   if (record == NULL)
     return NULL;
+  for (guint i = 0; seats[i] != NULL; i++)
+    safeguard_attendance_expect (record, seats[i]);
   for (guint i = 0; i < group->meetings->len; i++)
     if (!add_meeting (group, record, g_ptr_array_index (group->meetings, i), agency, seats, error))
       return NULL;

@@ -38,7 +38,7 @@ judge_vote (SafeguardGovernance *governance, const SafeguardYearDecision *decisi
   gboolean is_counted
       = decision->in_favour != NULL || decision->against != NULL || decision->abstained != NULL;
 
-  if (vote == NULL || vote->unlisted != NULL
+  if (vote == NULL || vote->naming != SAFEGUARD_NAMING_LISTED
       || !cast_all (
           vote, !is_counted && is_agreed_by_all_three (decision) ? partners : decision->in_favour,
           SAFEGUARD_BALLOT_YES, error)

@@ -277,7 +277,7 @@ class PartnershipTest(CommandTest):
                  'organisations[0].agency'),
                 ({'successions': [{'organisation': 'a', 'successor': 'b', 'when': '2022-07-01'}]},
                  'wrong-value', 'successions[0].organisation'),
-                ({'meetings': [{'body': 'exec', 'at': '2022-07-05', 'present': []}]},
+                ({'meetings': [{'body': 'exectuive', 'at': '2022-07-05', 'present': []}]},
                  'unknown-body', 'meetings[0].body'),
                 ({'meetings': [{'body': 'executive', 'at': '1999-07-05', 'present': []}]},
                  'no-edition', 'meetings[0].at')):

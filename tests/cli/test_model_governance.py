@@ -2,6 +2,7 @@
 """Meetings, votes, risks and attendance under the model arrangements."""
 import itertools
 import json
+import re
 import unittest
 
 from command import CommandTest
@@ -122,7 +123,8 @@ class ModelGovernanceTest(CommandTest):
     def test_findings_say_that_the_general_rule_was_used(self):
         for verb, record, codes in (
                 ('meeting', meeting('Neglect Group', PARTNERS), {'quorate', 'group-not-listed'}),
-                ('vote', vote('Buy a new website', ('yes', 'yes', 'no')), {'vote-referred', 'decision-not-listed'})):
+                ('vote', vote('Buy a new website', ('yes', 'yes', 'no')),
+                 {'vote-referred', 'decision-not-listed', 'council-decides-notifying'})):
             self.assertLessEqual(codes, {finding['code'] for finding in self.ask(verb, record)['findings']})
 
     def test_a_local_vote_does_not_change(self):
@@ -133,9 +135,72 @@ class ModelGovernanceTest(CommandTest):
     def test_a_likely_typo_is_rejected(self):
         for verb, record, meant in (('meeting', meeting('exectuive', PARTNERS), 'executive'),
                                     ('vote', vote('aprove-budget', ('yes',) * 3), 'approve-budget'),
-                                    ('vote', vote('send a notification', ('yes',) * 3), 'notify-serious-incident')):
+                                    ('vote', vote('do not notify', ('yes',) * 3), 'notify-serious-incident')):
             with self.subTest(meant=meant):
                 self.assertEqual(self.reject(verb, record)['nearest'], meant)
+
+    def codes(self, answer):
+        return {finding['code'] for finding in answer['findings']}
+
+    def test_other_names_for_a_group_are_accepted(self):
+        for area, name, body in (('hull', 'ICPC', 'child-protection-conference'),
+                                 ('hull', 'initial child protection conference', 'child-protection-conference'),
+                                 ('hull', 'Delegated Safeguarding Partners', 'executive'),
+                                 ('stockport', 'Executive Board', 'executive')):
+            with self.subTest(name=name):
+                answer = self.ask('meeting', meeting(name, PARTNERS[1:]), area=area)
+                self.assertEqual((answer['result']['body'], answer['result']['quorate']), (body, 'no'))
+                self.assertIn('group-name-matched', self.codes(answer))
+
+    def test_only_a_subgroup_gets_the_subgroup_quorum(self):
+        for name in ('strategy discussion', 'core group', 'Child in need meeting', 'CDOP', 'board'):
+            with self.subTest(name=name):
+                self.assertEqual(self.reject('meeting', meeting(name, PARTNERS[1:]))['code'], 'unknown-body')
+
+    def test_other_names_for_a_vote_are_accepted(self):
+        for name, decision in (('tell the national panel', 'notify-serious-incident'),
+                               ('report death to ofsted', 'notify-serious-incident'),
+                               ('SIN', 'notify-serious-incident'), ('budget', 'approve-budget')):
+            with self.subTest(name=name):
+                answer = self.ask('vote', vote(name, ('yes', 'yes', 'no')))
+                self.assertEqual(answer['result']['decision'], decision)
+                self.assertIn('decision-name-matched', self.codes(answer))
+
+    def test_a_split_vote_to_notify_is_referred(self):
+        for ballots, outcome in ((('no', 'yes', 'no'), 'referred'), (('absent', 'yes', 'yes'), 'referred'),
+                                 (('yes', 'no', 'no'), 'carried'), (('no', 'no', 'no'), 'not-carried')):
+            with self.subTest(ballots=ballots):
+                answer = self.ask('vote', vote('notify-serious-incident', ballots))
+                self.assertEqual((answer['result']['outcome'], answer['summary']['basis']), (outcome, 'law'))
+
+    def test_a_local_vote_to_notify_has_a_due_date(self):
+        answer = self.ask('vote', vote('notify', ('no', 'yes', 'yes')), area='cheshire-west-and-chester')
+        self.assertEqual([step['due'] for step in answer['summary']['steps']], ['2026-12-22'])
+
+    def test_a_group_without_an_id_is_an_error(self):
+        error = self.reject('meeting', meeting('executive', PARTNERS), *self.overlay('  bodies: [{off: true}]'))
+        self.assertEqual(error['code'], 'missing-key')
+
+    def test_adopting_an_edition_does_not_adopt_the_counting_rules(self):
+        overlay = OVERLAY.replace('kingston-upon-hull', 'kent') % (BOARD % ('', '2'))
+        path = self.file('own.yaml', overlay + 'adopts: {edition: kent-2025, by: the executive}\n')
+        record = meeting('executive', PARTNERS)
+        record['present'][2]['person'] = record['present'][1]['person']
+        self.assertEqual(self.ask('meeting', record, '--packs', path, area='kent')['result']['quorate'], 'undecided')
+
+    def test_suggested_members_count_only_if_recorded(self):
+        absent = self.ask('meeting', meeting('executive', PARTNERS[:2]))['result']['absent']
+        self.assertEqual([seat['seat'] for seat in absent], ['police-delegate'])
+        for body, seats in (('executive', ['council-delegate', 'health-delegate', 'police-delegate',
+                                           'education-member']),
+                            ('Neglect Group', [*PARTNERS, 'school'])):
+            answer = self.ask('attendance', {'body': body, 'from': '2026-04-01', 'to': '2027-03-31',
+                                             'meetings': [{'at': DAY, 'present': ['council', 'school']}]})
+            self.assertEqual([seat['seat'] for seat in answer['result']['seats']], seats)
+
+    def test_a_local_risk_rule_is_stated(self):
+        summary = self.answer('risk', '--policy', 'stockport', '--on', '2019-10-15', '--score', '40')['summary']
+        self.assertEqual(re.findall(r'\d+', summary['rule']), ['0', '11', '13'])
 
     def test_risks_follow_the_scale(self):
         def risk(**score):

@@ -462,6 +462,12 @@ governance:
       duty: authority-notifies-incident
       rows:
         - {id: model-council-for, when: {"yes": local-authority}, then: carried, cite: *section-16c}
+        # Basis: our own. A split vote is referred, so that it is never read as a decision not to notify.
+        - id: model-partner-for
+          when: {"yes": {any: [health, police]}}
+          then: referred
+          to: lead-safeguarding-partners
+          cite: *votes
         - id: model-council-against
           when: {"no": local-authority}
           then: not-carried
