@@ -169,12 +169,6 @@ const SafeguardSeat *
 safeguard_governance_find_seat (SafeguardGovernance *self, const char *id, GError **error);
 const SafeguardVoteRule *
 safeguard_governance_find_vote (SafeguardGovernance *self, const char *id, GError **error);
-/* Whether the general rule applies to a group or decision that the policy does not list. If @name
- * is probably meant to be a listed one, it does not, and @meant is set to that id. */
-gboolean
-safeguard_governance_covers_group (SafeguardGovernance *self, const char *name, const char **meant);
-gboolean
-safeguard_governance_covers_vote (SafeguardGovernance *self, const char *name, const char **meant);
 /* "the council, health and the police", from actors' ids. (transfer full) */
 char *safeguard_governance_list_briefly (SafeguardGovernance *self, const char *const *ids);
 /* What the rows of @decision with @rank need, in words: "5 members and all 3 partners". @size is
