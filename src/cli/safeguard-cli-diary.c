@@ -493,7 +493,16 @@ print_tables (JsonObject *answer,
 static void
 print_duties (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
+  g_autoptr (GPtrArray) not_kept = list_not_kept (answer);
+  /* Without a record, it is not known whether a meeting or report was missed. */
+  gboolean is_unknown = command->rest == NULL && not_kept->len > 0;
+
+  if (is_unknown)
+    json_object_set_array_member (answer, "rounds", json_array_new ());
   print_first (answer, "Nothing is owed in this window", page);
+  if (is_unknown)
+    safeguard_page_field (
+        page, "note", "You gave no record, so this list may include things that have been done.");
   safeguard_page_field (page, "rule", safeguard_json_text (answer, "rule"));
   if (!command->explain)
     {

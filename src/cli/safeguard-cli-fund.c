@@ -218,14 +218,12 @@ print_check (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 
   safeguard_page_heading (page, heading);
   if (!command->explain)
-    {
-      print_doubts (answer, "exceptions", 20, page);
-      return;
-    }
-  for (guint i = 0; i < n; i++)
+    print_doubts (answer, "exceptions", 18, page);
+  for (guint i = 0; command->explain && i < n; i++)
     safeguard_page_paragraph (
         page, SAFEGUARD_TONE_PLAIN, "  - ",
         safeguard_json_text (safeguard_json_element (answer, "exceptions", i), "message"));
+  safeguard_page_field (page, "rule", safeguard_json_text (answer, "rule"));
 }
 
 /* For other programs: the text as it is. */
@@ -233,6 +231,19 @@ static void
 print_export (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   g_string_append (page->text, safeguard_json_text (answer, "text"));
+}
+
+/* People who ask about the current year want today's position. A program gets what it asks for. */
+static void
+default_to_today (SafeguardCommand *command, const char *year)
+{
+  g_autofree char *today = safeguard_cli_today ();
+  gint64 current
+      = g_ascii_strtoll (today, NULL, 10) - (strcmp (today + strlen ("YYYY-"), "04") < 0);
+
+  if (!command->json && command->at == NULL && year != NULL
+      && g_ascii_strtoll (year, NULL, 10) == current)
+    command->at = g_steal_pointer (&today);
 }
 
 static int
@@ -245,8 +256,11 @@ ask (SafeguardCommand *command, SafeguardCliPrint print)
   if (command->format == NULL && (command->verb->takes & SAFEGUARD_TAKES_FORMAT) != 0)
     return safeguard_command_misuse (command, "--format is missing: hledger, ledger or beancount?");
 
-  g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
   g_autofree char *year = safeguard_cli_read_year (command->year);
+
+  default_to_today (command, year);
+
+  g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
   safeguard_command_add (request, "year", year);
   safeguard_command_add (request, "format", command->format);
 

@@ -65,12 +65,28 @@ add_day (SafeguardJson *builder, const char *name, const GDate *day)
   safeguard_json_add_day (builder, name, day != NULL ? safeguard_day_number_from_date (day) : 0);
 }
 
+/* Whether its dates only follow from an assumed start of rules that are not in force. */
+static gboolean
+is_guess (SafeguardDiaryEntry *entry)
+{
+  SafeguardBasis basis
+      = safeguard_timescale_rule_get_basis (safeguard_diary_entry_get_clock (entry)->rule);
+
+  return safeguard_diary_entry_is_assumed (entry)
+         && (basis == SAFEGUARD_BASIS_EXPIRED || basis == SAFEGUARD_BASIS_MODEL);
+}
+
+/* With the model, a guessed date is left out. Without it, programs rely on getting the date. */
 static void
-write_entry (SafeguardDiaryEntry *entry, GDateTime *at, SafeguardJson *builder)
+write_entry (const SafeguardRequest *request,
+             SafeguardDiaryEntry *entry,
+             GDateTime *at,
+             SafeguardJson *builder)
 {
   SafeguardClock *clock = safeguard_diary_entry_get_clock (entry);
   g_autoptr (GListModel) citations = safeguard_clock_get_citations (clock);
   gboolean later = safeguard_diary_entry_is_later_round (entry);
+  gboolean has_dates = !request->model || !is_guess (entry);
 
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "record", safeguard_diary_entry_get_record (entry));
@@ -80,11 +96,14 @@ write_entry (SafeguardDiaryEntry *entry, GDateTime *at, SafeguardJson *builder)
                            (int)safeguard_clock_get_kind (clock));
   safeguard_json_add_text (builder, "holder", safeguard_diary_entry_get_holder (entry));
   safeguard_json_add_text (builder, "limit", safeguard_diary_entry_get_limit (entry));
-  safeguard_json_add_text (builder, "due", safeguard_diary_entry_get_due_text (entry));
-  safeguard_json_add_text (builder, "started", safeguard_clock_get_started_text (clock));
+  safeguard_json_add_text (builder, "due",
+                           has_dates ? safeguard_diary_entry_get_due_text (entry) : NULL);
+  safeguard_json_add_text (builder, "started",
+                           has_dates ? safeguard_clock_get_started_text (clock) : NULL);
   safeguard_json_add_boolean (builder, "overdue",
                               at != NULL && safeguard_diary_entry_is_overdue_at (entry, at));
-  safeguard_json_add_text (builder, "left", later ? NULL : safeguard_clock_get_left (clock));
+  safeguard_json_add_text (builder, "left",
+                           later || !has_dates ? NULL : safeguard_clock_get_left (clock));
   safeguard_json_add_boolean (builder, "later_round", later);
   safeguard_json_add_boolean (builder, "assumed", safeguard_diary_entry_is_assumed (entry));
   safeguard_json_add_boolean (builder, "proposed", safeguard_diary_entry_is_proposed (entry));
@@ -96,11 +115,15 @@ write_entry (SafeguardDiaryEntry *entry, GDateTime *at, SafeguardJson *builder)
 }
 
 static void
-write_entries (const char *name, GListModel *entries, GDateTime *at, SafeguardJson *builder)
+write_entries (const SafeguardRequest *request,
+               const char *name,
+               GListModel *entries,
+               GDateTime *at,
+               SafeguardJson *builder)
 {
   safeguard_json_begin_list (builder, name);
   for (guint i = 0; i < g_list_model_get_n_items (entries); i++)
-    write_entry (safeguard_list_peek (entries, i), at, builder);
+    write_entry (request, safeguard_list_peek (entries, i), at, builder);
   safeguard_json_end_array (builder);
 }
 
@@ -208,7 +231,10 @@ write_rounds (const GPtrArray *records, const Window *window, SafeguardJson *bui
 
 /* Due for the first time after the window: an annual report is owed in its first year too. */
 static void
-write_later (SafeguardDiary *diary, const Window *window, SafeguardJson *builder)
+write_later (const SafeguardRequest *request,
+             SafeguardDiary *diary,
+             const Window *window,
+             SafeguardJson *builder)
 {
   g_autoptr (GDate) after = g_date_copy (window->to);
   g_autoptr (GListModel) entries = NULL;
@@ -221,7 +247,7 @@ write_later (SafeguardDiary *diary, const Window *window, SafeguardJson *builder
       SafeguardDiaryEntry *entry = safeguard_list_peek (entries, i);
 
       if (!safeguard_diary_entry_is_later_round (entry))
-        write_entry (entry, NULL, builder);
+        write_entry (request, entry, NULL, builder);
     }
   safeguard_json_end_array (builder);
 }
@@ -429,13 +455,13 @@ write_diary (SafeguardRequest *request,
       safeguard_json_add_text (builder, "rule", safeguard_summary_get_rule (window->summary));
     }
   write_alarms (alarms, builder);
-  write_entries ("entries", entries, at, builder);
-  write_entries ("undated", undated, at, builder);
+  write_entries (request, "entries", entries, at, builder);
+  write_entries (request, "undated", undated, at, builder);
   write_matters (records, builder);
   write_rounds (records, window, builder);
   write_outside (diary, window, builder);
   if (window->later && window->to != NULL)
-    write_later (diary, window, builder);
+    write_later (request, diary, window, builder);
   safeguard_policies_write_clocks_off (policies, builder);
   if (!write_calendar (request, diary, window, stamp, builder, error))
     return FALSE;

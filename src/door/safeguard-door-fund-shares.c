@@ -233,7 +233,8 @@ divide (SafeguardRequest *request, Year *self, GError **error)
 
   if (!find_division (request, self, error))
     return FALSE;
-  if (find_sum (self, error))
+  if (find_sum (self, error)
+      && safeguard_division_check_total (self->division, self->funding, self->pence, error))
     {
       shares = safeguard_division_make_shares (self->division, self->pence);
       self->shares = self->is_proposed || self->division->rules->len > 0

@@ -69,8 +69,12 @@ safeguard_door_fund_check (SafeguardRequest *request, SafeguardJson *builder, GE
     return FALSE;
 
   g_autoptr (GListModel) exceptions = safeguard_fund_ruling_get_exceptions (ruling);
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (ruling));
   safeguard_door_begin_answer (builder);
   safeguard_json_add_text (builder, "year", safeguard_fund_ruling_get_year (ruling));
+  safeguard_json_add_nick (builder, "basis", SAFEGUARD_TYPE_BASIS,
+                           (int)safeguard_summary_get_basis (summary));
+  safeguard_json_add_text (builder, "rule", safeguard_summary_get_rule (summary));
   safeguard_json_add_list (builder, "exceptions", exceptions, safeguard_finding_write);
   safeguard_json_end_object (builder);
 

@@ -35,6 +35,8 @@ correct_promise (SafeguardBook *self,
 
   if (original->type == SAFEGUARD_FUND_RECEIVED)
     {
+      safeguard_book_count_receipt (self, original, safeguard_fund_act_get_day_year (act),
+                                    difference);
       promise->received += difference;
       follow (self, act, self->promised[original->contributor], self->promises,
               before - safeguard_promise_outstanding (promise));

@@ -20,6 +20,30 @@ safeguard_book_get_promise (SafeguardBook *self, int contributor, gint year)
   return &g_array_index (self->promises_by_year, SafeguardPromise, self->promises_by_year->len - 1);
 }
 
+void
+safeguard_book_count_receipt (SafeguardBook *self,
+                              const SafeguardFundAct *receipt,
+                              gint year,
+                              gint64 pence)
+{
+  SafeguardReceipts fresh = {receipt->contributor, year, pence};
+  int own = safeguard_funding_get_contributor (self->funding, (guint)receipt->contributor)->heading;
+
+  if (receipt->heading >= 0 && receipt->heading != own)
+    return;
+  for (guint i = self->receipts->len; i-- > 0;)
+    {
+      SafeguardReceipts *receipts = &g_array_index (self->receipts, SafeguardReceipts, i);
+
+      if (receipts->contributor == fresh.contributor && receipts->year == year)
+        {
+          receipts->pence += pence;
+          return;
+        }
+    }
+  g_array_append_val (self->receipts, fresh);
+}
+
 gint64
 safeguard_promise_outstanding (const SafeguardPromise *promise)
 {
@@ -101,6 +125,7 @@ take_receipt (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   outstanding = MIN (safeguard_promise_outstanding (promise), act->pence);
   safeguard_book_move_too (self, act, self->promises, self->promised[act->contributor],
                            outstanding);
+  safeguard_book_count_receipt (self, act, safeguard_fund_act_get_day_year (act), act->pence);
   promise->received += act->pence;
   promise->received_last = MAX (promise->received_last, act->moment.day);
 

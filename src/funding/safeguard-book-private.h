@@ -22,6 +22,14 @@ typedef struct
   SafeguardDayNumber given_up_last;
 } SafeguardPromise;
 
+/* What one contributor paid in under its own heading during one financial year. */
+typedef struct
+{
+  int contributor;
+  gint year;
+  gint64 pence;
+} SafeguardReceipts;
+
 typedef struct
 {
   char *id;
@@ -91,6 +99,7 @@ struct _SafeguardBook
   guint32 *committed; /* by heading */
   guint32 bank, promises, commitments, result, carried_forward, used_in_kind;
   GArray *promises_by_year; /* of SafeguardPromise */
+  GArray *receipts;         /* of SafeguardReceipts */
   GPtrArray *cases;         /* of SafeguardSpendingCase */
   GPtrArray *commitments_made;
   GArray *budgets;
@@ -122,6 +131,10 @@ typedef struct
 SafeguardBook *safeguard_book_new (SafeguardFunding *funding);
 /* Opens accounts for the headings and contributors that @funding has added to the book's own. */
 void safeguard_book_extend (SafeguardBook *self, SafeguardFunding *funding);
+/* "Expenses:Room-hire". (transfer full) */
+char *safeguard_book_name_account (const char *root, const char *id);
+/* Undoes safeguard_book_extend() after the event was rejected. @funding is the earlier one. */
+void safeguard_book_retract (SafeguardBook *self, SafeguardFunding *funding);
 void safeguard_book_free (SafeguardBook *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardBook, safeguard_book_free)
 /* Takes an event in. FALSE, with nothing changed, if it is malformed or does not fit. */
@@ -153,6 +166,11 @@ gboolean safeguard_book_move (SafeguardBook *self,
 void safeguard_book_move_too (
     SafeguardBook *self, SafeguardFundAct *act, guint32 debit, guint32 credit, gint64 pence);
 SafeguardPromise *safeguard_book_get_promise (SafeguardBook *self, int contributor, gint year);
+/* Adds @pence to what the contributor of @receipt paid in during @year. */
+void safeguard_book_count_receipt (SafeguardBook *self,
+                                   const SafeguardFundAct *receipt,
+                                   gint year,
+                                   gint64 pence);
 gint64 safeguard_promise_outstanding (const SafeguardPromise *promise);
 
 /* An exception about @act with the templates' "what", "when" and "other", citing a clause. */

@@ -63,6 +63,7 @@ safeguard_book_snapshot (const SafeguardBook *self)
   copy->ledger = safeguard_ledger_snapshot (self->ledger);
   copy_accounts (copy, self);
   replace (&copy->promises_by_year, self->promises_by_year);
+  replace (&copy->receipts, self->receipts);
   replace (&copy->budgets, self->budgets);
   replace (&copy->carried, self->carried);
   replace (&copy->indices, self->indices);

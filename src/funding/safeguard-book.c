@@ -11,8 +11,8 @@
 /* --- making */
 
 /* "stockport-nhs" as "Stockport-nhs": beancount wants a capital. (transfer full) */
-static char *
-account_name (const char *root, const char *id)
+char *
+safeguard_book_name_account (const char *root, const char *id)
 {
   char *name = g_strconcat (root, ":", id, NULL);
 
@@ -24,19 +24,19 @@ account_name (const char *root, const char *id)
 static guint32
 open_account (SafeguardBook *self, const char *root, const char *id, SafeguardAccountKind kind)
 {
-  g_autofree char *name = account_name (root, id);
+  g_autofree char *name = safeguard_book_name_account (root, id);
 
   return safeguard_ledger_add_account (self->ledger, name, kind);
 }
 
 static void
-open_headings (SafeguardBook *self, guint first)
+open_headings (SafeguardBook *self)
 {
   guint n = self->funding->headings->len;
 
   self->heading_accounts = g_renew (guint32, self->heading_accounts, n + 1);
   self->committed = g_renew (guint32, self->committed, n + 1);
-  for (guint i = first; i < n; i++)
+  for (guint i = 0; i < n; i++)
     {
       const SafeguardHeading *heading = safeguard_funding_get_heading (self->funding, i);
       gboolean spent = heading->kind == SAFEGUARD_ACCOUNT_EXPENDITURE;
@@ -73,12 +73,23 @@ open_contributors (SafeguardBook *self, guint first)
 void
 safeguard_book_extend (SafeguardBook *self, SafeguardFunding *funding)
 {
-  guint n_headings = self->funding->headings->len;
   guint n_contributors = self->funding->contributors->len;
 
   g_set_object (&self->funding, funding);
-  open_headings (self, n_headings);
+  /* A heading that only had a budget may have become one of income. */
+  open_headings (self);
   open_contributors (self, n_contributors);
+}
+
+void
+safeguard_book_retract (SafeguardBook *self, SafeguardFunding *funding)
+{
+  g_set_object (&self->funding, funding);
+  open_headings (self);
+  for (guint i = self->promises_by_year->len; i-- > 0;)
+    if (g_array_index (self->promises_by_year, SafeguardPromise, i).contributor
+        >= (int)funding->contributors->len)
+      g_array_remove_index (self->promises_by_year, i);
 }
 
 static void
@@ -93,7 +104,7 @@ open_accounts (SafeguardBook *self)
   self->commitments
       = open_account (self, "Equity:Memorandum", "commitments", SAFEGUARD_ACCOUNT_MEMORANDUM);
   self->used_in_kind = open_account (self, "Equity:In-Kind", "used", SAFEGUARD_ACCOUNT_IN_KIND);
-  open_headings (self, 0);
+  open_headings (self);
   open_contributors (self, 0);
   self->reserve_accounts = g_new0 (guint32, self->funding->reserves->len + 1);
   for (guint i = 0; i < self->funding->reserves->len; i++)
@@ -135,6 +146,7 @@ safeguard_book_new (SafeguardFunding *funding)
   self->promises_by_year = g_array_new (FALSE, TRUE, sizeof (SafeguardPromise));
   self->cases = g_ptr_array_new_with_free_func ((GDestroyNotify)case_free);
   self->commitments_made = g_ptr_array_new_with_free_func ((GDestroyNotify)commitment_free);
+  self->receipts = g_array_new (FALSE, TRUE, sizeof (SafeguardReceipts));
   self->budgets = g_array_new (FALSE, TRUE, sizeof (SafeguardBudget));
   self->carried = g_array_new (FALSE, TRUE, sizeof (SafeguardYearValue));
   self->indices = g_array_new (FALSE, TRUE, sizeof (SafeguardYearValue));
@@ -157,8 +169,9 @@ safeguard_book_new (SafeguardFunding *funding)
 void
 safeguard_book_free (SafeguardBook *self)
 {
-  GArray *arrays[] = {self->promises_by_year, self->budgets,      self->carried, self->indices,
-                      self->uplifts,          self->undertakings, self->talks,   self->tallies};
+  GArray *arrays[]
+      = {self->promises_by_year, self->budgets, self->carried, self->indices, self->uplifts,
+         self->undertakings,     self->talks,   self->tallies, self->receipts};
   GPtrArray *lists[] = {self->cases, self->commitments_made, self->acts, self->exceptions};
 
   for (guint i = 0; i < G_N_ELEMENTS (arrays); i++)

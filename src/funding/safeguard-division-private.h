@@ -35,6 +35,14 @@ gboolean safeguard_division_has_short_shares (const SafeguardNode *node);
 /* The rules of a short form, with the amounts that they give for a total of @pence. Their names
  * are borrowed. (transfer full) */
 GArray *safeguard_division_apply_short (const SafeguardDivision *self, gint64 pence);
+/* Fails with OUT_OF_RANGE if the shares of a short form cannot add up to @pence. @funding may be
+ * NULL. */
+gboolean safeguard_division_check_total (const SafeguardDivision *self,
+                                         const SafeguardFunding *funding,
+                                         gint64 pence,
+                                         GError **error);
+/* What to call the contributor @who in a sentence. @funding may be NULL. Borrowed. */
+const char *safeguard_division_name_contributor (const SafeguardFunding *funding, const char *who);
 void safeguard_division_free (SafeguardDivision *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardDivision, safeguard_division_free)
 /* A copy, with the flat sums raised by so many hundredths of a per cent; NULL if that is too much.

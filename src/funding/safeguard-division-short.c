@@ -112,7 +112,18 @@ read_who (const SafeguardNode *node, SafeguardFunding *funding, SafeguardIssueLo
   int found;
 
   if (funding == NULL)
-    return node->key;
+    {
+      const char *meant = safeguard_funding_find_share_typo (node->key);
+
+      if (meant == NULL)
+        return node->key;
+      safeguard_node_complain (
+          node, log, SAFEGUARD_ERROR_UNKNOWN_CONTRIBUTOR, NULL, "%s",
+          strcmp (meant, "total") == 0
+              ? "this looks like the total. Put \"total\" next to \"shares\", not inside it"
+              : SAFEGUARD_SHARE_TYPO);
+      return NULL;
+    }
   found = safeguard_funding_list_contributor (funding, node->key,
                                               safeguard_funding_cite (funding, "shares"), &error);
   if (found >= 0)
@@ -291,6 +302,52 @@ safeguard_division_read_short (const SafeguardNode *total,
 
 /* --- dividing */
 
+/* Amounts keep their proportions under a new total only if it is known what part of the whole they
+ * are: they added up to a stated total, or every share is an amount. */
+static gboolean
+scales_amounts (const SafeguardDivision *self, const Sums *sums)
+{
+  return !sums->has_rest && (self->pence >= 0 || sums->percent == 0);
+}
+
+gboolean
+safeguard_division_check_total (const SafeguardDivision *self,
+                                const SafeguardFunding *funding,
+                                gint64 pence,
+                                GError **error)
+{
+  Sums sums = add_up (self);
+
+  if (!self->is_short || scales_amounts (self, &sums))
+    return TRUE;
+
+  g_autoptr (GArray) rules = borrow_rules (self);
+  gint64 left = apply_percentages (rules, sums.percent, pence);
+
+  if (left == sums.pence || (left > sums.pence && sums.has_rest))
+    return TRUE;
+
+  g_autofree char *difference = safeguard_pence_to_text (ABS (left - sums.pence));
+  g_autofree char *total = safeguard_pence_to_text (pence);
+  const SafeguardShareRule *largest = &g_array_index (self->rules, SafeguardShareRule, 0);
+
+  for (guint i = 1; i < self->rules->len; i++)
+    if (g_array_index (self->rules, SafeguardShareRule, i).flat > largest->flat)
+      largest = &g_array_index (self->rules, SafeguardShareRule, i);
+
+  g_autofree char *amount = safeguard_pence_to_text (largest->flat);
+
+  safeguard_error_set (
+      error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
+      "the shares, including a fixed %s from %s, add up to %s %s than the total of %s. %s", amount,
+      safeguard_division_name_contributor (funding, largest->who), difference,
+      left > sums.pence ? "less" : "more", total,
+      left > sums.pence ? "Change the total, or write 'the rest' for one contributor"
+                        : "Change the total or a share");
+
+  return FALSE;
+}
+
 GArray *
 safeguard_division_apply_short (const SafeguardDivision *self, gint64 pence)
 {
@@ -304,8 +361,7 @@ safeguard_division_apply_short (const SafeguardDivision *self, gint64 pence)
 
       if (rule->takes_rest)
         rule->weight = 1;
-      /* If nobody pays the rest, the amounts keep their proportions under a new total. */
-      else if (!sums.has_rest && left != sums.pence && rule->percent == 0)
+      else if (scales_amounts (self, &sums) && left != sums.pence && rule->percent == 0)
         {
           rule->weight = rule->flat;
           rule->flat = 0;

@@ -2,6 +2,8 @@
 /* The summary of how a total is divided among contributors. */
 #include "safeguard-division-summary-private.h"
 
+#include "safeguard-citation-private.h"
+#include "safeguard-division-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-summary-private.h"
 
@@ -16,15 +18,8 @@ append_separator (GString *text, guint position, guint n)
     g_string_append (text, position + 1 == n ? " and " : ", ");
 }
 
-static const char *
-name_contributor (const SafeguardFunding *funding, const char *who)
-{
-  int found = funding != NULL ? safeguard_funding_understand_contributor (funding, who, NULL) : -1;
-
-  return found >= 0 ? safeguard_funding_get_contributor (funding, (guint)found)->name : who;
-}
-
-/* "£240,000: £20,000 from the police and £220,000 from the council." */
+/* "£240,000 is divided among 2 contributors: £20,000 from the police and £220,000 from the
+ * council." */
 static char *
 describe_shares (const SafeguardDivided *divided)
 {
@@ -34,15 +29,17 @@ describe_shares (const SafeguardDivided *divided)
 
   if (divided->year != NULL)
     g_string_append_printf (text, " in %s", divided->year);
-  g_string_append_printf (text, ", divided among %u", n);
+  g_string_append_printf (
+      text, n == 1 ? " comes from %u contributor" : " is divided among %u contributors", n);
   for (guint i = 0; n <= MAX_NAMED && i < n; i++)
     {
       SafeguardShare *share = safeguard_list_peek (divided->shares, i);
       g_autofree char *amount = safeguard_pence_to_text (safeguard_share_get_pence (share));
 
       append_separator (text, i, n);
-      g_string_append_printf (text, "%s%s from %s", i == 0 ? ": " : "", amount,
-                              name_contributor (divided->funding, safeguard_share_get_who (share)));
+      g_string_append_printf (
+          text, "%s%s from %s", i == 0 ? ": " : "", amount,
+          safeguard_division_name_contributor (divided->funding, safeguard_share_get_who (share)));
     }
 
   return g_string_free (g_string_append_c (text, '.'), FALSE);
@@ -56,6 +53,12 @@ describe_missing (const SafeguardDivided *divided)
   guint n = funding->contributors->len;
   GString *text = g_string_new (NULL);
 
+  /* Expired arrangements name organisations that may no longer exist. */
+  if (n > 0
+      && safeguard_citations_get_basis (safeguard_funding_get_contributor (funding, 0)->citations,
+                                        SAFEGUARD_BASIS_LOCAL)
+             == SAFEGUARD_BASIS_EXPIRED)
+    n = 0;
   if (divided->pence > 0)
     {
       g_autofree char *total = safeguard_pence_to_text (divided->pence);
@@ -96,9 +99,11 @@ safeguard_divided_summarise (const SafeguardDivided *divided)
                                  .notices = g_ptr_array_new (),
                                  .steps = g_ptr_array_new ()};
   gboolean has_shares = g_list_model_get_n_items (divided->shares) > 0;
+  g_autofree char *total = safeguard_pence_to_text (divided->pence);
 
   parts.headline = has_shares ? describe_shares (divided) : describe_missing (divided);
-  parts.brief = safeguard_summary_shorten (parts.headline);
+  parts.brief
+      = has_shares ? g_strconcat ("Shares of ", total, NULL) : g_strdup ("No shares are recorded");
   if (divided->funding != NULL)
     add_notices (&parts, divided->funding->layers);
   if (has_shares && !divided->is_proposed)

@@ -161,6 +161,7 @@ take_ruling (SafeguardFund *self,
 GListModel *
 safeguard_fund_list_doubts (SafeguardFund *self, SafeguardEvent *event)
 {
+  SAFEGUARD_HOLD_RECORD (self);
   g_autoptr (SafeguardFundAct) act = safeguard_fund_read_act (self, event, NULL);
 
   return act != NULL ? safeguard_list_new_take (SAFEGUARD_TYPE_FINDING,

@@ -67,11 +67,10 @@ typedef struct
 } Importing;
 
 static void
-add_posting (SafeguardJson *builder, const SafeguardBook *book, guint32 account, gint64 pence)
+add_posting (SafeguardJson *builder, const char *account, gint64 pence)
 {
   safeguard_json_begin_object (builder);
-  safeguard_json_add_text (builder, "account",
-                           safeguard_ledger_get_account_name (book->ledger, account));
+  safeguard_json_add_text (builder, "account", account);
   safeguard_json_add_integer (builder, "pence", pence);
   safeguard_json_end_object (builder);
 }
@@ -85,16 +84,16 @@ add_refund (const Importing *self, const SafeguardMappedRow *row, SafeguardJson 
   const char *heading = safeguard_node_get (row->rule->then, "heading")->text;
   const SafeguardNode *clause = safeguard_node_get (row->rule->then, "clause");
   g_autoptr (SafeguardFunding) funding = g_object_ref (self->fund->funding);
-  /* check_rules() has already added the heading if it was new. */
   int found = safeguard_funding_admit_heading (&funding, heading, SAFEGUARD_ACCOUNT_EXPENDITURE,
                                                FALSE, NULL);
+  /* If the fund has no room for a new heading, it rejects the entry. */
+  const char *id = found >= 0 ? safeguard_funding_get_heading (funding, (guint)found)->id : heading;
+  g_autofree char *account = safeguard_book_name_account ("Expenses", id);
 
-  safeguard_json_add_text (
-      builder, "clause",
-      clause != NULL ? clause->text : safeguard_funding_get_heading (funding, (guint)found)->id);
+  safeguard_json_add_text (builder, "clause", clause != NULL ? clause->text : id);
   safeguard_json_begin_list (builder, "postings");
-  add_posting (builder, book, book->bank, row->pence);
-  add_posting (builder, book, book->heading_accounts[found], -row->pence);
+  add_posting (builder, safeguard_ledger_get_account_name (book->ledger, book->bank), row->pence);
+  add_posting (builder, account, -row->pence);
   safeguard_json_end_array (builder);
 }
 
@@ -216,6 +215,7 @@ take_row (Importing *self, const SafeguardMappedRow *row)
 static gboolean
 check_rule (SafeguardFund *fund, const SafeguardMappingRule *rule, GError **error)
 {
+  SAFEGUARD_HOLD_RECORD (fund);
   Importing none = {0};
   SafeguardMappedRow row = {.pence = 1, .rule = rule, .digest = (char *)""};
   g_autoptr (SafeguardEvent) event = NULL;

@@ -79,7 +79,8 @@ typedef struct
  * event has a new heading or contributor, the reference in @funding is replaced. */
 SafeguardFundAct *
 safeguard_fund_act_read (SafeguardFunding **funding, SafeguardEvent *event, GError **error);
-/* The same for @self, which gains any new heading or contributor. The event is not appended. */
+/* The same for @self, which is not changed. A new heading or contributor in the result is not yet
+ * one of the fund's. The caller holds the record's lock. */
 SafeguardFundAct *
 safeguard_fund_read_act (SafeguardFund *self, SafeguardEvent *event, GError **error);
 SafeguardFundAct *safeguard_fund_act_ref (SafeguardFundAct *self);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-fund-ruling-private.h"
 
+#include "safeguard-adopts-private.h"
 #include "safeguard-citation-private.h"
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-list-private.h"
@@ -41,8 +42,37 @@ record_of (const SafeguardPromise *promise)
   return record;
 }
 
+/* A contribution's due date is from the partnership's records. So it is never a suggestion, even if
+ * the model supplies the timescale. (transfer full) */
+static SafeguardTimescales *
+find_contribution_timescales (const SafeguardFunding *funding)
+{
+  const SafeguardTimescaleRule *rule
+      = funding->contribution_clock != NULL
+            ? safeguard_timescales_find (funding->timescales, funding->contribution_clock, NULL)
+            : NULL;
+
+  if (rule == NULL || safeguard_timescale_rule_get_basis (rule) != SAFEGUARD_BASIS_MODEL)
+    return safeguard_timescales_ref (funding->timescales);
+
+  GPtrArray *rules
+      = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_timescale_rule_unref);
+  SafeguardTimescaleRule *own = safeguard_timescale_rule_dup (rule);
+
+  own->proposed = FALSE;
+  g_clear_pointer (&own->pack, safeguard_pack_unref);
+  g_object_unref (own->citations);
+  own->citations = safeguard_list_new_empty (SAFEGUARD_TYPE_CITATION);
+  safeguard_timescale_rule_retell (own);
+  g_ptr_array_add (rules, own);
+
+  return safeguard_timescales_with_rules (funding->timescales, rules);
+}
+
 static void
-start_contribution (SafeguardFundRuling *self, const SafeguardPromise *promise)
+start_contribution (SafeguardFundRuling *self,
+                    SafeguardTimescales *timescales,
+                    const SafeguardPromise *promise)
 {
   const SafeguardContributor *who
       = safeguard_funding_get_contributor (self->funding, (guint)promise->contributor);
@@ -53,8 +83,7 @@ start_contribution (SafeguardFundRuling *self, const SafeguardPromise *promise)
   SafeguardStartedClocks one;
 
   safeguard_started_clocks_init (&one);
-  safeguard_started_clocks_start (&one, self->funding->timescales, ids, record,
-                                  &SAFEGUARD_RULING (self)->at);
+  safeguard_started_clocks_start (&one, timescales, ids, record, &SAFEGUARD_RULING (self)->at);
   for (guint i = 0; i < one.clocks->len; i++)
     {
       safeguard_clock_give_name (g_ptr_array_index (one.clocks, i), name);
@@ -88,8 +117,13 @@ gboolean
 safeguard_fund_ruling_has_standstill (const SafeguardFundRuling *self)
 {
   GListModel *citations = safeguard_funding_cite (self->funding, "standstill");
+  SafeguardPack *pack = NULL;
+
+  safeguard_layers_get (self->funding->layers, "funding.standstill", &pack);
 
   return citations != NULL
+         && safeguard_layers_get_readopted (self->funding->layers, safeguard_pack_get_id (pack))
+                == 0
          && safeguard_citations_get_basis (citations, SAFEGUARD_BASIS_LOCAL)
                 != SAFEGUARD_BASIS_EXPIRED;
 }
@@ -97,6 +131,8 @@ safeguard_fund_ruling_has_standstill (const SafeguardFundRuling *self)
 void
 safeguard_fund_ruling_start_clocks (SafeguardFundRuling *self)
 {
+  g_autoptr (SafeguardTimescales) timescales = find_contribution_timescales (self->funding);
+
   safeguard_started_clocks_init (&self->clocks);
   for (guint i = 0;
        self->funding->contribution_clock != NULL && i < self->book->promises_by_year->len; i++)
@@ -105,7 +141,7 @@ safeguard_fund_ruling_start_clocks (SafeguardFundRuling *self)
           = &g_array_index (self->book->promises_by_year, SafeguardPromise, i);
 
       if (promise->due != 0 && promise->pledged > 0 && promise->year <= self->year)
-        start_contribution (self, promise);
+        start_contribution (self, timescales, promise);
     }
   if (self->funding->standstill_clocks != NULL && safeguard_fund_ruling_has_standstill (self))
     start_standstill (self);

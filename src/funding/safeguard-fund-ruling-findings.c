@@ -253,6 +253,7 @@ safeguard_fund_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
       if (exception->year == self->year)
         g_ptr_array_add (out, g_object_ref (exception->finding));
     }
+  safeguard_funding_add_typos (self->funding, out);
   add_year_end (self, out);
   for (guint i = 0; i < self->book->promises_by_year->len; i++)
     if (g_array_index (self->book->promises_by_year, SafeguardPromise, i).year <= self->year)

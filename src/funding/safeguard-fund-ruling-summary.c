@@ -2,11 +2,13 @@
 /* The summary of a fund's statement: totals, the largest headings and unpaid contributions. */
 #include "safeguard-fund-ruling-private.h"
 
-#include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-summary-private.h"
 
+#include <string.h>
+
 #define MAX_LINES 5
+#define MAX_CONTRIBUTORS 20
 #define MAX_UNPAID 4
 
 static void
@@ -28,17 +30,88 @@ set_headline (SafeguardFundRuling *self, SafeguardSummaryParts *out)
                                                                : "summary-fund-short",
                                          "year", year, "income", income, "expenditure", expenditure,
                                          "rest", rest, (char *)NULL);
+  if (in != 0 || spent != 0)
+    out->brief = g_strdup_printf ("%s: %s %s", self->year_text, left == 0 ? "nothing" : rest,
+                                  left < 0 ? "overspent" : "is left");
 }
 
 /* --- money in and out */
 
-static int
-compare_lines (gconstpointer a, gconstpointer b)
+typedef struct
 {
-  gint64 one = safeguard_fund_line_get_pence (*(SafeguardFundLine *const *)a);
-  gint64 other = safeguard_fund_line_get_pence (*(SafeguardFundLine *const *)b);
+  const char *name;
+  gint64 pence;
+  gboolean is_contribution;
+} Amount;
+
+static int
+compare_amounts (gconstpointer a, gconstpointer b)
+{
+  gint64 one = ((const Amount *)a)->pence;
+  gint64 other = ((const Amount *)b)->pence;
 
   return one > other ? -1 : one < other;
+}
+
+static guint
+count_contributors (const SafeguardFunding *funding, guint heading)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < funding->contributors->len; i++)
+    n += safeguard_funding_get_contributor (funding, i)->heading == (int)heading;
+
+  return n;
+}
+
+/* Adds what each contributor paid under @heading, and returns the sum. */
+static gint64
+add_contributions (SafeguardFundRuling *self, guint heading, GArray *amounts)
+{
+  gint64 sum = 0;
+
+  for (guint i = 0; i < self->book->receipts->len; i++)
+    {
+      const SafeguardReceipts *paid = &g_array_index (self->book->receipts, SafeguardReceipts, i);
+      const SafeguardContributor *who
+          = safeguard_funding_get_contributor (self->funding, (guint)paid->contributor);
+      const char *name = who->name + (g_str_has_prefix (who->name, "the ") ? strlen ("the ") : 0);
+      Amount amount = {name, paid->pence, TRUE};
+
+      if (paid->year != self->year || who->heading != (int)heading || paid->pence == 0)
+        continue;
+      g_array_append_val (amounts, amount);
+      sum += paid->pence;
+    }
+
+  return sum;
+}
+
+/* The largest is first. A heading that several contributors share is split between them. */
+static GArray *
+list_amounts (SafeguardFundRuling *self, SafeguardAccountKind kind)
+{
+  GArray *amounts = g_array_new (FALSE, FALSE, sizeof (Amount));
+
+  for (guint i = 0; i < self->funding->headings->len; i++)
+    {
+      const SafeguardHeading *heading = safeguard_funding_get_heading (self->funding, i);
+
+      if (heading->is_group || heading->kind != kind)
+        continue;
+
+      guint n = count_contributors (self->funding, i);
+      Amount amount
+          = {heading->name, safeguard_statement_get_heading (self->book, i, self->year), n == 1};
+
+      if (n > 1)
+        amount.pence -= add_contributions (self, i, amounts);
+      if (amount.pence != 0)
+        g_array_append_val (amounts, amount);
+    }
+  g_array_sort (amounts, compare_amounts);
+
+  return amounts;
 }
 
 /* A percentage is added if @total is positive. */
@@ -57,33 +130,44 @@ append_amount (GString *text, const char *name, gint64 pence, gint64 total)
     g_string_append_printf (text, " (%" G_GINT64_FORMAT "%%)", percent);
 }
 
-/* "Council £120,000 (66%), Health £60,000 (33%)". Takes @lines. */
+/* "Council £120,000 (66%), Health £60,000 (33%)". Small headings are added together before any
+ * contributor is. */
 static void
-add_lines (SafeguardSummaryParts *out, const char *row, GListModel *lines, gint64 total)
+add_lines (SafeguardFundRuling *self,
+           const char *row,
+           SafeguardAccountKind kind,
+           gint64 total,
+           SafeguardSummaryParts *out)
 {
-  g_autoptr (GPtrArray) used = g_ptr_array_new ();
+  g_autoptr (GArray) amounts = list_amounts (self, kind);
   g_autoptr (GString) text = g_string_new (NULL);
+  g_autoptr (GPtrArray) named = g_ptr_array_new ();
   gint64 others = 0;
 
-  for (guint i = 0; i < g_list_model_get_n_items (lines); i++)
-    if (safeguard_fund_line_get_pence (safeguard_list_peek (lines, i)) != 0)
-      g_ptr_array_add (used, safeguard_list_peek (lines, i));
-  g_ptr_array_sort (used, compare_lines);
+  for (guint i = 0; i < amounts->len; i++)
+    {
+      Amount *amount = &g_array_index (amounts, Amount, i);
 
-  guint n_named = used->len > MAX_LINES ? MAX_LINES - 1 : used->len;
-  g_autofree char *more = g_strdup_printf ("%u other headings", used->len - n_named);
+      if (i < MAX_LINES - 1 || (amount->is_contribution && named->len < MAX_CONTRIBUTORS))
+        g_ptr_array_add (named, amount);
+      else
+        others += amount->pence;
+    }
 
-  for (guint i = 0; i < used->len; i++)
-    if (i < n_named)
-      append_amount (text, safeguard_fund_line_get_name (used->pdata[i]),
-                     safeguard_fund_line_get_pence (used->pdata[i]), total);
-    else
-      others += safeguard_fund_line_get_pence (used->pdata[i]);
-  if (n_named < used->len)
+  guint n_others = amounts->len - named->len;
+  g_autofree char *more = g_strdup_printf ("%u other headings", n_others);
+
+  for (guint i = 0; i < (n_others > 1 ? named->len : amounts->len); i++)
+    {
+      const Amount *amount = n_others > 1 ? named->pdata[i] : &g_array_index (amounts, Amount, i);
+      g_autofree char *name = safeguard_summary_make_sentence (amount->name);
+
+      append_amount (text, name, amount->pence, total);
+    }
+  if (n_others > 1)
     append_amount (text, more, others, total);
-  if (used->len > 0)
+  if (amounts->len > 0)
     safeguard_summary_add_row (out, row, text->str);
-  g_object_unref (lines);
 }
 
 /* --- unpaid contributions */
@@ -170,8 +254,8 @@ safeguard_fund_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
 
   out->urgency = SAFEGUARD_URGENCY_NEXT;
   set_headline (self, out);
-  add_lines (out, "in", safeguard_fund_ruling_get_income (self),
-             safeguard_fund_ruling_get_income_total (self));
-  add_lines (out, "out", safeguard_fund_ruling_get_expenditure (self), 0);
+  add_lines (self, "in", SAFEGUARD_ACCOUNT_INCOME, safeguard_fund_ruling_get_income_total (self),
+             out);
+  add_lines (self, "out", SAFEGUARD_ACCOUNT_EXPENDITURE, 0, out);
   set_rule (self, add_unpaid (self, out), out);
 }

@@ -78,12 +78,8 @@ SafeguardFundAct *
 safeguard_fund_read_act (SafeguardFund *self, SafeguardEvent *event, GError **error)
 {
   g_autoptr (SafeguardFunding) funding = g_object_ref (self->funding);
-  SafeguardFundAct *act = safeguard_fund_act_read (&funding, event, error);
 
-  if (act != NULL && g_set_object (&self->funding, funding))
-    safeguard_book_extend (self->book, funding);
-
-  return act;
+  return safeguard_fund_act_read (&funding, event, error);
 }
 
 /* The last thing that is asked before an event is appended: what is accepted is in the book. */
@@ -91,10 +87,20 @@ static gboolean
 safeguard_fund_accepts_event (SafeguardRecord *record, SafeguardEvent *event, GError **error)
 {
   SafeguardFund *self = SAFEGUARD_FUND (record);
-  g_autoptr (SafeguardFundAct) act = safeguard_fund_read_act (self, event, error);
+  g_autoptr (SafeguardFunding) funding = g_object_ref (self->funding);
+  g_autoptr (SafeguardFundAct) act = safeguard_fund_act_read (&funding, event, error);
 
-  if (act == NULL || !safeguard_book_take (self->book, act, error))
+  if (act == NULL)
     return FALSE;
+  if (funding != self->funding)
+    safeguard_book_extend (self->book, funding);
+  if (!safeguard_book_take (self->book, act, error))
+    {
+      if (funding != self->funding)
+        safeguard_book_retract (self->book, self->funding);
+      return FALSE;
+    }
+  g_set_object (&self->funding, funding);
   g_ptr_array_add (self->acts, g_steal_pointer (&act));
 
   return TRUE;

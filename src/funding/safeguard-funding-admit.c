@@ -2,6 +2,10 @@
 /* Adds headings and contributors to a fund whose rules accept any. */
 #include "safeguard-funding-private.h"
 
+#include "safeguard-finding-private.h"
+#include "safeguard-keys-private.h"
+#include "safeguard-nearest-private.h"
+#include "safeguard-short-private.h"
 #include "safeguard-summary-private.h"
 
 #include <string.h>
@@ -10,24 +14,6 @@
 #define MAX_NAME_BYTES 200
 /* The sub-total that a new contributor's money is listed under, if the fund has it. */
 #define CONTRIBUTIONS "contributions"
-
-/* "Room hire" becomes "room-hire", which is safe in an account name. (transfer full) */
-static char *
-make_id (const char *said)
-{
-  g_autofree char *ascii = g_str_to_ascii (said, "C");
-  GString *id = g_string_new (NULL);
-
-  for (const char *c = ascii; *c != '\0'; c++)
-    if (g_ascii_isalnum (*c))
-      {
-        if (id->len > 0 && !g_ascii_isalnum (c[-1]) && c[-1] != '\'')
-          g_string_append_c (id, '-');
-        g_string_append_c (id, g_ascii_tolower (*c));
-      }
-
-  return g_string_free (id, FALSE);
-}
 
 /* A name is kept as it was written. An id gets spaces. (transfer full) */
 static char *
@@ -90,9 +76,9 @@ copy_contributor (gconstpointer item, gpointer unused)
   return copy;
 }
 
-/* Replaces @self with a copy that one name may be added to. */
+/* Replaces @self with a copy that may be changed, and is about to gain @n_new names. */
 static void
-unshare (SafeguardFunding **self)
+unshare (SafeguardFunding **self, guint n_new)
 {
   g_autoptr (SafeguardFunding) old = *self;
   SafeguardFunding *copy = safeguard_funding_on (old, old->layers);
@@ -101,7 +87,7 @@ unshare (SafeguardFunding **self)
     g_set_object (&copy->whole, old->whole);
   copy->headings = g_ptr_array_copy (old->headings, copy_heading, NULL);
   copy->contributors = g_ptr_array_copy (old->contributors, copy_contributor, NULL);
-  copy->n_added = old->n_added + 1;
+  copy->n_added = old->n_added + n_new;
   *self = copy;
 }
 
@@ -139,7 +125,8 @@ find_named_heading (const SafeguardFunding *self, const char *id)
 
   for (guint i = 0; found < 0 && i < self->headings->len; i++)
     {
-      g_autofree char *other = make_id (safeguard_funding_get_heading (self, i)->name);
+      g_autofree char *other
+          = safeguard_short_make_id (safeguard_funding_get_heading (self, i)->name);
 
       found = strcmp (other, id) == 0 ? (int)i : -1;
     }
@@ -161,6 +148,26 @@ settle_id (const SafeguardFunding *self, GString *id, SafeguardAccountKind kind)
   return found;
 }
 
+/* Whether the heading at @position, which may be -1, can be used. A budget does not say whether a
+ * new heading is income or expenditure, so the first other event decides. */
+static gboolean
+use_heading (SafeguardFunding **self, int position, SafeguardAccountKind kind, gboolean any_kind)
+{
+  if (position < 0)
+    return FALSE;
+  if (!any_kind && safeguard_funding_get_heading (*self, (guint)position)->has_open_kind)
+    {
+      unshare (self, 0);
+
+      SafeguardHeading *heading = (*self)->headings->pdata[position];
+
+      heading->kind = kind;
+      heading->has_open_kind = FALSE;
+    }
+
+  return any_kind || takes_money (*self, position, kind);
+}
+
 int
 safeguard_funding_admit_heading (SafeguardFunding **self,
                                  const char *said,
@@ -171,22 +178,123 @@ safeguard_funding_admit_heading (SafeguardFunding **self,
   gboolean accepts_any = (*self)->accepts_any;
   int found = safeguard_funding_find_heading (*self, said, accepts_any ? NULL : error);
 
-  if (!accepts_any || (found >= 0 && (any_kind || takes_money (*self, found, kind))))
+  if (!accepts_any || use_heading (self, found, kind, any_kind))
     return found;
 
-  g_autofree char *plain = make_id (said);
+  g_autofree char *plain = safeguard_short_make_id (said);
   g_autofree char *name = make_name (said, plain);
   g_autoptr (GString) id = g_string_new (plain);
 
   found = find_named_heading (*self, plain);
-  if (found >= 0 && (any_kind || takes_money (*self, found, kind)))
+  if (use_heading (self, found, kind, any_kind))
     return found;
   found = settle_id (*self, id, kind);
   if (found >= 0 || !check_new (*self, said, plain, SAFEGUARD_ERROR_UNKNOWN_HEADING, error))
     return found;
-  unshare (self);
+  unshare (self, 1);
+  found = add_heading (*self, id->str, name, kind, safeguard_funding_cite (*self, "pool"));
+  ((SafeguardHeading *)(*self)->headings->pdata[found])->has_open_kind = any_kind;
 
-  return add_heading (*self, id->str, name, kind, safeguard_funding_cite (*self, "pool"));
+  return found;
+}
+
+/* --- typos */
+
+static gboolean
+is_alike (const char *id, const char *known_id, const char *known_name)
+{
+  g_autofree char *named = safeguard_short_make_id (known_name);
+
+  return (strcmp (id, known_id) != 0 && safeguard_nearly_alike (id, known_id))
+         || (strcmp (id, named) != 0 && safeguard_nearly_alike (id, named));
+}
+
+const char *
+safeguard_funding_find_share_typo (const char *said)
+{
+  static const char *const names[] = {"total", "local-authority", "council", "health", "police"};
+  g_autofree char *id = safeguard_short_make_id (said);
+
+  if (strcmp (id, names[0]) == 0)
+    return names[0];
+  for (guint i = 0; i < G_N_ELEMENTS (names); i++)
+    if (is_alike (id, names[i], names[i]))
+      return names[i];
+
+  return NULL;
+}
+
+/* The key or listed contributor that a new name in a pack is probably a typo for; or NULL. Other
+ * new names have @citations too, and are left out: "North Trust" and "South Trust" both exist. */
+static const char *
+find_pack_typo (const SafeguardFunding *self, const char *id, GListModel *citations)
+{
+  if (safeguard_actors_find_called (self->actors, id, NULL) != NULL)
+    return NULL;
+  for (const char *const *key = safeguard_pack_fund_shares_keys; *key != NULL; key++)
+    if (is_alike (id, *key, *key))
+      return *key;
+  for (guint i = 0; i < self->contributors->len; i++)
+    {
+      const SafeguardContributor *known = safeguard_funding_get_contributor (self, i);
+
+      if (known->citations != citations && is_alike (id, known->id, known->name))
+        return known->id;
+    }
+
+  return safeguard_funding_find_share_typo (id);
+}
+
+static void
+add_typo (const char *name, const char *known, GPtrArray *findings)
+{
+  g_ptr_array_add (findings, safeguard_finding_new ("name-nearly-known", NULL, NULL, "what", name,
+                                                    "known", known, NULL));
+}
+
+static gboolean
+is_of_contributor (const SafeguardFunding *self, guint heading)
+{
+  for (guint i = self->whole->contributors->len; i < self->contributors->len; i++)
+    if (safeguard_funding_get_contributor (self, i)->heading == (int)heading)
+      return TRUE;
+
+  return FALSE;
+}
+
+void
+safeguard_funding_add_typos (const SafeguardFunding *self, GPtrArray *findings)
+{
+  if (self->n_added == 0)
+    return;
+  for (guint i = self->whole->contributors->len; i < self->contributors->len; i++)
+    {
+      const SafeguardContributor *added = safeguard_funding_get_contributor (self, i);
+      gboolean is_done = safeguard_actors_find_called (self->actors, added->id, NULL) != NULL;
+
+      for (guint j = 0; j < i && !is_done; j++)
+        {
+          const SafeguardContributor *known = safeguard_funding_get_contributor (self, j);
+
+          is_done = is_alike (added->id, known->id, known->name);
+          if (is_done)
+            add_typo (added->name, known->name, findings);
+        }
+    }
+  for (guint i = self->whole->headings->len; i < self->headings->len; i++)
+    {
+      const SafeguardHeading *added = safeguard_funding_get_heading (self, i);
+      gboolean is_done = is_of_contributor (self, i);
+
+      for (guint j = 0; j < i && !is_done; j++)
+        {
+          const SafeguardHeading *known = safeguard_funding_get_heading (self, j);
+
+          is_done = is_alike (added->id, known->id, known->name);
+          if (is_done)
+            add_typo (added->name, known->name, findings);
+        }
+    }
 }
 
 /* --- contributors */
@@ -198,12 +306,16 @@ find_contributor (const SafeguardFunding *self, const char *said, char **id, GEr
   int found
       = safeguard_funding_understand_contributor (self, said, self->accepts_any ? NULL : error);
 
-  if (found >= 0 || !self->accepts_any)
+  if (!self->accepts_any
+      || (found >= 0 && !safeguard_funding_get_contributor (self, (guint)found)->any_agency))
     return found;
 
+  /* A named agency gets its own line, even if one contributor covers all other agencies. */
   const char *agency = safeguard_actors_find_called (self->actors, said, NULL);
 
-  *id = agency != NULL ? g_strdup (agency) : make_id (said);
+  if (found >= 0 && (agency == NULL || safeguard_funding_find_contributor (self, said, NULL) >= 0))
+    return found;
+  *id = agency != NULL ? g_strdup (agency) : safeguard_short_make_id (said);
 
   return safeguard_funding_find_contributor (self, *id, NULL);
 }
@@ -243,7 +355,14 @@ safeguard_funding_list_contributor (SafeguardFunding *self,
       || !check_new (self, said, id, SAFEGUARD_ERROR_UNKNOWN_CONTRIBUTOR, error))
     return found;
 
-  return add_contributor (self, said, id, citations);
+  const char *meant = find_pack_typo (self, id, citations);
+
+  if (meant == NULL)
+    return add_contributor (self, said, id, citations);
+  safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_CONTRIBUTOR, NULL, meant,
+                       SAFEGUARD_SHARE_TYPO);
+
+  return -1;
 }
 
 int
@@ -255,7 +374,7 @@ safeguard_funding_admit_contributor (SafeguardFunding **self, const char *said, 
   if (found >= 0 || id == NULL
       || !check_new (*self, said, id, SAFEGUARD_ERROR_UNKNOWN_CONTRIBUTOR, error))
     return found;
-  unshare (self);
+  unshare (self, 1);
 
   return add_contributor (*self, said, id, safeguard_funding_cite (*self, "pool"));
 }

@@ -24,6 +24,7 @@ typedef struct
   SafeguardAccountKind kind; /* income or expenditure */
   int under;                 /* SAFEGUARD_NO_HEADING: of none */
   gboolean is_group;
+  gboolean has_open_kind; /* a record added it and has only given it a budget so far */
   GListModel *citations;
 } SafeguardHeading;
 
@@ -165,7 +166,7 @@ struct _SafeguardFunding
 /* --- funds that accept any heading and contributor */
 
 /* Finds the contributor that @said means, and adds it if the fund accepts any. Only while @self is
- * being compiled. Returns -1 with UNKNOWN_CONTRIBUTOR. */
+ * being compiled. Returns -1 with UNKNOWN_CONTRIBUTOR, also for a likely typo. */
 int safeguard_funding_list_contributor (SafeguardFunding *self,
                                         const char *said,
                                         GListModel *citations,
@@ -179,6 +180,12 @@ int safeguard_funding_admit_heading (SafeguardFunding **self,
                                      SafeguardAccountKind kind,
                                      gboolean any_kind,
                                      GError **error);
+#define SAFEGUARD_SHARE_TYPO                                                                       \
+  "this looks like a typo. Correct it, or give a new contributor a fuller name"
+/* The usual name in a list of shares that @said is probably a typo for; or NULL. */
+const char *safeguard_funding_find_share_typo (const char *said);
+/* Adds a finding for each name that a record added and that is probably a typo. */
+void safeguard_funding_add_typos (const SafeguardFunding *self, GPtrArray *findings);
 
 /* Never NULL; what is wrong is in @log. */
 SafeguardFunding *safeguard_funding_compile (SafeguardLayers *layers,

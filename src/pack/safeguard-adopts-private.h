@@ -2,11 +2,15 @@
 #pragma once
 
 #include "safeguard-editions-private.h"
+#include "safeguard-layers-private.h"
 
 /* `adopts` in an overlay makes the model arrangements, or an expired edition, the area's own. */
 
 /* The value of @key under `adopts`; or NULL. */
 const SafeguardNode *safeguard_adopts_get (const SafeguardPack *pack, const char *key);
+/* The date from which an overlay in @self re-adopts the expired @edition; or 0. */
+SafeguardDayNumber safeguard_layers_get_readopted (const SafeguardLayers *self,
+                                                   const char *edition);
 /* Reports what is wrong with the form of `adopts` in the pack whose tree is @root. */
 void safeguard_adopts_check (const SafeguardNode *root, SafeguardIssueLog *log);
 /* The highest overlay of @area that is in force on @day and has @key under `adopts`; or NULL. Every

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-adopts-private.h"
 #include "safeguard-amendment-private.h"
 
 /* Arrangements that have run out still tell who sits where and how things are done locally. What
@@ -174,4 +175,24 @@ safeguard_layers_lapse (SafeguardLayers *self)
         safeguard_layers_replace_pack (self, i, lapse (pack, now, kin));
     }
   safeguard_layers_seal_lapsed (self);
+}
+
+SafeguardDayNumber
+safeguard_layers_get_readopted (const SafeguardLayers *self, const char *edition)
+{
+  SafeguardDayNumber from = 0;
+  gboolean has_expired = FALSE;
+
+  for (guint i = 0; i < safeguard_layers_get_n_packs (self); i++)
+    {
+      const SafeguardPack *pack = safeguard_layers_get_pack (self, i);
+      const SafeguardNode *adopted = safeguard_adopts_get (pack, "edition");
+
+      if (g_strcmp0 (safeguard_pack_get_id (pack), edition) == 0)
+        has_expired = safeguard_last_day_of (pack) < safeguard_layers_get_on (self);
+      if (adopted != NULL && g_strcmp0 (adopted->text, edition) == 0)
+        from = safeguard_pack_get_from (pack);
+    }
+
+  return has_expired ? from : 0;
 }

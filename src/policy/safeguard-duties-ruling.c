@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-policy-private.h"
 
+#include "safeguard-adopts-private.h"
 #include "safeguard-assurance-private.h"
 #include "safeguard-citation-private.h"
 #include "safeguard-clock-private.h"
@@ -9,6 +10,7 @@
 #include "safeguard-ruling-private.h"
 #include "safeguard-started-clocks-private.h"
 #include "safeguard-summary-private.h"
+#include "safeguard-timescale-source-private.h"
 
 /* What the packs call the first day of the area's own edition. */
 #define IN_FORCE "arrangements-in-force"
@@ -65,23 +67,6 @@ safeguard_duties_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *bu
   safeguard_json_end_object (builder);
 }
 
-/* A duty that both expired arrangements and national guidance set is a national one.
- * (transfer full) */
-static GListModel *
-find_current_citations (SafeguardClock *clock)
-{
-  g_autoptr (GListModel) all = safeguard_clock_get_citations (clock);
-  g_autoptr (GPtrArray) current = g_ptr_array_new ();
-
-  for (guint i = 0; i < g_list_model_get_n_items (all); i++)
-    if (safeguard_citation_get_basis (safeguard_list_peek (all, i)) != SAFEGUARD_BASIS_EXPIRED)
-      g_ptr_array_add (current, g_list_model_get_item (all, i));
-
-  return current->len > 0
-             ? safeguard_list_new_take (SAFEGUARD_TYPE_CITATION, g_steal_pointer (&current))
-             : g_steal_pointer (&all);
-}
-
 /* Whether it is still to be done, by a date that is not a guess. */
 static gboolean
 has_firm_date (SafeguardClock *clock)
@@ -102,7 +87,7 @@ lead_with_firm_dates (SafeguardRuling *ruling, SafeguardClock *first, SafeguardS
       g_ptr_array_add (firm, g_object_ref (clocks->pdata[i]));
 
   g_autoptr (GListModel) list = safeguard_list_new_take (SAFEGUARD_TYPE_CLOCK, firm);
-  g_autoptr (GListModel) citations = find_current_citations (first);
+  GListModel *citations = safeguard_timescale_rule_get_source (first->rule)->citations;
   g_autofree char *due = safeguard_day_number_to_text (first->dates.due.day);
   gboolean is_late = safeguard_clock_get_state (first) == SAFEGUARD_CLOCK_STATE_OVERDUE;
 
@@ -130,9 +115,8 @@ safeguard_duties_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPart
   for (guint i = 0; i < clocks->len; i++)
     {
       SafeguardClock *clock = clocks->pdata[i];
-      g_autoptr (GListModel) citations = find_current_citations (clock);
 
-      is_used[safeguard_citations_get_basis (citations, SAFEGUARD_BASIS_LOCAL)] = TRUE;
+      is_used[safeguard_timescale_rule_get_basis (clock->rule)] = TRUE;
       if (first == NULL
           || (has_firm_date (clock)
               && (!has_firm_date (first) || clock->dates.due.day < first->dates.due.day)))
@@ -143,8 +127,10 @@ safeguard_duties_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPart
   if (safeguard_layers_get_lapsed (ruling->layers) != 0 && has_firm_date (first))
     lead_with_firm_dates (ruling, first, out);
 
-  g_autoptr (GListModel) citations = find_current_citations (first);
-  g_autofree char *says = safeguard_summary_cite (safeguard_clock_get_name (first), citations);
+  const SafeguardTimescaleRule *source = safeguard_timescale_rule_get_source (first->rule);
+  GListModel *citations = source->citations;
+  g_autofree char *says = safeguard_summary_cite (
+      source != first->rule ? source->name : safeguard_clock_get_name (first), citations);
 
   safeguard_summary_set_rule (out, ruling->layers, citations, says, NULL);
   for (guint i = 0; i < G_N_ELEMENTS (others); i++)
@@ -170,32 +156,13 @@ safeguard_duties_ruling_init (SafeguardDutiesRuling *self)
   safeguard_started_clocks_init (&self->clocks);
 }
 
-/* The date from which duties are counted. After the area's arrangements have expired, that is the
- * first day of the national guidance in force, as it is for an area without a pack. */
-static SafeguardDayNumber
-find_first_day (SafeguardLayers *layers)
-{
-  SafeguardDayNumber first = safeguard_pack_get_from (safeguard_layers_get_own (layers));
-
-  if (safeguard_layers_get_lapsed (layers) == 0)
-    return first;
-  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
-    {
-      const SafeguardPack *pack = safeguard_layers_get_pack (layers, i);
-
-      if (safeguard_pack_get_basis (pack) == SAFEGUARD_BASIS_GUIDANCE)
-        first = MAX (first, safeguard_pack_get_from (pack));
-    }
-
-  return first;
-}
-
 /* What is on the record, and that the arrangements came into force, unless it says when. */
 static SafeguardRecord *
 make_chronology (SafeguardLayers *layers, SafeguardRecord *record)
 {
   SafeguardRecord *chronology = SAFEGUARD_RECORD (safeguard_chronology_new ());
-  const SafeguardMoment first = safeguard_moment_from_day (find_first_day (layers));
+  const SafeguardMoment first
+      = safeguard_moment_from_day (safeguard_pack_get_from (safeguard_layers_get_own (layers)));
   SafeguardMoment moment;
 
   safeguard_record_take_events (chronology, record);
@@ -246,12 +213,17 @@ is_one_off (const SafeguardTimescaleRule *rule)
   return rule->limit.unit == SAFEGUARD_UNIT_DAY || rule->repeats.kind == SAFEGUARD_REPEATS_NEVER;
 }
 
-/* One-off tasks expire with their arrangements. */
+/* One-off tasks expire with their arrangements. Re-adoption keeps only those still to come. */
 static gboolean
 has_lapsed (SafeguardPolicy *policy, const SafeguardTimescaleRule *rule)
 {
-  const GPtrArray *ended = safeguard_layers_get_ended (safeguard_policy_peek_layers (policy));
+  const SafeguardLayers *layers = safeguard_policy_peek_layers (policy);
+  const GPtrArray *ended = safeguard_layers_get_ended (layers);
+  SafeguardDayNumber adopted = safeguard_layers_get_readopted (layers, rule->edition);
 
+  if (adopted != 0 && is_one_off (rule))
+    return rule->limit.unit != SAFEGUARD_UNIT_DAY
+           || (SafeguardDayNumber)rule->limit.count < adopted;
   for (guint i = 0; ended != NULL && is_one_off (rule) && i < ended->len; i++)
     if (g_strcmp0 (safeguard_pack_get_id (g_ptr_array_index (ended, i)), rule->edition) == 0)
       return TRUE;
@@ -292,6 +264,27 @@ drop_rhythm (const SafeguardTimescaleRule *other)
   return rule;
 }
 
+/* After an area's arrangements have expired, a national duty is counted from the start of the
+ * guidance in force, as it is for an area without a pack. (transfer full) */
+static SafeguardTimescaleRule *
+skip_earlier_rounds (const SafeguardLayers *layers, const SafeguardTimescaleRule *rule)
+{
+  if (safeguard_layers_get_lapsed (layers) == 0 || rule->repeats.kind != SAFEGUARD_REPEATS_YEARLY)
+    return safeguard_timescale_rule_ref ((SafeguardTimescaleRule *)rule);
+
+  SafeguardTimescaleRule *copy = safeguard_timescale_rule_dup (rule);
+
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    {
+      const SafeguardPack *pack = safeguard_layers_get_pack (layers, i);
+
+      if (safeguard_pack_get_basis (pack) == SAFEGUARD_BASIS_GUIDANCE)
+        copy->edition_from = MAX (copy->edition_from, safeguard_pack_get_from (pack));
+    }
+
+  return copy;
+}
+
 /* The timescales as they hold on the day of the policy; @ended gets the ids of those that no longer
  * do, borrowed, and ends in NULL. (transfer full) */
 static SafeguardTimescales *
@@ -308,8 +301,9 @@ find_what_holds (SafeguardPolicy *self, GPtrArray *ended)
           = is_duty_of_partnership (rule) && (has_ended (self, rule) || has_lapsed (self, rule));
       gboolean open = over && safeguard_policy_say_open_rhythm (self, rule->id) != NULL;
 
-      g_ptr_array_add (rules, open ? drop_rhythm (rule)
-                                   : safeguard_timescale_rule_ref ((SafeguardTimescaleRule *)rule));
+      g_ptr_array_add (rules,
+                       open ? drop_rhythm (rule)
+                            : skip_earlier_rounds (safeguard_policy_peek_layers (self), rule));
       if (over && !open)
         g_ptr_array_add (ended, rule->id);
     }
@@ -400,6 +394,34 @@ is_first_day_assumed (SafeguardLayers *layers, SafeguardRecord *record)
              || !safeguard_pack_is_in_force_verified (safeguard_layers_get_own (layers)));
 }
 
+/* The model's meetings use the name that the partnership has given the group. */
+static void
+name_meetings (SafeguardDutiesRuling *ruling, SafeguardPolicy *policy)
+{
+  SafeguardGovernance *governance = safeguard_policy_get_governance (policy, NULL);
+
+  for (guint i = 0; governance != NULL && i < ruling->clocks.clocks->len; i++)
+    {
+      SafeguardClock *clock = ruling->clocks.clocks->pdata[i];
+      const SafeguardTimescaleRule *rule = clock->rule;
+      const char *holder = safeguard_clock_get_holder (clock);
+
+      if (holder == NULL || rule->pack == NULL
+          || !g_str_equal (safeguard_pack_get_area (rule->pack), "model"))
+        continue;
+
+      const SafeguardBody *body = safeguard_governance_find_body (governance, holder, NULL);
+
+      if (body == NULL || body->meets == NULL
+          || !g_strv_contains ((const char *const *)body->meets, rule->id))
+        continue;
+
+      g_autofree char *name = g_strconcat ("Meeting of ", body->name, NULL);
+
+      safeguard_clock_give_name (clock, name);
+    }
+}
+
 /**
  * safeguard_policy_assess_duties:
  * @self: a policy
@@ -471,6 +493,7 @@ safeguard_policy_assess_duties_planned (SafeguardPolicy *self,
         safeguard_started_clocks_start_begun (&ruling->clocks, timescales, rule->id, chronology,
                                               &moment);
     }
+  name_meetings (ruling, self);
 
   return ruling;
 }

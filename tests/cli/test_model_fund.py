@@ -2,6 +2,7 @@
 """The model's fund, shares in the short form, and the tasks of expired arrangements."""
 import json
 import random
+import re
 import unittest
 
 from command import CommandTest
@@ -14,6 +15,12 @@ overlays: kingston-upon-hull
 in-force: {from: 2026-04-01}
 funding:
   shares:'''
+ADOPTS = '''safeguard-pack: 1
+id: own
+overlays: %s
+in-force: {from: 2026-04-01}
+adopts: {%s, by: the executive}
+'''
 MIXED = ['total: £240,000', 'police: £20,000', 'health: 30%', 'local-authority: the rest']
 
 
@@ -41,6 +48,46 @@ class Statement(CommandTest):
         self.assertEqual(self.lines(fund, 'expenditure'), {'room-hire': 120, 'training': 5})
         self.assertEqual(self.lines(fund, 'income'), {
             'town-trust-contribution': 701, 'training-income': 50, 'council-contribution': 9})
+
+    def test_typos_are_reported(self):
+        fund = self.fund(received('polce', 1), event('spent', 1, heading='stafing'),
+                         received('probation', 1), event('spent', 1, heading='Room hire'))
+        answer = self.answer('fund', 'check', *HULL, *YEAR, fund)
+        self.assertEqual([(one['code'], one['args']['known']) for one in answer['exceptions']],
+                         [('name-nearly-known', 'the police'), ('name-nearly-known', 'Staffing')])
+        self.assertEqual(answer['basis'], 'model')
+
+    def test_a_budget_takes_the_kind_of_its_heading(self):
+        fund = self.fund(event('budgeted', 500, heading='Lottery grant'), event('budgeted', 70, heading='Hall'),
+                         event('received', 400, heading='Lottery grant'), event('spent', 60, heading='Hall'),
+                         event('received', 5, heading='Hall'))
+        result = self.answer('fund', 'statement', *HULL, *YEAR, fund)['result']
+        self.assertEqual([[(line['heading'], line['pence'], line.get('budget')) for line in result[side]]
+                          for side in ('income', 'expenditure')],
+                         [[('lottery-grant', 400, 500), ('hall-income', 5, None)], [('hall', 60, 70)]])
+
+    def test_each_contributor_has_a_share(self):
+        fund = self.fund(received('council', 6000), received('health', 2500), received('probation', 500),
+                         received('police', 2000, id='r-1'), event('corrected', 1000, entry='r-1', reason='typo'))
+        for area in ('hull', 'stockport', 'salford', 'cheshire-west-and-chester'):
+            with self.subTest(area):
+                summary = self.answer('fund', 'statement', '--policy', area, '--model', *YEAR, fund)['summary']
+                row = next(row['text'] for row in summary['rows'] if row['name'] == 'in')
+                self.assertEqual(re.findall(r'£(\d+) \((\d+)%', row),
+                                 [('60', '60'), ('25', '25'), ('10', '10'), ('5', '5')])
+                self.assertIn('Probation', row)
+                self.assertNotIn('…', summary['short'])
+
+    def test_an_unpaid_contribution_is_in_the_diary(self):
+        record = {'id': 'f', 'kind': 'fund', 'events': [
+            event('pledged', 200, at='2026-04-01', **{'from': 'police'}),
+            {'type': 'due', 'at': '2026-09-30', 'from': 'police'}]}
+        file = self.file('diary.jsonl', json.dumps(record) + '\n')
+        adopted = ('--policy', 'hull', '--packs', self.file('own.yaml', ADOPTS % ('kingston-upon-hull', 'model: 2026')))
+        for area in (HULL, adopted):
+            entries = self.answer('diary', *area, '--at', '2026-12-26', file)['entries']
+            self.assertEqual([(one['due'], one['overdue'], one['basis']) for one in entries],
+                             [('2026-09-30', True, 'local')])
 
     def test_later_events_are_left_out(self):
         fund = self.fund(event('spent', 1, at='2027-01-05', heading='later'),
@@ -112,6 +159,20 @@ class Shares(CommandTest):
         self.assertEqual(self.pence(lines), [10000, 30000])
         self.assertEqual(self.pence(lines, '--total', '1000'), [25000, 75000])
 
+    def test_a_fixed_amount_is_scaled_only_from_a_stated_total(self):
+        lines = ['police: £70', 'health: 30%']
+        self.assertEqual(self.pence(lines, '--total', '100'), [7000, 3000])
+        self.assert_refused(self.ask(lines, '--total', '200'), 'out-of-range')
+        self.assertEqual(self.pence(['total: £100', *lines], '--total', '200'), [14000, 6000])
+        self.assert_refused(self.ask(MIXED, '--total', '10,000'), 'out-of-range')
+
+    def test_typos_are_not_contributors(self):
+        for name in ('totl', 'Total', 'polce'):
+            self.assert_refused(self.ask([f'{name}: £100', 'health: £30']), 'unknown-contributor')
+            file = self.file('shares.json', json.dumps({'shares': {name: '£100', 'health': '£30'}}))
+            self.assert_refused(('fund', 'shares', file), 'unknown-contributor')
+        self.assertEqual(self.pence(['North Trust: £1', 'South Trust: £2']), [100, 200])
+
     def test_a_later_year(self):
         lines = [*MIXED, 'years:', '  2027-28:', '    total: £100,000']
         self.assertEqual(self.pence(lines, '--year', '2027-28'), [2000000, 3000000, 5000000])
@@ -159,6 +220,30 @@ class Expired(CommandTest):
             for option in ('--lapsed', '--model'):
                 with self.subTest(area=area, option=option):
                     self.assertEqual(dates('--policy', area, option), dates('--policy', 'england'))
+
+    def test_guessed_dates(self):
+        def entries(option):
+            return self.answer('duties', '--policy', 'stockport', option, '--at', '2026-12-24')['entries']
+
+        self.assertEqual({(one['started'], one['due'], one['basis']) for one in entries('--lapsed')},
+                         {('2019-09-29', '2026-09-28', 'expired'), ('2019-09-29', '2026-09-30', 'guidance')})
+        self.assertEqual({one['due'] for one in entries('--model') if one['assumed']}, {None})
+
+    def test_readoption_leaves_old_tasks_behind(self):
+        fund = self.file('fund.jsonl', json.dumps(event('spent', 5, heading='Room hire')) + '\n')
+        for area in ('stockport', 'cheshire-west-and-chester'):
+            with self.subTest(area):
+                own = ('--policy', area, '--packs', self.file('own.yaml', ADOPTS % (area, f'edition: {area}-2019')))
+                entries = self.answer('duties', *own, '--at', '2026-12-24')['entries']
+                self.assertGreater(min(one['due'] for one in entries), '2026-04-01')
+                answer = self.answer('fund', 'statement', *own, *YEAR, fund)
+                self.assertEqual((answer['clocks'], answer['result']['expenditure_total']), ([], 5))
+
+    def test_a_meeting_has_its_adopted_name(self):
+        text = ADOPTS % ('kingston-upon-hull', 'model: 2026') + 'governance: {bodies: {executive: {name: the Board}}}'
+        answer = self.answer('duties', '--policy', 'hull', '--packs', self.file('own.yaml', text), '--at', '2026-12-24')
+        self.assertIn(('executive-meeting', 'Meeting of the Board'),
+                      [(one['clock'], one['name']) for one in answer['entries']])
 
     def test_a_standstill_expires_with_its_arrangements(self):
         fund = self.file('fund.jsonl', json.dumps(received('police', 500)) + '\n')

@@ -145,6 +145,11 @@ timescales:
     {name: Meeting of the practice and learning subgroup, repeats: {times: 1, per: quarter}, starts: arrangements-in-force,
      met-by: practice-improvement-met, holder: practice-improvement, proposed: true, cite: *groups}
 
+  # The fund. The model suggests no date. A date in the partnership's own records is its own, and can be overdue.
+  contribution:
+    {name: Contribution to the fund, limit: at once, direction: before, starts: contribution-due,
+     met-by: contribution-received, falls-away-with: contribution-given-up, proposed: true, cite: *fund}
+
   # Disagreements between practitioners. Basis: common. Of 12 areas or regions, 8 give timescales: 1 to 5 working
   # days at stage 1, 1 to 5 at stage 2, and 2 to 7 at stage 3. The 10 days at stage 4 are our own.
   model-stage-1:
@@ -515,7 +520,7 @@ governance:
 # There are no default shares. The law sets none, and only one full published split was found.
 funding:
   # Basis: common. All five documents describe contributions from the partners. Section 16I allows a fund.
-  pool: {says: The partners pay their contributions into one fund., cite: *fund}
+  pool: {says: The partners pay their contributions into one fund., clock: contribution, cite: *fund}
   contributions: {says: The lead partners agree each contribution before the financial year starts., cite: *fund}
   # Basis: our own.
   host: {says: The council holds the fund and reports on it to the executive., agency: local-authority, cite: *fund}
