@@ -202,7 +202,8 @@ has_ended (SafeguardPolicy *policy, const SafeguardTimescaleRule *rule)
              safeguard_layers_get_on (safeguard_policy_peek_layers (policy)));
 }
 
-/* A task with a fixed date, or one that is done once when the arrangements begin. */
+/* A task with a fixed date, or one that is done once when the arrangements begin. A duty
+ * without a limit is ongoing. */
 static gboolean
 is_one_off (const SafeguardTimescaleRule *rule)
 {
@@ -210,7 +211,9 @@ is_one_off (const SafeguardTimescaleRule *rule)
     if (!is_one_off (g_ptr_array_index (rule->readings, i)))
       return rule->limit.unit == SAFEGUARD_UNIT_DAY;
 
-  return rule->limit.unit == SAFEGUARD_UNIT_DAY || rule->repeats.kind == SAFEGUARD_REPEATS_NEVER;
+  return rule->limit.unit == SAFEGUARD_UNIT_DAY
+         || (rule->repeats.kind == SAFEGUARD_REPEATS_NEVER
+             && rule->limit.unit != SAFEGUARD_UNIT_NONE);
 }
 
 /* One-off tasks expire with their arrangements. Re-adoption keeps only those still to come. */

@@ -229,6 +229,10 @@ class Expired(CommandTest):
                          {('2019-09-29', '2026-09-28', 'expired'), ('2019-09-29', '2026-09-30', 'guidance')})
         self.assertEqual({one['due'] for one in entries('--model') if one['assumed']}, {None})
 
+    def test_ongoing_duties_are_kept(self):
+        answer = self.answer('duties', '--policy', 'cheshire-west-and-chester', '--lapsed', '--at', '2026-12-24')
+        self.assertIn('exploitation-update', [one['clock'] for one in answer['undated']])
+
     def test_readoption_leaves_old_tasks_behind(self):
         fund = self.file('fund.jsonl', json.dumps(event('spent', 5, heading='Room hire')) + '\n')
         for area in ('stockport', 'cheshire-west-and-chester'):

@@ -513,6 +513,40 @@ test_recorded_later_is_hidden (void)
   g_assert_true (has_finding (now, "entries-recorded-after-year"));
 }
 
+static void
+test_rejected_event_adds_no_name (void)
+{
+  static const char *const rejected[] = {
+      "waived 2026-05-01 - - | {\"from\": \"polce\"}",
+      "spent 2026-05-01 - - | {\"heading\": \"stafing\", \"pence\": 1}",
+      "received 2026-05-01 - - | {\"heading\": \"Hall\", \"pence\": 1}",
+  };
+  g_autoptr (SafeguardCatalogue) catalogue = safeguard_catalogue_new (NULL, NULL);
+  g_autoptr (GDate) day = g_date_new_dmy (1, G_DATE_MAY, 2026);
+  g_autoptr (SafeguardPolicy) policy
+      = safeguard_catalogue_get_policy_with_model (catalogue, "hull", day, NULL);
+  SafeguardFunding *funding = safeguard_policy_get_funding (policy, NULL);
+  g_autoptr (SafeguardFund) fund
+      = fund_with (funding, "budgeted 2026-04-01 - - | {\"heading\": \"Hall\", \"pence\": 9}\n"
+                            "period-locked 2026-04-02 - - | {\"period\": \"2026-27-q1\"}\n");
+
+  for (guint i = 0; i < G_N_ELEMENTS (rejected); i++)
+    {
+      g_autoptr (SafeguardEvent) event = fund_event (rejected[i]);
+
+      g_assert_false (safeguard_record_append (SAFEGUARD_RECORD (fund), event, NULL));
+    }
+  fund_append (fund, "spent 2026-08-01 - - | {\"heading\": \"Hall\", \"pence\": 7}");
+
+  g_autoptr (SafeguardFundRuling) ruling
+      = safeguard_funding_assess (funding, fund, "2026-27", NULL);
+  g_autoptr (GListModel) income = safeguard_fund_ruling_get_income (ruling);
+
+  g_assert_false (has_finding (ruling, "name-nearly-known"));
+  g_assert_cmpuint (g_list_model_get_n_items (income), ==, 0);
+  g_assert_cmpint (safeguard_fund_ruling_get_expenditure_total (ruling), ==, 7);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -528,6 +562,7 @@ main (int argc, char **argv)
   g_test_add_func ("/funding/fund/a-reserve", test_a_reserve);
   g_test_add_func ("/funding/fund/a-misfit", test_a_misfit);
   g_test_add_func ("/funding/fund/recorded-later-is-hidden", test_recorded_later_is_hidden);
+  g_test_add_func ("/funding/fund/rejected-event-adds-no-name", test_rejected_event_adds_no_name);
 
   return g_test_run ();
 }
