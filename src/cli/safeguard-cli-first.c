@@ -60,18 +60,16 @@ safeguard_page_cut (SafeguardPage *self, guint below)
 
   if (lines <= most)
     return;
-  for (guint n = 0; n < most - 1; end++)
+
+  guint kept = most - 1;
+
+  /* Half a question is no use. */
+  while (kept > 0 && (self->continued & (1U << kept)) != 0)
+    kept--;
+  for (guint n = 0; n < kept; end++)
     n += self->text->str[end] == '\n' ? 1 : 0;
-
-  /* Half a question is no use. Its later lines are indented by four spaces. */
-  const char *question = g_strrstr_len (self->text->str, (gssize)end, "\n  ? ");
-  const char *next = self->text->str + end;
-
-  if (question != NULL && g_str_has_prefix (next, "    ") && next[4] != ' ')
-    for (; self->text->str + end > question + 1; end--)
-      lines += self->text->str[end - 1] == '\n' ? 1 : 0;
   g_string_truncate (self->text, end);
-  safeguard_page_more (self, lines - most + 1, "lines, with --explain");
+  safeguard_page_more (self, lines - kept, "lines, with --explain");
 }
 
 gboolean

@@ -12,6 +12,7 @@ typedef struct
   glong width;
   gboolean alarmed;    /* it says already that somebody is in danger */
   gboolean summarised; /* the first screen of the answer stands there */
+  guint32 continued;   /* bit n is set if line n, from 0, continues the question above it */
 } SafeguardPage;
 
 typedef enum

@@ -45,6 +45,7 @@ safeguard_page_open (SafeguardPage *self, FILE *stream)
   self->text = g_string_new (NULL);
   self->alarmed = FALSE;
   self->summarised = FALSE;
+  self->continued = 0;
   self->colour = isatty (fileno (stream)) && (no_colour == NULL || *no_colour == '\0')
                  && g_strcmp0 (g_getenv ("TERM"), "dumb") != 0;
 }

@@ -87,7 +87,12 @@ print_level (JsonObject *level, SafeguardPage *page)
 static void
 print_levels (JsonObject *answer, SafeguardPage *page)
 {
-  const char *list = safeguard_json_length (answer, "levels") > 0 ? "levels" : "unnumbered_levels";
+  const char *list = safeguard_json_length (answer, "levels") > 0           ? "levels"
+                     : json_object_has_member (answer, "national_criteria") ? "national_criteria"
+                                                                            : "unnumbered_levels";
+  const char *note = safeguard_json_text (answer, json_object_has_member (answer, "levels_note")
+                                                      ? "levels_note"
+                                                      : "national_criteria_note");
   guint n = safeguard_json_length (answer, list);
 
   safeguard_page_heading (page, "Levels of need");
@@ -95,9 +100,8 @@ print_levels (JsonObject *answer, SafeguardPage *page)
     safeguard_page_paragraph (
         page, SAFEGUARD_TONE_PLAIN, "  ",
         "none that are held as text; --section not-shown names where they stand");
-  if (json_object_has_member (answer, "levels_note"))
-    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ",
-                              safeguard_json_text (answer, "levels_note"));
+  if (note != NULL)
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ", note);
   for (guint i = 0; i < n; i++)
     print_level (safeguard_json_element (answer, list, i), page);
 }

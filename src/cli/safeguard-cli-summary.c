@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-note-private.h"
 
-#include <string.h>
-
 #include "safeguard-cli-first-private.h"
 
 /* The first screen of an answer, laid out as its summary has it. Nothing is decided here. */
@@ -72,12 +70,26 @@ is_suggested (JsonObject *answer, const char *fact)
   return FALSE;
 }
 
-void
-safeguard_cli_print_questions (JsonObject *answer, SafeguardPage *page)
+static void
+print_question (const char *ask, SafeguardPage *page)
+{
+  guint first = safeguard_page_count_lines (page, 0);
+
+  safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ? ", ask);
+
+  guint end = MIN (safeguard_page_count_lines (page, 0), SAFEGUARD_FIRST_SCREEN);
+
+  for (guint line = first + 1; line < end; line++)
+    page->continued |= 1U << line;
+}
+
+static void
+print_questions (JsonObject *answer, gboolean is_tight, SafeguardPage *page)
 {
   JsonObject *summary = safeguard_json_object (answer, "summary");
   guint n = 0;
 
+  page->continued = 0;
   for (guint i = 0; i < safeguard_json_length (summary, "questions"); i++)
     {
       JsonObject *question = safeguard_json_element (summary, "questions", i);
@@ -86,11 +98,18 @@ safeguard_cli_print_questions (JsonObject *answer, SafeguardPage *page)
       if (is_suggested (answer, fact)
           || (fact != NULL && g_strcmp0 (fact, safeguard_cli_find_hinted (answer)) == 0))
         continue;
+      if (n == 0 && !is_tight && page->text->len > 0)
+        safeguard_page_break (page);
       if (n++ == 0)
-        safeguard_page_heading (page, "What would change this");
-      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ? ",
-                                safeguard_json_text (question, "ask"));
+        safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "What would change this");
+      print_question (safeguard_json_text (question, "ask"), page);
     }
+}
+
+void
+safeguard_cli_print_questions (JsonObject *answer, SafeguardPage *page)
+{
+  print_questions (answer, FALSE, page);
 }
 
 const char *
@@ -110,10 +129,12 @@ print_body (JsonObject *answer, gboolean is_tight, SafeguardPage *page)
                  safeguard_json_text (safeguard_json_element (summary, "rows", i), "name"),
                  safeguard_json_text (safeguard_json_element (summary, "rows", i), "text"));
   print_field (page, is_tight, "family", safeguard_json_text (summary, "family"));
-  print_field (page, is_tight, "why", safeguard_json_text (summary, "why"));
+  print_field (
+      page, is_tight, "why",
+      safeguard_json_text (summary, json_object_has_member (summary, "reason") ? "reason" : "why"));
   print_field (page, is_tight, "rule", safeguard_json_text (summary, "rule"));
   if (!json_object_has_member (answer, "suggested"))
-    safeguard_cli_print_questions (answer, page);
+    print_questions (answer, is_tight, page);
 }
 
 void
@@ -148,9 +169,4 @@ safeguard_cli_print_summary (JsonObject *answer, SafeguardPage *page)
   /* Save space before anything has to be cut. */
   g_string_truncate (page->text, start);
   print_body (answer, TRUE, page);
-
-  const char *blank = strstr (page->text->str + start, "\n\n");
-
-  if (blank != NULL)
-    g_string_erase (page->text, blank - page->text->str, 1);
 }

@@ -2,6 +2,8 @@
 /* Reads the indicators that a partnership adds to its levels of need. */
 #include "safeguard-indicators-private.h"
 
+#include "safeguard-short-private.h"
+
 static void
 clear_indicator (gpointer data)
 {
@@ -9,28 +11,6 @@ clear_indicator (gpointer data)
 
   g_free (self->fact);
   g_free (self->ask);
-}
-
-/* "Isn't at school" becomes "isnt-at-school". (transfer full) */
-static char *
-make_id (const char *text)
-{
-  g_autofree char *ascii = g_str_to_ascii (text, "C");
-  GString *id = g_string_new (NULL);
-  gboolean is_new_word = FALSE;
-
-  for (const char *c = ascii; *c != '\0'; c++)
-    if (g_ascii_isalnum (*c))
-      {
-        if (is_new_word && id->len > 0)
-          g_string_append_c (id, '-');
-        g_string_append_c (id, g_ascii_tolower (*c));
-        is_new_word = FALSE;
-      }
-    else if (*c != '\'')
-      is_new_word = TRUE;
-
-  return g_string_free (id, FALSE);
 }
 
 static void
@@ -41,7 +21,7 @@ add_indicator (GArray *out, SafeguardPack *pack, const SafeguardNode *node, Safe
   if (text == NULL)
     return;
 
-  g_autofree char *fact = make_id (node->key != NULL ? node->key : text);
+  g_autofree char *fact = safeguard_short_make_id (node->key != NULL ? node->key : text);
 
   if (!g_ascii_isalpha (fact[0]))
     {

@@ -2,6 +2,7 @@
 #include "safeguard-summary-private.h"
 
 #include "safeguard-list-private.h"
+#include "safeguard-summary-reason-private.h"
 
 /* The first screen as plain text: the rows that the command has, a line each. */
 
@@ -84,7 +85,7 @@ safeguard_summary_to_text (SafeguardSummary *self)
   for (const char *const *name = safeguard_summary_get_row_names (self); *name != NULL; name++)
     add_row (text, *name, safeguard_summary_get_row (self, *name));
   add_row (text, "family", safeguard_summary_get_family (self));
-  add_row (text, "why", safeguard_summary_get_why (self));
+  add_row (text, "why", safeguard_summary_peek_reason (self));
   add_row (text, "rule", safeguard_summary_get_rule (self));
   if (g_list_model_get_n_items (questions) > 0)
     g_string_append (text, "\nWhat would change this\n");

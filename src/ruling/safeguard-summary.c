@@ -5,6 +5,7 @@
 #include "safeguard-nick-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-question-private.h"
+#include "safeguard-summary-reason-private.h"
 
 G_DEFINE_ENUM_TYPE (SafeguardUrgency,
                     safeguard_urgency,
@@ -650,6 +651,20 @@ add_nick_or_null (SafeguardJson *builder, const char *name, GType type, int valu
   safeguard_json_add_text (builder, name, value != 0 ? safeguard_nick (type, value) : NULL);
 }
 
+const char *
+safeguard_summary_peek_reason (SafeguardSummary *self)
+{
+  const char *why = self->why;
+  gsize start = 0;
+
+  for (char **row = self->rows; why != NULL && *row != NULL; row++)
+    for (gsize i = 0; why[i] != '\0' && why[i] == (*row)[i]; i++)
+      if (why[i] == '.' && why[i + 1] == ' ')
+        start = MAX (start, i + 2);
+
+  return why != NULL ? why + start : NULL;
+}
+
 void
 safeguard_summary_write (SafeguardSummary *self, SafeguardJson *builder)
 {
@@ -677,6 +692,8 @@ safeguard_summary_write (SafeguardSummary *self, SafeguardJson *builder)
   safeguard_json_end_array (builder);
   safeguard_json_add_text (builder, "family", self->family);
   safeguard_json_add_text (builder, "why", self->why);
+  if (safeguard_summary_peek_reason (self) != self->why)
+    safeguard_json_add_text (builder, "reason", safeguard_summary_peek_reason (self));
   safeguard_basis_write (self->basis, builder);
   safeguard_json_add_text (builder, "rule", self->rule);
   safeguard_json_add_list (builder, "questions", self->questions, safeguard_question_write);

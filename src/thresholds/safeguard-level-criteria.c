@@ -32,7 +32,7 @@ find_national (const char *duty)
 const char *
 safeguard_level_get_criteria (SafeguardLevel *self, const char *duty)
 {
-  const char *says = safeguard_level_peek_texts (self)->says;
+  const char *says = self != NULL ? safeguard_level_peek_texts (self)->says : NULL;
   int place = find_national (duty);
 
   return says == NULL && place >= 0 ? safeguard_phrase (national[place].criteria) : says;
@@ -152,6 +152,33 @@ write_level (SafeguardThresholds *self, SafeguardLevel *level, SafeguardJson *bu
   safeguard_json_end_object (builder);
 }
 
+/* For an area that has its own names for its levels, none of which is included. */
+static void
+write_national_criteria (SafeguardThresholds *self, SafeguardJson *builder)
+{
+  g_autofree char *whose = safeguard_summary_say_whose (self->layers);
+  g_autofree char *note = safeguard_phrase_fill ("levels-national", "whose", whose, (char *)NULL);
+
+  safeguard_json_add_text (builder, "national_criteria_note", note);
+  safeguard_json_begin_list (builder, "national_criteria");
+  for (guint i = 0; i < G_N_ELEMENTS (national); i++)
+    {
+      SafeguardDuty *duty = safeguard_duties_find (self->duties, national[i].duty);
+      g_autofree char *assessment
+          = safeguard_thresholds_name_assessment (self, NULL, NULL, national[i].duty);
+
+      if (duty == NULL)
+        continue;
+      safeguard_json_begin_object (builder);
+      safeguard_json_add_text (builder, "id", national[i].duty);
+      safeguard_json_add_text (builder, "name", safeguard_duty_get_name (duty));
+      safeguard_json_add_text (builder, "says", safeguard_phrase (national[i].criteria));
+      safeguard_json_add_text (builder, "assessment", assessment);
+      safeguard_json_end_object (builder);
+    }
+  safeguard_json_end_array (builder);
+}
+
 void
 safeguard_thresholds_write_levels (SafeguardThresholds *self, SafeguardJson *builder)
 {
@@ -173,6 +200,8 @@ safeguard_thresholds_write_levels (SafeguardThresholds *self, SafeguardJson *bui
     }
   if (unnumbered == NULL)
     return;
+  if (unnumbered->n_children == 0)
+    write_national_criteria (self, builder);
   safeguard_json_begin_list (builder, "unnumbered_levels");
   SAFEGUARD_NODE_FOREACH (level, unnumbered)
     {

@@ -17,6 +17,7 @@ typedef struct
   const char *duty;        /* the duty of a level that matches the advice; NULL if none does */
   SafeguardLevel *reached; /* what the confirmed facts reach; or NULL */
   SafeguardLevel *could;   /* a higher level that matches the advice; or NULL */
+  const char *status;      /* says that social care already has the child's case; or NULL */
   gboolean is_brief;       /* leave out the criteria of a level that is only possible */
 } Placing;
 
@@ -43,6 +44,48 @@ number_of (SafeguardLevel *level)
   return level != NULL ? safeguard_level_get_number (level) : 0;
 }
 
+static gboolean
+is_present (const SafeguardFacts *facts, const char *id)
+{
+  int fact = safeguard_vocabulary_find (safeguard_facts_get_vocabulary (facts), id);
+
+  return fact != SAFEGUARD_NO_FACT
+         && safeguard_facts_get_flag (facts, (guint)fact) == SAFEGUARD_TRUTH_PRESENT;
+}
+
+/* These children belong at the highest level, although they need no new referral or assessment. */
+static const char *
+find_status (SafeguardLevelRuling *advice)
+{
+  if (is_present (advice->in_law, "child-protection-plan"))
+    return safeguard_phrase ("level-has-plan");
+
+  return is_present (advice->in_law, "looked-after") ? safeguard_phrase ("level-is-looked-after")
+                                                     : NULL;
+}
+
+/* The level that the area's table gives to a child who meets the test in section 17; or NULL. */
+static SafeguardLevel *
+find_level_in_need (SafeguardThresholds *thresholds)
+{
+  int fact = safeguard_vocabulary_find (thresholds->vocabulary, "health-or-development-impaired");
+
+  if (fact == SAFEGUARD_NO_FACT)
+    return NULL;
+
+  g_autoptr (SafeguardFacts) facts = safeguard_facts_new (thresholds->vocabulary);
+  g_autofree SafeguardMatch *match = g_malloc (safeguard_table_get_match_size (thresholds->table));
+
+  safeguard_facts_set_flag (facts, (guint)fact, TRUE, NULL);
+  safeguard_table_match (thresholds->table, facts, match);
+  if (match->winner == SAFEGUARD_NO_ROW)
+    return NULL;
+
+  return safeguard_thresholds_find_level (
+      thresholds, safeguard_rank_to_level (
+                      safeguard_table_get_row (thresholds->table, (guint)match->winner)->rank));
+}
+
 /* The level that carries @duty. Where the pack ties none to it, this is a guess from the order of
  * the levels that carry no duty, so it is only ever shown as what the level could be. */
 static SafeguardLevel *
@@ -52,6 +95,8 @@ guess_level (SafeguardThresholds *thresholds, const char *duty)
   guint n = g_list_model_get_n_items (thresholds->levels);
   int highest = 0;
 
+  if (tied == NULL && strcmp (duty, SAFEGUARD_DUTY_CHILD_IN_NEED) == 0)
+    tied = find_level_in_need (thresholds);
   if (tied != NULL)
     return tied;
   for (guint i = 0; i < n; i++)
@@ -76,6 +121,29 @@ guess_level (SafeguardThresholds *thresholds, const char *duty)
   return NULL;
 }
 
+/* The universal level, if its rule is met and there is no sign of harm. It is not the result until
+ * significant harm is ruled out, but it is the least that the level can be. */
+static SafeguardLevel *
+find_least (SafeguardLevelRuling *self)
+{
+  SafeguardThresholds *thresholds = self->thresholds;
+
+  if (self->cautious != NULL || self->duty != NULL || self->harm.sign
+      || safeguard_level_ruling_is_open (self) || safeguard_level_ruling_is_unclear (self))
+    return NULL;
+  for (guint i = 0; i < safeguard_table_get_n_rows (thresholds->table); i++)
+    {
+      const SafeguardLevelRow *row = g_ptr_array_index (
+          thresholds->rows, safeguard_table_get_row (thresholds->table, i)->index);
+
+      if (row->caution == SAFEGUARD_CAUTION_UNIVERSAL
+          && safeguard_match_get_state (self->match, i) == SAFEGUARD_ROW_STATE_YES)
+        return row->level;
+    }
+
+  return NULL;
+}
+
 static Placing
 place (SafeguardLevelRuling *self)
 {
@@ -83,6 +151,11 @@ place (SafeguardLevelRuling *self)
   Placing placing = {match_duty (advice), safeguard_level_ruling_get_level (self), NULL};
   SafeguardLevel *could = NULL;
 
+  /* A new concern about harm comes before the child's status. */
+  if (g_strcmp0 (placing.duty, SAFEGUARD_DUTY_ENQUIRIES) != 0)
+    placing.status = find_status (advice);
+  if (placing.status != NULL)
+    placing.duty = SAFEGUARD_DUTY_ENQUIRIES;
   if (placing.duty == NULL)
     return placing;
   /* Several levels can share early help, so the area's own table comes before a guess. */
@@ -191,41 +264,63 @@ is_settled (SafeguardLevelRuling *self, const Placing *placing)
   return g_strcmp0 (safeguard_level_ruling_peek_level_code (self), "level-decided") == 0;
 }
 
+/* The duty that the reached level carries; or NULL. */
+static const char *
+find_carried_duty (SafeguardLevelRuling *self)
+{
+  const SafeguardLevelRow *rule = safeguard_level_ruling_peek_row (self);
+
+  return rule->statute != NULL ? rule->statute : safeguard_level_get_duty (rule->level);
+}
+
+/* Whether the advice is a referral, but the reached level asks for less. */
+static gboolean
+is_below_advice (SafeguardLevelRuling *self)
+{
+  const char *duty = find_carried_duty (self);
+
+  return safeguard_duties_is_statutory (match_duty (self)) && duty != NULL
+         && !safeguard_duties_is_statutory (duty);
+}
+
+/* "At least level 2: Additional Support. Could be level 4: Specialist Support" */
+static void
+append_names (SafeguardLevelRuling *self, const Placing *placing, GString *row)
+{
+  if (placing->reached != NULL)
+    append_name (row, self->thresholds,
+                 placing->could == NULL && is_settled (self, placing) && !is_below_advice (self)
+                     ? "level-is"
+                     : "level-is-at-least",
+                 placing->reached);
+  if (placing->reached != NULL && placing->could != NULL)
+    g_string_append (row, ". ");
+  if (placing->could != NULL)
+    append_name (row, self->thresholds, "level-could-be", placing->could);
+}
+
 static void
 describe_reached (SafeguardLevelRuling *self, const Placing *placing, GString *row)
 {
   SafeguardThresholds *thresholds = self->thresholds;
   const SafeguardLevelRow *rule = safeguard_level_ruling_peek_row (self);
-  const char *duty = rule->statute != NULL ? rule->statute : safeguard_level_get_duty (rule->level);
+  const char *duty = find_carried_duty (self);
   const char *advised = match_duty (self);
-  /* A level that is lower than a referral does not say which assessment follows. */
-  gboolean is_least = safeguard_duties_is_statutory (advised) && duty != NULL
-                      && !safeguard_duties_is_statutory (duty);
-
-  append_name (row, thresholds,
-               is_settled (self, placing) && !is_least ? "level-is" : "level-is-at-least",
-               rule->level);
-  append_criteria (row, thresholds->suggested, safeguard_level_get_criteria (rule->level, duty));
-  if (is_least)
-    return;
   /* A referral does not always lead to enquiries. */
-  if (duty == NULL && g_strcmp0 (advised, SAFEGUARD_DUTY_ENQUIRIES) != 0)
-    duty = advised;
+  const char *assessed = g_strcmp0 (advised, SAFEGUARD_DUTY_ENQUIRIES) != 0 ? advised : NULL;
+
+  append_criteria (row, thresholds->suggested,
+                   safeguard_level_get_criteria (rule->level, duty != NULL ? duty : advised));
   append_assessment (row, TRUE,
-                     safeguard_thresholds_name_assessment (thresholds, rule, rule->level, duty));
+                     is_below_advice (self)
+                         ? safeguard_thresholds_name_assessment (thresholds, NULL, NULL, assessed)
+                         : safeguard_thresholds_name_assessment (thresholds, rule, rule->level,
+                                                                 duty != NULL ? duty : assessed));
 }
 
 static void
-describe_possible (SafeguardLevelRuling *self, const Placing *placing, GString *row)
+describe_possible (SafeguardThresholds *thresholds, const Placing *placing, GString *row)
 {
-  SafeguardThresholds *thresholds = self->thresholds;
-
-  if (placing->reached != NULL)
-    {
-      append_name (row, thresholds, "level-is-at-least", placing->reached);
-      g_string_append (row, ". ");
-    }
-  append_name (row, thresholds, "level-could-be", placing->could);
   append_criteria (
       row, thresholds->suggested,
       placing->is_brief ? NULL : safeguard_level_get_criteria (placing->could, placing->duty));
@@ -261,7 +356,8 @@ describe_unnumbered (SafeguardThresholds *thresholds,
       {
         const SafeguardNode *definition = safeguard_node_find_rule (definitions, level->key);
 
-        criteria = names->len == 0 ? safeguard_node_say (definition, "says") : NULL;
+        criteria = names->len == 0 ? safeguard_node_say (definition, "says")
+                                   : safeguard_level_get_criteria (NULL, duty);
         g_string_append_printf (names, "%s%s", names->len > 0 ? " or " : "",
                                 safeguard_node_say (definition, "name"));
       }
@@ -272,12 +368,70 @@ describe_unnumbered (SafeguardThresholds *thresholds,
       = safeguard_phrase_fill ("level-could-be", "level", names->str, (char *)NULL);
 
   g_string_append (row, text);
+  if (placing->status != NULL)
+    {
+      append_criteria (row, FALSE, placing->status);
+      return;
+    }
   append_criteria (row, FALSE, placing->is_brief ? NULL : criteria);
   append_assessment (row, FALSE,
                      safeguard_thresholds_name_assessment (thresholds, NULL, NULL, duty));
 }
 
+/* For an area where none of the included levels is known to match the advice. */
 static void
+describe_national (SafeguardLevelRuling *self,
+                   const Placing *placing,
+                   const char *whose,
+                   GString *row)
+{
+  const char *duty = placing->duty;
+  g_autofree char *check = safeguard_phrase_fill ("level-check-name", "whose", whose, (char *)NULL);
+
+  g_string_append (row, safeguard_phrase ("level-national"));
+  append_criteria (row, TRUE,
+                   placing->status != NULL ? placing->status
+                                           : safeguard_level_get_criteria (NULL, duty));
+  if (placing->status == NULL)
+    append_assessment (row,
+                       g_strcmp0 (match_duty (self), duty) == 0
+                           && strcmp (duty, SAFEGUARD_DUTY_ENQUIRIES) != 0,
+                       safeguard_thresholds_name_assessment (self->thresholds, NULL, NULL, duty));
+  g_string_append_printf (row, " %s", check);
+}
+
+/* Returns whether the row names a level. */
+static gboolean
+describe (SafeguardLevelRuling *self, const Placing *placing, GString *row)
+{
+  SafeguardThresholds *thresholds = self->thresholds;
+  const SafeguardNode *definitions;
+  const SafeguardNode *unnumbered = safeguard_thresholds_find_unnumbered (thresholds, &definitions);
+
+  append_names (self, placing, row);
+  if (row->len > 0 && placing->status != NULL)
+    append_criteria (row, thresholds->suggested, placing->status);
+  else if (placing->could != NULL)
+    describe_possible (thresholds, placing, row);
+  else if (placing->reached != NULL)
+    describe_reached (self, placing, row);
+  else if (unnumbered != NULL && placing->duty != NULL)
+    describe_unnumbered (thresholds, unnumbered, definitions, placing, row);
+
+  SafeguardLevel *least = row->len == 0 ? find_least (self) : NULL;
+
+  if (least != NULL)
+    {
+      append_name (row, thresholds, "level-is-at-least", least);
+      append_criteria (row, thresholds->suggested,
+                       safeguard_level_get_criteria (least, SAFEGUARD_DUTY_UNIVERSAL));
+    }
+
+  return row->len > 0;
+}
+
+/* Returns whether the row names a level. */
+static gboolean
 add_row (SafeguardLevelRuling *self,
          const Placing *placing,
          const char *whose,
@@ -285,28 +439,40 @@ add_row (SafeguardLevelRuling *self,
 {
   SafeguardThresholds *thresholds = self->thresholds;
   const SafeguardNode *definitions;
-  const SafeguardNode *unnumbered = safeguard_thresholds_find_unnumbered (thresholds, &definitions);
-  gboolean has_levels = unnumbered != NULL || g_list_model_get_n_items (thresholds->levels) > 0;
   g_autoptr (GString) row = g_string_new (NULL);
 
-  /* England as a whole has no levels to be missing. */
-  if (!has_levels && safeguard_layers_get_called (thresholds->layers) == NULL)
-    return;
-  if (placing->could != NULL)
-    describe_possible (self, placing, row);
-  else if (placing->reached != NULL)
-    describe_reached (self, placing, row);
-  else if (unnumbered != NULL && placing->duty != NULL)
-    describe_unnumbered (thresholds, unnumbered, definitions, placing, row);
+  if (g_list_model_get_n_items (thresholds->levels) == 0
+      && safeguard_thresholds_find_unnumbered (thresholds, &definitions) == NULL)
+    {
+      g_autofree char *text
+          = safeguard_phrase_fill ("level-not-included", "whose", whose, (char *)NULL);
 
-  g_autofree char *text = row->len > 0
-                              ? g_strdup (row->str)
-                              : safeguard_phrase_fill (!has_levels ? "level-not-included"
-                                                       : placing->duty == NULL ? "level-not-known"
-                                                                               : "level-check-own",
-                                                       "whose", whose, (char *)NULL);
+      /* England as a whole has no levels to be missing. */
+      if (safeguard_layers_get_called (thresholds->layers) != NULL)
+        safeguard_summary_add_row (out, "level", text);
+      return FALSE;
+    }
 
-  safeguard_summary_add_row (out, "level", text);
+  gboolean is_named = describe (self, placing, row);
+
+  if (!is_named && placing->duty != NULL)
+    describe_national (self, placing, whose, row);
+  else if (!is_named)
+    g_string_append (row, safeguard_phrase ("level-not-known"));
+  safeguard_summary_add_row (out, "level", row->str);
+
+  return is_named;
+}
+
+char *
+safeguard_level_ruling_name_level (SafeguardLevelRuling *self)
+{
+  Placing placing = place (self);
+  GString *names = g_string_new (NULL);
+
+  append_names (self, &placing, names);
+
+  return g_string_free (names, names->len == 0);
 }
 
 /* --- whose rule it is */
@@ -314,18 +480,23 @@ add_row (SafeguardLevelRuling *self,
 /* The row of the area's table, if that decided the advice; otherwise NULL. The law comes first
  * where it asks for the same, and so does guidance where the area's rule has expired. */
 static const SafeguardLevelRow *
-find_deciding_row (SafeguardLevelRuling *advice)
+find_deciding_row (SafeguardLevelRuling *advice, const Placing *placing)
 {
   const SafeguardLevelRow *row = safeguard_level_ruling_peek_row (advice);
   SafeguardBasis basis = safeguard_citations_get_basis (row != NULL ? row->citations : NULL,
                                                         SAFEGUARD_BASIS_GUIDANCE);
 
-  if (advice->duty == NULL || (basis != SAFEGUARD_BASIS_LOCAL && basis != SAFEGUARD_BASIS_EXPIRED)
-      || g_strcmp0 (row->duty, safeguard_duty_get_id (advice->duty)) != 0)
+  if (advice->duty == NULL || (basis != SAFEGUARD_BASIS_LOCAL && basis != SAFEGUARD_BASIS_EXPIRED))
     return NULL;
 
-  return advice->raised_by_level
-                 || (basis == SAFEGUARD_BASIS_LOCAL && !safeguard_duties_is_statutory (row->duty))
+  gboolean is_same = g_strcmp0 (row->duty, safeguard_duty_get_id (advice->duty)) == 0;
+
+  if (advice->raised_by_level)
+    return is_same ? row : NULL;
+
+  return basis == SAFEGUARD_BASIS_LOCAL && placing->duty != NULL
+                 && !safeguard_duties_is_statutory (placing->duty) && (is_same || row->duty == NULL)
+                 && row->level == (placing->could != NULL ? placing->could : placing->reached)
              ? row
              : NULL;
 }
@@ -353,10 +524,11 @@ say_national_rule (SafeguardDuty *duty)
 }
 
 static void
-set_rule (SafeguardLevelRuling *advice, SafeguardSummaryParts *out)
+set_rule (SafeguardLevelRuling *self, const Placing *placing, SafeguardSummaryParts *out)
 {
+  SafeguardLevelRuling *advice = safeguard_level_ruling_peek_advice (self);
   SafeguardThresholds *thresholds = advice->thresholds;
-  const SafeguardLevelRow *row = find_deciding_row (advice);
+  const SafeguardLevelRow *row = find_deciding_row (advice, placing);
 
   if (advice->duty == NULL || advice->action == SAFEGUARD_ACTION_RECORD)
     safeguard_summary_set_rule (
@@ -365,7 +537,10 @@ set_rule (SafeguardLevelRuling *advice, SafeguardSummaryParts *out)
   else if (row != NULL)
     {
       g_autofree char *number = g_strdup_printf ("%d", number_of (row->level));
-      g_autofree char *says = safeguard_phrase_fill ("rule-level", "number", number, (char *)NULL);
+      g_autofree char *says = safeguard_phrase_fill (
+          number_of (row->level) > number_of (placing->reached) ? "rule-level-if-confirmed"
+                                                                : "rule-level",
+          "number", number, (char *)NULL);
 
       safeguard_summary_set_rule (out, thresholds->layers, row->citations, says, NULL);
     }
@@ -380,6 +555,28 @@ set_rule (SafeguardLevelRuling *advice, SafeguardSummaryParts *out)
     }
 }
 
+/* The phrase that says whose levels these are; NULL if the rule line need not say. */
+static const char *
+find_owner (SafeguardThresholds *thresholds, const Placing *placing, SafeguardBasis of_rule)
+{
+  SafeguardLevel *level = placing->could != NULL ? placing->could : placing->reached;
+
+  if (thresholds->suggested)
+    return "rule-level-suggested";
+  if (level == NULL && g_list_model_get_n_items (thresholds->levels) > 0)
+    level = safeguard_list_peek (thresholds->levels, 0);
+
+  SafeguardBasis basis = safeguard_citations_get_basis (
+      level != NULL ? safeguard_level_get_citations (level) : NULL, SAFEGUARD_BASIS_LOCAL);
+
+  if (basis == of_rule)
+    return NULL;
+  if (basis == SAFEGUARD_BASIS_EXPIRED)
+    return "rule-level-expired";
+
+  return basis == SAFEGUARD_BASIS_LOCAL && !placing->is_brief ? "rule-level-local" : NULL;
+}
+
 void
 safeguard_level_ruling_summarise_level (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 {
@@ -387,13 +584,14 @@ safeguard_level_ruling_summarise_level (SafeguardLevelRuling *self, SafeguardSum
   g_autofree char *whose = safeguard_summary_say_whose (self->thresholds->layers);
 
   placing.is_brief = out->steps->len >= MANY_STEPS;
-  add_row (self, &placing, whose, out);
-  set_rule (safeguard_level_ruling_peek_advice (self), out);
-  if (self->thresholds->suggested && (placing.reached != NULL || placing.could != NULL))
-    {
-      g_autofree char *text
-          = safeguard_phrase_fill ("rule-level-suggested", "whose", whose, (char *)NULL);
+  set_rule (self, &placing, out);
+  if (!add_row (self, &placing, whose, out))
+    return;
 
-      safeguard_summary_add_to_rule (out, text);
-    }
+  const char *owner = find_owner (self->thresholds, &placing, out->basis);
+  g_autofree char *text
+      = owner != NULL ? safeguard_phrase_fill (owner, "whose", whose, (char *)NULL) : NULL;
+
+  if (text != NULL)
+    safeguard_summary_add_to_rule (out, text);
 }

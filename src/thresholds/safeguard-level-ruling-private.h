@@ -104,6 +104,9 @@ char *safeguard_level_ruling_name_known (SafeguardLevelRuling *self);
 
 /* The route of the level that the summary names, if the child needs no referral; or NULL. */
 const SafeguardRoute *safeguard_level_ruling_peek_level_route (SafeguardLevelRuling *self);
+/* The words that the row "level" starts with, such as "At least level 2: Additional Support".
+ * (transfer full); NULL if it names no numbered level. */
+char *safeguard_level_ruling_name_level (SafeguardLevelRuling *self);
 /* Adds the row "level", and the line that says whose rule decided the advice. */
 void safeguard_level_ruling_summarise_level (SafeguardLevelRuling *self,
                                              SafeguardSummaryParts *out);

@@ -2,6 +2,7 @@
 #include "safeguard-level-ruling-private.h"
 
 #include "safeguard-json-private.h"
+#include "safeguard-phrase-private.h"
 #include "safeguard-whom-to-ring-private.h"
 
 /* The JSON of the room's own answer. Its names are stable: other people's programs rely on them. */
@@ -23,7 +24,7 @@ write_one_level (SafeguardJson *builder, const char *name, SafeguardLevel *level
 }
 
 static void
-write_one_duty (gpointer duty, SafeguardJson *builder)
+write_duty_with (SafeguardDuty *duty, const char *brief, SafeguardJson *builder)
 {
   const SafeguardDutyTexts *texts = safeguard_duty_peek_texts (duty);
 
@@ -35,10 +36,31 @@ write_one_duty (gpointer duty, SafeguardJson *builder)
   safeguard_json_add_text (builder, "by", safeguard_duty_get_by (duty));
   safeguard_json_add_text (builder, "agreement", safeguard_duty_get_agreement (duty));
   safeguard_json_add_text (builder, "headline", texts->headline);
-  safeguard_json_add_text (builder, "short", texts->brief);
+  safeguard_json_add_text (builder, "short", texts->brief != NULL ? texts->brief : brief);
   safeguard_json_add_list (builder, "citations", safeguard_duty_get_citations (duty),
                            safeguard_citation_write);
   safeguard_json_end_object (builder);
+}
+
+static void
+write_one_duty (gpointer duty, SafeguardJson *builder)
+{
+  write_duty_with (duty, NULL, builder);
+}
+
+/* Until harm and danger are ruled out, early help always has a `short`, which programs rely on.
+ * (transfer full), or NULL */
+static char *
+shorten_early_help (SafeguardLevelRuling *self)
+{
+  const char *headline = safeguard_duty_peek_texts (self->duty)->headline;
+  gboolean is_unanswered = self->harm.answer == SAFEGUARD_ANSWER_UNDETERMINED
+                           || self->harm.danger == SAFEGUARD_ANSWER_UNDETERMINED;
+
+  return headline != NULL && is_unanswered && !self->harm.weighed
+                 && self->action <= SAFEGUARD_ACTION_EARLY_HELP
+             ? safeguard_summary_shorten (headline)
+             : NULL;
 }
 
 /* What is owed in any area, NULL where nothing is certain; and what stays owed beside it. */
@@ -46,13 +68,29 @@ static void
 write_duty (SafeguardLevelRuling *self, SafeguardJson *builder)
 {
   SafeguardLevelRuling *advice = safeguard_level_ruling_peek_advice (self);
+  g_autofree char *brief = advice->duty != NULL ? shorten_early_help (advice) : NULL;
 
   safeguard_json_set_name (builder, "duty");
   if (advice->duty != NULL)
-    write_one_duty (advice->duty, builder);
+    write_duty_with (advice->duty, brief, builder);
   else
     safeguard_json_put_null (builder);
   safeguard_json_add_list (builder, "also_owed", advice->also_owed, write_one_duty);
+}
+
+/* Adds the level's own contact, if it has one, to the words for children's social care.
+ * (transfer full) */
+static char *
+add_level_contact (SafeguardLevelRuling *self, const char *door)
+{
+  const SafeguardRoute *own = safeguard_level_ruling_peek_route (self);
+
+  if (own == safeguard_level_ruling_peek_front_door (self))
+    return g_strdup (door);
+
+  return door != NULL ? safeguard_phrase_fill ("level-contact", "door", door, "contact", own->name,
+                                               (char *)NULL)
+                      : g_strdup (own->name);
 }
 
 /* Whom to ring now, and until when the child has to be safe if nobody does. */
@@ -69,7 +107,9 @@ write_ring (SafeguardLevelRuling *self, SafeguardJson *builder)
 
   g_autoptr (SafeguardWhomToRing) ring = safeguard_level_ruling_find_ring (self);
   SafeguardDayNumber next = safeguard_whom_to_ring_find_return (ring, calendar, at);
+  g_autofree char *door = g_steal_pointer (&ring->says);
 
+  ring->says = add_level_contact (self, door);
   if (next != 0)
     until = safeguard_day_number_to_iso (next);
   safeguard_whom_to_ring_write (ring, "ring", builder);
@@ -224,7 +264,8 @@ void
 safeguard_level_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *builder)
 {
   SafeguardLevelRuling *self = SAFEGUARD_LEVEL_RULING (ruling);
-  const SafeguardRoute *route = safeguard_level_ruling_peek_route (self);
+  const SafeguardRoute *route = safeguard_level_ruling_peek_front_door (self);
+  g_autofree char *route_name = add_level_contact (self, route != NULL ? route->name : NULL);
   SafeguardExplained explained = safeguard_level_ruling_explain (self);
 
   safeguard_json_begin_object (builder);
@@ -234,7 +275,7 @@ safeguard_level_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *bui
   safeguard_json_add_text (builder, "assessment", safeguard_level_ruling_get_assessment (self));
   safeguard_json_add_text (builder, "coordinator", safeguard_level_ruling_get_coordinator (self));
   safeguard_json_add_text (builder, "route", route != NULL ? route->id : NULL);
-  safeguard_json_add_text (builder, "route_name", route != NULL ? route->name : NULL);
+  safeguard_json_add_text (builder, "route_name", route_name);
   safeguard_json_add_boolean (builder, "emergency", safeguard_level_ruling_is_emergency (self));
   safeguard_json_add_nick (builder, "danger", SAFEGUARD_TYPE_ANSWER,
                            (int)safeguard_level_ruling_get_danger (self));

@@ -518,7 +518,7 @@ safeguard_level_ruling_get_route (SafeguardLevelRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_LEVEL_RULING (self) && self->match != NULL, NULL);
 
-  const SafeguardRoute *route = safeguard_level_ruling_peek_route (self);
+  const SafeguardRoute *route = safeguard_level_ruling_peek_front_door (self);
 
   return route != NULL ? route->id : NULL;
 }

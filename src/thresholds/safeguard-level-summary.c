@@ -257,6 +257,23 @@ say_why (SafeguardLevelRuling *self)
                                           : safeguard_duty_get_citations (self->duty));
 }
 
+/* Programs written for 1.2 show no rows, and read the level from the start of `why`. */
+static void
+add_level_to_why (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
+{
+  g_autofree char *level
+      = self->duty != NULL && !self->thresholds->suggested && find_level (self) != NULL
+            ? safeguard_level_ruling_name_level (self)
+            : NULL;
+
+  if (level == NULL || out->why == NULL)
+    return;
+
+  g_autofree char *reason = g_steal_pointer (&out->why);
+
+  out->why = g_strconcat (level, ". ", reason, NULL);
+}
+
 /* What somebody decided after weighing the signs goes on; it covers nothing new. */
 static gboolean
 keeps_to_decision (SafeguardLevelRuling *self)
@@ -495,6 +512,7 @@ summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
     out->why = say_why (confirmed);
   if (confirmed != self)
     safeguard_level_ruling_summarise_notes (confirmed, out);
+  add_level_to_why (confirmed, out);
   safeguard_level_ruling_summarise_level (confirmed, out);
 }
 

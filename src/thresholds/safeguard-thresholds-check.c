@@ -42,6 +42,26 @@ check_levels (const SafeguardThresholds *self, SafeguardIssueLog *log)
           NULL, "no row leads to the level '%.60s'", g_array_index (rules, SafeguardRule, i).id);
 }
 
+/* The table without the indicators, which have no rule in `thresholds.table` to report on.
+ * (transfer full); NULL if it is too large. */
+static SafeguardTable *
+leave_out_indicators (const SafeguardThresholds *self)
+{
+  guint n = safeguard_table_get_n_rows (self->table), n_kept = 0;
+  g_autofree SafeguardTableRow *rows = g_new0 (SafeguardTableRow, n);
+
+  for (guint i = 0; i < n; i++)
+    {
+      const SafeguardTableRow *row = safeguard_table_get_row (self->table, i);
+
+      if (((const SafeguardLevelRow *)g_ptr_array_index (self->rows, row->index))->indicator
+          == NULL)
+        rows[n_kept++] = *row;
+    }
+
+  return safeguard_table_new (self->vocabulary, SAFEGUARD_PICK_HIGHEST, rows, n_kept, NULL);
+}
+
 void
 safeguard_thresholds_check (SafeguardThresholds *self, SafeguardIssueLog *log)
 {
@@ -52,8 +72,11 @@ safeguard_thresholds_check (SafeguardThresholds *self, SafeguardIssueLog *log)
   /* What was not read is no silence of the document. */
   if (!self->in_part)
     check_levels (self, log);
+
+  g_autoptr (SafeguardTable) table = leave_out_indicators (self);
+
   /* The national guidance has an emergency route and leaves the levels to each area: there is no
    * table to reason about. */
-  if (safeguard_table_get_n_rows (self->table) > 0)
-    safeguard_table_check (self->table, &about, log);
+  if (table != NULL && safeguard_table_get_n_rows (table) > 0)
+    safeguard_table_check (table, &about, log);
 }

@@ -66,8 +66,11 @@ class ContactOfToday(CommandTest):
 
     def test_a_comparison_puts_harm_first_too(self):
         self.file('case.json', '{"present": ["good-progress", "neglect"]}')
-        shown = self.text('policy', 'compare', 'stockport', 'hull', '--on', '2024-02-01', '--facts', 'case.json')
+        asked = ('policy', 'compare', 'stockport', 'hull', '--on', '2024-02-01', '--facts', 'case.json')
+        shown = self.text(*asked, '--no-model')
         self.assertEqual(shown.count('until danger and harm are asked about'), 2, shown)
+        # With the model's levels, Hull gives the same answer as Stockport.
+        self.assertIn('under both: undetermined until danger and harm are asked about', self.text(*asked))
 
     def test_reassuring_facts_alone_point_to_no_level(self):
         case = {'present': ['good-progress'], 'absent': ['additional-need', 'needs-unclear']}

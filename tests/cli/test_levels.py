@@ -19,6 +19,8 @@ in-force: {from: 2026-04-01}
 thresholds:
   indicators: %s
 '''
+ADOPTS = 'adopts: {model: 2026, by: the executive}\n'
+NAMES = sorted({path.stem for path in AREAS.glob('*.yaml')} - {'london', 'sussex', 'kingston-and-richmond'})
 
 
 def concern(policy, present, absent=(), **more):
@@ -43,17 +45,67 @@ class Levels(CommandTest):
         self.assertEqual(len(answers), len(requests))
         return answers
 
-    def test_a_sign_of_harm_names_the_highest_level_in_every_area_with_levels(self):
-        names = sorted({path.stem for path in AREAS.glob('*.yaml')} - {'london', 'sussex', 'kingston-and-richmond'})
-        levels = {area: shown['levels'] for area, shown in zip(names, self.ask([show_levels(one) for one in names]))}
-        areas = [area for area in names if levels[area]]
+    def test_harm_a_plan_or_care_names_the_highest_level_in_every_area_with_levels(self):
+        levels = {area: shown['levels'] for area, shown in zip(NAMES, self.ask([show_levels(one) for one in NAMES]))}
+        areas = [area for area in NAMES if levels[area]]
         highest = [levels[area][-1]['number'] for area in areas]
         self.assertGreaterEqual(len(areas), 30)
-        for fact in ('neglect', 'non-mobile-baby-with-bruise'):
+        for fact in ('neglect', 'non-mobile-baby-with-bruise', 'child-protection-plan', 'looked-after'):
             for area, number, answer in zip(areas, highest, self.ask([concern(area, [fact]) for area in areas])):
                 with self.subTest(area=area, fact=fact):
                     is_decided = (answer['result']['level'] or {}).get('number') == number
                     self.assertIn(f'Level {number}' if is_decided else f'Could be level {number}', level_row(answer))
+
+    def test_a_plan_or_care_needs_no_new_assessment(self):
+        for answer in self.ask([concern(area, [fact, *more], SAFE, model=True)
+                                for area in (HULL, 'tameside', 'leeds', 'salford')
+                                for fact in ('child-protection-plan', 'looked-after')
+                                for more in ([], ['additional-need'], ['disabled'])]):
+            self.assertIn('already', level_row(answer))
+            self.assertNotRegex(level_row(answer), '[Rr]equire')
+
+    def test_every_area_gives_criteria_and_an_assessment(self):
+        requests = [concern(area, [fact], absent, model=True) for area in NAMES
+                    for fact, absent in (('additional-need', SAFE), ('disabled', SAFE), ('neglect', []))]
+        for request, answer in zip(requests, self.ask(requests)):
+            with self.subTest(area=request['policy'], fact=request['input']['present']):
+                self.assertRegex(level_row(answer), r'^(National criteria|.*[:.]) .{20,}\. (Requires|Would require) ')
+                self.assertNotIn('not read', level_row(answer))
+
+    def test_a_child_in_need_is_not_guessed_above_the_level_in_the_table(self):
+        for answer in self.ask([concern('somerset', [fact], SAFE) for fact in ('disabled', 'young-carer')]):
+            self.assertIn('level 3', level_row(answer))
+            self.assertNotIn('level 4', level_row(answer))
+
+    def test_a_child_who_is_doing_well_is_at_least_universal(self):
+        absent = [*SAFE, 'additional-need', 'needs-unclear']
+        hull, kent, unasked, sign = self.ask([
+            concern(HULL, ['good-progress'], absent, model=True), concern('kent', ['good-progress'], absent),
+            concern(HULL, ['good-progress'], model=True), concern(HULL, ['good-progress', 'neglect'], model=True)])
+        self.assertRegex(level_row(hull), '^At least universal')
+        self.assertRegex(level_row(kent), '^At least level 1')
+        for answer in (unasked, sign):
+            self.assertNotIn('universal', level_row(answer))
+
+    def test_the_rule_does_not_confirm_a_note(self):
+        noted, known = self.ask([concern('kent', ['baby with a bruise']), concern('kent', ['unexplained-injury'])])
+        self.assertIn('would reach level 4 if confirmed', noted['summary']['rule'])
+        self.assertIn('reaches level 4', known['summary']['rule'])
+
+    def test_the_rule_says_whose_the_level_is(self):
+        for area, fact, words in (('stockport', 'additional-need', "Stockport's expired arrangements"),
+                                  ('stockport', 'neglect', "Stockport's expired arrangements"),
+                                  ('kent', 'additional-need', "Kent's own"), ('kent', 'disabled', "Kent's own"),
+                                  ('leeds', 'additional-need', "Leeds's own")):
+            self.assertIn(words, self.ask([concern(area, [fact], SAFE[1:])])[0]['summary']['rule'])
+
+    def test_older_programs_keep_the_level_and_the_short_duty(self):
+        [answer] = self.ask([concern('kent', ['additional-need'], SAFE)])
+        summary = answer['summary']
+        self.assertEqual(summary['why'], 'At least level 2: Additional Support. ' + summary['reason'])
+        self.assertEqual(answer['result']['duty']['short'], summary['short'])
+        shown = self.text('assess', '--policy', 'kent', '--at', AT, '-', given=b'{"present": ["additional-need"]}')
+        self.assertEqual(shown.count('At least level 2'), 1)
 
     def test_a_note_only_says_what_the_level_could_be(self):
         [answer] = self.ask([concern('kent', ['he says dad hits him with a belt'])])
@@ -91,7 +143,7 @@ class Levels(CommandTest):
             self.assertEqual(modelled['summary']['rule'], plain['summary']['rule'])
 
     def test_the_rule_is_the_one_that_decided(self):
-        for policy, fact, basis in (('kent', 'neglect', 'law'), ('kent', 'additional-need', 'guidance'),
+        for policy, fact, basis in (('kent', 'neglect', 'law'), ('kent', 'additional-need', 'local'),
                                     ('kent', 'unexplained-injury', 'local'), ('essex', 'additional-need', 'local'),
                                     ('essex', 'significant-harm', 'law'), ('stockport', 'additional-need', 'guidance')):
             with self.subTest(policy=policy, fact=fact):
@@ -107,6 +159,8 @@ class Levels(CommandTest):
             with self.subTest(area):
                 self.assertIn(helps, low['summary']['steps'][0]['contact'])
                 self.assertIn(helps, low['result']['route_name'])
+                self.assertIn(helps, low['result']['ring']['says'])
+                self.assertEqual(low['result']['route'], 'front-door')
                 self.assertNotIn(front_door, json.dumps(low['summary']['steps']))
                 for answer in (unasked, harm):
                     self.assertIn(front_door, answer['summary']['steps'][0]['contact'])
@@ -122,6 +176,7 @@ class Levels(CommandTest):
     def test_policy_show_prints_the_criteria(self):
         for area, words in (('kent', 'Complex or several needs'), ('leeds', 'What every child'),
                             (HULL, 'These levels are a suggestion'), (HULL, 'Step up if the help is not working'),
+                            ('salford', 'These are the national criteria'),
                             ('staffordshire', 'Services that are open to everyone')):
             shown = self.text('policy', 'show', area, '--on', AT[:10], '--section', 'levels')
             self.assertIn(words, ' '.join(shown.split()))
@@ -154,6 +209,20 @@ class Levels(CommandTest):
             self.assertEqual(status, 1)
             self.assertIn(code, out + err)
             self.assertIn(fragment, ' '.join((out + err).split()))
+
+    def test_an_indicator_must_be_a_yes_or_no_question(self):
+        for area, adopts in (('kent', ''), (HULL, ADOPTS)):
+            for word in ('Age', 'all', 'reporter'):
+                pack = self.file('own.yaml', OVERLAY % (area, f'{{2: [{word}]}}') + adopts)
+                status, out, err = self.run_command('policy', 'check', pack)
+                with self.subTest(area=area, word=word):
+                    self.assertEqual(status, 1)
+                    self.assertIn('wrong-value', out + err)
+                    self.assertIn('own.yaml:7:', out + err)
+
+    def test_an_indicator_that_repeats_a_rule_can_be_checked(self):
+        for indicators in ('{2: [Late, Late]}', '{2: [Late], 3: [Late]}', '{2: [cp plan]}', '{1: [neglect]}'):
+            self.text('policy', 'check', self.file('own.yaml', OVERLAY % (HULL, indicators) + ADOPTS))
 
 
 if __name__ == '__main__':

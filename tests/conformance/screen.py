@@ -11,7 +11,8 @@ def rows(summary):
         known = [step[key] for key in ('who', 'by', 'contact') if step[key] not in (None, first['contact'])]
         yield 'then', step['do'] + (f' ({"; ".join(known)})' if known else '')
     yield from ((row['name'], row['text']) for row in summary['rows'])
-    yield from (('family', summary['family']), ('why', summary['why']), ('rule', summary['rule']))
+    yield from (('family', summary['family']), ('why', summary.get('reason', summary['why'])),
+                ('rule', summary['rule']))
 
 
 def draw(answer):

@@ -41,7 +41,7 @@ definitions:
     cite: {document: levels}
   complex-significant:
     name: "Complex/Significant (as named in 2015)"
-    says: "the last of the four; whoever suspects significant harm refers straight away, and a plan may follow"
+    says: "whoever suspects significant harm refers straight away, and a plan may follow. It is the last of the four"
     cite: {document: levels}
 
 thresholds:

@@ -41,7 +41,9 @@ definitions:
     cite: {document: levels, section: "Intensive Support"}
   statutory-services:
     name: "Statutory Services"
-    says: "the last of five; which sections of the Act belong to it was not read"
+    says: >-
+      the child needs statutory services. It is the last of five, and which sections of the Act belong to it was not
+      read
     cite: {document: levels, section: "Statutory Services"}
 
 thresholds:

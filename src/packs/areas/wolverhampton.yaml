@@ -39,7 +39,7 @@ definitions:
     cite: {document: levels, section: "Multi-agency Early Help"}
   support-from-specialist-services:
     name: "Support from specialist services"
-    says: "the last of four; no section of the Act is named for it"
+    says: "the child needs specialist services. It is the last of four, and no section of the Act is named for it"
     cite: {document: levels, section: "Support from specialist services"}
 
 thresholds:
