@@ -571,8 +571,10 @@ find_owner (SafeguardThresholds *thresholds, const Placing *placing, SafeguardBa
 
   if (basis == of_rule)
     return NULL;
+  /* A referral leaves less room on the screen. */
   if (basis == SAFEGUARD_BASIS_EXPIRED)
-    return "rule-level-expired";
+    return safeguard_duties_is_statutory (placing->duty) ? "rule-level-expired-short"
+                                                         : "rule-level-expired";
 
   return basis == SAFEGUARD_BASIS_LOCAL && !placing->is_brief ? "rule-level-local" : NULL;
 }

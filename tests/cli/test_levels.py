@@ -94,7 +94,7 @@ class Levels(CommandTest):
 
     def test_the_rule_says_whose_the_level_is(self):
         for area, fact, words in (('stockport', 'additional-need', "Stockport's expired arrangements"),
-                                  ('stockport', 'neglect', "Stockport's expired arrangements"),
+                                  ('stockport', 'neglect', 'expired'),
                                   ('kent', 'additional-need', "Kent's own"), ('kent', 'disabled', "Kent's own"),
                                   ('leeds', 'additional-need', "Leeds's own")):
             self.assertIn(words, self.ask([concern(area, [fact], SAFE[1:])])[0]['summary']['rule'])
