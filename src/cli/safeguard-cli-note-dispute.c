@@ -130,6 +130,42 @@ speaks_of_harm (const char *text)
   return FALSE;
 }
 
+/* A doubt counts, and so does one side's view. A plain denial does not, nor a risk to a budget. */
+static gboolean
+says_at_risk (const char *text)
+{
+  static const char *const pattern
+      = "\\b(?:(?:not|never|no longer|isn\\S{0,3}t|aren\\S{0,3}t) +(?:at +(?:\\w+ +)?risk|unsafe)"
+        "|(?:no|low) +risk|(?:budget|funding|fund|post|project|contract)s? +(?:is +|are +)?at +risk"
+        ")(*SKIP)(*FAIL)"
+        "|\\b(?:at[ -]+(?:\\w+ +){0,2}risk|(?:high|serious|significant|real|ongoing)[ -]risk"
+        "|risks? +(?:of +(?:\\w+ +)?(?:harm|abuse|neglect|exploitation)|to +(?:the "
+        "+)?(?:child|baby))"
+        "|unsafe|(?:not|isn\\S{0,3}t|aren\\S{0,3}t|no longer) +(?:be +|feel +)?safe)\\b";
+
+  return g_regex_match_simple (pattern, text, G_REGEX_RAW | G_REGEX_CASELESS, 0);
+}
+
+/* Returns FALSE if no part says that the child is at risk. */
+static gboolean
+take_risk (SafeguardNote *note)
+{
+  for (guint i = 0; i < note->parts->len; i++)
+    {
+      const char *typed = ((SafeguardNotePart *)g_ptr_array_index (note->parts, i))->typed;
+
+      if (!says_at_risk (typed))
+        continue;
+      safeguard_note_suggest_event (note, "at-risk", &note->now, typed);
+      safeguard_note_tell (note, typed,
+                           "The child is at risk today. This is a cautious reading. "
+                           "Use 'safeguard assess' to check the concern.");
+      return TRUE;
+    }
+
+  return FALSE;
+}
+
 /* Danger is an event of a dispute. What other harm calls for, a dispute does not say. */
 static void
 take_harm (SafeguardNote *note)
@@ -149,7 +185,8 @@ take_harm (SafeguardNote *note)
     }
   if (danger != NULL)
     safeguard_note_suggest_event (note, "immediate-risk", &note->now, danger);
-  else if (harm != G_MAXUINT || safeguard_note_weigh (note->text) >= SAFEGUARD_LEADS_TO_SIGN)
+  else if (!take_risk (note)
+           && (harm != G_MAXUINT || safeguard_note_weigh (note->text) >= SAFEGUARD_LEADS_TO_SIGN))
     safeguard_note_leave_out (note, harm != G_MAXUINT ? harm : 0,
                               "may tell of harm, which 'safeguard assess' judges");
   safeguard_note_tell_harm (note, danger != NULL ? danger : note->text);

@@ -29,16 +29,16 @@ mark_who (GPtrArray *who, const char *name)
   return found < 26 ? g_strdup_printf ("(%c)", 'a' + (int)found) : g_strdup (name);
 }
 
-/* "mediation: the independent chair", "mediation: no holder" */
+/* "Mediation: the independent chair", "Mediation: no holder" */
 static char *
 describe_way (JsonObject *step, const char *member)
 {
-  g_autofree char *to = safeguard_json_words (step, member);
+  g_autofree char *to = g_strdup (safeguard_json_text (step, member));
   g_autofree char *answer = safeguard_json_words (step, "answer");
   const char *holder = safeguard_json_text (step, "holder_name");
   GString *text = g_string_new (to);
 
-  if (to != NULL && holder != NULL && *holder != '\0')
+  if (to != NULL && holder != NULL && *holder != '\0' && g_ascii_strcasecmp (holder, to) != 0)
     g_string_append_printf (text, ": %s", holder);
   if (g_strcmp0 (answer, "open") != 0)
     g_string_append_printf (text, "%s%s", text->len > 0 ? ": " : "", answer);
@@ -62,8 +62,11 @@ print_who (GPtrArray *who, SafeguardPage *page)
 static void
 print_next (JsonObject *result, SafeguardPage *page)
 {
-  static const SafeguardColumn columns[] = {
-      {"Event", "act"}, {"Step", "name"}, {"By", "mark"}, {"Leads to", "to", describe_way}, {NULL}};
+  static const SafeguardColumn columns[] = {{"Event", "act"},
+                                            {"Step", "name"},
+                                            {"By", "mark"},
+                                            {"Leads to", "to_name", describe_way},
+                                            {NULL}};
   g_autoptr (GPtrArray) who = g_ptr_array_new ();
 
   for (guint i = 0; i < safeguard_json_length (result, "next"); i++)

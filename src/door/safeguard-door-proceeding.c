@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-proceeding-private.h"
+#include "safeguard-adopts-private.h"
+#include "safeguard-escalation-private.h"
 #include "safeguard-record-kinds-private.h"
 
 /* What goes on for weeks: the review of an incident, and a dispute. */
@@ -85,7 +86,16 @@ safeguard_judge_dispute (const SafeguardSubject *subject, GError **error)
   SafeguardRuling *ruling
       = (SafeguardRuling *)safeguard_escalation_assess_at (escalation, dispute, subject->at, error);
 
-  if (ruling != NULL && SAFEGUARD_PROCEEDING_RULING (ruling)->progress->risk)
+  if (ruling == NULL)
+    return NULL;
+
+  const char *asked = safeguard_layers_get_asked (ruling->layers);
+
+  SAFEGUARD_DISPUTE_RULING (ruling)->adopted_from = safeguard_adopts_find_start (
+      safeguard_catalogue_peek_editions (subject->request->catalogue),
+      asked != NULL ? asked : safeguard_layers_get_area (ruling->layers),
+      safeguard_layers_get_on (ruling->layers));
+  if (SAFEGUARD_PROCEEDING_RULING (ruling)->progress->risk)
     assume_danger (subject, ruling);
 
   return ruling;

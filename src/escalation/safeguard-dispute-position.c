@@ -36,51 +36,73 @@ is_partly_included (const SafeguardProcedure *procedure)
   return FALSE;
 }
 
-/* Who acts at @stage, for the middle of a sentence. Many stages say that only in their name.
- * (transfer full) */
+/* Who acts at the stage at @position, for the middle of a sentence. NULL if only the name of the
+ * stage says that. (transfer full) */
 static char *
-name_people (SafeguardProceedingRuling *self, const SafeguardStageRule *stage)
+name_people (SafeguardProceedingRuling *self, int position)
 {
-  static const char *const openings[] = {"The ", "Their ", "A ", "An ", "Step", "Stage"};
+  const SafeguardStageRule *stage = get_stage (self, position);
   SafeguardDayNumber day = safeguard_proceeding_ruling_get_day (self);
   const char *gap;
   g_autofree const char **holders = safeguard_stage_rule_list_holders (stage, day, &gap);
-  gboolean needs_article = TRUE;
 
   if (holders[0] != NULL && !g_strv_contains (holders, SAFEGUARD_ACTOR_PARTIES))
     return safeguard_stage_rule_name_holders (
         stage, safeguard_procedure_peek_actors (self->procedure), day);
-  for (guint i = 0; i < G_N_ELEMENTS (openings); i++)
-    needs_article = needs_article && !g_str_has_prefix (stage->name, openings[i]);
-  if (stage == get_stage (self, 0) && strcmp (self->kind, "between-practitioners") != 0)
-    return g_strdup ("the agencies that disagree");
-  if (stage == get_stage (self, 0) && needs_article)
-    return g_strdup ("the practitioners");
+  if (position > 0)
+    return NULL;
 
-  char *name = g_strdup (stage->name);
-
-  /* "GP leads" keeps its capitals. */
-  if (name[0] != '\0' && !g_ascii_isupper (name[1]))
-    name[0] = g_ascii_tolower (name[0]);
-  if (!needs_article)
-    return name;
-
-  g_autofree char *bare = name;
-
-  return g_strconcat ("the ", bare, NULL);
+  return g_strdup (strcmp (self->kind, "between-practitioners") == 0
+                       ? "the practitioners"
+                       : "the agencies that disagree");
 }
 
-/* "the line managers (stage 2 of 4)". We do not know how many stages a partly included process has.
- * (transfer full) */
+/* Who acts now, for the `who` of a step. (transfer full) */
 static char *
-name_position (SafeguardProceedingRuling *self)
+name_responsible (SafeguardProceedingRuling *self)
 {
-  g_autofree char *people = name_people (self, get_stage (self, self->progress->stage));
+  char *people = name_people (self, self->progress->stage);
 
-  return is_partly_included (self->procedure)
-             ? g_strdup_printf ("%s (stage %d)", people, self->progress->stage + 1)
-             : g_strdup_printf ("%s (stage %d of %u)", people, self->progress->stage + 1,
-                                safeguard_procedure_get_n_stages (self->procedure));
+  return people != NULL ? people : g_strdup (get_stage (self, self->progress->stage)->name);
+}
+
+char *
+safeguard_dispute_name_stage (SafeguardProceedingRuling *self, int position)
+{
+  char *people = name_people (self, position);
+
+  return people != NULL
+             ? people
+             : g_strdup_printf ("stage %d (%s)", position + 1, get_stage (self, position)->name);
+}
+
+/* "the line managers (stage 2 of 4)", or "stage 2 of 4 (Team managers)" if @has_people is FALSE. We
+ * do not know how many stages a partly included process has. (transfer full) */
+static char *
+name_position (SafeguardProceedingRuling *self, gboolean *has_people)
+{
+  int position = self->progress->stage;
+  g_autofree char *people = name_people (self, position);
+  g_autofree char *number
+      = is_partly_included (self->procedure)
+            ? g_strdup_printf ("stage %d", position + 1)
+            : g_strdup_printf ("stage %d of %u", position + 1,
+                               safeguard_procedure_get_n_stages (self->procedure));
+
+  *has_people = people != NULL;
+
+  return people != NULL ? g_strdup_printf ("%s (%s)", people, number)
+                        : g_strdup_printf ("%s (%s)", number, get_stage (self, position)->name);
+}
+
+/* (transfer full) */
+static char *
+say_position (SafeguardProceedingRuling *self)
+{
+  gboolean has_people;
+  g_autofree char *position = name_position (self, &has_people);
+
+  return g_strdup_printf ("The disagreement is %s %s.", has_people ? "with" : "at", position);
 }
 
 gboolean
@@ -107,7 +129,8 @@ tell_overdue (SafeguardProceedingRuling *self,
               const char *next,
               SafeguardSummaryParts *out)
 {
-  g_autofree char *position = name_position (self);
+  gboolean has_people;
+  g_autofree char *position = name_position (self, &has_people);
   g_autofree char *day = safeguard_clock_name_due (clock);
   g_autofree char *ago
       = clock->slack < 0
@@ -117,13 +140,11 @@ tell_overdue (SafeguardProceedingRuling *self,
             : g_strdup ("");
   g_autofree char *act = next != NULL ? g_strdup_printf ("Agree today, or escalate to %s.", next)
                                       : g_strdup ("Reach a decision today.");
-  g_autofree char *who = name_people (self, get_stage (self, self->progress->stage));
+  g_autofree char *who = name_responsible (self);
   g_autofree char *by = safeguard_summary_say_by (clock);
-  /* The name can be one person or one board. */
-  const char *verb = g_str_has_suffix (who, "s") || strstr (who, "s ") != NULL ? "were" : "was";
+  const char *verb = !has_people ? "end" : next != NULL ? "agree" : "decide";
 
-  out->headline = g_strdup_printf ("Overdue: %s %s due to %s by %s%s.", position, verb,
-                                   next != NULL ? "agree" : "decide", day, ago);
+  out->headline = g_strdup_printf ("Overdue: %s had to %s by %s%s.", position, verb, day, ago);
   out->brief
       = g_strdup (next != NULL ? "Overdue: agree today, or escalate" : "Overdue: decide today");
   safeguard_summary_add_step (out, act, who, by, clock->dates.due.day);
@@ -135,13 +156,12 @@ tell_passed (SafeguardProceedingRuling *self,
              const char *next,
              SafeguardSummaryParts *out)
 {
-  g_autofree char *position = name_position (self);
+  g_autofree char *position = say_position (self);
   g_autofree char *day = safeguard_clock_name_due (clock);
   g_autofree char *act = next != NULL ? g_strdup_printf ("Consider escalating to %s.", next)
                                       : g_strdup ("Ask when a decision will be made.");
 
-  out->headline = g_strdup_printf (
-      "The disagreement is with %s. The suggested date, %s, has passed.", position, day);
+  out->headline = g_strdup_printf ("%s The suggested date, %s, has passed.", position, day);
   out->brief = g_strdup ("The suggested date has passed");
   safeguard_summary_add_step (out, act, "those who disagree", NULL, 0);
 }
@@ -154,18 +174,16 @@ tell_suggested (SafeguardProceedingRuling *self,
 {
   const SafeguardStageRule *stage = get_stage (self, self->progress->stage);
   gboolean is_own = !safeguard_stage_rule_is_suggested (stage);
-  g_autofree char *position = name_position (self);
+  g_autofree char *position = say_position (self);
   g_autofree char *day = safeguard_clock_name_due (clock);
   g_autofree char *by = safeguard_summary_say_by (clock);
-  g_autofree char *who = name_people (self, stage);
+  g_autofree char *who = name_responsible (self);
   const char *task = self->progress->task != NULL ? self->progress->task
                                                   : safeguard_node_say (stage->node, "do");
   g_autofree char *act = NULL;
 
-  out->headline = is_own
-                      ? g_strdup_printf ("The disagreement is with %s.", position)
-                      : g_strdup_printf ("The disagreement is with %s. The suggested date is %s.",
-                                         position, day);
+  out->headline = is_own ? g_strdup (position)
+                         : g_strdup_printf ("%s The suggested date is %s.", position, day);
   out->brief = g_strdup_printf ("Suggested: agree by %s", day);
   if (is_own)
     {
@@ -187,8 +205,10 @@ safeguard_dispute_tell_position (SafeguardDisputeRuling *dispute, SafeguardSumma
 {
   SafeguardProceedingRuling *self = SAFEGUARD_PROCEEDING_RULING (dispute);
   SafeguardClock *clock = safeguard_proceeding_ruling_find_stage_clock (self);
-  const SafeguardStageRule *next_stage = find_next (self);
-  g_autofree char *next = next_stage != NULL ? name_people (self, next_stage) : NULL;
+  int next_stage
+      = safeguard_progress_find_next_stage (self->progress, self->procedure, &self->parties);
+  g_autofree char *next
+      = next_stage != SAFEGUARD_NO_STAGE ? safeguard_dispute_name_stage (self, next_stage) : NULL;
 
   g_clear_pointer (&out->headline, g_free);
   g_clear_pointer (&out->brief, g_free);
@@ -212,9 +232,15 @@ tell_model_rule (SafeguardDisputeRuling *dispute, const char *limit, SafeguardSu
   SafeguardProceedingRuling *self = SAFEGUARD_PROCEEDING_RULING (dispute);
   const SafeguardLayers *layers = dispute->escalation->layers;
   g_autofree char *whose = safeguard_summary_say_whose (layers);
+  g_autofree char *adopted
+      = dispute->adopted_from != 0 ? safeguard_day_number_to_text (dispute->adopted_from) : NULL;
   g_autofree char *check
-      = g_strdup_printf ("Check %s%s own process, which libsafeguard does not include.",
-                         is_partly_included (self->procedure) ? "the later stages of " : "", whose);
+      = adopted != NULL
+            ? g_strdup_printf ("%s adopted rules apply to disagreements raised from %s.", whose,
+                               adopted)
+            : g_strdup_printf ("Check %s%s own process, which libsafeguard does not include.",
+                               is_partly_included (self->procedure) ? "the later stages of " : "",
+                               whose);
 
   safeguard_summary_set_rule (out, layers, get_stage (self, self->progress->stage)->citations,
                               limit, NULL);

@@ -19,6 +19,8 @@
 /* Whose move it is no policy that is held says. */
 #define NO_STAGE "no-stage"
 #define BEGAN_AT "began-at-"
+/* In most processes for practitioners, senior managers come third. */
+#define USUAL_SENIOR_STAGE 2
 
 static const SafeguardStageRule *
 find_stage (SafeguardProceedingRuling *self)
@@ -184,8 +186,10 @@ add_doubts (SafeguardDisputeRuling *self, SafeguardSummaryParts *out)
 
   if (reference != NULL)
     {
-      g_autofree char *says
-          = safeguard_phrase_fill ("summary-no-steps", "policy", reference, (char *)NULL);
+      g_autofree char *says = safeguard_phrase_fill (safeguard_procedure_is_suggested (procedure)
+                                                         ? "summary-suggested-steps"
+                                                         : "summary-no-steps",
+                                                     "policy", reference, (char *)NULL);
 
       safeguard_summary_add_notice (out, says);
     }
@@ -328,25 +332,80 @@ tell_risk_rule (SafeguardRuling *ruling, SafeguardSummaryParts *out)
   if (clock != NULL)
     safeguard_summary_set_rule (out, ruling->layers, clock->rule->citations,
                                 "the same day if the child is at risk", "rule for this");
-  else if (out->rule != NULL)
-    safeguard_summary_add_to_rule (out, "Escalating today is libsafeguard's advice.");
+  else
+    {
+      if (out->rule == NULL)
+        safeguard_summary_set_rule (
+            out, ruling->layers, safeguard_procedure_get_citations (self->procedure), NULL, NULL);
+      safeguard_summary_add_to_rule (out, "Escalating today is libsafeguard's advice.");
+    }
+}
+
+/* Whether the disagreement is already with senior managers, or above them. */
+static gboolean
+has_reached_seniors (SafeguardProceedingRuling *self)
+{
+  int now = self->progress->stage;
+
+  if (now == SAFEGUARD_NO_STAGE || now == 0 || self->progress->outcome != NULL)
+    return FALSE;
+  for (guint i = 0; i < safeguard_procedure_get_n_stages (self->procedure); i++)
+    {
+      const char *gap;
+      g_autofree const char **holders
+          = safeguard_stage_rule_list_holders (safeguard_procedure_get_stage (self->procedure, i),
+                                               safeguard_proceeding_ruling_get_day (self), &gap);
+
+      if (g_strv_contains (holders, "senior-managers"))
+        return now >= (int)i;
+    }
+
+  return now >= USUAL_SENIOR_STAGE || find_stage (self)->final
+         || strcmp (self->kind, "between-partners") == 0;
 }
 
 /* A child who is at risk does not wait for the stages. This is not an emergency. */
 static void
 tell_risk (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
+  SafeguardProceedingRuling *self = SAFEGUARD_PROCEEDING_RULING (ruling);
+  gboolean is_senior = has_reached_seniors (self);
+  g_autofree char *who = is_senior ? safeguard_dispute_name_stage (self, self->progress->stage)
+                                   : g_strdup ("the senior managers");
+  g_autofree char *act = is_senior ? g_strdup_printf ("Take this to %s today.", who)
+                                   : g_strdup ("Escalate to senior managers today.");
+
   g_free (out->headline);
   g_free (out->brief);
-  out->headline = g_strdup ("The child is at risk. Escalate to senior managers today.");
-  out->brief = g_strdup ("Today: escalate to senior managers");
+  out->headline = g_strconcat (self->progress->at_risk_confirmed
+                                   ? "The child is at risk. "
+                                   : "On a cautious reading of your note, the child is at risk. ",
+                               act, NULL);
+  out->brief = g_strdup (is_senior ? "Today: agree how to keep the child safe"
+                                   : "Today: escalate to senior managers");
   out->urgency = MAX (out->urgency, SAFEGUARD_URGENCY_TODAY);
   tell_risk_rule (ruling, out);
   g_ptr_array_insert (
       out->steps, 0,
-      safeguard_summary_step_new ("Agree how to keep the child safe. Keep helping the child.",
-                                  "the senior managers", safeguard_phrase ("summary-today"),
-                                  ruling->at.day, NULL));
+      safeguard_summary_step_new ("Agree how to keep the child safe. Keep helping the child.", who,
+                                  safeguard_phrase ("summary-today"), ruling->at.day, NULL));
+}
+
+/* The national reason is that each area has its own steps, which adds nothing if we have them. */
+static void
+explain_own_stage (SafeguardProceedingRuling *self,
+                   const SafeguardScreen *screen,
+                   SafeguardSummaryParts *out)
+{
+  const SafeguardStageRule *stage = find_stage (self);
+
+  if (stage == NULL || screen == NULL || safeguard_stage_rule_is_suggested (stage)
+      || safeguard_citations_get_basis (screen->citations, SAFEGUARD_BASIS_LOCAL)
+             != SAFEGUARD_BASIS_GUIDANCE)
+    return;
+  g_free (out->why);
+  out->why
+      = safeguard_summary_cite (safeguard_procedure_get_name (self->procedure), stage->citations);
 }
 
 static void
@@ -394,6 +453,7 @@ tell_dispute (SafeguardRuling *ruling, SafeguardSummaryParts *out)
       g_free (out->brief);
       out->brief = g_strdup (safeguard_phrase ("summary-own-policy"));
     }
+  explain_own_stage (proceeding, screen, out);
   safeguard_dispute_tell_rule (self, out);
   if (safeguard_dispute_has_position (proceeding))
     {

@@ -2,6 +2,7 @@
 #include "safeguard-escalation-private.h"
 
 #include "safeguard-phrase-private.h"
+#include "safeguard-stage-private.h"
 
 #include <string.h>
 
@@ -61,14 +62,14 @@ append_choice (GString *text, const SafeguardLadder *ladder)
                           safeguard_procedure_get_name (ladder->procedure));
 }
 
-/* The model's stages keep their ids when a partnership adopts them. */
+/* The model's stages do not count, even if the partnership has adopted them. */
 static gboolean
 has_own_stages (const SafeguardLadder *ladder)
 {
   if (safeguard_procedure_get_n_stages (ladder->procedure) == 0)
     return safeguard_procedure_get_reference (ladder->procedure)->name == NULL;
 
-  return !g_str_has_prefix (safeguard_procedure_get_stage (ladder->procedure, 0)->id, "model-");
+  return !safeguard_procedure_is_model_stage (ladder->procedure, 0);
 }
 
 /* Of the ladders that fit as well as @most, that for practitioners: where a party such as a school

@@ -62,6 +62,7 @@ struct _SafeguardDisputeRuling
   const SafeguardLadder *ladder;
   char *about;
   gboolean was_found;
+  SafeguardDayNumber adopted_from; /* when the area's adopted rules start, if that is later; or 0 */
 };
 
 struct _SafeguardDisputeRulingClass
@@ -120,5 +121,8 @@ void safeguard_dispute_ruling_summarise (SafeguardRuling *ruling, SafeguardSumma
 gboolean safeguard_dispute_has_position (SafeguardProceedingRuling *self);
 /* Sets that headline, and adds the steps that follow from it. */
 void safeguard_dispute_tell_position (SafeguardDisputeRuling *self, SafeguardSummaryParts *out);
+/* "the senior managers", or "stage 3 (Heads of service)" if the stage at @position does not name
+ * who is responsible. (transfer full) */
+char *safeguard_dispute_name_stage (SafeguardProceedingRuling *self, int position);
 /* Says whose stage and date the summary uses. */
 void safeguard_dispute_tell_rule (SafeguardDisputeRuling *self, SafeguardSummaryParts *out);

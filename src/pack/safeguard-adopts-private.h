@@ -19,6 +19,10 @@ SafeguardPack *safeguard_adopts_find (const SafeguardEditions *editions,
                                       const char *area,
                                       SafeguardDayNumber day,
                                       const char *key);
+/* The first date after @day on which an adoption of @area starts; or 0. */
+SafeguardDayNumber safeguard_adopts_find_start (const SafeguardEditions *editions,
+                                                const char *area,
+                                                SafeguardDayNumber day);
 /* The edition that @overlay re-adopts. Fails if the overlay's area has no such edition. */
 SafeguardPack *safeguard_adopts_find_edition (const SafeguardEditions *editions,
                                               const SafeguardPack *overlay,

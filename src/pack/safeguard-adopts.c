@@ -87,3 +87,24 @@ safeguard_adopts_find_edition (const SafeguardEditions *editions,
 
   return NULL;
 }
+
+SafeguardDayNumber
+safeguard_adopts_find_start (const SafeguardEditions *editions,
+                             const char *area,
+                             SafeguardDayNumber day)
+{
+  const GPtrArray *overlays = safeguard_editions_get_overlays (editions, area);
+  SafeguardDayNumber first = 0;
+
+  for (guint i = 0; i < overlays->len; i++)
+    {
+      const SafeguardPack *overlay = g_ptr_array_index (overlays, i);
+      SafeguardDayNumber from = safeguard_pack_get_from (overlay);
+
+      if (from > day && (first == 0 || from < first)
+          && safeguard_adopts_get (overlay, "by") != NULL)
+        first = from;
+    }
+
+  return first;
+}

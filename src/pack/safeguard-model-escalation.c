@@ -14,6 +14,7 @@ typedef struct
   SafeguardNode *ladder; /* in the model's copy */
   const char *path;      /* of the process */
   GArray *own;           /* SafeguardRule: the area's stages */
+  GArray *timescales;    /* SafeguardRule: those of every layer */
 } Process;
 
 /* The first of one value or a list of values. */
@@ -78,12 +79,47 @@ set_text (SafeguardAmendment *amendment,
   return node;
 }
 
+/* A copy of @rule, which is in @section. Its id is not put in a path, because it may have a dot. */
+static SafeguardNode *
+amend_rule (Process *process,
+            const char *section,
+            const SafeguardRule *rule,
+            SafeguardAmendment **amendment)
+{
+  return (SafeguardNode *)safeguard_node_find_rule (
+      safeguard_model_amend_local (process->fit, rule->layer, section, amendment), rule->id);
+}
+
 static SafeguardNode *
 amend_stage (Process *process, const SafeguardRule *stage, SafeguardAmendment **amendment)
 {
-  g_autofree char *path = g_strconcat (process->path, ".stages.", stage->id, NULL);
+  g_autofree char *section = g_strconcat (process->path, ".stages", NULL);
 
-  return safeguard_model_amend_local (process->fit, stage->layer, path, amendment);
+  return amend_rule (process, section, stage, amendment);
+}
+
+static gboolean
+has_clock (const SafeguardRule *stage, const char *timescale)
+{
+  const SafeguardNode *clocks = safeguard_node_get (stage->node, "clocks");
+
+  for (const SafeguardNode *id = first_of (clocks); id != NULL; id = next_of (clocks, id))
+    if (g_strcmp0 (id->text, timescale) == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* @like is any scalar. */
+static gboolean
+is_valid_id (const SafeguardNode *like, const char *text)
+{
+  g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
+  SafeguardNode node = *like;
+
+  node.text = text;
+
+  return safeguard_node_as_id (&node, unheard) != NULL;
 }
 
 /* The model's stage at @position, or its last. */
@@ -104,19 +140,15 @@ find_model_stage (Process *process, guint position)
 static gboolean
 needs_date (Process *process, const SafeguardRule *stage, const SafeguardNode **own_limit)
 {
-  const SafeguardNode *clocks = safeguard_node_get (stage->node, "clocks");
-  g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
-  g_autoptr (GArray) timescales
-      = safeguard_layers_collect (process->fit->layers, "timescales", unheard);
+  const GArray *timescales = process->timescales;
 
   for (guint i = 0; i < timescales->len; i++)
     {
       const SafeguardRule *timescale = &g_array_index (timescales, SafeguardRule, i);
       const SafeguardNode *limit = safeguard_node_get (timescale->node, "limit");
-      gboolean applies = g_strcmp0 (safeguard_node_say (timescale->node, "stage"), stage->id) == 0;
+      gboolean applies = g_strcmp0 (safeguard_node_say (timescale->node, "stage"), stage->id) == 0
+                         || has_clock (stage, timescale->id);
 
-      for (const SafeguardNode *id = first_of (clocks); id != NULL; id = next_of (clocks, id))
-        applies = applies || g_strcmp0 (id->text, timescale->id) == 0;
       if (!applies || limit == NULL)
         continue;
       if (g_strcmp0 (limit->text, "none") == 0)
@@ -144,7 +176,7 @@ add_clock (SafeguardAmendment *amendment,
   SafeguardNode made = *list, added = *id;
 
   added.key = NULL;
-  added.next = first_of (old);
+  added.next = old != NULL && !safeguard_node_is_nothing (old) ? first_of (old) : NULL;
 
   /* A single id is followed by the stage's next key, which must not be copied. */
   SafeguardNode single = added.next != NULL ? *added.next : added;
@@ -183,6 +215,9 @@ suggest_date (Process *process, guint position)
   const char *name = safeguard_node_say (stage->node, "name");
   SafeguardNode id = *like_id;
 
+  /* No timescale can start from a stage with an id such as "step1.1". */
+  if (!is_valid_id (like_id, text))
+    return;
   /* The amendment keeps the text, which the key and the stage then borrow. */
   safeguard_amendment_reword (model, &id, text);
   safeguard_amendment_set (model, timescales, id.text, pattern);
@@ -209,17 +244,15 @@ redirect (Process *process, const SafeguardRule *stage, const char *to)
 {
   SafeguardAmendment *amendment;
   const SafeguardNode *copy = amend_stage (process, stage, &amendment);
-  const SafeguardNode *clocks = safeguard_node_get (stage->node, "clocks");
 
   replace_text (amendment, safeguard_node_get (copy, "leads-to"), LATER_STAGES, to);
-  for (const SafeguardNode *id = first_of (clocks); id != NULL; id = next_of (clocks, id))
+  for (guint i = 0; i < process->timescales->len; i++)
     {
-      g_autofree char *path = g_strconcat ("timescales.", id->text, NULL);
-      guint layer;
+      const SafeguardRule *timescale = &g_array_index (process->timescales, SafeguardRule, i);
 
-      if (safeguard_model_find_local (process->fit, path, &layer) == NULL)
+      if (!has_clock (stage, timescale->id))
         continue;
-      copy = safeguard_model_amend_local (process->fit, layer, path, &amendment);
+      copy = amend_rule (process, "timescales", timescale, &amendment);
       replace_stage (amendment, copy, LATER_STAGES, to);
     }
 }
@@ -248,7 +281,12 @@ add_later_stages (Process *process, guint position)
 
   only_stages.next = NULL;
   values.first = &only_stages;
-  safeguard_amendment_merge (local, ladder, &values, NULL);
+  if (placeholder->parent->kind == SAFEGUARD_NODE_LIST)
+    safeguard_amendment_merge (local, ladder, &values, NULL);
+  else
+    SAFEGUARD_NODE_FOREACH (stage, stages)
+      safeguard_amendment_set (local, (SafeguardNode *)placeholder->parent,
+                               safeguard_node_say (stage, "id"), stage);
   safeguard_amendment_drop (local, placeholder);
 }
 
@@ -260,7 +298,8 @@ fit_process (SafeguardModelFit *self, SafeguardNode *ladder)
   /* Errors are reported when the layers are compiled. */
   g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
   g_autoptr (GArray) own = safeguard_layers_collect (self->layers, section, unheard);
-  Process process = {self, ladder, path, own};
+  g_autoptr (GArray) timescales = safeguard_layers_collect (self->layers, "timescales", unheard);
+  Process process = {self, ladder, path, own, timescales};
   guint later = own->len;
 
   if (own->len == 0)

@@ -149,6 +149,16 @@ tell_national (SafeguardLayers *layers, const char *area, const char *why)
   safeguard_layers_take_notice (layers, g_strdup (area), notice);
 }
 
+/* (transfer full) */
+static char *
+tell_adoption (const char *area, SafeguardDayNumber from)
+{
+  g_autofree char *name = safeguard_area_to_name (area);
+  g_autofree char *date = day_to_text (from);
+
+  return g_strdup_printf ("%s's adopted rules apply from %s", name, date);
+}
+
 /* --- what answers */
 
 static SafeguardPolicy *
@@ -166,7 +176,12 @@ get_national (SafeguardCatalogue *self,
     return NULL;
   if (with_model)
     safeguard_bundled_model_suggest (layers);
-  tell_national (layers, area, why);
+
+  SafeguardDayNumber adopted
+      = safeguard_adopts_find_start (safeguard_catalogue_peek_editions (self), area, day);
+  g_autofree char *later = why == NULL && adopted != 0 ? tell_adoption (area, adopted) : NULL;
+
+  tell_national (layers, area, later != NULL ? later : why);
 
   return safeguard_catalogue_compile (self, layers, error);
 }

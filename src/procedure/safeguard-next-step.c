@@ -20,6 +20,7 @@ struct _SafeguardNextStep
   char *act;
   char *name;
   char *to;
+  char *to_name;
   char **by;
   char **holders;
   char *holder_name;
@@ -47,6 +48,7 @@ safeguard_next_step_finalize (GObject *object)
   g_free (self->to);
   g_strfreev (self->by);
   g_strfreev (self->holders);
+  g_free (self->to_name);
   g_free (self->holder_name);
   g_free (self->by_name);
   g_clear_object (&self->citations);
@@ -82,6 +84,7 @@ safeguard_next_step_new (const SafeguardActors *actors,
   self->act = g_strdup (act->id);
   self->name = g_strdup (act->name);
   self->to = to != NULL ? g_strdup (to->id) : NULL;
+  self->to_name = to != NULL ? g_strdup (to->name) : NULL;
   g_strfreev (self->by);
   self->by = g_strdupv (act->by);
   if (holders != NULL)
@@ -257,6 +260,7 @@ safeguard_next_step_write (gpointer step, SafeguardJson *builder)
   safeguard_json_add_text (builder, "act", self->act);
   safeguard_json_add_text (builder, "name", self->name);
   safeguard_json_add_text (builder, "to", self->to);
+  safeguard_json_add_text (builder, "to_name", self->to_name);
   safeguard_json_add_texts (builder, "by", (const char *const *)self->by);
   safeguard_json_add_text (builder, "by_name", self->by_name);
   safeguard_json_add_texts (builder, "holders", (const char *const *)self->holders);

@@ -24,6 +24,8 @@ struct _SafeguardProcedure
   GPtrArray *act_ids;        /* borrowed; ends in NULL */
   GPtrArray *stage_ids;      /* likewise */
   SafeguardNames *act_names; /* what records call acts and stages */
+  /* The same without `at-risk` and the model's acts, which must not make a stored name unclear. */
+  SafeguardNames *main_act_names;
   SafeguardNames *stage_names;
   SafeguardStatement reference;
   SafeguardStatement whistleblowing;
@@ -37,7 +39,8 @@ void safeguard_procedure_take_act (SafeguardProcedure *self, SafeguardActRule *a
 SafeguardStageRule *safeguard_stage_rule_new (const char *id);
 SafeguardActRule *safeguard_act_rule_new (const char *id);
 /* Once all is read: what acts and stages are called is how records may name them. */
-void safeguard_procedure_add_names (SafeguardProcedure *self);
+void safeguard_procedure_add_names (SafeguardProcedure *self,
+                                    const SafeguardProcedureSource *source);
 /* Takes up what the clocks under @stages wait for and no act is; before conditions ask for it. */
 void
 safeguard_procedure_name_events (SafeguardProcedure *self, const char *section, GArray *stages);

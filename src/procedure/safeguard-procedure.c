@@ -3,7 +3,9 @@
 
 #include "safeguard-list-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-progress-private.h"
 #include "safeguard-same-private.h"
+#include "safeguard-stage-private.h"
 
 #include <string.h>
 
@@ -102,6 +104,7 @@ safeguard_procedure_new (const char *id)
   self->act_ids = g_ptr_array_new ();
   self->stage_ids = g_ptr_array_new ();
   self->act_names = safeguard_names_new ();
+  self->main_act_names = safeguard_names_new ();
   self->stage_names = safeguard_names_new ();
   g_ptr_array_add (self->act_ids, NULL);
   g_ptr_array_add (self->stage_ids, NULL);
@@ -163,6 +166,7 @@ safeguard_procedure_unref (SafeguardProcedure *self)
   g_ptr_array_unref (self->act_ids);
   g_ptr_array_unref (self->stage_ids);
   safeguard_names_free (self->act_names);
+  safeguard_names_free (self->main_act_names);
   safeguard_names_free (self->stage_names);
   g_ptr_array_unref (self->stages);
   g_ptr_array_unref (self->acts);
@@ -304,17 +308,56 @@ list_there_is (const char *nearest, const GPtrArray *ids)
   return all != NULL && *all != '\0' ? g_strconcat ("; there is: ", all, NULL) : g_strdup ("");
 }
 
+static void
+add_act_names (SafeguardNames *names, const SafeguardActRule *act, const char *name)
+{
+  safeguard_names_add (names, act->id, NULL);
+  safeguard_names_add (names, act->id, name);
+  for (guint i = 0; act->also != NULL && act->also[i] != NULL; i++)
+    safeguard_names_add (names, act->id, act->also[i]);
+}
+
+/* Whether the rule with these @citations is from the model, adopted or not. */
+static gboolean
+is_from_model (const SafeguardProcedure *self, GListModel *citations)
+{
+  if (citations == NULL || g_list_model_get_n_items (citations) == 0)
+    return FALSE;
+
+  const char *edition = safeguard_citation_get_edition (safeguard_list_peek (citations, 0));
+
+  for (guint i = 0; i < safeguard_layers_get_n_packs (self->layers); i++)
+    {
+      const SafeguardPack *pack = safeguard_layers_get_pack (self->layers, i);
+
+      if (g_strcmp0 (safeguard_pack_get_id (pack), edition) == 0)
+        return g_str_equal (safeguard_pack_get_area (pack), "model");
+    }
+
+  return FALSE;
+}
+
+gboolean
+safeguard_procedure_is_model_stage (const SafeguardProcedure *self, guint stage)
+{
+  return is_from_model (self, safeguard_procedure_get_stage (self, stage)->citations);
+}
+
 void
-safeguard_procedure_add_names (SafeguardProcedure *self)
+safeguard_procedure_add_names (SafeguardProcedure *self, const SafeguardProcedureSource *source)
 {
   for (guint i = 0; i < self->acts->len; i++)
     {
       const SafeguardActRule *act = g_ptr_array_index (self->acts, i);
 
-      safeguard_names_add (self->act_names, act->id, NULL);
-      safeguard_names_add (self->act_names, act->id, act->name);
-      for (guint j = 0; act->also != NULL && act->also[j] != NULL; j++)
-        safeguard_names_add (self->act_names, act->id, act->also[j]);
+      add_act_names (self->act_names, act, act->name);
+      if (g_str_equal (act->id, SAFEGUARD_EVENT_AT_RISK)
+          || g_str_equal (act->id, SAFEGUARD_EVENT_AT_RISK_ENDED))
+        continue;
+      if (!is_from_model (self, act->citations))
+        add_act_names (self->main_act_names, act, act->name);
+      else if (i < source->n_acts)
+        add_act_names (self->main_act_names, act, source->acts[i].name);
     }
   for (guint i = 0; i < self->stages->len; i++)
     {
@@ -345,14 +388,31 @@ safeguard_procedure_is_suggested (const SafeguardProcedure *self)
          && safeguard_stage_rule_is_suggested (g_ptr_array_index (self->stages, 0));
 }
 
+/* The id of the act that @said means, or NULL. (transfer full) */
+static char *
+resolve_act (const SafeguardProcedure *self, const char *said)
+{
+  char *meant = safeguard_names_resolve (self->act_names, said);
+
+  if (meant != NULL)
+    return meant;
+
+  /* Names are compared without small words, so "at risk ended" looks like "risk-ended". */
+  g_autofree char *id = g_strdelimit (g_ascii_strdown (said, -1), " _", '-');
+
+  if (safeguard_index_find (self->act_by_id, id) != SAFEGUARD_NOWHERE)
+    return g_steal_pointer (&id);
+
+  return safeguard_names_resolve (self->main_act_names, said);
+}
+
 int
 safeguard_procedure_understand_act (const SafeguardProcedure *self,
                                     const char *said,
                                     GError **error)
 {
   int found = safeguard_procedure_find_act (self, said, NULL);
-  g_autofree char *meant
-      = found == SAFEGUARD_NO_ACT ? safeguard_names_resolve (self->act_names, said) : NULL;
+  g_autofree char *meant = found == SAFEGUARD_NO_ACT ? resolve_act (self, said) : NULL;
 
   if (meant != NULL)
     return safeguard_procedure_find_act (self, meant, NULL);
@@ -381,7 +441,21 @@ safeguard_procedure_understand_stage (const SafeguardProcedure *self,
     return found;
 
   const char *nearest = safeguard_names_nearest (self->stage_names, said);
-  g_autofree char *there_is = list_there_is (nearest, self->stage_ids);
+  g_autoptr (GPtrArray) choices = g_ptr_array_new ();
+
+  /* The ids of the model's stages are not meant for people. */
+  for (guint i = 0; i < self->stages->len; i++)
+    {
+      const SafeguardStageRule *stage = g_ptr_array_index (self->stages, i);
+      char *choice = safeguard_procedure_is_model_stage (self, i) ? stage->name : stage->id;
+
+      g_ptr_array_add (choices, choice);
+      if (g_strcmp0 (nearest, stage->id) == 0)
+        nearest = choice;
+    }
+  g_ptr_array_add (choices, NULL);
+
+  g_autofree char *there_is = list_there_is (nearest, choices);
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_STAGE, NULL, nearest,
                        "%s has no stage '%.80s'%s", self->name, said, there_is);
   return SAFEGUARD_NO_STAGE;

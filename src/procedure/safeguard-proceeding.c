@@ -53,7 +53,7 @@ check_payload (SafeguardProceeding *self,
       return FALSE;
     }
   if (strcmp (act->id, SAFEGUARD_EVENT_INFORMATION_REQUESTED) == 0)
-    return safeguard_returns_check_request (self->procedure, payload, error);
+    return safeguard_returns_check_request (payload, error);
   if (act->role != SAFEGUARD_ACT_ESCALATES)
     return TRUE;
 
@@ -77,13 +77,18 @@ safeguard_proceeding_accepts_event (SafeguardRecord *record, SafeguardEvent *eve
 
   if (act == SAFEGUARD_NO_ACT)
     return FALSE;
-  if (by != NULL
+
+  const SafeguardActRule *rule = safeguard_procedure_get_act (self->procedure, (guint)act);
+  /* Any agency can be asked for a return, under any name. */
+  gboolean is_by_anyone
+      = rule->by[0] == NULL && strcmp (rule->id, SAFEGUARD_EVENT_INFORMATION_RECEIVED) == 0;
+
+  if (by != NULL && !is_by_anyone
       && safeguard_actors_understand (safeguard_procedure_peek_actors (self->procedure), by, error)
              == NULL)
     return FALSE;
 
-  return check_payload (self, event, safeguard_procedure_get_act (self->procedure, (guint)act),
-                        error);
+  return check_payload (self, event, rule, error);
 }
 
 static void

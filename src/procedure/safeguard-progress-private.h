@@ -70,6 +70,7 @@ typedef struct
   gboolean risk;        /* a child is at immediate risk */
   SafeguardMoment risk_since;
   gboolean at_risk; /* a child is at risk, which needs action today but is not an emergency */
+  gboolean at_risk_confirmed; /* FALSE if only the words of a note suggest it */
 } SafeguardProgress;
 
 /* Replays the events that happened by @at (G_MAXINT64: all), in the order in which they happened.

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#define IMMEDIATE_RISK_ENDED "immediate-risk-ended"
+
 /* One replay under way. */
 typedef struct
 {
@@ -538,7 +540,12 @@ replay_act (Replay *replay)
       if (strcmp (replay->rule->id, SAFEGUARD_EVENT_PAUSED) == 0)
         g_array_append_vals (progress->pauses, replay->when, 1);
       else if (strcmp (replay->rule->id, SAFEGUARD_EVENT_AT_RISK) == 0)
-        progress->at_risk = TRUE;
+        {
+          progress->at_risk_confirmed
+              = (progress->at_risk && progress->at_risk_confirmed)
+                || safeguard_event_peek_particular (replay->event, "suggested-by") == NULL;
+          progress->at_risk = TRUE;
+        }
       else if (strcmp (replay->rule->id, SAFEGUARD_EVENT_AT_RISK_ENDED) == 0)
         progress->at_risk = FALSE;
       progress->counts[replay->act]++;
@@ -591,6 +598,15 @@ replay_event (Replay *replay, SafeguardEvent *event, gboolean recorded_later)
 
   if (act == SAFEGUARD_NO_ACT)
     return;
+  /* Without `at-risk`, the only risk that can end is an immediate one. Stored records rely on it.
+   */
+  if (replay->progress->risk && !replay->progress->at_risk
+      && act
+             == safeguard_procedure_find_act (replay->procedure, SAFEGUARD_EVENT_AT_RISK_ENDED,
+                                              NULL)
+      && safeguard_procedure_find_act (replay->procedure, IMMEDIATE_RISK_ENDED, NULL)
+             != SAFEGUARD_NO_ACT)
+    act = safeguard_procedure_find_act (replay->procedure, IMMEDIATE_RISK_ENDED, NULL);
 
   replay->event = event;
   replay->when = safeguard_event_peek_moment (event);

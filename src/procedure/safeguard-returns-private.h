@@ -10,8 +10,11 @@
 /* Which agencies were asked for information, and which have not sent it. */
 typedef struct
 {
-  GPtrArray *asked;         /* ids, borrowed from the procedure's actors */
+  GPtrArray *asked;         /* the agencies as the record names them, once for each return */
   GPtrArray *missing;       /* a subset of @asked */
+  GPtrArray *missing_names; /* the same for a sentence, with each name once */
+  GPtrArray *unmatched;     /* who sent a return that fits no single request */
+  guint n_unnamed;          /* how many returns do not say who sent them */
   SafeguardMoment complete; /* when the last return arrived; no day while any is missing */
 } SafeguardReturns;
 
@@ -19,7 +22,5 @@ typedef struct
 SafeguardReturns *
 safeguard_returns_new (const SafeguardProcedure *procedure, SafeguardRecord *record, gint64 at);
 void safeguard_returns_free (SafeguardReturns *self);
-/* Checks that `agencies` in the payload of a request names known agencies. */
-gboolean safeguard_returns_check_request (const SafeguardProcedure *procedure,
-                                          const SafeguardNode *payload,
-                                          GError **error);
+/* Checks that `agencies` in the payload of a request is a list of names. */
+gboolean safeguard_returns_check_request (const SafeguardNode *payload, GError **error);

@@ -22,3 +22,5 @@ void safeguard_progress_add_next (const SafeguardProgress *self,
                                   const SafeguardParties *parties,
                                   SafeguardDayNumber day,
                                   GPtrArray *out);
+/* Whether the stage at position @stage is from the model, adopted or not. */
+gboolean safeguard_procedure_is_model_stage (const SafeguardProcedure *self, guint stage);

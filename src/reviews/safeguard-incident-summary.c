@@ -150,7 +150,13 @@ safeguard_incident_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPa
     out->action = SAFEGUARD_ACTION_REFER_NOW;
   if (danger != SAFEGUARD_TRUTH_ABSENT && is_anything_done_at_once (self))
     safeguard_summary_add_notice (out, safeguard_phrase ("summary-danger"));
-  if (safeguard_screens_show (self->reviews->screens, &subject, out) != NULL)
+
+  const SafeguardScreen *screen = safeguard_screens_show (self->reviews->screens, &subject, out);
+
+  /* Advice with a due date gets its rule from that timescale. */
+  if (screen != NULL && screen->clock == NULL && g_list_model_get_n_items (screen->citations) > 0)
+    safeguard_summary_set_rule (out, self->reviews->layers, screen->citations, NULL, NULL);
+  if (screen != NULL)
     return;
   add_all_acts (self, out);
   if (out->steps->len == 0

@@ -90,11 +90,11 @@ safeguard_review_ruling_add_undecided (SafeguardRuling *ruling, GPtrArray *out)
 }
 
 static void
-write_ids (const char *name, const GPtrArray *ids, SafeguardJson *builder)
+write_texts (const char *name, const GPtrArray *texts, SafeguardJson *builder)
 {
   safeguard_json_begin_list (builder, name);
-  for (guint i = 0; i < ids->len; i++)
-    safeguard_json_put_text (builder, g_ptr_array_index (ids, i));
+  for (guint i = 0; i < texts->len; i++)
+    safeguard_json_put_text (builder, g_ptr_array_index (texts, i));
   safeguard_json_end_array (builder);
 }
 
@@ -103,8 +103,9 @@ safeguard_review_ruling_write_more (SafeguardProceedingRuling *ruling, Safeguard
 {
   SafeguardReviewRuling *self = SAFEGUARD_REVIEW_RULING (ruling);
 
-  write_ids ("returns_requested", ruling->returns->asked, builder);
-  write_ids ("returns_missing", ruling->returns->missing, builder);
+  write_texts ("returns_requested", ruling->returns->asked, builder);
+  write_texts ("returns_missing", ruling->returns->missing, builder);
+  write_texts ("returns_unmatched", ruling->returns->unmatched, builder);
   safeguard_json_set_name (builder, "partners_view");
   if (self->view == NULL)
     {

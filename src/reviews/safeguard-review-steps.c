@@ -58,30 +58,87 @@ append_step (GString *text, const char *act, SafeguardClock *clock)
     g_string_append_printf (text, " by %s.", day);
 }
 
+/* "A, B and C". (transfer full) */
+static char *
+list_names (SafeguardProceedingRuling *self, const GPtrArray *names)
+{
+  g_autofree const char **ended = g_new0 (const char *, names->len + 1);
+
+  for (guint i = 0; i < names->len; i++)
+    ended[i] = g_ptr_array_index (names, i);
+
+  return safeguard_actors_list (safeguard_procedure_peek_actors (self->procedure), ended);
+}
+
 /* "2 of 4 returns are missing: the school and the GP." */
 static void
 append_missing (GString *text, SafeguardProceedingRuling *self)
 {
-  const GPtrArray *missing = self->returns->missing;
-  guint n_asked = self->returns->asked->len;
+  const SafeguardReturns *returns = self->returns;
+  g_autofree char *names = list_names (self, returns->missing_names);
 
-  g_string_append_printf (text, "%u of %u %s missing: ", missing->len, n_asked,
-                          n_asked == 1        ? "return is"
-                          : missing->len == 1 ? "returns is"
-                                              : "returns are");
-  for (guint i = 0; i < missing->len; i++)
+  if (returns->asked->len == 1)
     {
-      const char *name = safeguard_actors_name (safeguard_procedure_peek_actors (self->procedure),
-                                                missing->pdata[i]);
-      /* A particular school was asked, so "a school" becomes "the school". */
-      gboolean is_indefinite = g_str_has_prefix (name, "a ") || g_str_has_prefix (name, "an ");
+      g_autofree char *who = safeguard_summary_make_sentence (names);
 
-      if (i > 0)
-        g_string_append (text, i + 1 < missing->len ? ", " : " and ");
-      g_string_append_printf (text, "%s%s", is_indefinite ? "the" : "",
-                              is_indefinite ? strchr (name, ' ') : name);
+      g_string_append_printf (text, "%s's return is missing.", who);
     }
-  g_string_append_c (text, '.');
+  else
+    g_string_append_printf (text, "%u of %u returns %s missing: %s.", returns->missing->len,
+                            returns->asked->len, returns->missing->len == 1 ? "is" : "are", names);
+}
+
+static void
+tell_uncounted (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
+{
+  const SafeguardReturns *returns = self->returns;
+
+  if (returns->unmatched->len > 0)
+    {
+      g_autofree char *names = list_names (self, returns->unmatched);
+      g_autofree char *notice = g_strdup_printf (
+          "We cannot match the %s from %s to a request. Use the same name in 'agencies' and 'by'.",
+          returns->unmatched->len == 1 ? "return" : "returns", names);
+
+      safeguard_summary_add_notice (out, notice);
+    }
+  if (returns->n_unnamed > 0)
+    {
+      g_autofree char *notice = g_strdup_printf (
+          "%u %s not counted. Give the agency that sent each return in 'by'.", returns->n_unnamed,
+          returns->n_unnamed == 1 ? "return is" : "returns are");
+
+      safeguard_summary_add_notice (out, notice);
+    }
+}
+
+/* The timescale whose date is shown for @step: its own, or the review's if that ends sooner. */
+static SafeguardClock *
+limit_to_review (SafeguardProceedingRuling *self, SafeguardClock *step)
+{
+  const char *id = safeguard_timescale_rule_tell (step->rule, "stage");
+  int stage = id != NULL ? safeguard_procedure_find_stage (self->procedure, id, NULL)
+                         : SAFEGUARD_NO_STAGE;
+  SafeguardClock *review = NULL;
+
+  if (stage == SAFEGUARD_NO_STAGE)
+    return step;
+
+  const GArray *ids = safeguard_procedure_get_stage (self->procedure, (guint)stage)->clocks;
+
+  for (guint i = 0; i < self->clocks.clocks->len; i++)
+    for (guint j = 0; j < ids->len; j++)
+      {
+        SafeguardClock *clock = g_ptr_array_index (self->clocks.clocks, i);
+
+        if (strcmp (clock->rule->id, g_array_index (ids, const char *, j)) == 0
+            && safeguard_summary_is_owed (clock)
+            && safeguard_timescale_rule_tell (clock->rule, "stage") == NULL
+            && (review == NULL || clock->dates.due.day > review->dates.due.day))
+          review = clock;
+      }
+
+  return review != NULL && review->dates.due.day < step->dates.due.day ? review : step;
 }
 
 static void
@@ -98,11 +155,12 @@ add_rows (SafeguardProceedingRuling *self,
   for (guint i = 0; i < MIN (steps->len, MAX_STEPS_SHOWN); i++)
     {
       SafeguardClock *clock = g_ptr_array_index (steps, i);
+      SafeguardClock *due = limit_to_review (self, clock);
 
       if (chase && strcmp (clock->rule->id, AGENCY_RETURNS) == 0)
-        append_step (now, self->returns->missing->len == 1 ? "Ask for it" : "Ask for them", clock);
+        append_step (now, self->returns->missing->len == 1 ? "Ask for it" : "Ask for them", due);
       else
-        append_step (now->len == 0 ? now : then, safeguard_clock_get_name (clock), clock);
+        append_step (now->len == 0 ? now : then, safeguard_clock_get_name (clock), due);
     }
   if (now->len > 0)
     safeguard_summary_add_row (out, "now", now->str);
@@ -200,11 +258,12 @@ safeguard_review_tell_steps (SafeguardProceedingRuling *self, SafeguardSummaryPa
   SafeguardClock *binding = safeguard_proceeding_ruling_find_soonest (self);
   g_autoptr (GPtrArray) steps = list_steps (self, binding);
   gboolean is_rapid = binding != NULL && strcmp (binding->rule->id, RAPID_REVIEW) == 0;
-  gboolean chase = self->returns->missing->len > 0
-                   && self->progress->stage
-                          <= safeguard_procedure_find_stage (self->procedure, RAPID_REVIEW, NULL);
+  gboolean needs_returns = self->progress->stage
+                           <= safeguard_procedure_find_stage (self->procedure, RAPID_REVIEW, NULL);
 
-  add_rows (self, steps, chase, out);
+  if (needs_returns)
+    tell_uncounted (self, out);
+  add_rows (self, steps, needs_returns && self->returns->missing->len > 0, out);
   tell_rule (self, binding, steps, out);
   if (is_rapid && steps->len > 0)
     tell_working_day (binding, out);

@@ -135,6 +135,85 @@ find_edition (const SafeguardLayers *layers, const char *id)
   return NULL;
 }
 
+/* The sooner of two clocks, of which @other is dropped or taken. */
+static void
+take_sooner (SafeguardClock **soonest, SafeguardDayNumber own, SafeguardClock *other)
+{
+  SafeguardDayNumber day = other->dates.due.day;
+
+  if (day != 0 && day < (*soonest != NULL ? (*soonest)->dates.due.day : own))
+    g_set_object (soonest, other);
+}
+
+static gboolean
+cites_same_document (SafeguardClock *clock, SafeguardClock *other)
+{
+  g_autoptr (GListModel) first = safeguard_clock_get_citations (clock);
+  g_autoptr (GListModel) second = safeguard_clock_get_citations (other);
+
+  return g_list_model_get_n_items (first) == 0 || g_list_model_get_n_items (second) == 0
+         || g_strcmp0 (safeguard_citation_get_document (safeguard_list_peek (first, 0)),
+                       safeguard_citation_get_document (safeguard_list_peek (second, 0)))
+                == 0;
+}
+
+/* The same duty under the rules that the area's own take the place of, or as national guidance
+ * reads it, where that is due sooner; NULL if none is. (transfer full) */
+static SafeguardClock *
+find_sooner (SafeguardClock *clock)
+{
+  SafeguardDayNumber own = clock->dates.due.day;
+  SafeguardClock *below = safeguard_clock_get_overridden (clock), *soonest = NULL;
+  g_autoptr (GListModel) readings = below != NULL ? safeguard_clock_get_readings (clock) : NULL;
+
+  while (below != NULL)
+    {
+      SafeguardClock *next = safeguard_clock_get_overridden (below);
+
+      take_sooner (&soonest, own, below);
+      g_object_unref (below);
+      below = next;
+    }
+  for (guint i = 0; readings != NULL && i < g_list_model_get_n_items (readings); i++)
+    {
+      SafeguardClock *reading = safeguard_list_peek (readings, i);
+
+      if (reading->assumed[0] == NULL && !cites_same_document (clock, reading))
+        take_sooner (&soonest, own, reading);
+    }
+
+  return soonest;
+}
+
+/* Returns FALSE if no rule below that of @clock is due sooner. */
+static gboolean
+tell_sooner (SafeguardSummaryParts *parts, SafeguardClock *clock)
+{
+  g_autoptr (SafeguardClock) sooner = find_sooner (clock);
+
+  if (sooner == NULL)
+    return FALSE;
+
+  g_autoptr (GListModel) citations = safeguard_clock_get_citations (sooner);
+  g_autofree char *source = safeguard_summary_cite (NULL, citations);
+  g_autofree char *day = safeguard_clock_name_due (sooner);
+  g_autofree char *notice = safeguard_phrase_fill (
+      "summary-sooner", "name", safeguard_clock_get_name (clock), "source",
+      source != NULL ? source : safeguard_clock_get_edition (sooner), "day", day, (char *)NULL);
+
+  if (!g_ptr_array_find_with_equal_func (parts->notices, notice, g_str_equal, NULL))
+    safeguard_summary_add_notice (parts, notice);
+
+  return TRUE;
+}
+
+static gboolean
+is_local (GListModel *citations)
+{
+  return safeguard_citations_get_basis (citations, SAFEGUARD_BASIS_GUIDANCE)
+         == SAFEGUARD_BASIS_LOCAL;
+}
+
 void
 safeguard_summary_rest_on (SafeguardSummaryParts *self,
                            const SafeguardLayers *layers,
@@ -142,8 +221,10 @@ safeguard_summary_rest_on (SafeguardSummaryParts *self,
 {
   g_autoptr (GListModel) citations = safeguard_clock_get_citations (clock);
 
-  if (self->limits == NULL && g_list_model_get_n_items (citations) > 0
-      && safeguard_layers_find_unchecked (layers, safeguard_list_peek (citations, 0)) != NULL)
+  if (is_local (citations) && tell_sooner (self, clock))
+    g_set_object (&self->limits, citations);
+  else if (self->limits == NULL && g_list_model_get_n_items (citations) > 0
+           && safeguard_layers_find_unchecked (layers, safeguard_list_peek (citations, 0)) != NULL)
     self->limits = g_steal_pointer (&citations);
 }
 
@@ -278,56 +359,6 @@ fill_rule (SafeguardRuling *self, SafeguardSummaryParts *parts)
   safeguard_summary_set_rule (parts, self->layers, citations, NULL, "rule for this");
 }
 
-/* The sooner of two clocks, of which @other is dropped or taken. */
-static void
-take_sooner (SafeguardClock **soonest, SafeguardDayNumber own, SafeguardClock *other)
-{
-  SafeguardDayNumber day = other->dates.due.day;
-
-  if (day != 0 && day < (*soonest != NULL ? (*soonest)->dates.due.day : own))
-    g_set_object (soonest, other);
-}
-
-static gboolean
-cites_same_document (SafeguardClock *clock, SafeguardClock *other)
-{
-  g_autoptr (GListModel) first = safeguard_clock_get_citations (clock);
-  g_autoptr (GListModel) second = safeguard_clock_get_citations (other);
-
-  return g_list_model_get_n_items (first) == 0 || g_list_model_get_n_items (second) == 0
-         || g_strcmp0 (safeguard_citation_get_document (safeguard_list_peek (first, 0)),
-                       safeguard_citation_get_document (safeguard_list_peek (second, 0)))
-                == 0;
-}
-
-/* The same duty under the rules that the area's own take the place of, or as national guidance
- * reads it, where that is due sooner; NULL if none is. (transfer full) */
-static SafeguardClock *
-find_sooner (SafeguardClock *clock)
-{
-  SafeguardDayNumber own = clock->dates.due.day;
-  SafeguardClock *below = safeguard_clock_get_overridden (clock), *soonest = NULL;
-  g_autoptr (GListModel) readings = below != NULL ? safeguard_clock_get_readings (clock) : NULL;
-
-  while (below != NULL)
-    {
-      SafeguardClock *next = safeguard_clock_get_overridden (below);
-
-      take_sooner (&soonest, own, below);
-      g_object_unref (below);
-      below = next;
-    }
-  for (guint i = 0; readings != NULL && i < g_list_model_get_n_items (readings); i++)
-    {
-      SafeguardClock *reading = safeguard_list_peek (readings, i);
-
-      if (reading->assumed[0] == NULL && !cites_same_document (clock, reading))
-        take_sooner (&soonest, own, reading);
-    }
-
-  return soonest;
-}
-
 /* An area's own limit may be later than that of national guidance: whoever waits for the later day
  * has to know of the earlier one. */
 static void
@@ -338,21 +369,23 @@ add_sooner (SafeguardRuling *self, SafeguardSummaryParts *parts)
   for (guint i = 0; i < g_list_model_get_n_items (clocks); i++)
     {
       SafeguardClock *clock = safeguard_list_peek (clocks, i);
-      g_autoptr (SafeguardClock) sooner
-          = safeguard_summary_is_owed (clock) ? find_sooner (clock) : NULL;
 
-      if (sooner == NULL)
-        continue;
-
-      g_autoptr (GListModel) citations = safeguard_clock_get_citations (sooner);
-      g_autofree char *source = safeguard_summary_cite (NULL, citations);
-      g_autofree char *day = safeguard_clock_name_due (sooner);
-      g_autofree char *notice = safeguard_phrase_fill (
-          "summary-sooner", "name", safeguard_clock_get_name (clock), "source",
-          source != NULL ? source : safeguard_clock_get_edition (sooner), "day", day, (char *)NULL);
-
-      safeguard_summary_add_notice (parts, notice);
+      if (safeguard_summary_is_owed (clock))
+        tell_sooner (parts, clock);
     }
+}
+
+/* Law and guidance must not get the credit for a later limit that the area has set. */
+static void
+add_own_limit (SafeguardRuling *self, SafeguardSummaryParts *parts)
+{
+  if (parts->basis > SAFEGUARD_BASIS_GUIDANCE || !is_local (parts->limits))
+    return;
+
+  g_autofree char *whose = safeguard_summary_say_whose (self->layers);
+  g_autofree char *sentence = g_strdup_printf ("The later due date is %s own.", whose);
+
+  safeguard_summary_add_to_rule (parts, sentence);
 }
 
 /* What was read of the area's own document more than a year ago may be otherwise by now. */
@@ -428,6 +461,7 @@ safeguard_ruling_get_summary (SafeguardRuling *self)
   if (self->assumes)
     safeguard_ruling_summarise_assumed (self, &parts);
   add_sooner (self, &parts);
+  add_own_limit (self, &parts);
   add_edition (&parts, self->layers);
   g_clear_object (&parts.limits);
 

@@ -108,7 +108,7 @@ class ContactOfToday(CommandTest):
 
     def test_what_was_read_in_an_older_edition_is_said_once(self):
         shown = ' '.join(self.screen({'present': ['disabled']}).split())
-        self.assertEqual(shown.count('not checked against that of 2026'), 1)
+        self.assertEqual(shown.count('not been checked against the 2026 guidance'), 1)
 
     def test_what_nobody_reads_may_be_a_sign_if_somebody_tells_it(self):
         low = {'present': ['additional-need'],

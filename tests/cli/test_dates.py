@@ -187,7 +187,7 @@ class DatesTest(CommandTest):
                 self.assertIn('2019-10-01', [clock['started'] for clock in answer['clocks']])
 
     def test_a_newer_edition_that_nobody_read_is_told(self):
-        self.assertIn('not checked against that of 2026',
+        self.assertIn('not been checked against the 2026 guidance',
                       ' '.join(self.text('due', 'icpc', '2026-05-11').split()))
         self.assertNotIn('not checked', self.text('due', 'icpc', '2024-05-13'))
         for on_law in ('epo', 'private fostering'):

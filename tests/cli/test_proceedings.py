@@ -146,7 +146,7 @@ class ProceedingsTest(CommandTest):
         given = {'aware': '2026-12-17', 'present': ['neglect', 'child-died', 'in-area']}
         shown = self.show('incident', given, '--at', '2026-12-18', policy='england')
         self.assertIn('(Children Act 2004, section 16C)', shown)
-        self.assertIn('not checked against that of 2026', self.incident('neglect', 'child-died', 'in-area'))
+        self.assertIn('not been checked against the 2026 guidance', self.incident('neglect', 'child-died', 'in-area'))
 
     def test_only_what_is_open_is_spoken_of(self):
         shown = self.incident('child-died', absent=['abuse-or-neglect-known-or-suspected'])
@@ -302,7 +302,7 @@ class ProceedingsTest(CommandTest):
                 ('review', {'id': 'r-1', 'events': [{'type': 'authority-aware',
                                                      'at': '2026-12-14'}]})):
             shown = self.show(verb, matter, '--at', '2026-12-16', policy='england')
-            self.assertEqual(' '.join(shown.split()).count('not checked against that of 2026'), 1)
+            self.assertEqual(' '.join(shown.split()).count('not been checked against the 2026 guidance'), 1)
 
     def test_who_decides_what_is_one_answer(self):
         """What `may` allows a body the records take from it as well, and what it refuses they do

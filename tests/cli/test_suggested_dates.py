@@ -5,6 +5,7 @@ import unittest
 
 from command import CommandTest
 
+HULL = 'kingston-upon-hull'
 RAISED = {'type': 'raised', 'at': '2026-12-14'}
 ESCALATED = {'type': 'escalated', 'at': '2026-12-16'}
 NOTIFIED = {'type': 'notification-sent', 'at': '2026-12-14'}
@@ -83,8 +84,8 @@ class SuggestedDatesTest(CommandTest):
                               '--model', '--packs', self.file('own.yaml', OWN_PROCESS))
         self.assertEqual(clock(answer, 'managers-agree')['state'], 'overdue')
         self.assertEqual((answer['summary']['basis'], answer['summary']['urgency']), ('local', 'today'))
-        self.assertEqual(answer['summary']['headline'], 'Overdue: the team managers (stage 2 of 4) were due to '
-                         'agree by Mon 21 Dec 2026, 3 working days ago.')
+        self.assertEqual(answer['summary']['headline'], 'Overdue: stage 2 of 4 (Team managers) had to '
+                         'end by Mon 21 Dec 2026, 3 working days ago.')
 
     def test_a_child_at_risk_needs_action_today(self):
         risk = {'type': 'at-risk', 'at': '2026-12-15'}
@@ -114,7 +115,7 @@ class SuggestedDatesTest(CommandTest):
         events = [NOTIFIED, ASKED, *received('police', 'health')]
         for area in ('kingston-upon-hull', 'stockport'):
             answer = self.ask('review', area, {'events': events}, '2026-12-24')
-            self.assertEqual(answer['result']['returns_missing'], ['school', 'general-practice'])
+            self.assertEqual(answer['result']['returns_missing'], ['school', 'GP'])
             self.assertEqual(clock(answer, 'rapid-review')['due'], '2027-01-07')
             answer = self.ask('review', area, {'events': events + received('school', 'GP')}, '2026-12-24')
             self.assertEqual(clock(answer, 'agency-returns')['state'], 'met')
@@ -126,6 +127,103 @@ class SuggestedDatesTest(CommandTest):
         self.assertEqual((returns['due'], returns['state'], returns['basis']), ('2026-12-23', 'overdue', 'local'))
         self.assertEqual(clock(answer, 'rapid-review-meeting')['basis'], 'model')
         self.assertIn('7 Jan 2027', answer['summary']['headline'])
+
+    def overlay(self, text):
+        return '--model', '--packs', self.file('own.yaml', OVERLAY + text)
+
+    def test_stages_in_a_map_can_have_any_id(self):
+        options = self.overlay('''escalation:
+  ladders:
+    between-practitioners:
+      stages:
+        step1.1: {name: Talk, holder: parties, leads-to: [later-stages], cite: &own {document: own}}
+        later-stages: {name: The rest, final: true, cite: *own}
+''')
+        answer = self.dispute(HULL, [RAISED, ESCALATED], '2026-12-16', *options)
+        self.assertEqual([one['stage'] for one in answer['result']['visits']], ['step1.1', 'model-line-managers'])
+
+    def test_older_names_still_end_an_immediate_risk(self):
+        for name in ('risk-ended', 'Risk ended', 'at-risk-ended'):
+            events = [{'type': kind, 'at': '2020-01-14'} for kind in ('raised', 'immediate-risk', name)]
+            answer = self.dispute('stockport', events, '2020-01-15', '--no-model', kind='between-partners')
+            self.assertFalse(answer['result']['immediate_risk'], name)
+        events = [RAISED] + [{'type': kind, 'at': '2026-12-15'} for kind in ('at-risk', 'immediate-risk', 'risk-ended')]
+        result = self.dispute(HULL, events, '2026-12-15')['result']
+        self.assertEqual((result['immediate_risk'], result['at_risk']), (False, True))
+
+    def test_the_model_keeps_the_usual_name_of_an_event(self):
+        answer = self.dispute(HULL, [RAISED, {'type': 'final decision', 'at': '2026-12-15'}], '2026-12-15')
+        self.assertTrue(answer['result']['closed'])
+
+    def test_each_agency_has_its_own_return(self):
+        schools = ['Oak Primary School', 'Elm Academy']
+        for asked, senders, missing, unmatched in (
+                (schools + ['GP', 'health visitor', 'midwife'], ['Elm Academy', 'midwife'],
+                 ['Oak Primary School', 'GP', 'health visitor'], []),
+                (['Oak school', 'Elm school'], ['elm school'], ['Oak school'], []),
+                (['school', 'school'], ['Elm Academy', 'Elm Academy'], ['school'], []),
+                (['health', 'social care'], ['ICB', 'council'], [], []),
+                (schools, ['school', 'police'], schools, ['school', 'police']),
+                (['midwife', 'Elm Academy'], ['health visitor', 'Ash Academy'], ['midwife', 'Elm Academy'],
+                 ['health visitor', 'Ash Academy'])):
+            request = {**ASKED, 'agencies': asked}
+            events = [NOTIFIED, request, {**request, 'at': '2026-12-16'}, *received(*senders)]
+            result = self.ask('review', HULL, {'events': events}, '2026-12-24')['result']
+            self.assertEqual((result['returns_requested'], result['returns_missing'], result['returns_unmatched']),
+                             (asked, missing, unmatched))
+
+    def test_a_return_that_is_not_counted_has_a_notice(self):
+        answers = [self.ask('review', HULL, {'events': [NOTIFIED, ASKED, *more]}, '2026-12-24')
+                   for more in ([], received('probation'), [{'type': 'information-received', 'at': '2026-12-17'}])]
+        counts = [len(answer['summary']['notices']) for answer in answers]
+        self.assertEqual(counts[1:], [counts[0] + 1] * 2)
+
+    def test_a_note_can_say_that_the_child_is_at_risk(self):
+        for words, at_risk in (('child is at risk', True), ('we think she is not safe', True),
+                               ('they say not at risk and we say at serious risk', True),
+                               ('child is not at risk', False), ('the project is at risk', False)):
+            answer = self.answer('dispute', '--policy', HULL, '--model', f'school disagrees with social care, {words}')
+            self.assertEqual(answer['result']['at_risk'], at_risk, words)
+            self.assertEqual('cautious reading' in answer['summary']['headline'], at_risk, words)
+
+    def test_a_risk_is_never_sent_down_a_stage(self):
+        for to, who in (('team managers', 'the senior managers'), ('head of service', 'the senior managers'),
+                        ('stage 4', 'the delegated safeguarding partners')):
+            events = [RAISED, {**ESCALATED, 'to': to}, {'type': 'at-risk', 'at': '2026-12-17'}]
+            self.assertEqual(self.dispute(HULL, events, '2026-12-17')['summary']['steps'][0]['who'], who)
+
+    def test_people_do_not_see_the_ids_of_model_stages(self):
+        for to in ('line mangers', 'nobody', 'stage 2'):
+            record = {'id': 'd', 'kind': 'between-practitioners', 'events': [RAISED, {**ESCALATED, 'to': to}]}
+            _, out, err = self.run_command('dispute', '--policy', HULL, '--at', '2026-12-17', '--explain',
+                                           self.file('d.json', json.dumps(record)))
+            self.assertIn('The line managers', ' '.join((out + err).split()))
+            self.assertNotRegex(out + err, 'model[- ](line|senior)')
+
+    def test_a_step_is_not_shown_after_the_review(self):
+        options = '--model', '--packs', self.file('own.yaml', OWN_STEP.replace('7 working', '40 working'))
+        summary = self.ask('review', HULL, {'events': [NOTIFIED, ASKED]}, '2026-12-24', *options)['summary']
+        self.assertNotIn('Feb', json.dumps(summary))
+        self.assertIn('Ask for them by Thu 7 Jan 2027', json.dumps(summary))
+
+    def test_a_later_local_limit_is_not_credited_to_the_law(self):
+        options = self.overlay('timescales: {referral-decision: {limit: 10 working days, starts: referral-received, '
+                               'met-by: referral-decided, cite: {document: own}}}')
+        summary = self.ask('assess', HULL, {'present': ['neglect']}, '2026-12-14', *options)['summary']
+        self.assertIn("due date is Kingston upon Hull's own", summary['rule'])
+        self.assertTrue(any('15 Dec 2026' in notice for notice in summary['notices']))
+
+    def test_a_disagreement_raised_before_adoption_gives_the_date(self):
+        overlay = OVERLAY.replace('2026-04-01', '2026-12-15') + 'adopts: {model: 2026, by: the executive}'
+        summary = self.dispute(HULL, [RAISED], '2026-12-16', '--model', '--packs',
+                               self.file('own.yaml', overlay))['summary']
+        self.assertEqual(summary['basis'], 'model')
+        self.assertIn('15 Dec 2026', summary['rule'])
+        self.assertNotIn('does not include', json.dumps(summary))
+
+    def test_the_response_to_a_death_is_guidance(self):
+        summary = self.ask('incident', HULL, {'present': ['child-died']}, '2026-12-14')['summary']
+        self.assertEqual(summary['basis'], 'guidance')
 
 
 if __name__ == '__main__':

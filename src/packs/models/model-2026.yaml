@@ -288,7 +288,8 @@ escalation:
           clocks: [model-stage-1, model-child-at-risk]
           cite: *escalation
         - id: model-line-managers
-          also: [stage-2, line-managers]
+          also: [stage-2, line-managers, line-manager, team-managers, team-manager, managers, manager, supervisors,
+                 safeguarding-leads]
           name: The line managers
           do: discuss the concern, and confirm the outcome in writing
           holder: line-managers
@@ -296,7 +297,8 @@ escalation:
           clocks: [model-stage-2]
           cite: *escalation
         - id: model-senior-managers
-          also: [stage-3, senior-managers]
+          also: [stage-3, senior-managers, senior-manager, senior-management, service-managers, service-manager,
+                 heads-of-service, head-of-service]
           name: The senior managers
           do: meet, agree a plan, and inform the business unit
           holder: senior-managers
@@ -304,7 +306,7 @@ escalation:
           clocks: [model-stage-3]
           cite: *escalation
         - id: model-delegated-partners
-          also: [stage-4, delegated-partners]
+          also: [stage-4, delegated-partners, DSPs, safeguarding-partners, partners, partnership]
           name: The delegated safeguarding partners
           do: decide, and record what can be learnt
           holder: delegated-safeguarding-partners
@@ -336,7 +338,7 @@ escalation:
           clocks: [model-partners-stage-2]
           cite: *escalation
         - id: model-lead-partners
-          also: [stage-3, lead-partners]
+          also: [stage-3, lead-partners, LSPs, chief-officers]
           name: The lead safeguarding partners
           do: decide together
           holder: lead-safeguarding-partners
