@@ -41,9 +41,9 @@ holders_of (JsonObject *stage, const char *member)
 }
 
 static const SafeguardColumn stages[] = {
-    {"Stage", "id"},
+    {"Stage", "label"},
     {"Whose it is", "holders", holders_of},
-    {"Leads to", "leads_to", safeguard_json_joined},
+    {"Leads to", "leads_to_labels", safeguard_json_joined},
     {NULL},
 };
 

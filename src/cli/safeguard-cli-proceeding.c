@@ -29,11 +29,11 @@ mark_who (GPtrArray *who, const char *name)
   return found < 26 ? g_strdup_printf ("(%c)", 'a' + (int)found) : g_strdup (name);
 }
 
-/* "Mediation: the independent chair", "Mediation: no holder" */
+/* "mediation: the independent chair", "mediation: no holder" */
 static char *
 describe_way (JsonObject *step, const char *member)
 {
-  g_autofree char *to = g_strdup (safeguard_json_text (step, member));
+  g_autofree char *to = safeguard_json_words (step, member);
   g_autofree char *answer = safeguard_json_words (step, "answer");
   const char *holder = safeguard_json_text (step, "holder_name");
   GString *text = g_string_new (to);
@@ -65,7 +65,7 @@ print_next (JsonObject *result, SafeguardPage *page)
   static const SafeguardColumn columns[] = {{"Event", "act"},
                                             {"Step", "name"},
                                             {"By", "mark"},
-                                            {"Leads to", "to_name", describe_way},
+                                            {"Leads to", "to_label", describe_way},
                                             {NULL}};
   g_autoptr (GPtrArray) who = g_ptr_array_new ();
 

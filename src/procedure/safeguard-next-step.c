@@ -20,7 +20,7 @@ struct _SafeguardNextStep
   char *act;
   char *name;
   char *to;
-  char *to_name;
+  char *to_label;
   char **by;
   char **holders;
   char *holder_name;
@@ -48,7 +48,7 @@ safeguard_next_step_finalize (GObject *object)
   g_free (self->to);
   g_strfreev (self->by);
   g_strfreev (self->holders);
-  g_free (self->to_name);
+  g_free (self->to_label);
   g_free (self->holder_name);
   g_free (self->by_name);
   g_clear_object (&self->citations);
@@ -71,7 +71,7 @@ safeguard_next_step_init (SafeguardNextStep *self)
 }
 
 SafeguardNextStep *
-safeguard_next_step_new (const SafeguardActors *actors,
+safeguard_next_step_new (const SafeguardProcedure *procedure,
                          const SafeguardActRule *act,
                          const SafeguardStageRule *to,
                          const char *const *holders,
@@ -79,12 +79,13 @@ safeguard_next_step_new (const SafeguardActors *actors,
                          SafeguardStepAnswer answer)
 {
   SafeguardNextStep *self = g_object_new (SAFEGUARD_TYPE_NEXT_STEP, NULL);
+  const SafeguardActors *actors = safeguard_procedure_peek_actors (procedure);
   GListModel *citations = to != NULL && to->citations != NULL ? to->citations : act->citations;
 
   self->act = g_strdup (act->id);
   self->name = g_strdup (act->name);
   self->to = to != NULL ? g_strdup (to->id) : NULL;
-  self->to_name = to != NULL ? g_strdup (to->name) : NULL;
+  self->to_label = to != NULL ? g_strdup (safeguard_procedure_label_stage (procedure, to)) : NULL;
   g_strfreev (self->by);
   self->by = g_strdupv (act->by);
   if (holders != NULL)
@@ -260,7 +261,7 @@ safeguard_next_step_write (gpointer step, SafeguardJson *builder)
   safeguard_json_add_text (builder, "act", self->act);
   safeguard_json_add_text (builder, "name", self->name);
   safeguard_json_add_text (builder, "to", self->to);
-  safeguard_json_add_text (builder, "to_name", self->to_name);
+  safeguard_json_add_text (builder, "to_label", self->to_label);
   safeguard_json_add_texts (builder, "by", (const char *const *)self->by);
   safeguard_json_add_text (builder, "by_name", self->by_name);
   safeguard_json_add_texts (builder, "holders", (const char *const *)self->holders);

@@ -3,6 +3,7 @@
 
 #include "safeguard-citation-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-stage-private.h"
 
 /* A procedure and those who act in it, as a policy is shown. */
 
@@ -52,6 +53,7 @@ write_stage (const SafeguardProcedure *self,
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "id", stage->id);
   safeguard_json_add_text (builder, "name", stage->name);
+  safeguard_json_add_text (builder, "label", safeguard_procedure_label_stage (self, stage));
   safeguard_json_begin_list (builder, "holders");
   for (guint i = 0; i < stage->holders->len; i++)
     write_holder (&g_array_index (stage->holders, SafeguardHolderTerm, i), actors, builder);
@@ -61,6 +63,13 @@ write_stage (const SafeguardProcedure *self,
     safeguard_json_put_text (
         builder,
         safeguard_procedure_get_stage (self, g_array_index (stage->leads_to, guint, i))->id);
+  safeguard_json_end_array (builder);
+  safeguard_json_begin_list (builder, "leads_to_labels");
+  for (guint i = 0; i < stage->leads_to->len; i++)
+    safeguard_json_put_text (
+        builder,
+        safeguard_procedure_label_stage (
+            self, safeguard_procedure_get_stage (self, g_array_index (stage->leads_to, guint, i))));
   safeguard_json_end_array (builder);
   safeguard_json_begin_list (builder, "clocks");
   for (guint i = 0; i < stage->clocks->len; i++)

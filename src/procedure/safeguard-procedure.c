@@ -343,6 +343,12 @@ safeguard_procedure_is_model_stage (const SafeguardProcedure *self, guint stage)
   return is_from_model (self, safeguard_procedure_get_stage (self, stage)->citations);
 }
 
+const char *
+safeguard_procedure_label_stage (const SafeguardProcedure *self, const SafeguardStageRule *stage)
+{
+  return is_from_model (self, stage->citations) ? stage->name : stage->id;
+}
+
 void
 safeguard_procedure_add_names (SafeguardProcedure *self, const SafeguardProcedureSource *source)
 {
@@ -443,13 +449,12 @@ safeguard_procedure_understand_stage (const SafeguardProcedure *self,
   const char *nearest = safeguard_names_nearest (self->stage_names, said);
   g_autoptr (GPtrArray) choices = g_ptr_array_new ();
 
-  /* The ids of the model's stages are not meant for people. */
   for (guint i = 0; i < self->stages->len; i++)
     {
       const SafeguardStageRule *stage = g_ptr_array_index (self->stages, i);
-      char *choice = safeguard_procedure_is_model_stage (self, i) ? stage->name : stage->id;
+      const char *choice = safeguard_procedure_label_stage (self, stage);
 
-      g_ptr_array_add (choices, choice);
+      g_ptr_array_add (choices, (char *)choice);
       if (g_strcmp0 (nearest, stage->id) == 0)
         nearest = choice;
     }

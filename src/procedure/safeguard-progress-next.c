@@ -67,9 +67,8 @@ add_step (const Search *search, const SafeguardActRule *act, int to, SafeguardRo
   else
     answer = answer_of_holders (search, act, stage, holders, gap);
 
-  g_ptr_array_add (search->out,
-                   safeguard_next_step_new (safeguard_procedure_peek_actors (search->procedure),
-                                            act, stage, holders, search->day, answer));
+  g_ptr_array_add (search->out, safeguard_next_step_new (search->procedure, act, stage, holders,
+                                                         search->day, answer));
 }
 
 static void

@@ -117,6 +117,13 @@ agency_new (const SafeguardActors *actors, const char *said)
                    ? g_strconcat ("the ", skip_article (name), NULL)
                    : g_strdup (name != NULL ? name : said);
   self->key = make_key (self->name);
+  /* A post in one word, such as "GP", is not a proper name. */
+  if (name == NULL && called.name != NULL && called.kind == SAFEGUARD_CALLED_POST
+      && strchr (said, ' ') == NULL)
+    {
+      g_free (self->name);
+      self->name = g_strconcat ("the ", said, NULL);
+    }
 
   return self;
 }

@@ -9,7 +9,7 @@ SafeguardStageVisit *safeguard_stage_visit_new (const SafeguardProcedure *proced
 void safeguard_stage_visit_write (gpointer visit, SafeguardJson *builder);
 
 /* @to may be NULL; then @holders is empty. Everything is copied. */
-SafeguardNextStep *safeguard_next_step_new (const SafeguardActors *actors,
+SafeguardNextStep *safeguard_next_step_new (const SafeguardProcedure *procedure,
                                             const SafeguardActRule *act,
                                             const SafeguardStageRule *to,
                                             const char *const *holders,
@@ -24,3 +24,6 @@ void safeguard_progress_add_next (const SafeguardProgress *self,
                                   GPtrArray *out);
 /* Whether the stage at position @stage is from the model, adopted or not. */
 gboolean safeguard_procedure_is_model_stage (const SafeguardProcedure *self, guint stage);
+/* What people see and type for @stage: its id, or its name if it is from the model. */
+const char *safeguard_procedure_label_stage (const SafeguardProcedure *self,
+                                             const SafeguardStageRule *stage);
