@@ -278,6 +278,20 @@ send_elsewhere (SafeguardDisputeRuling *self,
                                      ladder->citations);
 }
 
+/* Whether @screen leaves any of its steps to the stages. */
+static gboolean
+uses_stages (const SafeguardScreen *screen)
+{
+  const SafeguardNode *steps = safeguard_node_get (screen->said, "steps");
+
+  if (steps != NULL)
+    SAFEGUARD_NODE_FOREACH (step, steps)
+      if (step->kind == SAFEGUARD_NODE_SCALAR)
+        return TRUE;
+
+  return FALSE;
+}
+
 /* A suggested date leaves the urgency as it is without the model. */
 static void
 tell_position (SafeguardDisputeRuling *self,
@@ -296,6 +310,9 @@ tell_position (SafeguardDisputeRuling *self,
   g_autofree char *headline = is_worded ? g_strdup (out->headline) : NULL;
   g_autofree char *brief = is_worded ? g_strdup (out->brief) : NULL;
 
+  /* An area's own advice for an overdue stage is complete. */
+  if (is_worded && !is_general && state == SAFEGUARD_CLOCK_STATE_OVERDUE && !uses_stages (screen))
+    return;
   /* The general advice is about the first conversation. */
   while (is_general && (is_late || proceeding->progress->stage > 0) && out->steps->len > 0)
     g_object_unref (g_ptr_array_steal_index (out->steps, 0));

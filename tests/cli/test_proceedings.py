@@ -233,7 +233,7 @@ class ProceedingsTest(CommandTest):
 
     def test_a_policy_that_is_not_held_is_named(self):
         shown = self.show('dispute', dispute(RAISED, kind='between-practitioners'))
-        self.assertIn('Follow the Greater Manchester Escalation Policy.', shown)
+        self.assertIn('Follow the Greater Manchester Escalation Policy.', ' '.join(shown.split()))
         self.assertNotIn('The way so far', shown)
 
     def test_a_kind_that_goes_elsewhere(self):
