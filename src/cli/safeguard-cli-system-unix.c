@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#define _DEFAULT_SOURCE
+
 #include "safeguard-cli-system-private.h"
 
 #include <fcntl.h>
@@ -7,6 +9,7 @@
 #include <signal.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
 /* A reader that has gone is an answer that could not be written, and not a reason to end without a
@@ -21,6 +24,23 @@ set_up_output (void)
       open ("/dev/null", i == STDIN_FILENO ? O_WRONLY : O_RDONLY);
 }
 
+/* An answer uses about 2 MB of the heap. Mapping it with one call is much quicker than
+ * taking a page fault every 4 KiB. This is only a hint, so a failure does not matter. */
+static void
+prepare_heap (void)
+{
+#if defined(__GLIBC__) && defined(MADV_POPULATE_WRITE)
+  const gsize size = 1792 << 10, page = (gsize)sysconf (_SC_PAGESIZE);
+
+  /* glibc takes a block of this size from the heap only after it has freed one. */
+  g_free (g_malloc (size));
+
+  g_autofree char *block = g_malloc (size);
+
+  madvise (block + (page - (gsize)block % page), size - page, MADV_POPULATE_WRITE);
+#endif
+}
+
 /* In which encoding arguments are; what is printed is the same in every language. In the C locale,
  * as of cron and containers, "Ynys Môn" would be no text at all: there it is UTF-8. */
 char **
@@ -29,6 +49,7 @@ safeguard_cli_begin (int *argc, char **argv)
   static const char *const names[] = {"C.UTF-8", "C.utf8", "en_GB.UTF-8", "en_US.UTF-8", "UTF-8"};
   const char *found = setlocale (LC_CTYPE, "");
 
+  prepare_heap ();
   set_up_output ();
   if (found != NULL && strcmp (found, "C") != 0 && strcmp (found, "POSIX") != 0)
     return argv;

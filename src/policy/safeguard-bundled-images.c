@@ -18,19 +18,17 @@ open_images (void)
 
   g_autoptr (GVariant) all
       = g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE_VARDICT, bytes, TRUE));
-  GVariantIter iter;
-  GVariant *image;
-  char *name;
 
-  g_variant_iter_init (&iter, all);
-  while (g_variant_iter_next (&iter, "{sv}", &name, &image))
-    if (safeguard_document_image_get_digest (image) != NULL)
-      g_hash_table_insert (images, name, image);
-    else
-      {
-        g_free (name);
-        g_variant_unref (image);
-      }
+  for (gsize i = 0, n = g_variant_n_children (all); i < n; i++)
+    {
+      g_autoptr (GVariant) entry = g_variant_get_child_value (all, i);
+      g_autoptr (GVariant) name = g_variant_get_child_value (entry, 0);
+      g_autoptr (GVariant) value = g_variant_get_child_value (entry, 1);
+      g_autoptr (GVariant) image = g_variant_get_variant (value);
+
+      if (safeguard_document_image_get_digest (image) != NULL)
+        g_hash_table_insert (images, g_variant_dup_string (name, NULL), g_steal_pointer (&image));
+    }
 #endif
 
   return images;
