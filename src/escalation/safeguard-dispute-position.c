@@ -226,6 +226,24 @@ safeguard_dispute_tell_position (SafeguardDisputeRuling *dispute, SafeguardSumma
 
 /* --- whose rule it is */
 
+const char *
+safeguard_dispute_find_limit_without_start (SafeguardProceedingRuling *self)
+{
+  const GArray *clocks = get_stage (self, self->progress->stage)->clocks;
+  SafeguardTimescales *timescales = safeguard_procedure_peek_timescales (self->procedure);
+
+  for (guint i = 0; i < clocks->len; i++)
+    {
+      const SafeguardTimescaleRule *rule
+          = safeguard_timescales_find (timescales, g_array_index (clocks, const char *, i), NULL);
+
+      if (rule != NULL && rule->start.kind == SAFEGUARD_START_NOT_STATED && rule->limit.count > 0)
+        return rule->limit_text;
+    }
+
+  return NULL;
+}
+
 static void
 tell_model_rule (SafeguardDisputeRuling *dispute, const char *limit, SafeguardSummaryParts *out)
 {
@@ -256,8 +274,10 @@ tell_mixed_rule (SafeguardDisputeRuling *dispute, SafeguardSummaryParts *out)
   SafeguardProceedingRuling *self = SAFEGUARD_PROCEEDING_RULING (dispute);
   const SafeguardStageRule *next = find_next (self);
   g_autofree char *whose = safeguard_summary_say_whose (dispute->escalation->layers);
+  const char *limit = safeguard_dispute_find_limit_without_start (self);
   g_autofree char *reason
-      = is_partly_included (self->procedure)
+      = limit != NULL ? g_strdup_printf ("the process allows %s but does not say from when", limit)
+        : is_partly_included (self->procedure)
             ? g_strdup_printf ("we include only part of %s process", whose)
             : g_strdup ("the documents that we include give no date for this stage");
 

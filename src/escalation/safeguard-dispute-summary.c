@@ -101,20 +101,10 @@ say_move (SafeguardProceedingRuling *self, const SafeguardStageRule *stage, gboo
 static char *
 say_no_day (SafeguardProceedingRuling *self)
 {
-  const GArray *clocks = find_stage (self)->clocks;
-  SafeguardTimescales *timescales = safeguard_procedure_peek_timescales (self->procedure);
+  const char *limit = safeguard_dispute_find_limit_without_start (self);
 
-  for (guint i = 0; i < clocks->len; i++)
-    {
-      const SafeguardTimescaleRule *rule
-          = safeguard_timescales_find (timescales, g_array_index (clocks, const char *, i), NULL);
-
-      if (rule != NULL && rule->start.kind == SAFEGUARD_START_NOT_STATED && rule->limit.count > 0)
-        return safeguard_phrase_fill ("summary-agree-start", "limit", rule->limit_text,
-                                      (char *)NULL);
-    }
-
-  return g_strdup (safeguard_phrase ("summary-agree-day"));
+  return limit != NULL ? safeguard_phrase_fill ("summary-agree-start", "limit", limit, (char *)NULL)
+                       : g_strdup (safeguard_phrase ("summary-agree-day"));
 }
 
 /* Where no day is set nobody is late, and nothing happens by itself. */

@@ -126,3 +126,5 @@ void safeguard_dispute_tell_position (SafeguardDisputeRuling *self, SafeguardSum
 char *safeguard_dispute_name_stage (SafeguardProceedingRuling *self, int position);
 /* Says whose stage and date the summary uses. */
 void safeguard_dispute_tell_rule (SafeguardDisputeRuling *self, SafeguardSummaryParts *out);
+/* The current stage's limit, such as "1 day", if its document does not say when it starts. */
+const char *safeguard_dispute_find_limit_without_start (SafeguardProceedingRuling *self);

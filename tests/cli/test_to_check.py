@@ -95,7 +95,10 @@ class ToCheckTest(CommandTest):
         self.assertEqual(set(re.findall(r'by (\w+ \d+ \w+ \d+)', due)), {'Sat 19 Dec 2026'})
         dispute = {'id': 'd', 'parties': ['school', 'local-authority'], 'kind': 'between-practitioners',
                    'events': [{'type': 'raised', 'at': '2026-12-18', 'by': 'school'}]}
-        told = self.text('dispute', *self.packs, '-p', 'borchester', '-', given=json.dumps(dispute).encode())
+        asked = ('dispute', *self.packs, '-p', 'borchester', '-')
+        self.assertIn('allows 1 day but does not say from when',
+                      ' '.join(self.text(*asked, given=json.dumps(dispute).encode()).split()))
+        told = self.text(*asked, '--no-model', given=json.dumps(dispute).encode())
         self.assertIn('The steps allow 1 day, and do not say from when.', told)
         self.assertNotIn('No number of days', told)
 
