@@ -201,6 +201,8 @@ export interface Summary {
   steps: SummaryStep[];
   family: string | null;
   why: string | null;
+  /** `why` without the level, if they differ. Show it instead of `why` if you show `rows`. */
+  reason?: string;
   /** Whose rule the answer uses. `model` is only a suggestion. */
   basis: 'law' | 'guidance' | 'local' | 'expired' | 'model';
   rule: string | null;

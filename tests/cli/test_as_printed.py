@@ -174,7 +174,7 @@ class Money(Asked):
                             ('cheshire-west-and-chester', ('probation', 'Cheshire Police', 'Cafcass'))):
             with self.subTest(area=area):
                 said = self.said('fund', 'statement', '--policy', area, '--year', '2019-20', self.fund(*names))
-                self.assertIn(f'{len(names)}.00', said)
+                self.assertIn(f'£{len(names)} came in', said)
 
     def test_a_stranger_is_refused_by_the_arrangements_of_that_year(self):
         for area, known in (('stockport', 'adults-board'), ('cheshire-west-and-chester', 'members')):

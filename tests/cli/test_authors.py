@@ -274,7 +274,7 @@ escalation:
                          'Such a disagreement belongs to: A disagreement about a child.')
         self.assertEqual(result['result']['covers'], ['threshold-decision', 'child-protection-plan'])
         self.assertIn('Agree a day, and write it down.',
-                      self.text('dispute', *TOWN, '--at', '2027-05-06T09:00', 'dispute.json'))
+                      self.text('dispute', *TOWN, '--no-model', '--at', '2027-05-06T09:00', 'dispute.json'))
 
     def test_what_nothing_covers_is_told_with_who_is_named_for_it(self):
         self.town(self.LADDERS)
@@ -370,7 +370,7 @@ gaps:
                          ('The partners give the same, and each school a little.', ['probation'],
                           ['what-probation-gives']))
         text = ' '.join(self.text('fund', 'shares', *TOWN, '--year', '2027/28').split())
-        for said in ('£154,000.00 in 2027-28', 'each school a little', 'probation service gives is not said',
+        for said in ('£154,000 in 2027-28', 'each school a little', 'probation service gives is not said',
                      'the care board 50,000.00'):
             self.assertIn(said, text)
 

@@ -20,7 +20,8 @@ async function says(page, summary) {
   const card = page.locator(summary.danger ? '#danger .sg-answer' : '.sg-two__answer .sg-answer');
   const text = plain(await card.innerText());
   let from = 0;
-  for (const part of [summary.headline, ...summary.steps.map(step => step.do), summary.family, summary.why].filter(Boolean)) {
+  for (const part of [summary.headline, ...summary.steps.map(step => step.do), summary.family,
+    summary.danger ? summary.why : summary.reason ?? summary.why].filter(Boolean)) {
     const at = text.indexOf(plain(part), from);
     assert.notEqual(at, -1, `not on the page: ${part}`);
     from = at;
@@ -138,7 +139,7 @@ test('a death that has to be notified', async () => {
 
 test('the review after a notification', async () => {
   const page = await pages.open('#incident/leeds');
-  for (const [field, day, says] of [['aware', '7/12/2026', 'Find out today'], ['notified', '11/12/2026', 'Hold the rapid review by Wed 6 Jan 2027'],
+  for (const [field, day, says] of [['aware', '7/12/2026', 'Find out today'], ['notified', '11/12/2026', 'national panel by Wed 6 Jan 2027'],
     ['sent', '22/12/2026', 'The rapid review is with the Panel']]) {
     await page.fill(`#q-${field}`, day);
     await page.locator(`#q-${field}`).blur();
@@ -148,12 +149,12 @@ test('the review after a notification', async () => {
 
 test('a disagreement with days and without', async () => {
   for (const [area, day, strip] of [['islington', 'by Thu 31 Dec 2026', /^By Thu 31 Dec 2026/],
-    ['leeds', 'Agree a day, and write it down.', /^Your move/], ['rutland', 'escalation policy', /^Ask for your partnership's own policy$/]]) {
+    ['leeds', 'We suggest Thu 24 Dec 2026', /^Your move/], ['rutland', 'This is not a deadline', /^(?!By )/]]) {
     const page = await pages.open(`#disagreement/${area}`);
     await page.fill('#q-raised', '22/12/2026');
     await page.locator('#q-raised').blur();
     await page.getByText('What has happened since?').waitFor();
-    const {summary} = await pages.program.ask({'safeguard-request': 1, lapsed: true, at: COMMON.at, verb: 'dispute', policy: area,
+    const {summary} = await pages.program.ask({'safeguard-request': 1, model: true, at: COMMON.at, verb: 'dispute', policy: area,
       input: {id: 'disagreement', kind: 'between-practitioners', events: [{type: 'raised', at: '2026-12-22'}]}});
     await says(page, summary);
     assert.ok((await page.locator('.sg-answer').innerText()).includes(day), day);

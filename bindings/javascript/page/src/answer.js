@@ -105,7 +105,7 @@ export function answerCard(summary, ruling, old) {
         numbers ? fact('Phone', `Children’s social care: ${numbers}`) : null,
         ...summary.rows.map(row => fact(row.name[0].toUpperCase() + row.name.slice(1), row.text)),
         summary.family ? fact('The family', family(summary)) : null,
-        summary.why ? fact('Why', summary.why) : null,
+        summary.why ? fact('Why', summary.reason ?? summary.why) : null,
         summary.rule ? fact('Rule', summary.rule) : null)));
 }
 

@@ -67,7 +67,7 @@ export function asText(title, rows, ruling, tools) {
     ...phone() ? [`Phone: ${phone()}`] : [],
     ...summary.rows.map((/** @type {{name: string, text: string}} */ row) => `${row.name[0].toUpperCase()}${row.name.slice(1)}: ${row.text}`),
     ...summary.family ? [`The family: ${summary.family}`] : [],
-    ...summary.why ? [`Why: ${summary.why}`] : [],
+    ...summary.why ? [`Why: ${summary.reason ?? summary.why}`] : [],
     ...summary.rule ? [`Rule: ${summary.rule}`] : [],
     '',
     restsOn(ruling, tools),
