@@ -149,7 +149,7 @@ test('the review after a notification', async () => {
 
 test('a disagreement with days and without', async () => {
   for (const [area, day, strip] of [['islington', 'by Thu 31 Dec 2026', /^By Thu 31 Dec 2026/],
-    ['leeds', 'We suggest Thu 24 Dec 2026', /^Your move/], ['rutland', 'This is not a deadline', /^(?!By )/]]) {
+    ['leeds', 'We suggest Thu 24 Dec 2026', /^Next step/], ['rutland', 'This is not a deadline', /^(?!By )/]]) {
     const page = await pages.open(`#disagreement/${area}`);
     await page.fill('#q-raised', '22/12/2026');
     await page.locator('#q-raised').blur();

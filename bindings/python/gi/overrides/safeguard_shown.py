@@ -84,6 +84,11 @@ class KeptRuling(Kept):
         return page_of(self)
 
 
+class KeptSummary(Kept):
+    def get_row(self, name: str) -> Any:
+        return self._texts.get(name)
+
+
 def keep(value: Any, inside: Tuple[str, ...] = ()) -> Any:
     """What is pickled of a value: of an object of the library, all that it says. `inside` has the kinds of
     objects around it: the readings of a clock are kept, and not theirs, which are the same."""
@@ -96,7 +101,8 @@ def keep(value: Any, inside: Tuple[str, ...] = ()) -> Any:
         return None
     said = {name: keep(getattr(value, name), (*inside, kind)) for name in value.__attributes__()
             if hasattr(value, name)}
-    # A summary's `why` is a text already.
+    if kind == 'Summary':
+        return KeptSummary(kind, said, {name: value.get_row(name) for name in value.row_names})
     texts = {name: getattr(value, name)() for name in ('to_json', 'why', '_repr_svg_')
              if callable(getattr(value, name, None))}
     return (KeptRuling if 'why' in texts else Kept)(kind, said, texts)
@@ -147,13 +153,15 @@ def _steps(steps: Any) -> str:
 def page_of(ruling: Any) -> str:
     """The first screen as everybody sees it, then the clocks, and why behind a click."""
     summary = ruling.summary
+    # A summary pickled by 1.2 has neither.
+    row_names, rule = getattr(summary, 'row_names', ()), getattr(summary, 'rule', None)
     asked = [question.ask for question in summary.questions if question.ask]
     parts = [_picture(ruling), f'<p><strong>{_line(summary.headline)}</strong></p>',
              _list(summary.notices), _steps(summary.steps),
-             *(f'<p>{_line(name.capitalize())}: {_line(summary.get_row(name))}</p>' for name in summary.row_names),
+             *(f'<p>{_line(name.capitalize())}: {_line(summary.get_row(name))}</p>' for name in row_names),
              f'<p>{_line(summary.family)}</p>' if summary.family else '',
              f'<p><em>{_line(summary.why)}</em></p>' if summary.why else '',
-             f'<p>{_line(summary.rule)}</p>' if summary.rule else '',
+             f'<p>{_line(rule)}</p>' if rule else '',
              f'<p>What would change this</p>{_list(asked)}' if asked else '',
              _table(ruling.clocks), f'<p>{_line(ruling.edition)}, {_line(ruling.on)}</p>',
              '<details><summary>Why</summary>',

@@ -103,13 +103,17 @@ async function year(common, name, tools) {
   /** @param {any} entry */
   const how = ({holder, limit}) => holder ? `${sentence(limit)} Who: ${
     bodies.find((/** @type {any} */ body) => body.id === holder)?.name ?? holder.replaceAll('-', ' ')}` : sentence(limit);
-  const entries = [...answer.entries].sort((a, b) => Number(b.overdue) - Number(a.overdue) || a.due.localeCompare(b.due));
+  /** @type {any[]} */
+  const all = [...answer.entries, ...answer.undated];
+  // A duty that repeats is listed once if its dates are not known.
+  const undated = [...new Map(all.filter(entry => !entry.due).map(entry => [entry.name, entry])).values()];
+  const entries = all.filter(entry => entry.due).sort((a, b) => Number(b.overdue) - Number(a.overdue) || a.due.localeCompare(b.due));
   return {questions: [], policy: {name, on: from}, more: [card(`Due from ${dayInWords(from)} to ${dayInWords(to)}`, ...lapsed(answer),
     element('dl', {class: 'sg-facts sg-dates govuk-body'}, ...entries.map(entry => element('div', {},
       element('dt', {}, `${entry.overdue ? 'Overdue: ' : ''}${dayInWords(entry.due)}`),
       element('dd', {}, entry.name, element('span', {class: 'sg-small'}, how(entry)))))),
     ...entries.length === 0 ? [paragraph('The documents that are held set no day in this time.')] : [],
-    ...list('Owed without a day', answer.undated, entry => `${sentence(entry.name)} ${how(entry)}`))]};
+    ...list('Duties without a date', undated, entry => `${sentence(entry.name)} ${how(entry)}`))]};
 }
 
 /** @param {any} common @param {string} name @param {import('../types').Answers} answers @param {import('../types').Tools} tools @returns {Promise<Found>} */
