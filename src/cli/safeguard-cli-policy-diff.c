@@ -239,14 +239,13 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   if (safeguard_page_try_whole (page, answer, print_whole))
     return;
 
-  g_autofree char *heading = g_strdup_printf ("%u differences, those first that change practice",
-                                              safeguard_json_length (answer, "differences"));
-  g_autofree char *sides
-      = g_strconcat (safeguard_json_text (safeguard_json_object (answer, "first"), "label"), " -> ",
-                     safeguard_json_text (safeguard_json_object (answer, "second"), "label"), NULL);
+  g_autofree char *heading
+      = g_strdup_printf ("%u differences, the most important first: %s -> %s",
+                         safeguard_json_length (answer, "differences"),
+                         safeguard_json_text (safeguard_json_object (answer, "first"), "label"),
+                         safeguard_json_text (safeguard_json_object (answer, "second"), "label"));
 
   safeguard_page_heading (page, heading);
-  safeguard_page_line (page, SAFEGUARD_TONE_FAINT, sides);
   for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
     print_part (answer, i, page);
   safeguard_page_line (page, SAFEGUARD_TONE_FAINT, "--explain shows them all, with their sources.");

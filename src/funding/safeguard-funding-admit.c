@@ -249,7 +249,7 @@ static void
 add_typo (const char *name, const char *known, GPtrArray *findings)
 {
   g_ptr_array_add (findings, safeguard_finding_new ("name-nearly-known", NULL, NULL, "what", name,
-                                                    "known", known, NULL));
+                                                    "known", known, (char *)NULL));
 }
 
 static gboolean

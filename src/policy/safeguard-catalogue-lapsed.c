@@ -308,8 +308,7 @@ safeguard_catalogue_get_lapsed_on (SafeguardCatalogue *self,
 static gboolean
 has_model (SafeguardCatalogue *self)
 {
-  return safeguard_catalogue_get_pin_notice (self) == NULL
-         || strcmp (safeguard_catalogue_get_packs_version (self), SAFEGUARD_MODEL_FIRST_PACKS) >= 0;
+  return strcmp (safeguard_catalogue_get_packs_version (self), SAFEGUARD_MODEL_FIRST_PACKS) >= 0;
 }
 
 SafeguardPolicy *

@@ -205,7 +205,7 @@ class LapsedTest(CommandTest):
                      '--ics')
         status, out, err = self.run_command(*arguments)
         self.assertEqual((status, out.split('\r\n')[0]), (0, 'BEGIN:VCALENDAR'))
-        self.assertTrue(re.match('Stockport: its own arrangements', err), err)
+        self.assertTrue(re.match("Stockport's 2019 arrangements", err), err)
 
 
 if __name__ == '__main__':

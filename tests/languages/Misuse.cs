@@ -74,7 +74,7 @@ static class Misuse
         Expect("in force", door.Assess("stockport", day, new[] { "significant-harm" }).Lapsed, null);
         var lapsed = door.Assess("stockport", new DateTime(2026, 1, 5), new[] { "significant-harm" }).Lapsed;
         Expect("run out", lapsed.Until, "2024-12-31");
-        Expect("what to show of it", lapsed.Says.StartsWith("Stockport: "), true);
+        Expect("what to show of it", lapsed.Says.StartsWith("Stockport's 2019 "), true);
 
         // A deadline of the law outlives the area's own document, and needs none.
         foreach (var area in new[] { "stockport", "hull" })

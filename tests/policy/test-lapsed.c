@@ -48,10 +48,10 @@ test_who_answers (void)
       {"england", TODAY, "england", "england-2026", NULL, NULL},
       /* Run out. */
       {"stockport", "2025-01-01", "stockport", "stockport-2019", "2024-12-31", "31 Dec 2024"},
-      {"stockport", TODAY, "stockport", "stockport-2019", "2024-12-31", "arrangements of 2019"},
-      {"salford", TODAY, "salford", "salford-2022", "2024-12-31", "arrangements of 2022"},
+      {"stockport", TODAY, "stockport", "stockport-2019", "2024-12-31", "2019 arrangements"},
+      {"salford", TODAY, "salford", "salford-2022", "2024-12-31", "2022 arrangements"},
       {"Cheshire West & Chester", TODAY, "cheshire-west-and-chester",
-       "cheshire-west-and-chester-2019", "2024-12-31", "Cheshire West and Chester:"},
+       "cheshire-west-and-chester-2019", "2024-12-31", "Cheshire West and Chester's"},
       /* As people write it. */
       {"Stockport", "2019-10-01", "stockport", "stockport-2019", NULL, NULL},
       {"Stockport MBC", "2019-10-01", "stockport", "stockport-2019", NULL, NULL},
@@ -86,7 +86,8 @@ test_who_answers (void)
         g_assert_nonnull (strstr (safeguard_policy_get_notice (policy), rows[i].says));
       /* Programs show it to people who have no command line. */
       if (rows[i].says != NULL)
-        g_assert_null (strstr (safeguard_policy_get_notice (policy), "safeguard "));
+        g_assert_false (
+            g_regex_match_simple ("\\bsafeguard ", safeguard_policy_get_notice (policy), 0, 0));
     }
 }
 

@@ -88,7 +88,7 @@ class Votes(unittest.TestCase):
 
     def test_a_vote_that_no_document_has(self):
         with self.assertRaises(GLib.Error) as caught:
-            Safeguard.Vote(self.governance, 'notify-incident')
+            Safeguard.Vote(self.governance, 'paint-the-office')
         self.assertEqual(caught.exception.nick, 'unknown-decision')
 
 
