@@ -102,7 +102,8 @@ def keep(value: Any, inside: Tuple[str, ...] = ()) -> Any:
     said = {name: keep(getattr(value, name), (*inside, kind)) for name in value.__attributes__()
             if hasattr(value, name)}
     if kind == 'Summary':
-        return KeptSummary(kind, said, {name: value.get_row(name) for name in value.row_names})
+        summary: Any = value
+        return KeptSummary(kind, said, {name: summary.get_row(name) for name in summary.row_names})
     texts = {name: getattr(value, name)() for name in ('to_json', 'why', '_repr_svg_')
              if callable(getattr(value, name, None))}
     return (KeptRuling if 'why' in texts else Kept)(kind, said, texts)
