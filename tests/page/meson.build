@@ -3,7 +3,8 @@
 chromium = find_program('chromium', required: false)
 if has_node and chromium.found()
   test('page', node, args: files('run.mjs'), depends: [safeguard_cli, libsafeguard],
-    env: {'SAFEGUARD': safeguard_cli.full_path(), 'SAFEGUARD_LIBRARY': libsafeguard.full_path(), 'CHROMIUM': chromium.full_path()}, suite: 'page', timeout: 1200)
+    env: {'SAFEGUARD': safeguard_cli.full_path(), 'SAFEGUARD_LIBRARY': libsafeguard.full_path(), 'CHROMIUM': chromium.full_path()}, suite: 'page', timeout: 1200,
+    priority: 100) # the longest test starts first
 endif
 tsc = find_program('tsc', required: false)
 if tsc.found()
