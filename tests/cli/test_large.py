@@ -23,7 +23,10 @@ class LargeTest(CommandTest):
 
     def peak(self, *arguments):
         """The most memory that the command used, in bytes."""
-        with subprocess.Popen([PROGRAM, *arguments], cwd=self.folder, stdout=subprocess.DEVNULL) as process:
+        # AddressSanitizer normally holds on to freed memory, which would be counted as in use.
+        options = os.environ.get('ASAN_OPTIONS', '') + ':quarantine_size_mb=0'
+        with subprocess.Popen([PROGRAM, *arguments], cwd=self.folder, stdout=subprocess.DEVNULL,
+                              env={**os.environ, 'ASAN_OPTIONS': options}) as process:
             _pid, status, used = os.wait4(process.pid, 0)
             process.returncode = os.waitstatus_to_exitcode(status)
         self.assertEqual(process.returncode, 0)
