@@ -46,6 +46,7 @@ safeguard_reader = static_library('safeguard-reader', reader_sources + reader_ge
   include_directories: [root_inc, src_inc],
   dependencies: public_deps + private_deps,
   c_args: library_args,
+  c_pch: 'pch/safeguard-pch.h',
   gnu_symbol_visibility: 'hidden',
   pic: get_option('b_staticpic'),
 )
@@ -84,6 +85,7 @@ safeguard_internal = static_library('safeguard-internal',
   include_directories: [root_inc, src_inc],
   dependencies: public_deps + private_deps,
   c_args: library_args + image_args,
+  c_pch: 'pch/safeguard-pch.h',
   gnu_symbol_visibility: 'hidden',
   pic: get_option('b_staticpic'),
 )

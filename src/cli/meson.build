@@ -58,9 +58,14 @@ if delayed_libraries.length() > 0
   )
 endif
 
+# Compiled without the precompiled header, because they have to define _GNU_SOURCE before any header is included.
+cli_system = static_library('safeguard-cli-system', cli_system_sources,
+  dependencies: [internal_dep.partial_dependency(compile_args: true, includes: true), json_dep, cli_system_dep],
+  pic: true,
+)
+
 # The inside of the library is linked in: safeguard-cli-ask.c says why.
 safeguard_cli = executable('safeguard',
-  cli_system_sources,
   'safeguard-cli-ask.c',
   'safeguard-cli-assess.c',
   'safeguard-cli-assurance.c',
@@ -131,6 +136,8 @@ safeguard_cli = executable('safeguard',
   'safeguard-cli.c',
   c_args: ['-DSAFEGUARD_CLI_VERSION="' + meson.project_version() + '"'],
   dependencies: [internal_dep, delayed_dep, json_dep, cli_system_dep],
+  c_pch: '../pch/safeguard-pch.h',
+  link_whole: cli_system,
   link_args: cli_link_args,
   install: true,
 )
