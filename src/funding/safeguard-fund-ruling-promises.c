@@ -137,6 +137,81 @@ add_undertaking (SafeguardFundRuling *self,
                                                pence, NULL));
 }
 
+static gint64
+find_received (const SafeguardBook *book, int contributor, gint year)
+{
+  for (guint i = 0; i < book->receipts->len; i++)
+    {
+      const SafeguardReceipts *paid = &g_array_index (book->receipts, SafeguardReceipts, i);
+
+      if (paid->contributor == contributor && paid->year == year)
+        return paid->pence;
+    }
+
+  return 0;
+}
+
+/* What was promised, or otherwise what was paid in a year that has ended. 0 if it is not known. */
+static gint64
+find_contribution (const SafeguardFundRuling *self, int contributor, gint year)
+{
+  const SafeguardPromise *promise = find_promise (self->book, contributor, year);
+  gint64 received = find_received (self->book, contributor, year);
+
+  if (promise != NULL)
+    return MAX (promise->pledged - promise->given_up, received);
+
+  return self->day == 0 || self->day >= safeguard_financial_year_end (year) ? received : 0;
+}
+
+/* The financial year in which the standstill ends under one reading. */
+static gint
+find_end_year (const GArray *ends, guint reading)
+{
+  return safeguard_day_number_get_financial_year (
+      g_array_index (ends, SafeguardStandstillEnd, reading).day);
+}
+
+/* Compares a contribution with the year before the standstill, or with the standstill's first year
+ * if the records start there. */
+static void
+add_cut (SafeguardFundRuling *self, guint contributor, GPtrArray *out)
+{
+  const SafeguardStandstill *standstill = &self->funding->standstill;
+  const GArray *ends = standstill->ends;
+
+  if (!safeguard_fund_ruling_has_standstill (self) || ends->len == 0)
+    return;
+
+  gint certain = find_end_year (ends, 0);
+  gint last = find_end_year (ends, ends->len - 1);
+  gint64 years = 1;
+
+  safeguard_node_as_integer (
+      safeguard_layers_get (self->funding->layers, "funding.standstill.years", NULL), 1, 99, NULL,
+      &years);
+
+  gint first = certain - (gint)years + 1;
+  gint base = find_contribution (self, (int)contributor, first - 1) > 0 ? first - 1 : first;
+  gint64 level = find_contribution (self, (int)contributor, base);
+  gint64 now = find_contribution (self, (int)contributor, self->year);
+
+  if (self->year < first || self->year > last || now <= 0 || now >= level)
+    return;
+
+  g_autofree char *base_text = safeguard_financial_year_to_text (base);
+  g_autofree char *pence = safeguard_pence_to_text (now);
+  g_autofree char *before = safeguard_pence_to_text (level);
+  g_autofree char *cut = safeguard_pence_to_text (level - now);
+
+  g_ptr_array_add (out, safeguard_finding_new (
+                            self->year <= certain ? "standstill-cut" : "standstill-perhaps-cut",
+                            safeguard_funding_cite (self->funding, "standstill"), NULL, "who",
+                            safeguard_funding_get_contributor (self->funding, contributor)->name,
+                            "year", self->year_text, "pence", pence, "cut", cut, "before", before,
+                            "base", base_text, NULL));
+}
+
 /* What was held level, in the prices of its first year. */
 static void
 add_real_terms (SafeguardFundRuling *self, GPtrArray *out)
@@ -183,6 +258,7 @@ safeguard_fund_ruling_add_promises (SafeguardFundRuling *self, GPtrArray *out)
           add_cycle (self, promise, who, out);
         }
       add_undertaking (self, i, promise, out);
+      add_cut (self, i, out);
     }
   if (any && self->funding->asks_uplift && !find_uplift (self->book, self->year, &basis_points))
     g_ptr_array_add (out,
@@ -241,9 +317,36 @@ write_uplift (SafeguardFundRuling *self, SafeguardJson *builder)
   safeguard_json_end_object (builder);
 }
 
+/* A line of income can have several contributors, so its share is not theirs. */
+static void
+write_contributions (SafeguardFundRuling *self, SafeguardJson *builder)
+{
+  gint64 total = safeguard_fund_ruling_get_income_total (self);
+
+  safeguard_json_begin_list (builder, "contributions");
+  for (guint i = 0; i < self->funding->contributors->len; i++)
+    {
+      const SafeguardContributor *who = safeguard_funding_get_contributor (self->funding, i);
+      gint64 pence = find_received (self->book, (int)i, self->year);
+      gint64 share;
+
+      if (pence == 0)
+        continue;
+      safeguard_json_begin_object (builder);
+      safeguard_json_add_text (builder, "from", who->id);
+      safeguard_json_add_text (builder, "name", who->name);
+      safeguard_json_add_integer (builder, "pence", pence);
+      if (pence > 0 && total > 0 && safeguard_pence_scale (pence, 10000, total, &share))
+        safeguard_json_add_integer (builder, "share", share);
+      safeguard_json_end_object (builder);
+    }
+  safeguard_json_end_array (builder);
+}
+
 void
 safeguard_fund_ruling_write_promises (SafeguardFundRuling *self, SafeguardJson *builder)
 {
+  write_contributions (self, builder);
   safeguard_json_begin_list (builder, "promised");
   for (guint i = 0; i < self->funding->contributors->len; i++)
     {
