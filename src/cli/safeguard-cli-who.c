@@ -50,6 +50,26 @@ name_seat (JsonObject *seat, const char *member)
   return count > 1 ? g_strdup_printf ("%s (%" G_GINT64_FORMAT ")", name, count) : g_strdup (name);
 }
 
+/* A role with a holder in each agency gets a row for each holder. */
+static void
+print_delegation (JsonObject *who, SafeguardPage *page)
+{
+  guint n = safeguard_json_length (who, "delegations");
+
+  safeguard_page_field (page, "delegate of", safeguard_json_text (who, "delegate_of_name"));
+  for (guint i = 0; n > 1 && i < n; i++)
+    {
+      JsonObject *one = safeguard_json_element (who, "delegations", i);
+      g_autofree char *text
+          = g_strdup_printf ("%s, and is appointed by %s", safeguard_json_text (one, "agency_name"),
+                             safeguard_json_text (one, "lead_name"));
+
+      safeguard_page_field (page, "one acts for", text);
+    }
+  safeguard_page_field (page, n > 1 ? "all act for" : "acts for",
+                        safeguard_json_text (who, "acts_for_name"));
+}
+
 /* How the holder of a seat takes part, where that is the same in all of them. */
 static void
 print_class (JsonObject *who, SafeguardPage *page)
@@ -229,8 +249,7 @@ print_whole (SafeguardCommand *command, JsonObject *who, guint most, SafeguardPa
   print_names (who, "succeeded_by", "replaced by", page);
   safeguard_page_field (page, "led by", safeguard_json_text (who, "lead_name"));
   safeguard_page_field (page, "delegate", safeguard_json_text (who, "delegate_name"));
-  safeguard_page_field (page, "delegate of", safeguard_json_text (who, "delegate_of_name"));
-  safeguard_page_field (page, "acts for", safeguard_json_text (who, "acts_for_name"));
+  print_delegation (who, page);
   safeguard_page_field (page, "also", safeguard_json_text (who, "others"));
   safeguard_page_field (page, "has in it", safeguard_json_text (who, "has_in_it"));
   safeguard_page_field (page, "goes to", safeguard_json_text (who, "goes_to"));

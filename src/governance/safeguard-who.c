@@ -88,13 +88,20 @@ find_agency_of_post (const Who *who)
   const SafeguardGovernance *self = who->governance;
   g_autofree const char **ids = safeguard_actors_list_ids (self->actors);
 
+  const char *agency = NULL;
+
   for (guint i = 0; who->body == NULL && ids[i] != NULL; i++)
     if (strcmp (ids[i], who->own) != 0 && safeguard_rights_is_agency (self, ids[i])
         && !safeguard_rights_is_agency (self, who->own)
         && safeguard_rights_acts_for (self, who->id, ids[i]))
-      return ids[i];
+      {
+        /* A role with a holder in each agency belongs to no single one. */
+        if (agency != NULL)
+          return safeguard_rights_acts_for (self, who->id, PARTNERS) ? PARTNERS : NULL;
+        agency = ids[i];
+      }
 
-  return NULL;
+  return agency;
 }
 
 /* Whether what is said of @holder belongs to an agency, and @who is a post or a body. */
@@ -766,19 +773,52 @@ write_open_of_agencies (const SafeguardGovernance *self, SafeguardJson *builder)
                            gaps->len > 0 ? safeguard_gap_get_says (gaps->pdata[0]) : NULL);
 }
 
+/* Each lead who appoints a holder of the role, and the agency that this holder acts for. */
+static void
+write_delegations (const Who *who, GPtrArray *leads, SafeguardJson *builder)
+{
+  safeguard_json_begin_list (builder, "delegations");
+  for (guint i = 0; i < leads->len; i++)
+    {
+      const char *agency = safeguard_provision_get_id (leads->pdata[i]);
+      const char *lead = safeguard_provision_get_value (leads->pdata[i], "lead");
+
+      if (g_strcmp0 (safeguard_provision_get_value (leads->pdata[i], "delegate"), who->own) != 0
+          || lead == NULL || strcmp (agency, PARTNERS) == 0)
+        continue;
+      safeguard_json_begin_object (builder);
+      safeguard_json_add_text (builder, "lead", lead);
+      safeguard_json_add_text (builder, "lead_name", name_of (who->governance, lead));
+      safeguard_json_add_text (builder, "agency", agency);
+      safeguard_json_add_text (builder, "agency_name", name_of (who->governance, agency));
+      safeguard_json_end_object (builder);
+    }
+  safeguard_json_end_array (builder);
+}
+
 /* For whom a delegate acts: who leads the same organisation. */
 static void
 write_delegation (const Who *who, SafeguardJson *builder)
 {
   g_autoptr (GPtrArray) leads = safeguard_provisions_list (who->governance->assurance, "leads");
-  const char *by = NULL;
+  const char *by = NULL, *by_all = NULL;
+  guint n = 0;
 
   for (guint i = 0; i < leads->len; i++)
     if (g_strcmp0 (safeguard_provision_get_value (leads->pdata[i], "delegate"), who->own) == 0)
-      by = safeguard_provision_get_value (leads->pdata[i], "lead");
+      {
+        by = safeguard_provision_get_value (leads->pdata[i], "lead");
+        if (strcmp (safeguard_provision_get_id (leads->pdata[i]), PARTNERS) == 0)
+          by_all = by;
+        n++;
+      }
+  /* Several leads each appoint one holder of the role. */
+  if (n > 1)
+    by = by_all;
   safeguard_json_add_text (builder, "delegate_of", by);
   safeguard_json_add_text (builder, "delegate_of_name",
                            by != NULL ? name_of (who->governance, by) : NULL);
+  write_delegations (who, leads, builder);
 }
 
 static void

@@ -53,6 +53,21 @@ class Who(CommandTest):
                       'Meeting of the Safeguarding Executive (once in each quarter)'):
             self.assertIn(words, out)
 
+    def test_a_role_with_several_holders_belongs_to_no_single_partner(self):
+        today = ('--policy', 'leeds', '--on', '2026-12-22')
+        for edition, role, lead, agency in (
+                (today, 'delegated safeguarding partners', 'lead-safeguarding-partners', 'safeguarding-partners'),
+                (today, 'lead safeguarding partners', None, None),
+                (CHESHIRE, 'detective-superintendent', 'chief-constable', 'police')):
+            who = self.answer('who', *edition, role)['who']
+            self.assertEqual((who['delegate_of'], who['acts_for']), (lead, agency))
+
+    def test_each_delegate_has_the_lead_of_their_own_agency(self):
+        who = self.answer('who', '--policy', 'leeds', '--on', '2026-12-22', 'delegated safeguarding partners')['who']
+        self.assertEqual({one['agency']: one['lead'] for one in who['delegations']},
+                         {'local-authority': 'chief-executive-of-the-authority',
+                          'health': 'chief-executive-of-the-board', 'police': 'chief-constable'})
+
     def test_words_as_people_type_them(self):
         for word, id_ in (('CCG', 'health'), ('EXECUTIVE', 'executive'),
                           ('designated nurse', 'designated-nurse-or-doctor'),
