@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "safeguard-words-dispute-private.h"
+
 /* A disagreement as somebody tells it. */
 
 typedef struct
@@ -15,9 +17,10 @@ static const Act raised = {"raised",
                            "The disagreement was raised",
                            {"raised", "challenged", "disagree", "disagrees", "disagreed",
                             "disagreement", "dispute", "disputes", "disputed", "objected"}};
+/* The library has the words for this. */
+static const Act escalated = {"escalated", "It was escalated", {NULL}};
 /* What ends a disagreement is taken from plain words only: "agreed" may be of anything. */
 static const Act acts[] = {
-    {"escalated", "It was escalated to the next stage", {"escalated"}},
     {"resolved", "It was resolved", {"resolved", "settled"}},
     {"withdrawn", "It was withdrawn", {"withdrawn"}},
     {"responded", "It was answered", {"responded", "replied", "answered"}},
@@ -52,6 +55,8 @@ is_of_the_matter (const SafeguardNotePart *part, const Act *act)
 static const Act *
 find_act (const SafeguardNotePart *part)
 {
+  if (safeguard_words_say_escalated (part->typed))
+    return &escalated;
   for (guint i = 0; i < G_N_ELEMENTS (acts) && !safeguard_note_part_is_open (part); i++)
     {
       gboolean ends
@@ -103,10 +108,15 @@ take_events (SafeguardNote *note)
     safeguard_note_add_event (note, raised.type, &note->last);
   for (guint i = 0; i < note->parts->len; i++)
     {
-      const Act *act = find_act (g_ptr_array_index (note->parts, i));
+      const SafeguardNotePart *part = g_ptr_array_index (note->parts, i);
+      const Act *act = find_act (part);
 
-      if (act != NULL)
-        safeguard_note_take_part (note, i, act->type, act->name);
+      if (act == NULL || !safeguard_note_take_part (note, i, act->type, act->name)
+          || act != &escalated)
+        continue;
+      if (g_strv_contains ((const char *const *)part->words, "twice"))
+        safeguard_note_add_event (note, act->type, &note->last);
+      safeguard_note_mark_suggested (note, part->typed);
     }
 }
 
@@ -166,6 +176,51 @@ take_risk (SafeguardNote *note)
   return FALSE;
 }
 
+/* The reader learnt from notes about children, so it finds a hint of harm in words such as "police
+ * refuse to pay". Returns TRUE if @text names no harm, and only such words hint at any. */
+static gboolean
+is_harmless_business (const char *text)
+{
+  g_autoptr (GPtrArray) taken = safeguard_words_read (text);
+  g_autofree char *rest = safeguard_words_remove_business (text);
+
+  for (guint i = 0; i < taken->len; i++)
+    {
+      const SafeguardMeaning *meaning = ((SafeguardTaken *)g_ptr_array_index (taken, i))->meaning;
+
+      if (meaning->leads_to == SAFEGUARD_LEADS_TO_DANGER
+          || (meaning->leads_to >= SAFEGUARD_LEADS_TO_SIGN && meaning->fact != NULL
+              && strcmp (meaning->id, "signs-of-harm") != 0))
+        return FALSE;
+    }
+
+  return !speaks_of_harm (rest) && !says_at_risk (text);
+}
+
+/* The reader can find harm in one part that it misses in the whole note. */
+static gboolean
+is_only_business (const SafeguardNote *note)
+{
+  gboolean is_harmless
+      = safeguard_words_are_only_business (note->text) && is_harmless_business (note->text);
+
+  for (guint i = 0; is_harmless && i < note->parts->len; i++)
+    is_harmless
+        = is_harmless_business (((SafeguardNotePart *)g_ptr_array_index (note->parts, i))->typed);
+
+  return is_harmless;
+}
+
+/* On their own, words such as "escalated yesterday" hint at harm to the reader. */
+static gboolean
+is_only_escalation (const SafeguardNotePart *part)
+{
+  g_autofree char *undated = g_strjoinv (" ", part->words);
+  g_autofree char *rest = safeguard_words_remove_business (undated);
+
+  return *rest == '\0' && find_act (part) == &escalated;
+}
+
 /* Danger is an event of a dispute. What other harm calls for, a dispute does not say. */
 static void
 take_harm (SafeguardNote *note)
@@ -176,11 +231,12 @@ take_harm (SafeguardNote *note)
 
   for (guint i = 0; i < note->parts->len && danger == NULL; i++)
     {
-      const char *typed = ((SafeguardNotePart *)g_ptr_array_index (note->parts, i))->typed;
+      const SafeguardNotePart *part = g_ptr_array_index (note->parts, i);
+      const char *typed = part->typed;
 
       if (safeguard_note_weigh (typed) == SAFEGUARD_LEADS_TO_DANGER)
         danger = typed;
-      else if (harm == G_MAXUINT && speaks_of_harm (typed))
+      else if (harm == G_MAXUINT && speaks_of_harm (typed) && !is_only_escalation (part))
         harm = i;
     }
   if (danger != NULL)
@@ -192,25 +248,6 @@ take_harm (SafeguardNote *note)
   safeguard_note_tell_harm (note, danger != NULL ? danger : note->text);
 }
 
-static JsonNode *
-ask (const SafeguardNote *note, SafeguardCommand *command, const char *kind)
-{
-  g_autoptr (SafeguardJson) request = safeguard_note_begin_request (note, command);
-
-  safeguard_json_add_text (request, "kind", kind);
-  safeguard_json_end_object (request);
-
-  return safeguard_command_answer (command, request, NULL);
-}
-
-static gboolean
-lacks_kind (JsonNode *answer)
-{
-  JsonObject *error = safeguard_json_object (json_node_get_object (answer), "error");
-
-  return g_strcmp0 (safeguard_json_text (error, "code"), "unknown-kind") == 0;
-}
-
 int
 safeguard_cli_ask_dispute_note (SafeguardCommand *command, SafeguardCliPrint print)
 {
@@ -219,20 +256,15 @@ safeguard_cli_ask_dispute_note (SafeguardCommand *command, SafeguardCliPrint pri
   if (!safeguard_note_read (&note, command))
     return SAFEGUARD_EXIT_MISUSED;
   take_events (&note);
-  take_harm (&note);
+  if (!is_only_business (&note))
+    take_harm (&note);
 
-  /* One of the two ladders that all areas have; an area that has the other alone is answered by
-   * that. */
-  gboolean of_partners = g_regex_match_simple ("\\b(partners|partnership|budget|funding)\\b",
-                                               note.text, G_REGEX_RAW | G_REGEX_CASELESS, 0);
-  g_autoptr (JsonNode) answer
-      = ask (&note, command, of_partners ? "between-partners" : "between-practitioners");
+  g_autoptr (SafeguardJson) request = safeguard_note_begin_request (&note, command);
 
-  if (lacks_kind (answer))
-    {
-      json_node_unref (answer);
-      answer = ask (&note, command, of_partners ? "between-practitioners" : "between-partners");
-    }
+  safeguard_json_add_text (request, "note", note.text);
+  safeguard_json_end_object (request);
+
+  g_autoptr (JsonNode) answer = safeguard_command_answer (command, request, NULL);
 
   return safeguard_note_print (&note, command, answer, print);
 }

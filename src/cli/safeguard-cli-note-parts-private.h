@@ -46,6 +46,8 @@ void safeguard_note_suggest_event (SafeguardNote *self,
                                    const char *type,
                                    const SafeguardMoment *at,
                                    const char *words);
+/* Marks the event that was added last as a guess from @words. */
+void safeguard_note_mark_suggested (SafeguardNote *self, const char *words);
 /* That @part is the event @type, called @name. Without a day it has that of the event before it,
  * or else today: a time limit is then too early rather than too late. FALSE, and it is left out,
  * if its day cannot be or is still to come. */

@@ -86,25 +86,28 @@ count_days_back (const char *text)
 }
 
 static SafeguardMoment
-fill_in (const char *text, SafeguardCliDay kind)
+fill_in (const char *text, SafeguardCliDay kind, SafeguardDayNumber today)
 {
   SafeguardCommand apart = {0}; /* what is guessed is told among what was understood */
   g_autofree char *day = g_strdup (text);
+  g_autofree char *from = today != 0 ? safeguard_day_number_to_iso (today) : NULL;
   SafeguardMoment moment;
 
-  safeguard_command_take_day (&apart, &day, kind, NULL);
+  safeguard_command_take_day (&apart, &day, kind, from);
   if (apart.guesses != NULL)
     g_string_free (apart.guesses, TRUE);
 
   return safeguard_moment_parse (day, NULL, &moment, NULL) ? moment : SAFEGUARD_MOMENT_NONE;
 }
 
-/* @before is the last day that the note has named so far. */
+/* If the answer is for a past date, "yesterday" and "Monday" are counted from that date. */
 static gboolean
-read_day (const char *text, gboolean is_last, SafeguardDayNumber before, SafeguardMoment *out)
+read_day (const SafeguardNote *note, const char *text, gboolean is_last, SafeguardMoment *out)
 {
-  SafeguardDayNumber today = safeguard_cli_today_number ();
-  int back = is_last && strcmp (text, "night") == 0 ? 1 : count_days_back (text);
+  SafeguardDayNumber today = MIN (safeguard_cli_today_number (), note->now.day);
+  int back = is_last && strcmp (text, "night") == 0  ? 1
+             : is_last && strcmp (text, "week") == 0 ? 7
+                                                     : count_days_back (text);
   SafeguardWrittenDay written;
 
   if (back >= 0)
@@ -114,12 +117,23 @@ read_day (const char *text, gboolean is_last, SafeguardDayNumber before, Safegua
     }
   if (!safeguard_written_day_read (text, &written) || written.by == SAFEGUARD_WRITTEN_NOTHING)
     return FALSE;
-  *out = fill_in (text, SAFEGUARD_CLI_DAY_LAST);
+  *out = fill_in (text, SAFEGUARD_CLI_DAY_LAST, today);
+  if (written.by == SAFEGUARD_WRITTEN_TODAY && today < safeguard_cli_today_number ())
+    {
+      g_autofree char *day
+          = safeguard_day_number_to_iso ((SafeguardDayNumber)((int)today + written.from_today));
+      g_autofree char *time = written.has_time ? g_strdup_printf (" %02u:%02u", written.time.hour,
+                                                                  written.time.minute)
+                                               : NULL;
+      g_autofree char *moved = g_strconcat (day, time, NULL);
+
+      *out = fill_in (moved, SAFEGUARD_CLI_DAY_LAST, today);
+    }
   if (is_last && written.by == SAFEGUARD_WRITTEN_WEEKDAY && out->day == today)
     *out = safeguard_moment_from_day (today - 7);
-  if (written.by == SAFEGUARD_WRITTEN_YEARLESS && out->day < before)
+  if (written.by == SAFEGUARD_WRITTEN_YEARLESS && out->day < note->last.day)
     {
-      SafeguardMoment next = fill_in (text, SAFEGUARD_CLI_DAY_NEXT);
+      SafeguardMoment next = fill_in (text, SAFEGUARD_CLI_DAY_NEXT, today);
 
       if (next.day != 0 && next.day <= today + DAYS_AHEAD)
         *out = next;
@@ -138,7 +152,7 @@ remove_words (char **words, guint from, guint to)
 
 /* The longest run of words that is a day. */
 static void
-take_day (SafeguardNotePart *part, SafeguardDayNumber before)
+take_day (const SafeguardNote *note, SafeguardNotePart *part)
 {
   static const char *const leading[] = {"on", "last", "since", "from", "dated", "the", NULL};
   guint n = g_strv_length (part->words);
@@ -151,7 +165,7 @@ take_day (SafeguardNotePart *part, SafeguardDayNumber before)
 
         for (guint i = from + 1; i < from + length; i++)
           g_string_append_printf (text, " %s", part->words[i]);
-        if (!read_day (text->str, from > 0 && strcmp (part->words[from - 1], "last") == 0, before,
+        if (!read_day (note, text->str, from > 0 && strcmp (part->words[from - 1], "last") == 0,
                        &part->moment))
           continue;
         while (first > 0 && g_strv_contains (leading, part->words[first - 1]))
@@ -171,7 +185,7 @@ read_part (const SafeguardNote *self, const char *text)
 
   part->typed = g_strstrip (g_strdup (text));
   part->words = divide_words (text);
-  take_day (part, self->last.day);
+  take_day (self, part);
   part->is_to_come = part->moment.day > self->now.day;
 
   return part;
@@ -359,6 +373,12 @@ void
 safeguard_note_add_event (SafeguardNote *self, const char *type, const SafeguardMoment *at)
 {
   safeguard_note_suggest_event (self, type, at, NULL);
+}
+
+void
+safeguard_note_mark_suggested (SafeguardNote *self, const char *words)
+{
+  g_array_index (self->events, Event, self->events->len - 1).suggested_by = g_strdup (words);
 }
 
 static void

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-deadline-private.h"
 #include "safeguard-cli-note-parts-private.h"
+#include "safeguard-cli-first-private.h"
 
 /* The stage where a matter is has no day of leaving. */
 static char *
@@ -159,6 +160,8 @@ static void
 print_note (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   safeguard_cli_print_suggestions (command, answer, page, print_rest_of_note);
+  if (!command->explain)
+    safeguard_page_cut (page, 0);
 }
 
 static int

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-record-read-private.h"
 
+#include "safeguard-escalation-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-record-private.h"
 #include "safeguard-request-keys-private.h"
@@ -333,12 +334,17 @@ safeguard_record_read_dispute (SafeguardRequest *request,
 
   read_head (request, matter, &head);
   const char *about = safeguard_node_as_text (safeguard_node_get (matter, "about"), request->log);
-  if (about == NULL && head.parties == NULL)
+  const char *note = safeguard_node_as_text (safeguard_node_get (matter, "note"), request->log);
+  gboolean is_stated = head.kind != NULL || about != NULL || head.parties != NULL;
+
+  if (!is_stated && note == NULL)
     safeguard_node_require (matter, "kind", request->log);
   if (safeguard_request_check (request, error))
     {
-      dispute = safeguard_dispute_new_about (escalation, head.id, head.kind, about, head.parties,
-                                             error);
+      dispute = !is_stated && note != NULL
+                    ? safeguard_dispute_new_from_note (escalation, head.id, note, error)
+                    : safeguard_dispute_new_about (escalation, head.id, head.kind, about,
+                                                   head.parties, error);
       if (dispute == NULL)
         locate_head (matter, error);
     }

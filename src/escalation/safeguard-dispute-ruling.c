@@ -22,6 +22,7 @@ safeguard_dispute_ruling_finalize (GObject *object)
 {
   g_clear_object (&SAFEGUARD_DISPUTE_RULING (object)->escalation);
   g_free (SAFEGUARD_DISPUTE_RULING (object)->about);
+  g_free (SAFEGUARD_DISPUTE_RULING (object)->reading);
 
   G_OBJECT_CLASS (safeguard_dispute_ruling_parent_class)->finalize (object);
 }
@@ -169,6 +170,7 @@ safeguard_dispute_ruling_new (SafeguardEscalation *escalation,
   if (self->ladder == NULL)
     self->ladder = escalation->no_ladder;
   self->about = g_strdup (dispute->about);
+  self->reading = g_strdup (dispute->reading);
   self->was_found = dispute->was_found;
   safeguard_proceeding_ruling_set_up (SAFEGUARD_PROCEEDING_RULING (self), self->ladder->procedure,
                                       SAFEGUARD_PROCEEDING (dispute), at);

@@ -249,6 +249,14 @@ send_elsewhere (SafeguardDisputeRuling *self,
                 const SafeguardLadder *ladder,
                 SafeguardSummaryParts *out)
 {
+  if (ladder == self->escalation->no_ladder && self->about != NULL)
+    {
+      out->urgency = SAFEGUARD_URGENCY_NEXT;
+      out->headline
+          = g_strdup ("Ask the chair of your safeguarding board or partnership who decides this.");
+      safeguard_summary_add_notice (
+          out, "The documents that libsafeguard includes have no process for this disagreement.");
+    }
   if (ladder == self->escalation->no_ladder)
     return;
   out->urgency = SAFEGUARD_URGENCY_TODAY;
@@ -415,6 +423,47 @@ explain_own_stage (SafeguardProceedingRuling *self,
       = safeguard_summary_cite (safeguard_procedure_get_name (self->procedure), stage->citations);
 }
 
+/* Whether @screen gives advice for the first conversation, although the disagreement is past it. */
+static gboolean
+is_outdated (SafeguardProceedingRuling *self, const SafeguardScreen *screen)
+{
+  const SafeguardStageRule *stage = find_stage (self);
+
+  if (screen == NULL || (!self->progress->escalated && self->progress->visits->len < 2))
+    return FALSE;
+  if (stage == NULL)
+    return TRUE;
+  for (guint i = 0; screen->clock != NULL && i < stage->clocks->len; i++)
+    if (strcmp (g_array_index (stage->clocks, const char *, i), screen->clock) == 0)
+      return FALSE;
+
+  return !g_strv_contains ((const char *const *)screen->fits, stage->id);
+}
+
+/* Replaces that advice. If there is a stage, it supplies the headline later. */
+static void
+tell_escalated (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
+{
+  while (out->steps->len > 0)
+    g_object_unref (g_ptr_array_steal_index (out->steps, 0));
+  g_free (out->headline);
+  g_free (out->brief);
+  out->headline = g_strdup ("This has already been escalated. Ask today for a decision.");
+  out->brief = g_strdup ("Today: ask for a decision");
+  out->urgency = SAFEGUARD_URGENCY_UNKNOWN;
+  if (find_stage (self) != NULL)
+    {
+      add_stage (self, STAGE, out);
+      add_stage (self, NEXT_STAGE, out);
+      return;
+    }
+  safeguard_summary_add_step (out,
+                              "Ask those it was escalated to for a decision, and agree a date.",
+                              "those who disagree", safeguard_phrase ("summary-today"), 0);
+  safeguard_summary_add_step (out, "If it is still not settled, escalate to the next stage.",
+                              "those who disagree", NULL, 0);
+}
+
 static void
 tell_dispute (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
@@ -455,6 +504,8 @@ tell_dispute (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 
   const SafeguardScreen *screen = safeguard_screens_show (self->escalation->screens, &subject, out);
 
+  if (is_outdated (proceeding, screen))
+    tell_escalated (proceeding, out);
   if (safeguard_procedure_get_reference (proceeding->procedure)->name != NULL)
     {
       g_free (out->brief);
@@ -481,10 +532,25 @@ tell_dispute (SafeguardRuling *ruling, SafeguardSummaryParts *out)
     tell_move (proceeding, out);
 }
 
+static void
+tell_reading (SafeguardDisputeRuling *self, SafeguardSummaryParts *out)
+{
+  SafeguardProceedingRuling *proceeding = SAFEGUARD_PROCEEDING_RULING (self);
+  g_autofree char *notice = g_strdup_printf (
+      "Read from your note, and not confirmed. %s %s.", self->reading,
+      proceeding->progress->escalated ? "Already escalated" : "No escalation found");
+
+  out->provisional = TRUE;
+  if (!out->danger)
+    safeguard_summary_add_notice (out, notice);
+}
+
 void
 safeguard_dispute_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
   tell_dispute (ruling, out);
   if (SAFEGUARD_PROCEEDING_RULING (ruling)->progress->at_risk && !out->danger)
     tell_risk (ruling, out);
+  if (SAFEGUARD_DISPUTE_RULING (ruling)->reading != NULL)
+    tell_reading (SAFEGUARD_DISPUTE_RULING (ruling), out);
 }

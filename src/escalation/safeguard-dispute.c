@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-escalation-private.h"
 
+#include "safeguard-words-dispute-private.h"
+
 /**
  * SafeguardDispute:
  *
@@ -19,6 +21,7 @@ safeguard_dispute_finalize (GObject *object)
 {
   g_clear_object (&SAFEGUARD_DISPUTE (object)->escalation);
   g_free (SAFEGUARD_DISPUTE (object)->about);
+  g_free (SAFEGUARD_DISPUTE (object)->reading);
 
   G_OBJECT_CLASS (safeguard_dispute_parent_class)->finalize (object);
 }
@@ -30,6 +33,7 @@ safeguard_dispute_copy_as_known (SafeguardRecord *record, GDateTime *known)
 
   copy->escalation = g_object_ref (SAFEGUARD_DISPUTE (record)->escalation);
   copy->about = g_strdup (SAFEGUARD_DISPUTE (record)->about);
+  copy->reading = g_strdup (SAFEGUARD_DISPUTE (record)->reading);
   copy->was_found = SAFEGUARD_DISPUTE (record)->was_found;
   safeguard_proceeding_copy (SAFEGUARD_PROCEEDING (copy), SAFEGUARD_PROCEEDING (record));
 
@@ -48,12 +52,12 @@ safeguard_dispute_init (SafeguardDispute *self)
 {
 }
 
-static SafeguardDispute *
-make (SafeguardEscalation *escalation,
-      const SafeguardLadder *ladder,
-      const char *id,
-      const char *const *parties,
-      GError **error)
+SafeguardDispute *
+safeguard_dispute_new_on (SafeguardEscalation *escalation,
+                          const SafeguardLadder *ladder,
+                          const char *id,
+                          const char *const *parties,
+                          GError **error)
 {
   g_autoptr (SafeguardDispute) self = g_object_new (SAFEGUARD_TYPE_DISPUTE, NULL);
 
@@ -97,7 +101,22 @@ safeguard_dispute_new (SafeguardEscalation *escalation,
 
   const SafeguardLadder *ladder = safeguard_escalation_find (escalation, kind, error);
 
-  return ladder != NULL ? make (escalation, ladder, id, parties, error) : NULL;
+  return ladder != NULL ? safeguard_dispute_new_on (escalation, ladder, id, parties, error) : NULL;
+}
+
+/* A reviewing officer or a conference chair may have a process of their own. */
+static const char *
+find_matter_of_parties (SafeguardEscalation *escalation, const char *const *parties)
+{
+  for (guint i = 0; parties != NULL && parties[i] != NULL; i++)
+    {
+      const SafeguardDisputeSubject *subject = safeguard_words_read_subject (parties[i]);
+
+      if (subject != NULL && subject->id != NULL && subject->topic == SAFEGUARD_TOPIC_CHILD)
+        return safeguard_escalation_understand_matter (escalation, subject->id);
+    }
+
+  return NULL;
 }
 
 /* The ladder that it belongs to. Who the parties are is read with any ladder: all know the same. */
@@ -108,7 +127,8 @@ find_ladder (SafeguardEscalation *escalation,
              const char *const *parties,
              GError **error)
 {
-  g_autoptr (SafeguardDispute) draft = make (escalation, escalation->no_ladder, id, parties, error);
+  g_autoptr (SafeguardDispute) draft
+      = safeguard_dispute_new_on (escalation, escalation->no_ladder, id, parties, error);
   SafeguardParties known;
 
   if (draft == NULL)
@@ -118,9 +138,11 @@ find_ladder (SafeguardEscalation *escalation,
                            safeguard_proceeding_get_parties (SAFEGUARD_PROCEEDING (draft)),
                            SAFEGUARD_PROCEEDING (draft)->parties_known);
 
-  return safeguard_escalation_choose (
-      escalation, about != NULL ? safeguard_escalation_understand_matter (escalation, about) : NULL,
-      about != NULL, &known, error);
+  const char *matter = about != NULL ? safeguard_escalation_understand_matter (escalation, about)
+                                     : find_matter_of_parties (escalation, parties);
+
+  return safeguard_escalation_choose (escalation, matter, about != NULL || matter != NULL, &known,
+                                      error);
 }
 
 /**
@@ -159,7 +181,8 @@ safeguard_dispute_new_about (SafeguardEscalation *escalation,
   const SafeguardLadder *ladder = kind != NULL
                                       ? safeguard_escalation_find (escalation, kind, error)
                                       : find_ladder (escalation, id, about, parties, error);
-  SafeguardDispute *self = ladder != NULL ? make (escalation, ladder, id, parties, error) : NULL;
+  SafeguardDispute *self
+      = ladder != NULL ? safeguard_dispute_new_on (escalation, ladder, id, parties, error) : NULL;
 
   if (self == NULL)
     return NULL;

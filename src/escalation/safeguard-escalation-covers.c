@@ -3,6 +3,7 @@
 
 #include "safeguard-phrase-private.h"
 #include "safeguard-stage-private.h"
+#include "safeguard-words-dispute-private.h"
 
 #include <string.h>
 
@@ -20,6 +21,13 @@ enum
 /* ... and within each: perhaps for these parties, for anybody, for these parties. */
 #define WAYS 3
 
+/* Money and a partner's commitments are never a disagreement about a child. */
+static gboolean
+is_business (const char *matter)
+{
+  return g_strcmp0 (matter, "money") == 0 || g_strcmp0 (matter, "partner-commitments") == 0;
+}
+
 static int
 fit_matter (const SafeguardLadder *ladder, const char *matter, gboolean is_said)
 {
@@ -29,7 +37,8 @@ fit_matter (const SafeguardLadder *ladder, const char *matter, gboolean is_said)
     return NAMED;
   if (ladder->otherwise && is_said)
     return OTHERWISE;
-  if (ladder->goes_to != NULL)
+  if (ladder->goes_to != NULL
+      || (is_business (matter) && strcmp (ladder->kind, "between-practitioners") == 0))
     return NOT_FOR_IT;
 
   return ladder->covers == NULL || !is_said ? NOT_SAID : NOT_FOR_IT;
@@ -182,11 +191,10 @@ safeguard_escalation_is_for (SafeguardEscalation *self,
   return matter == NULL || *better == NULL || fit (*better, matter, TRUE, parties) < WAYS * NAMED;
 }
 
-const char *
-safeguard_escalation_understand_matter (SafeguardEscalation *self, const char *about)
+/* The policy's own copy of the id @meant, or NULL. */
+static const char *
+find_matter (SafeguardEscalation *self, const char *meant)
 {
-  g_autofree char *meant = safeguard_names_resolve (self->matters, about);
-
   for (guint i = 0; meant != NULL && i < self->ladders->len; i++)
     {
       const SafeguardLadder *ladder = g_ptr_array_index (self->ladders, i);
@@ -199,6 +207,22 @@ safeguard_escalation_understand_matter (SafeguardEscalation *self, const char *a
     }
 
   return NULL;
+}
+
+const char *
+safeguard_escalation_understand_matter (SafeguardEscalation *self, const char *about)
+{
+  g_autofree char *meant = safeguard_names_resolve (self->matters, about);
+
+  if (meant != NULL)
+    return find_matter (self, meant);
+
+  const SafeguardDisputeSubject *subject = safeguard_words_read_subject (about);
+
+  if (subject == NULL)
+    return NULL;
+
+  return is_business (subject->id) ? subject->id : find_matter (self, subject->id);
 }
 
 char *

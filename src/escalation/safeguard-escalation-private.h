@@ -47,6 +47,7 @@ struct _SafeguardDispute
   SafeguardEscalation *escalation;
   char *about;        /* a matter that the policy knows; or NULL */
   gboolean was_found; /* nobody said the kind */
+  char *reading;      /* what was read from a note; NULL without one */
 };
 
 struct _SafeguardDisputeClass
@@ -62,6 +63,7 @@ struct _SafeguardDisputeRuling
   const SafeguardLadder *ladder;
   char *about;
   gboolean was_found;
+  char *reading;
   SafeguardDayNumber adopted_from; /* when the area's adopted rules start, if that is later; or 0 */
 };
 
@@ -86,7 +88,8 @@ void safeguard_escalation_diff (SafeguardEscalation *first,
 const SafeguardLadder *
 safeguard_escalation_find (SafeguardEscalation *self, const char *kind, GError **error);
 
-/* The matter that @about means, borrowed; NULL if no pack has it. */
+/* The matter that @about means, borrowed; NULL if no pack has it. Money and a partner's
+ * commitments are matters in every area. */
 const char *safeguard_escalation_understand_matter (SafeguardEscalation *self, const char *about);
 /* The ladder that a disagreement between @parties about @matter belongs to, which may be that for
  * what nothing covers. @is_said: it is known what it is about, though @matter may be NULL. NULL
@@ -111,6 +114,18 @@ const SafeguardLadder *safeguard_escalation_find_passed_over (SafeguardEscalatio
                                                               const SafeguardParties *parties);
 /* The matters that ladders cover, as people read them. (transfer full) */
 char *safeguard_escalation_list_covered (SafeguardEscalation *self);
+
+/* An empty record on @ladder. Errors are as for safeguard_dispute_new(). */
+SafeguardDispute *safeguard_dispute_new_on (SafeguardEscalation *escalation,
+                                            const SafeguardLadder *ladder,
+                                            const char *id,
+                                            const char *const *parties,
+                                            GError **error);
+/* An empty record whose subject, parties and ladder are guessed from @note. */
+SafeguardDispute *safeguard_dispute_new_from_note (SafeguardEscalation *escalation,
+                                                   const char *id,
+                                                   const char *note,
+                                                   GError **error);
 
 SafeguardDisputeRuling *safeguard_dispute_ruling_new (SafeguardEscalation *escalation,
                                                       SafeguardDispute *dispute,

@@ -3265,6 +3265,17 @@ governance:
       note: "it can explain the purpose to whoever holds the record, by the four tests"
       cite: {document: commitment, section: section 4, paragraph: Information sharing for the purpose of LSCB functions}
 
+escalation:
+  elsewhere:
+    money:
+      name: A disagreement about contributions or the budget
+      goes-to: the Board, which deals with objections to contributions when it makes its business plan
+      cite: {document: commitment, section: section 11}
+    partner-commitments:
+      name: A partner that does not meet its commitments
+      goes-to: the Board, which requires an action plan from a partner that falls short
+      cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
+
 funding:
   pool:
     says: Contributions are paid into a pooled fund.

@@ -2218,9 +2218,18 @@ timescales:
     cite: {document: report, section: Finance}
 
 escalation:
+  first-screens:
+    - id: with-a-reviewing-officer
+      fits: issue-resolution
+      headline: Use the reviewing officers' Issue Resolution Process.
+      steps:
+        - {do: Ask the reviewing officer for its stages and time limits. Keep helping the child., who: those who disagree, by: today}
+      why: The reviewing officers have their own process for the issues that they raise.
+      cite: {document: report, section: Looked After Children}
   ladders:
     issue-resolution:
       name: An issue that an independent reviewing officer raises about a looked-after child
+      covers: [reviewing-officer-challenge]
       cite: {document: report, section: Looked After Children}
       by-reference:
         name: the Issue Resolution Process of the independent reviewing officers

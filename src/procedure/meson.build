@@ -25,5 +25,6 @@ safeguard_sources += files(
   'safeguard-spread.c',
   'safeguard-stage-statistic.c',
   'safeguard-stage-visit.c',
+  'safeguard-stage-words.c',
   'safeguard-statistics.c',
 )

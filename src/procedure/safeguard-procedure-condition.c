@@ -128,21 +128,22 @@ static SafeguardFacts *
 make_facts (const SafeguardProcedure *self, const guint *counts, const SafeguardParties *parties)
 {
   SafeguardFacts *facts = safeguard_facts_new (self->vocabulary);
-  guint n = self->acts->len;
+  guint n = self->acts->len, n_ids = 0;
 
   for (guint i = 0; i < n; i++)
     safeguard_facts_set_flag (facts, i, counts != NULL && counts[i] > 0, NULL);
-  for (guint i = 0; i < parties->n; i++)
-    set_party (self, parties->ids[i], facts);
+  for (; n_ids < parties->n && parties->ids[n_ids] != NULL; n_ids++)
+    set_party (self, parties->ids[n_ids], facts);
   if (parties->known)
     {
-      gboolean twice = parties->n == 2 && g_str_equal (parties->ids[0], parties->ids[1]);
+      gboolean twice = n_ids == 2 && g_str_equal (parties->ids[0], parties->ids[1]);
 
       safeguard_facts_set_number (facts, n, parties->n, NULL);
       safeguard_facts_set_number (facts, n + 1, parties->n_partners / (twice ? 2 : 1), NULL);
       safeguard_facts_set_flag (facts, n + 2, parties->n == parties->n_partners, NULL);
       safeguard_facts_close (facts);
-      set_one_agency (self, parties, n + 3, facts);
+      if (n_ids == parties->n)
+        set_one_agency (self, parties, n + 3, facts);
     }
   else if (parties->n > parties->n_partners)
     safeguard_facts_set_flag (facts, n + 2, FALSE, NULL);

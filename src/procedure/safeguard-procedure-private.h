@@ -193,7 +193,7 @@ typedef struct
 {
   gboolean known;         /* FALSE: nobody is named, so how many there are is unknown */
   const char *const *ids; /* borrowed; ends in NULL */
-  guint n;
+  guint n;                /* includes any that have no id */
   guint n_partners;
 } SafeguardParties;
 

@@ -378,6 +378,7 @@ safeguard_proceeding_ruling_set_up (SafeguardProceedingRuling *self,
   self->party_ids = g_strdupv (proceeding->parties);
   safeguard_parties_count (&self->parties, safeguard_procedure_peek_actors (self->procedure),
                            (const char *const *)self->party_ids, proceeding->parties_known);
+  self->parties.n += proceeding->n_other_parties;
   safeguard_ruling_set_up (SAFEGUARD_RULING (self),
                            safeguard_procedure_peek_layers (self->procedure), at);
   self->progress = safeguard_progress_new (self->procedure, record, &self->parties,

@@ -59,7 +59,11 @@ check_payload (SafeguardProceeding *self,
 
   const char *to = safeguard_event_peek_particular (event, "to");
 
-  return to == NULL
+  if (to == NULL || safeguard_procedure_get_n_stages (self->procedure) == 0)
+    return TRUE;
+
+  return safeguard_procedure_understand_stage (self->procedure, to, NULL) != SAFEGUARD_NO_STAGE
+         || safeguard_procedure_guess_stage (self->procedure, to) != SAFEGUARD_NO_STAGE
          || safeguard_procedure_understand_stage (self->procedure, to, error) != SAFEGUARD_NO_STAGE;
 }
 
@@ -206,6 +210,7 @@ safeguard_proceeding_copy (SafeguardProceeding *self, SafeguardProceeding *from)
   g_strfreev (self->parties);
   self->parties = g_strdupv (from->parties);
   self->parties_known = from->parties_known;
+  self->n_other_parties = from->n_other_parties;
 }
 
 /**

@@ -65,6 +65,7 @@ typedef struct
   const char *outcome; /* borrowed from the procedure; NULL while it is open */
   SafeguardMoment closed;
   SafeguardMoment last; /* the last act that happened */
+  gboolean escalated;   /* also where the stages are not included */
   gboolean begun;       /* something happened that is more than a remark */
   const char *task;     /* what the last act leaves to do at the stage; NULL: what the stage says */
   gboolean risk;        /* a child is at immediate risk */
@@ -90,6 +91,8 @@ gboolean safeguard_progress_has_happened (const SafeguardMoment *moment, gint64 
 int safeguard_progress_find_next_stage (const SafeguardProgress *self,
                                         const SafeguardProcedure *procedure,
                                         const SafeguardParties *parties);
+/* The stage that words such as "my manager" or "stage 2" refer to, or NO_STAGE. */
+int safeguard_procedure_guess_stage (const SafeguardProcedure *procedure, const char *words);
 /* Whether every act (or one, as the rule says) that comes before has happened; else @missing gets
  * one that has not. */
 gboolean safeguard_progress_is_in_order (const SafeguardProgress *self,

@@ -392,13 +392,30 @@ began_there (const Replay *replay, int to)
                 != NULL;
 }
 
+/* Where an escalation leads. A guess from the words of a note never leads back down. */
+static int
+find_destination (const Replay *replay, const char *named)
+{
+  const char *words
+      = named != NULL ? named : safeguard_event_peek_particular (replay->event, "suggested-by");
+  int to = named != NULL ? safeguard_procedure_understand_stage (replay->procedure, named, NULL)
+                         : SAFEGUARD_NO_STAGE;
+
+  if (to == SAFEGUARD_NO_STAGE && words != NULL)
+    to = safeguard_procedure_guess_stage (replay->procedure, words);
+  if (named != NULL)
+    return to;
+
+  return to != SAFEGUARD_NO_STAGE ? MAX (to, replay->progress->stage) : find_stage_above (replay);
+}
+
 static void
 escalate (Replay *replay)
 {
   const char *named = safeguard_event_peek_particular (replay->event, "to");
-  int to = named != NULL ? safeguard_procedure_understand_stage (replay->procedure, named, NULL)
-                         : find_stage_above (replay);
+  int to = find_destination (replay, named);
 
+  replay->progress->escalated = replay->progress->escalated || !began_there (replay, to);
   /* Where the stages stand in a policy that is not held, nothing is said of going up them. */
   if (safeguard_procedure_get_n_stages (replay->procedure) == 0)
     return;

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 words_sources = files(
   'safeguard-words-age.c',
+  'safeguard-words-dispute.c',
   'safeguard-words-find.c',
   'safeguard-words-points.c',
   'safeguard-words-quote.c',

@@ -310,9 +310,10 @@ escalation:
     def test_where_several_could_be_for_it_they_are_named(self):
         self.town(self.LADDERS.replace('covers: [threshold-decision, child-protection-plan]', '')
                   .replace('covers: [sharing-of-information, money]', '').replace('when: {party: {at', '# '))
-        self.file('dispute.json', json.dumps({'id': 'd-1', 'about': 'money', 'events': []}))
+        self.file('dispute.json', json.dumps({'id': 'd-1', 'about': 'sharing-of-information', 'events': []}))
         self.assert_refused(['dispute', *TOWN, '--at', '2027-05-06T09:00', 'dispute.json'], 'unknown-kind',
                             "'between-partners'", "'between-practitioners'")
+        self.assertEqual(self.dispute(about='money')['result']['kind'], 'between-partners')
 
     def test_a_matter_that_two_ladders_cover_is_an_error(self):
         self.town(self.LADDERS.replace('covers: [conduct-of-staff]', 'covers: [threshold-decision]'))

@@ -29,8 +29,8 @@ class ProceedingsTest(CommandTest):
         lines = shown.splitlines()
         self.assertTrue(lines[0].startswith('The three safeguarding partners together: determine how'), lines[0])
         said = ' '.join(shown.split())
-        self.assertIn('then Determine how the disagreement is resolved. (the three safeguarding partners together; '
-                      'by a day that you agree)', said)
+        self.assertIn('do Determine how the disagreement is resolved. who the three safeguarding partners together '
+                      'when by a day that you agree', said)
         self.assertIn('d-1 stage The three statutory partners determine the resolution, since Thu 12 Mar 2020', said)
         for word in ('The way so far', 'What may come next', 'Clocks', 'Sources'):
             self.assertNotIn(word, shown)

@@ -91,7 +91,7 @@ class Notes(CommandTest):
             self.assertRegex(self.answer('journey', *AT, note)['taken'][0]['for'], f'^{name}')
 
     def test_a_dispute_is_answered_as_its_record(self):
-        record = self.filed('dispute', *IN_LEEDS, kind='between-practitioners',
+        record = self.filed('dispute', *IN_LEEDS, kind='between-practitioners', parties=['school', 'social care'],
                             events=[('raised', '2026-03-02'), ('escalated', '2026-03-09')])
         for more in ('', ', not resolved', ', he has settled at nursery'):
             told = self.answer('dispute', *IN_LEEDS, 'school disagrees with social care, raised 2 March 2026, '

@@ -355,6 +355,11 @@ escalation:
       name: A disagreement with the decision of a child protection conference
       goes-to: the conference chair, and then the chair's manager. The plan continues in the meantime
       cite: *escalation
+    # Basis: the IRO Handbook asks each council for such a process. The handbook was not read.
+    reviewing-officer-challenge:
+      name: A disagreement with the independent reviewing officer of a looked-after child
+      goes-to: the reviewing officer's manager, and use the council's dispute resolution process
+      cite: *escalation
 
 # ------------------------------------------------------------------------------------------------- Governance
 x-quorums:

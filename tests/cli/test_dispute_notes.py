@@ -1,0 +1,117 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A disagreement in a note gets the process and the stage of the equivalent record."""
+import json
+import unittest
+
+from command import CommandTest
+
+STOCKPORT_2012 = ('--policy', 'stockport', '--at', '2012-05-14')
+STOCKPORT_2017 = ('--policy', 'stockport', '--at', '2017-11-14')
+STOCKPORT_2019 = ('--policy', 'stockport', '--at', '2019-11-14')
+CHESHIRE = ('--policy', 'cheshire-west-and-chester', '--at', '2019-10-10')
+SALFORD = ('--policy', 'salford', '--at', '2022-11-14')
+LEEDS = ('--policy', 'leeds', '--at', '2026-12-22')
+NATIONAL = ('--policy', 'hull', '--at', '2026-12-22', '--lapsed')
+MODEL = ('--policy', 'hull', '--at', '2026-12-22', '--model')
+PARTNERS = 'between-partners'
+PRACTITIONERS = 'between-practitioners'
+THREE = ['school', 'police', 'housing']
+
+
+class DisputeNotes(CommandTest):
+    def record(self, where, events=(), **members):
+        events = [{'at': where[3], **event} for event in ({'type': 'raised'}, *events)]
+        return self.answer('dispute', *where, '-', given=json.dumps({'id': 'd', 'events': events, **members}).encode())
+
+    def test_a_note_gets_the_process_of_its_record(self):
+        for where, note, members, kind, stage in (
+                (STOCKPORT_2012, 'probation objects to its financial contribution',
+                 {'about': 'contributions', 'parties': ['probation']}, 'money', None),
+                (STOCKPORT_2012, 'the PCT is not meeting its commitments',
+                 {'about': 'commitments', 'parties': ['health']}, 'partner-commitments', None),
+                (STOCKPORT_2012, 'Connexions cannot afford what the Board has asked for', None, 'money', None),
+                (STOCKPORT_2012, 'probation has not sent anyone to the Board', None, 'partner-commitments', None),
+                (STOCKPORT_2017, 'the IRO disagrees with the social worker about the care plan',
+                 {'parties': ['IRO', 'social worker']}, 'issue-resolution', None),
+                (STOCKPORT_2017, 'police refuse to pay their contribution',
+                 {'about': 'money', 'parties': ['police']}, 'not-covered', None),
+                (STOCKPORT_2019, 'school, police and housing disagree',
+                 {'kind': PARTNERS, 'parties': THREE}, PARTNERS, 'full-partnership'),
+                (STOCKPORT_2019, "school, police and housing disagree about a child's plan",
+                 {'kind': PRACTITIONERS, 'parties': THREE}, PRACTITIONERS, None),
+                (STOCKPORT_2019, 'the three partners disagree about the budget',
+                 {'about': 'budget', 'parties': ['council', 'health', 'police']}, PARTNERS, 'three-partners'),
+                (CHESHIRE, 'partners disagree: school, police and housing',
+                 {'kind': PARTNERS, 'parties': THREE}, PARTNERS, 'executive'),
+                (CHESHIRE, 'three agencies disagree', None, PARTNERS, 'executive'),
+                (SALFORD, 'the ICB is not honouring its commitments',
+                 {'about': 'commitments', 'parties': ['ICB']}, PARTNERS, 'local-procedure'),
+                (MODEL, 'probation will not pay the police invoice',
+                 {'about': 'money', 'parties': ['probation', 'police']}, PARTNERS, 'model-partners-meet'),
+                (MODEL, 'school disagrees with the conference chair',
+                 {'parties': ['school', 'conference chair']}, 'conference-decision', None),
+                (MODEL, 'the reviewing officer has challenged the care plan',
+                 {'parties': ['IRO']}, 'reviewing-officer-challenge', None),
+                (NATIONAL, "school disagrees with social care's funding of the placement",
+                 {'parties': ['school', 'social care']}, PRACTITIONERS, None)):
+            with self.subTest(note=note):
+                told = self.answer('dispute', *where, note)
+                self.assertEqual((told['result']['kind'], told['result']['stage']), (kind, stage))
+                self.assertTrue(told['summary']['provisional'])
+                if members is None:
+                    continue
+                record = self.record(where, **members)
+                self.assertFalse(record['summary']['provisional'])
+                for member in ('kind', 'stage', 'parties'):
+                    self.assertEqual(told['result'][member], record['result'][member])
+
+    def test_a_note_gives_the_stage(self):
+        for where, note, stage in (
+                (LEEDS, 'already went to my manager last week', 'first-line-managers'),
+                (MODEL, 'both managers have met and could not agree', 'model-line-managers'),
+                (MODEL, 'raised with the head of service on 3 December and no reply', 'model-senior-managers'),
+                (MODEL, 'we are at stage three', 'model-senior-managers'),
+                (MODEL, 'it went to the service manager, then I spoke to my manager', 'model-senior-managers'),
+                (MODEL, 'I raised it with the social worker, then with her team manager', 'model-line-managers'),
+                (MODEL, 'we used the escalation policy last week', 'model-line-managers'),
+                (MODEL, 'escalated after stage 1 failed', 'model-line-managers'),
+                (MODEL, 'escalated from stage 2 to stage 3', 'model-senior-managers'),
+                (MODEL, 'escalated twice already', 'model-senior-managers'),
+                (MODEL, 'no formal escalation raised', 'model-practitioners'),
+                (MODEL, 'I have not spoken to my manager', 'model-practitioners'),
+                (MODEL, 'it should be escalated to the managers', 'model-practitioners'),
+                (MODEL, 'the violence has escalated', 'model-practitioners'),
+                (STOCKPORT_2019, 'police and CCG disagree, escalated to the chief officers yesterday',
+                 'chief-officers'),
+                (CHESHIRE, 'police and probation disagree about money, went to the Executive on Monday', 'executive')):
+            with self.subTest(note=note):
+                self.assertEqual(self.answer('dispute', *where, note)['result']['stage'], stage)
+
+    def test_an_escalated_dispute_is_not_sent_back(self):
+        for where in (STOCKPORT_2012, CHESHIRE, LEEDS, (*LEEDS, '--model'), NATIONAL, MODEL,
+                      ('--policy', 'birmingham', '--at', '2026-12-22')):
+            with self.subTest(where=where):
+                first = self.record(where, kind=PRACTITIONERS)['summary']
+                for later in (self.record(where, [{'type': 'escalated', 'to': 'my manager'}], kind=PRACTITIONERS),
+                              self.answer('dispute', *where, 'already went to my manager last week')):
+                    self.assertNotEqual(later['summary']['headline'], first['headline'])
+                    self.assertNotIn(first['steps'][0], later['summary']['steps'])
+
+    def test_business_is_not_harm(self):
+        for note in ('police refuse to pay their contribution, raised on 1 December',
+                     'probation has not attended the last three Board meetings',
+                     'school disagrees with social care, raised 3 days ago, escalated yesterday',
+                     'police threaten to cut their funding',
+                     'partners disagree: school, police and housing, raised 1 October 2026'):
+            self.assertNotIn('left_out', self.answer('dispute', *MODEL, note), note)
+
+    def test_business_never_hides_harm(self):
+        for more in (', and the baby has bruises', '. Jo was locked in the shed', ' and Jo was hit with a belt'):
+            self.assertIn('left_out', self.answer('dispute', *MODEL, f'police refuse to pay{more}'), more)
+        for note in ('police refuse to pay, and Jo is not breathing', 'budget dispute. Jo has taken 30 tablets'):
+            for answer in (self.answer('dispute', *STOCKPORT_2012, note), self.record(MODEL, note=note)):
+                self.assertTrue(answer['summary']['danger'], note)
+
+
+if __name__ == '__main__':
+    unittest.main()
