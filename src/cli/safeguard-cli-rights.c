@@ -18,8 +18,9 @@ rights_in_words (JsonObject *result, const char *name)
 
       if (!safeguard_json_boolean (right, "forbidden") && safeguard_json_text (right, "gap") == NULL
           && ++told <= MOST_RIGHTS)
-        g_string_append_printf (text, "%s%s", told > 1 ? "; " : "",
-                                safeguard_json_text (right, "words"));
+        g_string_append_printf (text, "%s%s%s", told > 1 ? "; " : "",
+                                safeguard_json_text (right, "words"),
+                                safeguard_json_boolean (right, "suggested") ? " (suggested)" : "");
     }
   if (told > MOST_RIGHTS)
     g_string_append_printf (text, "; and %u more", told - MOST_RIGHTS);

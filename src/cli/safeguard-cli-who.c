@@ -134,6 +134,8 @@ print_rights (SafeguardCommand *command,
           g_string_append_printf (text, "%s%s%s%s%s", n > 1 ? "; " : "",
                                   safeguard_json_text (right, "words"), terms != NULL ? " (" : "",
                                   terms != NULL ? terms : "", terms != NULL ? ")" : "");
+          if (safeguard_json_boolean (right, "suggested"))
+            g_string_append (text, " (suggested)");
         }
     }
   g_autofree char *all = end_list (text, n, most);
@@ -231,6 +233,15 @@ print_why (JsonObject *cited, SafeguardPage *page)
 }
 
 static void
+print_matched (JsonObject *answer, SafeguardPage *page)
+{
+  const char *matched = safeguard_json_text (answer, "matched");
+
+  if (matched != NULL)
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", matched);
+}
+
+static void
 print_whole (SafeguardCommand *command, JsonObject *who, guint most, SafeguardPage *page)
 {
   const char *led_by = safeguard_json_text (who, "asked");
@@ -241,6 +252,7 @@ print_whole (SafeguardCommand *command, JsonObject *who, guint most, SafeguardPa
   if (asked != NULL)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "", asked);
   safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "", says);
+  print_matched (who, page);
   if (note != NULL && strstr (says, note) == NULL)
     safeguard_page_field (page, "note", note);
   safeguard_page_field (page, "chair", safeguard_json_text (who, "chair_name"));
@@ -324,6 +336,7 @@ print_decides (SafeguardCommand *command, JsonObject *matter, SafeguardPage *pag
   g_autoptr (GPtrArray) told = g_ptr_array_new ();
 
   safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "", says);
+  print_matched (matter, page);
   for (guint i = 0; i < safeguard_json_length (matter, "acts"); i++)
     {
       JsonObject *act = safeguard_json_element (matter, "acts", i);

@@ -29,6 +29,7 @@ safeguard_sources += files(
   'safeguard-meeting-summary.c',
   'safeguard-meeting.c',
   'safeguard-minimums-compile.c',
+  'safeguard-near-names.c',
   'safeguard-offices.c',
   'safeguard-partnership-ruling-findings.c',
   'safeguard-partnership-ruling.c',

@@ -6,6 +6,8 @@
 #include "safeguard-gap-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-near-names-private.h"
+#include "safeguard-phrase-private.h"
 #include "safeguard-rights-private.h"
 
 /* Who decides in a matter: the question of `may`, asked of everybody at once, so that the two never
@@ -286,8 +288,10 @@ sum_up (const Matter *self, const GPtrArray *acts, const char *name)
   GString *text = g_string_new (name);
 
   if (acts->len == 0)
-    g_string_printf (text, "no document of %s says who decides on %s",
-                     safeguard_layers_get_area (self->governance->layers), name);
+    g_string_printf (text,
+                     "no rule on who decides on %s is included in libsafeguard. Check your "
+                     "partnership's own arrangements",
+                     name);
   for (guint i = 0; i < acts->len; i++)
     {
       const char *act = g_ptr_array_index (acts, i);
@@ -326,7 +330,9 @@ safeguard_deciders_write (SafeguardGovernance *self,
                           SafeguardJson *builder,
                           GError **error)
 {
-  g_autofree char *matter = safeguard_rights_understand_matter (self, NULL, said);
+  g_autofree char *listed = safeguard_rights_understand_matter (self, NULL, said);
+  const char *near = safeguard_near_matter (self, NULL, said, listed);
+  const char *matter = near != NULL ? near : listed;
   g_autofree char *name = NULL;
   g_autofree char *says = NULL;
   g_autoptr (GPtrArray) acts = NULL;
@@ -346,6 +352,12 @@ safeguard_deciders_write (SafeguardGovernance *self,
   safeguard_json_add_text (builder, "matter", matter);
   safeguard_json_add_text (builder, "name", name);
   safeguard_json_add_text (builder, "says", says);
+  if (!safeguard_rights_is_same_name (matter, said))
+    {
+      g_autofree char *matched = safeguard_phrase_fill ("who-matched", "name", name, (char *)NULL);
+
+      safeguard_json_add_text (builder, "matched", matched);
+    }
   safeguard_json_begin_list (builder, "acts");
   for (guint i = 0; i < acts->len; i++)
     write_act (&asked, g_ptr_array_index (acts, i), builder);

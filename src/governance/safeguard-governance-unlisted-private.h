@@ -11,6 +11,9 @@ typedef enum
   SAFEGUARD_NAMING_UNLISTED,   /* the general rule applies */
 } SafeguardNaming;
 
+/* The words of @name that are not in @ignored, joined by spaces. @ignored has a space before and
+ * after each word. (transfer full) */
+char *safeguard_governance_make_key (const char *name, const char *ignored);
 /* Finds the group that @name means. Returns `other_groups` for an unlisted subgroup, or NULL with
  * UNKNOWN_BODY. */
 const SafeguardBody *safeguard_governance_match_group (SafeguardGovernance *self,

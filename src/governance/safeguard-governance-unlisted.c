@@ -73,9 +73,8 @@ has_like (char **words, const char *start, const char *word)
   return FALSE;
 }
 
-/* The words of @name that are not in @ignored, joined by spaces. */
-static char *
-make_key (const char *name, const char *ignored)
+char *
+safeguard_governance_make_key (const char *name, const char *ignored)
 {
   g_auto (GStrv) words = split (name != NULL ? name : "");
   GString *key = g_string_new (NULL);
@@ -90,7 +89,7 @@ make_key (const char *name, const char *ignored)
 static gboolean
 has_key (const char *name, const char *key, const char *ignored)
 {
-  g_autofree char *own = make_key (name, ignored);
+  g_autofree char *own = safeguard_governance_make_key (name, ignored);
 
   return *key != '\0' && strcmp (own, key) == 0;
 }
@@ -129,12 +128,13 @@ find_executive (SafeguardGovernance *self)
 static const SafeguardBody *
 find_same_group (SafeguardGovernance *self, const char *name)
 {
-  g_autofree char *area = make_key (safeguard_layers_get_called (self->layers), "");
+  g_autofree char *area
+      = safeguard_governance_make_key (safeguard_layers_get_called (self->layers), "");
   g_autofree char *ignored
       = g_strconcat (SMALL_WORDS "board group subgroup sub committee meeting joint working "
                                  "safeguarding children childrens partnership ",
                      area, " ", NULL);
-  g_autofree char *key = make_key (name, ignored);
+  g_autofree char *key = safeguard_governance_make_key (name, ignored);
   gboolean means_executive
       = is_in (key, " executive exec dsp dsps ") || strcmp (key, "delegated partners") == 0;
   const SafeguardBody *found = NULL;
@@ -314,7 +314,7 @@ static const SafeguardVoteRule *
 find_same_vote (SafeguardGovernance *self, const char *name, char **words)
 {
   static const char ignored[] = SMALL_WORDS "whether vote approve approval agree set annual ";
-  g_autofree char *key = make_key (name, ignored);
+  g_autofree char *key = safeguard_governance_make_key (name, ignored);
   gboolean means_notifying = is_notifying (words);
   const SafeguardVoteRule *found = NULL;
 

@@ -4,7 +4,9 @@
 #include <string.h>
 
 #include "safeguard-finding-private.h"
+#include "safeguard-governance-unlisted-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-near-names-private.h"
 #include "safeguard-offices-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-ruling-findings-private.h"
@@ -26,6 +28,9 @@ struct _SafeguardRightRuling
   char *body;
   char *act;
   char *matter;
+  gboolean body_matched; /* the question used a different name, which the answer must say */
+  gboolean act_matched;
+  gboolean matter_matched;
   SafeguardRightFound found;
   SafeguardAnswer may;
 };
@@ -124,6 +129,13 @@ terms_of (SafeguardRightRuling *self)
 }
 
 static void
+add_match (const char *part, const char *name, GPtrArray *out)
+{
+  g_ptr_array_add (out, safeguard_finding_new ("right-name-matched", NULL, NULL, "part", part,
+                                               "name", name, NULL));
+}
+
+static void
 safeguard_right_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
 {
   static const char *const codes[]
@@ -141,14 +153,28 @@ safeguard_right_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
       = right != NULL && right->until != 0 ? safeguard_day_number_to_text (right->until) : NULL;
   gboolean duty = self->found.ground == SAFEGUARD_RIGHT_HELD && right->duty;
   g_autofree char *terms = terms_of (self);
+  /* The documents leave open whether the last term applied at all. */
+  g_autofree char *latest
+      = limit != NULL && self->found.gap != NULL
+            ? safeguard_phrase_fill ("right-at-latest", "date", limit, (char *)NULL)
+            : NULL;
 
   g_ptr_array_add (out,
                    safeguard_finding_new (duty ? "right-duty" : codes[self->found.ground],
                                           right != NULL ? right->citations : NULL, NULL, "who",
                                           safeguard_assurance_rules_body_name (rules, self->body),
                                           "act", act, "matter", matter, "holders", holders, "limit",
-                                          limit != NULL ? limit : "", "terms", terms, NULL));
+                                          latest != NULL  ? latest
+                                          : limit != NULL ? limit
+                                                          : "",
+                                          "terms", terms, NULL));
   add_before (self, out);
+  if (self->body_matched)
+    add_match ("name", safeguard_assurance_rules_body_name (rules, self->body), out);
+  if (self->act_matched)
+    add_match ("action", act, out);
+  if (self->matter_matched)
+    add_match ("matter", matter, out);
 }
 
 static void
@@ -255,8 +281,10 @@ safeguard_right_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts
   const GPtrArray *findings = safeguard_ruling_peek_own_findings (ruling);
   const SafeguardScreenSubject subject
       = {.ruling = self, .layers = ruling->layers, .at = &ruling->at, .holds = holds};
+  gboolean has_screen = safeguard_screens_show (self->governance->screens, &subject, out) != NULL;
 
-  if (safeguard_screens_show (self->governance->screens, &subject, out) != NULL)
+  safeguard_governance_add_notice (ruling, "right-name-matched", out);
+  if (has_screen)
     return;
   safeguard_summary_tell_finding (out, g_ptr_array_index (findings, 0));
   if (self->may == SAFEGUARD_ANSWER_YES || self->may == SAFEGUARD_ANSWER_NO)
@@ -269,6 +297,16 @@ safeguard_right_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts
     }
   if (self->found.gap != NULL)
     safeguard_summary_add_open (out, safeguard_gaps_says (rules_of (self)->gaps, self->found.gap));
+  if (self->found.ground == SAFEGUARD_RIGHT_SILENT)
+    {
+      safeguard_summary_set_rule (out, ruling->layers, NULL, NULL, NULL);
+      g_free (out->rule);
+      out->rule = g_strdup (safeguard_phrase ("right-no-rule"));
+    }
+  /* "May not" and "not said" are of little use without the terms of the rule. */
+  else if (self->found.ground != SAFEGUARD_RIGHT_HELD && self->found.gap == NULL
+           && right_of (self)->note != NULL)
+    safeguard_summary_add_row (out, "note", right_of (self)->note);
   add_steps_before (self, out);
 }
 
@@ -312,6 +350,15 @@ answer_of (SafeguardRightGround ground)
   return SAFEGUARD_ANSWER_UNDECIDED;
 }
 
+/* "the chair" must get the same answer as the id "chair". */
+static const char *
+skip_article (SafeguardGovernance *self, const char *said)
+{
+  const char *rest = g_str_has_prefix (said, "the ") ? said + strlen ("the ") : NULL;
+
+  return rest != NULL && safeguard_governance_find_seat (self, rest, NULL) != NULL ? rest : said;
+}
+
 /**
  * safeguard_governance_may:
  * @self: rules of governance
@@ -325,7 +372,8 @@ answer_of (SafeguardRightGround ground)
  * that another is named for it takes it from nobody, and the answer is undecided. A statutory
  * member acts for its agency, a delegate for whoever delegated, and a body in which the
  * safeguarding partners alone decide for them together. A question may name whom an
- * incident is notified to in place of the incident.
+ * incident is notified to in place of the incident. A name that is not listed is accepted if
+ * exactly one listed name fits it, and the finding `right-name-matched` says which.
  *
  * Errors: %SAFEGUARD_ERROR_UNKNOWN_BODY or %SAFEGUARD_ERROR_UNKNOWN_MATTER, naming the
  * nearest. What no document says whose it is, is no error: the answer is undecided.
@@ -345,9 +393,18 @@ safeguard_governance_may (SafeguardGovernance *self,
   g_return_val_if_fail (body != NULL && act != NULL && matter != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  g_autofree char *whose = safeguard_offices_find_called (self, body);
-  g_autofree char *what = safeguard_rights_understand_act (self, act);
-  g_autofree char *about = safeguard_rights_understand_matter (self, what, matter);
+  g_autofree char *called = safeguard_offices_find_called (self, skip_article (self, body));
+  const char *near_body = safeguard_rights_require_body (self, called, NULL)
+                              ? NULL
+                              : safeguard_near_office (self, body);
+  const char *whose = near_body != NULL ? near_body : called;
+  g_autofree char *listed_act = safeguard_rights_understand_act (self, act);
+  g_autofree char *near_act
+      = safeguard_rights_know_act (self, listed_act) ? NULL : safeguard_near_act (self, act);
+  const char *what = near_act != NULL ? near_act : listed_act;
+  g_autofree char *listed_matter = safeguard_rights_understand_matter (self, what, matter);
+  const char *near_matter = safeguard_near_matter (self, what, matter, listed_matter);
+  const char *about = near_matter != NULL ? near_matter : listed_matter;
   SafeguardRightRuling *ruling;
 
   if (!safeguard_rights_require_body (self, whose, error)
@@ -357,9 +414,15 @@ safeguard_governance_may (SafeguardGovernance *self,
   ruling = g_object_new (SAFEGUARD_TYPE_RIGHT_RULING, NULL);
   safeguard_ruling_set_up (SAFEGUARD_RULING (ruling), self->layers, SAFEGUARD_MOMENT_NONE);
   ruling->governance = g_object_ref (self);
-  ruling->body = g_steal_pointer (&whose);
-  ruling->act = g_steal_pointer (&what);
-  ruling->matter = g_steal_pointer (&about);
+  ruling->body = g_strdup (whose);
+  ruling->act = g_strdup (what);
+  ruling->matter = g_strdup (about);
+  ruling->body_matched = near_body != NULL;
+  ruling->act_matched = near_act != NULL;
+  /* The usual name of a group or an agency is not a guess. */
+  ruling->matter_matched = near_matter != NULL
+                           || (!safeguard_rights_is_same_name (about, matter)
+                               && !safeguard_rights_require_body (self, about, NULL));
   safeguard_rights_judge (self, ruling->body, ruling->act, ruling->matter, day_of (ruling),
                           &ruling->found);
   ruling->may = answer_of (ruling->found.ground);

@@ -32,6 +32,11 @@ static const char *const acts[] = {
     " prepare draft write ",
     " chair preside-over ",
     " host hold ",
+    " summon call-in ",
+    " convene coordinate arrange ",
+    " submit send complete fill-in ",
+    " request ask-for ",
+    " conduct lead carry-out undertake ",
 };
 
 static const char *const matters[] = {
@@ -46,10 +51,11 @@ static const char *const matters[] = {
     " budget finance finances fund pooled-fund money funding ",
     " organisation organisations partner partners board-partner board-partners "
     "partner-organisation "
-    "partner-organisations agency agencies relevant-agency relevant-agencies ",
+    "partner-organisations partner-agency agency agencies relevant-agency relevant-agencies ",
     " arrangements safeguarding-arrangements published-arrangements partnership-arrangements "
     "multi-agency-safeguarding-arrangements ",
-    " threshold-document thresholds threshold-guidance levels-of-need ",
+    " threshold-document thresholds threshold-guidance levels-of-need continuum-of-need "
+    "thresholds-of-need thresholds-for-intervention ",
     " business-plan strategic-plan multi-agency-plan plan ",
     " priorities business-plan-priorities ",
     " independent-scrutiny scrutiny further-scrutiny ",
@@ -59,12 +65,12 @@ static const char *const matters[] = {
     " policy policies procedure procedures guidance practice-guidance ",
     " audit audits multi-agency-audit ",
     " section-175-audit section-157-audit ",
-    " dispute disputes disagreement disagreements ",
+    " dispute disputes disagreement disagreements escalation ",
     " terms-of-reference membership ",
     " section-11-audit section-11 ",
     " section-175-audit section-175 section-157 ",
     " children-with-complex-needs complex-needs ",
-    " member members ",
+    " member members representative organisational-representative ",
     " non-compliance concern concerns ",
     " funding-arrangements contributions ",
     " delegation delegations ",

@@ -38,6 +38,13 @@ safeguard_right_terms_in_words (const SafeguardAssuranceRules *self, const Safeg
   return g_strconcat (together, right->note != NULL ? ", " : NULL, right->note, NULL);
 }
 
+gboolean
+safeguard_right_is_suggested (const SafeguardRight *right)
+{
+  return safeguard_citations_get_basis (right->citations, SAFEGUARD_BASIS_LOCAL)
+         == SAFEGUARD_BASIS_MODEL;
+}
+
 void
 safeguard_right_write (const SafeguardAssuranceRules *self,
                        const SafeguardRight *right,
@@ -60,4 +67,6 @@ safeguard_right_write (const SafeguardAssuranceRules *self,
   safeguard_json_add_texts (builder, "with",
                             right->with != NULL ? (const char *const *)right->with : nobody);
   safeguard_json_add_text (builder, "terms", terms);
+  if (safeguard_right_is_suggested (right))
+    safeguard_json_add_boolean (builder, "suggested", TRUE);
 }

@@ -26,10 +26,15 @@ safeguard_rights_require_body (SafeguardGovernance *self, const char *id, GError
       || safeguard_governance_find_seat (self, id, NULL) != NULL)
     return TRUE;
 
+  SafeguardCalled called;
+
+  /* A well-known name is not a typo for a different one. */
+  safeguard_offices_look_up (self, id, &called);
   names = safeguard_offices_list_names (self);
-  safeguard_error_set (
-      error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, safeguard_names_nearest (names, id),
-      "%s has no body, organisation or seat '%.60s'", safeguard_layers_get_area (self->layers), id);
+  safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL,
+                       called.name == NULL ? safeguard_names_nearest (names, id) : called.id,
+                       "%s has no body, organisation or seat '%.60s'",
+                       safeguard_layers_get_area (self->layers), id);
 
   return FALSE;
 }
@@ -53,6 +58,18 @@ gboolean
 safeguard_rights_know_matter (const SafeguardGovernance *self, const char *matter)
 {
   return is_known (self, FALSE, matter);
+}
+
+gboolean
+safeguard_rights_know_act (const SafeguardGovernance *self, const char *act)
+{
+  return is_known (self, TRUE, act);
+}
+
+gboolean
+safeguard_rights_is_same_name (const char *id, const char *said)
+{
+  return safeguard_likeness (said, id) == SAFEGUARD_LIKENESS_SAME || strcmp (id, said) == 0;
 }
 
 /* --- what is meant */
@@ -214,8 +231,10 @@ tell_rights (const SafeguardGovernance *self, const char *body)
     {
       const SafeguardRight *right = g_ptr_array_index (list, i);
 
-      g_string_append_printf (text, "%s%s%s %s", i > 0 ? "; " : "", right->forbidden ? "not " : "",
-                              right->act, right->matter != NULL ? right->matter : "");
+      g_string_append_printf (
+          text, "%s%s%s%s%s%s", i > 0 ? "; " : "", right->forbidden ? "not " : "", right->act,
+          right->matter != NULL ? " " : "", right->matter != NULL ? right->matter : "",
+          safeguard_right_is_suggested (right) ? " (suggested)" : "");
     }
   if (list->len > most)
     g_string_append_printf (text, "; and %u more", list->len - most);
@@ -241,12 +260,12 @@ safeguard_rights_require (const SafeguardGovernance *self,
   words = safeguard_right_words (of_acts);
   said = body != NULL ? tell_rights (self, body) : NULL;
   name = body != NULL ? safeguard_assurance_rules_body_name (self->assurance, body) : "";
-  safeguard_error_set (
-      error, SAFEGUARD_ERROR_UNKNOWN_MATTER, NULL,
-      find_nearest (self, of_acts, of_acts ? act : matter, words),
-      "no document of %s says who may %s'%.60s'%s%s%s%s", safeguard_layers_get_area (self->layers),
-      of_acts ? "" : "act in the matter ", of_acts ? act : matter, said != NULL ? "; of " : "",
-      said != NULL ? name : "", said != NULL ? " they say: " : "", said != NULL ? said : "");
+  safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_MATTER, NULL,
+                       find_nearest (self, of_acts, of_acts ? act : matter, words),
+                       "libsafeguard includes no rule about the %s '%.60s'%s%s%s%s",
+                       of_acts ? "action" : "matter", of_acts ? act : matter,
+                       said != NULL ? ". The rules for " : "", said != NULL ? name : "",
+                       said != NULL ? " are: " : "", said != NULL ? said : "");
 
   return FALSE;
 }

@@ -178,6 +178,15 @@ safeguard_rights_acts_for (const SafeguardGovernance *self, const char *id, cons
          || (strcmp (other, "safeguarding-partners") == 0 && is_the_partners (self, id));
 }
 
+/* A right of the relevant agencies belongs to each of them. */
+static gboolean
+is_relevant_agency (const SafeguardGovernance *self, const char *id, const char *holder)
+{
+  return strcmp (holder, "relevant-agencies") == 0
+         && safeguard_provisions_find (self->assurance, "agencies", own_id (self, id), NULL)
+                != NULL;
+}
+
 /* The one of @holders that the body is or acts for; NULL if it is none. */
 static const char *
 find_holder (const SafeguardGovernance *self, char **holders, const char *body)
@@ -185,7 +194,8 @@ find_holder (const SafeguardGovernance *self, char **holders, const char *body)
   if (g_strv_contains ((const char *const *)holders, body))
     return body;
   for (guint i = 0; holders[i] != NULL; i++)
-    if (safeguard_rights_acts_for (self, body, holders[i]))
+    if (safeguard_rights_acts_for (self, body, holders[i])
+        || is_relevant_agency (self, body, holders[i]))
       return holders[i];
 
   return NULL;
@@ -327,6 +337,29 @@ judge_right (const SafeguardGovernance *self,
   return right->reserved ? SAFEGUARD_RIGHT_RESERVED : SAFEGUARD_RIGHT_ANOTHERS;
 }
 
+/* A term may be followed by another, even one that the documents leave open. Reports the last. */
+static void
+find_last_term (const SafeguardGovernance *self,
+                const char *body,
+                const char *act,
+                const char *matter,
+                SafeguardDayNumber day,
+                SafeguardRightFound *out)
+{
+  for (guint i = 0; i < self->assurance->rights->len; i++)
+    {
+      const SafeguardRight *right = right_at (self, i);
+
+      if (right->forbidden || right->until >= day
+          || right->until <= right_at (self, (guint)out->right)->until
+          || !safeguard_right_is_about (self->assurance, right, act, matter)
+          || find_holder (self, right->bodies, body) == NULL)
+        continue;
+      out->right = (int)i;
+      out->gap = right->gap;
+    }
+}
+
 void
 safeguard_rights_judge (const SafeguardGovernance *self,
                         const char *body,
@@ -354,6 +387,8 @@ safeguard_rights_judge (const SafeguardGovernance *self,
           nearest = near;
         }
     }
+  if (out->ground == SAFEGUARD_RIGHT_ENDED)
+    find_last_term (self, body, act, matter, day, out);
   if (out->ground == SAFEGUARD_RIGHT_SILENT)
     out->right = SAFEGUARD_NO_RIGHT;
 }

@@ -63,6 +63,11 @@ void safeguard_right_write (const SafeguardAssuranceRules *self,
                             SafeguardJson *builder);
 /* Whether a document or the common vocabulary has it, or it is a body or an actor. */
 gboolean safeguard_rights_know_matter (const SafeguardGovernance *self, const char *matter);
+gboolean safeguard_rights_know_act (const SafeguardGovernance *self, const char *act);
+/* Whether @said is @id, apart from capitals, hyphens, plurals and words such as "the". */
+gboolean safeguard_rights_is_same_name (const char *id, const char *said);
+/* Whether the rule comes from the model arrangements. */
+gboolean safeguard_right_is_suggested (const SafeguardRight *right);
 /* FALSE with UNKNOWN_MATTER, naming the nearest, unless both words are known. */
 gboolean safeguard_rights_require (const SafeguardGovernance *self,
                                    const char *body,

@@ -5,6 +5,8 @@
 
 #include "safeguard-citation-private.h"
 #include "safeguard-names-private.h"
+#include "safeguard-near-names-private.h"
+#include "safeguard-phrase-private.h"
 
 /* "Team around the School (TAS)" goes by both of its parts. @parts keeps them. */
 static void
@@ -21,7 +23,7 @@ add_names (SafeguardNames *names, const SafeguardRule *rule, GPtrArray *parts)
 }
 
 static void
-write_term (const SafeguardRule *rule, SafeguardJson *builder)
+write_term (const SafeguardRule *rule, gboolean is_near, SafeguardJson *builder)
 {
   /* What is wrong with it was told when the policy was compiled. */
   g_autoptr (SafeguardIssueLog) ignored = safeguard_issue_log_new (FALSE);
@@ -30,12 +32,15 @@ write_term (const SafeguardRule *rule, SafeguardJson *builder)
   const char *said = safeguard_node_say (rule->node, "name");
   const char *name = said != NULL ? said : rule->id;
   g_autofree char *says = g_strconcat (name, ": ", safeguard_node_say (rule->node, "says"), NULL);
+  g_autofree char *matched = safeguard_phrase_fill ("who-matched", "name", name, (char *)NULL);
 
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "id", rule->id);
   safeguard_json_add_text (builder, "name", name);
   safeguard_json_add_text (builder, "kind", "term");
   safeguard_json_add_text (builder, "says", says);
+  if (is_near)
+    safeguard_json_add_text (builder, "matched", matched);
   safeguard_json_add_text (builder, "note", safeguard_node_say (rule->node, "note"));
   safeguard_json_add_list (builder, "citations", citations, safeguard_citation_write);
   safeguard_json_end_object (builder);
@@ -54,7 +59,29 @@ safeguard_who_write_defined (SafeguardLayers *layers, const char *said, Safeguar
   id = safeguard_names_find_called (names, said, FALSE);
   for (guint i = 0; id != NULL && i < rules->len; i++)
     if (strcmp (g_array_index (rules, SafeguardRule, i).id, id) == 0)
-      write_term (&g_array_index (rules, SafeguardRule, i), builder);
+      write_term (&g_array_index (rules, SafeguardRule, i), FALSE, builder);
 
   return id != NULL;
+}
+
+gboolean
+safeguard_who_write_near_defined (SafeguardLayers *layers, const char *said, SafeguardJson *builder)
+{
+  g_autoptr (GArray) rules = safeguard_layers_collect (layers, "definitions", NULL);
+  const SafeguardRule *found = NULL;
+
+  for (guint i = 0; i < rules->len; i++)
+    {
+      const SafeguardRule *rule = &g_array_index (rules, SafeguardRule, i);
+
+      if (!safeguard_name_has_words (safeguard_node_say (rule->node, "name"), said))
+        continue;
+      if (found != NULL)
+        return FALSE;
+      found = rule;
+    }
+  if (found != NULL)
+    write_term (found, TRUE, builder);
+
+  return found != NULL;
 }

@@ -5,8 +5,10 @@
 
 #include "safeguard-assurance-private.h"
 #include "safeguard-gap-private.h"
+#include "safeguard-near-names-private.h"
 #include "safeguard-offices-private.h"
 #include "safeguard-partnership-private.h"
+#include "safeguard-phrase-private.h"
 #include "safeguard-responsibilities-private.h"
 #include "safeguard-rights-private.h"
 
@@ -23,7 +25,8 @@ typedef struct
   const SafeguardBody *body;
   const SafeguardSeat *seat;
   gboolean actor;
-  const char *asked; /* "a midwife works for: an NHS trust", where that led here; or NULL */
+  const char *asked;   /* "a midwife works for: an NHS trust", where that led here; or NULL */
+  const char *matched; /* a sentence that says what the name was taken to mean; or NULL */
 } Who;
 
 static Who
@@ -674,16 +677,14 @@ sum_up (const Who *who, const GPtrArray *seats, const char *const *members)
   return g_strconcat (name_of (self, who->id), what != NULL ? ": " : NULL, what, NULL);
 }
 
-/* Who chairs it on the day; NULL where that is not said, or was said for a time that has passed. */
-static const char *
-find_chair (const Who *who)
+const char *
+safeguard_who_find_chair (const SafeguardGovernance *self, const SafeguardBody *body)
 {
-  const SafeguardGovernance *self = who->governance;
-  const char *chair = who->body->chair;
+  const char *chair = body->chair;
   SafeguardRightFound found = {.ground = SAFEGUARD_RIGHT_HELD};
 
   if (chair != NULL)
-    safeguard_rights_judge (self, chair, "chair", who->id, safeguard_layers_get_on (self->layers),
+    safeguard_rights_judge (self, chair, "chair", body->id, safeguard_layers_get_on (self->layers),
                             &found);
 
   return found.ground == SAFEGUARD_RIGHT_ENDED
@@ -719,7 +720,7 @@ write_body (const Who *who, SafeguardJson *builder)
 {
   const SafeguardGovernance *self = who->governance;
   const SafeguardBody *body = who->body;
-  const char *chair = find_chair (who);
+  const char *chair = safeguard_who_find_chair (self, body);
 
   safeguard_json_add_day (builder, "from", body->from);
   safeguard_json_add_day (builder, "until", body->until);
@@ -841,6 +842,8 @@ write_who (const Who *who, SafeguardJson *builder)
   safeguard_json_add_text (builder, "says", says);
   if (who->asked != NULL)
     safeguard_json_add_text (builder, "asked", who->asked);
+  if (who->matched != NULL)
+    safeguard_json_add_text (builder, "matched", who->matched);
   safeguard_json_add_text (builder, "note", find_note (who));
   if (who->body != NULL)
     write_body (who, builder);
@@ -999,6 +1002,26 @@ is_called_so (SafeguardGovernance *self, const char *said)
   return who.body != NULL || who.seat != NULL || who.actor;
 }
 
+/* Answers for the only name that fits @said, or for a group whose chair is not known. */
+static gboolean
+write_near (SafeguardGovernance *self, const char *said, SafeguardJson *builder)
+{
+  const char *id = safeguard_near_office (self, said);
+  const SafeguardBody *group = id == NULL ? safeguard_near_chaired_group (self, said) : NULL;
+
+  if (id == NULL && group == NULL)
+    return safeguard_who_write_near_defined (self->layers, said, builder);
+
+  Who who = look_up (self, id != NULL ? id : group->id);
+  g_autofree char *matched = safeguard_phrase_fill (id != NULL ? "who-matched" : "who-no-chair",
+                                                    "name", name_of (self, who.id), (char *)NULL);
+
+  who.matched = matched;
+  write_who (&who, builder);
+
+  return TRUE;
+}
+
 /* What is near is told, and nothing else. */
 static void
 refuse (SafeguardGovernance *self, const char *said, GError **error)
@@ -1012,12 +1035,16 @@ refuse (SafeguardGovernance *self, const char *said, GError **error)
 
   safeguard_offices_look_up (self, said, &called);
   g_autofree char *why = safeguard_called_explain (&called, area);
+  g_autofree char *matter = safeguard_rights_understand_matter (self, NULL, said);
 
   if (why != NULL)
     safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, NULL, "%s '%.80s': %s", subject,
                          said, why);
   else if (n_likely > 0)
     safeguard_names_refuse (names, said, SAFEGUARD_ERROR_UNKNOWN_BODY, subject, error);
+  else if (safeguard_rights_know_matter (self, matter))
+    safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, NULL,
+                         "%s '%.80s'. To find out who decides on it, use --decides", subject, said);
   else
     safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, NULL,
                          "%s '%.80s', and none that is called nearly so", subject, said);
@@ -1031,7 +1058,12 @@ safeguard_who_write (SafeguardGovernance *self,
 {
   static const char *const provided[][2] = {{"reports", "report"}, {"audits", "audit"}};
   g_autofree char *id = safeguard_offices_understand (self, said);
-  Who who = look_up (self, id);
+  const char *own = safeguard_actors_find (self->actors, id, NULL);
+  /* Another id of a group, such as "lscb", means the group with its members. */
+  gboolean is_group = own != NULL && safeguard_governance_find_body (self, own, NULL) != NULL
+                      && safeguard_governance_find_seat (self, id, NULL) == NULL
+                      && safeguard_governance_find_body (self, id, NULL) == NULL;
+  Who who = look_up (self, is_group ? own : id);
   g_autofree char *asked = tell_whom_for (&who, said);
   SafeguardProvision *meeting;
 
@@ -1043,6 +1075,10 @@ safeguard_who_write (SafeguardGovernance *self,
     return TRUE;
   if (who.body != NULL || who.seat != NULL || who.actor)
     {
+      g_autofree char *matched
+          = safeguard_phrase_fill ("who-matched", "name", name_of (self, id), (char *)NULL);
+
+      who.matched = asked == NULL && !is_called_so (self, said) ? matched : NULL;
       write_who (&who, builder);
       return TRUE;
     }
@@ -1061,6 +1097,8 @@ safeguard_who_write (SafeguardGovernance *self,
       write_provided_alone (self, provision, provided[i][1], builder);
       return TRUE;
     }
+  if (write_near (self, said, builder))
+    return TRUE;
   refuse (self, said, error);
 
   return FALSE;

@@ -217,6 +217,13 @@ definitions:
       the threshold document, refreshed in 2016 and left as it is by these arrangements: early help as soon as
       difficulties show, and when action must be taken against serious harm
     cite: {document: arrangements, section: section 2.2}
+  case-review-notification-form:
+    name: Case Review Notification form
+    says: >-
+      any partner uses it to raise a case that may meet the criteria for a practice review. Send it to the SCP
+      Business Manager, who arranges a teleconference of the safeguarding partners
+    note: It is not the Serious Incident Notification, which the council submits. libsafeguard does not include the form.
+    cite: {document: arrangements, section: section 8}
   new-ways-of-working:
     name: New Ways of Working
     says: >-
@@ -1055,6 +1062,7 @@ timescales:
     cite: {document: arrangements, section: section 9}
   training-follow-up:
     name: Second evaluation of a training event
+    also: [three-month-follow-up]
     limit: 3 months
     starts: training-held
     met-by: training-followed-up
@@ -2225,6 +2233,30 @@ governance:
       act: oversee
       matter: strategic-plan
       note: it owns and drives it
+      cite: {document: arrangements, section: section 4.2}
+    - id: partners-submit-notification-form
+      body: [local-authority, health, police, relevant-agencies]
+      act: submit
+      matter: case-review-notification-form
+      note: any partner agency can send it to the SCP Business Manager
+      cite: {document: arrangements, section: section 8}
+    - id: business-manager-receives-notification-form
+      body: business-manager
+      act: receive
+      matter: case-review-notification-form
+      note: and then arranges a teleconference of the safeguarding partners
+      cite: {document: arrangements, section: section 8}
+    - id: partnership-publishes-thresholds
+      body: partnership
+      act: publish
+      matter: threshold-document
+      note: the agencies refreshed the Continuum of Need together in 2016, and these arrangements do not change it
+      cite: {document: arrangements, section: section 2.2}
+    - id: executive-mitigates-registered-risks
+      body: executive
+      act: mitigate
+      matter: risk
+      note: those on the risk register, including disputes and escalations
       cite: {document: arrangements, section: section 4.2}
     - id: business-manager-convenes-panel
       body: business-manager

@@ -653,6 +653,10 @@ actors:
   peers:
     name: peers and other partnerships
     cite: {document: arrangements, section: section 6}
+  agency-involved:
+    name: an agency involved in the case
+    also: [involved-agency, agencies-involved]
+    cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
   critical-friend:
     name: a critical friend
     cite: {document: arrangements, section: section 6}
@@ -693,6 +697,9 @@ facts:
   decides-and-commits:
     ask: Can the person take decisions and commit the organisation on policy, resourcing and practice?
     cite: {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
+  independent-of-the-agencies-involved:
+    ask: Is the person independent of the agencies involved in the case?
+    cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
   holds-to-account:
     ask: Can the person hold their own organisation to account?
     cite: {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
@@ -1651,6 +1658,29 @@ governance:
       with: partnership
       note: by its representatives
       cite: {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
+    - id: independent-reviewer-leads-review
+      body: independent-reviewer
+      act: lead
+      matter: practice-review
+      note: >-
+        the lead should be independent of the agencies involved. A safeguarding practice review needs an external
+        reviewer, but an impartial senior professional in Salford can lead some other reviews
+      cite:
+        - {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
+        - {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
+    - id: involved-agency-does-not-lead-review
+      body: agency-involved
+      act: lead
+      matter: practice-review
+      forbidden: true
+      note: the lead should be independent of the agencies involved
+      cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
+    - id: partnership-publishes-thresholds
+      body: partnership
+      act: publish
+      matter: threshold-document
+      note: its Support and Safeguarding Guidance gives the local criteria for action
+      cite: {document: arrangements, section: section 5.2}
     - id: practice-review-escalates-non-compliance
       body: practice-review
       act: escalate
@@ -1723,6 +1753,15 @@ governance:
           ask: "Can the person hold their own organisation to account?"
           when: holds-to-account
           cite: {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
+    reviewer:
+      name: Who can lead a practice review
+      note: a safeguarding practice review also needs a reviewer from outside the partnership
+      cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
+      tests:
+        - id: independent
+          ask: "Is the person independent of the agencies involved in the case?"
+          when: independent-of-the-agencies-involved
+          cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
     independent-scrutiny:
       name: What independent scrutiny is
       cite: {document: arrangements, section: section 6}
@@ -2040,6 +2079,10 @@ governance:
 
   # What has no day, and decides nothing.
   responsibilities:
+    reviewer-is-independent:
+      name: Be independent of the agencies involved in the case
+      of: [independent-reviewer]
+      cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
     # The ten duties of the business support unit.
     unit-policies:
       name: "Keep policies and procedures up to date, with Greater Manchester"

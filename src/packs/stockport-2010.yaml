@@ -210,6 +210,16 @@ definitions:
     name: Children
     says: everybody from birth to 18
     cite: {document: commitment, section: section 2}
+  common-assessment-framework:
+    name: Common Assessment Framework (CAF)
+    says: >-
+      the assessment used to meet a child's needs as early as possible. The Board coordinates its use, to prevent
+      harm
+    cite: {document: commitment, section: section 7, paragraph: Standard 3}
+  host-agency:
+    name: Host agency
+    says: Children's Services, which holds the pooled fund
+    cite: {document: commitment, section: section 11}
   special-circumstances:
     name: Special circumstances
     says: >-
@@ -1015,6 +1025,13 @@ facts:
     group: family-environment
     cite: {document: commitment, section: section 6, paragraph: Parents and Carer's priorities}
 
+thresholds:
+  duties:
+    - id: early-help
+      headline: Offer the family early help through the Common Assessment Framework (CAF)
+      do: begin an assessment under the Common Assessment Framework (CAF)
+      cite: {document: commitment, section: section 7, paragraph: Standard 3}
+
 timescales:
   # Duties that come back. How often the Board meets is not said.
   statement-review:
@@ -1791,6 +1808,23 @@ governance:
 
   rights:
     - {id: policy-developed, body: policy-and-practice, act: develop, matter: policy, cite: {document: commitment, section: Appendix 3}}
+    - id: thresholds-agreed
+      body: partnership
+      act: agree
+      matter: thresholds
+      note: as part of its policies on what to do when there are concerns about a child
+      cite: {document: commitment, section: section 4}
+    - id: common-assessment-coordinated
+      body: partnership
+      act: coordinate
+      matter: common-assessment-framework
+      cite: {document: commitment, section: section 7, paragraph: Standard 3}
+    - id: information-requested
+      body: partnership
+      act: request
+      matter: personal-information
+      note: it must be appropriate, relevant and proportionate, and the Board must be able to explain why it is needed
+      cite: {document: commitment, section: section 4, paragraph: Information sharing for the purpose of LSCB functions}
     - id: policy-approved
       body: partnership
       act: approve

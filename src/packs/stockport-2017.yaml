@@ -213,7 +213,7 @@ definitions:
       - {document: report, section: Working Together 2018}
       - {document: report, section: Introduction from the Chair}
   massh:
-    name: MASSH
+    name: MASSH (front door)
     says: the Multi Agency Safeguarding and Support Hub, the front door for referrals to Stockport Family
     cite: {document: report, section: Early Help Activity and Developments in the Multi Agency Safeguarding and Support Hub}
   early-help-hub:
@@ -2629,6 +2629,13 @@ governance:
       matter: allegation-investigation
       reserved: true
       note: somebody else conducts it, as reported for 2017/18
+      cite: {document: report, section: Local Authority Designated Officer}
+    - id: designated-officer-does-not-investigate
+      body: designated-officer
+      act: conduct
+      matter: allegation-investigation
+      forbidden: true
+      note: the officer oversees it, as reported for 2017/18
       cite: {document: report, section: Local Authority Designated Officer}
     - id: reviewing-officer-reviews-care-plan
       body: independent-reviewing-officer

@@ -209,6 +209,13 @@ definitions:
     name: The three partners of Stockport
     says: Greater Manchester Police, Stockport Clinical Commissioning Group and Stockport Metropolitan Borough Council
     cite: {document: arrangements, section: Statutory Partners as determined in Working Together 2018}
+  transition-period:
+    name: Transition period
+    says: >-
+      the first one to two years of the arrangements. The independent chair stays during it, to add scrutiny and to
+      mediate in disputes
+    note: The document gives no end date. Counted from 29 September 2019, it ends between 28 September 2020 and 28 September 2021.
+    cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
   national-panel:
     name: National Child Safeguarding Practice Review Panel
     says: >-
@@ -243,7 +250,7 @@ definitions:
       April 2016
     cite: {document: arrangements, section: Local Context, paragraph: "What is Stockport Family?"}
   massh:
-    name: MASSH
+    name: MASSH (front door)
     says: >-
       the Multi-Agency Safeguarding and Support Hub: the one way in for the whole borough, where needs are found
       out early
@@ -669,6 +676,7 @@ actors:
     cite: {document: arrangements, section: Governance arrangements, paragraph: Quality Assurance and Scrutiny Partnership}
   rapid-review-panel:
     name: the Rapid Review Panel
+    also: [rapid-response-panel]
     cite: {document: arrangements, section: Governance arrangements, paragraph: Rapid Review Panel}
   complex-safeguarding:
     name: the joint working group on complex safeguarding
@@ -2050,6 +2058,18 @@ governance:
       matter: partner
       note: "each other, and all relevant partners"
       cite: {document: arrangements, section: Governance arrangements, paragraph: The Executive of the Stockport Safeguarding Children Partnership}
+    - id: partnership-agrees-thresholds
+      body: partnership
+      act: agree
+      matter: thresholds
+      note: one of its aims is that all agencies agree on them
+      cite: {document: arrangements, section: Aims of the Safeguarding Partnership}
+    - id: independent-author-writes-review
+      body: independent-author
+      act: write
+      matter: practice-review
+      note: independent authors are part of the scrutiny of the arrangements
+      cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
     - id: chair-scrutinises-arrangements
       body: independent-chair
       act: scrutinise

@@ -81,6 +81,14 @@ whom_to_contact (SafeguardLevelRuling *self, const SafeguardWhomToRing *ring)
   /* A social worker is the person whom others call. */
   if (safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_SOCIAL_WORKER)
     return NULL;
+  /* Without a number to call, the name of the area's front door is all that we know. */
+  if (ring->hours == SAFEGUARD_HOURS_OUT_OF_OFFICE && ring->telephone == NULL && route != NULL
+      && self->harm.danger != SAFEGUARD_ANSWER_YES && self->duty != NULL
+      && safeguard_duty_peek_urgency (self->duty) != SAFEGUARD_URGENCY_NOW
+      && safeguard_citations_get_basis (route->citations, SAFEGUARD_BASIS_LOCAL)
+             == SAFEGUARD_BASIS_LOCAL)
+    return safeguard_phrase_fill ("ring-route-by-day", "night", ring->says, "route", route->name,
+                                  (char *)NULL);
   /* What cannot wait is told by telephone. */
   if (ring->hours == SAFEGUARD_HOURS_OUT_OF_OFFICE || route == NULL
       || self->harm.danger == SAFEGUARD_ANSWER_YES

@@ -47,7 +47,7 @@ class AssuranceTest(CommandTest):
         self.assertEqual(self.answer('check', *ON, 'lay-member', record)['result']['answer'], 'yes')
         self.assertIn('passed: Does the person live in the area?',
                       self.text('check', *ON, 'lay-member', record))
-        self.assert_refused(('check', *ON, 'lay-members', record), 'unknown-checklist')
+        self.assert_refused(('check', *ON, 'lay-mebmer', record), 'unknown-checklist')
 
     def test_attendance(self):
         meetings = {

@@ -92,7 +92,7 @@ test_unknown (void)
   g_autoptr (SafeguardGovernance) governance = made_up_governance ();
   g_autoptr (GError) error = NULL;
 
-  g_assert_null (safeguard_governance_get_checklist (governance, "lay-members", &error));
+  g_assert_null (safeguard_governance_get_checklist (governance, "lay-mebmer", &error));
   g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_CHECKLIST);
 }
 
