@@ -254,6 +254,21 @@ show_one_more (Layout *self, guint topic, SafeguardPage *page)
   return fits;
 }
 
+/* People need notice of a new law, so it gets its place before any correction. */
+static void
+show_new_laws (Layout *self, guint topic, SafeguardPage *page)
+{
+  for (guint i = 0; i < self->all[topic]; i++)
+    {
+      JsonObject *change
+          = safeguard_json_element (self->answer, "changes", self->begins[topic] + i);
+
+      while (safeguard_json_text (change, "from") != NULL && self->shown[topic] <= i)
+        if (!show_one_more (self, topic, page))
+          return;
+    }
+}
+
 static void
 print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
@@ -281,6 +296,12 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
           show_one_more (&layout, above, page);
         for (guint n = 0; n < CONTACTS_FIRST; n++)
           show_one_more (&layout, i, page);
+      }
+  for (guint i = 0; i < N_TOPICS; i++)
+    if (strcmp (topics[i].id, "editions") == 0)
+      {
+        show_one_more (&layout, 0, page);
+        show_new_laws (&layout, i, page);
       }
   for (guint round = 0; grew; round++)
     {

@@ -34,6 +34,12 @@ look_up (SafeguardGovernance *self, const char *id)
 {
   const char *own = safeguard_actors_find (self->actors, id, NULL);
 
+  /* Another name for a body, such as "MACPT", means that body. */
+  if (own != NULL && safeguard_governance_find_body (self, id, NULL) == NULL
+      && safeguard_governance_find_seat (self, id, NULL) == NULL
+      && safeguard_governance_find_body (self, own, NULL) != NULL)
+    id = own;
+
   return (Who){.governance = self,
                .id = id,
                .own = own != NULL ? own : id,

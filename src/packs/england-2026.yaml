@@ -35,8 +35,9 @@ sources:
     check-at: https://www.legislation.gov.uk/ukpga/2026/21
     published: 2026-04-29
     note: >-
-      Royal Assent on 29 April 2026. Sections 1 to 3 come into force by order only, and no page says that they
-      are: education is not known to be a fourth safeguarding partner, and child protection teams are no duty yet.
+      Sections 1 to 3, the start of section 4 and SI 2026/1165 were read in a third party's copy of legislation.gov.uk
+      (legalize-dev/legalize-uk). That instrument starts section 2 on 31 January 2027 and section 3 on 1 April 2027.
+      No start date was found for section 1.
   sharing-guidance:
     title: Statutory guidance on the duty to share information (2026)
     published: 2026-09-10
@@ -56,9 +57,15 @@ definitions:
   child-protection-team:
     name: Multi-agency child protection team
     says: >-
-      police, health, education and social work in one team, with a lead child protection practitioner; areas are
-      setting them up under a national programme, so ask the area whether it has one
-    cite: {document: wellbeing-and-schools-act, section: section 3, verified: false, because: read in pages about the programme}
+      a team from social work, education, health and the police that helps the council with its section 47 duties.
+      Every area must have one from 1 April 2027. Until then, ask the area whether it has one
+    cite: {document: wellbeing-and-schools-act, section: section 3}
+  designated-education-agency:
+    name: Designated childcare or education agency
+    says: >-
+      a relevant agency in childcare or education that regulations designate. The partners must include these agencies
+      in their arrangements from 31 January 2027. Until then, the partners choose which agencies to include
+    cite: {document: wellbeing-and-schools-act, section: section 2}
 
 thresholds:
   duties:
@@ -73,4 +80,4 @@ thresholds:
       Sharing a concern does not wait for the family's agreement; from 30 September 2026 it is a legal duty of the
       council, health, the police, probation and others. Tell the family openly what is shared, unless telling or
       asking may put somebody at risk.
-    cite: {document: wellbeing-and-schools-act, section: section 4, verified: false, because: "the day was read in agreeing pages, the order itself was not"}
+    cite: {document: wellbeing-and-schools-act, section: section 4, verified: false, because: "the Act's notes say that SI 2026/803 starts part of section 4 on that date; that instrument was not read"}

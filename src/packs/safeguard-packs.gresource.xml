@@ -59,6 +59,8 @@
     <file>england-2018.yaml</file>
     <file>england-2023.yaml</file>
     <file>england-2026.yaml</file>
+    <file>england-2027-education.yaml</file>
+    <file>england-2027-teams.yaml</file>
     <file>england-duties.yaml</file>
     <file>england-incidents.yaml</file>
     <file>england-time-limits.yaml</file>

@@ -396,6 +396,22 @@ is_part_of_national (const Making *self, SafeguardPack *pack)
          && has_name (below, area);
 }
 
+/* An overlay on the national rules that cites nothing but law. */
+static gboolean
+is_legislation (SafeguardPack *pack)
+{
+  const SafeguardNode *sources = safeguard_pack_find (pack, "sources");
+
+  if (!safeguard_pack_is_overlay (pack) || sources == NULL || sources->first == NULL
+      || strcmp (safeguard_pack_get_area (pack), SAFEGUARD_NEWS_NATIONAL) != 0)
+    return FALSE;
+  SAFEGUARD_NODE_FOREACH (source, sources)
+    if (g_strcmp0 (safeguard_node_say (source, "law"), "true") != 0)
+      return FALSE;
+
+  return TRUE;
+}
+
 /* That it came, went, or has other days. */
 static void
 tell_edition (Making *self, const Altered *altered, const char *past)
@@ -430,6 +446,12 @@ tell_edition (Making *self, const Altered *altered, const char *past)
       : is == NULL ? g_strdup_printf ("The %s \"%s\" is no longer held", kind, title)
                    : g_strdup_printf ("\"%s\": now %s, was %s", title, is, was));
 
+  if (was == NULL && is_legislation (pack))
+    {
+      g_free (change->says);
+      change->says = g_strconcat ("New law: ", title, NULL);
+      change->from = safeguard_pack_get_from (pack);
+    }
   change->values[0] = g_steal_pointer (&was);
   change->values[1] = g_steal_pointer (&is);
   change->past = g_strdup (past);

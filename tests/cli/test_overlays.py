@@ -349,6 +349,7 @@ class EveryKindOfGap(Overlay):
         for path in PACKS:
             pack = yaml.load(path.read_text(), Loader=LOADER)  # nosec
             day = pack['in-force']['from']
+            area = pack.get('overlays') or pack.get('area')
             overlays = {}
             for gap in pack.get('gaps', ()):
                 for answer in gap.get('could-be', ()):
@@ -356,8 +357,8 @@ class EveryKindOfGap(Overlay):
             for identity, (gap, answer) in overlays.items():
                 asked += 1
                 with self.subTest(pack=pack['id'], gap=gap, answer=answer):
-                    overlay = self.decide(pack['area'], day, gap, answer, identity)
-                    shown = self.answer('policy', 'show', pack['area'], '--on', str(day),
+                    overlay = self.decide(area, day, gap, answer, identity)
+                    shown = self.answer('policy', 'show', area, '--on', str(day),
                                         '--packs', overlay)
                     self.assertEqual([(each['id'], each['as']) for each in shown['decided']],
                                      [(gap, answer)])

@@ -118,7 +118,7 @@ class Procedures(unittest.TestCase):
         self.assertEqual({path.stem for path in PACKS.glob('*.yaml')
                           if not path.name.endswith('.scenarios.yaml')},
                          {*LAYERS, 'england-duties', 'england-incidents', 'england-time-limits',
-                          'bank-holidays-england-and-wales'})
+                          'england-2027-education', 'england-2027-teams', 'bank-holidays-england-and-wales'})
 
     def test_stages_lead_to_stages_and_are_held_by_actors(self):
         for policy, stages, _, known in self.each():

@@ -259,12 +259,14 @@ test_signed_catalogue (Files *files, gconstpointer data)
   for (guint i = 0; i < g_list_model_get_n_items (editions); i++)
     {
       g_autoptr (SafeguardEdition) edition = g_list_model_get_item (editions, i);
-      gboolean ours = strcmp (safeguard_edition_get_id (edition), "our-overlay") == 0;
+      const char *id = safeguard_edition_get_id (edition);
+      gboolean ours = strcmp (id, "our-overlay") == 0;
 
       g_assert_cmpstr (safeguard_edition_get_signed_by (edition), ==, ours ? key : NULL);
       g_assert_cmpint (safeguard_edition_is_bundled (edition), ==, !ours);
       g_assert_cmpint (safeguard_edition_is_overlay (edition), ==,
-                       ours || g_str_has_suffix (safeguard_edition_get_id (edition), "-today"));
+                       ours || g_str_has_suffix (id, "-today")
+                           || g_str_has_prefix (id, "england-2027-"));
     }
 
   g_assert_true (g_file_set_contents (files->pack, OVERLAY, -1, NULL));

@@ -1,0 +1,94 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# Section 3 of the Children's Wellbeing and Schools Act 2026, which adds sections 16EA and 16EB to the Children Act
+# 2004. It is an overlay, because it starts on a date of its own and applies whichever edition of the guidance is in force.
+safeguard-pack: 1
+id: england-2027-teams
+overlays: england
+title: Every area must have a multi-agency child protection team
+in-force:
+  from: 2027-04-01
+published: 2026-11-04
+sources:
+  wellbeing-and-schools-act:
+    title: Children's Wellbeing and Schools Act 2026
+    law: true
+    url: https://www.legislation.gov.uk/ukpga/2026/21
+    published: 2026-04-29
+    note: >-
+      Section 3, and its start date in regulation 6 of SI 2026/1165, were read in a third party's copy of
+      legislation.gov.uk (legalize-dev/legalize-uk).
+status:
+  reading: the project's own reading of the Act
+  read: 2026-12-26
+
+definitions:
+  child-protection-team:
+    name: Multi-agency child protection team
+    says: >-
+      a team that helps the council with its section 47 duties. Since 1 April 2027 every area must have at least one,
+      with members from social work, education, health and the police
+    cite: &section-3 {document: wellbeing-and-schools-act, section: section 3}
+
+actors:
+  child-protection-team:
+    name: the multi-agency child protection team
+    also: [macpt, multi-agency-child-protection-team]
+    cite: *section-3
+
+governance:
+  bodies:
+    child-protection-team:
+      name: the multi-agency child protection team
+      kind: group
+      members: at least one member each from social work, education, health and the police
+      note: >-
+        Each member needs experience with children in their field, or in child protection for the police. The council
+        can add others after consulting the other partners. Councils that share a partnership each nominate their own
+        social worker and education member.
+      quorum:
+        rows:
+          - id: all-four-members
+            when:
+              all:
+                - {seat: team-social-worker}
+                - {seat: team-education-member}
+                - {present: health}
+                - {present: police}
+            then: quorate
+            cite: *section-3
+        cite: *section-3
+      cite: *section-3
+  seats:
+    team-social-worker:
+      name: a children's social worker
+      body: child-protection-team
+      agency: local-authority
+      class: core
+      cite: *section-3
+    # No agency: the council nominates this member, who need not work for one of the three partners.
+    team-education-member:
+      name: an education member nominated by the council
+      body: child-protection-team
+      class: core
+      cite: *section-3
+    team-health-member:
+      name: a registered health professional
+      body: child-protection-team
+      agency: health
+      class: core
+      cite: *section-3
+    team-police-member:
+      name: a police officer or employee
+      body: child-protection-team
+      agency: police
+      class: core
+      cite: *section-3
+  rights:
+    - {id: partners-set-up-child-protection-team, body: safeguarding-partners, act: establish, matter: child-protection-team, cite: *section-3}
+
+gaps:
+  - id: team-member-absent
+    where: governance/quorum/child-protection-team
+    says: the Act requires all four members in the team, and does not say whether it can meet without one of them
+    could-be: [not-quorate, quorate]
+    cite: *section-3
