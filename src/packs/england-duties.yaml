@@ -13,6 +13,9 @@ sources:
     title: Children Act 1989
     law: true
     url: https://www.legislation.gov.uk/ukpga/1989/41
+    note: >-
+      Sections 20(1) and 45 to 47 were read
+      in a third party's copy of legislation.gov.uk (legalize-dev/legalize-uk).
   children-act-2004:
     title: Children Act 2004
     law: true
@@ -31,6 +34,13 @@ sources:
     title: Female Genital Mutilation Act 2003
     law: true
     url: https://www.legislation.gov.uk/ukpga/2003/31
+    note: >-
+      Section 5B was read as the Serious Crime Act 2015 inserted it,
+      in a third party's copy of legislation.gov.uk (legalize-dev/legalize-uk).
+  fgm-procedure:
+    title: "Mandatory reporting of female genital mutilation: procedural information (2015, updated 2020)"
+    by: Home Office
+    url: https://www.gov.uk/government/publications/mandatory-reporting-of-female-genital-mutilation-procedural-information
   education-act-1996:
     title: Education Act 1996
     law: true
@@ -387,7 +397,7 @@ facts:
     ask: Is there nobody who can care for the child?
     help: Lost, left, or with a carer who cannot care, whatever the reason.
     also: [abandoned, nobody-to-care-for-the-child, carer-cannot-care]
-    cite: {document: children-act-1989, section: section 20(1), verified: false, because: the section itself was not read}
+    cite: {document: children-act-1989, section: section 20(1)}
   unaccompanied-asylum-seeker:
     name: unaccompanied child
     ask: Did the child come to the country without a parent or carer?
@@ -524,6 +534,17 @@ facts:
     type: choice
     values: [professional, public, teacher, nurse, police-officer, parent, social-worker]
     cite: {document: working-together}
+  access-refused:
+    name: access to the child refused during a section 47 enquiry
+    ask: During a section 47 enquiry, has anyone refused to let the council see the child, or to say where the child is?
+    help: This includes refusing someone who is making the enquiry for the council.
+    also: [access-to-the-child-refused, access-denied, whereabouts-withheld]
+    cite: {document: children-act-1989, section: section 47(6)}
+  lives-in-another-area:
+    name: the child usually lives in another council's area
+    ask: Does the child usually live in another council's area?
+    also: [ordinarily-resident-elsewhere]
+    cite: {document: children-act-1989, section: section 47(12)}
 
 thresholds:
   # A "no" to harm suffered does not answer whether harm is likely.
@@ -653,6 +674,12 @@ thresholds:
       do: "Find a safe place for tonight, then look at what they need."
       who: social worker
       by: tonight
+    apply-for-order:
+      do: >-
+        Apply to court for an emergency protection, child assessment, care or supervision order, unless satisfied that
+        the child can be kept safe without one (section 47(6)).
+      who: the council, with its lawyers
+      by: decide today
     reply:
       do: Decide what happens next, and tell whoever called.
       who: social worker
@@ -731,6 +758,17 @@ thresholds:
           - fgm-found
           - harm-of-long-ago
       steps: [strategy-discussion]
+    - when: access-refused
+      steps: [apply-for-order]
+    - when:
+        all:
+          - lives-in-another-area
+          - any: [likely-significant-harm, significant-harm, in-police-protection, emergency-protection-order, access-refused]
+      steps:
+        - do: Consult the council where the child usually lives. It may take over the enquiry (section 47(12)).
+          who: the council where the child is now
+          by: today
+          not-for: public
     # What the police or a court protect for a time; the days run from when it began.
     - when: in-police-protection
       steps:
@@ -895,7 +933,7 @@ thresholds:
       cite: {document: working-together}
     - id: section-47
       name: Child protection enquiries (section 47)
-      when: {any: [likely-significant-harm, significant-harm, in-police-protection, emergency-protection-order]}
+      when: {any: [likely-significant-harm, significant-harm, in-police-protection, emergency-protection-order, access-refused]}
       do: tell children's social care at once; it holds a strategy discussion with health and the police, and makes enquiries
       who: children's social care, where the child lives or is found
       by: the same day; a social worker decides on the response within one working day
@@ -915,6 +953,20 @@ thresholds:
         - when: suicidal
           headline: "Stay with the child, and tell children's social care at once"
           short: "Now: stay there, tell children's social care"
+        - when: access-refused
+          headline: &access Tell the social work manager now. The council may have to apply for a court order.
+          short: &access-short "Now: access refused, decide on a court order"
+          steps: &access-steps
+            - do: Report the refusal to the social work manager. Call 999 if the child may be in danger.
+              who: whoever was refused
+              by: now
+              contact: true
+            - apply-for-order
+          family: &access-family Agree with the manager and the police what to tell them. A warning could put the child at risk.
+          tell-family: not-first
+          why: &access-why "Access to the child was refused during the enquiry (Children Act 1989, section 47(6))"
+          once-referred:
+            {headline: *access, short: *access-short, steps: *access-steps, family: *access-family, tell-family: not-first, why: *access-why}
         - when: child-told
           steps:
             - do: Tell children's social care at once. Say what you know; do not assume that the police have.
@@ -1347,9 +1399,9 @@ thresholds:
       who: *who-reports
       by: the end of the next working day; the Act sets one month at most
       clocks: [fgm-report]
-      verified: false
-      because: the next working day was read in one page only; the month is the Act's
-      cite: {document: fgm-act-2003, section: section 5B}
+      cite:
+        - {document: fgm-act-2003, section: section 5B}
+        - {document: fgm-procedure, verified: false, because: the next working day was read in one page only}
     - id: return-interview
       name: Return home interview
       when: goes-missing

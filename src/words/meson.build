@@ -2,6 +2,7 @@
 words_sources = files(
   'safeguard-words-age.c',
   'safeguard-words-dispute.c',
+  'safeguard-words-enquiry.c',
   'safeguard-words-find.c',
   'safeguard-words-points.c',
   'safeguard-words-quote.c',

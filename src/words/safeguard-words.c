@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "safeguard-words-enquiry-private.h"
+
 /* Reads a note. The frames say what it is about, and the points say how urgent it is. This file
  * combines them into one list of meanings. */
 
@@ -120,6 +122,14 @@ add_found (const SafeguardWords *words, const GArray *found, gboolean stated, GP
     }
 }
 
+/* Adds the meaning @id if @words is not NULL. Takes @words. */
+static void
+add_if_found (const char *id, char *words, GPtrArray *out)
+{
+  if (words != NULL)
+    add_taken (out, get_meaning (id), SAFEGUARD_SAID_PRESENT, words, NULL);
+}
+
 /* Adds the meaning that stands for the points alone, with the words that weigh most. */
 static void
 add_hint (const SafeguardWords *words,
@@ -186,6 +196,8 @@ safeguard_words_read_note (const char *text, SafeguardNoteTraits *traits)
   doubt_unsupported (found, &triage);
   add_from_sentences (found, &triage);
   add_found (&words, found, TRUE, out);
+  add_if_found ("access-refused", safeguard_words_find_refused_access (text), out);
+  add_if_found ("lives-in-another-area", safeguard_words_find_other_area (text), out);
   if (triage.level > safeguard_found_get_highest (found))
     add_hint (&words, &triage, triage.level, SAFEGUARD_SAID_PRESENT, out);
   add_found (&words, found, FALSE, out);

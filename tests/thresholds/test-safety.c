@@ -30,6 +30,7 @@ static const char *const worrying[] = {
     "significant-harm",
     "in-police-protection",
     "emergency-protection-order",
+    "access-refused",
     "suicidal",
     "child-told",
     "abuse",

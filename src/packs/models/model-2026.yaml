@@ -94,7 +94,7 @@ thresholds:
     pick: highest
     rows:
       - id: model-significant-harm
-        when: {any: [likely-significant-harm, significant-harm, in-police-protection, emergency-protection-order]}
+        when: {any: [likely-significant-harm, significant-harm, in-police-protection, emergency-protection-order, access-refused]}
         then: {level: 4, statute: section-47}
         cite: *levels
       - id: model-danger-or-protection-plan

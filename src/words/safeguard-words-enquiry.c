@@ -1,0 +1,126 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-words-enquiry-private.h"
+
+#include <string.h>
+
+/* Up to 4 more words in the same clause. */
+#define GAP "(?: (?!but |and )[\\w'’]+){0,4}? "
+#define NOT "(?:\\w+n(?:'|’)t|(?:wo|ca|did|does|do|is|are|would|could|was|were)nt|cannot|not|never)"
+#define WILL_NOT "(?:" NOT "|refus\\w+|declin\\w+)(?: to| been| being)?"
+#define WORKER                                                                                     \
+  "(?:us|me|anyone|anybody|social workers?|sw|workers?|police|officers?|social care|"              \
+  "social services|health visitor|professionals|staff|council)"
+#define CHILD "(?:child|children|kids?|baby|boy|girl|son|daughter|him|her|them)"
+#define NOT_DENIED "(?<!not |never |not been |n't |n’t |nobody |no one |nobody has )"
+#define ENTRY "(?:access|entry|sight)"
+#define OTHER_AREA                                                                                 \
+  "(?:another|a different|a neighbouring) (?:council|local authority|authority|borough|county|"    \
+  "area|la)"
+
+typedef struct
+{
+  const char *source;
+  GRegex *compiled;
+} Pattern;
+
+static Pattern enquiry = {"(?<!'|’)(?:section|sec|s)[. -]{0,2}47"
+                          "|(?:child protection|cp) (?:[ei]nquir(?:y|ies)|investigations?)",
+                          NULL};
+
+/* clang-format off */
+static Pattern refused_access = {
+    WILL_NOT " (?:let|allow|permit)\\w*" GAP WORKER "(?: to)? (?:see|in|inside|into|near|visit|enter|speak|talk)"
+    "|" WILL_NOT " (?:let|allow|permit)\\w*" GAP "(?:be seen|" ENTRY "|visits?)"
+    "|" WILL_NOT " (?:allowed|let) (?:in|inside|into|to see|to speak to|to enter)"
+    "|" WILL_NOT " (?:give|giving|given|grant\\w*)" GAP ENTRY
+    "|" NOT_DENIED "(?:refus\\w+|den(?:y|ies|ied|ying)|block\\w*|prevent\\w*|obstruct\\w*)" GAP ENTRY
+    "|" ENTRY "(?: to the \\w+| to \\w+)?(?: is| was| has been)?(?: being)? (?:refused|denied|blocked|prevented)"
+    "|" WILL_NOT " (?:say|tell|disclos|reveal|giv)\\w*" GAP "(?:whereabouts|location|where" GAP "(?:is|are|lives?)|where(?=[.,;]| ?$))"
+    "|" NOT_DENIED "(?:withh[eo]ld|conceal|hid)\\w*" GAP "(?:whereabouts|location)"
+    "|whereabouts(?: of the \\w+)?(?: is| are| was| were)?(?: being)? (?:withheld|concealed)"
+    "|" NOT_DENIED "(?:hiding|concealing|hidden) (?:the|their) " CHILD
+    "|" NOT_DENIED "(?:prevent|stop|block|barr)\\w* (?:the )?" WORKER "(?: from)? (?:seeing|entering|visiting|speaking)"
+    "|" WILL_NOT " open\\w* the door"
+    "|" NOT_DENIED "turned (?:the )?" WORKER " away"
+    "|(?:we|i|" WORKER ") (?:was|were) turned away",
+    NULL};
+
+static Pattern other_area = {
+    "(?:" CHILD "|he|she|family|who)(?: is)?(?: usually| normally| ordinarily)? (?:lives?|resides?|resident) in " OTHER_AREA
+    "|(?<!not )ordinarily resident (?:elsewhere|in " OTHER_AREA ")",
+    NULL};
+/* clang-format on */
+
+/* Returns the first match. The pattern is compiled on first use, and kept. */
+static char *
+find (Pattern *pattern, const char *text)
+{
+  g_autoptr (GMatchInfo) match = NULL;
+
+  if (g_once_init_enter (&pattern->compiled))
+    {
+      g_autofree char *whole = g_strconcat ("\\b(?:", pattern->source, ")\\b", NULL);
+      g_autoptr (GError) error = NULL;
+      GRegex *regex = g_regex_new (whole, G_REGEX_CASELESS | G_REGEX_RAW, 0, &error);
+
+      g_assert_no_error (error);
+      g_once_init_leave (&pattern->compiled, regex);
+    }
+
+  return g_regex_match (pattern->compiled, text, 0, &match) ? g_match_info_fetch (match, 0) : NULL;
+}
+
+/* A quick test, so that most notes need no pattern to be compiled. */
+static gboolean
+contains_any (const char *text, const char *const *parts)
+{
+  g_autofree char *lower = g_ascii_strdown (text, -1);
+
+  for (guint i = 0; parts[i] != NULL; i++)
+    if (strstr (lower, parts[i]) != NULL)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Replaces each run of spaces and line breaks with one space. */
+static char *
+join_lines (const char *text)
+{
+  GString *joined = g_string_new (NULL);
+
+  for (const char *c = text; *c != '\0'; c++)
+    if (!g_ascii_isspace (*c))
+      g_string_append_c (joined, *c);
+    else if (!g_ascii_isspace (c[1]))
+      g_string_append_c (joined, ' ');
+
+  return g_string_free (joined, FALSE);
+}
+
+char *
+safeguard_words_find_refused_access (const char *text)
+{
+  static const char *const parts[] = {"47", "nquir", "investigation", NULL};
+
+  if (!contains_any (text, parts))
+    return NULL;
+
+  g_autofree char *joined = join_lines (text);
+  g_autofree char *named = find (&enquiry, joined);
+
+  return named != NULL ? find (&refused_access, joined) : NULL;
+}
+
+char *
+safeguard_words_find_other_area (const char *text)
+{
+  static const char *const parts[] = {"another", "different", "neighbouring", "ordinarily", NULL};
+
+  if (!contains_any (text, parts))
+    return NULL;
+
+  g_autofree char *joined = join_lines (text);
+
+  return find (&other_area, joined);
+}
