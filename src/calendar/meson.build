@@ -6,6 +6,7 @@ safeguard_sources += files(
   'safeguard-clock-dates.c',
   'safeguard-clock-explain.c',
   'safeguard-clock-fallen.c',
+  'safeguard-clock-holiday-end.c',
   'safeguard-clock-judge.c',
   'safeguard-clock-remarks.c',
   'safeguard-clock-rounds.c',

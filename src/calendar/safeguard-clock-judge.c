@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "safeguard-clock-holiday-end-private.h"
+
 /* How what met the clock stands to its due day. */
 typedef enum
 {
@@ -167,9 +169,25 @@ judge_duty (const SafeguardClock *self, gint64 at)
   return is_done_for_the_year (self, at) ? SAFEGUARD_CLOCK_STATE_MET : judge_open (self, at);
 }
 
+/* Between the due date and @end, only the order says whether it is still in force. */
+static SafeguardClockState
+judge_holiday_end (const SafeguardClock *self, const SafeguardMoment *end, gint64 at)
+{
+  if (self->dates.met.day != 0 && safeguard_moment_compare (&self->dates.met, end) <= 0)
+    return SAFEGUARD_CLOCK_STATE_MET;
+  if (!is_over (self, at))
+    return SAFEGUARD_CLOCK_STATE_RUNNING;
+
+  return at > end->instant ? SAFEGUARD_CLOCK_STATE_EXPIRED : SAFEGUARD_CLOCK_STATE_UNDECIDED;
+}
+
 static SafeguardClockState
 judge_expiry (const SafeguardClock *self, gint64 at)
 {
+  SafeguardMoment end;
+
+  if (safeguard_clock_find_holiday_end (self, &end))
+    return judge_holiday_end (self, &end, at);
   /* What ended the protection in time ended it; after that it had lapsed by itself. */
   if (self->dates.met.day != 0 && judge_met (self) != LATE)
     return judge_met (self) == IN_TIME ? SAFEGUARD_CLOCK_STATE_MET

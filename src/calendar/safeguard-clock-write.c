@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-clock-private.h"
 
+#include "safeguard-clock-holiday-end-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-nick-private.h"
@@ -101,6 +102,7 @@ safeguard_clock_write (SafeguardClock *clock, SafeguardJson *builder, gboolean w
   safeguard_json_add_text (builder, "starts", rule->starts_text);
   safeguard_json_add_text (builder, "started", safeguard_clock_get_started_text (clock));
   safeguard_json_add_text (builder, "due", safeguard_clock_get_due_text (clock));
+  safeguard_clock_write_holiday_end (clock, builder);
   safeguard_json_add_text (builder, "opens", safeguard_clock_get_opens_text (clock));
   safeguard_json_add_text (builder, "state",
                            clock->state != SAFEGUARD_CLOCK_STATE_NOT_ASKED

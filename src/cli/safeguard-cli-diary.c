@@ -24,6 +24,12 @@ ends_by_itself (JsonObject *entry)
 static char *
 say_what (JsonObject *entry, const char *member)
 {
+  g_autofree char *later = safeguard_json_moment (entry, "may_run_until");
+
+  if (later != NULL)
+    return g_strconcat (safeguard_json_text (entry, member), " ends, or may run until ", later,
+                        NULL);
+
   return g_strconcat (safeguard_json_text (entry, member),
                       ends_by_itself (entry) ? " ends at the latest" : "", NULL);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-diary-private.h"
 
+#include "safeguard-clock-holiday-end-private.h"
 #include "safeguard-icalendar-private.h"
 #include "safeguard-list-private.h"
 
@@ -66,8 +67,12 @@ append_due (GString *text, const SafeguardDiaryEntry *entry)
 {
   SafeguardMoment due = safeguard_due_to_moment (&entry->due);
   g_autofree char *day = safeguard_moment_to_text (&due);
+  g_autofree char *later = safeguard_clock_name_holiday_end (entry->clock);
 
-  if (is_suggested_date (entry))
+  if (later != NULL)
+    g_string_append_printf (text, "Plan for it to end on %s. The court may let it run until %s.\n",
+                            day, later);
+  else if (is_suggested_date (entry))
     g_string_append_printf (text, "Suggested date: %s. This is not a deadline.\n", day);
   else if (is_on_no_set_day (entry))
     g_string_append_printf (

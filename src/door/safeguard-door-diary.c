@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-kept-records-private.h"
 
+#include "safeguard-clock-holiday-end-private.h"
 #include "safeguard-clock-rounds-private.h"
 #include "safeguard-diary-entry-private.h"
 #include "safeguard-json-private.h"
@@ -98,6 +99,7 @@ write_entry (const SafeguardRequest *request,
   safeguard_json_add_text (builder, "limit", safeguard_diary_entry_get_limit (entry));
   safeguard_json_add_text (builder, "due",
                            has_dates ? safeguard_diary_entry_get_due_text (entry) : NULL);
+  safeguard_clock_write_holiday_end (clock, builder);
   safeguard_json_add_text (builder, "started",
                            has_dates ? safeguard_clock_get_started_text (clock) : NULL);
   safeguard_json_add_boolean (builder, "overdue",

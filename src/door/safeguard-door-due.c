@@ -3,6 +3,7 @@
 
 #include "safeguard-at-once-private.h"
 #include "safeguard-clock-findings-private.h"
+#include "safeguard-clock-holiday-end-private.h"
 #include "safeguard-journey-steps-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-limit-screen-private.h"
@@ -60,6 +61,7 @@ safeguard_clock_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *bui
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "clock", safeguard_clock_get_id (clock));
   safeguard_json_add_text (builder, "due", due);
+  safeguard_clock_write_holiday_end (clock, builder);
   safeguard_at_once_write (((SafeguardClockRuling *)ruling)->at_once, builder);
   safeguard_json_end_object (builder);
 }
@@ -79,10 +81,13 @@ has_ended (const SafeguardClockRuling *self)
 {
   SafeguardClock *clock = self->clock;
   SafeguardClockState state = safeguard_clock_get_state (clock);
+  SafeguardMoment end = safeguard_due_to_moment (&clock->dates.due);
+
+  safeguard_clock_find_holiday_end (clock, &end);
 
   return safeguard_clock_get_kind (clock) == SAFEGUARD_TIMESCALE_KIND_EXPIRY
          && (state == SAFEGUARD_CLOCK_STATE_EXPIRED
-             || (state == SAFEGUARD_CLOCK_STATE_NOT_ASKED && clock->dates.due.day < self->today));
+             || (state == SAFEGUARD_CLOCK_STATE_NOT_ASKED && end.day < self->today));
 }
 
 static void
@@ -106,11 +111,14 @@ tell_clock (SafeguardRuling *ruling, SafeguardSummaryParts *out)
   if (has_ended ((SafeguardClockRuling *)ruling))
     {
       g_autofree char *day = safeguard_clock_name_due (clock);
+      g_autofree char *later = safeguard_clock_name_holiday_end (clock);
 
       gboolean lately
           = clock->dates.due.day + DAYS_OF_A_WEEK >= ((SafeguardClockRuling *)ruling)->today;
-      g_autofree char *ended = safeguard_phrase_fill (
-          "summary-ended", "name", safeguard_clock_get_name (clock), "day", day, (char *)NULL);
+      g_autofree char *ended
+          = safeguard_phrase_fill (later != NULL ? "summary-ended-or-later" : "summary-ended",
+                                   "name", safeguard_clock_get_name (clock), "day", day, "later",
+                                   later != NULL ? later : "", (char *)NULL);
 
       out->urgency = lately ? SAFEGUARD_URGENCY_NOW : SAFEGUARD_URGENCY_NEXT;
       if (!lately)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-journey-private.h"
 
-#include "safeguard-clock-private.h"
+#include "safeguard-clock-holiday-end-private.h"
 #include "safeguard-finding-private.h"
 #include "safeguard-json-private.h"
 
@@ -46,13 +46,23 @@ find_clock (const GArray *owed, guint strand)
   return found;
 }
 
+static SafeguardMoment
+find_latest_end (const SafeguardClock *clock)
+{
+  SafeguardMoment end;
+
+  return safeguard_clock_find_holiday_end (clock, &end)
+             ? end
+             : safeguard_due_to_moment (&clock->dates.due);
+}
+
 /* No day while it lasts. What is recorded as its end after the latest one that the law allows came
  * too late to be that. */
 static SafeguardMoment
 find_end (const SafeguardStrand *strand, const SafeguardClock *clock)
 {
   if (clock != NULL && clock->state == SAFEGUARD_CLOCK_STATE_EXPIRED)
-    return safeguard_due_to_moment (&clock->dates.due);
+    return find_latest_end (clock);
   if (clock != NULL && clock->dates.met.day != 0)
     return clock->dates.met;
 
@@ -69,8 +79,8 @@ end_by_clocks (SafeguardWay *way, const GArray *owed)
           = is_protection (way, one->strand) ? g_ptr_array_index (way->strands, one->strand) : NULL;
 
       if (strand != NULL && one->clock->state == SAFEGUARD_CLOCK_STATE_EXPIRED
-          && (strand->to == 0 || strand->to > one->clock->dates.due.day))
-        strand->to = one->clock->dates.due.day;
+          && (strand->to == 0 || strand->to > find_latest_end (one->clock).day))
+        strand->to = find_latest_end (one->clock).day;
     }
 }
 
@@ -161,8 +171,7 @@ ends_at_unknown_hour (const SafeguardProtection *self)
 static char *
 say_end (const SafeguardProtection *self)
 {
-  SafeguardMoment end
-      = self->ended.day != 0 ? self->ended : safeguard_due_to_moment (&self->clock->dates.due);
+  SafeguardMoment end = self->ended.day != 0 ? self->ended : find_latest_end (self->clock);
   g_autofree char *when = safeguard_moment_to_text (&end);
   gboolean by_itself = self->clock != NULL && self->clock->state == SAFEGUARD_CLOCK_STATE_EXPIRED;
 
@@ -223,6 +232,7 @@ safeguard_protection_write (const SafeguardProtection *self,
   safeguard_json_add_day (builder, "from", strand->from);
   safeguard_json_add_text (builder, "ends_at_latest",
                            self->clock != NULL ? safeguard_clock_get_due_text (self->clock) : NULL);
+  safeguard_clock_write_holiday_end (self->clock, builder);
   safeguard_json_add_text (builder, "ended", ended);
   safeguard_json_add_boolean (builder, "whereabouts_known", !self->lost);
   safeguard_json_end_object (builder);

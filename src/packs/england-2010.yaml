@@ -40,14 +40,19 @@ sources:
     title: Children Act 1989
     law: true
     url: https://www.legislation.gov.uk/ukpga/1989/41
+    note: Sections 45 to 47 were read in a third party's copy of legislation.gov.uk (legalize-dev/legalize-uk).
   care-planning:
     title: Care Planning, Placement and Case Review (England) Regulations 2010 (SI 2010/959)
     law: true
     url: https://www.legislation.gov.uk/uksi/2010/959
+    note: >-
+      Regulations 28 and 33 were read in an older revised text, which may lack later amendments,
+      in a third party's copy of legislation.gov.uk (legalize-dev/legalize-uk).
   private-fostering:
     title: Children (Private Arrangements for Fostering) Regulations 2005 (SI 2005/1533)
     law: true
     url: https://www.legislation.gov.uk/uksi/2005/1533
+    note: The regulations were read in a third party's copy of legislation.gov.uk (legalize-dev/legalize-uk).
   attendance:
     title: School attendance regulations
 status:
@@ -277,8 +282,6 @@ timescales:
     met-by: looked-after-later-review-held
     holder: local-authority
     repeats: {every: 6 months}
-    verified: false
-    because: the six months of the later reviews were not read
     cite: {document: care-planning, section: regulation 33}
   looked-after-first-visit:
     name: First visit to a looked-after child in a placement
@@ -288,7 +291,9 @@ timescales:
     starts: placement-made
     met-by: looked-after-first-visit-held
     holder: local-authority
-    note: under these regulations from April 2011
+    note: >-
+      These regulations apply from April 2011. Some placements with a parent, relative or friend need a visit every
+      week until the first review.
     cite: {document: care-planning, section: regulation 28}
   looked-after-visit:
     name: Visit to a looked-after child
@@ -318,10 +323,8 @@ timescales:
     starts: private-fostering-notified
     met-by: private-fostering-visited
     holder: local-authority
-    verified: false
-    because: the seven days before the first visit were not read
     note: the first visit
-    cite: {document: private-fostering}
+    cite: {document: private-fostering, section: regulations 4 and 7}
   private-fostering-visit-in-the-first-year:
     name: Further visit to a privately fostered child, in the first year
     limit: 6 weeks
@@ -362,19 +365,18 @@ timescales:
     met-by: emergency-protection-order-ended
     falls-away-with: emergency-protection-order-extended
     kind: expiry
+    noon-after-holiday: true
     holder: local-authority
     note: >-
-      It ends on the day written in it. Extendable once by seven days. Counted from the first day of police protection where the police officer
-      applied; then that day is the start to give. The day of the order is taken as the first of the eight, the
-      earlier end.
-    verified: false
-    because: how the day of the order counts was not read
-    cite: {document: children-act-1989, section: sections 44 and 45}
+      The order gives its own end date. The court can extend it once, by up to 7 days. If the police applied, count
+      from the first day of police protection. Otherwise the Act does not name day 1, so the day of the order is
+      used, which gives the earlier end.
+    cite: {document: children-act-1989, section: "sections 44, 45(1) and 45(2)"}
     readings:
       - id: from-the-day-after
         changes: {day-one: next}
         verified: false
-        because: how the day of the order counts was not read
+        because: the Act does not say whether the day of the order counts, and no case law was read
         note: the day after the order is the first of the eight
         cite: {document: children-act-1989, section: sections 44 and 45}
   emergency-protection-order-extension:

@@ -23,10 +23,14 @@ sources:
     title: Children Act 2004
     law: true
     url: https://www.legislation.gov.uk/ukpga/2004/31
+    note: >-
+      Sections 16C to 16L were read as the Children and Social Work Act 2017 inserted them,
+      in a third party's copy of legislation.gov.uk (legalize-dev/legalize-uk).
   children-act-1989:
     title: Children Act 1989
     law: true
     url: https://www.legislation.gov.uk/ukpga/1989/41
+    note: Sections 45 to 47 were read in a third party's copy of legislation.gov.uk (legalize-dev/legalize-uk).
   panel-guidance:
     title: Child Safeguarding Practice Review Panel, guidance for safeguarding partners
     by: Child Safeguarding Practice Review Panel
@@ -37,14 +41,21 @@ sources:
     title: Child Safeguarding Practice Review and Relevant Agency (England) Regulations 2018 (SI 2018/789)
     law: true
     url: https://www.legislation.gov.uk/uksi/2018/789
+    note: >-
+      The regulations and their Schedule were read as made, without any later amendments,
+      in a third party's copy of legislation.gov.uk (legalize-dev/legalize-uk).
   care-planning:
     title: Care Planning, Placement and Case Review (England) Regulations 2010 (SI 2010/959)
     law: true
     url: https://www.legislation.gov.uk/uksi/2010/959
+    note: >-
+      Regulations 28 and 33 were read in an older revised text, which may lack later amendments,
+      in a third party's copy of legislation.gov.uk (legalize-dev/legalize-uk).
   private-fostering:
     title: Children (Private Arrangements for Fostering) Regulations 2005 (SI 2005/1533)
     law: true
     url: https://www.legislation.gov.uk/uksi/2005/1533
+    note: The regulations were read in a third party's copy of legislation.gov.uk (legalize-dev/legalize-uk).
   missing-guidance:
     title: Statutory guidance on children who run away or go missing from home or care (2014)
   attendance:
@@ -56,6 +67,9 @@ sources:
     title: Female Genital Mutilation Act 2003
     law: true
     url: https://www.legislation.gov.uk/ukpga/2003/31
+    note: >-
+      Section 5B was read as the Serious Crime Act 2015 inserted it,
+      in a third party's copy of legislation.gov.uk (legalize-dev/legalize-uk).
   fgm-procedure:
     title: "Mandatory reporting of female genital mutilation: procedural information (2015, updated 2020)"
     by: Home Office
@@ -78,9 +92,10 @@ commitments:
   money-agreed-by-the-partners:
     name: The partners agree on the money, each giving an equitable and proportionate part; the law sets no shares
     set: money
-    verified: false
-    because: the wording of the section was not read
-    cite: {document: children-act-2004, section: section 16I}
+    note: The Act lets the partners pay directly or into a fund. It does not require a contribution.
+    cite:
+      - {document: working-together, verified: false, because: what the guidance says of money was not read}
+      - {document: children-act-2004, section: section 16I}
 
 actors:
   # The three safeguarding partners.
@@ -177,7 +192,7 @@ actors:
   school:
     name: a school
     also: [schools]
-    cite: {document: review-regulations, section: Schedule, paragraph: paragraphs 1 to 5, verified: false, because: its Schedule was read only as it stood in 2018}
+    cite: {document: review-regulations, section: Schedule, paragraph: paragraphs 1 to 8, verified: false, because: its Schedule was read only as it stood in 2018}
   college:
     name: a further education college
     also: [colleges, further-education]
@@ -193,7 +208,7 @@ actors:
   general-practice:
     name: a general practice
     also: [general-practitioner, gp]
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
+    cite: {document: working-together, verified: false, because: "the Schedule of relevant agencies, as made in 2018, does not list it"}
   nhs-england:
     name: NHS England
     cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
@@ -216,14 +231,14 @@ actors:
     cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
   fire-and-rescue:
     name: the fire and rescue service
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
+    cite: {document: working-together, verified: false, because: "the Schedule of relevant agencies, as made in 2018, does not list it"}
   british-transport-police:
     name: the British Transport Police
     cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
   housing-provider:
     name: a housing provider
     also: [housing]
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
+    cite: {document: working-together, verified: false, because: "the Schedule of relevant agencies, as made in 2018, does not list it"}
   childrens-home:
     name: a children's home or other residential setting
     also: [residential-setting]
@@ -297,9 +312,8 @@ timescales:
     starts: rapid-review-sent
     met-by: panel-answered
     holder: panel
-    verified: false
-    because: the law gives no limit; what the Panel says of its own answers was not read
-    cite: {document: children-act-2004, section: sections 16A to 16Q}
+    note: Section 16F of the Children Act 2004 and the 2018 regulations set no timescale for it.
+    cite: {document: panel-guidance, verified: false, because: what the Panel says of its own answers was not read}
   publish-local-review:
     name: Publication of a local child safeguarding practice review
     also: [lcspr, cspr, local-review, practice-review, local-child-safeguarding-practice-review,
@@ -476,8 +490,6 @@ timescales:
     met-by: looked-after-later-review-held
     holder: local-authority
     repeats: {every: 6 months}
-    verified: false
-    because: the six months of the later reviews were not read
     cite: {document: care-planning, section: regulation 33}
   looked-after-first-visit:
     name: First visit to a looked-after child in a placement
@@ -487,6 +499,7 @@ timescales:
     starts: placement-made
     met-by: looked-after-first-visit-held
     holder: local-authority
+    note: Some placements with a parent, relative or friend need a visit every week until the first review.
     cite: {document: care-planning, section: regulation 28}
   looked-after-visit:
     name: Visit to a looked-after child
@@ -541,10 +554,8 @@ timescales:
     starts: private-fostering-notified
     met-by: private-fostering-visited
     holder: local-authority
-    verified: false
-    because: the seven days before the first visit were not read
     note: the first visit
-    cite: {document: private-fostering}
+    cite: {document: private-fostering, section: regulations 4 and 7}
   private-fostering-visit-in-the-first-year:
     name: Further visit to a privately fostered child, in the first year
     limit: 6 weeks
@@ -586,19 +597,18 @@ timescales:
     met-by: emergency-protection-order-ended
     falls-away-with: emergency-protection-order-extended
     kind: expiry
+    noon-after-holiday: true
     holder: local-authority
-    verified: false
-    because: the eight days were read; how the day of the order counts was not
     note: >-
-      It ends on the day written in it. Extendable once by seven days. Counted from the first day of police protection where the police
-      officer applied; then that day is the start to give. The day of the order is taken as the first
-      of the eight, because protection believed to last a day too long is unsafe.
-    cite: {document: children-act-1989, section: sections 44 and 45}
+      The order gives its own end date. The court can extend it once, by up to 7 days. If the police applied, count
+      from the first day of police protection. Otherwise the Act does not name day 1, so the day of the order is
+      used, which gives the earlier end.
+    cite: {document: children-act-1989, section: "sections 44, 45(1) and 45(2)"}
     readings:
       - id: from-the-day-after
         changes: {day-one: next}
         verified: false
-        because: how the day of the order counts was not read
+        because: the Act does not say whether the day of the order counts, and no case law was read
         note: the day after the order is the first of the eight
         cite: {document: children-act-1989, section: sections 44 and 45}
   emergency-protection-order-extension:
@@ -660,12 +670,11 @@ timescales:
     met-by: fgm-reported
     holder: practitioner
     note: >-
-      For a girl under 18. Each professional who found it or was told reports it in person, to the police where the
+      For a girl under 18. Each professional who found it or was told reports it personally, to the police where the
       girl lives. The Act allows one month at most; the government's procedure asks for the next working day.
-    verified: false
-    because: the month was read in the Act; the next working day in one page only
+      The duty does not apply if you have reason to believe that someone in your own profession has reported it.
     cite:
-      - {document: fgm-procedure}
+      - {document: fgm-procedure, verified: false, because: the next working day was read in one page only}
       - {document: fgm-act-2003, section: section 5B(5)}
     readings:
       - id: the-act
@@ -690,7 +699,7 @@ timescales:
     direction: before
     starts: private-fostering-begins
     met-by: private-fostering-notified
-    note: the carer, the parent and whoever arranges it tell the council; at once if it begins sooner
+    note: The carer gives this notice, or tells the council at once if it begins sooner. A parent, or whoever arranges it, tells the council as soon as possible.
     cite: {document: private-fostering}
   young-carers-assessment:
     name: Assessment of a young carer
@@ -1066,8 +1075,6 @@ reviews:
         name: The report of the review is written
         enters: publication
         expects: [local-review-commissioned, family-engaged]
-        verified: false
-        because: what the statute and the regulations say of the report was not read
         cite: {document: children-act-2004, section: section 16F}
       report-sent-before-publication:
         stage: [publication, learning-and-actions]
@@ -1090,8 +1097,7 @@ reviews:
         when: {not: local-review-published}
         enters: learning-and-actions
         requires: [reason]
-        verified: false
-        because: what the statute says of a local report that is not published was not read
+        note: the partners must still publish whatever they think appropriate about the improvements to be made
         cite: {document: children-act-2004, section: section 16F}
       # Another learning review.
       learning-review-commissioned:
@@ -1187,7 +1193,9 @@ governance:
         - {do: Judge what total and which shares are fair., who: "council, health board and police", by: now}
         - {do: Sign it off., who: their chief officers, by: then}
       why: All three share the duty.
-      cite: {document: children-act-2004, section: section 16I, verified: false, because: the wording of the section was not read}
+      cite:
+        - {document: working-together, verified: false, because: what the guidance says of money was not read}
+        - {document: children-act-2004, section: section 16I}
   bodies:
     panel:
       name: the Child Safeguarding Practice Review Panel
@@ -1294,15 +1302,13 @@ governance:
       body: safeguarding-partners
       act: agree
       matter: budget
-      verified: false
-      because: the wording of the section was not read
-      cite: {document: children-act-2004, section: section 16I}
+      cite:
+        - {document: working-together, verified: false, because: what the guidance says of money was not read}
+        - {document: children-act-2004, section: section 16I}
     - id: partners-publish-arrangements
       body: safeguarding-partners
       act: publish
       matter: arrangements
-      verified: false
-      because: the wording of the section was not read
       cite: {document: children-act-2004, section: section 16G}
     - id: scrutineer-scrutinises-arrangements
       body: independent-scrutineer

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-clock-findings-private.h"
 
+#include "safeguard-clock-holiday-end-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-finding-private.h"
 #include "safeguard-gap-private.h"
@@ -143,6 +144,23 @@ add_clock_finding (SafeguardClock *clock, GPtrArray *findings)
                                  "due", due != NULL ? due : "", "met", met, "limit",
                                  safeguard_clock_get_limit (clock), "starts",
                                  safeguard_clock_get_starts (clock), "from", from, NULL));
+}
+
+static void
+add_holiday_end (SafeguardClock *clock, GPtrArray *findings)
+{
+  g_autofree char *later = safeguard_clock_name_holiday_end (clock);
+
+  if (later == NULL || clock->state == SAFEGUARD_CLOCK_STATE_MET
+      || clock->state == SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE)
+    return;
+
+  g_autofree char *due = safeguard_clock_name_due (clock);
+  g_autoptr (GListModel) citations = safeguard_clock_get_citations (clock);
+
+  g_ptr_array_add (findings, safeguard_finding_new ("clock-may-run-on", citations, NULL, "name",
+                                                    safeguard_clock_get_name (clock), "due", due,
+                                                    "later", later, NULL));
 }
 
 /* The template ends the sentence. (transfer full). */
@@ -393,6 +411,7 @@ safeguard_clocks_add_findings (GListModel *clocks, GPtrArray *findings)
       SafeguardClock *clock = safeguard_list_peek (clocks, i);
 
       add_clock_finding (clock, findings);
+      add_holiday_end (clock, findings);
       add_relaxation (clock, findings);
       add_fallen (clock, findings);
       add_standing_again (clock, findings);

@@ -3,6 +3,7 @@
 
 #include "safeguard-at-once-private.h"
 #include "safeguard-clock-findings-private.h"
+#include "safeguard-clock-holiday-end-private.h"
 #include "safeguard-phrase-private.h"
 
 #include <string.h>
@@ -89,6 +90,16 @@ say_rhythm (const SafeguardClock *clock)
                                                               : safeguard_phrase ("summary-no-day");
 }
 
+/* The due date of an order has passed, but the court may have let it run on. */
+static gboolean
+may_have_ended (const SafeguardLimitScreen *self, const SafeguardClock *clock)
+{
+  SafeguardMoment end;
+
+  return clock != NULL && clock->dates.due.day < self->at->day
+         && safeguard_clock_find_holiday_end (clock, &end);
+}
+
 char *
 safeguard_limit_screen_say_by (const SafeguardLimitScreen *self, SafeguardClock *clock)
 {
@@ -98,7 +109,7 @@ safeguard_limit_screen_say_by (const SafeguardLimitScreen *self, SafeguardClock 
     return g_strdup (say_rhythm (clock));
   if (clock != NULL && safeguard_clock_is_open_suggestion (clock))
     return safeguard_summary_say_by (clock);
-  if (due == 0 || due == self->at->day)
+  if (due == 0 || due == self->at->day || may_have_ended (self, clock))
     return g_strdup (self->when);
 
   g_autofree char *named = safeguard_clock_name_due (clock);
@@ -406,11 +417,20 @@ safeguard_limit_screen_tell_end (const SafeguardLimitScreen *self,
   gboolean now = at_once || ends_soon (self, clock);
   g_autofree char *by = now ? g_strdup (self->when) : safeguard_limit_screen_say_by (self, clock);
   g_autofree char *day = safeguard_clock_name_due (clock);
-  g_autofree char *ends = safeguard_phrase_fill (
-      "summary-ends", "name", safeguard_clock_get_name (clock), "day", day, (char *)NULL);
+  g_autofree char *later = safeguard_clock_name_holiday_end (clock);
+  gboolean unsure = may_have_ended (self, clock);
+  const char *phrase = unsure          ? "summary-may-have-ended"
+                       : later != NULL ? "summary-may-run-on"
+                                       : "summary-ends";
+  g_autofree char *ends
+      = safeguard_phrase_fill (phrase, "name", safeguard_clock_get_name (clock), "day", day,
+                               "later", later != NULL ? later : "", (char *)NULL);
 
   self->out->urgency = now ? SAFEGUARD_URGENCY_NOW : SAFEGUARD_URGENCY_BY;
   safeguard_summary_add_notice (self->out, ends);
+  if (unsure)
+    safeguard_summary_add_step (self->out, safeguard_phrase ("summary-check-order"),
+                                "social worker", "now", 0);
   safeguard_limit_screen_tell (self, clock->rule, clock, by);
 }
 

@@ -224,7 +224,7 @@ class DatesTest(CommandTest):
                              '--from', '2026-01-05')
         clock = ruling['clocks'][0]
         self.assertEqual((clock['limit'], clock['due'], clock['verified']),
-                         ('8 days', '2026-01-12', False))
+                         ('8 days', '2026-01-12', True))
 
     def test_an_edition_not_yet_published_leaves_the_one_before_it(self):
         for known, edition in (('2023-06-01', 'england-2018'), ('2023-12-15', 'england-2023')):

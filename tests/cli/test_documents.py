@@ -654,8 +654,7 @@ class NationalClocks(Documents):
                     self.assertEqual(answer['clocks'][0]['due'], expected)
 
     def test_what_was_not_read_is_told(self):
-        answer = self.answer('due', '--on', '2019-10-01', '--clock', 'looked-after-later-review',
-                             '--from', '2019-10-01')
+        answer = self.answer('due', '--on', '2019-10-01', '--clock', 'fgm-report', '--from', '2019-10-01')
         self.assertIn('rests-on-unverified', self.codes(answer))
 
 

@@ -53,7 +53,8 @@ class ToCheckTest(CommandTest):
                          ('Working Together to Safeguard Children 2026', 'not-read', True))
         self.assertTrue(first['url'].startswith('https://www.gov.uk/'))
         self.assertEqual(first['rules'][0]['section'], 'timescales')
-        limits = {rule['name']: rule['value'] for one in listed if one['url'] == first['url'] for rule in one['rules']}
+        limits = {rule['name']: rule['value'] for one in listed if one['url'] == first['url'] for rule in one['rules']
+                  if rule['section'] == 'timescales'}
         self.assertEqual((limits['Child and family assessment'], limits['Rapid review']),
                          ('45 working days', '15 working days'))
         used = [len(one['areas']) for one in listed]
