@@ -346,11 +346,31 @@ consider_passages (const Note *note, SafeguardSpan first)
     }
 }
 
+/* Hurried notes have no verbs: "known to social care, unconscious, dad at work". The other items
+ * cannot lower one that states danger and nothing else. */
+static void
+consider_items (const Note *note)
+{
+  const Scores stated = {{PHRASE_SCORE, PHRASE_SCORE, PHRASE_SCORE, PHRASE_SCORE}};
+
+  for (guint i = 0; i < note->found->len; i++)
+    {
+      const SafeguardFound *one = &g_array_index (note->found, SafeguardFound, i);
+      SafeguardSpan span = {one->runs.run[0].from, one->runs.run[0].to};
+
+      if (one->said == SAFEGUARD_SAID_PRESENT && one->runs.n == 1
+          && LEX->meanings[one->meaning].leads_to == SAFEGUARD_LEADS_TO_DANGER
+          && safeguard_words_fill_item (note->words, &one->runs))
+        consider_part (note, span, stated, 0, 0);
+    }
+}
+
 static void
 consider_parts (const Note *note)
 {
   guint n = note->words->words->len;
 
+  consider_items (note);
   for (SafeguardSpan span = {0, 0}; span.to < n;)
     {
       span = safeguard_words_get_sentence (note->words, span.to);

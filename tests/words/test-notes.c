@@ -370,6 +370,27 @@ test_never_explained_away (void)
 }
 
 static void
+test_danger_in_a_list (void)
+{
+  static const char *const dangers[]
+      = {"not breathing", "unconscious", "having a seizure", "bleeding heavily", "no pulse"};
+  static const char *const others[][2] = {
+      {"S47 open", "parents refused access to the child"},
+      {"known to social care", "dad at work"},
+      {"early help plan, good attendance", "mum supportive, home clean"},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (dangers); i++)
+    for (guint j = 0; j < G_N_ELEMENTS (others); j++)
+      {
+        g_autofree char *note = g_strjoin (", ", others[j][0], dangers[i], others[j][1], NULL);
+
+        g_test_message ("%s", note);
+        g_assert_cmpint (lead (note), ==, SAFEGUARD_LEADS_TO_DANGER);
+      }
+}
+
+static void
 test_longest_note (void)
 {
   static const char last[] = "He is not breathing.";
@@ -583,6 +604,7 @@ main (int argc, char **argv)
   g_test_add_func ("/notes/never-explained-away", test_never_explained_away);
   g_test_add_func ("/notes/current-danger", test_current_danger);
   g_test_add_func ("/notes/denial-has-an-end", test_denial_has_an_end);
+  g_test_add_func ("/notes/danger-in-a-list", test_danger_in_a_list);
   g_test_add_func ("/notes/longest-note", test_longest_note);
   g_test_add_func ("/notes/among-the-ordinary", test_among_the_ordinary);
   g_test_add_func ("/notes/long-and-ordinary", test_long_and_ordinary);
