@@ -2,15 +2,18 @@
 safeguard-pack: 1
 id: coventry-2025
 area: coventry
-title: Right Help Right Time
+title: Effective Support for Children and Families in Coventry
 in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
 published: 2025-01-01
 builds-on: [england]
 sources:
   levels:
-    title: "Right Help Right Time (Effective Support for Children and Families may have replaced it)"
+    title: Effective Support for Children and Families in Coventry
     by: Coventry Safeguarding Children Partnership
-    url: https://fdocuments.net/document/right-help-right-time-coventry.html
+    url: https://www.coventry.gov.uk/coventry-local-safeguarding-children-board/local-protocols-assessment-support
+  strategy:
+    title: Early Help Strategy 2023-2025
+    url: https://coventry.gov.uk/common-assessment-framework-caf/early-help-strategy-2023-2025/6
   escalation:
     title: Coventry escalation policy
     url: https://westmidlands.procedures.org.uk/local-content/4gjN/escalation-policy-resolution-of-professional-disagreements/?b=Coventry
@@ -20,33 +23,33 @@ sources:
     url: https://pdfslide.us/documents/early-help-handbook-july-2019-early-help-handbook-july-2019-this-early-help-handbook.html
 status:
   reading: >-
-    the project's own, of the first two levels, as the Early Help Strategy 2023-2025 has them, and the first steps
-    of the escalation policy; levels 3 and 4 were not read
+    the project's own, of the first two levels, as the council's local protocol lists them, and the first steps
+    of the escalation policy; levels 3 and 4 and the guidance itself were not read
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
-    name: "Level 1, Universal Offer"
-    says: "families use the services open to all, and get advice"
+    name: "Level 1, Universal"
+    says: "families use the services that are open to everyone"
     cite: {document: levels, section: Level 1}
   level-2:
-    name: "Level 2, Targeted Early Help"
-    says: "help with a particular issue, from one more agency or through the Family Hubs"
+    name: "Level 2, Early help"
+    says: "some additional help, which may come from an agency that the family already knows"
     cite: {document: levels, section: Level 2}
 
 thresholds:
   levels:
     - number: 1
       id: universal-offer
-      name: Universal Offer
+      name: Universal
       duty: universal
       cite: {document: levels, section: Level 1}
     - number: 2
       id: targeted-early-help
-      name: Targeted Early Help
+      name: Early help
       duty: early-help
       contact: the Family Hubs
-      cite: {document: levels, section: Level 2}
+      cite: [{document: levels, section: Level 2}, {document: strategy}]
     - {number: 3, id: level-3, name: "(its name was not read)", cite: {document: levels, section: Level 3}}
     - {number: 4, id: level-4, name: "(its name was not read)", cite: {document: levels, section: Level 4}}
   table:

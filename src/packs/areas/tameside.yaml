@@ -10,12 +10,13 @@ sources:
   levels:
     title: "Tameside threshold guidance"
     by: Tameside Safeguarding Children Partnership
-    url: https://www.tamesidesafeguardingchildren.org.uk/professionals/thresholdguidance
+    published: 2023-11
+    url: https://www.tameside.gov.uk/tscp/professionals/thresholdguidance
 status:
   reading: "the project's own, of the partnership's page on thresholds; the guidance itself was not read"
   note: >-
-    the page names neither level 1 nor level 2, and no section of the Act: the duties are read from child in need
-    and child protection
+    the page names only level 4, and no section of the Act. It sends levels 1 to 3 to early help, and does not say
+    which level a child in need is at
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
@@ -28,12 +29,12 @@ definitions:
     says: "early help services work from an early help assessment"
     cite: {document: levels, section: "Level 2"}
   level-3:
-    name: "Level 3, Child in Need support"
-    says: "the hub is told at once; no early help assessment has to come first"
+    name: "Level 3"
+    says: "early help services give the help; only level 4 goes to the hub"
     cite: {document: levels, section: "Level 3"}
   level-4:
     name: "Level 4, Statutory Child Protection"
-    says: "the child risks significant harm, and the hub is told at once"
+    says: "statutory assessment, including where a child risks significant harm; the hub is told at once"
     cite: {document: levels, section: "Level 4"}
 
 thresholds:
@@ -50,9 +51,10 @@ thresholds:
       contact: early help services
       cite: {document: levels, section: Level 2}
     - number: 3
-      id: child-in-need-support
-      name: Child in Need support
-      duty: section-17
+      id: child-in-need-support  # the former name; overlays and stored answers use it
+      name: "(its name was not read)"
+      duty: early-help
+      contact: early help services
       cite: {document: levels, section: Level 3}
     - number: 4
       id: statutory-child-protection
@@ -65,10 +67,6 @@ thresholds:
         when: {any: [likely-significant-harm, significant-harm]}
         then: {level: 4, statute: section-47}
         cite: {document: levels, section: Level 4}
-      - id: child-in-need
-        when: {any: [significant-welfare-concern, health-or-development-impaired, disabled]}
-        then: {level: 3, statute: section-17}
-        cite: {document: levels, section: Level 3}
       - id: early-help-assessment
         when: {any: [additional-need, needs-unclear, increasing-unmet-need, complex-needs]}
         then: {level: 2}
@@ -76,7 +74,7 @@ thresholds:
           document: levels
           section: Level 2
           verified: false
-          because: "one description covers both lower levels; the early help assessment is taken to mark level 2"
+          because: "one description covers levels 1 to 3; the early help assessment is taken to mark level 2"
   routes:
     professional:
       id: front-door
