@@ -10,7 +10,7 @@ sources:
   levels:
     title: "Accessing Services for Children in Buckinghamshire (of 2015, and under review)"
     by: Buckinghamshire Safeguarding Children Partnership
-    published: 2018-09
+    published: 2015-11
     url: https://www.bucksscp.org.uk/professionals/thresholds-document/
   escalation:
     title: "Escalation, challenge and conflict resolution procedure"

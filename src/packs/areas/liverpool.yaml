@@ -13,6 +13,7 @@ sources:
     url: https://www.liverpool.gov.uk/lon
   escalation:
     title: "Liverpool procedures, escalation (of August 2019; there may be a later one)"
+    published: 2019-08
     url: https://liverpoolscp.proceduresonline.com/chapters/p_esc_pro.html
   front-door:
     title: "The partnership's page for those who are worried about a child"

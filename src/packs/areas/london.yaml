@@ -9,6 +9,7 @@ published: 2025-01-01
 sources:
   procedures:
     title: "London Safeguarding Children Procedures, professional conflict resolution"
+    published: 2021-09
     url: http://londonsafeguardingchildrenprocedures.co.uk/profess_conflict_res.html
 status:
   reading: "the project's own, of the first two stages, in the revision of September 2021"
