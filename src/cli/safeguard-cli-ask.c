@@ -212,6 +212,8 @@ notice_of (SafeguardCommand *self, JsonObject *answer)
   if (g_strcmp0 (self->verb->ask, "working-days") == 0
       || safeguard_json_object (answer, "summary") != NULL)
     return NULL;
+  if (says == NULL && safeguard_json_object (answer, "place") != NULL)
+    return g_strdup (safeguard_json_text (safeguard_json_object (answer, "place"), "says"));
   if (says == NULL)
     return g_strdup (
         safeguard_json_text (safeguard_cli_find_finding (answer, "read-long-ago"), "message"));

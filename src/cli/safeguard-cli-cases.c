@@ -211,7 +211,8 @@ print_lines (Asked *asked)
 static void
 print_notice (Asked *asked, JsonObject *answer)
 {
-  const char *notice = safeguard_json_text (safeguard_json_object (answer, "lapsed"), "says");
+  const char *member = safeguard_json_object (answer, "lapsed") != NULL ? "lapsed" : "place";
+  const char *notice = safeguard_json_text (safeguard_json_object (answer, member), "says");
   const char *pinned
       = safeguard_catalogue_get_pin_notice (safeguard_door_peek_catalogue (asked->door));
 

@@ -190,7 +190,8 @@ part_of (JsonObject *difference)
 static guint
 print_part (JsonObject *answer, guint part, SafeguardPage *page)
 {
-  gboolean below_notice = safeguard_json_object (answer, "lapsed") != NULL;
+  gboolean below_notice = safeguard_json_object (answer, "lapsed") != NULL
+                          || safeguard_json_object (answer, "place") != NULL;
   guint first = parts[part].first - (below_notice && parts[part].first > 1 ? 1 : 0);
   g_autoptr (GPtrArray) lines = g_ptr_array_new_with_free_func (g_free);
   guint n = 0;

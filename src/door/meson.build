@@ -21,6 +21,7 @@ safeguard_sources += files(
   'safeguard-door-journey.c',
   'safeguard-door-news.c',
   'safeguard-door-partnership.c',
+  'safeguard-door-place.c',
   'safeguard-door-policies.c',
   'safeguard-door-policy.c',
   'safeguard-door-proceeding.c',

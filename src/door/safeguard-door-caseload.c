@@ -4,6 +4,7 @@
 #include "safeguard-case-periods-private.h"
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-caseload-workbook-private.h"
+#include "safeguard-door-place-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-json-large-private.h"
 
@@ -229,6 +230,7 @@ write_answer (const GPtrArray *periods, const Asked *asked, GError **error)
     write_period (periods->pdata[0], asked, builder);
   if (asked->workbook && !write_workbook (periods, asked, builder, error))
     return NULL;
+  safeguard_door_add_place (asked->said.catalogue, asked->said.area, builder);
   safeguard_door_add_version (asked->said.catalogue, builder);
 
   return safeguard_json_end_limited (builder, error);

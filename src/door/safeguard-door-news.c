@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-authorities-private.h"
+#include "safeguard-door-place-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-news-private.h"
 #include "safeguard-releases-private.h"
@@ -229,6 +230,7 @@ safeguard_door_policy_news (SafeguardRequest *request, SafeguardJson *builder, G
   safeguard_json_add_boolean (builder, "given", compared.has_given);
   safeguard_news_write (news, builder);
   safeguard_json_end_object (builder);
+  safeguard_door_add_place (compared.sides[1], area, builder);
 
   return TRUE;
 }

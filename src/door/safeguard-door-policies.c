@@ -6,6 +6,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-place-names-private.h"
 #include "safeguard-request-keys-private.h"
 
 /* Two policies side by side: what differs, what it does to cases, and to how many. */
@@ -17,6 +18,20 @@
 static SafeguardPolicy *
 find_on (SafeguardRequest *request, const char *name, SafeguardDayNumber day, GError **error)
 {
+  g_autoptr (SafeguardPlaceNote) place
+      = day != 0
+                && safeguard_editions_find (safeguard_catalogue_peek_editions (request->catalogue),
+                                            name)
+                       == NULL
+            ? safeguard_catalogue_find_place (request->catalogue, name, day)
+            : NULL;
+
+  if (place != NULL)
+    {
+      safeguard_request_note_day (request, day);
+      return safeguard_request_get_policy_of (request, name, day, error);
+    }
+
   GError *first = NULL;
   SafeguardPolicy *policy
       = safeguard_catalogue_find_policy_on (request->catalogue, name, day, &first);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-door-place-private.h"
 #include "safeguard-office-beside-private.h"
 #include "safeguard-report-private.h"
 #include "safeguard-json-large-private.h"
@@ -225,6 +226,7 @@ safeguard_door_answer_report (SafeguardDoor *door,
       && !safeguard_door_add_workbook (safeguard_report_write_workbook (report, error), builder))
     return NULL;
   safeguard_json_end_object (builder);
+  safeguard_door_add_place (asked.catalogue, asked.area, builder);
   safeguard_door_add_version (asked.catalogue, builder);
 
   return safeguard_json_end_limited (builder, error);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-door-files-private.h"
 
+#include "safeguard-door-place-private.h"
 #include "safeguard-year-subjects-private.h"
 #include "safeguard-json-large-private.h"
 
@@ -147,6 +148,7 @@ safeguard_door_answer_year (SafeguardDoor *door,
           : !write_year (&asked, names, files, builder, error))
     return NULL;
   safeguard_json_end_object (builder);
+  safeguard_door_add_place (asked.year.catalogue, asked.year.area, builder);
   safeguard_door_add_version (safeguard_door_peek_catalogue (door), builder);
 
   return safeguard_json_end_limited (builder, error);

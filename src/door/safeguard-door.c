@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-door-news-private.h"
+#include "safeguard-door-place-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-nearest-private.h"
@@ -253,9 +254,8 @@ has_any (const GPtrArray *items)
 
 /* What answered in place of arrangements in force. */
 static void
-write_stand_in (const GPtrArray *stand_ins, SafeguardJson *builder)
+write_stand_in (const GPtrArray *stand_ins, const SafeguardLayers *layers, SafeguardJson *builder)
 {
-  const SafeguardLayers *layers = safeguard_policy_peek_layers (g_ptr_array_index (stand_ins, 0));
   SafeguardDayNumber to = safeguard_layers_get_lapsed (layers);
   g_autofree char *until = to != 0 ? safeguard_day_number_to_iso (to) : NULL;
   g_autofree char *says = join_notices (stand_ins);
@@ -269,13 +269,34 @@ write_stand_in (const GPtrArray *stand_ins, SafeguardJson *builder)
   safeguard_json_end_object (builder);
 }
 
+/* Adds "lapsed" and "place", each for the first policy that it applies to. */
 static void
 add_stand_in (SafeguardJson *answer, const GPtrArray *stand_ins)
 {
-  if (!has_any (stand_ins))
-    return;
-  safeguard_json_set_name (answer, "lapsed");
-  write_stand_in (stand_ins, answer);
+  const SafeguardLayers *lapsed = NULL;
+  const SafeguardPlaceNote *place = NULL;
+
+  for (guint i = 0; stand_ins != NULL && i < stand_ins->len; i++)
+    {
+      const SafeguardLayers *layers
+          = safeguard_policy_peek_layers (g_ptr_array_index (stand_ins, i));
+
+      if (lapsed == NULL && safeguard_layers_get_asked (layers) != NULL)
+        lapsed = layers;
+      if (place == NULL)
+        place = safeguard_layers_get_place (layers);
+    }
+  if (lapsed != NULL)
+    {
+      safeguard_json_set_name (answer, "lapsed");
+      write_stand_in (stand_ins, lapsed, answer);
+    }
+  if (place != NULL)
+    {
+      g_autofree char *notices = lapsed == NULL ? join_notices (stand_ins) : NULL;
+
+      safeguard_door_write_place (place, notices != NULL ? notices : place->says, answer);
+    }
 }
 
 /* A list of @issues as a member of the answer, if there are any. */

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-request-private.h"
 
+#include "safeguard-place-names-private.h"
+
 #include <errno.h>
 #include <string.h>
 
@@ -336,17 +338,26 @@ safeguard_request_refuse (const SafeguardNode *node, GError *failure, GError **e
   return FALSE;
 }
 
+static const char *
+get_asked_area (SafeguardPolicy *policy)
+{
+  const SafeguardLayers *layers = safeguard_policy_peek_layers (policy);
+  const char *asked = safeguard_layers_get_asked (layers);
+
+  return asked != NULL ? asked : safeguard_layers_get_area (layers);
+}
+
 /* What an area is answered by is told once, whatever days its records are of. */
 static void
 add_stand_in (SafeguardRequest *request, SafeguardPolicy *policy)
 {
-  const char *asked = safeguard_layers_get_asked (safeguard_policy_peek_layers (policy));
+  const char *asked = get_asked_area (policy);
 
   for (guint i = 0; i < request->stand_ins->len; i++)
     {
       SafeguardPolicy *other = g_ptr_array_index (request->stand_ins, i);
 
-      if (g_str_equal (safeguard_layers_get_asked (safeguard_policy_peek_layers (other)), asked))
+      if (g_str_equal (get_asked_area (other), asked))
         return;
     }
   g_ptr_array_add (request->stand_ins, g_object_ref (policy));
@@ -360,11 +371,12 @@ safeguard_request_get_policy_of (SafeguardRequest *request,
                                  SafeguardDayNumber on,
                                  GError **error)
 {
-  const char *area = safeguard_catalogue_find_area (request->catalogue, name);
+  const char *area = safeguard_catalogue_find_council (request->catalogue, name);
   SafeguardPolicy *policy;
 
   /* A child lives somewhere, whatever name was given for it. */
-  if (request->lapsed && area == NULL && request->is_of_child)
+  if (request->lapsed && area == NULL && request->is_of_child
+      && safeguard_places_find_council (name) == NULL && !safeguard_places_is_divided (name))
     policy = safeguard_catalogue_get_national_for (request->catalogue, name, on, error);
   else if (request->lapsed)
     policy = safeguard_catalogue_get_best (request->catalogue, name, on, request->model, error);
@@ -374,7 +386,7 @@ safeguard_request_get_policy_of (SafeguardRequest *request,
 
   if (policy == NULL)
     return NULL;
-  if (request->lapsed && safeguard_policy_get_notice (policy) != NULL)
+  if (safeguard_policy_get_notice (policy) != NULL)
     add_stand_in (request, policy);
   if (safeguard_pack_get_in_part (safeguard_layers_get_own (safeguard_policy_peek_layers (policy)))
       != NULL)
@@ -394,6 +406,7 @@ safeguard_request_get_national (SafeguardRequest *request, SafeguardPolicy *poli
 
   if (national == NULL)
     return NULL;
+  national = safeguard_policy_take_for_place (national, safeguard_layers_get_place (layers));
   /* It answers in place of what may itself have stood in. */
   g_ptr_array_remove (request->stand_ins, policy);
   add_stand_in (request, national);

@@ -7,6 +7,7 @@
 #include "safeguard-decides-private.h"
 #include "safeguard-index-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-layers-place-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-same-private.h"
 
@@ -29,10 +30,11 @@ struct _SafeguardLayers
   SafeguardDayNumber lapsed; /* the last day of that edition, where it has run out */
   char *asked;               /* the area that was asked for, beside a notice */
   char *notice;
-  char *called;           /* what people call the area; NULL: as its id is */
-  GPtrArray *resolved;    /* the packs as they were found, before anything was decided in them */
-  GPtrArray *ended;       /* those of them that had run out; NULL: none */
-  SafeguardLayers *whole; /* whose packs these are, on another day; NULL: their own */
+  SafeguardPlaceNote *place; /* NULL: a council was asked for by name */
+  char *called;              /* what people call the area; NULL: as its id is */
+  GPtrArray *resolved;       /* the packs as they were found, before anything was decided in them */
+  GPtrArray *ended;          /* those of them that had run out; NULL: none */
+  SafeguardLayers *whole;    /* whose packs these are, on another day; NULL: their own */
   /* For every ruling, once somebody asked. */
   gpointer kept[SAFEGUARD_KEPT_N];
   GDestroyNotify free_kept[SAFEGUARD_KEPT_N];
@@ -117,8 +119,56 @@ safeguard_layers_on (SafeguardLayers *self, const SafeguardLayers *other)
   same->asked = g_strdup (other->asked);
   same->notice = g_strdup (other->notice);
   same->called = g_strdup (other->called);
+  same->place = other->place != NULL ? safeguard_place_note_copy (other->place) : NULL;
 
   return same;
+}
+
+SafeguardPlaceNote *
+safeguard_place_note_copy (const SafeguardPlaceNote *self)
+{
+  SafeguardPlaceNote copy = {g_strdup (self->says), g_strdup (self->council),
+                             g_strdup (self->nation), g_strdup (self->contact)};
+
+  return g_memdup2 (&copy, sizeof copy);
+}
+
+void
+safeguard_place_note_free (SafeguardPlaceNote *self)
+{
+  g_free (self->says);
+  g_free (self->council);
+  g_free (self->nation);
+  g_free (self->contact);
+  g_free (self);
+}
+
+SafeguardLayers *
+safeguard_layers_for_place (SafeguardLayers *self, const SafeguardPlaceNote *note)
+{
+  g_return_val_if_fail (self->place == NULL, NULL);
+
+  SafeguardLayers *same = safeguard_layers_on (self, self);
+
+  same->place = safeguard_place_note_copy (note);
+  g_free (same->notice);
+  same->notice = g_strjoin (" ", note->says, note->council != NULL ? self->notice : NULL, NULL);
+  if (note->council == NULL)
+    g_clear_pointer (&same->called, g_free);
+
+  return same;
+}
+
+const SafeguardPlaceNote *
+safeguard_layers_get_place (const SafeguardLayers *self)
+{
+  return self->place;
+}
+
+gboolean
+safeguard_layers_are_outside_england (const SafeguardLayers *self)
+{
+  return self->place != NULL && self->place->nation != NULL;
 }
 
 static gboolean
@@ -162,6 +212,7 @@ safeguard_layers_unref (SafeguardLayers *self)
   g_free (self->asked);
   g_free (self->notice);
   g_free (self->called);
+  g_clear_pointer (&self->place, safeguard_place_note_free);
   if (self->whole != NULL)
     {
       safeguard_layers_unref (self->whole);

@@ -76,6 +76,7 @@
   </gresource>
   <gresource prefix="/org/safeguard/authorities">
     <file alias="england.yaml">authorities/england.yaml</file>
+    <file alias="places.yaml" compressed="true">authorities/places.yaml</file>
   </gresource>
   <gresource prefix="/org/safeguard/published">
     <file alias="children-in-need.csv" compressed="true">published/children-in-need.csv</file>

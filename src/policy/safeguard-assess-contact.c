@@ -75,6 +75,8 @@ add_facts (SafeguardConcern *concern,
  * @error: return location for an error
  *
  * Says what is owed to a child, in any area of England: the first function to call.
+ * @area may also be a district or a council's code. For a place in Wales, Scotland or
+ * Northern Ireland, the summary says that England's law does not apply, and who to call.
  *
  * Where the area's own arrangements have run out, or none are held, the national
  * rules answer, and a notice of the first screen says so. Installed packs, such as an

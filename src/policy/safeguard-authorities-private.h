@@ -9,6 +9,7 @@ typedef struct
   const char *id;          /* "kingston-upon-hull" */
   const char *name;        /* "Kingston upon Hull" */
   const char *const *also; /* what people call it beside that, as ids: "hull"; ends in NULL */
+  gboolean shares_names;   /* one of those may mean a district or an abolished council */
 } SafeguardAuthority;
 
 /* By its id, or what it is also called; NULL if there is none. */

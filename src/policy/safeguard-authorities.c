@@ -74,7 +74,8 @@ read_authorities (void)
   SAFEGUARD_NODE_FOREACH (entry, list)
     {
       SafeguardAuthority authority
-          = {entry->key, safeguard_node_get (entry, "name")->text, read_also (entry)};
+          = {entry->key, safeguard_node_get (entry, "name")->text, read_also (entry),
+             safeguard_node_get (entry, "shares-names") != NULL};
 
       g_array_append_val (self->all, authority);
       add_name (self, authority.id);
@@ -146,9 +147,17 @@ to_id (const char *name)
 }
 
 /* What a council says of itself beside its name, the longer first. */
-static const char *const before[]
-    = {"the-",        "london-borough-of-", "royal-borough-of-", "metropolitan-borough-of-",
-       "borough-of-", "city-of-",           "county-of-",        NULL};
+static const char *const before[] = {"the-",
+                                     "london-borough-of-",
+                                     "royal-borough-of-",
+                                     "metropolitan-borough-of-",
+                                     "borough-of-",
+                                     "city-of-",
+                                     "county-of-",
+                                     "city-and-county-of-",
+                                     "borough-council-of-",
+                                     "district-of-",
+                                     NULL};
 static const char *const after[] = {"-safeguarding-children-partnership",
                                     "-safeguarding-partnership",
                                     "-childrens-services",
@@ -156,6 +165,8 @@ static const char *const after[] = {"-safeguarding-children-partnership",
                                     "-metropolitan-borough",
                                     "-metropolitan-district",
                                     "-borough",
+                                    "-city-and-district",
+                                    "-district",
                                     "-city-of",
                                     "-county-of",
                                     "-city",
@@ -166,6 +177,8 @@ static const char *const after[] = {"-safeguarding-children-partnership",
                                     "-mdc",
                                     "-cc",
                                     "-bc",
+                                    "-dc",
+                                    "-cbc",
                                     NULL};
 
 /* The same without one of the words that it ends or begins with, or NULL; (transfer full) */

@@ -3,6 +3,7 @@
 
 #include "safeguard-adopts-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-place-names-private.h"
 
 #include <string.h>
 
@@ -80,7 +81,14 @@ safeguard_catalogue_find_policy_on (SafeguardCatalogue *self,
                  self, safeguard_pack_get_area (edition), on, error)
                                                  : NULL;
     }
-  if (is_area (editions, name))
+
+  g_autoptr (SafeguardPlaceNote) place = safeguard_catalogue_find_place (self, name, day);
+
+  if (place != NULL && day != 0)
+    return safeguard_catalogue_get_policy_on (self, name, day, error);
+  if (place != NULL && place->council == NULL)
+    safeguard_place_refuse (place, error);
+  else if (place != NULL || is_area (editions, name))
     safeguard_error_set (error, SAFEGUARD_ERROR_DAY_NOT_GIVEN, NULL, NULL,
                          "'%.60s' is an area; which of its editions is meant, a day tells", name);
   else

@@ -7,64 +7,55 @@
 #include "safeguard-authorities-private.h"
 #include "safeguard-bundled-model-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-phrase-private.h"
+#include "safeguard-place-names-private.h"
 
 /* What answers for an area that has nothing in force: its last edition on today's national rules,
  * or, of an area without one, those rules alone. Whoever asks for this is told so. */
 
 #define NATIONAL "england"
 
-/* An area that is held under a name that the authority is also known by. */
+/* Many real towns are a few letters away from a council, so only a likely typo gets a suggestion:
+ * one that is nearly the same and starts with the same letter, or a part of a longer name. */
 static const char *
-find_held (const SafeguardEditions *editions, const SafeguardAuthority *authority)
+find_typo (const char *id, const char *const *names)
 {
-  const char *held = safeguard_editions_find_area (editions, authority->id);
+  g_autoptr (GPtrArray) likely = g_ptr_array_new ();
 
-  for (guint i = 0; held == NULL && authority->also[i] != NULL; i++)
-    held = safeguard_editions_find_area (editions, authority->also[i]);
+  for (guint i = 0; names[i] != NULL; i++)
+    if ((names[i][0] == id[0] && safeguard_nearly_alike (id, names[i]))
+        || strstr (names[i], id) != NULL)
+      g_ptr_array_add (likely, (gpointer)names[i]);
+  g_ptr_array_add (likely, NULL);
 
-  return held;
+  return safeguard_nearest (id, (const char *const *)likely->pdata);
 }
 
-const char *
-safeguard_catalogue_find_area (SafeguardCatalogue *self, const char *name)
-{
-  const SafeguardEditions *editions = safeguard_catalogue_peek_editions (self);
-  const char *area = safeguard_editions_find_area (editions, name);
-  g_auto (GStrv) spellings = area == NULL ? safeguard_area_spellings (name) : NULL;
-
-  for (guint i = 0; area == NULL && spellings[i] != NULL; i++)
-    {
-      const SafeguardAuthority *authority = safeguard_authorities_find (spellings[i]);
-
-      area = safeguard_editions_find_area (editions, spellings[i]);
-      if (area == NULL && authority != NULL)
-        area = find_held (editions, authority);
-      if (area == NULL && authority != NULL)
-        area = authority->id;
-    }
-
-  return area;
-}
-
-/* The held area or the authority that @name was most likely meant to be, or NULL. */
+/* The held area, authority or other place that @name was most likely meant to be, or NULL. */
 static const char *
 nearest_area (const SafeguardEditions *editions, const char *name)
 {
   g_autofree const char **areas = safeguard_editions_get_areas (editions);
   const char *const *names = safeguard_authorities_get_names ();
+  const char *const *places = safeguard_places_get_names ();
   g_autoptr (GPtrArray) all = g_ptr_array_new ();
   g_auto (GStrv) spellings = safeguard_area_spellings (name);
   const char *nearest = NULL;
 
+  if (safeguard_places_has_town (spellings[g_strv_length (spellings) - 1]))
+    return NULL;
   for (guint i = 0; areas[i] != NULL; i++)
     g_ptr_array_add (all, (gpointer)areas[i]);
   for (guint i = 0; names[i] != NULL; i++)
     g_ptr_array_add (all, (gpointer)names[i]);
+  for (guint i = 0; places[i] != NULL; i++)
+    g_ptr_array_add (all, (gpointer)places[i]);
   g_ptr_array_add (all, NULL);
   /* "Stokport Council" is near to nothing as it stands. */
   for (guint i = g_strv_length (spellings); nearest == NULL && i > 0; i--)
-    nearest = safeguard_nearest (spellings[i - 1], (const char *const *)all->pdata);
-  if (nearest != NULL && safeguard_editions_find_area (editions, nearest) == NULL)
+    nearest = find_typo (spellings[i - 1], (const char *const *)all->pdata);
+  if (nearest != NULL && safeguard_editions_find_area (editions, nearest) == NULL
+      && safeguard_authorities_has (nearest))
     nearest = safeguard_authorities_find (nearest)->id;
 
   return nearest;
@@ -75,7 +66,13 @@ safeguard_catalogue_refuse_area (SafeguardCatalogue *self, const char *name, GEr
 {
   const SafeguardEditions *editions = safeguard_catalogue_peek_editions (self);
   const char *area = safeguard_catalogue_find_area (self, name);
+  g_autoptr (SafeguardPlaceNote) place = safeguard_catalogue_find_place (self, name, 0);
 
+  if (place != NULL && area == NULL)
+    {
+      safeguard_place_refuse (place, error);
+      return;
+    }
   if (area == NULL || safeguard_editions_find_area (editions, area) != NULL)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_AREA, NULL,
@@ -85,11 +82,12 @@ safeguard_catalogue_refuse_area (SafeguardCatalogue *self, const char *name, GEr
     }
 
   g_autofree char *called = safeguard_area_to_name (area);
-  safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_AREA, NULL, NULL,
-                       "no pack of %s is held; the national rules ('%s') answer for it where that "
-                       "is asked for: --lapsed on the command line, \"lapsed\": true in a "
-                       "request, get_policy_or_lapsed() of the catalogue in code",
-                       called, NATIONAL);
+  safeguard_error_set (
+      error, SAFEGUARD_ERROR_UNKNOWN_AREA, NULL, NULL,
+      "%s%sno pack of %s is held; the national rules ('%s') answer for it where that "
+      "is asked for: --lapsed on the command line, \"lapsed\": true in a "
+      "request, get_policy_or_lapsed() of the catalogue in code",
+      place != NULL ? place->says : "", place != NULL ? " But " : "", called, NATIONAL);
 }
 
 /* --- what is said of it */
@@ -186,6 +184,25 @@ get_national (SafeguardCatalogue *self,
   return safeguard_catalogue_compile (self, layers, error);
 }
 
+/* For a place that no single council in England covers. */
+static SafeguardPolicy *
+get_without_council (SafeguardCatalogue *self,
+                     const SafeguardPlaceNote *place,
+                     SafeguardDayNumber day,
+                     gboolean with_model,
+                     GError **error)
+{
+  g_autoptr (SafeguardPlaceNote) note = safeguard_place_note_copy (place);
+
+  g_free (note->says);
+  note->says = safeguard_phrase_fill (place->nation != NULL ? "place-outside-answer"
+                                                            : "place-national-answer",
+                                      "says", place->says, (char *)NULL);
+
+  return safeguard_policy_take_for_place (
+      get_national (self, NATIONAL, day, NULL, with_model, error), note);
+}
+
 SafeguardPolicy *
 safeguard_catalogue_get_national_for (SafeguardCatalogue *self,
                                       const char *name,
@@ -194,14 +211,18 @@ safeguard_catalogue_get_national_for (SafeguardCatalogue *self,
 {
   const SafeguardEditions *editions = safeguard_catalogue_peek_editions (self);
   const char *area = safeguard_catalogue_find_area (self, name);
+  g_autoptr (SafeguardPlaceNote) place = safeguard_catalogue_find_place (self, name, day);
 
+  if (area == NULL && place != NULL)
+    return get_without_council (self, place, day, FALSE, error);
   if (area != NULL)
     {
       g_autofree char *called = safeguard_area_to_name (area);
       g_autofree char *why = g_strdup_printf (
           "%s: what is held of its own arrangements has no rule for this", called);
 
-      return get_national (self, area, day, why, FALSE, error);
+      return safeguard_policy_take_for_place (get_national (self, area, day, why, FALSE, error),
+                                              place);
     }
 
   const char *nearest = nearest_area (editions, name);
@@ -311,32 +332,22 @@ has_model (SafeguardCatalogue *self)
   return strcmp (safeguard_catalogue_get_packs_version (self), SAFEGUARD_MODEL_FIRST_PACKS) >= 0;
 }
 
-SafeguardPolicy *
-safeguard_catalogue_get_best (SafeguardCatalogue *self,
-                              const char *name,
-                              SafeguardDayNumber day,
-                              gboolean with_model,
-                              GError **error)
+static SafeguardPolicy *
+get_best_of_area (SafeguardCatalogue *self,
+                  const char *area,
+                  SafeguardDayNumber day,
+                  gboolean with_model,
+                  GError **error)
 {
   const SafeguardEditions *editions = safeguard_catalogue_peek_editions (self);
-  const char *area = safeguard_catalogue_find_area (self, name);
-  gboolean held = area != NULL
-                  && (safeguard_editions_find_area (editions, area) != NULL
-                      || safeguard_adopts_find (editions, area, day, "by") != NULL);
-
-  with_model = with_model && has_model (self);
-
+  gboolean held = safeguard_editions_find_area (editions, area) != NULL
+                  || safeguard_adopts_find (editions, area, day, "by") != NULL;
   g_autoptr (GError) failure = NULL;
   SafeguardPolicy *policy
       = held ? safeguard_catalogue_get_in_force (self, area, day, with_model, &failure) : NULL;
 
   if (policy != NULL)
     return policy;
-  if (area == NULL)
-    {
-      safeguard_catalogue_refuse_area (self, name, error);
-      return NULL;
-    }
   /* Nothing stands in for the national rules. */
   if (held
       && (strcmp (area, NATIONAL) == 0
@@ -363,6 +374,27 @@ safeguard_catalogue_get_best (SafeguardCatalogue *self,
   return policy;
 }
 
+SafeguardPolicy *
+safeguard_catalogue_get_best (SafeguardCatalogue *self,
+                              const char *name,
+                              SafeguardDayNumber day,
+                              gboolean with_model,
+                              GError **error)
+{
+  const char *area = safeguard_catalogue_find_area (self, name);
+  g_autoptr (SafeguardPlaceNote) place = safeguard_catalogue_find_place (self, name, day);
+
+  with_model = with_model && has_model (self);
+  if (area != NULL)
+    return safeguard_policy_take_for_place (get_best_of_area (self, area, day, with_model, error),
+                                            place);
+  if (safeguard_places_is_divided (name))
+    return get_without_council (self, place, day, with_model, error);
+  safeguard_catalogue_refuse_area (self, name, error);
+
+  return NULL;
+}
+
 /**
  * safeguard_catalogue_get_policy_or_lapsed:
  * @self: a catalogue
@@ -378,6 +410,9 @@ safeguard_catalogue_get_best (SafeguardCatalogue *self,
  * English local authority of which no pack is held is answered by the
  * national rules alone. [method@Policy.get_notice] says which it is, and is to be
  * shown above the answer.
+ *
+ * @name may also be a district, an abolished council, or an ONS or DfE code. The
+ * notice then says which council it was taken for.
  *
  * Errors: %SAFEGUARD_ERROR_UNKNOWN_AREA, naming the nearest;
  * %SAFEGUARD_ERROR_NO_EDITION on a day that not even the national rules cover;
@@ -454,10 +489,11 @@ safeguard_catalogue_get_policy_with_model (SafeguardCatalogue *self,
  * @self: a policy
  *
  * Gets what people are to know before they read any answer of the policy: that
- * the area's own arrangements have run out, or that none of them are held.
+ * the area's own arrangements have run out, or that none of them are held. It also
+ * says which council a district, an abolished council or a code was taken for.
  *
  * Returns: (transfer none) (nullable): a sentence or two, or %NULL if the policy
- *   is the one in force
+ *   is the one in force for a council that was asked for by name
  *
  * Since: 1.1
  */

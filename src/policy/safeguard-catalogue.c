@@ -10,6 +10,7 @@
 #include "safeguard-bundled-images-private.h"
 #include "safeguard-bundled-model-private.h"
 #include "safeguard-packs.h"
+#include "safeguard-place-names-private.h"
 #include "safeguard-releases-private.h"
 #include "safeguard-trusted-keys-private.h"
 
@@ -768,7 +769,16 @@ safeguard_catalogue_get_policy_on (SafeguardCatalogue *self,
                                    SafeguardDayNumber day,
                                    GError **error)
 {
-  return safeguard_catalogue_get_in_force (self, area, day, FALSE, error);
+  g_autoptr (SafeguardPlaceNote) place = safeguard_catalogue_find_place (self, area, day);
+  const char *council = place != NULL ? safeguard_catalogue_find_area (self, area) : NULL;
+
+  if (council == NULL
+      || (safeguard_editions_find_area (self->editions, council) == NULL
+          && safeguard_adopts_find (self->editions, council, day, "by") == NULL))
+    return safeguard_catalogue_get_in_force (self, area, day, FALSE, error);
+
+  return safeguard_policy_take_for_place (
+      safeguard_catalogue_get_in_force (self, council, day, FALSE, error), place);
 }
 
 SafeguardPolicy *

@@ -34,6 +34,7 @@ void safeguard_particulars_diff (const SafeguardParticulars *first,
 GPtrArray *safeguard_particulars_list (const SafeguardParticulars *self, const char *section);
 /* One of the sections, and the figures, as a member each. */
 void safeguard_particulars_write (const SafeguardParticulars *self,
+                                  const SafeguardLayers *layers,
                                   const char *section,
                                   SafeguardJson *builder);
 void safeguard_figures_write (const SafeguardParticulars *self, SafeguardJson *builder);

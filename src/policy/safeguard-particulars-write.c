@@ -5,6 +5,7 @@
 
 #include "safeguard-citation-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-telephones-private.h"
 
 /* What is written of each section beside id, name and citations. Both end in NULL. */
 static const struct
@@ -48,8 +49,27 @@ write_provision (SafeguardProvision *provision,
   safeguard_json_end_object (builder);
 }
 
+/* The council's unconfirmed numbers, for the hours that @contacts have no number for. */
+static void
+write_telephones (const SafeguardLayers *layers, const GPtrArray *contacts, SafeguardJson *builder)
+{
+  g_autoptr (GPtrArray) taken = g_ptr_array_new ();
+
+  for (guint i = 0; i < contacts->len; i++)
+    {
+      SafeguardProvision *contact = g_ptr_array_index (contacts, i);
+      const char *concerns = safeguard_provision_get_value (contact, "concerns");
+
+      if (concerns != NULL && safeguard_provision_get_values (contact, "telephone") != NULL)
+        g_ptr_array_add (taken, (gpointer)concerns);
+    }
+  g_ptr_array_add (taken, NULL);
+  safeguard_telephones_write (layers, (const char *const *)taken->pdata, builder);
+}
+
 void
 safeguard_particulars_write (const SafeguardParticulars *self,
+                             const SafeguardLayers *layers,
                              const char *section,
                              SafeguardJson *builder)
 {
@@ -61,6 +81,8 @@ safeguard_particulars_write (const SafeguardParticulars *self,
   safeguard_json_begin_list (builder, shown[kind].member);
   for (guint i = 0; i < list->len; i++)
     write_provision (g_ptr_array_index (list, i), shown[kind].texts, shown[kind].lists, builder);
+  if (strcmp (section, "contacts") == 0)
+    write_telephones (layers, list, builder);
   safeguard_json_end_array (builder);
 }
 

@@ -240,7 +240,8 @@ write_procedures (SafeguardPolicy *policy, const char *part, SafeguardJson *buil
 static void
 write_particulars (SafeguardPolicy *policy, const char *part, SafeguardJson *builder)
 {
-  safeguard_particulars_write (safeguard_policy_peek_particulars (policy), part, builder);
+  safeguard_particulars_write (safeguard_policy_peek_particulars (policy),
+                               safeguard_policy_peek_layers (policy), part, builder);
 }
 
 static void

@@ -147,8 +147,10 @@ add_layer_findings (const SafeguardLayers *layers, GPtrArray *findings)
   guint n = safeguard_layers_get_n_packs (layers);
 
   if (notice != NULL)
-    g_ptr_array_add (findings, safeguard_finding_new ("arrangements-lapsed", NULL, NULL, "message",
-                                                      notice, NULL));
+    g_ptr_array_add (findings, safeguard_finding_new (safeguard_layers_get_asked (layers) != NULL
+                                                          ? "arrangements-lapsed"
+                                                          : "council-of-place",
+                                                      NULL, NULL, "message", notice, NULL));
   add_read_in_part (layers, findings);
   for (guint i = 0; missing[i] != NULL; i++)
     g_ptr_array_add (

@@ -5,10 +5,12 @@
 
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-layers-place-private.h"
 #include "safeguard-limit-screen-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-ruling-findings-private.h"
+#include "safeguard-summary-outside-private.h"
 #include "safeguard-summary-private.h"
 
 /* The first screen of a ruling: what its room says, and what every ruling says where the room
@@ -398,7 +400,8 @@ add_age (SafeguardRuling *self, SafeguardSummaryParts *parts)
     {
       SafeguardFinding *finding = safeguard_list_peek (findings, i);
 
-      if (strcmp (safeguard_finding_get_code (finding), "read-long-ago") == 0)
+      if (strcmp (safeguard_finding_get_code (finding), "read-long-ago") == 0
+          || strcmp (safeguard_finding_get_code (finding), "old-text") == 0)
         safeguard_summary_add_notice (parts, safeguard_finding_get_message (finding));
     }
 }
@@ -464,6 +467,12 @@ safeguard_ruling_get_summary (SafeguardRuling *self)
   add_own_limit (self, &parts);
   add_edition (&parts, self->layers);
   g_clear_object (&parts.limits);
+  if (safeguard_layers_are_outside_england (self->layers))
+    {
+      safeguard_summary_reword_outside_england (&parts, self->layers);
+      return safeguard_summary_new_take (&parts,
+                                         safeguard_list_new_empty (SAFEGUARD_TYPE_QUESTION));
+    }
 
   return safeguard_summary_new_take (&parts, first_questions (self, parts.danger));
 }

@@ -5,6 +5,7 @@
 #include "safeguard-gap-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-old-text-private.h"
 #include "safeguard-question-private.h"
 #include "safeguard-ruling-findings-private.h"
 #include "safeguard-timescales-private.h"
@@ -383,12 +384,16 @@ peek_decided (SafeguardRuling *self)
 static GPtrArray *
 make_findings (SafeguardRuling *self)
 {
+  static const char *const escalation[] = {"escalation", NULL};
+  gboolean is_dispute = g_strcmp0 (SAFEGUARD_RULING_GET_CLASS (self)->kind, "dispute") == 0;
   GPtrArray *findings = g_ptr_array_copy (safeguard_ruling_peek_own_findings (self),
                                           safeguard_list_copy_object, NULL);
 
   safeguard_ruling_add_decided_findings (safeguard_list_peek_all (peek_decided (self)), findings);
   safeguard_ruling_add_common_findings (self->layers, sections_of (self), peek_clocks (self),
                                         findings);
+  safeguard_old_text_add_finding (self->layers, is_dispute ? escalation : sections_of (self),
+                                  findings);
 
   return findings;
 }

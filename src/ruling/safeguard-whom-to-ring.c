@@ -3,8 +3,10 @@
 
 #include "safeguard-beside-private.h"
 #include "safeguard-citation-private.h"
+#include "safeguard-layers-place-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-telephones-private.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -235,6 +237,22 @@ take_contact (SafeguardWhomToRing *self, const SafeguardRule *contact)
                         : safeguard_list_new_empty (SAFEGUARD_TYPE_CITATION);
 }
 
+/* At most one of @contact and @seen is set. */
+static void
+take_number (SafeguardWhomToRing *self,
+             const SafeguardRule *contact,
+             const SafeguardTelephone *seen)
+{
+  if (seen == NULL)
+    {
+      take_contact (self, contact);
+      return;
+    }
+  self->telephone = g_strdup (safeguard_telephone_get_number (seen));
+  self->is_from_page = TRUE;
+  self->citations = safeguard_telephone_cite (seen);
+}
+
 SafeguardWhomToRing *
 safeguard_whom_to_ring (const SafeguardLayers *layers,
                         SafeguardCalendar *calendar,
@@ -254,25 +272,37 @@ safeguard_whom_to_ring_for (const SafeguardLayers *layers,
   const SafeguardRule *by_day = find_contact (contacts, "office-hours", reporter);
   const SafeguardRule *by_night = find_contact (contacts, "out-of-hours", reporter);
   SafeguardDayNumber day = at->day != 0 ? at->day : safeguard_layers_get_on (layers);
-  g_autofree char *office = tell (layers, by_day, "ring-social-care", day);
-  g_autofree char *night = tell (layers, by_night, "ring-duty-team", day);
+  const SafeguardTelephone *seen_by_day
+      = by_day == NULL ? safeguard_telephones_find (layers, FALSE, is_public (reporter)) : NULL;
+  const SafeguardTelephone *seen_by_night
+      = by_night == NULL ? safeguard_telephones_find (layers, TRUE, is_public (reporter)) : NULL;
+  gboolean has_night = by_night != NULL || seen_by_night != NULL;
+  g_autofree char *office = seen_by_day != NULL ? safeguard_telephone_describe (seen_by_day)
+                                                : tell (layers, by_day, "ring-social-care", day);
+  g_autofree char *night = seen_by_night != NULL ? safeguard_telephone_describe (seen_by_night)
+                                                 : tell (layers, by_night, "ring-duty-team", day);
 
   self->hours = hours_at (calendar, at, by_day);
-  take_contact (self, self->hours == SAFEGUARD_HOURS_OUT_OF_OFFICE ? by_night : by_day);
   if (self->hours == SAFEGUARD_HOURS_OUT_OF_OFFICE)
+    take_number (self, by_night, seen_by_night);
+  else
+    take_number (self, by_day, seen_by_day);
+  if (safeguard_layers_are_outside_england (layers))
+    self->says = g_strdup (safeguard_layers_get_place (layers)->contact);
+  else if (self->hours == SAFEGUARD_HOURS_OUT_OF_OFFICE)
     self->says = g_strdup (night);
   else if (self->hours == SAFEGUARD_HOURS_OFFICE)
     self->says = g_strdup (office);
-  else if (by_day == NULL && by_night == NULL)
+  else if (by_day == NULL && seen_by_day == NULL && !has_night)
     self->says = g_strdup (safeguard_phrase ("ring-find-number"));
   else
     self->says
         = safeguard_phrase_fill ("ring-either", "office", office, "night", night, (char *)NULL);
   self->helpline = is_public (reporter) ? safeguard_phrase ("ring-helpline") : NULL;
   /* Someone who was already sent to the emergency duty team has no other number to try. */
-  self->no_answer = g_strdup (safeguard_phrase (
-      self->hours != SAFEGUARD_HOURS_OFFICE && by_night == NULL ? "ring-emergency-else"
-                                                                : "ring-duty-team-else"));
+  self->no_answer = g_strdup (safeguard_phrase (self->hours != SAFEGUARD_HOURS_OFFICE && !has_night
+                                                    ? "ring-emergency-else"
+                                                    : "ring-duty-team-else"));
 
   return self;
 }

@@ -89,10 +89,10 @@ whom_to_contact (SafeguardLevelRuling *self, const SafeguardWhomToRing *ring)
              == SAFEGUARD_BASIS_LOCAL)
     return safeguard_phrase_fill ("ring-route-by-day", "night", ring->says, "route", route->name,
                                   (char *)NULL);
-  /* What cannot wait is told by telephone. */
+  /* What cannot wait is told by telephone. An unconfirmed number keeps the front door's name. */
   if (ring->hours == SAFEGUARD_HOURS_OUT_OF_OFFICE || route == NULL
       || self->harm.danger == SAFEGUARD_ANSWER_YES
-      || (ring->telephone != NULL && self->duty != NULL
+      || (ring->telephone != NULL && !ring->is_from_page && self->duty != NULL
           && safeguard_duty_peek_urgency (self->duty) == SAFEGUARD_URGENCY_NOW))
     return g_strdup (ring->says);
   /* The number is that of the front door itself, which is named once. */

@@ -66,8 +66,9 @@ class LapsedTest(CommandTest):
                 self.assertIn("'england-2010' begins on Thu 1 Apr 2010", ' '.join(err.split()))
 
     def test_an_old_front_door_is_shown_as_old(self):
-        *doors, emergency = self.answer('policy', 'show', 'stockport', *TODAY, '--lapsed',
-                                        '--section', 'contacts')['contacts']
+        *doors, emergency, night = self.answer('policy', 'show', 'stockport', *TODAY, '--lapsed',
+                                               '--section', 'contacts')['contacts']
+        self.assertEqual((night['telephone'], night['citations'][0]['verified']), (['0161 718 2118'], False))
         for door in doors:
             self.assertTrue(door['name'].endswith(' (as printed in 2019; check it)'), door)
         self.assertEqual((emergency['telephone'], emergency['name']), (['999'], 'the police'))

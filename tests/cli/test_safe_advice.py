@@ -137,7 +137,7 @@ class Members(AdviceTest):
             answer = self.ask(note, options=options)
             self.assertEqual((answer['summary']['action'], answer['summary']['provisional'], answer['suggested']),
                              ('record', True, []))
-            self.assertIn(FINDER, contacts(answer))
+            self.assertIn('0113 376 0336 (not confirmed', contacts(answer))
 
 
 class Suggestions(AdviceTest):

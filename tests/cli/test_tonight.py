@@ -61,7 +61,8 @@ class Tonight(CommandTest):
             with self.subTest(area=area):
                 shown = ' '.join(self.text('due', *area, 'referral', '24 Dec 2055 21:00').split())
                 self.assertIn('Is the child safe until Wed 29 Dec 2055?', shown)
-                self.assertIn(f'If not, or if you are not sure, ring now: {NIGHT}', shown)
+                night = 'the emergency duty team, 0161 718 2118 (not confirmed' if 'stockport' in area else NIGHT
+                self.assertIn(f'If not, or if you are not sure, ring now: {night}', shown)
 
     def test_nobody_sends_what_has_arrived(self):
         for events, tells in (('{}', True), ('{"referral-received": "2026-12-24"}', False)):

@@ -2,7 +2,8 @@
 # The local authorities of England that have children's services, as they were in 2026: 153. An area
 # of this list without a pack is answered by the national rules. Its id is what a pack of it calls its
 # area. `also` has what people call it beside its name; "Council", "Borough of" and the like are left
-# out of what they write, and need no entry.
+# out of what they write, and need no entry. `shares-names` means that one of those other
+# names is also in places.yaml, which is then checked first.
 #
 # Written from general knowledge and not held against an official list.
 safeguard-authorities: 1
@@ -80,7 +81,7 @@ authorities:
   leeds: {name: Leeds}
   liverpool: {name: Liverpool}
   manchester: {name: Manchester}
-  newcastle-upon-tyne: {name: Newcastle upon Tyne, also: [newcastle]}
+  newcastle-upon-tyne: {name: Newcastle upon Tyne, also: [newcastle], shares-names: true}
   north-tyneside: {name: North Tyneside}
   oldham: {name: Oldham}
   rochdale: {name: Rochdale}
@@ -106,7 +107,7 @@ authorities:
   bedford: {name: Bedford}
   blackburn-with-darwen: {name: Blackburn with Darwen, also: [blackburn, darwen]}
   blackpool: {name: Blackpool}
-  bournemouth-christchurch-and-poole: {name: "Bournemouth, Christchurch and Poole", also: [bcp, bournemouth, christchurch, poole]}
+  bournemouth-christchurch-and-poole: {name: "Bournemouth, Christchurch and Poole", also: [bcp, bournemouth, christchurch, poole], shares-names: true}
   bracknell-forest: {name: Bracknell Forest, also: [bracknell]}
   brighton-and-hove: {name: Brighton and Hove, also: [brighton, hove]}
   bristol: {name: Bristol}

@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds the area that a name refers to. */
+#include "safeguard-place-names-private.h"
+
+#include "safeguard-authorities-private.h"
+#include "safeguard-phrase-private.h"
+
+/* An area that is held under a name that the authority is also known by. */
+static const char *
+find_held (const SafeguardEditions *editions, const SafeguardAuthority *authority)
+{
+  const char *held = safeguard_editions_find_area (editions, authority->id);
+
+  for (guint i = 0; held == NULL && authority->also[i] != NULL; i++)
+    held = safeguard_editions_find_area (editions, authority->also[i]);
+
+  return held;
+}
+
+const char *
+safeguard_catalogue_find_council (SafeguardCatalogue *self, const char *name)
+{
+  const SafeguardEditions *editions = safeguard_catalogue_peek_editions (self);
+  const char *area = safeguard_editions_find_area (editions, name);
+  g_auto (GStrv) spellings = area == NULL ? safeguard_area_spellings (name) : NULL;
+
+  for (guint i = 0; area == NULL && spellings[i] != NULL; i++)
+    {
+      const SafeguardAuthority *authority = safeguard_authorities_find (spellings[i]);
+
+      area = safeguard_editions_find_area (editions, spellings[i]);
+      if (area != NULL || authority == NULL)
+        continue;
+      if (authority->shares_names && !g_str_equal (authority->id, spellings[i])
+          && safeguard_places_find_council (name) != NULL)
+        return NULL;
+      area = find_held (editions, authority);
+      if (area == NULL)
+        area = authority->id;
+    }
+
+  return area;
+}
+
+const char *
+safeguard_catalogue_find_area (SafeguardCatalogue *self, const char *name)
+{
+  const char *area = safeguard_catalogue_find_council (self, name);
+  const char *council = area == NULL ? safeguard_places_find_council (name) : NULL;
+
+  return council != NULL ? safeguard_catalogue_find_council (self, council) : area;
+}
+
+SafeguardPlaceNote *
+safeguard_catalogue_find_place (SafeguardCatalogue *self, const char *name, SafeguardDayNumber day)
+{
+  return safeguard_catalogue_find_council (self, name) == NULL
+             ? safeguard_places_describe (name, day)
+             : NULL;
+}
+
+void
+safeguard_place_refuse (const SafeguardPlaceNote *note, GError **error)
+{
+  g_autofree char *message = note->nation != NULL
+                                 ? safeguard_phrase_fill ("place-outside-error", "says", note->says,
+                                                          "contact", note->contact, (char *)NULL)
+                                 : g_strdup (note->says);
+  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+      SAFEGUARD_ERROR_UNKNOWN_AREA, NULL, message,
+      safeguard_phrase (note->nation != NULL ? "place-outside-remedy" : "place-remedy"));
+
+  safeguard_error_set_issue (error, issue);
+}
+
+SafeguardPolicy *
+safeguard_policy_take_for_place (SafeguardPolicy *policy, const SafeguardPlaceNote *note)
+{
+  if (policy == NULL || note == NULL)
+    return policy;
+
+  g_autoptr (SafeguardPolicy) taken = policy;
+  g_autoptr (SafeguardLayers) layers
+      = safeguard_layers_for_place (safeguard_policy_peek_layers (taken), note);
+
+  return safeguard_policy_on (taken, layers);
+}

@@ -1,0 +1,411 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Looks up what people give in place of a council, and says what it is. */
+#include "safeguard-place-names-private.h"
+
+#include <string.h>
+
+#include "safeguard-authorities-private.h"
+#include "safeguard-packs.h"
+#include "safeguard-phrase-private.h"
+#include "safeguard-postcode-private.h"
+
+#define PLACES "/org/safeguard/authorities/places.yaml"
+#define ONS_CODE_LENGTH 9
+
+typedef enum
+{
+  KIND_CODE,
+  KIND_DISTRICT,
+  KIND_ABOLISHED,
+  KIND_NATION,
+  KIND_OUTSIDE,
+  KIND_OUTSIDE_TOWN,
+  KIND_SHARED,
+} Kind;
+
+typedef struct
+{
+  Kind kind;
+  const SafeguardNode *entry;
+  const SafeguardNode *group; /* its council, the councils abolished with it, or its nation */
+} Place;
+
+typedef struct
+{
+  SafeguardDocument *document;
+  GHashTable *by_id; /* of Place, by each name and code */
+  GPtrArray *names;  /* the ids that may be suggested for a typo; ends in NULL */
+} Places;
+
+/* --- reading the list */
+
+/* Returns the id that the table keeps. */
+static char *
+add_id (Places *self, const char *name, Place place)
+{
+  g_auto (GStrv) spellings = safeguard_area_spellings (name);
+  char *id = g_strdup (spellings[0]);
+
+  /* The first place to claim a name keeps it. */
+  if (g_hash_table_contains (self->by_id, id))
+    {
+      g_free (id);
+      return NULL;
+    }
+  g_hash_table_insert (self->by_id, id, g_memdup2 (&place, sizeof place));
+
+  return id;
+}
+
+static void
+add_name (Places *self, const char *name, Place place)
+{
+  char *id = add_id (self, name, place);
+
+  if (id != NULL)
+    g_ptr_array_add (self->names, id);
+}
+
+static void
+add_entry (Places *self, Place place)
+{
+  const SafeguardNode *also = safeguard_node_get (place.entry, "also");
+  const SafeguardNode *codes = safeguard_node_get (place.entry, "codes");
+
+  add_name (self, safeguard_node_say (place.entry, "name"), place);
+  if (also != NULL)
+    SAFEGUARD_NODE_FOREACH (name, also)
+      add_name (self, name->text, place);
+  if (codes != NULL)
+    SAFEGUARD_NODE_FOREACH (code, codes)
+      add_id (self, code->text, place);
+}
+
+static void
+add_entries (Places *self, Kind kind, const SafeguardNode *entries, const SafeguardNode *group)
+{
+  SAFEGUARD_NODE_FOREACH (entry, entries)
+    add_entry (self, (Place){kind, entry, group});
+}
+
+static const SafeguardNode *
+get_list (const Places *self, const char *key)
+{
+  return safeguard_node_get (safeguard_document_get_root (self->document), key);
+}
+
+static Places *
+read_places (void)
+{
+  Places *self = g_new0 (Places, 1);
+  g_autoptr (GBytes) bytes = g_resource_lookup_data (safeguard_packs_get_resource (), PLACES,
+                                                     G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
+
+  self->document = safeguard_document_read ("places", g_bytes_get_data (bytes, NULL),
+                                            g_bytes_get_size (bytes), NULL);
+  g_assert (self->document != NULL);
+  self->by_id = g_hash_table_new (g_str_hash, g_str_equal);
+  self->names = g_ptr_array_new ();
+  add_entries (self, KIND_SHARED, get_list (self, "shared"), NULL);
+  SAFEGUARD_NODE_FOREACH (council, get_list (self, "codes"))
+    SAFEGUARD_NODE_FOREACH (code, council)
+      add_id (self, code->text, (Place){KIND_CODE, code, council});
+  SAFEGUARD_NODE_FOREACH (county, get_list (self, "districts"))
+    add_entries (self, KIND_DISTRICT, county, county);
+  SAFEGUARD_NODE_FOREACH (group, get_list (self, "abolished"))
+    add_entries (self, KIND_ABOLISHED, safeguard_node_get (group, "councils"), group);
+  SAFEGUARD_NODE_FOREACH (nation, get_list (self, "nations"))
+    {
+      const SafeguardNode *towns = safeguard_node_get (nation, "towns");
+
+      add_entry (self, (Place){KIND_NATION, nation, nation});
+      add_entries (self, KIND_OUTSIDE, safeguard_node_get (nation, "councils"), nation);
+      if (towns != NULL)
+        SAFEGUARD_NODE_FOREACH (town, towns)
+          add_id (self, town->text, (Place){KIND_OUTSIDE_TOWN, town, nation});
+    }
+  g_ptr_array_add (self->names, NULL);
+
+  return self;
+}
+
+static const Places *
+get_places (void)
+{
+  static gsize places = 0;
+
+  if (g_once_init_enter (&places))
+    g_once_init_leave (&places, (gsize)read_places ());
+
+  return (const Places *)places;
+}
+
+const char *const *
+safeguard_places_get_names (void)
+{
+  return (const char *const *)get_places ()->names->pdata;
+}
+
+/* --- finding a place */
+
+static const Place *
+find_listed (const char *name)
+{
+  g_auto (GStrv) spellings = safeguard_area_spellings (name);
+  const Place *place = NULL;
+
+  for (guint i = 0; place == NULL && spellings[i] != NULL; i++)
+    place = g_hash_table_lookup (get_places ()->by_id, spellings[i]);
+
+  return place;
+}
+
+/* NULL if no single council covers it. */
+static const char *
+get_council (const Place *place)
+{
+  if (place->kind == KIND_CODE || place->kind == KIND_DISTRICT)
+    return place->group->key;
+  if (place->kind != KIND_ABOLISHED)
+    return NULL;
+
+  const SafeguardNode *now = safeguard_node_get (place->group, "now");
+
+  return now->n_children == 1 ? now->first->text : NULL;
+}
+
+/* Whether @name is one of the names of the council that covers @place. */
+static gboolean
+is_in_council (const Place *place, const char *name)
+{
+  g_auto (GStrv) spellings = safeguard_area_spellings (name);
+  const SafeguardAuthority *council = safeguard_authorities_find (spellings[0]);
+
+  return council != NULL && g_strcmp0 (council->id, get_council (place)) == 0;
+}
+
+/* Also accepts the end of an address: "Watford, Herts" or "Newport, Wales". */
+static const Place *
+find_place (const char *name)
+{
+  const Place *place = find_listed (name);
+  const char *comma = strrchr (name, ',');
+
+  if (place != NULL || comma == NULL)
+    return place;
+
+  g_autofree char *first = g_strndup (name, (gsize)(comma - name));
+  const Place *inner = find_listed (first);
+  const Place *outer = find_listed (comma + 1);
+
+  if (outer != NULL && (outer->kind == KIND_NATION || outer->kind == KIND_OUTSIDE))
+    return inner != NULL && inner->group == outer->group ? inner : outer;
+
+  return inner != NULL && is_in_council (inner, comma + 1) ? inner : NULL;
+}
+
+static gboolean
+has_text (const SafeguardNode *list, const char *text)
+{
+  if (list != NULL)
+    SAFEGUARD_NODE_FOREACH (item, list)
+      if (g_str_equal (item->text, text))
+        return TRUE;
+
+  return FALSE;
+}
+
+/* The nation of "North Wales", or of one of its councils' ONS codes; otherwise NULL. */
+static const SafeguardNode *
+find_nation (const char *name)
+{
+  g_auto (GStrv) spellings = safeguard_area_spellings (name);
+  const char *id = spellings[0];
+
+  if (strstr (id, "england") != NULL)
+    return NULL;
+  SAFEGUARD_NODE_FOREACH (nation, get_list (get_places (), "nations"))
+    {
+      const char *code = safeguard_node_say (nation, "code");
+      g_auto (GStrv) own = safeguard_area_spellings (safeguard_node_say (nation, "name"));
+      g_autofree char *ending = g_strconcat ("-", own[0], NULL);
+
+      if (g_str_has_suffix (id, ending)
+          || (code != NULL && strlen (id) == ONS_CODE_LENGTH
+              && g_ascii_strncasecmp (id, code, strlen (code)) == 0))
+        return nation;
+    }
+
+  return NULL;
+}
+
+/* NULL if the postcode may be in England. */
+static const SafeguardNode *
+find_postcode_nation (const char *district)
+{
+  g_autofree char *area = g_strndup (district, strcspn (district, "0123456789"));
+
+  if (has_text (get_list (get_places (), "border-postcodes"), district))
+    return NULL;
+  SAFEGUARD_NODE_FOREACH (nation, get_list (get_places (), "nations"))
+    if (has_text (safeguard_node_get (nation, "postcodes"), area))
+      return nation;
+
+  return NULL;
+}
+
+const char *
+safeguard_places_find_council (const char *name)
+{
+  const Place *place = find_place (name);
+
+  return place != NULL ? get_council (place) : NULL;
+}
+
+gboolean
+safeguard_places_has_town (const char *id)
+{
+  return has_text (get_list (get_places (), "towns"), id);
+}
+
+gboolean
+safeguard_places_is_divided (const char *name)
+{
+  const Place *place = find_place (name);
+
+  return place != NULL && place->kind == KIND_ABOLISHED && get_council (place) == NULL;
+}
+
+/* --- describing it */
+
+/* @opening is a sentence that says where the place is. @url may be NULL. */
+static SafeguardPlaceNote *
+describe_outside (const SafeguardNode *nation, const char *opening, const char *url)
+{
+  SafeguardPlaceNote *note = g_new0 (SafeguardPlaceNote, 1);
+  const char *contact = safeguard_node_say (nation, "contact");
+
+  note->nation = g_strdup (safeguard_node_say (nation, "name"));
+  note->contact = url != NULL ? g_strdup_printf ("%s (%s)", contact, url) : g_strdup (contact);
+  note->says = safeguard_phrase_fill ("place-outside", "opening", opening, (char *)NULL);
+
+  return note;
+}
+
+static SafeguardPlaceNote *
+describe_in_nation (const SafeguardNode *nation, const char *name, const char *url)
+{
+  g_autofree char *opening
+      = safeguard_phrase_fill ("place-in-nation", "place", name, "nation",
+                               safeguard_node_say (nation, "name"), (char *)NULL);
+
+  return describe_outside (nation, opening, url);
+}
+
+/* A postcode is personal data, so the note never repeats it. */
+static SafeguardPlaceNote *
+describe_postcode (const char *district)
+{
+  const SafeguardNode *nation = find_postcode_nation (district);
+
+  if (nation != NULL)
+    {
+      g_autofree char *opening = safeguard_phrase_fill (
+          "place-postcode-outside", "nation", safeguard_node_say (nation, "name"), (char *)NULL);
+
+      return describe_outside (nation, opening, NULL);
+    }
+
+  SafeguardPlaceNote *note = g_new0 (SafeguardPlaceNote, 1);
+
+  note->says = g_strdup (safeguard_phrase ("place-postcode"));
+
+  return note;
+}
+
+static char *
+describe_abolished (const Place *place, SafeguardDayNumber day)
+{
+  const SafeguardNode *now = safeguard_node_get (place->group, "now");
+  const char *year = safeguard_node_get (place->group, "year")->text;
+  const char *before = safeguard_node_say (place->group, "before");
+  g_autofree char *last_day = g_strconcat (year, "-03-31", NULL);
+  g_autofree char *asked = day != 0 ? safeguard_day_number_to_iso (day) : NULL;
+  gboolean existed = asked != NULL && strcmp (asked, last_day) <= 0;
+  g_autofree char *first = safeguard_area_to_name (now->first->text);
+  g_autofree char *second
+      = now->first->next != NULL ? safeguard_area_to_name (now->first->next->text) : NULL;
+  g_autofree char *successor
+      = safeguard_phrase_fill (second != NULL ? "place-divided" : "place-successor", "council",
+                               first, "other", second != NULL ? second : "", (char *)NULL);
+
+  return safeguard_phrase_fill (!existed         ? "place-abolished"
+                                : before != NULL ? "place-abolished-later"
+                                                 : "place-was-district",
+                                "place", safeguard_node_say (place->entry, "name"), "year", year,
+                                "before", before != NULL ? before : first, "successor", successor,
+                                (char *)NULL);
+}
+
+static SafeguardPlaceNote *
+describe_listed (const Place *place, SafeguardDayNumber day)
+{
+  const char *name = place->kind == KIND_CODE || place->kind == KIND_OUTSIDE_TOWN
+                         ? place->entry->text
+                         : safeguard_node_say (place->entry, "name");
+
+  if (place->kind == KIND_OUTSIDE_TOWN)
+    {
+      g_autofree char *opening
+          = safeguard_phrase_fill ("place-town", "place", name, "nation",
+                                   safeguard_node_say (place->group, "name"), (char *)NULL);
+
+      return describe_outside (place->group, opening, NULL);
+    }
+  if (place->kind == KIND_OUTSIDE)
+    return describe_in_nation (place->group, name, safeguard_node_say (place->entry, "url"));
+  if (place->kind == KIND_NATION)
+    {
+      g_autofree char *opening
+          = safeguard_phrase_fill ("place-nation", "nation", name, (char *)NULL);
+
+      return describe_outside (place->group, opening, NULL);
+    }
+
+  SafeguardPlaceNote *note = g_new0 (SafeguardPlaceNote, 1);
+
+  note->council = g_strdup (get_council (place));
+  if (place->kind == KIND_SHARED)
+    note->says = g_strdup (safeguard_node_say (place->entry, "says"));
+  else if (place->kind == KIND_ABOLISHED)
+    note->says = describe_abolished (place, day);
+  else
+    {
+      g_autofree char *council = safeguard_area_to_name (note->council);
+
+      note->says
+          = safeguard_phrase_fill (place->kind == KIND_CODE ? "place-code" : "place-district",
+                                   "place", name, "council", council, (char *)NULL);
+    }
+
+  return note;
+}
+
+SafeguardPlaceNote *
+safeguard_places_describe (const char *name, SafeguardDayNumber day)
+{
+  const Place *place = find_place (name);
+
+  if (place != NULL)
+    return describe_listed (place, day);
+
+  g_autofree char *district = safeguard_postcode_find_district (name);
+
+  if (district != NULL)
+    return describe_postcode (district);
+
+  const SafeguardNode *nation = find_nation (name);
+
+  return nation != NULL ? describe_in_nation (nation, safeguard_phrase ("place-unnamed"), NULL)
+                        : NULL;
+}
