@@ -21,6 +21,7 @@ safeguard_sources += files(
   'safeguard-texts.c',
   'safeguard-time-of-day.c',
   'safeguard-version.c',
+  'safeguard-whole-number.c',
   'safeguard-written-day.c',
 )
 output_system_source = files(

@@ -25,7 +25,7 @@ safeguard_case_period_read (const char *said, SafeguardCaseYear *period, GError 
   SafeguardMoment moment;
   gsize length = strlen (said);
   guint quarter = find_quarter (said, &length);
-  g_autofree char *whole = g_strdelimit (g_strndup (said, length), "/", '-');
+  g_autofree char *whole = g_strndup (said, length);
   gint year;
 
   if (safeguard_moment_parse (said, NULL, &moment, NULL))

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-first-private.h"
 #include "safeguard-cli-note-private.h"
+#include "safeguard-whole-number-private.h"
 
 /* The verbs of risk, of checklists and of assurance. */
 
@@ -84,7 +85,7 @@ run_risk (SafeguardCommand *command)
     return SAFEGUARD_EXIT_MISUSED;
   if (command->score == NULL)
     return safeguard_command_ask_record (command, print_risk);
-  if (!g_ascii_string_to_signed (command->score, 10, 0, G_MAXINT64, &score, NULL))
+  if (!safeguard_whole_number_parse (command->score, 0, G_MAXINT64, &score))
     return safeguard_command_misuse (command, "--score is a whole number from 0, not '%s'",
                                      command->score);
 

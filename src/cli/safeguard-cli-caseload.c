@@ -19,6 +19,7 @@
 #include "safeguard-request-private.h"
 #include "safeguard-caseload-icalendar-private.h"
 #include "safeguard-cli-long-table-private.h"
+#include "safeguard-whole-number-private.h"
 
 /* The files of a council: a summary first, then who is overdue or falls due soon. */
 
@@ -613,13 +614,12 @@ static guint
 read_population (const char *typed)
 {
   g_autoptr (GString) digits = g_string_new (typed);
-  guint64 number = 0;
+  gint64 number = 0;
 
-  for (gsize end = digits->len; end > 4 && digits->str[end - 4] == ','; end -= 4)
+  for (gsize end = strcspn (digits->str, "."); end > 4 && digits->str[end - 4] == ','; end -= 4)
     g_string_erase (digits, (gssize)end - 4, 1);
 
-  return g_ascii_string_to_unsigned (digits->str, 10, 1, G_MAXINT, &number, NULL) ? (guint)number
-                                                                                  : 0;
+  return safeguard_whole_number_parse (digits->str, 1, G_MAXINT, &number) ? (guint)number : 0;
 }
 
 static gboolean

@@ -6,6 +6,7 @@
 
 #include "safeguard-nearest-private.h"
 #include "safeguard-year-subjects-private.h"
+#include "safeguard-whole-number-private.h"
 
 /* One option of the command line: which verbs take it, and where in the command its value goes. */
 typedef struct
@@ -417,7 +418,7 @@ refuse_options (SafeguardCommand *self, GArray *entries, const GError *error)
 static gboolean
 is_negative_number (const char *text)
 {
-  return text[0] == '-' && text[1] != '\0' && strspn (text + 1, "0123456789") == strlen (text + 1);
+  return text[0] == '-' && g_ascii_isdigit (text[1]);
 }
 
 /* "-7" is a number of days here; an option parser would take it for an option. */
@@ -478,6 +479,25 @@ take_bullets (char **words)
       memmove (words[i], words[i] + 2, strlen (words[i] + 2) + 1);
 }
 
+/* GOption reads an integer as digits only, so "--threshold 5.0" is passed to it as 5. */
+static void
+spell_threshold (char **words)
+{
+  for (guint i = 1; words[0] != NULL && words[i] != NULL && strcmp (words[i], "--") != 0; i++)
+    {
+      gboolean is_joined = g_str_has_prefix (words[i], "--threshold=");
+      const char *value = is_joined ? strchr (words[i], '=') + 1 : words[i];
+      gint64 number;
+
+      if ((is_joined || strcmp (words[i - 1], "--threshold") == 0) && strpbrk (value, ".eE") != NULL
+          && safeguard_whole_number_parse (value, 0, G_MAXINT, &number))
+        {
+          g_free (words[i]);
+          words[i] = g_strdup_printf ("%s%d", is_joined ? "--threshold=" : "", (int)number);
+        }
+    }
+}
+
 gboolean
 safeguard_command_parse (SafeguardCommand *self, char ***words, int *status)
 {
@@ -493,6 +513,7 @@ safeguard_command_parse (SafeguardCommand *self, char ***words, int *status)
   g_option_context_set_description (context, self->verb->details);
   g_option_context_set_main_group (context, group);
   take_bullets (*words);
+  spell_threshold (*words);
   if (self->verb->takes_negative)
     take_negative (self, *words);
   if (g_option_context_parse_strv (context, words, &error))

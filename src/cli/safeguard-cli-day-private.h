@@ -32,5 +32,3 @@ void safeguard_command_take_day (SafeguardCommand *self,
                                  const char *beside);
 /* The same of every option that is a day. */
 void safeguard_command_take_days (SafeguardCommand *self);
-/* A financial year as people type it: "2017/18", "2017 to 2018" as "2017-18". */
-char *safeguard_cli_read_year (const char *typed);

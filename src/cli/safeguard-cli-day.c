@@ -166,16 +166,3 @@ safeguard_command_take_days (SafeguardCommand *self)
   safeguard_command_take_day (self, &self->to, SAFEGUARD_CLI_DAY_NEXT | SAFEGUARD_CLI_DAY_ALONE,
                               self->from != NULL ? self->from : self->on);
 }
-
-char *
-safeguard_cli_read_year (const char *typed)
-{
-  if (typed == NULL)
-    return NULL;
-
-  /* Both years are of one century, which the second one may repeat. */
-  g_autoptr (GRegex) years = g_regex_new (
-      "^ *(\\d\\d)(\\d\\d) *(?:[-/]| to | ) *(?:\\1)?(\\d\\d) *$", G_REGEX_RAW, 0, NULL);
-
-  return g_regex_replace (years, typed, -1, 0, "\\1\\2-\\3", 0, NULL);
-}

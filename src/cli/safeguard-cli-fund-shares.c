@@ -1,5 +1,4 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-cli-day-private.h"
 #include "safeguard-cli-first-private.h"
 #include "safeguard-cli-fund-private.h"
 
@@ -91,8 +90,8 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 static int
 run (SafeguardCommand *command)
 {
-  g_autofree char *year = safeguard_cli_read_year (command->year);
-  g_autofree char *against = safeguard_cli_read_year (command->against);
+  const char *year = command->year;
+  const char *against = command->against;
   /* A pound sign is awkward to type in some terminals. */
   g_autofree char *total = command->total == NULL || g_str_has_prefix (command->total, "£")
                                ? g_strdup (command->total)

@@ -5,6 +5,8 @@
 
 #include <string.h>
 
+#include "safeguard-ledger-private.h"
+
 char *
 safeguard_cli_pounds (gint64 pence)
 {
@@ -240,9 +242,10 @@ default_to_today (SafeguardCommand *command, const char *year)
   g_autofree char *today = safeguard_cli_today ();
   gint64 current
       = g_ascii_strtoll (today, NULL, 10) - (strcmp (today + strlen ("YYYY-"), "04") < 0);
+  gint first;
 
   if (!command->json && command->at == NULL && year != NULL
-      && g_ascii_strtoll (year, NULL, 10) == current)
+      && safeguard_financial_year_parse (year, &first, NULL) && first == current)
     command->at = g_steal_pointer (&today);
 }
 
@@ -256,12 +259,10 @@ ask (SafeguardCommand *command, SafeguardCliPrint print)
   if (command->format == NULL && (command->verb->takes & SAFEGUARD_TAKES_FORMAT) != 0)
     return safeguard_command_misuse (command, "--format is missing: hledger, ledger or beancount?");
 
-  g_autofree char *year = safeguard_cli_read_year (command->year);
-
-  default_to_today (command, year);
+  default_to_today (command, command->year);
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
-  safeguard_command_add (request, "year", year);
+  safeguard_command_add (request, "year", command->year);
   safeguard_command_add (request, "format", command->format);
 
   return safeguard_command_ask (command, request, command->rest[0], print);

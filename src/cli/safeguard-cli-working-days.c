@@ -3,6 +3,7 @@
 
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-private.h"
+#include "safeguard-whole-number-private.h"
 
 static void
 print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
@@ -20,8 +21,7 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 static gboolean
 read_number (const char *text, gint64 *number)
 {
-  return g_ascii_string_to_signed (text[0] == '+' ? text + 1 : text, 10, -G_MAXINT, G_MAXINT,
-                                   number, NULL);
+  return safeguard_whole_number_parse (text, -G_MAXINT, G_MAXINT, number);
 }
 
 static int

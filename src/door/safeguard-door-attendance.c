@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-record-kinds-private.h"
 #include "safeguard-request-keys-private.h"
+#include "safeguard-whole-number-private.h"
 
 /* Who was at the meetings of a body over a period. */
 
@@ -92,7 +93,7 @@ add_class (SafeguardRequest *request,
 
   if (text == NULL)
     return safeguard_request_check (request, error);
-  number = g_ascii_strtoll (text, &end, 10);
+  number = safeguard_whole_number_read (text, &end);
   if (!node->quoted && *text != '\0' && *end == '\0')
     good = safeguard_attendance_set_minimum (attendance, node->key, (int)CLAMP (number, -1, 101),
                                              error);

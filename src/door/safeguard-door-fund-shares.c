@@ -48,7 +48,7 @@ set_year (Year *self, const char *text, const SafeguardNode *node, GError **erro
       safeguard_request_locate (node, error);
       return FALSE;
     }
-  self->text = g_strdup (text);
+  self->text = safeguard_financial_year_to_text (self->year);
 
   return TRUE;
 }

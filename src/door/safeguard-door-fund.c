@@ -21,7 +21,7 @@ read_year (SafeguardRequest *request, char **year, SafeguardDayNumber *day, GErr
       safeguard_request_locate (node, error);
       return FALSE;
     }
-  *year = g_strdup (text);
+  *year = safeguard_financial_year_to_text (parsed);
   *day = safeguard_financial_year_begin (parsed);
 
   return TRUE;

@@ -10,6 +10,7 @@
 #include "safeguard-record-kinds-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-words-private.h"
+#include "safeguard-whole-number-private.h"
 
 /* The format of requests that this library reads; an older one stays readable for ever. */
 #define REQUEST_FORMAT 1
@@ -650,7 +651,7 @@ fill_fact (SafeguardRequest *request,
     return safeguard_case_add_absent (record, fact->key, error);
 
   errno = 0;
-  number = g_ascii_strtoll (text, &end, 10);
+  number = safeguard_whole_number_read (text, &end);
   if ((!fact->quoted || type == SAFEGUARD_FACT_NUMBER) && *text != '\0' && *end == '\0')
     {
       if (errno == 0)

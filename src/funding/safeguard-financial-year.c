@@ -2,6 +2,7 @@
 #include "safeguard-ledger-private.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 /* The quarter of every day, worked out once: it is asked for with every entry. */
 static const guint16 *
@@ -59,14 +60,46 @@ safeguard_ledger_first_quarter (gint year)
   return (guint)(year - SAFEGUARD_LEDGER_FIRST_YEAR) * 4;
 }
 
-static gboolean
-is_year_text (const char *text)
+static const char *
+skip_separator (const char *text)
 {
-  for (guint i = 0; i < 7; i++)
-    if (i == 4 ? text[i] != '-' : !g_ascii_isdigit (text[i]))
-      return FALSE;
+  static const char *const separators[] = {"-", "/", "‐", "‑", "–", "—", "−", "to "};
+  gsize n_spaces = strspn (text, " ");
 
-  return text[7] == '\0';
+  text += n_spaces;
+  for (guint i = 0; i < G_N_ELEMENTS (separators); i++)
+    if (g_str_has_prefix (text, separators[i]))
+      {
+        text += strlen (separators[i]);
+        return text + strspn (text, " ");
+      }
+
+  return n_spaces > 0 ? text : NULL;
+}
+
+/* Returns 2019 for "2019-20", "2019/2020" or "19/20", and 0 if @text is not two years in a row. */
+static gint
+read_first_year (const char *text)
+{
+  text += strspn (text, " ");
+
+  gsize n_first = strspn (text, "0123456789");
+  const char *second = skip_separator (text + n_first);
+  gsize n_second = second != NULL ? strspn (second, "0123456789") : 0;
+
+  if ((n_first != 2 && n_first != 4) || (n_second != 2 && n_second != n_first)
+      || second[n_second + strspn (second + n_second, " ")] != '\0')
+    return 0;
+
+  gint first = atoi (text);
+
+  /* "10/11" may be a day and a month. */
+  if (n_first == 2 && first < 12)
+    return 0;
+  if (n_first == 2)
+    first += 1900 + first >= SAFEGUARD_LEDGER_FIRST_YEAR ? 1900 : 2000;
+
+  return atoi (second) == (n_second == 2 ? (first + 1) % 100 : first + 1) ? first : 0;
 }
 
 gboolean
@@ -84,9 +117,9 @@ safeguard_financial_year_check (gint year, GError **error)
 gboolean
 safeguard_financial_year_parse (const char *text, gint *year, GError **error)
 {
-  gint first = is_year_text (text) ? atoi (text) : 0;
+  gint first = read_first_year (text);
 
-  if (first == 0 || (first + 1) % 100 != atoi (text + 5))
+  if (first == 0)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, NULL, NULL,
                            "expected a financial year such as 2017-18");

@@ -7,6 +7,8 @@
 #include <errno.h>
 #include <string.h>
 
+#include "safeguard-whole-number-private.h"
+
 /* An event of a fund, read out of its payload. */
 
 typedef enum
@@ -148,6 +150,15 @@ typedef struct
   SafeguardIssueLog *log;
 } Reading;
 
+/* "12.00" is a whole number, but it probably means £12. */
+static gboolean
+looks_like_pounds (const char *number)
+{
+  const char *point = strchr (number, '.');
+
+  return point != NULL && strcmp (point, ".00") == 0;
+}
+
 /* Whole pence and no other currency: neither 12.5 nor a figure in quotation marks. */
 static gboolean
 read_pence (Reading *reading, const SafeguardNode *node, gint64 least, gint64 *out)
@@ -157,8 +168,8 @@ read_pence (Reading *reading, const SafeguardNode *node, gint64 least, gint64 *o
   if (node == NULL)
     return FALSE;
   errno = 0;
-  if (node->kind == SAFEGUARD_NODE_SCALAR && !node->quoted)
-    *out = g_ascii_strtoll (node->text, &end, 10);
+  if (node->kind == SAFEGUARD_NODE_SCALAR && !node->quoted && !looks_like_pounds (node->text))
+    *out = safeguard_whole_number_read (node->text, &end);
   if (end == NULL || end == node->text || *end != '\0' || errno != 0)
     safeguard_node_complain (
         node, reading->log, SAFEGUARD_ERROR_NOT_PENCE, NULL,
@@ -274,9 +285,9 @@ read_period (Reading *reading)
 {
   const SafeguardNode *node = get (reading, "period");
   const char *text = safeguard_node_as_text (node, reading->log);
-  gboolean quarter = text != NULL && strlen (text) == 10 && g_str_has_prefix (text + 7, "-q")
-                     && text[9] >= '1' && text[9] <= '4';
-  g_autofree char *year_text = quarter ? g_strndup (text, 7) : g_strdup (text);
+  const char *suffix = text != NULL ? strstr (text, "-q") : NULL;
+  gboolean quarter = suffix != NULL && suffix[2] >= '1' && suffix[2] <= '4' && suffix[3] == '\0';
+  g_autofree char *year_text = quarter ? g_strndup (text, (gsize)(suffix - text)) : g_strdup (text);
   GError *error = NULL;
   gint year;
 
@@ -288,7 +299,7 @@ read_period (Reading *reading)
       return;
     }
   reading->act->first_quarter
-      = safeguard_ledger_first_quarter (year) + (quarter ? (guint)(text[9] - '1') : 0);
+      = safeguard_ledger_first_quarter (year) + (quarter ? (guint)(suffix[2] - '1') : 0);
   reading->act->n_quarters = quarter ? 1 : 4;
 }
 

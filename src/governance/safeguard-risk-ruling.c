@@ -8,6 +8,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-stance-private.h"
+#include "safeguard-whole-number-private.h"
 
 /**
  * SafeguardRiskRuling:
@@ -239,7 +240,7 @@ add_boundaries (const SafeguardNode *node, GArray *scores)
   if (node->kind != SAFEGUARD_NODE_SCALAR)
     SAFEGUARD_NODE_FOREACH (child, node)
       add_boundaries (child, scores);
-  else if (g_ascii_string_to_signed (node->text, 10, 0, G_MAXINT64 - 1, &score, NULL))
+  else if (safeguard_whole_number_parse (node->text, 0, G_MAXINT64 - 1, &score))
     g_array_append_vals (scores, (gint64[]){score, score + 1}, 2);
 }
 

@@ -4,6 +4,8 @@
 #include <errno.h>
 #include <string.h>
 
+#include "safeguard-whole-number-private.h"
+
 /**
  * SafeguardRisk:
  *
@@ -60,7 +62,7 @@ read_factor (SafeguardEvent *event, const char *key, gint64 highest, gint64 *out
 
   if (text == NULL)
     return FALSE;
-  if (g_ascii_string_to_signed (text, 10, 1, highest, out, NULL))
+  if (safeguard_whole_number_parse (text, 1, highest, out))
     return TRUE;
 
   safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
@@ -77,7 +79,7 @@ read_total (SafeguardEvent *event, gint64 *out, GError **error)
   if (text == NULL)
     return FALSE;
   errno = 0;
-  *out = g_ascii_strtoll (text, &end, 10);
+  *out = safeguard_whole_number_read (text, &end);
   if (end == text || *end != '\0')
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_TYPE, NULL, NULL,

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "safeguard-whole-number-private.h"
+
 /* What a scalar is in YAML 1.2 and JSON alike. */
 typedef enum
 {
@@ -132,12 +134,26 @@ is_written_as_integer (const char *text)
   return strcmp (again, text) == 0;
 }
 
+/* Pence are not accepted in quotation marks, where "12.00" may mean pounds. So 12.0 pence has to
+ * stay a number. JSON allows neither a plus sign nor a leading zero. */
+static gboolean
+is_whole_pence (const SafeguardNode *node)
+{
+  const char *digits = node->text + (*node->text == '-' ? 1 : 0);
+  gint64 pence;
+
+  return g_strcmp0 (node->key, "pence") == 0 && g_ascii_isdigit (digits[0])
+         && !(digits[0] == '0' && g_ascii_isdigit (digits[1]))
+         && safeguard_whole_number_parse (node->text, G_MININT64, G_MAXINT64, &pence);
+}
+
 const char *
 safeguard_node_spell (const SafeguardNode *node, gboolean *quoted)
 {
   ScalarType type = type_of (node);
 
-  *quoted = type == TEXT || (type == NUMBER && !is_written_as_integer (node->text));
+  *quoted = type == TEXT
+            || (type == NUMBER && !is_written_as_integer (node->text) && !is_whole_pence (node));
 
   return type == NOTHING ? "null" : node->text;
 }

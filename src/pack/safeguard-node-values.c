@@ -6,6 +6,7 @@
 
 #include "safeguard-document-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-whole-number-private.h"
 
 /* The core schema of YAML 1.2: `yes` and `no` stay words, and an area may be called `no`. Records
  * are written by people and by programs that put everything in quotation marks: there a word is
@@ -239,13 +240,12 @@ safeguard_node_as_integer (
   gboolean may_be_number
       = node->kind == SAFEGUARD_NODE_SCALAR && (!node->quoted || node->document->is_record);
   const char *digits = may_be_number ? node->text : "";
-  gsize sign = *digits == '-' ? 1 : 0;
-
-  if (digits[sign] == '\0' || strspn (digits + sign, "0123456789") != strlen (digits + sign))
-    return wrong_type (node, log, "a whole number");
+  char *end = NULL;
 
   errno = 0;
-  gint64 value = g_ascii_strtoll (digits, NULL, 10);
+  gint64 value = safeguard_whole_number_read (digits, &end);
+  if (!g_ascii_isdigit (digits[*digits == '-' ? 1 : 0]) || *end != '\0')
+    return wrong_type (node, log, "a whole number");
   if (errno != 0 || value < least || value > most)
     {
       safeguard_node_complain (node, log, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,

@@ -12,6 +12,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-office-beside-private.h"
+#include "safeguard-whole-number-private.h"
 
 typedef struct
 {
@@ -269,7 +270,7 @@ read_risk (Reader *self, const SafeguardNode *root, const SafeguardNode *events)
       else if (g_strcmp0 (type, "closed") == 0)
         risk.closed = day;
       if (score != NULL && day >= risk.reviewed && day <= self->making->last
-          && g_ascii_string_to_signed (score, 10, 0, G_MAXINT, &number, NULL))
+          && safeguard_whole_number_parse (score, 0, G_MAXINT, &number))
         {
           risk.reviewed = day;
           risk.typed_score = (int)number;

@@ -91,10 +91,10 @@ class Fund(CommandTest):
             self.assertEqual('underspend-undecided' in codes, told)
 
     def test_a_year_as_people_write_it(self):
-        for year in ('2017/18', '2017-2018', '2017/2018', '2017 to 2018'):
+        for year in ('2017/18', '2017-2018', '2017/2018', '2017 to 2018', '17/18'):
             self.assertIn('2017-18: £166,789', self.text('fund', 'statement', '--policy', 'stockport',
                                                          '--year', year, self.fund))
-        for year in ('2017', '2017/19', '17/18', '2017/18/19', '', '/', '1917/2018'):
+        for year in ('2017', '2017/19', '17/19', '2017/18/19', '', '/', '1917/2018'):
             self.assert_refused(('fund', 'statement', '--policy', 'stockport', '--year', year,
                                  self.fund), 'impossible-date')
 

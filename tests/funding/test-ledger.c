@@ -333,7 +333,7 @@ static void
 test_years_that_are_none (void)
 {
   static const char *const texts[]
-      = {"2017", "2017-19", "2017/18", "2017-2018", "17-18", "", "1066-67", "2017-18 ", "2099-00"};
+      = {"2017", "2017-19", "2017/19", "2017-2019", "10-11", "", "1066-67", "2017-18 x", "2099-00"};
   gint year;
 
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
