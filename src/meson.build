@@ -4,7 +4,8 @@ safeguard_generated = []
 subdir('packs')
 # Floor by floor: a room may include the rooms above it in this list, never those below.
 rooms = ['base', 'pack', 'sheet', 'record', 'calendar', 'condition', 'words', 'ruling', 'procedure', 'thresholds', 'governance',
-         'reviews', 'escalation', 'funding', 'journey', 'policy', 'diary', 'caseload', 'year', 'picture', 'report', 'door']
+         'reviews', 'escalation', 'funding', 'journey', 'policy', 'search', 'diary', 'caseload', 'year', 'picture',
+         'report', 'door']
 fs = import('fs')
 room_folders = ['.']
 foreach room : rooms

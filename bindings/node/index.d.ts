@@ -17,6 +17,43 @@ export interface Request {
   [member: string]: unknown;
 }
 
+/** Finds rules by a few words. With `explain` the answer has every result, and otherwise the best 10. */
+export interface SearchRequest extends Request {
+  verb: 'search';
+  query: string;
+  explain?: boolean | null;
+}
+
+/** One rule that a search found. */
+export interface SearchResult {
+  kind: string;
+  id: string;
+  path: string;
+  title: string;
+  text: string;
+  found_in: 'policy' | 'other-edition' | 'other-area';
+  area: string;
+  edition: string;
+  on: string;
+  all_words: boolean;
+  basis: 'law' | 'guidance' | 'local' | 'expired' | 'model';
+  citations: Citation[];
+  /** A command that tells more. */
+  command: string;
+  /** Each part of the rule, if the query is the rule's `path`. */
+  details?: {key: string; text: string}[];
+}
+
+/** The answer to a `SearchRequest`. It has `danger` if the query describes a child in immediate danger. */
+export interface SearchAnswer {
+  results: SearchResult[];
+  total: number;
+  corrected: {typed: string; taken_as: string}[];
+  not_found: string[];
+  may_be_a_concern: boolean;
+  [member: string]: unknown;
+}
+
 /** What a professional decided: a level, or a duty after weighing signs of harm. */
 export type Judgement = ({level: number | string} | {duty: string; signs?: readonly string[]}) &
   {by: string; when: Moment; reason: string};
@@ -589,6 +626,7 @@ export class Door {
   constructor(packs?: string | readonly string[]);
   /** JSON as text is answered with JSON as text. What cannot be answered is thrown, here as everywhere. */
   answer(request: string): string;
+  answer(request: SearchRequest): SearchAnswer;
   answer<Answer = Record<string, unknown>>(request: Request): Answer;
   /** The same on another thread, so that nothing else waits. */
   answerAsync(request: string): Promise<string>;

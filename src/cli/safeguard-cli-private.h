@@ -193,6 +193,7 @@ extern const SafeguardCliVerb safeguard_cli_policy_verify;
 extern const SafeguardCliVerb safeguard_cli_redate;
 extern const SafeguardCliVerb safeguard_cli_report_check;
 extern const SafeguardCliVerb safeguard_cli_review;
+extern const SafeguardCliVerb safeguard_cli_search;
 extern const SafeguardCliVerb safeguard_cli_statistics;
 extern const SafeguardCliVerb safeguard_cli_vote;
 extern const SafeguardCliVerb safeguard_cli_who;

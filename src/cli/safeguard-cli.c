@@ -23,6 +23,7 @@ static const SafeguardCliVerb *const verbs[] = {
     &safeguard_cli_meeting,
     &safeguard_cli_vote,
     &safeguard_cli_risk,
+    &safeguard_cli_search,
     &safeguard_cli_who,
     &safeguard_cli_may,
     &safeguard_cli_decisions,

@@ -28,6 +28,7 @@ safeguard_sources += files(
   'safeguard-door-questions.c',
   'safeguard-door-redate.c',
   'safeguard-door-report.c',
+  'safeguard-door-search.c',
   'safeguard-door-who.c',
   'safeguard-door-working-days.c',
   'safeguard-door-year.c',

@@ -5,6 +5,7 @@
 
 #include "safeguard-door-news-private.h"
 #include "safeguard-door-place-private.h"
+#include "safeguard-door-search-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-nearest-private.h"
@@ -112,6 +113,7 @@ static const struct
     {"policy-news", safeguard_door_policy_news, "on"},
     {"policy-show", safeguard_door_policy_show, "on"},
     {"redate", safeguard_door_redate, "on"},
+    {"search", safeguard_door_search, "on"},
     {"statistics", safeguard_door_statistics, "on"},
     {"who", safeguard_door_who, "on"},
     {"working-days", safeguard_door_working_days, "date"},
@@ -410,8 +412,13 @@ write_refusal (gpointer item, SafeguardJson *refusal)
   const SafeguardRequest *read = &self->read;
 
   safeguard_refusal_begin (refusal, self->catalogue, self->error);
+  if (g_strcmp0 (read->verb, "search") == 0 && read->danger.is_named)
+    {
+      safeguard_json_set_name (refusal, "danger");
+      safeguard_danger_write (&read->danger, refusal);
+    }
   /* Cases by which policies are compared are of any year, and nobody waits for the police. */
-  if (read->verb == NULL || !g_str_has_prefix (read->verb, "policy-"))
+  else if (read->verb == NULL || !g_str_has_prefix (read->verb, "policy-"))
     safeguard_refusal_add_danger (read->door, self->text, strlen (self->text), self->aside,
                                   refusal);
   /* Of an area that was read in part what is refused as unknown may not have been read. */

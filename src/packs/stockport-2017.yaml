@@ -325,7 +325,7 @@ definitions:
       abusive
     cite: {document: report, section: Children exposed to Domestic abuse}
   strive:
-    name: STRIVE
+    name: Operation Strive (STRIVE)
     says: volunteers who visit after domestic abuse of standard risk, so that people know what help there is
     cite: {document: report, section: Children exposed to Domestic abuse}
   operation-encompass:

@@ -1,0 +1,180 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include <string.h>
+
+#include "safeguard-cli-first-private.h"
+#include "safeguard-cli-private.h"
+
+/* The line that counts the other results, and the blank line above it. */
+#define FOOTER_LINES 2
+/* Without --explain, a longer text is shortened. In characters. */
+#define MAX_TEXT 180
+
+static void
+print_words (JsonObject *answer, SafeguardPage *page)
+{
+  g_autofree char *missing = safeguard_json_joined (answer, "not_found");
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  for (guint i = 0; i < safeguard_json_length (answer, "corrected"); i++)
+    {
+      JsonObject *word = safeguard_json_element (answer, "corrected", i);
+
+      g_string_append_printf (text, "Searched for '%s' instead of '%s'. ",
+                              safeguard_json_text (word, "taken_as"),
+                              safeguard_json_text (word, "typed"));
+    }
+  if (safeguard_json_length (answer, "not_found") > 0)
+    g_string_append_printf (text, "Not found in any pack: %s. ", missing);
+  if (safeguard_json_length (answer, "results") == 0)
+    g_string_append (text, "No results. Try other words, or 'safeguard policy show AREA'.");
+  else if (!safeguard_json_boolean (safeguard_json_element (answer, "results", 0), "all_words"))
+    g_string_append (text, "The first result matches only some of the words.");
+  if (text->len > 0)
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", g_strchomp (text->str));
+}
+
+/* (transfer full) */
+static char *
+describe_source (JsonObject *result)
+{
+  static const char *const bases[][2] = {
+      {"law", "Law"},
+      {"guidance", "National guidance"},
+      {"local", "Local rule"},
+      {"expired", "Expired local rule"},
+      {"model", "Suggested by the model arrangements"},
+  };
+  const char *found_in = safeguard_json_text (result, "found_in");
+  const char *basis = safeguard_json_text (result, "basis");
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  for (guint i = 0; i < G_N_ELEMENTS (bases); i++)
+    if (g_strcmp0 (basis, bases[i][0]) == 0)
+      basis = bases[i][1];
+  if (strcmp (found_in, "policy") != 0)
+    g_string_append_printf (
+        text, "From another %s: ", strcmp (found_in, "other-area") == 0 ? "area" : "edition");
+  g_string_append_printf (text, "%s, %s", basis, safeguard_json_text (result, "edition"));
+
+  return safeguard_cli_with_source (text->str, result);
+}
+
+static void
+print_result (SafeguardCommand *command, JsonObject *result, guint number, SafeguardPage *page)
+{
+  const char *title = safeguard_json_text (result, "title");
+  g_autoptr (GString) text = g_string_new (safeguard_json_text (result, "text"));
+  g_autofree char *label = g_strdup_printf ("%2u. ", number);
+  g_autofree char *heading
+      = g_strdup_printf ("%s (%s)", title, safeguard_json_text (result, "kind"));
+  g_autofree char *source = describe_source (result);
+  g_autofree char *more = g_strconcat ("    ", safeguard_json_text (result, "command"), NULL);
+
+  if (!command->explain && g_utf8_strlen (text->str, -1) > MAX_TEXT)
+    {
+      const char *end = g_utf8_offset_to_pointer (text->str, MAX_TEXT);
+      const char *space = g_strrstr_len (text->str, end - text->str, " ");
+
+      g_string_truncate (text, (gsize)((space != NULL ? space : end) - text->str));
+      g_string_append (text, " ...");
+    }
+  safeguard_page_break (page);
+  safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, label, heading);
+  if (strcmp (text->str, title) != 0)
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "    ", text->str);
+  safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "    ", source);
+  safeguard_page_line (page, SAFEGUARD_TONE_PLAIN, more);
+}
+
+/* The answer to a search for the path of one rule. */
+static void
+print_details (SafeguardCommand *command, JsonObject *result, SafeguardPage *page)
+{
+  g_autofree char *heading = g_strdup_printf ("%s (%s)", safeguard_json_text (result, "title"),
+                                              safeguard_json_text (result, "kind"));
+  g_autofree char *source = describe_source (result);
+
+  safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "", heading);
+  safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "", source);
+  for (guint i = 0; i < safeguard_json_length (result, "details"); i++)
+    {
+      JsonObject *detail = safeguard_json_element (result, "details", i);
+      g_autofree char *key
+          = g_strdelimit (g_strdup (safeguard_json_text (detail, "key")), "-", ' ');
+
+      safeguard_page_field (page, key, safeguard_json_text (detail, "text"));
+    }
+  if (!command->explain)
+    safeguard_page_cut (page, 0);
+}
+
+static void
+print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+{
+  guint total = (guint)json_object_get_int_member (answer, "total"), shown = 0;
+
+  if (safeguard_json_boolean (answer, "may_be_a_concern") && !page->alarmed)
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "",
+                              "If you are concerned about a child, tell children's social care "
+                              "today. 'safeguard assess' gives advice.");
+  if (total == 1
+      && json_object_has_member (safeguard_json_element (answer, "results", 0), "details"))
+    {
+      print_details (command, safeguard_json_element (answer, "results", 0), page);
+      return;
+    }
+  print_words (answer, page);
+  for (; shown < safeguard_json_length (answer, "results"); shown++)
+    {
+      gsize length = page->text->len;
+
+      print_result (command, safeguard_json_element (answer, "results", shown), shown + 1, page);
+      if (!command->explain && shown > 0
+          && safeguard_page_count_lines (page, 0) > SAFEGUARD_FIRST_SCREEN - FOOTER_LINES)
+        {
+          g_string_truncate (page->text, length);
+          break;
+        }
+    }
+  if (shown < total)
+    {
+      safeguard_page_break (page);
+      safeguard_page_more (page, total - shown, "with --explain");
+    }
+}
+
+static int
+run (SafeguardCommand *command)
+{
+  if (command->rest == NULL || command->rest[0] == NULL)
+    return safeguard_command_misuse (command, "give the words to search for");
+
+  g_autofree char *query = g_strjoinv (" ", command->rest);
+
+  if (!g_utf8_validate (query, -1, NULL))
+    return safeguard_command_misuse (command, "the words are not valid UTF-8");
+
+  g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
+
+  safeguard_command_add (request, "query", query);
+
+  return safeguard_command_ask (command, request, NULL, print);
+}
+
+const SafeguardCliVerb safeguard_cli_search = {
+    .name = "search",
+    .ask = "search",
+    .arguments = "WORDS...",
+    .summary = "find a body, role, timescale, figure, definition or any other rule",
+    .details
+    = "Lists the best matches, each with its source and a command that tells you more. --explain\n"
+      "lists them all. Other editions are searched too, and so are other areas if you give no\n"
+      "--policy or the area has no match.\n\n"
+      "Examples:\n"
+      "  safeguard search rapid review\n"
+      "  safeguard search --policy salford independent scrutiny\n"
+      "  safeguard search --policy stockport --on 2018-03-31 police contribution",
+    .takes = SAFEGUARD_TAKES_POLICY | SAFEGUARD_TAKES_ON | SAFEGUARD_TAKES_KNOWN_ON
+             | SAFEGUARD_TAKES_EXPLAIN,
+    .run = run,
+};

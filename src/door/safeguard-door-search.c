@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-door-search-private.h"
+
+#include <string.h>
+
+#include "safeguard-search-private.h"
+#include "safeguard-words-private.h"
+
+/* Without "explain". */
+#define MAX_RESULTS 10
+
+/* The most serious thing that @query says of a child, if it is read as a note. */
+static SafeguardLeadsTo
+read_as_note (const char *query)
+{
+  g_autofree char *note
+      = g_utf8_make_valid (query, (gssize)MIN (strlen (query), SAFEGUARD_WORDS_MAX_LENGTH - 8));
+  g_autoptr (GPtrArray) found = safeguard_words_read (note);
+  SafeguardLeadsTo most = SAFEGUARD_LEADS_TO_NONE;
+
+  for (guint i = 0; i < found->len; i++)
+    {
+      const SafeguardTaken *taken = found->pdata[i];
+
+      if (taken->said == SAFEGUARD_SAID_PRESENT)
+        most = MAX (most, taken->meaning->leads_to);
+    }
+
+  return most;
+}
+
+static gboolean
+check_query (SafeguardRequest *request, const SafeguardNode *node, GError **error)
+{
+  glong length = g_utf8_strlen (node->text, -1);
+
+  if (length > SAFEGUARD_SEARCH_MAX_QUERY)
+    safeguard_node_complain (node, request->log, SAFEGUARD_ERROR_TOO_LARGE, NULL,
+                             "the query has %ld characters, and the limit is %d", length,
+                             SAFEGUARD_SEARCH_MAX_QUERY);
+  else if (node->text[strspn (node->text, " \t\r\n")] == '\0')
+    safeguard_node_complain (node, request->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                             "the query is empty; give the words to search for");
+
+  return safeguard_request_check (request, error);
+}
+
+gboolean
+safeguard_door_search (SafeguardRequest *request, SafeguardJson *builder, GError **error)
+{
+  const SafeguardNode *node = safeguard_node_require (request->root, "query", request->log);
+  const char *query = safeguard_node_as_text (node, request->log);
+
+  if (query == NULL)
+    return safeguard_request_check (request, error);
+
+  SafeguardLeadsTo concern = read_as_note (query);
+
+  if (concern == SAFEGUARD_LEADS_TO_DANGER)
+    {
+      safeguard_danger_keep (&request->danger, safeguard_door_get_danger (request->door), node);
+      g_free (request->danger.path);
+      request->danger.path = g_strdup ("query");
+    }
+  if (!check_query (request, node, error))
+    return FALSE;
+
+  g_autoptr (SafeguardPolicy) policy = safeguard_request_get_policy (request, "england", 0, error);
+
+  if (policy == NULL)
+    return FALSE;
+
+  const SafeguardLayers *layers = safeguard_policy_peek_layers (policy);
+  SafeguardSearch search = {
+      .query = query,
+      .layers = layers,
+      .editions = safeguard_catalogue_peek_editions (request->catalogue),
+      .area_was_named = safeguard_node_get (request->root, "policy") != NULL,
+      .is_today = safeguard_layers_get_on (layers) == request->today,
+      .max_results = request->explain ? G_MAXUINT : MAX_RESULTS,
+  };
+
+  safeguard_door_begin_answer_of (policy, builder);
+  safeguard_json_add_boolean (builder, "may_be_a_concern", concern >= SAFEGUARD_LEADS_TO_SIGN);
+  safeguard_search_write (&search, builder);
+  safeguard_json_end_object (builder);
+
+  return TRUE;
+}

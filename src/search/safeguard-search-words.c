@@ -1,0 +1,284 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-search-index-private.h"
+
+#include <string.h>
+
+#include "safeguard-nearest-private.h"
+
+#define MIN_STEM 4
+/* A shorter word is too close to too many others to be corrected. */
+#define MIN_CORRECTED 5
+
+struct _SafeguardSearchWords
+{
+  GHashTable *words;   /* from a word to its stem, or to NULL if it is ignored */
+  GHashTable *stems;   /* owns the stems, by their text */
+  GPtrArray *synonyms; /* owns the groups; a group is an array of phrases, each of stems */
+};
+
+typedef struct
+{
+  const GPtrArray *stems;
+  const GPtrArray *group;
+} Phrase;
+
+static const char *const synonyms[] = {
+#include "safeguard-search-synonyms.def"
+};
+
+static const char *const ignored[]
+    = {"a",   "about", "an",   "and",  "are",  "as",    "at",    "be",   "by",   "can",   "did",
+       "do",  "does",  "for",  "from", "has",  "have",  "how",   "i",    "in",   "is",    "it",
+       "its", "much",  "must", "of",   "on",   "or",    "s",     "that", "the",  "there", "to",
+       "was", "we",    "were", "what", "when", "where", "which", "who",  "with", "should"};
+
+/* The first ending that fits is replaced, for as long as one does. */
+static const struct
+{
+  const char *ending;
+  const char *replacement;
+} endings[] = {{"children", "child"},
+               {"ication", "i"},
+               {"ment", ""},
+               {"ance", ""},
+               {"ence", ""},
+               {"ship", ""},
+               {"ing", ""},
+               {"ion", ""},
+               {"ent", ""},
+               {"ed", ""},
+               {"or", ""},
+               {"al", ""},
+               {"ly", ""},
+               {"e", ""},
+               {"y", "i"}};
+
+static gboolean
+replace_ending (GString *word)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (endings); i++)
+    {
+      gsize length = strlen (endings[i].ending);
+
+      if (g_str_has_suffix (word->str, endings[i].ending)
+          && word->len - length + strlen (endings[i].replacement) >= MIN_STEM)
+        {
+          g_string_append (g_string_truncate (word, word->len - length), endings[i].replacement);
+          return TRUE;
+        }
+    }
+
+  return FALSE;
+}
+
+static char *
+make_stem (const char *word)
+{
+  GString *stem = g_string_new (word);
+
+  if (stem->len > 3 && g_str_has_suffix (word, "s") && !g_str_has_suffix (word, "ss"))
+    g_string_truncate (stem, stem->len - 1);
+  while (replace_ending (stem))
+    continue;
+  /* "referred" and "refer" */
+  if (stem->len > MIN_STEM && g_ascii_isalpha (stem->str[stem->len - 1])
+      && stem->str[stem->len - 1] == stem->str[stem->len - 2])
+    g_string_truncate (stem, stem->len - 1);
+
+  return g_string_free (stem, FALSE);
+}
+
+static void
+free_stem (gpointer item)
+{
+  SafeguardStem *stem = item;
+
+  g_free (stem->text);
+  g_clear_pointer (&stem->phrases, g_array_unref);
+  g_free (stem);
+}
+
+SafeguardStem *
+safeguard_search_words_stem (SafeguardSearchWords *self, const char *word)
+{
+  gpointer known;
+
+  if (g_hash_table_lookup_extended (self->words, word, NULL, &known))
+    return known;
+
+  g_autofree char *text = make_stem (word);
+  SafeguardStem *stem = g_hash_table_lookup (self->stems, text);
+
+  if (stem == NULL)
+    {
+      stem = g_new0 (SafeguardStem, 1);
+      stem->text = g_steal_pointer (&text);
+      g_hash_table_insert (self->stems, stem->text, stem);
+    }
+  g_hash_table_insert (self->words, g_strdup (word), stem);
+
+  return stem;
+}
+
+/* The comma of "13,800". */
+static gboolean
+groups_digits (const char *text, const char *at)
+{
+  return *at == ',' && at > text && g_ascii_isdigit (at[-1]) && strspn (at + 1, "0123456789") == 3;
+}
+
+char **
+safeguard_search_split (const char *text)
+{
+  g_autofree char *folded = g_str_is_ascii (text) ? NULL : g_utf8_casefold (text, -1);
+  g_autofree char *plain = folded != NULL ? g_utf8_normalize (folded, -1, G_NORMALIZE_ALL) : NULL;
+  g_autoptr (GString) word = g_string_new (NULL);
+  GPtrArray *words = g_ptr_array_new ();
+  const char *start = plain != NULL ? plain : text;
+
+  for (const char *at = start;; at = g_utf8_next_char (at))
+    {
+      gunichar c = g_utf8_get_char (at);
+
+      if (c < 128 ? g_ascii_isalnum (*at) : g_unichar_isalnum (c))
+        g_string_append_unichar (word, c < 128 ? (gunichar)g_ascii_tolower (*at) : c);
+      else if (word->len > 0 && !g_unichar_ismark (c) && !groups_digits (start, at))
+        {
+          g_ptr_array_add (words, g_strdup (word->str));
+          g_string_truncate (word, 0);
+        }
+      if (c == 0)
+        break;
+    }
+  g_ptr_array_add (words, NULL);
+
+  return (char **)g_ptr_array_free (words, FALSE);
+}
+
+GPtrArray *
+safeguard_search_words_read (SafeguardSearchWords *self, const char *text)
+{
+  g_auto (GStrv) words = safeguard_search_split (text);
+  GPtrArray *stems = g_ptr_array_new ();
+
+  for (char **word = words; *word != NULL; word++)
+    {
+      SafeguardStem *stem = safeguard_search_words_stem (self, *word);
+
+      if (stem != NULL)
+        g_ptr_array_add (stems, stem);
+    }
+
+  return stems;
+}
+
+static void
+add_synonyms (SafeguardSearchWords *self, const char *line)
+{
+  g_auto (GStrv) texts = g_strsplit (line, "|", -1);
+  GPtrArray *group = g_ptr_array_new_with_free_func ((GDestroyNotify)g_ptr_array_unref);
+
+  g_ptr_array_add (self->synonyms, group);
+  for (char **text = texts; *text != NULL; text++)
+    {
+      GPtrArray *stems = safeguard_search_words_read (self, *text);
+      SafeguardStem *first = g_ptr_array_index (stems, 0);
+      Phrase phrase = {stems, group};
+
+      g_ptr_array_add (group, stems);
+      if (first->phrases == NULL)
+        first->phrases = g_array_new (FALSE, FALSE, sizeof (Phrase));
+      g_array_append_val (first->phrases, phrase);
+    }
+}
+
+GPtrArray *
+safeguard_search_words_expand (const GPtrArray *stems)
+{
+  GPtrArray *more = g_ptr_array_new ();
+
+  for (guint at = 0; at < stems->len; at++)
+    {
+      const GArray *phrases = ((const SafeguardStem *)stems->pdata[at])->phrases;
+
+      for (guint i = 0; phrases != NULL && i < phrases->len; i++)
+        {
+          const Phrase *phrase = &g_array_index (phrases, Phrase, i);
+          guint n = phrase->stems->len;
+
+          if (at + n > stems->len
+              || memcmp (stems->pdata + at, phrase->stems->pdata, n * sizeof (gpointer)) != 0)
+            continue;
+          for (guint other = 0; other < phrase->group->len; other++)
+            g_ptr_array_extend (more, phrase->group->pdata[other], NULL, NULL);
+        }
+    }
+
+  return more;
+}
+
+static gboolean
+has_swapped_letters (const char *a, const char *b)
+{
+  gsize i = 0;
+
+  while (a[i] != '\0' && a[i] == b[i])
+    i++;
+
+  return a[i] != '\0' && b[i] != '\0' && a[i] == b[i + 1] && a[i + 1] == b[i]
+         && strcmp (a + i + 2, b + i + 2) == 0;
+}
+
+static int
+compare_words (gconstpointer a, gconstpointer b)
+{
+  return strcmp (*(const char *const *)a, *(const char *const *)b);
+}
+
+const char *
+safeguard_search_words_correct (SafeguardSearchWords *self, const char *word)
+{
+  g_autoptr (GPtrArray) near = g_ptr_array_new ();
+  GHashTableIter iter;
+  gpointer known, stem;
+
+  if (strlen (word) < MIN_CORRECTED || strpbrk (word, "0123456789") != NULL)
+    return NULL;
+  g_hash_table_iter_init (&iter, self->words);
+  while (g_hash_table_iter_next (&iter, &known, &stem))
+    if (stem != NULL && ((SafeguardStem *)stem)->n_entries > 0 && *word == *(char *)known
+        && (g_str_has_prefix (known, word) || has_swapped_letters (word, known)
+            || safeguard_nearly_alike (word, known)))
+      g_ptr_array_add (near, known);
+  g_ptr_array_sort (near, compare_words);
+  g_ptr_array_add (near, NULL);
+
+  const char *nearest = safeguard_nearest (word, (const char *const *)near->pdata);
+
+  return nearest != NULL ? nearest : near->pdata[0];
+}
+
+SafeguardSearchWords *
+safeguard_search_words_new (void)
+{
+  SafeguardSearchWords *self = g_new (SafeguardSearchWords, 1);
+
+  self->words = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->stems = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, free_stem);
+  self->synonyms = g_ptr_array_new_with_free_func ((GDestroyNotify)g_ptr_array_unref);
+  for (guint i = 0; i < G_N_ELEMENTS (ignored); i++)
+    g_hash_table_insert (self->words, g_strdup (ignored[i]), NULL);
+  for (guint i = 0; i < G_N_ELEMENTS (synonyms); i++)
+    add_synonyms (self, synonyms[i]);
+
+  return self;
+}
+
+void
+safeguard_search_words_free (SafeguardSearchWords *self)
+{
+  g_hash_table_unref (self->words);
+  g_hash_table_unref (self->stems);
+  g_ptr_array_unref (self->synonyms);
+  g_free (self);
+}
