@@ -177,6 +177,7 @@ answer (SafeguardCommand *self, const char *request, const char *const *files)
              = read.beside->len > 0 ? (const SafeguardBeside *)(void *)read.beside->data : NULL,
              .n_beside = read.beside->len,
              .first_screen = self->first_screen,
+             .at_is_default = self->at_is_default,
              .progress = self->verb->long_work && isatty (STDERR_FILENO) ? show_progress : NULL};
 
       tree = safeguard_json_ask (door, error, request, &aside);

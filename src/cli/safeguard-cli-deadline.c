@@ -20,6 +20,8 @@ safeguard_cli_find_finding (JsonObject *answer, const char *code)
 void
 safeguard_cli_speak_for_now (SafeguardCommand *command)
 {
-  if (!command->json && command->at == NULL)
-    command->at = safeguard_cli_now ();
+  if (command->json || command->at != NULL)
+    return;
+  command->at = safeguard_cli_now ();
+  command->at_is_default = TRUE;
 }

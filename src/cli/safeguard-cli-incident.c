@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-deadline-private.h"
+#include "safeguard-cli-first-private.h"
 #include "safeguard-cli-note-private.h"
 
 static void
@@ -34,6 +35,9 @@ static void
 print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   safeguard_cli_print_suggestions (command, answer, page, print_rest);
+  /* A death can have so many steps that there is no room for blank lines. */
+  if (!command->explain && safeguard_page_count_lines (page, 0) > SAFEGUARD_FIRST_SCREEN)
+    g_string_replace (page->text, "\n\n", "\n", 0);
 }
 
 static int

@@ -122,7 +122,8 @@ struct _SafeguardCommand
   gboolean lapsed, model, no_model, full;
   gboolean national; /* no area was named, and the verb needs none */
   gboolean explain;
-  gboolean first_screen; /* no more of a ruling is printed */
+  gboolean at_is_default; /* --at was not given, and `at` is the current time */
+  gboolean first_screen;  /* no more of a ruling is printed */
   gboolean readings;
   gboolean ics;
   char *facts;

@@ -38,6 +38,7 @@ safeguard_sources += files(
   'safeguard-kept-records.c',
   'safeguard-record-kinds.c',
   'safeguard-newest.c',
+  'safeguard-past.c',
   'safeguard-plain.c',
   'safeguard-record-read.c',
   'safeguard-refusal.c',

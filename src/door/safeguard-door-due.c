@@ -8,6 +8,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-limit-screen-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-past-private.h"
 #include "safeguard-phrase-private.h"
 
 /* So long after a protection has ended whoever asks about it asks about the child. */
@@ -340,6 +341,7 @@ safeguard_door_due (SafeguardRequest *request, SafeguardJson *builder, GError **
                             &from);
   if (!safeguard_request_check (request, error))
     return FALSE;
+  safeguard_request_move_to_past (request);
 
   /* National guidance answers unless an area is named. */
   g_autoptr (SafeguardPolicy) policy
@@ -366,6 +368,8 @@ safeguard_door_due (SafeguardRequest *request, SafeguardJson *builder, GError **
   ((SafeguardClockRuling *)ruling)->part = find_part (policy, clock);
   ((SafeguardClockRuling *)ruling)->today = request->today;
   safeguard_ruling_set_up (ruling, safeguard_policy_peek_layers (policy), request->at);
+  if (((SafeguardClockRuling *)ruling)->at_once != NULL || request->at.day != 0)
+    safeguard_request_mark_past (request, from.day, ruling);
   safeguard_ruling_write (ruling, builder, request->explain);
 
   return TRUE;

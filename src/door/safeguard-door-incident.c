@@ -26,6 +26,27 @@ check_awareness (SafeguardRequest *request, const SafeguardNode *record)
          || safeguard_node_check_keys (aware, safeguard_request_aware_keys, request->log);
 }
 
+/* The event that says when the council knew. The date decides the policy, so the policy's names for
+ * that event are not available yet. */
+static const SafeguardNode *
+find_awareness_event (const SafeguardNode *events)
+{
+  const SafeguardNode *found = safeguard_node_get (events, "authority-aware");
+
+  if (found != NULL || events == NULL || events->kind != SAFEGUARD_NODE_MAP)
+    return found;
+  SAFEGUARD_NODE_FOREACH (event, events)
+    {
+      g_autofree char *name = safeguard_record_hyphenate (event->key);
+
+      if (strcmp (name, "aware") == 0 || g_str_has_prefix (name, "authority-")
+          || g_str_has_prefix (name, "local-authority-"))
+        return event;
+    }
+
+  return NULL;
+}
+
 /* Its duties run from when the authority knows, however long ago it happened: the rules are those
  * of that day. Of people who record only when it happened the authority may learn today; a program
  * that names a day means it. */
@@ -34,7 +55,7 @@ safeguard_incident_find_day (SafeguardRequest *request, const SafeguardNode *rec
 {
   const SafeguardNode *events = safeguard_node_get (record, "events");
   const SafeguardNode *known[]
-      = {get_awareness (record, "local-authority"), safeguard_node_get (events, "authority-aware"),
+      = {get_awareness (record, "local-authority"), find_awareness_event (events),
          get_awareness (record, "partners")};
   SafeguardMoment moment = SAFEGUARD_MOMENT_NONE;
   SafeguardDayNumber day = 0;

@@ -456,6 +456,7 @@ answer_by (SafeguardDoor *self,
   read->progress_data = aside->progress_data;
   read->headline = aside->headline;
   read->first_screen = aside->first_screen;
+  read->at_is_default = aside->at_is_default;
   if (asking.good)
     answer = format->make (write_answer, &asking, error);
   if (aside->id != NULL)

@@ -38,6 +38,7 @@ typedef struct
   /* It is of one child: where the policy has no rule for it, or none is held under that name, the
    * national rules answer whoever takes what stands in. */
   gboolean is_of_child;
+  gboolean is_urgent;   /* its advice may be to act today, so an answer for a past date says so */
   gboolean spares;      /* what cannot be read of it can be left out */
   const char *signs[2]; /* keys that no other kind has */
   const char *alone;    /* the key of a request that may be asked without a record; NULL: none */

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-record-kinds-private.h"
 
+#include "safeguard-past-private.h"
+
 #include <string.h>
 
 #include "safeguard-level-ruling-private.h"
@@ -71,6 +73,7 @@ static const SafeguardRecordKind kinds[] = {
     {
         .name = "assess",
         .taken = VERB | COMPARE,
+        .is_urgent = TRUE,
         .keys = safeguard_request_contact_keys,
         .find_day = find_date,
         .judge = safeguard_judge_concern,
@@ -112,6 +115,7 @@ static const SafeguardRecordKind kinds[] = {
     {
         .name = "incident",
         .taken = VERB | COMPARE,
+        .is_urgent = TRUE,
         .keys = safeguard_request_incident_keys,
         .find_day = safeguard_incident_find_day,
         .judge = safeguard_judge_incident,
@@ -133,6 +137,7 @@ static const SafeguardRecordKind kinds[] = {
     {
         .name = "dispute",
         .taken = VERB | COMPARE | DIARY,
+        .is_urgent = TRUE,
         .keys = safeguard_request_dispute_keys,
         .find_day = find_beginning,
         .judge = safeguard_judge_dispute,
@@ -142,6 +147,7 @@ static const SafeguardRecordKind kinds[] = {
     {
         .name = "review",
         .taken = VERB | COMPARE | DIARY,
+        .is_urgent = TRUE,
         .keys = safeguard_request_matter_keys,
         .find_day = find_beginning,
         .judge = safeguard_judge_review,
@@ -150,6 +156,7 @@ static const SafeguardRecordKind kinds[] = {
     {
         .name = "journey",
         .taken = VERB | COMPARE | DIARY,
+        .is_urgent = TRUE,
         .keys = safeguard_request_journey_keys,
         .find_day = safeguard_journey_find_day,
         .judge = safeguard_judge_journey,
@@ -393,6 +400,8 @@ safeguard_door_judge (SafeguardRequest *request,
   if (request->input != NULL && request->input->kind == SAFEGUARD_NODE_LIST)
     return judge_register (request, kind, builder, error)
            && safeguard_request_check_unread (request, &own, error);
+  if (kind->is_urgent)
+    safeguard_request_move_to_past (request);
 
   g_autoptr (GDateTime) at = safeguard_moment_to_clock (&request->at);
   SafeguardSubject subject = {request, request->input, request->root, NULL, at};
@@ -406,6 +415,8 @@ safeguard_door_judge (SafeguardRequest *request,
     }
   if (request->newest != NULL)
     safeguard_newest_compare (request->newest, ruling);
+  if (kind->is_urgent)
+    safeguard_request_mark_past (request, 0, ruling);
   if (request->headline && kind->write_headline != NULL)
     kind->write_headline (ruling, builder);
   else if (request->first_screen)

@@ -66,3 +66,6 @@ SafeguardFund *safeguard_record_read_fund (SafeguardRequest *request,
                                            const SafeguardNode *entries,
                                            SafeguardFunding *funding,
                                            GError **error);
+/* "Rapid review done" as "rapid-review-done", "C&F" as "c-and-f": people write events as they speak
+ * of them. (transfer full) (nullable) */
+char *safeguard_record_hyphenate (const char *type);

@@ -58,10 +58,8 @@ is_id (const char *type)
   return TRUE;
 }
 
-/* "Rapid review done" as "rapid-review-done", "C&F" as "c-and-f": people write events as they speak
- * of them. (transfer full) (nullable) */
-static char *
-hyphenate (const char *type)
+char *
+safeguard_record_hyphenate (const char *type)
 {
   if (type == NULL)
     return NULL;
@@ -95,7 +93,7 @@ make_event (SafeguardRequest *request, const SafeguardNode *node, GError **error
   const char *id = safeguard_node_as_text (safeguard_node_get (node, "id"), request->log);
   g_autoptr (SafeguardDocument) payload
       = safeguard_document_excerpt ("payload", node, safeguard_request_event_keys);
-  g_autofree char *event = hyphenate (type);
+  g_autofree char *event = safeguard_record_hyphenate (type);
   g_autoptr (GDateTime) recorded = NULL;
   SafeguardMoment moment;
 

@@ -40,7 +40,8 @@ typedef struct
   SafeguardDayNumber on; /* 0: the day of what is judged, or today */
   SafeguardDayNumber today;
   SafeguardMoment at;
-  gint64 known; /* G_MAXINT64: everything is */
+  gboolean at_is_default; /* see SafeguardAside */
+  gint64 known;           /* G_MAXINT64: everything is */
   gboolean explain;
   gboolean headline;        /* no more is read of the answer than what is said in one line */
   gboolean first_screen;    /* ... or on its first screen */
@@ -308,6 +309,8 @@ typedef struct
   gboolean headline;
   /* Of a ruling no more is read than its first screen shows. */
   gboolean first_screen;
+  /* Nobody chose the request's "at", which is the current time. A past "on" may replace it. */
+  gboolean at_is_default;
   /* The request where it is a document already, as when the same is asked of many cases. Its text
    * may be empty then. */
   SafeguardDocument *request;

@@ -8,6 +8,7 @@
 
 #include "safeguard-list-private.h"
 #include "safeguard-record-kinds-private.h"
+#include "safeguard-record-read-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-words-private.h"
 #include "safeguard-whole-number-private.h"
@@ -779,6 +780,14 @@ safeguard_request_forget_moments (SafeguardRequest *request)
   request->n_taken = 0;
 }
 
+static void
+refuse_twice (const SafeguardNode *node, const char *type, GError **error)
+{
+  safeguard_error_set (error, SAFEGUARD_ERROR_CONTRADICTION, NULL, NULL,
+                       "'%s' is given twice, with a date each: which is meant?", type);
+  safeguard_request_locate (node, error);
+}
+
 gboolean
 safeguard_request_add_event (SafeguardRequest *request,
                              const SafeguardNode *node,
@@ -794,9 +803,7 @@ safeguard_request_add_event (SafeguardRequest *request,
     return safeguard_request_check (request, error);
   if (safeguard_record_find_first (record, type, &before))
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_CONTRADICTION, NULL, NULL,
-                           "'%s' is given twice, with a date each: which is meant?", type);
-      safeguard_request_locate (node, error);
+      refuse_twice (node, type, error);
       return FALSE;
     }
 
@@ -829,6 +836,43 @@ check_event (SafeguardPolicy *policy, const char *event, GError **error)
                                            error);
 }
 
+/* Whether @record already has the event @id, under any name. */
+static gboolean
+has_incident_event (SafeguardRecord *record, const char *id)
+{
+  for (guint i = 0; i < safeguard_record_get_n_events (record); i++)
+    {
+      g_autofree char *other = safeguard_reviews_understand_event (
+          SAFEGUARD_INCIDENT (record)->reviews,
+          safeguard_event_get_event_type (safeguard_record_peek_event (record, i)), NULL);
+
+      if (g_strcmp0 (other, id) == 0)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* The record keeps the name that was written, so that the result can say what it was taken for. */
+static gboolean
+add_incident_event (SafeguardRequest *request,
+                    const SafeguardNode *event,
+                    SafeguardRecord *record,
+                    GError **error)
+{
+  g_autofree char *said = safeguard_record_hyphenate (event->key);
+  g_autofree char *id
+      = safeguard_reviews_understand_event (SAFEGUARD_INCIDENT (record)->reviews, said, error);
+
+  if (id == NULL)
+    return FALSE;
+  if (!has_incident_event (record, id))
+    return safeguard_request_add_event (request, event, said, record, error);
+  refuse_twice (event, id, error);
+
+  return FALSE;
+}
+
 gboolean
 safeguard_request_fill_events (SafeguardRequest *request,
                                const SafeguardNode *events,
@@ -843,8 +887,10 @@ safeguard_request_fill_events (SafeguardRequest *request,
     {
       GError *failure = NULL;
 
-      if (check_event (policy, event->key, &failure)
-          && safeguard_request_add_event (request, event, event->key, record, &failure))
+      if (SAFEGUARD_IS_INCIDENT (record)
+              ? add_incident_event (request, event, record, &failure)
+              : check_event (policy, event->key, &failure)
+                    && safeguard_request_add_event (request, event, event->key, record, &failure))
         continue;
       if (safeguard_request_overhears (request, event->key, &failure)
           || safeguard_request_leave_out (request, event, &failure))

@@ -126,7 +126,7 @@ add_clock (Finder *self, const SafeguardTimescaleRule *rule, const Round *round)
   g_autoptr (SafeguardRecord) record = SAFEGUARD_RECORD (safeguard_chronology_new ());
   g_autoptr (SafeguardCircumstances) circumstances = NULL;
   g_autoptr (GError) error = NULL;
-  SafeguardOwed owed = {NULL, round->strand, 0, FALSE, FALSE};
+  SafeguardOwed owed = {NULL, round->strand, 0, FALSE, FALSE, FALSE};
   gboolean asked = self->at.has_time && !round->doubtful;
 
   if (once->met_by[0] != NULL)
@@ -249,9 +249,10 @@ add_duty (Finder *self, const SafeguardCaseRow *row, const SafeguardCaseDuty *du
                  0};
   SafeguardOwed *owed;
 
-  /* What is not known, and not owed any more, is nobody's question. */
+  /* What is not known, and not owed any more, is nobody's question. A child who moves to another
+   * placement still needs the visit. */
   if (duty->from == 0 || duty->state == SAFEGUARD_CASE_STATE_NOT_REQUIRED || rule == NULL
-      || (unknown && !asked && duty->state == SAFEGUARD_CASE_STATE_MISSED))
+      || (unknown && !asked && duty->state == SAFEGUARD_CASE_STATE_MISSED && row->to != 0))
     return;
   if (duty->state == SAFEGUARD_CASE_STATE_ENDED || duty->state == SAFEGUARD_CASE_STATE_MISSED)
     find_end (self, duty, &round);
@@ -260,6 +261,7 @@ add_duty (Finder *self, const SafeguardCaseRow *row, const SafeguardCaseDuty *du
   owed = add_clock (self, rule, &round);
   owed->missed = !unknown && duty->state == SAFEGUARD_CASE_STATE_MISSED;
   owed->unknown = unknown;
+  owed->unrecorded = unknown && !asked;
 }
 
 static void
@@ -493,7 +495,8 @@ add_round (Finder *self, const SafeguardTimescaleRule *rule, const Round *round)
   owed = add_clock (self, rule, round);
   if (safeguard_clock_get_state (owed->clock) == SAFEGUARD_CLOCK_STATE_OVERDUE
       && strcmp (rule->id, "core-group") == 0)
-    owed->unknown = is_kept_elsewhere (self, SAFEGUARD_STEP_CORE_GROUP, owed->clock->dates.due.day);
+    owed->unknown = owed->unrecorded
+        = is_kept_elsewhere (self, SAFEGUARD_STEP_CORE_GROUP, owed->clock->dates.due.day);
   if (strcmp (rule->id, SAFEGUARD_TIMESCALE_MOVED_IN) == 0 && round->done.day == 0
       && round->ended.day == 0)
     owed->unknown = !safeguard_way_has_plan_elsewhere (self->way);
@@ -587,7 +590,11 @@ add_joint (Finder *self, SafeguardRecord *everything, const SafeguardTimescaleRu
   gint64 at = self->at.has_time ? self->at.instant : G_MININT64;
   SafeguardTimescales *timescales = self->journey->journeys->timescales;
   SafeguardOwed owed = {safeguard_timescales_start (timescales, rule->id, everything, at, NULL),
-                        SAFEGUARD_NO_STRAND, 0, FALSE, FALSE};
+                        SAFEGUARD_NO_STRAND,
+                        0,
+                        FALSE,
+                        FALSE,
+                        FALSE};
 
   if (owed.clock != NULL && safeguard_clock_has_begun (owed.clock))
     g_array_append_val (self->owed, owed);

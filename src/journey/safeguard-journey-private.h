@@ -87,10 +87,11 @@ SafeguardVocabulary *safeguard_journeys_peek_vocabulary (SafeguardJourneys *self
 typedef struct
 {
   SafeguardClock *clock;
-  guint strand;     /* its place in the way; SAFEGUARD_NO_STRAND: none */
-  guint place;      /* among those that are known */
-  gboolean missed;  /* never done by its day, and not owed any more */
-  gboolean unknown; /* the record does not speak of it, and goes on past its day */
+  guint strand;        /* its place in the way; SAFEGUARD_NO_STRAND: none */
+  guint place;         /* among those that are known */
+  gboolean missed;     /* never done by its day, and not owed any more */
+  gboolean unknown;    /* the record does not speak of it, and goes on past its day */
+  gboolean unrecorded; /* it is unknown, and overdue unless another record shows it done */
 } SafeguardOwed;
 
 /* (transfer full): of SafeguardOwed, in the order in which they began. What cannot be worked out is

@@ -21,9 +21,10 @@ typedef struct
   SafeguardJourneyRuling *self;
   SafeguardSummaryParts *out;
   SafeguardLimitScreen limits;
-  const char *when;    /* "tonight" or "today" */
-  GPtrArray *next;     /* of SafeguardOwed: what is owed, and not told yet */
-  gboolean *discussed; /* the strategy discussion was told */
+  const char *when;      /* "tonight" or "today" */
+  GPtrArray *next;       /* of SafeguardOwed: what is owed, and not told yet */
+  GPtrArray *unrecorded; /* of SafeguardClock: may be overdue, and not shown yet */
+  gboolean *discussed;   /* the strategy discussion was told */
 } Screen;
 
 /* --- what is owed */
@@ -75,11 +76,104 @@ add_rest (const Screen *screen, const SafeguardTimescaleRule *rule)
     }
 }
 
+/* --- duties that the record does not show as done */
+
+static int
+compare_due (gconstpointer a, gconstpointer b)
+{
+  SafeguardDayNumber one = (*(SafeguardClock *const *)a)->dates.due.day;
+  SafeguardDayNumber other = (*(SafeguardClock *const *)b)->dates.due.day;
+
+  return one < other ? -1 : one > other;
+}
+
+static gboolean
+is_same_timescale (gconstpointer a, gconstpointer b)
+{
+  return g_str_equal (((const SafeguardClock *)a)->rule->id, ((const SafeguardClock *)b)->rule->id);
+}
+
+/* The first of each timescale, earliest first. (transfer container) */
+static GPtrArray *
+list_unrecorded (const SafeguardJourneyRuling *self)
+{
+  GPtrArray *clocks = g_ptr_array_new ();
+
+  for (guint i = 0; i < self->owed->len; i++)
+    {
+      const SafeguardOwed *owed = &g_array_index (self->owed, SafeguardOwed, i);
+
+      if (owed->unrecorded && owed->clock->dates.due.day != 0
+          && !g_ptr_array_find_with_equal_func (clocks, owed->clock, is_same_timescale, NULL))
+        g_ptr_array_add (clocks, owed->clock);
+    }
+  g_ptr_array_sort (clocks, compare_due);
+
+  return clocks;
+}
+
+/* (transfer full) */
+static char *
+say_unrecorded_by (SafeguardClock *clock)
+{
+  g_autofree char *day = safeguard_day_number_to_text (clock->dates.due.day);
+
+  return g_strdup_printf ("today, unless already done: it was due on %s", day);
+}
+
+/* Adds the earliest of them as a step. */
+static void
+add_unrecorded (const Screen *screen)
+{
+  SafeguardClock *clock = g_ptr_array_steal_index (screen->unrecorded, 0);
+  const SafeguardNode *act = safeguard_limit_find_act (clock->rule);
+  g_autofree char *by = say_unrecorded_by (clock);
+
+  if (act != NULL)
+    safeguard_limit_screen_add_step (&screen->limits, act, by, clock->dates.due.day);
+  else
+    safeguard_summary_add_step (screen->out, safeguard_clock_get_name (clock), NULL, by,
+                                clock->dates.due.day);
+}
+
+static gboolean
+is_due_by_today (const Screen *screen, SafeguardClock *clock)
+{
+  return safeguard_limit_screen_rate (&screen->limits, clock) >= SAFEGUARD_URGENCY_TODAY;
+}
+
+/* A later event of another kind does not show that a visit, review or meeting took place. So only
+ * what is known to be due by today comes before it. */
+static gboolean
+is_unrecorded_next (const Screen *screen)
+{
+  return screen->unrecorded->len > 0
+         && (screen->next->len == 0 || !is_due_by_today (screen, owed_at (screen, 0)->clock));
+}
+
+static void
+tell_unrecorded (const Screen *screen)
+{
+  SafeguardClock *clock = g_ptr_array_index (screen->unrecorded, 0);
+  g_autofree char *by = say_unrecorded_by (clock);
+
+  screen->out->urgency = SAFEGUARD_URGENCY_TODAY;
+  safeguard_limit_screen_tell (&screen->limits, clock->rule, clock, by);
+  /* The packs' words for an overdue duty would state a guess as a fact. */
+  safeguard_limit_tell_headline (screen->out, clock->rule, NULL, by);
+  g_clear_pointer (&screen->out->brief, g_free);
+  add_unrecorded (screen);
+}
+
 static void
 add_others (const Screen *screen)
 {
-  for (guint i = 0; i < screen->next->len && screen->out->steps->len < MOST_STEPS; i++)
-    safeguard_limit_screen_add_act (&screen->limits, owed_at (screen, i)->clock);
+  while (screen->out->steps->len < MOST_STEPS && screen->next->len + screen->unrecorded->len > 0)
+    if (is_unrecorded_next (screen))
+      add_unrecorded (screen);
+    else
+      safeguard_limit_screen_add_act (
+          &screen->limits, ((SafeguardOwed *)g_ptr_array_steal_index (screen->next, 0))->clock);
 }
 
 /* --- what can come first */
@@ -461,6 +555,8 @@ fill_screen (const Screen *screen)
                    || safeguard_limit_is_late (soonest)))
         told = tell_owed (screen);
       tell_acts (screen, FIRST_ACTS, G_N_ELEMENTS (acts));
+      if (screen->out->headline == NULL && is_unrecorded_next (screen))
+        tell_unrecorded (screen);
       if (screen->out->headline == NULL && screen->next->len > 0)
         told = tell_owed (screen);
       if (screen->out->headline == NULL && is_contact_open (self->way))
@@ -477,6 +573,7 @@ safeguard_journey_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPar
 {
   SafeguardJourneyRuling *self = SAFEGUARD_JOURNEY_RULING (ruling);
   g_autoptr (GPtrArray) next = safeguard_journey_ruling_pick_next (self);
+  g_autoptr (GPtrArray) unrecorded = list_unrecorded (self);
   g_autoptr (SafeguardWhomToRing) ring = safeguard_whom_to_ring (
       self->journeys->layers, safeguard_timescales_peek_calendar (self->journeys->timescales),
       &ruling->at);
@@ -490,6 +587,7 @@ safeguard_journey_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPar
                     ring, when, safeguard_step_name_event, self->journeys->timescales},
          .when = when,
          .next = next,
+         .unrecorded = unrecorded,
          .discussed = &discussed};
 
   fill_screen (&screen);

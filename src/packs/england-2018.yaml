@@ -1027,7 +1027,7 @@ reviews:
       local-review-published:
         stage: [publication, learning-and-actions]
         name: The local review is published
-        also: [serious-case-review-published, lcspr-published, cspr-published, published]
+        also: [serious-case-review-published, lcspr-published, cspr-published, report-published, published]
         after: [local-review-decided]
         enters: learning-and-actions
         expects: [review-written, report-sent-before-publication]

@@ -174,6 +174,7 @@ reviews:
       cite: {document: children-act-2004, section: section 16C}
     - id: died-and-notified
       fits: joint-response
+      recorded: notification-sent
       clock: rapid-review
       recent: true
       urgency: now
@@ -209,6 +210,8 @@ reviews:
         - strategy-discussion
         - other-children
         - joint-response
+        - notify
+        - notify-from-home
         - {do: Send the rapid review to the national panel., who: "council, health and police", clock: rapid-review}
         - share-recommendations
         - tell-of-child-in-care
@@ -218,6 +221,7 @@ reviews:
       cite: {document: panel-questions}
     - id: reviewed
       fits: [abuse-here, abuse-outside-england]
+      recorded: notification-sent
       clock: rapid-review
       headline: "Hold the rapid review {by}."
       short: "Rapid review {by}"
@@ -253,6 +257,15 @@ reviews:
         Say who will be told and why, unless that could put anyone at risk. If a child told you, say that they were right
         to.
       why: The days run from when the council learns of it.
+      cite: {document: children-act-2004, section: section 16C}
+    - id: to-be-notified
+      fits: [abuse-here, abuse-outside-england]
+      clock: notify-panel
+      headline: "Notify the national panel {by}."
+      short: "Notify the national panel {by}"
+      steps: [notify, notify-from-home, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
+      family: Say who will be told and why, unless that could put anyone at risk.
+      why: Suspecting abuse is enough to notify.
       cite: {document: children-act-2004, section: section 16C}
     - id: child-in-care-died
       fits: looked-after-child-died

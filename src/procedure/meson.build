@@ -11,6 +11,7 @@ safeguard_sources += files(
   'safeguard-procedure-diff.c',
   'safeguard-procedure-events.c',
   'safeguard-procedure-implied.c',
+  'safeguard-procedure-match.c',
   'safeguard-procedure-read.c',
   'safeguard-procedure-write.c',
   'safeguard-procedure.c',

@@ -26,6 +26,7 @@ struct _SafeguardProcedure
   SafeguardNames *act_names; /* what records call acts and stages */
   /* The same without `at-risk` and the model's acts, which must not make a stored name unclear. */
   SafeguardNames *main_act_names;
+  SafeguardUnderstood *matched_acts; /* what safeguard_procedure_match_act() found among all acts */
   SafeguardNames *stage_names;
   SafeguardStatement reference;
   SafeguardStatement whistleblowing;

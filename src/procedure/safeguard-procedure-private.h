@@ -138,6 +138,14 @@ const SafeguardActRule *safeguard_procedure_get_act (const SafeguardProcedure *s
 /* NO_ACT with UNKNOWN_EVENT, NO_STAGE with UNKNOWN_STAGE; both name the nearest. */
 int safeguard_procedure_find_act (const SafeguardProcedure *self, const char *id, GError **error);
 int safeguard_procedure_find_stage (const SafeguardProcedure *self, const char *id, GError **error);
+/* The id of the only act with a name that contains every word of @said, or a word with the same
+ * meaning. Only the acts in @among count, unless it is NULL. Borrowed; NULL if there is no such
+ * act, or more than one. */
+const char *safeguard_procedure_match_act (const SafeguardProcedure *self,
+                                           const char *said,
+                                           const char *const *among);
+/* Whether @said is the id of an act, or one of the names that the packs give it. */
+gboolean safeguard_procedure_lists_act (const SafeguardProcedure *self, const char *said);
 /* The same of what people write in records, who need not know the ids: "rapid review done". */
 int safeguard_procedure_understand_act (const SafeguardProcedure *self,
                                         const char *said,

@@ -105,6 +105,7 @@ safeguard_procedure_new (const char *id)
   self->stage_ids = g_ptr_array_new ();
   self->act_names = safeguard_names_new ();
   self->main_act_names = safeguard_names_new ();
+  self->matched_acts = safeguard_understood_new ();
   self->stage_names = safeguard_names_new ();
   g_ptr_array_add (self->act_ids, NULL);
   g_ptr_array_add (self->stage_ids, NULL);
@@ -167,6 +168,7 @@ safeguard_procedure_unref (SafeguardProcedure *self)
   g_ptr_array_unref (self->stage_ids);
   safeguard_names_free (self->act_names);
   safeguard_names_free (self->main_act_names);
+  safeguard_understood_free (self->matched_acts);
   safeguard_names_free (self->stage_names);
   g_ptr_array_unref (self->stages);
   g_ptr_array_unref (self->acts);
@@ -409,7 +411,15 @@ resolve_act (const SafeguardProcedure *self, const char *said)
   if (safeguard_index_find (self->act_by_id, id) != SAFEGUARD_NOWHERE)
     return g_steal_pointer (&id);
 
-  return safeguard_names_resolve (self->main_act_names, said);
+  meant = safeguard_names_resolve (self->main_act_names, said);
+  if (meant != NULL || safeguard_understood_recall (self->matched_acts, said, &meant))
+    return meant;
+
+  meant = g_strdup (safeguard_procedure_match_act (self, said, NULL));
+  if (meant != NULL)
+    safeguard_understood_keep (self->matched_acts, said, meant);
+
+  return meant;
 }
 
 int

@@ -300,4 +300,5 @@ safeguard_proceeding_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *ou
       out, safeguard_finding_new ("whistleblowing-open", whistleblowing->citations, NULL, "says",
                                   safeguard_proceeding_ruling_get_whistleblowing (self), NULL));
   safeguard_started_clocks_add_failures (&self->clocks, out);
+  safeguard_ruling_add_matched_events (ruling, out);
 }

@@ -364,6 +364,32 @@ give_holders (SafeguardProceedingRuling *self)
     }
 }
 
+static void
+note_matched_events (SafeguardProceedingRuling *self, SafeguardRecord *record)
+{
+  g_autoptr (GHashTable) seen = NULL;
+
+  for (guint i = 0; i < safeguard_record_get_n_events (record); i++)
+    {
+      const char *said = safeguard_event_get_event_type (safeguard_record_peek_event (record, i));
+
+      if (safeguard_procedure_find_act (self->procedure, said, NULL) != SAFEGUARD_NO_ACT)
+        continue;
+      if (seen == NULL)
+        seen = g_hash_table_new (g_str_hash, g_str_equal);
+      if (!g_hash_table_add (seen, (gpointer)said)
+          || safeguard_procedure_lists_act (self->procedure, said))
+        continue;
+
+      int act = safeguard_procedure_understand_act (self->procedure, said, NULL);
+
+      if (act != SAFEGUARD_NO_ACT)
+        safeguard_ruling_match_event (
+            SAFEGUARD_RULING (self), said,
+            safeguard_procedure_get_act (self->procedure, (guint)act)->id);
+    }
+}
+
 void
 safeguard_proceeding_ruling_set_up (SafeguardProceedingRuling *self,
                                     SafeguardProcedure *procedure,
@@ -387,6 +413,7 @@ safeguard_proceeding_ruling_set_up (SafeguardProceedingRuling *self,
                                          at.day != 0 ? safeguard_moment_end (&at) : G_MAXINT64);
   start_clocks (self, record);
   give_holders (self);
+  note_matched_events (self, record);
 }
 
 SafeguardDayNumber

@@ -289,4 +289,5 @@ safeguard_incident_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
   add_answer (self, out);
   add_conditional (self, out);
   safeguard_started_clocks_add_failures (&self->clocks, out);
+  safeguard_ruling_add_matched_events (ruling, out);
 }

@@ -216,13 +216,30 @@ start_clocks (SafeguardIncidentRuling *self, guint index, SafeguardRecord *recor
 
 /* What is recorded, and what follows from it: who has notified the Panel has told the partners. */
 static SafeguardRecord *
-make_chronology (SafeguardReviews *reviews, SafeguardRecord *incident, const SafeguardMoment *at)
+make_chronology (SafeguardIncidentRuling *self, SafeguardRecord *incident)
 {
+  SafeguardReviews *reviews = self->reviews;
+  const SafeguardMoment *at = &SAFEGUARD_RULING (self)->at;
+  g_autoptr (SafeguardRecord) recorded = SAFEGUARD_RECORD (safeguard_chronology_new ());
   SafeguardRecord *chronology = SAFEGUARD_RECORD (safeguard_chronology_new ());
 
-  safeguard_record_take_events (chronology, incident);
+  for (guint i = 0; i < safeguard_record_get_n_events (incident); i++)
+    {
+      SafeguardEvent *event = safeguard_record_peek_event (incident, i);
+      const char *said = safeguard_event_get_event_type (event);
+      g_autofree char *id = safeguard_reviews_understand_event (reviews, said, NULL);
+
+      if (id == NULL || g_str_equal (id, said))
+        {
+          safeguard_record_append (recorded, event, NULL);
+          continue;
+        }
+      safeguard_record_append_at (recorded, id, safeguard_event_peek_moment (event), NULL);
+      safeguard_ruling_match_event (SAFEGUARD_RULING (self), said, id);
+    }
+  safeguard_record_take_events (chronology, recorded);
   if (reviews->procedure != NULL)
-    safeguard_procedure_append_implied (reviews->procedure, incident, chronology,
+    safeguard_procedure_append_implied (reviews->procedure, recorded, chronology,
                                         at->day != 0 ? safeguard_moment_end (at) : G_MAXINT64);
 
   return chronology;
@@ -247,8 +264,7 @@ evaluate (SafeguardIncidentRuling *self, SafeguardIncident *incident)
   SafeguardReviews *reviews = self->reviews;
 
   safeguard_reviews_add_shown (reviews, self->facts);
-  self->chronology
-      = make_chronology (reviews, SAFEGUARD_RECORD (incident), &SAFEGUARD_RULING (self)->at);
+  self->chronology = make_chronology (self, SAFEGUARD_RECORD (incident));
   self->states = g_new (SafeguardRowState, MAX (reviews->criteria->len, 1));
   for (guint i = 0; i < reviews->criteria->len; i++)
     {

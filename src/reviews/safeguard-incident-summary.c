@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-reviews-private.h"
 
+#include "safeguard-clock-private.h"
+#include "safeguard-limit-screen-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-whom-to-ring-private.h"
 
@@ -33,7 +35,9 @@ has_happened (SafeguardIncidentRuling *self, const char *type)
       SafeguardEvent *event = safeguard_record_peek_event (self->chronology, i);
 
       if (strcmp (safeguard_event_get_event_type (event), type) == 0
-          && (at->day == 0 || safeguard_event_peek_moment (event)->day <= at->day))
+          && (at->day == 0
+              || safeguard_progress_has_happened (safeguard_event_peek_moment (event),
+                                                  safeguard_moment_end (at))))
         return TRUE;
     }
 
@@ -127,6 +131,38 @@ ask_what_happened (const SafeguardIncidentRuling *self, SafeguardSummaryParts *o
                               safeguard_phrase ("summary-today"), 0);
 }
 
+/* A headline that gives a due date must give the earliest one. */
+static void
+lead_with_earliest (SafeguardIncidentRuling *self,
+                    const SafeguardScreen *screen,
+                    SafeguardSummaryParts *out)
+{
+  SafeguardClock *own = NULL, *earliest = NULL;
+
+  for (guint i = 0; i < self->clocks.clocks->len; i++)
+    {
+      SafeguardClock *clock = g_ptr_array_index (self->clocks.clocks, i);
+
+      if (!safeguard_summary_is_owed (clock))
+        continue;
+      if (g_strcmp0 (clock->rule->id, screen->clock) == 0)
+        own = clock;
+      if (earliest == NULL || clock->dates.due.day < earliest->dates.due.day)
+        earliest = clock;
+    }
+  if (screen->urgency != SAFEGUARD_URGENCY_UNKNOWN || own == NULL
+      || own->dates.due.day == earliest->dates.due.day)
+    return;
+
+  g_autofree char *by = safeguard_summary_say_by (earliest);
+
+  safeguard_limit_tell_headline (out, earliest->rule, earliest, by);
+  g_free (out->why);
+  out->why = safeguard_summary_cite (earliest->rule->name, earliest->rule->citations);
+  if (safeguard_limit_is_late (earliest))
+    out->urgency = SAFEGUARD_URGENCY_TODAY;
+}
+
 void
 safeguard_incident_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
@@ -157,7 +193,11 @@ safeguard_incident_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPa
   if (screen != NULL && screen->clock == NULL && g_list_model_get_n_items (screen->citations) > 0)
     safeguard_summary_set_rule (out, self->reviews->layers, screen->citations, NULL, NULL);
   if (screen != NULL)
-    return;
+    {
+      safeguard_summary_sort_steps (out);
+      lead_with_earliest (self, screen, out);
+      return;
+    }
   add_all_acts (self, out);
   if (out->steps->len == 0
       && safeguard_incident_ruling_get_notifiable (self) == SAFEGUARD_ANSWER_UNDETERMINED)

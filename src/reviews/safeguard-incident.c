@@ -32,21 +32,13 @@ safeguard_incident_copy_as_known (SafeguardRecord *record, GDateTime *known)
   return SAFEGUARD_RECORD (copy);
 }
 
-/* Who knew when, the notification and that the rapid review was held belong to any incident,
- * whether or not this policy counts from them. */
-static const char *const common_events[]
-    = {"authority-aware", "partners-aware", "notification-sent", "review-undertaken", NULL};
-
 static gboolean
 safeguard_incident_accepts_event (SafeguardRecord *record, SafeguardEvent *event, GError **error)
 {
-  const char *type = safeguard_event_get_event_type (event);
+  g_autofree char *id = safeguard_reviews_understand_event (
+      SAFEGUARD_INCIDENT (record)->reviews, safeguard_event_get_event_type (event), error);
 
-  if (g_strv_contains (common_events, type))
-    return TRUE;
-
-  return safeguard_timescales_check_event (SAFEGUARD_INCIDENT (record)->reviews->timescales, type,
-                                           NULL, error);
+  return id != NULL;
 }
 
 static void

@@ -22,6 +22,15 @@ compare_due (gconstpointer a, gconstpointer b)
   return one < other ? -1 : one > other;
 }
 
+/* Whether the model suggests a date for the duty that @binding already gives a date for. */
+static gboolean
+repeats_duty (SafeguardClock *suggestion, SafeguardClock *binding)
+{
+  return binding->rule->before
+         && g_strv_equal ((const char *const *)suggestion->rule->met_by,
+                          (const char *const *)binding->rule->met_by);
+}
+
 /* The open steps, earliest first. A suggestion after the binding date of @binding would mislead.
  * (transfer container) */
 static GPtrArray *
@@ -34,7 +43,9 @@ list_steps (SafeguardProceedingRuling *self, SafeguardClock *binding)
       SafeguardClock *clock = g_ptr_array_index (self->clocks.clocks, i);
 
       if (safeguard_clock_is_open_suggestion (clock)
-              ? binding == NULL || clock->dates.due.day <= binding->dates.due.day
+              ? binding == NULL
+                    || (clock->dates.due.day <= binding->dates.due.day
+                        && !repeats_duty (clock, binding))
               : safeguard_summary_is_owed (clock)
                     && safeguard_timescale_rule_tell (clock->rule, "stage") != NULL)
         g_ptr_array_add (steps, clock);
@@ -253,9 +264,10 @@ tell_working_day (SafeguardClock *clock, SafeguardSummaryParts *out)
 }
 
 void
-safeguard_review_tell_steps (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
+safeguard_review_tell_steps (SafeguardProceedingRuling *self,
+                             SafeguardClock *binding,
+                             SafeguardSummaryParts *out)
 {
-  SafeguardClock *binding = safeguard_proceeding_ruling_find_soonest (self);
   g_autoptr (GPtrArray) steps = list_steps (self, binding);
   gboolean is_rapid = binding != NULL && strcmp (binding->rule->id, RAPID_REVIEW) == 0;
   gboolean needs_returns = self->progress->stage

@@ -61,5 +61,9 @@ safeguard_review_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPart
   safeguard_proceeding_ruling_tell_stage (self, NULL, out);
   if (is_left_to_send (self))
     tell_of_sending (self, out);
-  safeguard_review_tell_steps (self, out);
+
+  g_autoptr (SafeguardClock) earlier = safeguard_review_tell_counted_back (self, out);
+
+  safeguard_review_tell_steps (
+      self, earlier != NULL ? earlier : safeguard_proceeding_ruling_find_soonest (self), out);
 }

@@ -138,6 +138,9 @@ void safeguard_reviews_diff (const SafeguardReviews *first,
                              SafeguardDifferences *out);
 const char *safeguard_reviews_name (SafeguardReviews *self, const char *id);
 
+/* The id of the event of an incident that @said means. NULL with UNKNOWN_EVENT. (transfer full) */
+char *safeguard_reviews_understand_event (SafeguardReviews *self, const char *said, GError **error);
+
 /* Takes @facts. */
 SafeguardIncidentRuling *safeguard_incident_ruling_new (SafeguardReviews *reviews,
                                                         SafeguardIncident *incident,
@@ -173,5 +176,12 @@ void safeguard_review_ruling_summarise (SafeguardRuling *ruling, SafeguardSummar
 const SafeguardCommonAct *safeguard_review_common_acts (guint *n_acts);
 /* Adds to @facts those that other facts show. */
 void safeguard_reviews_add_shown (const SafeguardReviews *self, SafeguardFacts *facts);
-/* Adds the missing returns, the steps that come before the due date, and whose rule each is. */
-void safeguard_review_tell_steps (SafeguardProceedingRuling *self, SafeguardSummaryParts *out);
+/* Adds the missing returns, the steps that come before the due date of @binding, and whose rule
+ * each is. @binding may be NULL. */
+void safeguard_review_tell_steps (SafeguardProceedingRuling *self,
+                                  SafeguardClock *binding,
+                                  SafeguardSummaryParts *out);
+/* Adds whatever must be done a set time before another duty. Returns its timescale if that now
+ * leads the summary, otherwise NULL. (transfer full) */
+SafeguardClock *safeguard_review_tell_counted_back (SafeguardProceedingRuling *self,
+                                                    SafeguardSummaryParts *out);

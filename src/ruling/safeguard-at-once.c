@@ -12,7 +12,11 @@ const char *
 safeguard_at_once_say_when (const SafeguardMoment *at)
 {
   g_autoptr (GDateTime) time = safeguard_moment_to_clock (at);
-  int hour = time != NULL ? g_date_time_get_hour (time) : MORNING;
+  SafeguardMoment day = safeguard_moment_from_day (at->day);
+  /* A date without a time is read as the end of that day, which does not mean that it is night. */
+  int hour = time != NULL && at->instant != safeguard_moment_end (&day)
+                 ? g_date_time_get_hour (time)
+                 : MORNING;
 
   return safeguard_phrase (hour >= EVENING || hour < MORNING ? "at-once-tonight" : "at-once-today");
 }

@@ -21,6 +21,8 @@ typedef struct
 } SafeguardLimitScreen;
 
 gboolean safeguard_limit_is_late (const SafeguardClock *clock);
+/* The step of @rule that has the due date, or otherwise the first. NULL if it has no steps. */
+const SafeguardNode *safeguard_limit_find_act (const SafeguardTimescaleRule *rule);
 /* Whether a child's safety asks for it as soon as it is owed, with no number of days. */
 gboolean safeguard_limit_is_now (SafeguardClock *clock);
 /* The last day on which it is in time, also of hours that began on a day without a time; 0: no day

@@ -224,18 +224,26 @@ safeguard_limit_screen_add_steps (const SafeguardLimitScreen *self,
       add_step_of_limit (self, step, clock);
 }
 
-/* Of what does not come first the act alone is told: the step that has the day, or else the first.
- */
-void
-safeguard_limit_screen_add_act (const SafeguardLimitScreen *self, SafeguardClock *clock)
+const SafeguardNode *
+safeguard_limit_find_act (const SafeguardTimescaleRule *rule)
 {
-  const SafeguardNode *steps = safeguard_timescale_rule_find_screen (clock->rule, "steps");
+  const SafeguardNode *steps = safeguard_timescale_rule_find_screen (rule, "steps");
   const SafeguardNode *act = steps != NULL ? steps->first : NULL;
 
   if (steps != NULL)
     SAFEGUARD_NODE_FOREACH (step, steps)
       if (safeguard_node_get (step, "by") == NULL && safeguard_node_get (step, "clock") == NULL)
         act = step;
+
+  return act;
+}
+
+/* Of what does not come first the act alone is told. */
+void
+safeguard_limit_screen_add_act (const SafeguardLimitScreen *self, SafeguardClock *clock)
+{
+  const SafeguardNode *act = safeguard_limit_find_act (clock->rule);
+
   if (act != NULL)
     add_step_of_limit (self, act, clock);
   else
@@ -495,6 +503,6 @@ safeguard_limit_screen_add_notices (const SafeguardLimitScreen *self,
     safeguard_summary_add_notice (self->out, safeguard_phrase ("summary-last-day"));
   if (clock != NULL)
     tell_holidays (self, clock);
-  if (soonest != NULL)
+  if (soonest != NULL && !self->out->is_past)
     ask_until (self, soonest);
 }

@@ -16,10 +16,13 @@ struct _SafeguardRuling
 
   SafeguardLayers *layers;
   SafeguardMoment at; /* no day: no moment was named */
-  char **places;   /* in the place of the class's sections, where only some of their rules count */
-  char *by_newest; /* before it is shared: that newer packs than its own ask for more; or NULL */
-  SafeguardNotes *notes;     /* settled; NULL if the record has no note */
-  gboolean assumes;          /* the whole result assumes that the notes were read correctly */
+  char **places;    /* in the place of the class's sections, where only some of their rules count */
+  char *by_newest;  /* before it is shared: that newer packs than its own ask for more; or NULL */
+  gboolean is_past; /* set before it is shared: a person asked about a date before today */
+  SafeguardDayNumber assumed_day; /* that date, if they gave no time; otherwise 0 */
+  GPtrArray *matched;    /* findings that say what the names of events were taken for; or NULL */
+  SafeguardNotes *notes; /* settled; NULL if the record has no note */
+  gboolean assumes;      /* the whole result assumes that the notes were read correctly */
   SafeguardFacts *confirmed; /* the facts before safeguard_ruling_assume_notes() added to them */
   SafeguardRuling *baseline; /* the result of those facts alone; NULL if there is none */
 
@@ -89,6 +92,13 @@ void safeguard_ruling_write (SafeguardRuling *self, SafeguardJson *builder, gboo
 /* No more than whose rules answered and for when, the summary, the breaches, and that the rules
  * were read long ago. */
 void safeguard_ruling_write_first_screen (SafeguardRuling *self, SafeguardJson *builder);
+
+/* Before the result is shared: records that the event called @said was taken for the event @id. */
+void safeguard_ruling_match_event (SafeguardRuling *self, const char *said, const char *id);
+/* Adds a finding for each such event. */
+void safeguard_ruling_add_matched_events (SafeguardRuling *self, GPtrArray *out);
+/* Rewords "tonight" in @out, and says that it is the advice as at @day, unless that is 0. */
+void safeguard_summary_word_as_past (SafeguardSummaryParts *out, SafeguardDayNumber day);
 
 /* --- results that depend on notes */
 

@@ -18,6 +18,7 @@
 
 #define MOST_QUESTIONS 3
 #define MOST_STEPS 4
+#define MAX_MATCHED_SHOWN 3
 
 gboolean
 safeguard_summary_is_owed (SafeguardClock *clock)
@@ -418,6 +419,14 @@ add_pinned (SafeguardRuling *self, SafeguardSummaryParts *parts)
   safeguard_summary_add_notice (parts, self->by_newest);
 }
 
+/* The findings list any further names. */
+static void
+add_matched (SafeguardRuling *self, SafeguardSummaryParts *parts)
+{
+  for (guint i = 0; self->matched != NULL && i < MIN (self->matched->len, MAX_MATCHED_SHOWN); i++)
+    safeguard_summary_add_notice (parts, safeguard_finding_get_message (self->matched->pdata[i]));
+}
+
 static GListModel *
 first_questions (SafeguardRuling *self, gboolean danger)
 {
@@ -449,7 +458,8 @@ safeguard_ruling_get_summary (SafeguardRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_RULING (self) && self->layers != NULL, NULL);
 
-  SafeguardSummaryParts parts = {.notices = g_ptr_array_new (), .steps = g_ptr_array_new ()};
+  SafeguardSummaryParts parts
+      = {.is_past = self->is_past, .notices = g_ptr_array_new (), .steps = g_ptr_array_new ()};
 
   add_pinned (self, &parts);
   safeguard_summary_add_notice (&parts, safeguard_layers_get_notice (self->layers));
@@ -467,12 +477,15 @@ safeguard_ruling_get_summary (SafeguardRuling *self)
   add_own_limit (self, &parts);
   add_edition (&parts, self->layers);
   g_clear_object (&parts.limits);
+  add_matched (self, &parts);
   if (safeguard_layers_are_outside_england (self->layers))
     {
       safeguard_summary_reword_outside_england (&parts, self->layers);
       return safeguard_summary_new_take (&parts,
                                          safeguard_list_new_empty (SAFEGUARD_TYPE_QUESTION));
     }
+  if (parts.is_past)
+    safeguard_summary_word_as_past (&parts, self->assumed_day);
 
   return safeguard_summary_new_take (&parts, first_questions (self, parts.danger));
 }

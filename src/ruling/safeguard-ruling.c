@@ -38,6 +38,7 @@ safeguard_ruling_finalize (GObject *object)
   g_clear_pointer (&self->layers, safeguard_layers_unref);
   g_clear_pointer (&self->places, g_strfreev);
   g_clear_pointer (&self->by_newest, g_free);
+  g_clear_pointer (&self->matched, g_ptr_array_unref);
   g_clear_pointer (&self->notes, safeguard_notes_free);
   g_clear_pointer (&self->confirmed, safeguard_facts_free);
   g_clear_object (&self->baseline);

@@ -138,6 +138,7 @@ read_screen (const Reader *self, const SafeguardRule *rule)
   screen->clock = read_clock (self, rule->node);
   safeguard_node_as_boolean (safeguard_node_get (rule->node, "late"), self->log, &screen->late);
   safeguard_node_as_boolean (safeguard_node_get (rule->node, "recent"), self->log, &screen->recent);
+  safeguard_node_as_text (safeguard_node_get (rule->node, "recorded"), self->log);
   read_words (self, rule->node, screen);
   screen->citations = safeguard_pack_read_citations (rule->pack, rule->node, self->log);
 

@@ -156,7 +156,10 @@ static gboolean
 fits (const SafeguardScreen *screen, const SafeguardScreenSubject *subject)
 {
   SafeguardClock *clock = find_owed (subject->clocks, screen->clock);
+  const char *event = safeguard_node_say (screen->said, "recorded");
 
+  if (event != NULL && !subject->holds (subject->ruling, event))
+    return FALSE;
   if (screen->clock != NULL
       && (clock == NULL || (screen->late && !is_late (clock))
           || (screen->recent && !is_recent (clock, subject->at))))

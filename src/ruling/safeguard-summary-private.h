@@ -19,6 +19,7 @@ typedef struct
   SafeguardTellFamily tell_family;
   gboolean provisional;       /* the answer depends on a note that nobody has confirmed */
   gboolean conditional;       /* and the headline applies only if the note was read correctly */
+  gboolean is_past;           /* the answer is as at a date before today */
   SafeguardAudience audience; /* steps that are not for them are left out */
   char *brief;                /* under 50 letters; NULL: the headline is */
   char *headline;
@@ -48,6 +49,8 @@ void safeguard_summary_add_step (SafeguardSummaryParts *self,
                                  const char *who,
                                  const char *by,
                                  SafeguardDayNumber due);
+/* Moves each step with a due date in front of those that are due later. */
+void safeguard_summary_sort_steps (SafeguardSummaryParts *self);
 void safeguard_summary_add_notice (SafeguardSummaryParts *self, const char *notice);
 /* A notice of what a gap @says; nothing if that is NULL. */
 void safeguard_summary_add_open (SafeguardSummaryParts *self, const char *says);

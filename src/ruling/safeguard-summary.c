@@ -307,6 +307,21 @@ safeguard_summary_add_step (SafeguardSummaryParts *self,
 }
 
 void
+safeguard_summary_sort_steps (SafeguardSummaryParts *self)
+{
+  for (guint i = 1; i < self->steps->len; i++)
+    {
+      SafeguardDayNumber due = SAFEGUARD_SUMMARY_STEP (self->steps->pdata[i])->due;
+      guint place = 0;
+
+      while (place < i && SAFEGUARD_SUMMARY_STEP (self->steps->pdata[place])->due <= due)
+        place++;
+      if (due != 0 && place < i)
+        g_ptr_array_insert (self->steps, (int)place, g_ptr_array_steal_index (self->steps, i));
+    }
+}
+
+void
 safeguard_summary_add_notice (SafeguardSummaryParts *self, const char *notice)
 {
   if (notice != NULL)

@@ -399,7 +399,7 @@ ask_until (SafeguardLevelRuling *self, const SafeguardWhomToRing *ring, Safeguar
   SafeguardCalendar *calendar = safeguard_timescales_peek_calendar (self->thresholds->timescales);
   SafeguardDayNumber until = safeguard_whom_to_ring_find_return (ring, calendar, at);
 
-  if (until == 0)
+  if (until == 0 || out->is_past)
     return;
 
   g_autofree char *day = safeguard_whom_to_ring_say_return (until, at);

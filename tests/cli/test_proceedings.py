@@ -216,7 +216,7 @@ class ProceedingsTest(CommandTest):
                  "did you mean 'between-practitioners'"),
                 ('dispute', dispute(RAISED, kind='xyz'), 'between-practitioners'),
                 ('dispute', dispute({'type': 'xyz', 'at': '2020-03-02'}), 'raised, acknowledged'),
-                ('review', {'id': 'r-1', 'events': [{'type': 'panel-told', 'at': '2020-03-02'}]},
+                ('review', {'id': 'r-1', 'events': [{'type': 'notification-snet-out', 'at': '2020-03-02'}]},
                  'did you mean'),
                 ('review', {'id': 'r-1', 'events': [{'type': 'xyz', 'at': '2020-03-02'}]},
                  'authority-aware, partners-aware')):

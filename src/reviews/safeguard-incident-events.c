@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The events that an incident can have, and the other names that people give them. */
+#include "safeguard-reviews-private.h"
+
+#include "safeguard-names-private.h"
+#include "safeguard-timescale-rule-private.h"
+
+/* Who knew when, the notification and that the rapid review was held belong to any incident,
+ * whether or not this policy counts from them. */
+static const char *const common_events[]
+    = {"authority-aware", "partners-aware", "notification-sent", "review-undertaken", NULL};
+
+static void
+add_ids (GPtrArray *ids, const char *const *more)
+{
+  for (guint i = 0; more != NULL && more[i] != NULL; i++)
+    if (!g_ptr_array_find_with_equal_func (ids, more[i], g_str_equal, NULL))
+      g_ptr_array_add (ids, (gpointer)more[i]);
+}
+
+/* The events that can change the result for an incident. (transfer container) */
+static const char **
+list_events (SafeguardReviews *self)
+{
+  GPtrArray *ids = g_ptr_array_new ();
+
+  add_ids (ids, common_events);
+  for (guint i = 0; i < self->criteria->len; i++)
+    {
+      char **clocks = ((SafeguardCriterion *)g_ptr_array_index (self->criteria, i))->clocks;
+
+      for (guint j = 0; clocks != NULL && clocks[j] != NULL; j++)
+        {
+          const SafeguardTimescaleRule *rule
+              = safeguard_timescales_find (self->timescales, clocks[j], NULL);
+
+          if (rule == NULL)
+            continue;
+          add_ids (ids, (const char *const *)rule->start.events);
+          add_ids (ids, (const char *const *)rule->met_by);
+          add_ids (ids, (const char *const *)rule->falls_away);
+          add_ids (ids, (const char *const *)rule->stands_again);
+        }
+    }
+  g_ptr_array_add (ids, NULL);
+
+  return (const char **)g_ptr_array_free (ids, FALSE);
+}
+
+static SafeguardNames *
+list_names (SafeguardReviews *self, const char *const *ids)
+{
+  SafeguardNames *names = safeguard_names_new ();
+
+  /* A file has this key in every area. */
+  safeguard_names_add (names, "notification-sent", "notified");
+  for (guint i = 0; ids[i] != NULL; i++)
+    {
+      int found = self->procedure != NULL
+                      ? safeguard_procedure_find_act (self->procedure, ids[i], NULL)
+                      : SAFEGUARD_NO_ACT;
+
+      safeguard_names_add (names, ids[i], NULL);
+      if (found == SAFEGUARD_NO_ACT)
+        continue;
+
+      const SafeguardActRule *act = safeguard_procedure_get_act (self->procedure, (guint)found);
+
+      safeguard_names_add (names, ids[i], act->name);
+      for (guint j = 0; act->also != NULL && act->also[j] != NULL; j++)
+        safeguard_names_add (names, ids[i], act->also[j]);
+    }
+
+  return names;
+}
+
+char *
+safeguard_reviews_understand_event (SafeguardReviews *self, const char *said, GError **error)
+{
+  /* Stored records may have the id of any event of the policy. */
+  if (g_strv_contains (common_events, said)
+      || safeguard_timescales_check_event (self->timescales, said, NULL, NULL))
+    return g_strdup (said);
+
+  g_autofree const char **ids = list_events (self);
+  g_autoptr (SafeguardNames) names = list_names (self, ids);
+  const char *id = safeguard_names_find_called (names, said, FALSE);
+
+  /* The name of another step of a review, such as "published", means that step and no other. */
+  if (id == NULL && self->procedure != NULL
+      && !safeguard_procedure_lists_act (self->procedure, said))
+    id = safeguard_procedure_match_act (self->procedure, said, ids);
+  if (id != NULL)
+    return g_strdup (id);
+
+  g_autofree char *all = g_strjoinv (", ", (char **)ids);
+
+  safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, NULL,
+                       safeguard_names_nearest (names, said),
+                       "'%.80s' is not an event of an incident. Use one of these: %s", said, all);
+
+  return NULL;
+}

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The events that a record calls by another name, and what each was taken for. */
+#include "safeguard-ruling-private.h"
+
+#include "safeguard-finding-private.h"
+
+/* No more names than this are reported, however long the record is. */
+#define MAX_MATCHED 20
+
+static gboolean
+is_same_finding (gconstpointer a, gconstpointer b)
+{
+  return g_str_equal (safeguard_finding_get_message ((SafeguardFinding *)a),
+                      safeguard_finding_get_message ((SafeguardFinding *)b));
+}
+
+void
+safeguard_ruling_match_event (SafeguardRuling *self, const char *said, const char *id)
+{
+  if (self->matched == NULL)
+    self->matched = g_ptr_array_new_with_free_func (g_object_unref);
+  if (self->matched->len == MAX_MATCHED)
+    return;
+
+  g_autofree char *words = g_strdelimit (g_strdup (said), "-", ' ');
+  g_autoptr (SafeguardFinding) finding = safeguard_finding_new (
+      "event-name-matched", NULL, NULL, "said", words, "event", id, (char *)NULL);
+
+  if (!g_ptr_array_find_with_equal_func (self->matched, finding, is_same_finding, NULL))
+    g_ptr_array_add (self->matched, g_steal_pointer (&finding));
+}
+
+void
+safeguard_ruling_add_matched_events (SafeguardRuling *self, GPtrArray *out)
+{
+  for (guint i = 0; self->matched != NULL && i < self->matched->len; i++)
+    g_ptr_array_add (out, g_object_ref (g_ptr_array_index (self->matched, i)));
+}
