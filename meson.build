@@ -19,6 +19,7 @@ if not meson.project_version().startswith(api_version + '.')
   error('The major version moved: change api_version, the soname and the map node with it.')
 endif
 
+fs = import('fs')
 gnome = import('gnome')
 pkg = import('pkgconfig')
 # No name: the Python that Debian's gi belongs to, not the first on PATH.

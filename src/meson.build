@@ -3,18 +3,13 @@ safeguard_sources = []
 safeguard_generated = []
 subdir('packs')
 # Floor by floor: a room may include the rooms above it in this list, never those below.
-rooms = ['base', 'pack', 'sheet', 'record', 'calendar', 'condition', 'words', 'ruling', 'procedure', 'thresholds', 'governance',
-         'reviews', 'escalation', 'funding', 'journey', 'policy', 'search', 'diary', 'caseload', 'year', 'picture',
-         'report', 'door']
-fs = import('fs')
+rooms = ['base', 'pack', 'sheet', 'output', 'disclosure', 'record', 'calendar', 'condition', 'words', 'ruling', 'procedure',
+         'thresholds', 'governance', 'reviews', 'escalation', 'funding', 'journey', 'policy', 'authoring', 'search', 'notes',
+         'diary', 'caseload', 'office', 'year', 'picture', 'report', 'door']
 room_folders = ['.']
 foreach room : rooms
-  if fs.is_dir(room)
-    room_folders += room
-  endif
-  if fs.exists(room / 'meson.build')
-    subdir(room)
-  endif
+  room_folders += room
+  subdir(room)
   if room == 'pack'
     reader_sources = safeguard_sources
     reader_generated = safeguard_generated

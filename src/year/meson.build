@@ -1,33 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
-  'safeguard-office-agencies.c',
-  'safeguard-office-beside.c',
-  'safeguard-office-cells.c',
-  'safeguard-office-columns.c',
-  'safeguard-office-days.c',
-  'safeguard-office-folders.c',
-  'safeguard-office-groups.c',
-  'safeguard-office-headings.c',
-  'safeguard-office-kinds.c',
-  'safeguard-office-mapping.c',
-  'safeguard-office-read-actions.c',
-  'safeguard-office-read-figures.c',
-  'safeguard-office-read-fund.c',
-  'safeguard-office-read-logs.c',
-  'safeguard-office-read-meetings.c',
-  'safeguard-office-read-risks.c',
-  'safeguard-office-read-training.c',
-  'safeguard-office-read.c',
-  'safeguard-office-rows.c',
-  'safeguard-office-sheets.c',
-  'safeguard-office-tables.c',
-  'safeguard-office-values.c',
-  'safeguard-office-vocabulary.c',
-  'safeguard-office-words.c',
-  'safeguard-office.c',
   'safeguard-year-fund.c',
   'safeguard-year-new-workbook.c',
-  'safeguard-year-records.c',
   'safeguard-year-rules-attendance.c',
   'safeguard-year-rules-decisions.c',
   'safeguard-year-rules-disputes.c',
@@ -59,11 +33,5 @@ safeguard_sources += files(
 
 # What programs hold of a year.
 safeguard_sources += files(
-  'safeguard-year-named.c',
   'safeguard-year.c',
-)
-safeguard_generated += custom_target('office-lists',
-  input: ['lists/headings.txt', 'lists/labels.txt', 'lists/words.txt'],
-  output: 'safeguard-office-lists.c',
-  command: [python, files('embed_lists.py'), '@OUTPUT@', '@INPUT@'],
 )

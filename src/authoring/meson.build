@@ -1,0 +1,20 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+safeguard_sources += files(
+  'safeguard-interview-choices.c',
+  'safeguard-interview-contacts.c',
+  'safeguard-interview-frame.c',
+  'safeguard-interview-fund.c',
+  'safeguard-interview-ladder.c',
+  'safeguard-interview-levels.c',
+  'safeguard-interview-meeting.c',
+  'safeguard-interview-model.c',
+  'safeguard-interview-pack.c',
+  'safeguard-interview-values.c',
+  'safeguard-interview.c',
+  'safeguard-news-changes.c',
+  'safeguard-news-steps.c',
+  'safeguard-news-texts.c',
+  'safeguard-news-words.c',
+  'safeguard-news-write.c',
+  'safeguard-news.c',
+)

@@ -1,0 +1,9 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+safeguard_sources += files(
+  'safeguard-csv-writer.c',
+  'safeguard-listing.c',
+  'safeguard-markup-writer.c',
+  'safeguard-printed-page.c',
+  'safeguard-workbook-check.c',
+  xlsx_dep.found() ? 'safeguard-workbook-writer.c' : 'safeguard-workbook-writer-none.c',
+)
