@@ -91,7 +91,7 @@ typedef struct
   SafeguardValueTables *values;
 } SafeguardEngine;
 
-struct _SafeguardTable
+struct _SafeguardDecisionTable
 {
   gint64 spread; /* see safeguard_table_new_within() */
   SafeguardVocabulary *vocabulary;

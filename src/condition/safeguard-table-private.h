@@ -6,12 +6,17 @@
 
 #include <safeguard/safeguard.h>
 
+/* The public SafeguardTable is a table of results. In every file that includes this header, these
+ * names mean a decision table instead. Such a file uses SafeguardListing for results. */
+#define SafeguardTable SafeguardDecisionTable
+#define safeguard_table_get_n_rows safeguard_decision_table_get_n_rows
+
 /* A decision table, compiled: rows, each with a condition, and how to pick among those that fire.
  * Immutable and shared between threads; nothing is allocated while it is matched.
  *
  * Evaluation is exact and three-valued. A row is *yes* if it fires however the unknown facts turn
  * out, *no* if it cannot fire, and otherwise open. */
-typedef struct _SafeguardTable SafeguardTable;
+typedef struct _SafeguardDecisionTable SafeguardTable;
 
 typedef enum
 {
