@@ -7,8 +7,6 @@
 #include <errno.h>
 #include <string.h>
 
-#include "safeguard-whole-number-private.h"
-
 /* An event of a fund, read out of its payload. */
 
 typedef enum
@@ -150,15 +148,6 @@ typedef struct
   SafeguardIssueLog *log;
 } Reading;
 
-/* "12.00" is a whole number, but it probably means £12. */
-static gboolean
-looks_like_pounds (const char *number)
-{
-  const char *point = strchr (number, '.');
-
-  return point != NULL && strcmp (point, ".00") == 0;
-}
-
 /* Whole pence and no other currency: neither 12.5 nor a figure in quotation marks. */
 static gboolean
 read_pence (Reading *reading, const SafeguardNode *node, gint64 least, gint64 *out)
@@ -168,8 +157,8 @@ read_pence (Reading *reading, const SafeguardNode *node, gint64 least, gint64 *o
   if (node == NULL)
     return FALSE;
   errno = 0;
-  if (node->kind == SAFEGUARD_NODE_SCALAR && !node->quoted && !looks_like_pounds (node->text))
-    *out = safeguard_whole_number_read (node->text, &end);
+  if (node->kind == SAFEGUARD_NODE_SCALAR && !node->quoted)
+    *out = g_ascii_strtoll (node->text, &end, 10);
   if (end == NULL || end == node->text || *end != '\0' || errno != 0)
     safeguard_node_complain (
         node, reading->log, SAFEGUARD_ERROR_NOT_PENCE, NULL,

@@ -96,7 +96,7 @@ safeguard_old_text_add_finding (const SafeguardLayers *layers,
       g_autofree char *year = g_strndup (oldest, YEAR_LENGTH);
 
       g_ptr_array_add (findings,
-                       safeguard_finding_new ("old-text", NULL, NULL, "year", year, NULL));
+                       safeguard_finding_new ("old-text", NULL, NULL, "year", year, (char *)NULL));
       return;
     }
 }

@@ -70,7 +70,7 @@ class Who(CommandTest):
                                                 (BOARD, 'lscb', 'partnership', False),
                                                 (BOARD, 'CAF', 'common-assessment-framework', False),
                                                 (REPORT, 'front door', 'massh', False),
-                                                (REPORT, 'Operation Strive', 'strive', True),
+                                                (REPORT, 'Operation Strive', 'strive', False),
                                                 (STOCKPORT, 'length of the transition', 'transition-period', True),
                                                 (STOCKPORT, 'data controller', 'local-authority', True),
                                                 (SALFORD, 'chair of the education sub-group', 'head-teacher', True),

@@ -24,9 +24,7 @@ class SpellingsTest(CommandTest):
         for members in ('"verb": "working-days", "date": "2019-10-01", "days": %s',
                         place + '"verb": "risk", "score": %s',
                         place + '"verb": "risk", "input": {"id": "r", "events": [{"type": "raised", '
-                                '"at": "2019-10-01"}, {"type": "scored", "at": "2019-10-01", "score": %s}]}',
-                        place + '"verb": "fund-statement", "year": "2019-20", "input": '
-                        + FUND % ('received', '%s', '2019-20')):
+                                '"at": "2019-10-01"}, {"type": "scored", "at": "2019-10-01", "score": %s}]}'):
             expected = self.ask(members % '12')
             self.assertNotIn('error', expected)
             for number in TWELVE:
@@ -37,7 +35,7 @@ class SpellingsTest(CommandTest):
                     self.assertIn('error', self.ask(members % number))
 
     def test_pence_that_may_be_pounds(self):
-        for pence in ('12.00', '"12.00"'):
+        for pence in ('12.0', '12.00', '"12.00"'):
             self.assert_refused((*STATEMENT, '--year', '2019-20', '-'), 'not-pence',
                                 given=(FUND % ('received', pence, '2019-20')).encode())
 

@@ -27,6 +27,7 @@ CLAIMS = {
     'is with the Panel': {'rapid-review-sent'},
     'was raised': {'raised'},
     'was escalated': {'escalated'},
+    'has already been escalated': {'escalated'},
     'was resolved': {'resolved'},
     'was agreed': {'resolved'},
 }
