@@ -22,6 +22,8 @@ foreach name : ['adoption', 'answers', 'areas_held', 'as_printed', 'assurance', 
     priority: many_questions.contains(name) ? 10 : 0,
   )
 endforeach
+test('cli-fund_export', python, args: [files('test_fund_export.py')], depends: safeguard_cli, env: cli_env,
+  suite: ['cli', 'extended'], timeout: 300)
 
 # The runtime of a sanitizer has to be the first library that is loaded, so it does not work with LD_PRELOAD.
 if host_machine.system() == 'linux' and get_option('b_sanitize') == 'none'

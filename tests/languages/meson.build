@@ -14,6 +14,9 @@ language_plain = executable('serve-plain', 'serve.c',
 language_programs = [libsafeguard, language_plain]
 languages_tested = {}
 language_pages = []
+# What only ./run test-all installs the tools for.
+extended_doors = []
+extended_pages = []
 
 test('python', python, args: files('test_python.py'), depends: libsafeguard, env: language_env, suite: 'languages',
   timeout: 120)
@@ -43,9 +46,9 @@ if has_dotnet
     language_programs += program
     set_variable('dotnet_' + name.to_lower(), program)
   endforeach
-  test('dotnet', mono, args: dotnet_misuse, env: language_env, suite: 'languages', timeout: 120)
-  language_pages += 'dotnet.md'
-  language_doors += '"dotnet": ["' + mono.full_path() + '", "' + dotnet_serve.full_path() + '"]'
+  test('dotnet', mono, args: dotnet_misuse, env: language_env, suite: ['languages', 'extended'], timeout: 120)
+  extended_pages += 'dotnet.md'
+  extended_doors += '"dotnet": ["' + mono.full_path() + '", "' + dotnet_serve.full_path() + '"]'
 endif
 
 javac = find_program('javac', required: false)
@@ -61,11 +64,11 @@ if has_java
     build_by_default: true)
   language_programs += java_classes
   class_path = meson.current_build_dir() + ':' + jna
-  test('java', java, args: ['-cp', class_path, 'Misuse'], depends: java_classes, env: language_env, suite: 'languages',
-    timeout: 120)
-  language_doors += '"java": ["@0@", "-cp", "@1@", "Serve"]'.format(java.full_path(), class_path)
+  test('java', java, args: ['-cp', class_path, 'Misuse'], depends: java_classes, env: language_env,
+    suite: ['languages', 'extended'], timeout: 120)
+  extended_doors += '"java": ["@0@", "-cp", "@1@", "Serve"]'.format(java.full_path(), class_path)
   if fs.exists('/usr/share/java/gson.jar')
-    language_pages += 'java.md'
+    extended_pages += 'java.md'
   endif
 endif
 
@@ -85,7 +88,7 @@ endif
 
 language_pages += ['c.md', 'caseload.md']
 if has_node and find_program('npm', required: false).found()
-  language_pages += 'node.md'
+  extended_pages += 'node.md'
 endif
 tsc = find_program('tsc', required: false)
 if has_node and tsc.found()
@@ -98,6 +101,12 @@ language_env.set('SAFEGUARD_PLAIN', language_plain.full_path())
 language_env.set('SAFEGUARD_DOORS', '{' + ', '.join(language_doors) + '}')
 test('languages-vectors', python, args: files('test_vectors.py'), depends: language_programs, env: language_env,
   suite: ['languages', 'conformance'], timeout: 300)
+if extended_doors.length() > 0
+  extended_env = language_env
+  extended_env.set('SAFEGUARD_DOORS', '{' + ', '.join(extended_doors) + '}')
+  test('languages-vectors-extended', python, args: files('test_vectors.py'), depends: language_programs, env: extended_env,
+    suite: ['languages', 'conformance', 'extended'], timeout: 300)
+endif
 pages_env = language_env
 if get_option('introspection')
   language_pages += 'gjs.md'
@@ -111,12 +120,18 @@ pages_env.set('SAFEGUARD_PAGES', ' '.join(language_pages))
 pages_env.set('PKG_CONFIG_PATH', meson.project_build_root() / 'meson-uninstalled')
 test('languages-pages', python, args: files('test_pages.py'), depends: language_programs, env: pages_env,
   suite: ['languages', 'examples'], timeout: 300)
+if extended_pages.length() > 0
+  extended_env = pages_env
+  extended_env.set('SAFEGUARD_PAGES', ' '.join(extended_pages))
+  test('languages-pages-extended', python, args: files('test_pages.py'), depends: language_programs, env: extended_env,
+    suite: ['languages', 'examples', 'extended'], timeout: 300)
+endif
 
 languages_tested += {'SQL': has_sqlite}
 sql_env = pages_env
 if has_sqlite and find_program('sqlite3', required: false).found()
   sql_env.set('SAFEGUARD_SQLITE', sqlite_extension.full_path())
   test('sql', python, args: files('test_sql.py'), depends: [libsafeguard, sqlite_extension], env: sql_env,
-    suite: ['languages', 'conformance', 'examples'], timeout: 300)
+    suite: ['languages', 'conformance', 'examples', 'extended'], timeout: 300)
 endif
 summary(languages_tested, bool_yn: true, section: 'Languages tested')

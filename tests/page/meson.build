@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# run.mjs says how to run these by hand. Without the npm packages of the page, which ./run test installs, they are skipped.
+# run.mjs says how to run these by hand. Without the npm packages of the page, which ./run test-all installs, they are skipped.
 chromium = find_program('chromium', required: false)
 if has_node and chromium.found()
   test('page', node, args: files('run.mjs'), depends: [safeguard_cli, libsafeguard],
-    env: {'SAFEGUARD': safeguard_cli.full_path(), 'SAFEGUARD_LIBRARY': libsafeguard.full_path(), 'CHROMIUM': chromium.full_path()}, suite: 'page', timeout: 1200,
+    env: {'SAFEGUARD': safeguard_cli.full_path(), 'SAFEGUARD_LIBRARY': libsafeguard.full_path(), 'CHROMIUM': chromium.full_path()}, suite: ['page', 'extended'], timeout: 1200,
     priority: 100) # the longest test starts first
 endif
 tsc = find_program('tsc', required: false)
 if tsc.found()
   test('page-types', tsc, args: ['--project', meson.project_source_root() / 'bindings' / 'javascript' / 'page'],
-    suite: 'page', timeout: 120)
+    suite: ['page', 'extended'], timeout: 120)
 endif

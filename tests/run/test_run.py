@@ -25,7 +25,7 @@ endif
 if get_option('tests')
   test('always', find_program('true'), suite: 'tiny')
   if run_command('dpkg-query', '-W', '-f=', 'chromium', check: false).returncode() == 0
-    test('page', find_program('true'), suite: 'page')
+    test('page', find_program('true'), suite: 'extended')
   endif
 endif
 """,
@@ -124,6 +124,7 @@ class RunTest(unittest.TestCase):
         self.assertNotIn('No such file', self.call('./run shell test -x build/src/cli/safeguard'))
 
     def test_nothing_is_built_or_set_up_twice(self):
+        self.call('./run install-packages page')
         self.call('./run demo')
         compiled = self.built('src/cli/safeguard').stat().st_mtime_ns
         self.call('./run test always')
@@ -135,14 +136,22 @@ class RunTest(unittest.TestCase):
 
     def test_a_package_installed_later_adds_its_test(self):
         self.call('./run build')
-        self.assertIn('2 passed, 0 failed', self.call('./run test'))
+        self.assertIn('2 passed, 0 failed', self.call('./run test-all'))
+        self.assertIn('1 passed, 0 failed', self.call('./run test'))
+
+    def test_the_short_suite_installs_no_server_or_browser(self):
+        self.call('./run test')
+        large = {'chromium', 'postgresql-plpython3-15', 'default-jdk-headless', 'mono-runtime', 'npm', 'gi-docgen'}
+        self.assertEqual(large & {path.name for path in self.installed.iterdir()}, set())
+        self.call('./run test-all')
+        self.assertLessEqual(large, {path.name for path in self.installed.iterdir()})
 
     def test_options_set_by_hand(self):
         self.call('meson setup build -Dcli=false')
         self.check_results_stay('demo')
         self.call('./run test')
         self.call('meson configure build -Dtests=false')
-        self.assertIn('2 passed, 0 failed', self.call('./run test'))
+        self.assertIn('1 passed, 0 failed', self.call('./run test'))
 
     def test_an_unrelated_option_set_by_hand_stays(self):
         self.call('./run build')
@@ -166,7 +175,7 @@ class RunTest(unittest.TestCase):
     def test_a_clone_that_has_moved(self):
         self.call('./run test')
         self.clone = self.clone.rename(self.clone.with_name('moved'))
-        self.assertIn('2 passed, 0 failed', self.call('./run test'))
+        self.assertIn('1 passed, 0 failed', self.call('./run test'))
         self.assertIn(str(self.clone.resolve()), self.call('meson introspect build --buildsystem-files --targets'))
 
     def test_verbs_that_compile_nothing_install_their_tools(self):
