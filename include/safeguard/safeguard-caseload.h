@@ -7,6 +7,7 @@
 
 #include <safeguard/safeguard-catalogue.h>
 #include <safeguard/safeguard-journey.h>
+#include <safeguard/safeguard-input.h>
 
 G_BEGIN_DECLS
 
@@ -100,6 +101,23 @@ SafeguardCaseload *safeguard_caseload_read_bytes (GBytes *const *files,
                                                   const char *area,
                                                   SafeguardCatalogue *catalogue,
                                                   GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
+SAFEGUARD_AVAILABLE_IN_1_3
+void safeguard_caseload_read_async (GFile *const *files,
+                                    const char *year,
+                                    const char *by,
+                                    const char *area,
+                                    SafeguardCatalogue *catalogue,
+                                    GCancellable *cancellable,
+                                    SafeguardProgressCallback progress,
+                                    gpointer progress_data,
+                                    GDestroyNotify progress_destroy,
+                                    GAsyncReadyCallback callback,
+                                    gpointer user_data);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardCaseload *safeguard_caseload_read_finish (GAsyncResult *result,
+                                                   GError **error) G_GNUC_WARN_UNUSED_RESULT;
 
 SAFEGUARD_AVAILABLE_IN_1_1
 guint safeguard_caseload_get_n_children (SafeguardCaseload *self);

@@ -6,6 +6,8 @@
 #endif
 
 #include <safeguard/safeguard-catalogue.h>
+#include <safeguard/safeguard-input.h>
+#include <safeguard/safeguard-response.h>
 #include <safeguard/safeguard-scenario.h>
 
 G_BEGIN_DECLS
@@ -25,5 +27,30 @@ GListModel *safeguard_door_run_scenarios (SafeguardDoor *self,
 
 SAFEGUARD_AVAILABLE_IN_1_0
 char *safeguard_door_answer (SafeguardDoor *self, const char *request) G_GNUC_WARN_UNUSED_RESULT;
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardResponse *safeguard_door_ask (SafeguardDoor *self,
+                                       const char *request,
+                                       SafeguardInput *const *inputs,
+                                       GCancellable *cancellable,
+                                       SafeguardProgressCallback progress,
+                                       gpointer user_data,
+                                       GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
+SAFEGUARD_AVAILABLE_IN_1_3
+void safeguard_door_ask_async (SafeguardDoor *self,
+                               const char *request,
+                               SafeguardInput *const *inputs,
+                               GCancellable *cancellable,
+                               SafeguardProgressCallback progress,
+                               gpointer progress_data,
+                               GDestroyNotify progress_destroy,
+                               GAsyncReadyCallback callback,
+                               gpointer user_data);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardResponse *safeguard_door_ask_finish (SafeguardDoor *self,
+                                              GAsyncResult *result,
+                                              GError **error) G_GNUC_WARN_UNUSED_RESULT;
 
 G_END_DECLS

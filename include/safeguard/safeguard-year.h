@@ -6,6 +6,7 @@
 #endif
 
 #include <safeguard/safeguard-catalogue.h>
+#include <safeguard/safeguard-input.h>
 
 G_BEGIN_DECLS
 
@@ -24,6 +25,20 @@ SafeguardYear *safeguard_year_read_bytes (GBytes *const *files,
                                           const char *const *names,
                                           SafeguardCatalogue *catalogue,
                                           GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
+SAFEGUARD_AVAILABLE_IN_1_3
+void safeguard_year_read_async (GFile *const *files,
+                                SafeguardCatalogue *catalogue,
+                                GCancellable *cancellable,
+                                SafeguardProgressCallback progress,
+                                gpointer progress_data,
+                                GDestroyNotify progress_destroy,
+                                GAsyncReadyCallback callback,
+                                gpointer user_data);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardYear *safeguard_year_read_finish (GAsyncResult *result,
+                                           GError **error) G_GNUC_WARN_UNUSED_RESULT;
 
 SAFEGUARD_AVAILABLE_IN_1_2
 const char *safeguard_year_get_name (SafeguardYear *self);

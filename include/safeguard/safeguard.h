@@ -79,6 +79,7 @@
 #include <safeguard/safeguard-funding.h>
 #include <safeguard/safeguard-gap.h>
 #include <safeguard/safeguard-governance.h>
+#include <safeguard/safeguard-input.h>
 #include <safeguard/safeguard-issue.h>
 #include <safeguard/safeguard-journey.h>
 #include <safeguard/safeguard-judgement.h>
@@ -93,6 +94,8 @@
 #include <safeguard/safeguard-proceeding.h>
 #include <safeguard/safeguard-question.h>
 #include <safeguard/safeguard-record.h>
+#include <safeguard/safeguard-report.h>
+#include <safeguard/safeguard-response.h>
 #include <safeguard/safeguard-review.h>
 #include <safeguard/safeguard-reviews.h>
 #include <safeguard/safeguard-right.h>
@@ -105,6 +108,7 @@
 #include <safeguard/safeguard-statistics.h>
 #include <safeguard/safeguard-suggestion.h>
 #include <safeguard/safeguard-summary.h>
+#include <safeguard/safeguard-table.h>
 #include <safeguard/safeguard-thresholds.h>
 #include <safeguard/safeguard-timescale.h>
 #include <safeguard/safeguard-trace.h>

@@ -11,6 +11,8 @@ GBytes *safeguard_file_read (const char *path, gsize most, GError **error);
 /* The same of what is open already; @name is for messages. */
 GBytes *
 safeguard_file_read_stream (const char *name, GInputStream *stream, gsize most, GError **error);
+/* Sets that error from the @cause that GIO gave, and returns NULL. */
+GBytes *safeguard_file_fail (const char *name, const GError *cause, GError **error);
 
 /* Calls @watch with the path of each file that is read from now on. Only the command uses this,
  * once, before it starts any thread. */

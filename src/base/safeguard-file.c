@@ -18,8 +18,8 @@ safeguard_file_note_input (const char *path)
     input_watch (path);
 }
 
-static GBytes *
-tell (const char *name, const GError *cause, GError **error)
+GBytes *
+safeguard_file_fail (const char *name, const GError *cause, GError **error)
 {
   SafeguardPlace place = {name, 0, 0, NULL};
 
@@ -43,7 +43,7 @@ safeguard_file_read_stream (const char *name, GInputStream *stream, gsize most, 
     g_byte_array_append (bytes, buffer, (guint)n);
 
   if (cause != NULL)
-    return tell (name, cause, error);
+    return safeguard_file_fail (name, cause, error);
 
   gsize size = bytes->len;
 
@@ -86,5 +86,5 @@ safeguard_file_read (const char *path, gsize most, GError **error)
   g_autoptr (GInputStream) stream = safeguard_file_open (path, &cause);
 
   return stream != NULL ? safeguard_file_read_stream (path, stream, most, error)
-                        : tell (path, cause, error);
+                        : safeguard_file_fail (path, cause, error);
 }

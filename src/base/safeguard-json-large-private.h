@@ -14,6 +14,9 @@
 SafeguardJson *safeguard_json_new_stream (FILE *stream);
 /* Writes the rest and a line break. Returns FALSE if any write failed. */
 gboolean safeguard_json_end_stream (SafeguardJson *self);
+/* The same for a GOutputStream, which is not closed. */
+SafeguardJson *safeguard_json_new_output (GOutputStream *stream, GCancellable *cancellable);
+gboolean safeguard_json_end_output (SafeguardJson *self, GError **error);
 
 /* Like safeguard_json_new(), for a text of at most @max_bytes. Once a twelfth of that is written,
  * the members of table rows are no longer indented. */

@@ -3,6 +3,7 @@
 
 #include "safeguard-issue-private.h"
 #include "safeguard-json-large-private.h"
+#include "safeguard-json-summary-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-nick-private.h"
 #include "safeguard-shown-private.h"
@@ -34,6 +35,10 @@ struct _SafeguardJson
   gboolean named;                  /* the name of the next value is written */
   const SafeguardJsonTaker *taker; /* in place of the text; or NULL */
   gpointer data;
+  GOutputStream *output; /* in place of @stream; or NULL */
+  GCancellable *cancellable;
+  GError *output_error;
+  GObject *summary; /* see safeguard_json_keep_summary() */
 };
 
 static SafeguardJson *
@@ -82,6 +87,17 @@ safeguard_json_new_stream (FILE *stream)
 }
 
 SafeguardJson *
+safeguard_json_new_output (GOutputStream *stream, GCancellable *cancellable)
+{
+  SafeguardJson *self = json_new (FALSE);
+
+  self->output = stream;
+  self->cancellable = cancellable;
+
+  return self;
+}
+
+SafeguardJson *
 safeguard_json_new_limited (gsize max_bytes)
 {
   SafeguardJson *self = json_new (FALSE);
@@ -94,14 +110,42 @@ safeguard_json_new_limited (gsize max_bytes)
 void
 safeguard_json_free (SafeguardJson *self)
 {
+  g_clear_error (&self->output_error);
+  g_clear_object (&self->summary);
   g_free (self->text);
   g_free (self);
+}
+
+void
+safeguard_json_keep_summary (SafeguardJson *self, gpointer summary)
+{
+  if (self->depth == 1)
+    g_set_object (&self->summary, summary);
+}
+
+gpointer
+safeguard_json_peek_summary (SafeguardJson *self)
+{
+  return self->summary;
 }
 
 void
 safeguard_json_neutralise (SafeguardJson *self)
 {
   self->neutralises = TRUE;
+}
+
+static void
+write_out (SafeguardJson *self, const char *text, gsize length)
+{
+  if (self->has_failed)
+    return;
+  if (self->output == NULL)
+    self->has_failed = fwrite (text, 1, length, self->stream) != length;
+  else
+    self->has_failed = g_cancellable_set_error_if_cancelled (self->cancellable, &self->output_error)
+                       || !g_output_stream_write_all (self->output, text, length, NULL,
+                                                      self->cancellable, &self->output_error);
 }
 
 /* Writes the text to the stream, or drops it after a failure. The last character stays, because the
@@ -115,8 +159,7 @@ drain (SafeguardJson *self)
     return;
   if (self->first == '\0')
     self->first = *self->text;
-  if (!self->has_failed)
-    self->has_failed = fwrite (self->text, 1, length - 1, self->stream) != length - 1;
+  write_out (self, self->text, length - 1);
   *self->text = self->at[-1];
   self->at = self->text + 1;
 }
@@ -155,7 +198,7 @@ grow (SafeguardJson *self, gsize more)
         return;
       self->has_failed = TRUE;
     }
-  if (self->stream != NULL || self->has_failed)
+  if (self->stream != NULL || self->output != NULL || self->has_failed)
     drain (self);
   if (!make_room (self, more))
     g_error ("the JSON does not fit in memory");
@@ -275,7 +318,20 @@ safeguard_json_end_stream (SafeguardJson *self)
 {
   g_autofree char *rest = safeguard_json_to_text (self);
 
-  return !self->has_failed && fprintf (self->stream, "%s\n", rest) >= 0;
+  write_out (self, rest, strlen (rest));
+  write_out (self, "\n", 1);
+
+  return !self->has_failed;
+}
+
+gboolean
+safeguard_json_end_output (SafeguardJson *self, GError **error)
+{
+  if (safeguard_json_end_stream (self))
+    return TRUE;
+  g_propagate_error (error, g_steal_pointer (&self->output_error));
+
+  return FALSE;
 }
 
 char *

@@ -9,11 +9,9 @@
  * months up to its end; or "rolling" alone, for those up to the day of the files. */
 gboolean safeguard_case_periods_understand (const char *period);
 
-/* Reads the files once: those of these @names, or with @files as
- * safeguard_caseload_read_bytes_watched(). @periods end in NULL; if they are NULL, there is the one
- * of @said. (transfer full) */
-GPtrArray *safeguard_case_periods_read (const char *const *names,
-                                        GBytes *const *files,
+/* Reads @inputs once. Both lists end in NULL. If @periods is NULL, the one period is that of @said.
+ * (transfer full) */
+GPtrArray *safeguard_case_periods_read (SafeguardInput *const *inputs,
                                         const SafeguardCaseSaid *said,
                                         const char *const *periods,
                                         SafeguardCaseWatch watch,

@@ -36,8 +36,7 @@ safeguard_case_periods_understand (const char *period)
 }
 
 GPtrArray *
-safeguard_case_periods_read (const char *const *names,
-                             GBytes *const *files,
+safeguard_case_periods_read (SafeguardInput *const *inputs,
                              const SafeguardCaseSaid *said,
                              const char *const *periods,
                              SafeguardCaseWatch watch,
@@ -65,9 +64,7 @@ safeguard_case_periods_read (const char *const *names,
 
       SafeguardCaseload *caseload
           = i > 0 ? safeguard_caseload_look_again (self->pdata[0], &one, error)
-            : files != NULL
-                ? safeguard_caseload_read_bytes_watched (files, names, &one, watch, data, error)
-                : safeguard_caseload_read_watched (names, &one, watch, data, error);
+                  : safeguard_caseload_read_inputs (inputs, &one, watch, data, error);
 
       if (caseload == NULL)
         return NULL;

@@ -69,6 +69,12 @@ SafeguardCaseload *safeguard_caseload_read_bytes_watched (GBytes *const *files,
                                                           SafeguardCaseWatch watch,
                                                           gpointer data,
                                                           GError **error);
+/* The same for inputs, which end in NULL. A census in XML is read a part at a time. */
+SafeguardCaseload *safeguard_caseload_read_inputs (SafeguardInput *const *inputs,
+                                                   const SafeguardCaseSaid *said,
+                                                   SafeguardCaseWatch watch,
+                                                   gpointer data,
+                                                   GError **error);
 
 /* The files that @reader has read, in another period; its column and its day of today hold. NULL
  * with the errors of a year or a policy. (transfer full) */

@@ -7,6 +7,7 @@
 #include "safeguard-error-private.h"
 #include "safeguard-extract-private.h"
 #include "safeguard-file-private.h"
+#include "safeguard-job-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-list-private.h"
@@ -110,30 +111,54 @@ read_bytes (SafeguardCaseRows *rows, const char *name, GBytes *bytes, GError **e
          && safeguard_case_rows_go_on (rows, rows->untold, error);
 }
 
-static gboolean
-read_file (SafeguardCaseRows *rows, const char *path, GError **error)
+/* Enough of a file to tell whether it is XML. */
+#define START_BYTES 64
+
+/* Leaves the bytes to be read. (transfer full) */
+static GBytes *
+peek_start (GBufferedInputStream *stream, const char *source, GError **error)
 {
-  g_autoptr (GInputStream) stream = NULL;
-  g_autofree char *name = g_path_get_basename (path);
-  /* What was read of a pipe is gone. */
-  gboolean once = !g_file_test (path, G_FILE_TEST_IS_REGULAR);
+  g_autoptr (GError) cause = NULL;
+  char start[START_BYTES];
+
+  while (g_buffered_input_stream_get_available (stream) < sizeof start
+         && g_buffered_input_stream_fill (stream, -1, NULL, &cause) > 0)
+    continue;
+
+  return cause == NULL
+             ? g_bytes_new (start, g_buffered_input_stream_peek (stream, start, 0, sizeof start))
+             : safeguard_file_fail (source, cause, error);
+}
+
+static gboolean
+read_input (SafeguardCaseRows *rows, SafeguardInput *input, GError **error)
+{
+  const char *name = safeguard_input_get_name (input), *source = safeguard_input_get_source (input);
+
+  if (safeguard_input_peek_bytes (input) != NULL)
+    return read_bytes (rows, name, safeguard_input_peek_bytes (input), error);
+
+  g_autoptr (GInputStream) opened = safeguard_input_open (input, error);
+  g_autoptr (GInputStream) stream = opened != NULL ? g_buffered_input_stream_new (opened) : NULL;
   g_autoptr (GBytes) start
-      = safeguard_file_read (path, once ? SAFEGUARD_EXTRACT_MAX_BYTES + 1 : 64, error);
+      = stream != NULL ? peek_start (G_BUFFERED_INPUT_STREAM (stream), source, error) : NULL;
 
   if (start == NULL)
     return FALSE;
-  if (once)
-    return read_bytes (rows, name, start, error);
   if (!is_xml (start))
     {
-      g_autoptr (GBytes) bytes = safeguard_file_read (path, SAFEGUARD_EXTRACT_MAX_BYTES + 1, error);
+      g_autoptr (GBytes) bytes
+          = safeguard_file_read_stream (source, stream, SAFEGUARD_EXTRACT_MAX_BYTES + 1, error);
 
       return bytes != NULL && read_bytes (rows, name, bytes, error);
     }
-  stream = safeguard_file_open (path, error);
-  rows->untold = G_MAXSIZE;
 
-  return stream != NULL && safeguard_case_rows_read_xml (rows, name, stream, error);
+  gint64 size = safeguard_input_find_size (input);
+
+  rows->untold = size >= 0 ? (gsize)size : G_MAXSIZE;
+
+  return safeguard_case_rows_read_xml (rows, name, stream, error)
+         && (size < 0 || safeguard_case_rows_go_on (rows, rows->untold, error));
 }
 
 /* --- the year */
@@ -572,19 +597,32 @@ begin (const SafeguardCaseSaid *said, SafeguardCaseWatch watch, gpointer data)
 }
 
 SafeguardCaseload *
+safeguard_caseload_read_inputs (SafeguardInput *const *inputs,
+                                const SafeguardCaseSaid *said,
+                                SafeguardCaseWatch watch,
+                                gpointer data,
+                                GError **error)
+{
+  g_autoptr (SafeguardCaseload) self = begin (said, watch, data);
+
+  for (guint i = 0; inputs[i] != NULL; i++)
+    if (!read_input (self->rows, inputs[i], error))
+      return NULL;
+
+  return finish (self, said, error) ? g_steal_pointer (&self) : NULL;
+}
+
+SafeguardCaseload *
 safeguard_caseload_read_watched (const char *const *paths,
                                  const SafeguardCaseSaid *said,
                                  SafeguardCaseWatch watch,
                                  gpointer data,
                                  GError **error)
 {
-  g_autoptr (SafeguardCaseload) self = begin (said, watch, data);
+  g_autoptr (GPtrArray) inputs = safeguard_inputs_new_for_paths (paths);
 
-  for (guint i = 0; paths[i] != NULL; i++)
-    if (!read_file (self->rows, paths[i], error))
-      return NULL;
-
-  return finish (self, said, error) ? g_steal_pointer (&self) : NULL;
+  return safeguard_caseload_read_inputs ((SafeguardInput *const *)inputs->pdata, said, watch, data,
+                                         error);
 }
 
 SafeguardCaseload *
@@ -611,7 +649,7 @@ safeguard_caseload_read_bytes_watched (GBytes *const *files,
 
 /**
  * safeguard_caseload_read:
- * @paths: (array zero-terminated=1): files of the same children
+ * @paths: (array zero-terminated=1) (element-type filename): files of the same children
  * @year: (nullable): the year to 31 March, "2023-24", up to a day in it, "2023-12-15", or a
  *   quarter of it, "2023-24 Q3"; %NULL for that of the files
  * @by: (nullable): the name of a column or an element by which the measures are told apart too
@@ -679,6 +717,104 @@ safeguard_caseload_read_bytes (GBytes *const *files,
   const SafeguardCaseSaid said = {year, by, area, catalogue, 0};
 
   return safeguard_caseload_read_bytes_watched (files, NULL, &said, NULL, NULL, error);
+}
+
+typedef struct
+{
+  GPtrArray *inputs;
+  char *year, *by, *area;
+  SafeguardCatalogue *catalogue;
+} Arguments;
+
+static void
+arguments_free (gpointer data)
+{
+  Arguments *self = data;
+
+  g_ptr_array_unref (self->inputs);
+  g_free (self->year);
+  g_free (self->by);
+  g_free (self->area);
+  g_clear_object (&self->catalogue);
+  g_free (self);
+}
+
+static gpointer
+read_in_thread (gpointer data, SafeguardMonitor *monitor, GError **error)
+{
+  const Arguments *self = data;
+  const SafeguardCaseSaid said = {self->year, self->by, self->area, self->catalogue, 0};
+  g_autoptr (GPtrArray) inputs
+      = safeguard_monitor_begin (monitor, (SafeguardInput *const *)self->inputs->pdata, NULL);
+
+  return safeguard_caseload_read_inputs ((SafeguardInput *const *)inputs->pdata, &said,
+                                         safeguard_monitor_advance, monitor, error);
+}
+
+/**
+ * safeguard_caseload_read_async:
+ * @files: (array zero-terminated=1): files about the same children
+ * @year: (nullable): the year, as for [func@Caseload.read]
+ * @by: (nullable): a column or an element by which to break down the measures
+ * @area: (nullable): the area whose timescales apply, or %NULL for the national ones
+ * @catalogue: (nullable): the packs to use, or %NULL for those that come with the library
+ * @cancellable: (nullable): cancels the work
+ * @progress: (nullable) (scope notified) (closure progress_data) (destroy progress_destroy): called
+ *   in the thread-default main context of the caller, before @callback
+ * @progress_data: data for @progress
+ * @progress_destroy: (nullable): frees @progress_data, in the same main context
+ * @callback: (nullable) (scope async) (closure user_data): called when the work has ended
+ * @user_data: data for @callback
+ *
+ * Runs [func@Caseload.read] in another thread.
+ *
+ * Since: 1.3
+ */
+void
+safeguard_caseload_read_async (GFile *const *files,
+                               const char *year,
+                               const char *by,
+                               const char *area,
+                               SafeguardCatalogue *catalogue,
+                               GCancellable *cancellable,
+                               SafeguardProgressCallback progress,
+                               gpointer progress_data,
+                               GDestroyNotify progress_destroy,
+                               GAsyncReadyCallback callback,
+                               gpointer user_data)
+{
+  g_return_if_fail (files != NULL);
+  g_return_if_fail (catalogue == NULL || SAFEGUARD_IS_CATALOGUE (catalogue));
+  g_return_if_fail (cancellable == NULL || G_IS_CANCELLABLE (cancellable));
+
+  Arguments *arguments = g_new (Arguments, 1);
+
+  *arguments = (Arguments){safeguard_inputs_new_for_files (files), g_strdup (year), g_strdup (by),
+                           g_strdup (area), catalogue != NULL ? g_object_ref (catalogue) : NULL};
+  safeguard_job_start (NULL, read_in_thread, arguments, arguments_free,
+                       &(SafeguardJobCallbacks){cancellable, progress, progress_data,
+                                                progress_destroy, callback, user_data});
+}
+
+/**
+ * safeguard_caseload_read_finish:
+ * @result: the result that was passed to the callback
+ * @error: return location for an error
+ *
+ * Finishes [func@Caseload.read_async].
+ *
+ * Returns: (transfer full): the caseload, or %NULL with the errors of [func@Caseload.read] or
+ *   %G_IO_ERROR_CANCELLED
+ *
+ * Since: 1.3
+ */
+SafeguardCaseload *
+safeguard_caseload_read_finish (GAsyncResult *result, GError **error)
+{
+  g_return_val_if_fail (safeguard_job_is_result (result, NULL, read_in_thread), NULL);
+  g_return_val_if_fail (error == NULL || *error == NULL, NULL);
+
+  return g_task_propagate_pointer (G_TASK (result), error);
 }
 
 /* --- what it holds */

@@ -12,6 +12,7 @@
 #include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
 #include "safeguard-error-private.h"
+#include "safeguard-input-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-ledger-private.h"
@@ -686,9 +687,11 @@ read_files (SafeguardCommand *command, SafeguardCatalogue *catalogue, GError **e
                                   safeguard_cli_today_number (),
                                   command->rolling,
                                   read_population (command->population)};
+  g_autoptr (GPtrArray) inputs
+      = safeguard_inputs_new_for_paths ((const char *const *)command->rest);
   gsize read = 0;
   GPtrArray *periods = safeguard_case_periods_read (
-      (const char *const *)command->rest, NULL, &said, (const char *const *)command->periods,
+      (SafeguardInput *const *)inputs->pdata, &said, (const char *const *)command->periods,
       isatty (STDERR_FILENO) ? show_progress : NULL, &read, error);
 
   if (read >= TELL_EACH)

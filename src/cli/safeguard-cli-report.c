@@ -18,7 +18,7 @@
 
 /* (transfer full) */
 static char *
-to_json (const SafeguardReport *report)
+to_json (const SafeguardYearlyReport *report)
 {
   g_autoptr (SafeguardJson) builder = safeguard_json_new ();
 
@@ -37,7 +37,7 @@ to_json (const SafeguardReport *report)
 }
 
 static int
-print_json (const SafeguardReport *report)
+print_json (const SafeguardYearlyReport *report)
 {
   g_autoptr (SafeguardJson) builder = safeguard_json_new_stream (stdout);
 
@@ -49,7 +49,7 @@ print_json (const SafeguardReport *report)
 }
 
 static void
-print_missing (SafeguardPage *page, const SafeguardReport *report)
+print_missing (SafeguardPage *page, const SafeguardYearlyReport *report)
 {
   for (guint i = 0; i < report->sections->len; i++)
     {
@@ -87,7 +87,7 @@ print_approvals (SafeguardPage *page, const GArray *withheld)
 }
 
 static gboolean
-print_proof (const SafeguardCommand *command, const SafeguardReport *report)
+print_proof (const SafeguardCommand *command, const SafeguardYearlyReport *report)
 {
   g_autoptr (GPtrArray) lines = safeguard_report_proof_list_published (
       report->proof, !safeguard_cli_year_is_folder (command->output));
@@ -106,7 +106,7 @@ print_proof (const SafeguardCommand *command, const SafeguardReport *report)
 }
 
 static int
-print_text (const SafeguardCommand *command, const SafeguardReport *report)
+print_text (const SafeguardCommand *command, const SafeguardYearlyReport *report)
 {
   g_autoptr (GPtrArray) lines = safeguard_report_summarise (report);
   SafeguardPage page;
@@ -139,7 +139,7 @@ has_content (const char *path)
 
 /* Whether it is an earlier draft of this year's report. Last year's is needed for this one. */
 static gboolean
-is_draft (const char *path, const SafeguardReport *report)
+is_draft (const char *path, const SafeguardYearlyReport *report)
 {
   g_autoptr (JsonParser) parser = json_parser_new ();
   g_autofree char *text = safeguard_financial_year_to_text ((gint)report->year);
@@ -190,7 +190,7 @@ add_table (SafeguardCliFiles *files, const char *folder, const SafeguardListing 
 }
 
 static gboolean
-save_tables (const SafeguardCommand *command, const SafeguardReport *report, GError **error)
+save_tables (const SafeguardCommand *command, const SafeguardYearlyReport *report, GError **error)
 {
   g_autoptr (GPtrArray) listings = safeguard_report_list_public (report);
   g_autoptr (SafeguardCliFiles) files = safeguard_cli_files_new (command, command->output);
@@ -212,7 +212,7 @@ save_tables (const SafeguardCommand *command, const SafeguardReport *report, GEr
 }
 
 static gboolean
-save (const SafeguardCommand *command, const SafeguardReport *report, GError **error)
+save (const SafeguardCommand *command, const SafeguardYearlyReport *report, GError **error)
 {
   if (safeguard_cli_year_is_folder (command->output))
     return save_tables (command, report, error);
@@ -303,10 +303,10 @@ run_report (SafeguardCommand *command)
   asked.returns = (const char *const *)returns->pdata;
   asked.catalogue = catalogue;
 
-  g_autoptr (SafeguardReport) report
-      = catalogue != NULL
-            ? safeguard_report_read_paths ((const char *const *)records->pdata, &asked, &error)
-            : NULL;
+  g_autoptr (SafeguardYearlyReport) report
+      = catalogue != NULL ? safeguard_yearly_report_read_paths ((const char *const *)records->pdata,
+                                                                &asked, &error)
+                          : NULL;
 
   if (report == NULL)
     return safeguard_command_refuse (command, error);

@@ -6,9 +6,11 @@
 #include "safeguard-document-json-private.h"
 #include "safeguard-document-private.h"
 #include "safeguard-encoding-private.h"
-#include "safeguard-json-private.h"
+#include "safeguard-json-summary-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-scraps-private.h"
+#include "safeguard-summary-private.h"
 #include "safeguard-words-private.h"
 
 /* The danger that a record names, wherever it stands. */
@@ -379,11 +381,40 @@ safeguard_danger_read (const SafeguardVocabulary *words,
          || read_text (words, name, text, length, document, out);
 }
 
+static const char *const steps[] = {"danger-call", "danger-ambulance", "danger-social-care"};
+
+/* Danger takes the place of a milder summary, whose headline becomes a notice. */
+static void
+keep_summary (SafeguardJson *builder)
+{
+  SafeguardSummary *other = safeguard_json_peek_summary (builder);
+
+  if (other != NULL && safeguard_summary_is_danger (other))
+    return;
+
+  SafeguardSummaryParts parts = {.danger = TRUE,
+                                 .urgency = SAFEGUARD_URGENCY_NOW,
+                                 .brief = g_strdup (safeguard_phrase (steps[0])),
+                                 .headline = g_strdup (safeguard_phrase ("danger-named")),
+                                 .notices = g_ptr_array_new (),
+                                 .steps = g_ptr_array_new_with_free_func (g_object_unref)};
+
+  if (other != NULL)
+    g_ptr_array_add (parts.notices, g_strdup (safeguard_summary_get_headline (other)));
+  for (guint i = 0; i < G_N_ELEMENTS (steps); i++)
+    g_ptr_array_add (parts.steps,
+                     safeguard_summary_step_new (safeguard_phrase (steps[i]), NULL, NULL, 0, NULL));
+
+  g_autoptr (SafeguardSummary) summary
+      = safeguard_summary_new_take (&parts, safeguard_list_new_empty (SAFEGUARD_TYPE_QUESTION));
+
+  safeguard_json_keep_summary (builder, summary);
+}
+
 void
 safeguard_danger_write (const SafeguardDanger *self, SafeguardJson *builder)
 {
-  static const char *const steps[] = {"danger-call", "danger-ambulance", "danger-social-care"};
-
+  keep_summary (builder);
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "fact", SAFEGUARD_DANGER);
   safeguard_json_add_text (builder, "says", safeguard_phrase ("danger-named"));

@@ -6,7 +6,6 @@
 #include "safeguard-caseload-workbook-private.h"
 #include "safeguard-door-place-private.h"
 #include "safeguard-json-private.h"
-#include "safeguard-json-large-private.h"
 
 /* A caseload through the door: the files stand beside the request, as the bytes that they are. */
 
@@ -16,7 +15,7 @@
 typedef struct
 {
   SafeguardCaseSaid said;
-  const char **names;           /* of the files; NULL: none were given */
+  GPtrArray *caseloads;         /* one for each period */
   const char **periods;         /* NULL: there is that of the year */
   gboolean is_listed;           /* they were given as a list, and are answered as one */
   gint64 rows;                  /* of each list of children, at most */
@@ -27,13 +26,16 @@ typedef struct
 } Asked;
 
 static void
-asked_clear (Asked *self)
+asked_free (gpointer data)
 {
-  g_free (self->names);
+  Asked *self = data;
+
+  g_clear_pointer (&self->caseloads, g_ptr_array_unref);
   g_free (self->periods);
+  g_free (self);
 }
 
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Asked, asked_clear)
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (Asked, asked_free)
 
 static void
 read_measure (Asked *self, const SafeguardNode *node, SafeguardIssueLog *log)
@@ -147,19 +149,16 @@ check_day (const SafeguardCaseload *caseload,
 
 /* A caseload for each period; (transfer full) */
 static GPtrArray *
-read_files (const Asked *asked,
-            const SafeguardNode *root,
-            const SafeguardCaseFiles *files,
-            GError **error)
+read_files (const Asked *asked, const SafeguardFileRequest *request, GError **error)
 {
   g_autoptr (GPtrArray) periods = safeguard_case_periods_read (
-      (const char *const *)asked->names, files->bytes, &asked->said,
-      (const char *const *)asked->periods, files->watch, files->watch_data, error);
+      request->inputs, &asked->said, (const char *const *)asked->periods, safeguard_monitor_advance,
+      request->monitor, error);
 
   if (periods == NULL)
     return NULL;
   for (guint i = 0; i < periods->len; i++)
-    if (!check_day (periods->pdata[i], asked, root, error))
+    if (!check_day (periods->pdata[i], asked, request->root, error))
       return NULL;
   if (asked->threshold > 0 && !safeguard_case_periods_suppress (periods, asked->threshold, error))
     return NULL;
@@ -212,10 +211,11 @@ write_period (SafeguardCaseload *caseload, const Asked *asked, SafeguardJson *bu
   safeguard_json_end_object (builder);
 }
 
-static char *
-write_answer (const GPtrArray *periods, const Asked *asked, GError **error)
+static gboolean
+write_json (gpointer content, SafeguardJson *builder, GError **error)
 {
-  g_autoptr (SafeguardJson) builder = safeguard_json_new_limited (SAFEGUARD_JSON_MAX_BYTES);
+  const Asked *asked = content;
+  const GPtrArray *periods = asked->caseloads;
 
   if (asked->is_listed)
     {
@@ -229,27 +229,26 @@ write_answer (const GPtrArray *periods, const Asked *asked, GError **error)
   else
     write_period (periods->pdata[0], asked, builder);
   if (asked->workbook && !write_workbook (periods, asked, builder, error))
-    return NULL;
+    return FALSE;
   safeguard_door_add_place (asked->said.catalogue, asked->said.area, builder);
   safeguard_door_add_version (asked->said.catalogue, builder);
 
-  return safeguard_json_end_limited (builder, error);
+  return TRUE;
 }
 
-char *
-safeguard_door_answer_caseload (SafeguardDoor *door,
-                                const SafeguardNode *root,
-                                const SafeguardCaseFiles *files,
-                                GError **error)
+SafeguardResponse *
+safeguard_door_answer_caseload (const SafeguardFileRequest *request, GError **error)
 {
+  static const SafeguardResponseFuncs funcs = {.write_json = write_json, .free = asked_free};
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
-  g_autoptr (GPtrArray) periods = NULL;
-  g_auto (Asked) asked = {.said = {.catalogue = safeguard_door_peek_catalogue (door)}};
+  g_autoptr (Asked) asked = g_new0 (Asked, 1);
 
-  asked.names = safeguard_case_files_read_names (files, root, log);
-  read_asked (&asked, root, log);
-  if (safeguard_case_files_require (files, error) && safeguard_issue_log_check (log, error))
-    periods = read_files (&asked, root, files, error);
+  asked->said.catalogue = request->catalogue;
+  read_asked (asked, request->root, log);
+  if (safeguard_file_request_require_input (request, error)
+      && safeguard_issue_log_check (log, error))
+    asked->caseloads = read_files (asked, request, error);
 
-  return periods != NULL ? write_answer (periods, &asked, error) : NULL;
+  return asked->caseloads != NULL ? safeguard_response_new (&funcs, g_steal_pointer (&asked))
+                                  : NULL;
 }

@@ -1,45 +1,47 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+/* First, because the others give the name SafeguardTable another meaning. */
+#include "safeguard-response-private.h"
+
 #include "safeguard-caseload-private.h"
+#include "safeguard-monitor-private.h"
 #include "safeguard-request-private.h"
 
-/* The verbs that read files, which stand beside the request as the bytes that they are. */
-
+/* A request of a type that reads files. Its type, format and keys have been checked. The response
+ * keeps the catalogue, the nodes and the inputs alive, so its content may borrow from them. */
 typedef struct
 {
-  GBytes *const *bytes; /* of each file; ends in NULL */
-  guint n;
-  SafeguardCaseWatch watch; /* or NULL */
-  gpointer watch_data;
-} SafeguardCaseFiles;
+  SafeguardCatalogue *catalogue;
+  const SafeguardNode *root;
+  SafeguardInput *const *inputs; /* ends in NULL; each has a name, from "files" if that is given */
+  guint n_inputs;
+  const char *const *names;  /* the same names; NULL if the caller named no input */
+  const char *const *paths;  /* NULL unless every input is a path, and "files" is not given */
+  SafeguardMonitor *monitor; /* only until the handler returns */
+} SafeguardFileRequest;
 
-/* As safeguard_door_answer(). (transfer full) */
-char *safeguard_door_answer_files (SafeguardDoor *door,
-                                   const char *request,
-                                   const SafeguardCaseFiles *files);
+/* Checks the values of the request and reads its inputs. If the monitor says to stop, it may return
+ * any error. (transfer full) */
+typedef SafeguardResponse *(*SafeguardFileHandler) (const SafeguardFileRequest *request,
+                                                    GError **error);
 
-/* Each answers the request @root, whose verb, format and keys have been checked. (transfer full) */
-char *safeguard_door_answer_caseload (SafeguardDoor *door,
-                                      const SafeguardNode *root,
-                                      const SafeguardCaseFiles *files,
-                                      GError **error);
-char *safeguard_door_answer_year (SafeguardDoor *door,
-                                  const SafeguardNode *root,
-                                  const SafeguardCaseFiles *files,
-                                  GError **error);
-char *safeguard_door_answer_report (SafeguardDoor *door,
-                                    const SafeguardNode *root,
-                                    const SafeguardCaseFiles *files,
-                                    GError **error);
+SafeguardResponse *safeguard_door_answer_caseload (const SafeguardFileRequest *request,
+                                                   GError **error);
+SafeguardResponse *safeguard_door_answer_year (const SafeguardFileRequest *request, GError **error);
+SafeguardResponse *safeguard_door_answer_report (const SafeguardFileRequest *request,
+                                                 GError **error);
 
-/* The names under "files", one for each; NULL if none were given. (transfer container) */
-const char **safeguard_case_files_read_names (const SafeguardCaseFiles *self,
-                                              const SafeguardNode *root,
-                                              SafeguardIssueLog *log);
-/* FALSE if there is none. */
-gboolean safeguard_case_files_require (const SafeguardCaseFiles *self, GError **error);
-/* Of files that are small: the watcher is told of each before any is read. */
-gboolean safeguard_case_files_tell_watcher (const SafeguardCaseFiles *files, GError **error);
-/* Takes @book, which is NULL where it could not be made. */
+/* The handler for the type of the request @root, or NULL if that type reads no files. */
+SafeguardFileHandler safeguard_door_find_file_handler (const SafeguardNode *root);
+/* As safeguard_door_ask(), but only for the types that read files. (transfer full) */
+SafeguardResponse *safeguard_door_ask_files (SafeguardDoor *door,
+                                             SafeguardDocument *request,
+                                             SafeguardInput *const *inputs,
+                                             SafeguardMonitor *monitor,
+                                             GError **error);
+
+/* FALSE with an error if the request has no input. */
+gboolean safeguard_file_request_require_input (const SafeguardFileRequest *self, GError **error);
+/* Adds @book as "workbook", and takes it. FALSE if it is NULL. */
 gboolean safeguard_door_add_workbook (GBytes *book, SafeguardJson *builder);

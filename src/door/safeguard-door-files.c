@@ -11,10 +11,7 @@ typedef struct
 {
   const char *name;
   const char *const *keys;
-  char *(*answer) (SafeguardDoor *door,
-                   const SafeguardNode *root,
-                   const SafeguardCaseFiles *files,
-                   GError **error);
+  SafeguardFileHandler answer;
 } Verb;
 
 static const Verb verbs[] = {
@@ -23,43 +20,14 @@ static const Verb verbs[] = {
     {"report", safeguard_request_report_keys, safeguard_door_answer_report},
 };
 
-const char **
-safeguard_case_files_read_names (const SafeguardCaseFiles *self,
-                                 const SafeguardNode *root,
-                                 SafeguardIssueLog *log)
-{
-  const SafeguardNode *node = safeguard_node_get (root, "files");
-  const char **names = safeguard_node_as_texts (node, log);
-
-  if (names != NULL && g_strv_length ((char **)names) != self->n)
-    safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "found %u names, expected one for each file, of which there are %u",
-                             g_strv_length ((char **)names), self->n);
-
-  return names;
-}
-
 gboolean
-safeguard_case_files_require (const SafeguardCaseFiles *self, GError **error)
+safeguard_file_request_require_input (const SafeguardFileRequest *self, GError **error)
 {
-  if (self->n == 0)
+  if (self->n_inputs == 0)
     safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
                          "there is no file to read");
 
-  return self->n > 0;
-}
-
-gboolean
-safeguard_case_files_tell_watcher (const SafeguardCaseFiles *files, GError **error)
-{
-  for (guint i = 0; files->watch != NULL && i < files->n; i++)
-    if (!files->watch (g_bytes_get_size (files->bytes[i]), files->watch_data))
-      {
-        safeguard_error_set (error, SAFEGUARD_ERROR_STOPPED, NULL, NULL, "the reading was stopped");
-        return FALSE;
-      }
-
-  return TRUE;
+  return self->n_inputs > 0;
 }
 
 gboolean
@@ -95,43 +63,103 @@ find_verb (const SafeguardNode *node, SafeguardIssueLog *log)
   return NULL;
 }
 
-static char *
-answer (SafeguardDoor *door, const char *request, const SafeguardCaseFiles *files, GError **error)
+SafeguardFileHandler
+safeguard_door_find_file_handler (const SafeguardNode *root)
 {
-  g_autoptr (SafeguardDocument) document = safeguard_document_read_request (request, error);
+  const SafeguardNode *verb = safeguard_node_get (root, "verb");
+
+  for (guint i = 0; verb != NULL && verb->kind == SAFEGUARD_NODE_SCALAR && i < G_N_ELEMENTS (verbs);
+       i++)
+    if (g_str_equal (verb->text, verbs[i].name))
+      return verbs[i].answer;
+
+  return NULL;
+}
+
+/* The names under "files"; NULL if there are none. (transfer container) */
+static const char **
+read_names (const SafeguardNode *root, guint n_inputs, SafeguardIssueLog *log)
+{
+  const SafeguardNode *node = safeguard_node_get (root, "files");
+  const char **names = safeguard_node_as_texts (node, log);
+
+  if (names != NULL && g_strv_length ((char **)names) != n_inputs)
+    safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                             "found %u names, expected one for each file, of which there are %u",
+                             g_strv_length ((char **)names), n_inputs);
+
+  return names;
+}
+
+/* @renamed may be NULL. */
+static SafeguardResponse *
+call_handler (SafeguardFileHandler handler,
+              SafeguardFileRequest *request,
+              SafeguardInput *const *given,
+              const char *const *renamed,
+              GError **error)
+{
+  g_autoptr (GPtrArray) inputs = safeguard_monitor_begin (request->monitor, given, renamed);
+  g_autofree const char **names = g_new0 (const char *, inputs->len);
+  g_autofree const char **paths
+      = renamed == NULL ? safeguard_inputs_list_paths ((SafeguardInput *const *)inputs->pdata)
+                        : NULL;
+
+  request->inputs = (SafeguardInput *const *)inputs->pdata;
+  request->paths = paths;
+  for (guint i = 0; i < request->n_inputs; i++)
+    {
+      names[i] = safeguard_input_get_name (request->inputs[i]);
+      if (renamed != NULL || safeguard_input_get_name (given[i]) != NULL)
+        request->names = names;
+    }
+
+  SafeguardResponse *response = handler (request, error);
+
+  if (response != NULL)
+    {
+      safeguard_response_keep (response, g_steal_pointer (&inputs),
+                               (GDestroyNotify)g_ptr_array_unref);
+      safeguard_response_keep (response, g_steal_pointer (&names), g_free);
+      safeguard_response_keep (response, g_steal_pointer (&paths), g_free);
+    }
+
+  return response;
+}
+
+SafeguardResponse *
+safeguard_door_ask_files (SafeguardDoor *door,
+                          SafeguardDocument *document,
+                          SafeguardInput *const *inputs,
+                          SafeguardMonitor *monitor,
+                          GError **error)
+{
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
-
-  if (document == NULL)
-    return NULL;
-
   const SafeguardNode *root = safeguard_document_get_root (document);
+  SafeguardFileRequest request
+      = {.catalogue = safeguard_door_peek_catalogue (door), .root = root, .monitor = monitor};
   const Verb *verb = find_verb (safeguard_node_get (root, "verb"), log);
+  g_autofree const char **renamed = NULL;
 
+  while (inputs[request.n_inputs] != NULL)
+    request.n_inputs++;
   if (verb != NULL && safeguard_node_check_keys (root, verb->keys, log))
     {
       safeguard_request_check_format (root, log);
       safeguard_node_require (root, "verb", log);
+      renamed = read_names (root, request.n_inputs, log);
+    }
+  if (!safeguard_issue_log_check (log, error) || verb == NULL)
+    return NULL;
+
+  SafeguardResponse *response = call_handler (verb->answer, &request, inputs, renamed, error);
+
+  if (response != NULL)
+    {
+      safeguard_response_keep (response, g_object_ref (door), g_object_unref);
+      safeguard_response_keep (response, safeguard_document_ref (document),
+                               (GDestroyNotify)safeguard_document_unref);
     }
 
-  return safeguard_issue_log_check (log, error) && verb != NULL
-             ? verb->answer (door, root, files, error)
-             : NULL;
-}
-
-char *
-safeguard_door_answer_files (SafeguardDoor *door,
-                             const char *request,
-                             const SafeguardCaseFiles *files)
-{
-  g_autoptr (GError) error = NULL;
-  char *text = answer (door, request, files, &error);
-
-  if (text != NULL)
-    return text;
-
-  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
-
-  safeguard_refusal_begin (builder, safeguard_door_peek_catalogue (door), error);
-
-  return safeguard_json_to_text (builder);
+  return response;
 }

@@ -5,8 +5,8 @@
 
 #include "safeguard-door-place-private.h"
 #include "safeguard-office-beside-private.h"
-#include "safeguard-report-private.h"
-#include "safeguard-json-large-private.h"
+#include "safeguard-office-private.h"
+#include "safeguard-report-making-private.h"
 
 /* A partnership's yearly report through the door. */
 
@@ -17,27 +17,33 @@ typedef enum
   ROLE_BESIDE,
 } Role;
 
-/* Some of the files, borrowed. The first two end in NULL. */
 typedef struct
 {
-  GPtrArray *bytes, *names, *folders;
-} Part;
+  SafeguardYearlyReport *report;
+  SafeguardCatalogue *catalogue;
+  const char *area;
+  gboolean csv, html, workbook;
+} Content;
 
 static void
-part_clear (Part *self)
+content_free (gpointer data)
 {
-  g_ptr_array_unref (self->bytes);
-  g_ptr_array_unref (self->names);
-  g_ptr_array_unref (self->folders);
+  Content *self = data;
+
+  g_clear_pointer (&self->report, safeguard_yearly_report_free);
+  g_free (self);
 }
 
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Part, part_clear)
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (Content, content_free)
 
 /* Each name under @node gives @role to the last file of that name which has no other yet: two
  * exports may be called alike. */
 static void
-read_role (
-    const SafeguardNode *node, const char **names, Role role, Role *roles, SafeguardIssueLog *log)
+read_role (const SafeguardNode *node,
+           const char *const *names,
+           Role role,
+           Role *roles,
+           SafeguardIssueLog *log)
 {
   g_autofree const char **listed = safeguard_node_as_texts (node, log);
   guint n = names != NULL ? g_strv_length ((char **)names) : 0;
@@ -90,76 +96,121 @@ is_census (const char *name)
   return ending != NULL && g_ascii_strcasecmp (ending, ".xml") == 0;
 }
 
-/* Adds the files that have @role, and says how many. */
-static guint
-add_files (Part *self,
-           const SafeguardCaseFiles *files,
-           const char **names,
+/* The inputs that have @role, and then NULL. (transfer container) */
+static SafeguardInput **
+select_inputs (const SafeguardFileRequest *request, const Role *roles, Role role)
+{
+  SafeguardInput **inputs = g_new0 (SafeguardInput *, request->n_inputs + 1);
+
+  for (guint i = 0, n = 0; i < request->n_inputs; i++)
+    if (roles[i] == role)
+      inputs[n++] = request->inputs[i];
+
+  return inputs;
+}
+
+/* The business unit's files, in memory. */
+typedef struct
+{
+  GPtrArray *bytes, *names, *folders;
+} Files;
+
+static void
+files_clear (Files *self)
+{
+  g_ptr_array_unref (self->bytes);
+  g_ptr_array_unref (self->names);
+  g_ptr_array_unref (self->folders);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Files, files_clear)
+
+static gboolean
+add_files (Files *self,
+           const SafeguardFileRequest *request,
            const char *const *folders,
            const Role *roles,
-           Role role)
+           Role role,
+           GError **error)
 {
-  guint before = self->bytes->len;
+  g_autofree SafeguardInput **inputs = select_inputs (request, roles, role);
+  g_autoptr (GPtrArray) loaded = safeguard_inputs_load (inputs, SAFEGUARD_OFFICE_MAX_BYTES, error);
 
-  for (guint i = 0; i < files->n; i++)
+  for (guint i = 0, n = 0; loaded != NULL && i < request->n_inputs; i++)
     {
-      const char *name = names != NULL ? names[i] : "";
+      const char *name = safeguard_input_get_name (request->inputs[i]);
+      GBytes *bytes = roles[i] == role ? loaded->pdata[n++] : NULL;
 
-      if ((is_census (name) ? ROLE_RETURNS : roles[i]) != role
+      if (bytes == NULL
           || (role == ROLE_BESIDE && !safeguard_office_is_report (name)
-              && !safeguard_office_is_writing (name, files->bytes[i])))
+              && !safeguard_office_is_writing (name, bytes)))
         continue;
-      g_ptr_array_add (self->bytes, files->bytes[i]);
+      if (!safeguard_monitor_add (request->monitor, g_bytes_get_size (bytes), error))
+        return FALSE;
+      g_ptr_array_add (self->bytes, g_bytes_ref (bytes));
       g_ptr_array_add (self->names, (char *)name);
       g_ptr_array_add (self->folders, (char *)(folders != NULL       ? folders[i]
                                                : role == ROLE_BESIDE ? "."
                                                                      : ""));
     }
 
-  return self->bytes->len - before;
+  return loaded != NULL;
 }
 
-static void
-end_part (Part *self)
+static SafeguardYearlyReport *
+read_from_memory (const SafeguardFileRequest *request,
+                  const Role *roles,
+                  SafeguardReportAsked asked,
+                  GError **error)
 {
-  g_ptr_array_add (self->bytes, NULL);
-  g_ptr_array_add (self->names, NULL);
+  g_auto (Files) files = {g_ptr_array_new_with_free_func ((GDestroyNotify)g_bytes_unref),
+                          g_ptr_array_new (), g_ptr_array_new ()};
+
+  if (!add_files (&files, request, asked.folders, roles, ROLE_BESIDE, error))
+    return NULL;
+  asked.n_beside = files.bytes->len;
+  if (!add_files (&files, request, asked.folders, roles, ROLE_RECORDS, error))
+    return NULL;
+  g_ptr_array_add (files.bytes, NULL);
+  g_ptr_array_add (files.names, NULL);
+  asked.folders = (const char *const *)files.folders->pdata;
+
+  return safeguard_yearly_report_read (
+      (GBytes *const *)files.bytes->pdata,
+      request->names != NULL ? (const char *const *)files.names->pdata : NULL, &asked, error);
 }
 
-/* (transfer full) */
-static SafeguardReport *
-read_report (const SafeguardCaseFiles *files,
-             const char **names,
-             const Role *roles,
+/* With paths, the library finds what is beside the records, unless the request says that itself.
+ * (transfer full) */
+static SafeguardYearlyReport *
+read_report (const SafeguardFileRequest *request,
+             Role *roles,
              SafeguardReportAsked asked,
              GError **error)
 {
-  g_auto (Part) office = {g_ptr_array_new (), g_ptr_array_new (), g_ptr_array_new ()};
-  g_auto (Part) returns = {g_ptr_array_new (), g_ptr_array_new (), g_ptr_array_new ()};
+  for (guint i = 0; i < request->n_inputs; i++)
+    if (is_census (safeguard_input_get_name (request->inputs[i])))
+      roles[i] = ROLE_RETURNS;
 
-  asked.n_beside = add_files (&office, files, names, asked.folders, roles, ROLE_BESIDE);
-  add_files (&office, files, names, asked.folders, roles, ROLE_RECORDS);
-  add_files (&returns, files, names, asked.folders, roles, ROLE_RETURNS);
-  end_part (&office);
-  end_part (&returns);
+  g_autofree SafeguardInput **returns = select_inputs (request, roles, ROLE_RETURNS);
 
-  const SafeguardCaseFiles own = {(GBytes *const *)office.bytes->pdata, office.bytes->len - 1,
-                                  files->watch, files->watch_data};
+  asked.return_inputs = returns;
+  asked.watch = safeguard_monitor_advance;
+  asked.watch_data = request->monitor;
+  if (request->paths == NULL || asked.folders != NULL
+      || safeguard_node_get (request->root, "beside") != NULL)
+    return read_from_memory (request, roles, asked, error);
 
-  asked.folders = (const char *const *)office.folders->pdata;
-  asked.returns = (const char *const *)returns.names->pdata;
-  asked.returns_bytes = (GBytes *const *)returns.bytes->pdata;
-  asked.watch = files->watch;
-  asked.watch_data = files->watch_data;
-  if (!safeguard_case_files_tell_watcher (&own, error))
-    return NULL;
+  g_autofree SafeguardInput **records = select_inputs (request, roles, ROLE_RECORDS);
+  g_autofree const char **paths = safeguard_inputs_list_paths (records);
 
-  return safeguard_report_read (
-      own.bytes, names != NULL ? (const char *const *)office.names->pdata : NULL, &asked, error);
+  return safeguard_monitor_add_inputs (request->monitor, records, error)
+             ? safeguard_yearly_report_read_paths (paths, &asked, error)
+             : NULL;
 }
 
 static void
-add_csv (const SafeguardReport *report, SafeguardJson *builder)
+add_csv (const SafeguardYearlyReport *report, SafeguardJson *builder)
 {
   g_autoptr (GPtrArray) listings = safeguard_report_list_public (report);
 
@@ -178,56 +229,107 @@ add_csv (const SafeguardReport *report, SafeguardJson *builder)
   safeguard_json_end_array (builder);
 }
 
-char *
-safeguard_door_answer_report (SafeguardDoor *door,
-                              const SafeguardNode *root,
-                              const SafeguardCaseFiles *files,
-                              GError **error)
+static gboolean
+write_json (gpointer content, SafeguardJson *builder, GError **error)
 {
-  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
-  g_autofree const char **names = safeguard_case_files_read_names (files, root, log);
-  SafeguardReportAsked asked = {.catalogue = safeguard_door_peek_catalogue (door)};
-  g_autofree Role *roles = g_new0 (Role, files->n + 1);
-  g_autofree const char **folders
-      = read_folders (safeguard_node_get (root, "folders"), files->n, log);
-  gboolean csv = FALSE, html = FALSE, workbook = FALSE;
+  const Content *self = content;
 
-  asked.folders = folders;
-  safeguard_node_as_day (safeguard_node_require (root, "on", log), log, &asked.today);
-  asked.year = safeguard_node_as_text (safeguard_node_get (root, "year"), log);
-  asked.area = safeguard_node_as_text (safeguard_node_get (root, "policy"), log);
-  safeguard_node_as_boolean (safeguard_node_get (root, "csv"), log, &csv);
-  safeguard_node_as_boolean (safeguard_node_get (root, "html"), log, &html);
-  safeguard_node_as_boolean (safeguard_node_get (root, "workbook"), log, &workbook);
-  if (names == NULL || g_strv_length ((char **)names) == files->n)
-    {
-      read_role (safeguard_node_get (root, "returns"), names, ROLE_RETURNS, roles, log);
-      read_role (safeguard_node_get (root, "beside"), names, ROLE_BESIDE, roles, log);
-    }
-  if (!safeguard_issue_log_check (log, error) || !safeguard_case_files_require (files, error))
-    return NULL;
-
-  g_autoptr (SafeguardReport) report = read_report (files, names, roles, asked, error);
-  g_autoptr (SafeguardJson) builder = safeguard_json_new_limited (SAFEGUARD_JSON_MAX_BYTES);
-
-  if (report == NULL)
-    return NULL;
   safeguard_json_begin_object (builder);
-  safeguard_report_write (report, builder);
-  if (html)
+  safeguard_report_write (self->report, builder);
+  if (self->html)
     {
-      g_autofree char *page = safeguard_report_write_page (report);
+      g_autofree char *page = safeguard_report_write_page (self->report);
 
       safeguard_json_add_text (builder, "html", page);
     }
-  if (csv)
-    add_csv (report, builder);
-  if (workbook
-      && !safeguard_door_add_workbook (safeguard_report_write_workbook (report, error), builder))
-    return NULL;
+  if (self->csv)
+    add_csv (self->report, builder);
+  if (self->workbook
+      && !safeguard_door_add_workbook (safeguard_report_write_workbook (self->report, error),
+                                       builder))
+    return FALSE;
   safeguard_json_end_object (builder);
-  safeguard_door_add_place (asked.catalogue, asked.area, builder);
-  safeguard_door_add_version (asked.catalogue, builder);
+  safeguard_door_add_place (self->catalogue, self->area, builder);
+  safeguard_door_add_version (self->catalogue, builder);
 
-  return safeguard_json_end_limited (builder, error);
+  return TRUE;
+}
+
+static SafeguardSummary *
+make_summary (gpointer content)
+{
+  const Content *self = content;
+  g_autoptr (GPtrArray) lines = safeguard_report_summarise (self->report);
+
+  return safeguard_response_summarise_lines (lines);
+}
+
+static void
+list_parts (gpointer content, SafeguardResponse *response)
+{
+  const Content *self = content;
+  g_autoptr (GPtrArray) listings = safeguard_report_select_tables (self->report, TRUE);
+
+  for (guint i = 0; i < listings->len; i++)
+    safeguard_response_add_table (response, ((const SafeguardListing *)listings->pdata[i])->id);
+  safeguard_response_add_document (response, "report.html", SAFEGUARD_DOCUMENT_PUBLIC);
+  safeguard_response_add_document (response, "report.xlsx", SAFEGUARD_DOCUMENT_PRIVATE);
+}
+
+static SafeguardListing *
+make_table (gpointer content, const char *id, GError **error)
+{
+  const Content *self = content;
+  g_autoptr (GPtrArray) listings = safeguard_report_select_tables (self->report, TRUE);
+  guint i = 0;
+
+  while (!g_str_equal (((const SafeguardListing *)listings->pdata[i])->id, id))
+    i++;
+
+  return safeguard_listing_copy (listings->pdata[i]);
+}
+
+static GBytes *
+make_document (gpointer content, const char *name, GError **error)
+{
+  const Content *self = content;
+
+  return g_str_equal (name, "report.html")
+             ? safeguard_response_take_text (safeguard_report_write_page (self->report))
+             : safeguard_report_write_workbook (self->report, error);
+}
+
+SafeguardResponse *
+safeguard_door_answer_report (const SafeguardFileRequest *request, GError **error)
+{
+  static const SafeguardResponseFuncs funcs = {.write_json = write_json,
+                                               .make_summary = make_summary,
+                                               .list_parts = list_parts,
+                                               .make_table = make_table,
+                                               .make_document = make_document,
+                                               .free = content_free};
+  const SafeguardNode *root = request->root;
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+  g_autoptr (Content) self = g_new0 (Content, 1);
+  g_autofree Role *roles = g_new0 (Role, request->n_inputs + 1);
+  g_autofree const char **folders
+      = read_folders (safeguard_node_get (root, "folders"), request->n_inputs, log);
+  SafeguardReportAsked asked = {.catalogue = request->catalogue, .folders = folders};
+
+  safeguard_node_as_day (safeguard_node_require (root, "on", log), log, &asked.today);
+  asked.year = safeguard_node_as_text (safeguard_node_get (root, "year"), log);
+  asked.area = safeguard_node_as_text (safeguard_node_get (root, "policy"), log);
+  safeguard_node_as_boolean (safeguard_node_get (root, "csv"), log, &self->csv);
+  safeguard_node_as_boolean (safeguard_node_get (root, "html"), log, &self->html);
+  safeguard_node_as_boolean (safeguard_node_get (root, "workbook"), log, &self->workbook);
+  read_role (safeguard_node_get (root, "returns"), request->names, ROLE_RETURNS, roles, log);
+  read_role (safeguard_node_get (root, "beside"), request->names, ROLE_BESIDE, roles, log);
+  if (!safeguard_issue_log_check (log, error)
+      || !safeguard_file_request_require_input (request, error))
+    return NULL;
+  self->catalogue = asked.catalogue;
+  self->area = asked.area;
+  self->report = read_report (request, roles, asked, error);
+
+  return self->report != NULL ? safeguard_response_new (&funcs, g_steal_pointer (&self)) : NULL;
 }

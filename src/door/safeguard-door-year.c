@@ -2,18 +2,30 @@
 #include "safeguard-door-files-private.h"
 
 #include "safeguard-door-place-private.h"
+#include "safeguard-office-inputs-private.h"
 #include "safeguard-year-subjects-private.h"
-#include "safeguard-json-large-private.h"
 
 /* A partnership's year through the door. */
 
 typedef struct
 {
   SafeguardYearAsked year;
-  const char *csv; /* the name of a table */
+  SafeguardYearRecords *records; /* NULL for the empty workbook */
+  const char *csv;               /* the name of a table */
   gboolean html, workbook;
   gboolean is_new; /* the empty workbook is wanted, and nothing is read */
 } Asked;
+
+static void
+asked_free (gpointer data)
+{
+  Asked *self = data;
+
+  g_clear_pointer (&self->records, safeguard_year_records_free);
+  g_free (self);
+}
+
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (Asked, asked_free)
 
 static void
 read_asked (Asked *self, const SafeguardNode *root, SafeguardIssueLog *log)
@@ -95,24 +107,10 @@ add_choices (const SafeguardYearRecords *records, SafeguardJson *builder)
 }
 
 static gboolean
-write_year (Asked *asked,
-            const char *const *names,
-            const SafeguardCaseFiles *files,
-            SafeguardJson *builder,
-            GError **error)
+write_year (const Asked *asked, SafeguardJson *builder, GError **error)
 {
-  if (!safeguard_case_files_require (files, error)
-      || !safeguard_case_files_tell_watcher (files, error))
-    return FALSE;
-
-  g_autoptr (SafeguardYearRecords) records
-      = safeguard_year_records_read_named (files->bytes, names, error);
-
-  asked->year.records = records;
-  if (records == NULL || !safeguard_year_asked_settle (&asked->year, error))
-    return FALSE;
   safeguard_year_write (&asked->year, builder);
-  add_choices (records, builder);
+  add_choices (asked->records, builder);
   if (asked->html)
     {
       g_autofree char *page = safeguard_year_write_page (&asked->year);
@@ -125,31 +123,113 @@ write_year (Asked *asked,
              || safeguard_door_add_workbook (make_workbook (&asked->year, error), builder));
 }
 
-char *
-safeguard_door_answer_year (SafeguardDoor *door,
-                            const SafeguardNode *root,
-                            const SafeguardCaseFiles *files,
-                            GError **error)
+static gboolean
+write_json (gpointer content, SafeguardJson *builder, GError **error)
 {
-  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
-  g_autoptr (SafeguardJson) builder = safeguard_json_new_limited (SAFEGUARD_JSON_MAX_BYTES);
-  g_autofree const char **names = safeguard_case_files_read_names (files, root, log);
-  Asked asked = {.year = {.catalogue = safeguard_door_peek_catalogue (door)}};
+  const Asked *asked = content;
 
-  read_asked (&asked, root, log);
-  if (asked.is_new && files->n > 0)
-    safeguard_node_complain (safeguard_node_get (root, "new"), log, SAFEGUARD_ERROR_WRONG_VALUE,
-                             NULL, "the empty workbook is made of no files: leave them out");
-  if (!safeguard_issue_log_check (log, error))
-    return NULL;
   safeguard_json_begin_object (builder);
-  if (asked.is_new
-          ? !safeguard_door_add_workbook (make_new_workbook (asked.year.on, error), builder)
-          : !write_year (&asked, names, files, builder, error))
-    return NULL;
+  if (asked->is_new
+          ? !safeguard_door_add_workbook (make_new_workbook (asked->year.on, error), builder)
+          : !write_year (asked, builder, error))
+    return FALSE;
   safeguard_json_end_object (builder);
-  safeguard_door_add_place (asked.year.catalogue, asked.year.area, builder);
-  safeguard_door_add_version (safeguard_door_peek_catalogue (door), builder);
+  safeguard_door_add_place (asked->year.catalogue, asked->year.area, builder);
+  safeguard_door_add_version (asked->year.catalogue, builder);
 
-  return safeguard_json_end_limited (builder, error);
+  return TRUE;
+}
+
+static SafeguardSummary *
+make_summary (gpointer content)
+{
+  const Asked *asked = content;
+  g_autoptr (GPtrArray) lines = asked->is_new ? NULL : safeguard_year_summarise (&asked->year);
+
+  return lines != NULL ? safeguard_response_summarise_lines (lines) : NULL;
+}
+
+static void
+list_parts (gpointer content, SafeguardResponse *response)
+{
+  const Asked *asked = content;
+
+  safeguard_response_add_document (response, "year.xlsx", SAFEGUARD_DOCUMENT_PRIVATE);
+  if (asked->is_new)
+    return;
+  safeguard_response_add_document (response, "year.html", SAFEGUARD_DOCUMENT_PRIVATE);
+  for (const char *const *name = safeguard_year_get_table_names (); *name != NULL; name++)
+    safeguard_response_add_table (response, *name);
+}
+
+static SafeguardListing *
+make_table (gpointer content, const char *id, GError **error)
+{
+  const Asked *asked = content;
+  const SafeguardYearSubject *subject = safeguard_year_get_subjects ();
+
+  while (!g_str_equal (subject->name, id))
+    subject++;
+
+  SafeguardListing *listing = subject->list (&asked->year);
+  g_auto (GStrv) details = g_strsplit (subject->details != NULL ? subject->details : "", " ", -1);
+
+  for (guint i = 0; i < listing->columns->len; i++)
+    {
+      SafeguardListingColumn *column = &g_array_index (listing->columns, SafeguardListingColumn, i);
+
+      column->is_detail = g_str_equal (column->id, "place")
+                          || g_strv_contains ((const char *const *)details, column->id);
+    }
+
+  return listing;
+}
+
+static GBytes *
+make_document (gpointer content, const char *name, GError **error)
+{
+  const Asked *asked = content;
+
+  if (g_str_equal (name, "year.html"))
+    return safeguard_response_take_text (safeguard_year_write_page (&asked->year));
+
+  return asked->is_new ? make_new_workbook (asked->year.on, error)
+                       : make_workbook (&asked->year, error);
+}
+
+static gboolean
+read_records (Asked *self, const SafeguardFileRequest *request, GError **error)
+{
+  if (!safeguard_file_request_require_input (request, error))
+    return FALSE;
+  self->records = safeguard_year_records_read_inputs (request->inputs, request->paths != NULL,
+                                                      request->monitor, error);
+  self->year.records = self->records;
+
+  return self->records != NULL && safeguard_year_asked_settle (&self->year, error);
+}
+
+SafeguardResponse *
+safeguard_door_answer_year (const SafeguardFileRequest *request, GError **error)
+{
+  static const SafeguardResponseFuncs funcs = {.write_json = write_json,
+                                               .make_summary = make_summary,
+                                               .list_parts = list_parts,
+                                               .make_table = make_table,
+                                               .make_document = make_document,
+                                               .free = asked_free};
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+  g_autoptr (Asked) asked = g_new0 (Asked, 1);
+
+  asked->year.catalogue = request->catalogue;
+  read_asked (asked, request->root, log);
+  if (asked->is_new && request->n_inputs > 0)
+    safeguard_node_complain (safeguard_node_get (request->root, "new"), log,
+                             SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                             "the empty workbook is made of no files: leave them out");
+  if (!safeguard_issue_log_check (log, error)
+      || (!asked->is_new && !read_records (asked, request, error)))
+    return NULL;
+
+  return safeguard_response_new (&funcs, g_steal_pointer (&asked));
 }

@@ -467,6 +467,8 @@ answer_by (SafeguardDoor *self,
       g_clear_pointer (&answer, format->free);
       g_clear_error (error);
       answer = format->make (write_refusal, &asking, error);
+      if (aside->refusal != NULL)
+        *aside->refusal = g_steal_pointer (&asking.error);
     }
   safeguard_request_clear (read);
   g_clear_error (&asking.error);
@@ -500,6 +502,7 @@ safeguard_door_answer_as (SafeguardDoor *self,
   g_clear_error (error);
   if (aside->id != NULL)
     g_clear_pointer (aside->id, g_free);
+  g_clear_error (aside->refusal);
   safeguard_newest_take_over (&newest, self->catalogue);
 
   return answer_by (self, &newest, request, malformed, &read, format, error);

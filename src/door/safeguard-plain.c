@@ -116,17 +116,16 @@ typedef struct
 {
   int (*watch) (int64_t read, int64_t all, void *user);
   void *user;
-  gint64 read, all;
-} Watched;
+  GCancellable *cancellable;
+} Watcher;
 
-static gboolean
-tell (gsize read, gpointer data)
+static void
+call_watcher (guint64 done, guint64 total, gpointer data)
 {
-  Watched *self = data;
+  const Watcher *self = data;
 
-  self->read += (gint64)read;
-
-  return self->watch (self->read, self->all, self->user) == 0;
+  if (self->watch ((int64_t)done, (int64_t)total, self->user) != 0)
+    g_cancellable_cancel (self->cancellable);
 }
 
 static gboolean
@@ -159,18 +158,36 @@ add_up (const void *data, const int64_t *sizes, int32_t n_files, gint64 *all, GE
 static GPtrArray *
 borrow_files (const char *data, const int64_t *sizes, int32_t n_files)
 {
-  GPtrArray *files = g_ptr_array_new_with_free_func ((GDestroyNotify)g_bytes_unref);
+  GPtrArray *files = safeguard_inputs_new ();
   gsize at = 0;
 
   for (int32_t i = 0; i < n_files; i++)
     {
-      g_ptr_array_add (files,
-                       g_bytes_new_static (sizes[i] > 0 ? data + at : NULL, (gsize)sizes[i]));
+      g_autoptr (GBytes) bytes
+          = g_bytes_new_static (sizes[i] > 0 ? data + at : NULL, (gsize)sizes[i]);
+
+      g_ptr_array_add (files, safeguard_input_new_for_bytes (bytes, NULL));
       at += (gsize)sizes[i];
     }
   g_ptr_array_add (files, NULL);
 
   return files;
+}
+
+/* Returns NULL with an error if the request is rejected or stopped. */
+static char *
+answer_files (
+    SafeguardDoor *door, const char *request, GPtrArray *inputs, Watcher *watcher, GError **error)
+{
+  g_autoptr (SafeguardDocument) document = safeguard_document_read_request (request, error);
+  SafeguardMonitor monitor
+      = {watcher->cancellable, watcher->watch != NULL ? call_watcher : NULL, watcher};
+  g_autoptr (SafeguardResponse) response
+      = document != NULL ? safeguard_door_ask_files (
+            door, document, (SafeguardInput *const *)inputs->pdata, &monitor, error)
+                         : NULL;
+
+  return response != NULL ? safeguard_response_to_json (response, error) : NULL;
 }
 
 char *
@@ -184,18 +201,25 @@ safeguard_plain_answer_files (int64_t number,
 {
   g_autoptr (SafeguardDoor) door = begin_answer (number, request);
   g_autoptr (GError) error = NULL;
-  Watched watched = {.watch = watch, .user = user};
+  gint64 all;
 
   if (door == NULL)
     return NULL;
-  if (!add_up (data, sizes, n_files, &watched.all, &error))
+  if (!add_up (data, sizes, n_files, &all, &error))
     return safeguard_door_error_to_line (safeguard_door_peek_catalogue (door), error);
 
-  g_autoptr (GPtrArray) bytes = borrow_files (data, sizes, n_files);
-  const SafeguardCaseFiles files
-      = {(GBytes *const *)bytes->pdata, (guint)n_files, watch != NULL ? tell : NULL, &watched};
+  g_autoptr (GPtrArray) inputs = borrow_files (data, sizes, n_files);
+  g_autoptr (GCancellable) cancellable = watch != NULL ? g_cancellable_new () : NULL;
+  char *answer = answer_files (door, request, inputs, &(Watcher){watch, user, cancellable}, &error);
 
-  return safeguard_door_answer_files (door, request, &files);
+  if (answer != NULL)
+    return answer;
+
+  g_autoptr (SafeguardJson) refusal = safeguard_json_new ();
+
+  safeguard_refusal_begin (refusal, safeguard_door_peek_catalogue (door), error);
+
+  return safeguard_json_to_text (refusal);
 }
 
 char *

@@ -317,6 +317,8 @@ typedef struct
   /* The text beside the request is one case of many: where its id goes, which a refusal has too; it
    * is NULL if the case has none. (transfer full) */
   char **id;
+  /* Where to put the error if the answer is a refusal; or NULL. */
+  GError **refusal;
 } SafeguardAside;
 
 /* What an answer is made as: a text, or a tree for whoever would only read that text again. */

@@ -270,7 +270,7 @@ safeguard_scenarios_run (
 /**
  * safeguard_door_run_scenarios:
  * @self: a door
- * @path: a file of scenarios
+ * @path: (type filename): a file of scenarios
  * @error: return location for an error
  *
  * Runs the scenarios that stand beside a pack, such as

@@ -160,12 +160,14 @@ has_neighbours (const char *path)
   return !g_file_test (path, G_FILE_TEST_IS_DIR) && !safeguard_office_is_report (path);
 }
 
+/* Both paths are canonical. GFile is avoided, because it would add much of GIO to the web build. */
 static gboolean
 is_inside (const char *folder, const char *other)
 {
-  g_autoptr (GFile) inner = g_file_new_for_path (folder), outer = g_file_new_for_path (other);
+  gsize length = strlen (other);
 
-  return g_file_has_prefix (inner, outer);
+  return g_str_has_prefix (folder, other) && folder[length] != '\0'
+         && (G_IS_DIR_SEPARATOR (folder[length]) || G_IS_DIR_SEPARATOR (other[length - 1]));
 }
 
 static guint

@@ -4,6 +4,7 @@ safeguard_sources += files(
   'safeguard-listing.c',
   'safeguard-markup-writer.c',
   'safeguard-printed-page.c',
+  'safeguard-table.c',
   'safeguard-workbook-check.c',
   xlsx_dep.found() ? 'safeguard-workbook-writer.c' : 'safeguard-workbook-writer-none.c',
 )

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include <safeguard/safeguard.h>
 #include <stdbool.h>
 
 #include "safeguard-json-private.h"
@@ -8,22 +9,12 @@
 /* A table that we write: made once, and shown as text, JSON, CSV, HTML or a sheet. Whatever a text
  * holds, it becomes neither markup nor a formula. */
 
-typedef enum
-{
-  SAFEGUARD_COLUMN_TEXT,
-  SAFEGUARD_COLUMN_DAY,
-  SAFEGUARD_COLUMN_COUNT,
-  SAFEGUARD_COLUMN_NUMBER,
-  SAFEGUARD_COLUMN_PERCENT, /* runs to 100 */
-  SAFEGUARD_COLUMN_PENCE,   /* people read it in pounds */
-  SAFEGUARD_COLUMN_BOOLEAN, /* only in tables that are written straight to JSON */
-} SafeguardColumnType;
-
 typedef struct
 {
   const char *id;      /* for programs: "days_late"; NULL: there is no further column */
   const char *heading; /* for people: "Days late" */
   SafeguardColumnType type;
+  gboolean is_detail; /* a narrow display may leave it out */
 } SafeguardListingColumn;
 
 /* Neither: it is empty. A text in a column of numbers stands in place of one: "<5", "*". It is

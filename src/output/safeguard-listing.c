@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-listing-private.h"
+#include "safeguard-listing-table-private.h"
 
 #include <math.h>
 #include <string.h>
@@ -31,8 +31,8 @@ safeguard_listing_new (const char *id, const char *title, const SafeguardListing
   self->cells = g_array_new (FALSE, FALSE, sizeof (SafeguardListingCell));
   for (; columns->id != NULL; columns++)
     {
-      SafeguardListingColumn column
-          = {keep (self, columns->id), keep (self, columns->heading), columns->type};
+      SafeguardListingColumn column = {keep (self, columns->id), keep (self, columns->heading),
+                                       columns->type, columns->is_detail};
 
       g_array_append_val (self->columns, column);
     }
@@ -47,6 +47,28 @@ safeguard_listing_free (SafeguardListing *self)
   g_array_unref (self->columns);
   g_string_chunk_free (self->texts);
   g_free (self);
+}
+
+SafeguardListing *
+safeguard_listing_copy (const SafeguardListing *self)
+{
+  g_autofree SafeguardListingColumn *columns
+      = g_new0 (SafeguardListingColumn, self->columns->len + 1);
+
+  for (guint i = 0; i < self->columns->len; i++)
+    columns[i] = *COLUMN (self, i);
+
+  SafeguardListing *copy = safeguard_listing_new (self->id, self->title, columns);
+
+  g_array_append_vals (copy->cells, self->cells->data, self->cells->len);
+  for (guint i = 0; i < copy->cells->len; i++)
+    {
+      SafeguardListingCell *cell = &g_array_index (copy->cells, SafeguardListingCell, i);
+
+      cell->text = keep (copy, cell->text);
+    }
+
+  return copy;
 }
 
 /* --- cells */
@@ -113,6 +135,12 @@ safeguard_listing_leave_out (SafeguardListing *self, const char *id)
 
 /* --- for people */
 
+static const char *
+say_boolean (double number)
+{
+  return number != 0 ? "yes" : "no";
+}
+
 /* With a point, in any locale. Pounds have their pence; other numbers two decimals at most. */
 static GString *
 write_number (double number, SafeguardColumnType type)
@@ -133,6 +161,8 @@ write_number (double number, SafeguardColumnType type)
 char *
 safeguard_listing_say_number (double number, SafeguardColumnType type)
 {
+  if (type == SAFEGUARD_COLUMN_BOOLEAN)
+    return g_strdup (say_boolean (number));
   if (type == SAFEGUARD_COLUMN_DAY)
     {
       g_autofree char *day = safeguard_day_number_to_text ((SafeguardDayNumber)number);
@@ -169,7 +199,7 @@ safeguard_listing_say_cell (const SafeguardListing *self, guint row, guint colum
 static const char *
 get_class (const SafeguardListingColumn *column)
 {
-  if (column->type == SAFEGUARD_COLUMN_TEXT)
+  if (column->type == SAFEGUARD_COLUMN_TEXT || column->type == SAFEGUARD_COLUMN_BOOLEAN)
     return "";
 
   return column->type == SAFEGUARD_COLUMN_DAY ? " class=\"day\"" : " class=\"number\"";
@@ -215,6 +245,8 @@ write_cell (const SafeguardListingCell *cell,
 {
   if (!cell->has_number)
     safeguard_json_add_text (builder, column->id, cell->text);
+  else if (column->type == SAFEGUARD_COLUMN_BOOLEAN)
+    safeguard_json_add_boolean (builder, column->id, cell->number != 0);
   else if (column->type == SAFEGUARD_COLUMN_DAY)
     safeguard_json_add_day (builder, column->id, (SafeguardDayNumber)cell->number);
   else if (column->type == SAFEGUARD_COLUMN_COUNT || column->type == SAFEGUARD_COLUMN_PENCE)
@@ -306,7 +338,9 @@ safeguard_listing_to_csv (const SafeguardListing *self)
         {
           const SafeguardListingCell *cell = safeguard_listing_get_cell (self, row, i);
 
-          if (cell->has_number)
+          if (cell->has_number && COLUMN (self, i)->type == SAFEGUARD_COLUMN_BOOLEAN)
+            add_csv_text (sheet, say_boolean (cell->number));
+          else if (cell->has_number)
             add_csv_number (sheet, cell->number, COLUMN (self, i)->type);
           else
             add_csv_text (sheet, cell->text);
@@ -324,6 +358,8 @@ put_in_sheet (SafeguardWorkbookWriter *writer,
 {
   if (!cell->has_number)
     safeguard_workbook_put_text (writer, cell->text);
+  else if (type == SAFEGUARD_COLUMN_BOOLEAN)
+    safeguard_workbook_put_word (writer, say_boolean (cell->number));
   else if (type == SAFEGUARD_COLUMN_DAY)
     safeguard_workbook_put_day (writer, (SafeguardDayNumber)cell->number);
   else if (type == SAFEGUARD_COLUMN_PERCENT)

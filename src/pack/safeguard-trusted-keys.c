@@ -55,7 +55,8 @@ safeguard_trusted_keys_init (SafeguardTrustedKeys *self)
 
 /**
  * safeguard_trusted_keys_new:
- * @paths: (array zero-terminated=1): files, each with one public key, as PEM or
+ * @paths: (array zero-terminated=1) (element-type filename):
+ *   files, each with one public key, as PEM or
  *   as its 32 bytes
  * @error: return location for an error
  *
@@ -194,7 +195,7 @@ read_whole (const char *path, GError **error)
 /**
  * safeguard_trusted_keys_check_file:
  * @self: keys
- * @path: a file with a signature beside it
+ * @path: (type filename): a file with a signature beside it
  * @error: return location for an error
  *
  * Checks that a file is as the holder of one of the keys signed it. That the
@@ -259,8 +260,8 @@ safeguard_sign_file_full (const char *path, const char *key, gboolean force, GEr
 
 /**
  * safeguard_sign_file:
- * @path: a file, such as a pack
- * @key: a file with an Ed25519 private key, as PEM without a passphrase
+ * @path: (type filename): a file, such as a pack
+ * @key: (type filename): a file with an Ed25519 private key, as PEM without a passphrase
  * @error: return location for an error
  *
  * Signs a file: writes the signature beside it, in a file of its name with

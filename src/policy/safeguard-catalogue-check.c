@@ -331,7 +331,7 @@ safeguard_catalogue_check_text (SafeguardCatalogue *self, const SafeguardPackTex
 /**
  * safeguard_catalogue_check_pack:
  * @self: a catalogue
- * @path: the file of a pack
+ * @path: (type filename): the file of a pack
  *
  * Reads a pack as strictly as an author wants it read, on top of the packs of
  * the catalogue, and looks for more than reading finds: rows that can never be
@@ -388,7 +388,7 @@ safeguard_catalogue_with_text (SafeguardCatalogue *self,
 /**
  * safeguard_catalogue_with_pack:
  * @self: a catalogue
- * @path: the file of a pack
+ * @path: (type filename): the file of a pack
  * @error: return location for an error
  *
  * Gets the catalogue with one pack more, which takes the place of the one with

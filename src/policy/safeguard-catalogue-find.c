@@ -185,7 +185,7 @@ safeguard_catalogue_read_policy_text (SafeguardCatalogue *self,
 /**
  * safeguard_catalogue_read_policy:
  * @self: a catalogue
- * @path: the file of a pack
+ * @path: (type filename): the file of a pack
  * @on: (nullable): the day that is meant; %NULL for the first on which the pack
  *   is in force
  * @error: return location for an error

@@ -136,7 +136,8 @@ safeguard_catalogue_new_installed_but (const char *version,
 /**
  * safeguard_catalogue_new_pinned:
  * @version: a version of the packs, such as "2026.12.23"
- * @paths: (nullable) (array zero-terminated=1): files and directories with more
+ * @paths: (nullable) (array zero-terminated=1) (element-type filename):
+ *   files and directories with more
  *   packs, or %NULL
  * @keys: (nullable): whose packs are trusted, or %NULL if no signature is wanted
  * @error: return location for an error

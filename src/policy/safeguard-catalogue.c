@@ -386,7 +386,8 @@ safeguard_catalogue_load (const SafeguardPackSources *sources, GError **error)
 
 /**
  * safeguard_catalogue_new:
- * @paths: (nullable) (array zero-terminated=1): files and directories with more
+ * @paths: (nullable) (array zero-terminated=1) (element-type filename):
+ *   files and directories with more
  *   packs, or %NULL
  * @error: return location for an error
  *
@@ -418,7 +419,8 @@ safeguard_catalogue_new (const char *const *paths, GError **error)
 
 /**
  * safeguard_catalogue_new_signed:
- * @paths: (nullable) (array zero-terminated=1): files and directories with more
+ * @paths: (nullable) (array zero-terminated=1) (element-type filename):
+ *   files and directories with more
  *   packs, or %NULL
  * @keys: whose packs are trusted
  * @error: return location for an error
@@ -455,7 +457,8 @@ safeguard_catalogue_new_signed (const char *const *paths,
 
 /**
  * safeguard_catalogue_new_installed:
- * @paths: (nullable) (array zero-terminated=1): files and directories with more
+ * @paths: (nullable) (array zero-terminated=1) (element-type filename):
+ *   files and directories with more
  *   packs, or %NULL
  * @keys: (nullable): whose packs are trusted, or %NULL if no signature is wanted
  * @error: return location for an error

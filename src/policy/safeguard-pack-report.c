@@ -159,7 +159,7 @@ safeguard_pack_report_new (GListModel *issues, GArray *weights)
 /**
  * safeguard_catalogue_report_pack:
  * @self: a catalogue
- * @path: the file of a pack
+ * @path: (type filename): the file of a pack
  * @profile: (nullable): how much each complaint matters, or %NULL for as much as
  *   the error index says
  *

@@ -24,7 +24,7 @@ static const struct
 
 /* What has no place is a section of its own, for somebody to write. */
 static SafeguardReportSection *
-find_place (SafeguardReport *report, const char *content)
+find_place (SafeguardYearlyReport *report, const char *content)
 {
   for (guint i = 0; i < G_N_ELEMENTS (places); i++)
     if (strstr (content, places[i].word) != NULL)
@@ -43,7 +43,9 @@ find_place (SafeguardReport *report, const char *content)
 
 /* Where a newer edition of the document is in force and was not read, both. */
 static const char *
-name_document (SafeguardReport *report, const SafeguardLayers *layers, SafeguardCitation *citation)
+name_document (SafeguardYearlyReport *report,
+               const SafeguardLayers *layers,
+               SafeguardCitation *citation)
 {
   const char *document = safeguard_citation_get_document (citation), *because;
 
@@ -66,7 +68,7 @@ name_document (SafeguardReport *report, const SafeguardLayers *layers, Safeguard
 }
 
 static void
-ask_for (SafeguardReport *report,
+ask_for (SafeguardYearlyReport *report,
          const SafeguardLayers *layers,
          SafeguardReportSection *section,
          SafeguardProvision *provision)
@@ -86,7 +88,7 @@ ask_for (SafeguardReport *report,
 
 /* The first day after the year on which one of its duties falls, unless that day is assumed. */
 static void
-find_due (SafeguardReport *report, const GArray *owed, const SafeguardTimescaleRule *clock)
+find_due (SafeguardYearlyReport *report, const GArray *owed, const SafeguardTimescaleRule *clock)
 {
   for (guint i = 0; clock != NULL && i < owed->len; i++)
     {

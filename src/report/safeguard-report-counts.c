@@ -163,7 +163,7 @@ list_year_counts (const SafeguardReportSums *sums)
 }
 
 GArray *
-safeguard_report_suppress_counts (const SafeguardReport *self,
+safeguard_report_suppress_counts (const SafeguardYearlyReport *self,
                                   const GArray *tables,
                                   const GPtrArray *internal,
                                   GHashTable *labels)

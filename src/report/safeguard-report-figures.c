@@ -65,7 +65,7 @@ count_missing (const SafeguardYearIndicator *indicator, guint year)
 void
 safeguard_report_add_activity (const SafeguardReportMaking *self)
 {
-  SafeguardReport *report = self->report;
+  SafeguardYearlyReport *report = self->report;
   g_autofree char *before = safeguard_financial_year_to_text ((gint)report->year - 1);
   g_autofree char *now = safeguard_financial_year_to_text ((gint)report->year);
   const SafeguardListingColumn shown[] = {
@@ -198,7 +198,9 @@ has_unread_entries (const SafeguardYearRecords *records)
 
 /* @shows_zero: the records show that a partner without a payment has paid nothing. */
 static void
-list_contributions (SafeguardReport *report, const SafeguardYearFund *fund, gboolean shows_zero)
+list_contributions (SafeguardYearlyReport *report,
+                    const SafeguardYearFund *fund,
+                    gboolean shows_zero)
 {
   static const SafeguardListingColumn columns[]
       = {{"agency", "Partner"},

@@ -30,11 +30,11 @@ typedef struct
 /* --- safeguard-report-labels.c */
 
 /* Adds the names of the agencies, groups, priorities and fund headings in @policy. */
-void safeguard_report_learn_names (SafeguardReport *self, SafeguardPolicy *policy);
+void safeguard_report_learn_names (SafeguardYearlyReport *self, SafeguardPolicy *policy);
 /* The kind of label in the column with this id. A column that it does not know has prose. */
 SafeguardLabelKind safeguard_label_kind_of_column (const char *id);
 /* @text may be NULL. The result borrows from @self or @text. */
-SafeguardLabel safeguard_report_decide_label (const SafeguardReport *self,
+SafeguardLabel safeguard_report_decide_label (const SafeguardYearlyReport *self,
                                               SafeguardLabelKind kind,
                                               const char *text);
 /* Whether a row of this table is left out if its label is private. Otherwise it is counted under

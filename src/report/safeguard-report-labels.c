@@ -19,7 +19,7 @@ to_name_key (const char *text)
 }
 
 static void
-learn_entries (SafeguardReport *self, const SafeguardNode *entries)
+learn_entries (SafeguardYearlyReport *self, const SafeguardNode *entries)
 {
   if (entries == NULL)
     return;
@@ -34,7 +34,7 @@ learn_entries (SafeguardReport *self, const SafeguardNode *entries)
 }
 
 void
-safeguard_report_learn_names (SafeguardReport *self, SafeguardPolicy *policy)
+safeguard_report_learn_names (SafeguardYearlyReport *self, SafeguardPolicy *policy)
 {
   static const char *const places[][2] = {{"actors"},
                                           {"priorities"},
@@ -82,7 +82,7 @@ safeguard_label_kind_of_column (const char *id)
 }
 
 static const SafeguardYearApproval *
-find_approval (const SafeguardReport *self, const char *text)
+find_approval (const SafeguardYearlyReport *self, const char *text)
 {
   g_autofree char *key = safeguard_office_fold (text);
 
@@ -90,7 +90,7 @@ find_approval (const SafeguardReport *self, const char *text)
 }
 
 static gboolean
-is_recognised (const SafeguardReport *self, SafeguardLabelKind kind, const char *text)
+is_recognised (const SafeguardYearlyReport *self, SafeguardLabelKind kind, const char *text)
 {
   g_autofree char *key = kind != SAFEGUARD_LABEL_PROSE ? to_name_key (text) : NULL;
 
@@ -99,7 +99,7 @@ is_recognised (const SafeguardReport *self, SafeguardLabelKind kind, const char 
 }
 
 SafeguardLabel
-safeguard_report_decide_label (const SafeguardReport *self,
+safeguard_report_decide_label (const SafeguardYearlyReport *self,
                                SafeguardLabelKind kind,
                                const char *text)
 {

@@ -9,7 +9,7 @@
 /* An empty cell takes the number that was reported, and TRUE is returned; in another one a
  * difference is a fault, if @what names it. */
 static gboolean
-settle_cell (SafeguardReport *report,
+settle_cell (SafeguardYearlyReport *report,
              const char *file,
              const char *what,
              const char *reported,
@@ -50,7 +50,7 @@ settle_cell (SafeguardReport *report,
 
 /* Indicators are known by their titles: references are given anew from year to year. */
 static void
-settle_figures (SafeguardReport *report, const char *file, const SafeguardNode *figures)
+settle_figures (SafeguardYearlyReport *report, const char *file, const SafeguardNode *figures)
 {
   g_autoptr (GHashTable) reported = g_hash_table_new (g_str_hash, g_str_equal);
   SafeguardListing *shown = safeguard_report_find_table (report, "activity")->listing;
@@ -103,7 +103,7 @@ carry_forward (SafeguardListing *statement)
 }
 
 static void
-settle_fund (SafeguardReport *report, const char *file, const SafeguardNode *fund)
+settle_fund (SafeguardYearlyReport *report, const char *file, const SafeguardNode *fund)
 {
   SafeguardListing *listing = safeguard_report_find_table (report, "contributions")->listing;
   SafeguardListing *statement = safeguard_report_find_table (report, "statement")->listing;
@@ -132,7 +132,7 @@ settle_fund (SafeguardReport *report, const char *file, const SafeguardNode *fun
 }
 
 void
-safeguard_report_take_last_year (SafeguardReport *self, const char *name, GBytes *bytes)
+safeguard_report_take_last_year (SafeguardYearlyReport *self, const char *name, GBytes *bytes)
 {
   g_autoptr (GError) error = NULL;
   gsize length;

@@ -11,7 +11,7 @@
 
 typedef struct
 {
-  SafeguardReport *report;
+  SafeguardYearlyReport *report;
   const SafeguardYearRecords *records;
   SafeguardYearAsked asked; /* on the last day of the year */
   SafeguardDayNumber first, last;
@@ -41,34 +41,36 @@ typedef enum
 #define safeguard_report_print(self, ...) safeguard_texts_print ((self)->texts, __VA_ARGS__)
 /* Tables go into the section that was begun last. It is borrowed until the next is begun. */
 SafeguardReportSection *
-safeguard_report_begin_section (SafeguardReport *self, const char *id, const char *title);
+safeguard_report_begin_section (SafeguardYearlyReport *self, const char *id, const char *title);
 /* Begins one that somebody has to write, in the file ID.txt. */
-void safeguard_report_add_written (SafeguardReport *self,
+void safeguard_report_add_written (SafeguardYearlyReport *self,
                                    const char *id,
                                    const char *title,
                                    const char *owed_by);
 /* NULL if there is none. Borrowed likewise. */
-SafeguardReportSection *safeguard_report_find_section (SafeguardReport *self, const char *id);
+SafeguardReportSection *safeguard_report_find_section (SafeguardYearlyReport *self, const char *id);
 gboolean safeguard_report_section_has_rows (const SafeguardReportSection *self);
 /* Tells the office that a file was left out. */
-void safeguard_report_note (SafeguardReport *self, const char *file, const char *why);
+void safeguard_report_note (SafeguardYearlyReport *self, const char *file, const char *why);
 /* Says of the last section what it lacks, unless something is said already. */
-void safeguard_report_miss (SafeguardReport *self, const char *what, const char *owed_by);
+void safeguard_report_miss (SafeguardYearlyReport *self, const char *what, const char *owed_by);
 /* Borrowed. */
-SafeguardListing *safeguard_report_begin_table (SafeguardReport *self,
+SafeguardListing *safeguard_report_begin_table (SafeguardYearlyReport *self,
                                                 const char *id,
                                                 const char *title,
                                                 const SafeguardListingColumn *columns,
                                                 SafeguardReportTableFlags flags);
 /* Ends the table that was begun last with the sums of its counts and amounts, if it has rows. */
-void safeguard_report_add_total (SafeguardReport *self);
+void safeguard_report_add_total (SafeguardYearlyReport *self);
 /* NULL if there is none. Borrowed. */
-const SafeguardReportTable *safeguard_report_find_table (const SafeguardReport *self,
+const SafeguardReportTable *safeguard_report_find_table (const SafeguardYearlyReport *self,
                                                          const char *id);
 /* Without the total; those alone that say yes in @column, unless that is NULL. */
-guint safeguard_report_count_rows (const SafeguardReport *self, const char *id, const char *column);
+guint
+safeguard_report_count_rows (const SafeguardYearlyReport *self, const char *id, const char *column);
 /* The listings that have rows. (transfer container) */
-GPtrArray *safeguard_report_select_tables (const SafeguardReport *self, gboolean with_internal);
+GPtrArray *safeguard_report_select_tables (const SafeguardYearlyReport *self,
+                                           gboolean with_internal);
 /* Puts @count, or leaves the cell empty if it is 0 only because the records do not say. */
 void safeguard_report_put_found (SafeguardListing *listing, guint count, gboolean has_gaps);
 /* Whether a table of the records of @kind has a column for none of these fields. */
@@ -78,7 +80,7 @@ void safeguard_report_put_found (SafeguardListing *listing, guint count, gboolea
 void safeguard_report_put_yes (SafeguardListing *listing, gboolean is_so);
 gboolean safeguard_report_is_in_year (const SafeguardReportMaking *self, SafeguardDayNumber day);
 /* Whether nearly all the records are for a year other than the report's. */
-gboolean safeguard_report_has_other_records (const SafeguardReport *self);
+gboolean safeguard_report_has_other_records (const SafeguardYearlyReport *self);
 
 /* Each adds the sections of its name. */
 void safeguard_report_add_priorities (const SafeguardReportMaking *self);
@@ -117,7 +119,7 @@ void safeguard_report_take_writing (const SafeguardReportMaking *self,
 char *safeguard_report_remove_prompts (const char *text, const char *title, gboolean *had_prompts);
 /* The financial year that @text seems to be about, if that is not @year; otherwise 0. */
 guint safeguard_report_find_other_year (const char *text, guint year, gboolean *names_own);
-void safeguard_report_take_last_year (SafeguardReport *self, const char *name, GBytes *bytes);
+void safeguard_report_take_last_year (SafeguardYearlyReport *self, const char *name, GBytes *bytes);
 
 /* The numbers of the year, into the object that @builder is in. */
-void safeguard_report_write_numbers (const SafeguardReport *self, SafeguardJson *builder);
+void safeguard_report_write_numbers (const SafeguardYearlyReport *self, SafeguardJson *builder);

@@ -7,7 +7,7 @@
 #include "safeguard-ledger-private.h"
 
 static SafeguardReportSection *
-get_last_section (SafeguardReport *self)
+get_last_section (SafeguardYearlyReport *self)
 {
   return &g_array_index (self->sections, SafeguardReportSection, self->sections->len - 1);
 }
@@ -19,7 +19,7 @@ clear_table (gpointer table)
 }
 
 SafeguardReportSection *
-safeguard_report_begin_section (SafeguardReport *self, const char *id, const char *title)
+safeguard_report_begin_section (SafeguardYearlyReport *self, const char *id, const char *title)
 {
   SafeguardReportSection section
       = {.id = id,
@@ -33,7 +33,7 @@ safeguard_report_begin_section (SafeguardReport *self, const char *id, const cha
 }
 
 void
-safeguard_report_miss (SafeguardReport *self, const char *what, const char *owed_by)
+safeguard_report_miss (SafeguardYearlyReport *self, const char *what, const char *owed_by)
 {
   SafeguardReportSection *section = get_last_section (self);
 
@@ -44,7 +44,7 @@ safeguard_report_miss (SafeguardReport *self, const char *what, const char *owed
 }
 
 SafeguardListing *
-safeguard_report_begin_table (SafeguardReport *self,
+safeguard_report_begin_table (SafeguardYearlyReport *self,
                               const char *id,
                               const char *title,
                               const SafeguardListingColumn *columns,
@@ -60,7 +60,7 @@ safeguard_report_begin_table (SafeguardReport *self,
 }
 
 void
-safeguard_report_add_total (SafeguardReport *self)
+safeguard_report_add_total (SafeguardYearlyReport *self)
 {
   GArray *tables = get_last_section (self)->tables;
   SafeguardReportTable *table = &g_array_index (tables, SafeguardReportTable, tables->len - 1);
@@ -94,7 +94,7 @@ safeguard_report_add_total (SafeguardReport *self)
 }
 
 const SafeguardReportTable *
-safeguard_report_find_table (const SafeguardReport *self, const char *id)
+safeguard_report_find_table (const SafeguardYearlyReport *self, const char *id)
 {
   for (guint i = 0; i < self->sections->len; i++)
     {
@@ -131,7 +131,7 @@ safeguard_report_is_in_year (const SafeguardReportMaking *self, SafeguardDayNumb
   count_year (self, g_array_index (array, Type, i).member, &n_own, &n_usual)
 
 static void
-count_year (const SafeguardReport *self, SafeguardDayNumber day, guint *n_own, guint *n_usual)
+count_year (const SafeguardYearlyReport *self, SafeguardDayNumber day, guint *n_own, guint *n_usual)
 {
   guint year = day > SAFEGUARD_SOME_DAY ? (guint)safeguard_day_number_get_financial_year (day) : 0;
 
@@ -141,7 +141,7 @@ count_year (const SafeguardReport *self, SafeguardDayNumber day, guint *n_own, g
 
 /* A log that runs on may have most of its dates in an earlier year, and still cover this one. */
 gboolean
-safeguard_report_has_other_records (const SafeguardReport *self)
+safeguard_report_has_other_records (const SafeguardYearlyReport *self)
 {
   guint n_own = 0, n_usual = 0;
 
@@ -157,7 +157,7 @@ safeguard_report_has_other_records (const SafeguardReport *self)
 }
 
 SafeguardReportSection *
-safeguard_report_find_section (SafeguardReport *self, const char *id)
+safeguard_report_find_section (SafeguardYearlyReport *self, const char *id)
 {
   for (guint i = 0; i < self->sections->len; i++)
     if (strcmp (g_array_index (self->sections, SafeguardReportSection, i).id, id) == 0)
@@ -178,7 +178,7 @@ safeguard_report_section_has_rows (const SafeguardReportSection *self)
 }
 
 void
-safeguard_report_note (SafeguardReport *self, const char *file, const char *why)
+safeguard_report_note (SafeguardYearlyReport *self, const char *file, const char *why)
 {
   /* The same text has the same address. Many subfolders may have a police.txt. */
   const char *note = safeguard_report_print (self, "%s is left out: %s.", file, why);

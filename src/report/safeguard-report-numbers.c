@@ -8,7 +8,7 @@
 
 typedef struct
 {
-  const SafeguardReport *report;
+  const SafeguardYearlyReport *report;
   SafeguardJson *json;
   GPtrArray *names; /* for each object that is open, the set of its names */
   /* The table that is being read, and its rows without the total. */
@@ -34,7 +34,7 @@ says (const SafeguardListing *listing, guint row, const char *column, const char
 }
 
 guint
-safeguard_report_count_rows (const SafeguardReport *self, const char *id, const char *column)
+safeguard_report_count_rows (const SafeguardYearlyReport *self, const char *id, const char *column)
 {
   const SafeguardReportTable *table = safeguard_report_find_table (self, id);
   guint n = 0;
@@ -356,7 +356,7 @@ write_fund (Writer *self)
 }
 
 void
-safeguard_report_write_numbers (const SafeguardReport *report, SafeguardJson *builder)
+safeguard_report_write_numbers (const SafeguardYearlyReport *report, SafeguardJson *builder)
 {
   g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func ((GDestroyNotify)g_hash_table_unref);
   Writer writer = {report, builder, names}, *self = &writer;

@@ -188,7 +188,7 @@ is_shown (const SafeguardReportSection *section)
 
 /* (transfer full) */
 static char *
-say_owing (const SafeguardReport *self, const GPtrArray *agencies)
+say_owing (const SafeguardYearlyReport *self, const GPtrArray *agencies)
 {
   GString *said = g_string_new (NULL);
   gboolean has_others = FALSE;
@@ -211,7 +211,7 @@ say_owing (const SafeguardReport *self, const GPtrArray *agencies)
 /* Copies of the sections, in which every name of an agency may be published. They borrow from @self
  * and @texts. (transfer container) */
 static GArray *
-copy_sections (const SafeguardReport *self, GStringChunk *texts)
+copy_sections (const SafeguardYearlyReport *self, GStringChunk *texts)
 {
   GArray *copies = g_array_new (FALSE, FALSE, sizeof (SafeguardReportSection));
 
@@ -372,7 +372,7 @@ add_section (GString *page,
 }
 
 char *
-safeguard_report_write_page (const SafeguardReport *self)
+safeguard_report_write_page (const SafeguardYearlyReport *self)
 {
   g_autoptr (GPtrArray) listings = safeguard_report_list_public (self);
   const char *name

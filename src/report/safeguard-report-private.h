@@ -50,7 +50,7 @@ typedef struct
   GHashTable *pack_names; /* folded */
   SafeguardIncidentNames *incident_names;
   SafeguardReportProof *proof;
-} SafeguardReport;
+} SafeguardYearlyReport;
 
 typedef struct
 {
@@ -59,7 +59,7 @@ typedef struct
   const char *year; /* "2025-26"; NULL: that of the records */
   SafeguardDayNumber today;
   const char *const *returns; /* the paths of the council's returns; it ends in NULL, or is NULL */
-  GBytes *const *returns_bytes; /* unless NULL, what each holds: @returns are then only names */
+  SafeguardInput *const *return_inputs;          /* in place of @returns, unless NULL */
   gboolean (*watch) (gsize read, gpointer data); /* a SafeguardCaseWatch of the returns, or NULL */
   gpointer watch_data;
   guint n_beside; /* so many of the first files in memory were only found beside the records */
@@ -69,25 +69,25 @@ typedef struct
 
 /* Of an office's files, the text files beside them, last year's report.json and JSON
  * records, each known by its name or its content. Both lists end in NULL. */
-SafeguardReport *safeguard_report_read (GBytes *const *files,
-                                        const char *const *names,
-                                        const SafeguardReportAsked *asked,
-                                        GError **error);
+SafeguardYearlyReport *safeguard_yearly_report_read (GBytes *const *files,
+                                                     const char *const *names,
+                                                     const SafeguardReportAsked *asked,
+                                                     GError **error);
 /* The same of files and folders. */
-SafeguardReport *safeguard_report_read_paths (const char *const *paths,
-                                              const SafeguardReportAsked *asked,
-                                              GError **error);
-void safeguard_report_free (SafeguardReport *self);
-G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardReport, safeguard_report_free)
+SafeguardYearlyReport *safeguard_yearly_report_read_paths (const char *const *paths,
+                                                           const SafeguardReportAsked *asked,
+                                                           GError **error);
+void safeguard_yearly_report_free (SafeguardYearlyReport *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardYearlyReport, safeguard_yearly_report_free)
 
 /* For the office: every number, into the object that @builder is in. Beside the numbers stand
  * "summary": {"headline", "lines"}, "contents", "missing", "published", "withheld", "faults" and
  * "tables". */
-void safeguard_report_write (const SafeguardReport *self, SafeguardJson *builder);
+void safeguard_report_write (const SafeguardYearlyReport *self, SafeguardJson *builder);
 /* The first screen: the headline, the due day, and then other lines. (transfer full) */
-GPtrArray *safeguard_report_summarise (const SafeguardReport *self);
+GPtrArray *safeguard_report_summarise (const SafeguardYearlyReport *self);
 /* For the office too. (transfer full) */
-GBytes *safeguard_report_write_workbook (const SafeguardReport *self, GError **error);
+GBytes *safeguard_report_write_workbook (const SafeguardYearlyReport *self, GError **error);
 
 #define SAFEGUARD_REPORT_NOT_ENDED                                                                 \
   "The year has not ended: its end is counted as if nothing more were recorded."
@@ -97,13 +97,13 @@ GBytes *safeguard_report_write_workbook (const SafeguardReport *self, GError **e
 
 /* For the public: of SafeguardListing, without what is internal, with private labels removed, and
  * small numbers suppressed across all of them together. (transfer full) */
-GPtrArray *safeguard_report_list_public (const SafeguardReport *self);
+GPtrArray *safeguard_report_list_public (const SafeguardYearlyReport *self);
 /* Whether the public table has this row of @listing, under its own label or under "Other". */
-gboolean safeguard_report_shows_row (const SafeguardReport *self,
+gboolean safeguard_report_shows_row (const SafeguardYearlyReport *self,
                                      const SafeguardListing *listing,
                                      guint row);
 /* One HTML file of those tables. (transfer full) */
-char *safeguard_report_write_page (const SafeguardReport *self);
+char *safeguard_report_write_page (const SafeguardYearlyReport *self);
 
 /* Adds a SafeguardYearRemark for each figure of these SafeguardListing that disagrees with others:
  * parts and totals, percentages and changes, one figure with two values. @texts keeps what they

@@ -21,7 +21,7 @@ struct _SafeguardReportProof
   GPtrArray *owned;
 };
 
-SafeguardReportProof *safeguard_report_proof_new (const SafeguardReport *report);
+SafeguardReportProof *safeguard_report_proof_new (const SafeguardYearlyReport *report);
 void safeguard_report_proof_free (SafeguardReportProof *self);
 
 /* Adds "published" and "withheld" to the object that @builder is in. */

@@ -10,7 +10,7 @@
 typedef struct
 {
   SafeguardReportProof *proof;
-  const SafeguardReport *report;
+  const SafeguardYearlyReport *report;
   GHashTable *files; /* a text of the records -> the first file that has it */
   GHashTable *seen;
 } Reader;
@@ -183,7 +183,7 @@ add_section (Reader *self, const SafeguardReportSection *section)
 }
 
 SafeguardReportProof *
-safeguard_report_proof_new (const SafeguardReport *report)
+safeguard_report_proof_new (const SafeguardYearlyReport *report)
 {
   SafeguardReportProof *proof = g_new (SafeguardReportProof, 1);
   g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);

@@ -21,12 +21,12 @@ typedef struct
 
 /* In @tables, of SafeguardReportTable. @internal: the SafeguardListing of the office. Into @labels
  * go those of the rows that hide a count. (transfer full): of SafeguardReportYearCount */
-GArray *safeguard_report_suppress_counts (const SafeguardReport *self,
+GArray *safeguard_report_suppress_counts (const SafeguardYearlyReport *self,
                                           const GArray *tables,
                                           const GPtrArray *internal,
                                           GHashTable *labels);
 /* Whole rows of @shares, the percentages by quarter, beside those @counts. */
-void safeguard_report_suppress_shares (const SafeguardReport *self,
+void safeguard_report_suppress_shares (const SafeguardYearlyReport *self,
                                        SafeguardListing *shares,
                                        const GArray *counts);
 

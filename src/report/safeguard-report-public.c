@@ -65,7 +65,7 @@ hide_derived (const SafeguardListing *listing, GHashTable *labels, gboolean hide
 /* --- labels */
 
 static SafeguardLabel
-decide_cell (const SafeguardReport *self, const SafeguardListing *listing, guint row, guint i)
+decide_cell (const SafeguardYearlyReport *self, const SafeguardListing *listing, guint row, guint i)
 {
   const SafeguardListingColumn *column = safeguard_report_get_column (listing, i);
 
@@ -77,7 +77,9 @@ decide_cell (const SafeguardReport *self, const SafeguardListing *listing, guint
 }
 
 gboolean
-safeguard_report_shows_row (const SafeguardReport *self, const SafeguardListing *listing, guint row)
+safeguard_report_shows_row (const SafeguardYearlyReport *self,
+                            const SafeguardListing *listing,
+                            guint row)
 {
   if (!safeguard_report_omits_private_rows (listing))
     return TRUE;
@@ -97,7 +99,7 @@ get_public_text (SafeguardLabel label)
 }
 
 static void
-copy_row (const SafeguardReport *self,
+copy_row (const SafeguardYearlyReport *self,
           const SafeguardListing *from,
           guint row,
           SafeguardListing *to)
@@ -162,7 +164,7 @@ merge_last_row (SafeguardListing *listing, guint into, gboolean has_total)
 
 /* The label under which a row is added up with others; NULL if it stays by itself. */
 static const char *
-find_merged_label (const SafeguardReport *self,
+find_merged_label (const SafeguardYearlyReport *self,
                    const SafeguardListing *listing,
                    guint row,
                    GHashTable *labels)
@@ -176,7 +178,7 @@ find_merged_label (const SafeguardReport *self,
 /* Rows that have lost their label become one row, or the number of rows would count the people or
  * incidents that they name. Those rows come last, before any total. */
 static void
-copy_merging (const SafeguardReport *self,
+copy_merging (const SafeguardYearlyReport *self,
               const SafeguardReportTable *table,
               SafeguardListing *copy)
 {
@@ -216,7 +218,7 @@ copy_merging (const SafeguardReport *self,
 
 /* Where private rows are left out, that happens later, in omit_rows(). */
 static SafeguardListing *
-copy_listing (const SafeguardReport *self, const SafeguardReportTable *table)
+copy_listing (const SafeguardYearlyReport *self, const SafeguardReportTable *table)
 {
   const SafeguardListing *listing = table->listing;
   g_autofree SafeguardListingColumn *columns
@@ -238,7 +240,9 @@ copy_listing (const SafeguardReport *self, const SafeguardReportTable *table)
 
 /* After suppression, which needs every indicator to find the sums among them. */
 static void
-omit_rows (const SafeguardReport *self, const SafeguardListing *original, SafeguardListing *copy)
+omit_rows (const SafeguardYearlyReport *self,
+           const SafeguardListing *original,
+           SafeguardListing *copy)
 {
   guint width = copy->columns->len, n_kept = 0;
 
@@ -252,7 +256,7 @@ omit_rows (const SafeguardReport *self, const SafeguardListing *original, Safegu
 }
 
 GPtrArray *
-safeguard_report_list_public (const SafeguardReport *self)
+safeguard_report_list_public (const SafeguardYearlyReport *self)
 {
   GPtrArray *listings = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_listing_free);
   g_autoptr (GPtrArray) internal = g_ptr_array_new ();

@@ -169,7 +169,7 @@ find_expected (Reader *self, const char *body, const SafeguardNode *meetings)
 {
   g_autoptr (GPtrArray) agencies = g_ptr_array_new ();
   g_autoptr (GError) error = NULL;
-  SafeguardReport *report = self->making->report;
+  SafeguardYearlyReport *report = self->making->report;
   const char *what = safeguard_report_print (report, "Who came in %s", self->file);
 
   if (name_body (self, body) == NULL || self->governance->assurance == NULL)

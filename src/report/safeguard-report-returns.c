@@ -20,7 +20,9 @@ put_number (SafeguardListing *listing, gint64 number)
 /* Plans that were open, begun and ended give each other away, which the caseload knows: so the
  * table for the public has what it suppresses. */
 static void
-list_activity (SafeguardReport *report, const SafeguardCaseload *caseload, gboolean is_internal)
+list_activity (SafeguardYearlyReport *report,
+               const SafeguardCaseload *caseload,
+               gboolean is_internal)
 {
   g_autofree char *before = safeguard_financial_year_to_text ((gint)report->year - 1);
   g_autofree char *now = safeguard_financial_year_to_text ((gint)report->year);

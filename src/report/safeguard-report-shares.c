@@ -19,7 +19,7 @@ typedef struct
 
 typedef struct
 {
-  const SafeguardReport *report;
+  const SafeguardYearlyReport *report;
   const GArray *counts; /* of SafeguardReportYearCount */
   GArray *rows;         /* of Row */
   gboolean hides_activity;
@@ -233,7 +233,7 @@ tells_small_number (const Shares *self, const Row *row)
 }
 
 void
-safeguard_report_suppress_shares (const SafeguardReport *self,
+safeguard_report_suppress_shares (const SafeguardYearlyReport *self,
                                   SafeguardListing *shares,
                                   const GArray *counts)
 {

@@ -36,7 +36,7 @@ typedef struct
 } SafeguardReportSums;
 
 /* The arguments are those of safeguard_report_suppress_counts(). */
-SafeguardReportSums *safeguard_report_sums_new (const SafeguardReport *report,
+SafeguardReportSums *safeguard_report_sums_new (const SafeguardYearlyReport *report,
                                                 const GArray *tables,
                                                 const GPtrArray *internal);
 void safeguard_report_sums_free (SafeguardReportSums *self);

@@ -481,7 +481,7 @@ add_years (Sums *self,
 
 static void
 add_table (Sums *self,
-           const SafeguardReport *report,
+           const SafeguardYearlyReport *report,
            const SafeguardReportTable *table,
            const GPtrArray *internal,
            GPtrArray *with_totals)
@@ -525,7 +525,7 @@ add_table (Sums *self,
 }
 
 Sums *
-safeguard_report_sums_new (const SafeguardReport *report,
+safeguard_report_sums_new (const SafeguardYearlyReport *report,
                            const GArray *tables,
                            const GPtrArray *internal)
 {

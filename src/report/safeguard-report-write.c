@@ -7,13 +7,13 @@
 #include "safeguard-ledger-private.h"
 
 static const SafeguardReportSection *
-get_section (const SafeguardReport *self, guint i)
+get_section (const SafeguardYearlyReport *self, guint i)
 {
   return &g_array_index (self->sections, SafeguardReportSection, i);
 }
 
 GPtrArray *
-safeguard_report_select_tables (const SafeguardReport *self, gboolean with_internal)
+safeguard_report_select_tables (const SafeguardYearlyReport *self, gboolean with_internal)
 {
   GPtrArray *listings = g_ptr_array_new ();
 
@@ -33,7 +33,7 @@ safeguard_report_select_tables (const SafeguardReport *self, gboolean with_inter
 
 /* (transfer full) */
 static char *
-say_due (const SafeguardReport *self)
+say_due (const SafeguardYearlyReport *self)
 {
   if (self->due == 0)
     return g_strdup ("The rules of that year set no day by which the report is due.");
@@ -44,7 +44,7 @@ say_due (const SafeguardReport *self)
 }
 
 static void
-tell_faults (const SafeguardReport *self, GPtrArray *lines)
+tell_faults (const SafeguardYearlyReport *self, GPtrArray *lines)
 {
   guint n_in_files = 0;
 
@@ -65,7 +65,7 @@ tell_faults (const SafeguardReport *self, GPtrArray *lines)
 }
 
 static void
-tell_named (const SafeguardReport *self, GPtrArray *lines)
+tell_named (const SafeguardYearlyReport *self, GPtrArray *lines)
 {
   g_autoptr (GPtrArray) titles = g_ptr_array_new ();
 
@@ -89,7 +89,7 @@ tell_withheld (const SafeguardReportProof *proof, GPtrArray *lines)
 }
 
 GPtrArray *
-safeguard_report_summarise (const SafeguardReport *self)
+safeguard_report_summarise (const SafeguardYearlyReport *self)
 {
   GPtrArray *lines = g_ptr_array_new_with_free_func (g_free);
   g_autoptr (GPtrArray) asked = g_ptr_array_new (), others = g_ptr_array_new ();
@@ -124,7 +124,7 @@ safeguard_report_summarise (const SafeguardReport *self)
 
 /* (transfer full) */
 static SafeguardListing *
-list_contents (const SafeguardReport *self)
+list_contents (const SafeguardYearlyReport *self)
 {
   static const SafeguardListingColumn columns[]
       = {{"part", "Part"},       {"state", "State"},     {"asked_by", "Asked for by"},
@@ -146,7 +146,7 @@ list_contents (const SafeguardReport *self)
 }
 
 static void
-write_sections (const SafeguardReport *self, gboolean missing_alone, SafeguardJson *builder)
+write_sections (const SafeguardYearlyReport *self, gboolean missing_alone, SafeguardJson *builder)
 {
   safeguard_json_begin_list (builder, missing_alone ? "missing" : "contents");
   for (guint i = 0; i < self->sections->len; i++)
@@ -169,7 +169,7 @@ write_sections (const SafeguardReport *self, gboolean missing_alone, SafeguardJs
 }
 
 static void
-write_faults (const SafeguardReport *self, SafeguardJson *builder)
+write_faults (const SafeguardYearlyReport *self, SafeguardJson *builder)
 {
   safeguard_json_begin_list (builder, "faults");
   for (guint i = 0; i < self->faults->len; i++)
@@ -186,7 +186,7 @@ write_faults (const SafeguardReport *self, SafeguardJson *builder)
 }
 
 void
-safeguard_report_write (const SafeguardReport *self, SafeguardJson *builder)
+safeguard_report_write (const SafeguardYearlyReport *self, SafeguardJson *builder)
 {
   g_autoptr (GPtrArray) lines = safeguard_report_summarise (self);
   g_autoptr (GPtrArray) listings = safeguard_report_select_tables (self, TRUE);
@@ -220,7 +220,7 @@ safeguard_report_write (const SafeguardReport *self, SafeguardJson *builder)
 }
 
 GBytes *
-safeguard_report_write_workbook (const SafeguardReport *self, GError **error)
+safeguard_report_write_workbook (const SafeguardYearlyReport *self, GError **error)
 {
   g_autoptr (SafeguardListing) contents = list_contents (self);
   g_autoptr (GPtrArray) listings = safeguard_report_select_tables (self, TRUE);

@@ -35,7 +35,7 @@ read_text (const char *name, GBytes *bytes, GError **error)
 
 /* NULL if it has no words, or cannot be read, which is noted. */
 static const char *
-read_words (SafeguardReport *report, const char *name, GBytes *bytes)
+read_words (SafeguardYearlyReport *report, const char *name, GBytes *bytes)
 {
   g_autoptr (GError) error = NULL;
   gboolean has_tables = FALSE;
@@ -85,7 +85,7 @@ to_stem (const char *name)
 }
 
 void
-safeguard_report_add_written (SafeguardReport *self,
+safeguard_report_add_written (SafeguardYearlyReport *self,
                               const char *id,
                               const char *title,
                               const char *owed_by)
@@ -95,7 +95,7 @@ safeguard_report_add_written (SafeguardReport *self,
 }
 
 static SafeguardReportSection *
-add_agency (SafeguardReport *report, const char *agency)
+add_agency (SafeguardYearlyReport *report, const char *agency)
 {
   g_autofree char *stem = to_stem (agency);
 
@@ -122,7 +122,7 @@ to_file_stem (const char *name)
 
 /* A text that the records could not open, or took for a table, never comes to its part. */
 static void
-note_mistaken (SafeguardReport *report)
+note_mistaken (SafeguardYearlyReport *report)
 {
   g_autoptr (GHashTable) told = g_hash_table_new (g_str_hash, g_str_equal);
 
@@ -176,7 +176,7 @@ find_agency (const SafeguardReportMaking *self, const char *stem)
 
 /* Documents that have nothing to do with the report lie among the records too. */
 static void
-note_stray (SafeguardReport *report, const char *name, const char *stem)
+note_stray (SafeguardYearlyReport *report, const char *name, const char *stem)
 {
   g_autofree char *words = g_strdelimit (g_strconcat (" ", stem, " ", NULL), "-", ' ');
 
@@ -202,7 +202,7 @@ withdraw_remarks (GArray *remarks, const char *name)
 #define NAME_THE_FILE "To publish it, name the file itself"
 
 static const char *
-say_other_year (SafeguardReport *report, const char *start, guint year)
+say_other_year (SafeguardYearlyReport *report, const char *start, guint year)
 {
   g_autofree char *text = safeguard_financial_year_to_text ((gint)year);
 
@@ -212,7 +212,7 @@ say_other_year (SafeguardReport *report, const char *start, guint year)
 /* Why a file may not be published, whatever it says; NULL if it may. @section is NULL for an agency
  * that has none yet. */
 static const char *
-check_file (SafeguardReport *report,
+check_file (SafeguardYearlyReport *report,
             const SafeguardReportSection *section,
             const char *agency,
             const char *name,
@@ -246,7 +246,7 @@ check_file (SafeguardReport *report,
 
 /* Why a text that was only found seems to be another year's; NULL if it does not. */
 static const char *
-check_year (SafeguardReport *report, const char *text, const char *found_in)
+check_year (SafeguardYearlyReport *report, const char *text, const char *found_in)
 {
   gboolean names_own;
   guint other = safeguard_report_find_other_year (text, report->year, &names_own);
@@ -263,7 +263,7 @@ check_year (SafeguardReport *report, const char *text, const char *found_in)
 
 /* The text to publish; NULL if there is none, which is noted. */
 static const char *
-read_section (SafeguardReport *report,
+read_section (SafeguardYearlyReport *report,
               const char *title,
               const char *name,
               const char *found_in,
@@ -297,7 +297,7 @@ safeguard_report_take_writing (const SafeguardReportMaking *self,
                                const char *found_in,
                                GBytes *bytes)
 {
-  SafeguardReport *report = self->report;
+  SafeguardYearlyReport *report = self->report;
   g_autofree char *stem = to_file_stem (name);
   SafeguardReportSection *section = safeguard_report_find_section (report, stem);
   const char *agency = section != NULL ? section->agency : find_agency (self, stem);

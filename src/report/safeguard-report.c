@@ -18,7 +18,7 @@ clear_section (gpointer section)
 }
 
 void
-safeguard_report_free (SafeguardReport *self)
+safeguard_yearly_report_free (SafeguardYearlyReport *self)
 {
   g_clear_pointer (&self->proof, safeguard_report_proof_free);
   g_array_unref (self->sections);
@@ -31,10 +31,10 @@ safeguard_report_free (SafeguardReport *self)
   g_free (self);
 }
 
-static SafeguardReport *
+static SafeguardYearlyReport *
 report_new (void)
 {
-  SafeguardReport *self = g_new0 (SafeguardReport, 1);
+  SafeguardYearlyReport *self = g_new0 (SafeguardYearlyReport, 1);
 
   self->texts = g_string_chunk_new (4096);
   self->sections = g_array_new (FALSE, FALSE, sizeof (SafeguardReportSection));
@@ -47,7 +47,7 @@ report_new (void)
 }
 
 static gboolean
-settle_year (SafeguardReport *self, const SafeguardReportAsked *asked, GError **error)
+settle_year (SafeguardYearlyReport *self, const SafeguardReportAsked *asked, GError **error)
 {
   gint year = (gint)self->records->year;
 
@@ -130,28 +130,28 @@ learn_names (const SafeguardReportMaking *making)
 
 /* (transfer full) */
 static SafeguardCaseload *
-read_returns (const SafeguardReport *self, const SafeguardReportAsked *asked, GError **error)
+read_returns (const SafeguardYearlyReport *self, const SafeguardReportAsked *asked, GError **error)
 {
   g_autofree char *year = safeguard_financial_year_to_text ((gint)self->year);
   const SafeguardCaseSaid said = {.year = year, .area = asked->area, .catalogue = asked->catalogue};
 
-  if (asked->returns_bytes != NULL)
-    return safeguard_caseload_read_bytes_watched (asked->returns_bytes, asked->returns, &said,
-                                                  asked->watch, asked->watch_data, error);
+  if (asked->return_inputs != NULL)
+    return safeguard_caseload_read_inputs (asked->return_inputs, &said, asked->watch,
+                                           asked->watch_data, error);
 
   return safeguard_caseload_read_watched (asked->returns, &said, asked->watch, asked->watch_data,
                                           error);
 }
 
 /* Takes @records, which are NULL where they could not be read. */
-static SafeguardReport *
+static SafeguardYearlyReport *
 make (SafeguardYearRecords *records,
       GBytes *const *files,
       const char *const *names,
       const SafeguardReportAsked *asked,
       GError **error)
 {
-  g_autoptr (SafeguardReport) self = report_new ();
+  g_autoptr (SafeguardYearlyReport) self = report_new ();
 
   self->records = records;
   if (records == NULL || !settle_year (self, asked, error))
@@ -171,7 +171,8 @@ make (SafeguardYearRecords *records,
 
   g_autoptr (SafeguardCaseload) returns = NULL;
 
-  if (asked->returns != NULL && asked->returns[0] != NULL
+  if ((asked->return_inputs != NULL ? asked->return_inputs[0] != NULL
+                                    : asked->returns != NULL && asked->returns[0] != NULL)
       && (returns = read_returns (self, asked, error)) == NULL)
     return NULL;
   making.returns = returns;
@@ -210,11 +211,11 @@ or_none (SafeguardYearRecords *records,
   return NULL;
 }
 
-SafeguardReport *
-safeguard_report_read (GBytes *const *files,
-                       const char *const *names,
-                       const SafeguardReportAsked *asked,
-                       GError **error)
+SafeguardYearlyReport *
+safeguard_yearly_report_read (GBytes *const *files,
+                              const char *const *names,
+                              const SafeguardReportAsked *asked,
+                              GError **error)
 {
   g_autoptr (GPtrArray) tables = g_ptr_array_new (), table_names = g_ptr_array_new ();
   GError *failure = NULL;
@@ -239,10 +240,10 @@ safeguard_report_read (GBytes *const *files,
   return make (or_none (records, failure, files, names, error), files, names, asked, error);
 }
 
-SafeguardReport *
-safeguard_report_read_paths (const char *const *paths,
-                             const SafeguardReportAsked *asked,
-                             GError **error)
+SafeguardYearlyReport *
+safeguard_yearly_report_read_paths (const char *const *paths,
+                                    const SafeguardReportAsked *asked,
+                                    GError **error)
 {
   g_autoptr (GPtrArray) bytes = g_ptr_array_new_with_free_func ((GDestroyNotify)g_bytes_unref);
   g_autoptr (GPtrArray) found = g_ptr_array_new_with_free_func (g_free);

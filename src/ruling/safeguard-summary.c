@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-summary-private.h"
 
+#include "safeguard-json-summary-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-nick-private.h"
 #include "safeguard-phrase-private.h"
@@ -683,6 +684,7 @@ safeguard_summary_peek_reason (SafeguardSummary *self)
 void
 safeguard_summary_write (SafeguardSummary *self, SafeguardJson *builder)
 {
+  safeguard_json_keep_summary (builder, self);
   safeguard_json_begin_object (builder);
   safeguard_json_add_boolean (builder, "danger", self->danger);
   safeguard_json_add_nick (builder, "urgency", SAFEGUARD_TYPE_URGENCY, (int)self->urgency);

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-job-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-office-inputs-private.h"
 #include "safeguard-year-answers-private.h"
 #include "safeguard-json-large-private.h"
 
@@ -124,6 +126,94 @@ safeguard_year_read (const char *const *paths, SafeguardCatalogue *catalogue, GE
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
   return year_new_take (safeguard_year_records_read_paths (paths, error), catalogue, error);
+}
+
+typedef struct
+{
+  GPtrArray *inputs;
+  SafeguardCatalogue *catalogue;
+} Arguments;
+
+static void
+arguments_free (gpointer data)
+{
+  Arguments *self = data;
+
+  g_ptr_array_unref (self->inputs);
+  g_clear_object (&self->catalogue);
+  g_free (self);
+}
+
+static gpointer
+read_in_thread (gpointer data, SafeguardMonitor *monitor, GError **error)
+{
+  const Arguments *self = data;
+  g_autoptr (GPtrArray) inputs
+      = safeguard_monitor_begin (monitor, (SafeguardInput *const *)self->inputs->pdata, NULL);
+
+  return year_new_take (safeguard_year_records_read_inputs ((SafeguardInput *const *)inputs->pdata,
+                                                            TRUE, monitor, error),
+                        self->catalogue, error);
+}
+
+/**
+ * safeguard_year_read_async:
+ * @files: (array zero-terminated=1): workbooks and CSV files, or folders if all are local
+ * @catalogue: (nullable): the packs to use, or %NULL for those that come with the library
+ * @cancellable: (nullable): cancels the work
+ * @progress: (nullable) (scope notified) (closure progress_data) (destroy progress_destroy): called
+ *   in the thread-default main context of the caller, before @callback
+ * @progress_data: data for @progress
+ * @progress_destroy: (nullable): frees @progress_data, in the same main context
+ * @callback: (nullable) (scope async) (closure user_data): called when the work has ended
+ * @user_data: data for @callback
+ *
+ * Runs [func@Year.read] in another thread.
+ *
+ * Since: 1.3
+ */
+void
+safeguard_year_read_async (GFile *const *files,
+                           SafeguardCatalogue *catalogue,
+                           GCancellable *cancellable,
+                           SafeguardProgressCallback progress,
+                           gpointer progress_data,
+                           GDestroyNotify progress_destroy,
+                           GAsyncReadyCallback callback,
+                           gpointer user_data)
+{
+  g_return_if_fail (files != NULL);
+  g_return_if_fail (catalogue == NULL || SAFEGUARD_IS_CATALOGUE (catalogue));
+  g_return_if_fail (cancellable == NULL || G_IS_CANCELLABLE (cancellable));
+
+  Arguments *arguments = g_new (Arguments, 1);
+
+  *arguments = (Arguments){safeguard_inputs_new_for_files (files),
+                           catalogue != NULL ? g_object_ref (catalogue) : NULL};
+  safeguard_job_start (NULL, read_in_thread, arguments, arguments_free,
+                       &(SafeguardJobCallbacks){cancellable, progress, progress_data,
+                                                progress_destroy, callback, user_data});
+}
+
+/**
+ * safeguard_year_read_finish:
+ * @result: the result that was passed to the callback
+ * @error: return location for an error
+ *
+ * Finishes [func@Year.read_async].
+ *
+ * Returns: (transfer full): the year, or %NULL with the errors of [func@Year.read] or
+ *   %G_IO_ERROR_CANCELLED
+ *
+ * Since: 1.3
+ */
+SafeguardYear *
+safeguard_year_read_finish (GAsyncResult *result, GError **error)
+{
+  g_return_val_if_fail (safeguard_job_is_result (result, NULL, read_in_thread), NULL);
+  g_return_val_if_fail (error == NULL || *error == NULL, NULL);
+
+  return g_task_propagate_pointer (G_TASK (result), error);
 }
 
 /**

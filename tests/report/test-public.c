@@ -14,7 +14,7 @@ publish (SafeguardReportTable *tables, guint n, const char *written, char **page
   g_autoptr (GArray) sections = g_array_new (FALSE, FALSE, sizeof (SafeguardReportSection));
   SafeguardReportSection section
       = {"activity", "Activity", "The guidance", written, "the police's figures", "Police", listed};
-  SafeguardReport report = {.year = 2025, .sections = sections};
+  SafeguardYearlyReport report = {.year = 2025, .sections = sections};
 
   g_array_append_vals (listed, tables, n);
   g_array_append_val (sections, section);

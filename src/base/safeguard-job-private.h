@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-monitor-private.h"
+
+/* Runs a read in another thread, for the functions that end in _async. */
+
+/* The last six arguments of such a function. */
+typedef struct
+{
+  GCancellable *cancellable;
+  SafeguardProgressCallback progress;
+  gpointer progress_data;
+  GDestroyNotify progress_destroy;
+  GAsyncReadyCallback callback;
+  gpointer user_data;
+} SafeguardJobCallbacks;
+
+/* Returns a GObject, or NULL with an error. (transfer full) */
+typedef gpointer (*SafeguardJobFunc) (gpointer data, SafeguardMonitor *monitor, GError **error);
+
+/* Only @run is called in the other thread. Everything else is called in the thread-default main
+ * context of the caller, because GJS accepts calls from no other thread. The callback gets a GTask
+ * with @source, which may be NULL, and with @run as its source tag. */
+void safeguard_job_start (gpointer source,
+                          SafeguardJobFunc run,
+                          gpointer data,
+                          GDestroyNotify free_data,
+                          const SafeguardJobCallbacks *callbacks);
+/* Whether @result is that of a job with this @source and function. */
+gboolean safeguard_job_is_result (GAsyncResult *result, gpointer source, SafeguardJobFunc run);
