@@ -19,7 +19,7 @@ G_DECLARE_FINAL_TYPE (SafeguardReport, safeguard_report, SAFEGUARD, REPORT, GObj
 
 SAFEGUARD_AVAILABLE_IN_1_3
 SafeguardReport *safeguard_report_read (const char *const *paths,
-                                        const char *const *returns,
+                                        const char *const *return_files,
                                         const char *year,
                                         const char *area,
                                         const GDate *on,
@@ -31,7 +31,7 @@ SafeguardReport *safeguard_report_read (const char *const *paths,
 
 SAFEGUARD_AVAILABLE_IN_1_3
 void safeguard_report_read_async (GFile *const *files,
-                                  GFile *const *returns,
+                                  GFile *const *return_files,
                                   const char *year,
                                   const char *area,
                                   const GDate *on,

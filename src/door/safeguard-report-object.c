@@ -75,7 +75,7 @@ format_date (const GDate *on)
   return g_date_time_format (now, "%F");
 }
 
-/* Takes @records and @returns, which are inputs followed by NULL. */
+/* Takes both arrays, which have inputs followed by NULL. */
 static Arguments *
 arguments_new (GPtrArray *records,
                GPtrArray *returns,
@@ -132,7 +132,8 @@ read_report (gpointer data, SafeguardMonitor *monitor, GError **error)
  * safeguard_report_read:
  * @paths: (array zero-terminated=1) (element-type filename): workbooks, CSV files, or folders of
  *   them
- * @returns: (nullable) (array zero-terminated=1) (element-type filename): the council's returns
+ * @return_files: (nullable) (array zero-terminated=1) (element-type filename): the council's
+ * returns
  * @year: (nullable): the year, such as "2025-26", or %NULL for the year of the records
  * @area: (nullable): the area whose arrangements add their rules
  * @on: (nullable): the date on which the report is made, or %NULL for today
@@ -153,7 +154,7 @@ read_report (gpointer data, SafeguardMonitor *monitor, GError **error)
  */
 SafeguardReport *
 safeguard_report_read (const char *const *paths,
-                       const char *const *returns,
+                       const char *const *return_files,
                        const char *year,
                        const char *area,
                        const GDate *on,
@@ -171,7 +172,7 @@ safeguard_report_read (const char *const *paths,
 
   g_autoptr (Arguments) arguments
       = arguments_new (safeguard_inputs_new_for_paths (paths),
-                       safeguard_inputs_new_for_paths (returns), year, area, on, catalogue);
+                       safeguard_inputs_new_for_paths (return_files), year, area, on, catalogue);
 
   return read_report (arguments, &(SafeguardMonitor){cancellable, progress, user_data}, error);
 }
@@ -179,7 +180,7 @@ safeguard_report_read (const char *const *paths,
 /**
  * safeguard_report_read_async:
  * @files: (array zero-terminated=1): workbooks and CSV files, or folders if all are local
- * @returns: (nullable) (array zero-terminated=1): the council's returns
+ * @return_files: (nullable) (array zero-terminated=1): the council's returns
  * @year: (nullable): the year, such as "2025-26", or %NULL for the year of the records
  * @area: (nullable): the area whose arrangements add their rules
  * @on: (nullable): the date on which the report is made, or %NULL for today
@@ -198,7 +199,7 @@ safeguard_report_read (const char *const *paths,
  */
 void
 safeguard_report_read_async (GFile *const *files,
-                             GFile *const *returns,
+                             GFile *const *return_files,
                              const char *year,
                              const char *area,
                              const GDate *on,
@@ -217,7 +218,7 @@ safeguard_report_read_async (GFile *const *files,
 
   Arguments *arguments
       = arguments_new (safeguard_inputs_new_for_files (files),
-                       safeguard_inputs_new_for_files (returns), year, area, on, catalogue);
+                       safeguard_inputs_new_for_files (return_files), year, area, on, catalogue);
 
   safeguard_job_start (NULL, read_report, arguments, arguments_free,
                        &(SafeguardJobCallbacks){cancellable, progress, progress_data,
