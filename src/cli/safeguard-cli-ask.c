@@ -21,7 +21,6 @@
 #include "safeguard-file-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-request-private.h"
-#include "safeguard-fund-text-private.h"
 
 void
 safeguard_command_add (SafeguardJson *request, const char *name, const char *value)
@@ -31,14 +30,6 @@ safeguard_command_add (SafeguardJson *request, const char *name, const char *val
 
   safeguard_json_set_name (request, name);
   safeguard_json_put_text (request, value);
-}
-
-/* Whether what is printed is a file, which another program reads: a calendar, a ledger, events. */
-static gboolean
-prints_file (const SafeguardCommand *self)
-{
-  return self->ics || self->format != NULL
-         || (self->verb->takes & (SAFEGUARD_TAKES_FORMAT | SAFEGUARD_TAKES_FUND)) != 0;
 }
 
 SafeguardJson *
@@ -56,8 +47,8 @@ safeguard_command_begin (SafeguardCommand *self)
   safeguard_command_add (request, "today", day);
   safeguard_command_add (request, "at", self->at);
   safeguard_command_add (request, "known-on", self->known_on);
-  if (self->verb->takes_role)
-    safeguard_command_add (request, "reporter", self->as);
+  if (self->verb->add_to_request != NULL)
+    self->verb->add_to_request (request);
   safeguard_json_set_name (request, "explain");
   safeguard_json_put_boolean (request, self->explain);
   /* People are told what has run out; a program is refused unless it asks for that. */
@@ -145,17 +136,13 @@ show_progress (guint done, guint all, gpointer data)
     fprintf (stderr, "\r%*s\r", 40, "");
 }
 
-/* One more than is read of a FILE. The events of a fund grow with use, and are read one by one, as
- * the cases are that two policies are asked of. */
+/* One more than is read of a FILE. */
 static gsize
 most_bytes (const SafeguardCommand *self)
 {
-  if (g_str_has_prefix (self->verb->name, "fund "))
-    return SAFEGUARD_FUND_MAX_BYTES + 1;
+  gsize limit = self->verb->max_file_bytes;
 
-  return ((self->verb->takes & SAFEGUARD_TAKES_FACTS) != 0 ? (gsize)G_MAXINT32
-                                                           : SAFEGUARD_DOCUMENT_MAX_BYTES)
-         + 1;
+  return (limit != 0 ? limit : SAFEGUARD_DOCUMENT_MAX_BYTES) + 1;
 }
 
 /* An error is an answer too. (transfer full) */
@@ -267,7 +254,7 @@ print_danger (JsonObject *danger, SafeguardPage *page)
 static void
 print_danger_first (SafeguardCommand *self, JsonObject *danger)
 {
-  FILE *stream = prints_file (self) ? stderr : stdout;
+  FILE *stream = self->prints_file ? stderr : stdout;
   SafeguardPage page;
 
   if (danger == NULL)
@@ -372,7 +359,7 @@ status_of (JsonNode *answer)
 static void
 print_notice (SafeguardCommand *self, const char *notice, SafeguardPage *page)
 {
-  if (notice != NULL && prints_file (self))
+  if (notice != NULL && self->prints_file)
     safeguard_cli_print_line (stderr, "%s", notice);
   else if (notice != NULL)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", notice);
@@ -455,7 +442,7 @@ print_guesses (SafeguardCommand *self, SafeguardPage *page)
 {
   if (self->guesses == NULL)
     return;
-  if (self->json || prints_file (self))
+  if (self->json || self->prints_file)
     safeguard_cli_print_line (stderr, "%s.", self->guesses->str);
   else
     {
@@ -509,7 +496,7 @@ safeguard_command_print (SafeguardCommand *self, JsonNode *answer, SafeguardCliP
     {
       JsonObject *danger = safeguard_json_object (object, "danger");
       /* Danger comes before everything, even what is wrong with the record or the rules. */
-      if (prints_file (self))
+      if (self->prints_file)
         print_danger_first (self, danger);
       else
         {
@@ -524,9 +511,6 @@ safeguard_command_print (SafeguardCommand *self, JsonNode *answer, SafeguardCliP
       print_left_out (object, &page);
       print_cut (object);
       print (self, object, &page);
-      /* What a verb of the fund prints is written into a file already. */
-      if (self->append != NULL)
-        g_string_truncate (page.text, 0);
     }
   if (error == NULL)
     print_guesses (self, &page);
@@ -551,10 +535,9 @@ safeguard_command_print_packs (SafeguardCommand *self)
   const char *notice = safeguard_catalogue_get_pin_notice (catalogue);
 
   if (self->explain)
-    safeguard_cli_print_line (prints_file (self) || self->csv ? stderr : stdout,
-                              "libsafeguard %s, packs %s", safeguard_get_version (),
-                              self->answered_by != NULL
-                                  ? self->answered_by
+    safeguard_cli_print_line (
+        self->prints_file ? stderr : stdout, "libsafeguard %s, packs %s", safeguard_get_version (),
+        self->answered_by != NULL ? self->answered_by
                                   : safeguard_catalogue_get_packs_version (catalogue));
   if (notice == NULL || self->has_told_pin)
     return;

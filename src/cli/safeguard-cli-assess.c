@@ -8,6 +8,18 @@
 
 #include "safeguard-json-private.h"
 
+static struct
+{
+  char *reporter;
+} options;
+
+static const GOptionEntry option_entries[] = {
+    {"as", 0, 0, G_OPTION_ARG_STRING, &options.reporter,
+     "who asks: teacher, nurse, professional, police-officer, social-worker, parent or public",
+     "ROLE"},
+    {NULL},
+};
+
 static void
 print_why_not (JsonObject *result, SafeguardPage *page)
 {
@@ -98,6 +110,12 @@ run (SafeguardCommand *command)
   return safeguard_command_ask_record (command, print);
 }
 
+static void
+add_reporter (SafeguardJson *request)
+{
+  safeguard_command_add (request, "reporter", options.reporter);
+}
+
 const SafeguardCliVerb safeguard_cli_assess = {
     .name = "assess",
     .ask = "assess",
@@ -127,8 +145,8 @@ const SafeguardCliVerb safeguard_cli_assess = {
       "  echo '{\"present\": [\"neglect\"]}' | safeguard assess --policy leeds -\n"
       "  safeguard assess --policy stockport concern.json\n"
       "  safeguard assess --policy stockport --explain concern.json",
-    .takes = SAFEGUARD_TAKES_CASE,
-    .takes_role = TRUE,
-    .takes_answers = TRUE,
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS, option_entries, safeguard_cli_confirm_options},
+    .defaults_to_national = TRUE,
+    .add_to_request = add_reporter,
     .run = run,
 };

@@ -5,6 +5,16 @@
 
 /* The verbs of risk, of checklists and of assurance. */
 
+static struct
+{
+  char *score;
+} options;
+
+static const GOptionEntry risk_entries[] = {
+    {"score", 0, 0, G_OPTION_ARG_STRING, &options.score, "the score of a risk", "N"},
+    {NULL},
+};
+
 /* --- risk */
 
 #define MOST_RISKS 15
@@ -79,15 +89,15 @@ static int
 run_risk (SafeguardCommand *command)
 {
   gint64 score = 0;
-  guint n = command->score != NULL ? 0 : 1;
+  guint n = options.score != NULL ? 0 : 1;
 
   if (!safeguard_command_check_policy (command, n, n))
     return SAFEGUARD_EXIT_MISUSED;
-  if (command->score == NULL)
+  if (options.score == NULL)
     return safeguard_command_ask_record (command, print_risk);
-  if (!safeguard_whole_number_parse (command->score, 0, G_MAXINT64, &score))
+  if (!safeguard_whole_number_parse (options.score, 0, G_MAXINT64, &score))
     return safeguard_command_misuse (command, "--score is a whole number from 0, not '%s'",
-                                     command->score);
+                                     options.score);
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 
@@ -111,7 +121,7 @@ const SafeguardCliVerb safeguard_cli_risk = {
       "Examples:\n"
       "  safeguard risk --policy stockport --score 12\n"
       "  safeguard risk --policy stockport --at 2020-03-31 risk.json",
-    .takes = SAFEGUARD_TAKES_CASE | SAFEGUARD_TAKES_SCORE,
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS, risk_entries},
     .run = run_risk,
 };
 
@@ -178,7 +188,8 @@ const SafeguardCliVerb safeguard_cli_check = {
                "Examples:\n"
                "  safeguard check --policy stockport --on 2012-04-02 lay-member person.json\n"
                "  safeguard check -p stockport --on 2012-04-02 information-request request.json",
-    .takes = SAFEGUARD_TAKES_CASE,
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS},
+    .defaults_to_national = TRUE,
     .run = run_check,
 };
 
@@ -322,6 +333,6 @@ const SafeguardCliVerb safeguard_cli_assurance = {
       "also action-closed. \"for\" is any day of the quarter that the submission is for.\n\n"
       "Examples:\n"
       "  safeguard assurance --policy stockport --on 2018-03-31 year.json",
-    .takes = SAFEGUARD_TAKES_CASE,
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS},
     .run = run_assurance,
 };

@@ -126,6 +126,8 @@ print_attendance (SafeguardCommand *command, JsonObject *answer, SafeguardPage *
 static int
 run_attendance (SafeguardCommand *command)
 {
+  command->picture_is_public = TRUE;
+
   return safeguard_command_ask_record (command, print_attendance);
 }
 
@@ -141,6 +143,6 @@ const SafeguardCliVerb safeguard_cli_attendance = {
       "   \"planned\": [DATE...], \"classes\": {SEAT: CLASS or PER CENT}}\n\n"
       "Examples:\n"
       "  safeguard attendance --policy stockport --on 2012-04-02 meetings.json",
-    .takes = SAFEGUARD_TAKES_CASE | SAFEGUARD_TAKES_SVG,
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS, safeguard_cli_svg_options, safeguard_cli_force_options},
     .run = run_attendance,
 };

@@ -7,9 +7,9 @@
 
 /* "assessments" is enough, as no other id has that word. */
 SafeguardMeasureKind
-safeguard_cli_caseload_find_measure (SafeguardCommand *command)
+safeguard_cli_caseload_find_measure (SafeguardCommand *command, const char *name)
 {
-  g_autofree char *said = g_strdelimit (g_ascii_strdown (command->list, -1), " _", '-');
+  g_autofree char *said = g_strdelimit (g_ascii_strdown (name, -1), " _", '-');
   g_autoptr (GString) ids = g_string_new (NULL);
   SafeguardMeasureKind found = safeguard_measure_find (said);
   guint n = 0;

@@ -35,7 +35,8 @@ SafeguardActivityCells safeguard_cli_activity_cells_new (const SafeguardActivity
 void safeguard_cli_activity_cells_clear (SafeguardActivityCells *self);
 
 /* The measure that --list names; SAFEGUARD_MEASURE_N once it was said that none is. */
-SafeguardMeasureKind safeguard_cli_caseload_find_measure (SafeguardCommand *command);
+SafeguardMeasureKind safeguard_cli_caseload_find_measure (SafeguardCommand *command,
+                                                          const char *name);
 void safeguard_cli_caseload_print_counted (SafeguardPage *page,
                                            SafeguardCaseload *caseload,
                                            SafeguardMeasureKind kind);

@@ -24,6 +24,54 @@
 
 /* The files of a council: a summary first, then who is overdue or falls due soon. */
 
+static struct
+{
+  gboolean ics;
+  gboolean measures;
+  gboolean activity;
+  char **periods;
+  gboolean rolling;
+  char *population;
+  gboolean overdue;
+  gboolean children;
+  gboolean csv;
+  gboolean publish;
+  int threshold;
+  char *list;
+  char *output;
+  char *by;
+} options = {.threshold = SAFEGUARD_NO_THRESHOLD};
+
+static const GOptionEntry option_entries[] = {
+    {"ics", 0, 0, G_OPTION_ARG_NONE, &options.ics, "as an iCalendar file, with alarms", NULL},
+    {"measures", 0, 0, G_OPTION_ARG_NONE, &options.measures,
+     "what is counted over all children, as it is published", NULL},
+    {"activity", 0, 0, G_OPTION_ARG_NONE, &options.activity,
+     "referrals, plans and children by age and category, beside last year's", NULL},
+    {"period", 0, 0, G_OPTION_ARG_STRING_ARRAY, &options.periods,
+     "count \"2024-25 Q3\", 2024-25 or rolling; several stand side by side", "PERIOD"},
+    {"rolling", 0, 0, G_OPTION_ARG_NONE, &options.rolling, "count the last 12 months", NULL},
+    {"population", 0, 0, G_OPTION_ARG_STRING, &options.population,
+     "the children of the area, for rates (default: as published)", "N"},
+    {"overdue", 0, 0, G_OPTION_ARG_NONE, &options.overdue,
+     "every child for whom something is overdue, or due within ten working days", NULL},
+    {"children", 0, 0, G_OPTION_ARG_NONE, &options.children,
+     "what was owed to each child, as JSON, a child a line", NULL},
+    {"csv", 0, 0, G_OPTION_ARG_NONE, &options.csv,
+     "for a spreadsheet: the children, or the --measures, or the --activity", NULL},
+    {"publish", 0, 0, G_OPTION_ARG_NONE, &options.publish,
+     "the measures without numbers from 1 to 5, and without what would tell them", NULL},
+    {"threshold", 0, 0, G_OPTION_ARG_INT, &options.threshold,
+     "the least number that --publish shows (default: 6)", "N"},
+    {"list", 0, 0, G_OPTION_ARG_STRING, &options.list,
+     "every child whom a measure counts, the latest first", "MEASURE"},
+    {"output", 'o', 0, G_OPTION_ARG_FILENAME, &options.output,
+     "a workbook too: the measures, and the children behind each", "FILE.xlsx"},
+    {"by", 0, 0, G_OPTION_ARG_STRING, &options.by,
+     "the measures for each team, ethnicity or whatever the column holds", "COLUMN"},
+    {NULL},
+};
+
 /* Of a list on the first screen. */
 #define A_FEW 5
 
@@ -32,12 +80,12 @@
 
 /* The least number that is shown. */
 static guint
-find_threshold (const SafeguardCommand *command)
+find_threshold (void)
 {
-  if (!command->publish)
+  if (!options.publish)
     return 1;
 
-  return command->threshold != SAFEGUARD_NO_THRESHOLD ? (guint)command->threshold : LEAST_PUBLISHED;
+  return options.threshold != SAFEGUARD_NO_THRESHOLD ? (guint)options.threshold : LEAST_PUBLISHED;
 }
 
 /* --- rows for a table */
@@ -359,11 +407,10 @@ print_issues (SafeguardPage *page, SafeguardCaseload *caseload, gboolean all)
 static void
 print_activity (const SafeguardCommand *command, SafeguardCaseload *caseload, SafeguardPage *page)
 {
-  g_autoptr (GArray) activity
-      = safeguard_caseload_list_activity (caseload, find_threshold (command));
+  g_autoptr (GArray) activity = safeguard_caseload_list_activity (caseload, find_threshold ());
 
   safeguard_cli_caseload_print_activity (page, caseload, activity,
-                                         command->activity || command->explain);
+                                         options.activity || command->explain);
 }
 
 static void
@@ -375,16 +422,16 @@ print_page (SafeguardCommand *command, SafeguardCaseload *caseload, SafeguardPag
 
   print_heading (page, caseload);
   print_unknown (page, caseload, FALSE);
-  if (command->measures)
+  if (options.measures)
     print_measures (page, caseload, command->explain);
-  if ((command->measures && command->by == NULL) || command->activity)
+  if ((options.measures && options.by == NULL) || options.activity)
     print_activity (command, caseload, page);
-  if (command->overdue)
+  if (options.overdue)
     {
       print_deadlines (page, "Overdue", caseload, overdue, G_MAXUINT);
       print_deadlines (page, "Due within ten working days", caseload, soon, G_MAXUINT);
     }
-  if (!command->measures && !command->activity && !command->overdue)
+  if (!options.measures && !options.activity && !options.overdue)
     {
       print_summary (page, caseload);
       print_deadlines (page, n > A_FEW ? "Longest overdue (--overdue lists all)" : "Overdue",
@@ -420,8 +467,8 @@ write_totals (gpointer item, SafeguardJson *json)
 {
   const Totals *self = item;
 
-  if (self->command->publish)
-    safeguard_caseload_write_published (self->caseload, find_threshold (self->command), json);
+  if (options.publish)
+    safeguard_caseload_write_published (self->caseload, find_threshold (), json);
   else
     safeguard_caseload_write (self->caseload, json);
 }
@@ -453,7 +500,7 @@ print_published (const SafeguardCommand *command, SafeguardPage *page, Safeguard
 
   safeguard_json_add_elements (rows, json_node_get_object (root), "measures");
   safeguard_page_table (page, heading, columns, rows);
-  if (command->by == NULL || command->activity)
+  if (options.by == NULL || options.activity)
     print_activity (command, caseload, page);
   print_unknown (page, caseload, TRUE);
 }
@@ -474,15 +521,15 @@ print_calendar (SafeguardCaseload *caseload)
 static char *
 to_json (const SafeguardCommand *command, SafeguardCaseload *caseload)
 {
-  return command->publish ? safeguard_caseload_publish (caseload, find_threshold (command))
-                          : safeguard_caseload_to_json (caseload);
+  return options.publish ? safeguard_caseload_publish (caseload, find_threshold ())
+                         : safeguard_caseload_to_json (caseload);
 }
 
 static int
 print_json (const SafeguardCommand *command, const GPtrArray *periods)
 {
   g_autofree char *totals = periods->len > 1
-                                ? safeguard_case_periods_to_json (periods, find_threshold (command))
+                                ? safeguard_case_periods_to_json (periods, find_threshold ())
                                 : to_json (command, periods->pdata[0]);
   g_autofree char *text = safeguard_cli_add_versions (totals);
 
@@ -493,16 +540,15 @@ print_json (const SafeguardCommand *command, const GPtrArray *periods)
 static char *
 to_csv (const SafeguardCommand *command, SafeguardCaseload *caseload, SafeguardMeasureKind listed)
 {
-  if (command->list != NULL)
+  if (options.list != NULL)
     return safeguard_cli_caseload_counted_to_csv (caseload, listed);
-  if (command->activity)
+  if (options.activity)
     {
-      g_autoptr (GArray) activity
-          = safeguard_caseload_list_activity (caseload, find_threshold (command));
+      g_autoptr (GArray) activity = safeguard_caseload_list_activity (caseload, find_threshold ());
 
       return safeguard_cli_caseload_activity_to_csv (activity);
     }
-  if (!command->publish && !command->measures)
+  if (!options.publish && !options.measures)
     return safeguard_cli_caseload_deadlines_to_csv (caseload, SAFEGUARD_CASE_SOON);
 
   g_autoptr (JsonNode) root = safeguard_json_build (write_totals, &(Totals){command, caseload});
@@ -563,18 +609,18 @@ add_workbook (SafeguardCliFiles *files,
   const SafeguardCaseSaid said = {.area = command->policy, .catalogue = catalogue};
   g_autoptr (GError) cause = NULL;
   g_autoptr (GPtrArray) befores
-      = command->publish ? NULL : safeguard_case_periods_look_back (periods, &said, &cause);
+      = options.publish ? NULL : safeguard_case_periods_look_back (periods, &said, &cause);
 
   tell_left_out (cause);
   g_clear_error (&cause);
 
   g_autoptr (GBytes) book = safeguard_case_periods_to_workbook (
-      periods, befores, command->publish ? find_threshold (command) : 0, &cause);
+      periods, befores, options.publish ? find_threshold () : 0, &cause);
 
   if (book == NULL)
-    return safeguard_cli_explain_no_workbook (command->output, cause, error);
-  safeguard_cli_files_add (files, command->output, book,
-                           command->publish ? SAFEGUARD_CLI_PUBLIC : SAFEGUARD_CLI_PRIVATE);
+    return safeguard_cli_explain_no_workbook (options.output, cause, error);
+  safeguard_cli_files_add (files, options.output, book,
+                           options.publish ? SAFEGUARD_CLI_PUBLIC : SAFEGUARD_CLI_PRIVATE);
 
   return TRUE;
 }
@@ -583,27 +629,27 @@ add_workbook (SafeguardCliFiles *files,
 static gboolean
 check_forms (SafeguardCommand *command)
 {
-  if (command->publish && command->svg != NULL)
+  if (options.publish && command->svg != NULL)
     return safeguard_command_misuse (command, "--svg shows the small numbers that --publish leaves "
                                               "out")
            == SAFEGUARD_EXIT_ANSWERED;
-  if (command->publish
-      && (command->overdue || command->children || command->ics || command->list != NULL))
+  if (options.publish
+      && (options.overdue || options.children || options.ics || options.list != NULL))
     return safeguard_command_misuse (command, "--publish has measures alone, and names no child")
            == SAFEGUARD_EXIT_ANSWERED;
-  if (command->threshold != SAFEGUARD_NO_THRESHOLD && (!command->publish || command->threshold < 2))
+  if (options.threshold != SAFEGUARD_NO_THRESHOLD && (!options.publish || options.threshold < 2))
     return safeguard_command_misuse (command, "--threshold goes with --publish, and is 2 at least")
            == SAFEGUARD_EXIT_ANSWERED;
-  if (command->list != NULL
-      && (command->json || command->ics || command->children || command->overdue
-          || command->measures || command->activity))
+  if (options.list != NULL
+      && (command->json || options.ics || options.children || options.overdue || options.measures
+          || options.activity))
     return safeguard_command_misuse (command, "--list is a table by itself, or with --csv")
            == SAFEGUARD_EXIT_ANSWERED;
-  if (command->output != NULL && !safeguard_cli_has_ending (command->output, ".xlsx"))
+  if (options.output != NULL && !safeguard_cli_has_ending (options.output, ".xlsx"))
     return safeguard_command_misuse (command,
                                      "--output writes a workbook, whose name ends in .xlsx")
            == SAFEGUARD_EXIT_ANSWERED;
-  if (command->json + command->csv + command->ics + command->children > 1)
+  if (command->json + options.csv + options.ics + options.children > 1)
     return safeguard_command_misuse (command, "it takes one of --json, --csv, --ics and --children")
            == SAFEGUARD_EXIT_ANSWERED;
 
@@ -638,21 +684,21 @@ check_counting (SafeguardCommand *command)
 {
   const char *fault = NULL;
 
-  if (command->periods != NULL && command->year != NULL)
+  if (options.periods != NULL && command->year != NULL)
     fault = "it takes one of --period and --year; a year is a --period too";
-  else if (command->periods != NULL && !are_periods (command->periods))
+  else if (options.periods != NULL && !are_periods (options.periods))
     fault = "--period is a quarter such as \"2024-25 Q3\" (Q1 is April to June), a year, a day, or "
             "rolling";
-  else if (command->periods != NULL && command->periods[1] != NULL
-           && (command->ics || command->children))
+  else if (options.periods != NULL && options.periods[1] != NULL
+           && (options.ics || options.children))
     fault = "--ics and --children are of one day, and take one --period";
-  else if (command->svg != NULL && (command->periods != NULL || command->rolling))
+  else if (command->svg != NULL && (options.periods != NULL || options.rolling))
     fault = "--svg compares years to 31 March, without --period and --rolling";
-  else if (command->population != NULL && read_population (command->population) == 0)
+  else if (options.population != NULL && read_population (options.population) == 0)
     fault = "--population is the number of children who live in the area, such as 62500";
-  else if (command->activity
-           && (command->ics || command->children
-               || (command->csv && (command->measures || command->overdue))))
+  else if (options.activity
+           && (options.ics || options.children
+               || (options.csv && (options.measures || options.overdue))))
     fault = "--activity is a table by itself in --csv, and has no --ics or --children";
 
   return fault == NULL
@@ -681,17 +727,17 @@ static GPtrArray *
 read_files (SafeguardCommand *command, SafeguardCatalogue *catalogue, GError **error)
 {
   const SafeguardCaseSaid said = {command->year,
-                                  command->by,
+                                  options.by,
                                   command->policy,
                                   catalogue,
                                   safeguard_cli_today_number (),
-                                  command->rolling,
-                                  read_population (command->population)};
+                                  options.rolling,
+                                  read_population (options.population)};
   g_autoptr (GPtrArray) inputs
       = safeguard_inputs_new_for_paths ((const char *const *)command->rest);
   gsize read = 0;
   GPtrArray *periods = safeguard_case_periods_read (
-      (SafeguardInput *const *)inputs->pdata, &said, (const char *const *)command->periods,
+      (SafeguardInput *const *)inputs->pdata, &said, (const char *const *)options.periods,
       isatty (STDERR_FILENO) ? show_progress : NULL, &read, error);
 
   if (read >= TELL_EACH)
@@ -708,22 +754,22 @@ print_periods (SafeguardCommand *command,
                SafeguardPage *page)
 {
   g_autofree char *star
-      = g_strdup_printf (SAFEGUARD_CASE_SUPPRESSED, (gint64)find_threshold (command) - 1);
+      = g_strdup_printf (SAFEGUARD_CASE_SUPPRESSED, (gint64)find_threshold () - 1);
 
   for (guint i = 0; i < periods->len; i++)
-    if (command->list != NULL)
+    if (options.list != NULL)
       {
         print_heading (page, periods->pdata[i]);
         print_unknown (page, periods->pdata[i], FALSE);
         safeguard_cli_caseload_print_counted (page, periods->pdata[i], listed);
       }
-    else if (command->publish)
+    else if (options.publish)
       print_published (command, page, periods->pdata[i]);
     else
       print_page (command, periods->pdata[i], page);
-  if (command->publish)
+  if (options.publish)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "", star);
-  else if (command->list == NULL)
+  else if (options.list == NULL)
     {
       if (command->explain)
         print_files (page, periods->pdata[0]);
@@ -736,11 +782,11 @@ print_answer (SafeguardCommand *command, const GPtrArray *periods, SafeguardMeas
 {
   SafeguardPage page;
 
-  if (command->children)
+  if (options.children)
     return print_children (periods->pdata[0]);
-  if (command->ics)
+  if (options.ics)
     return print_calendar (periods->pdata[0]);
-  if (command->csv)
+  if (options.csv)
     return print_sheet (command, periods, listed);
   if (command->json)
     return print_json (command, periods);
@@ -753,6 +799,9 @@ print_answer (SafeguardCommand *command, const GPtrArray *periods, SafeguardMeas
 static int
 run_caseload (SafeguardCommand *command)
 {
+  command->prints_file = options.ics || options.csv;
+  command->picture_is_public = options.by == NULL;
+
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardCatalogue) catalogue = NULL;
   g_autoptr (GPtrArray) periods = NULL;
@@ -761,22 +810,22 @@ run_caseload (SafeguardCommand *command)
   if (!safeguard_command_check_arguments (command, 1, G_MAXUINT) || !check_forms (command)
       || !check_counting (command))
     return SAFEGUARD_EXIT_MISUSED;
-  if (command->list != NULL
-      && (listed = safeguard_cli_caseload_find_measure (command)) == SAFEGUARD_MEASURE_N)
+  if (options.list != NULL
+      && (listed = safeguard_cli_caseload_find_measure (command, options.list))
+             == SAFEGUARD_MEASURE_N)
     return SAFEGUARD_EXIT_MISUSED;
   catalogue = safeguard_command_load (command, &error);
   if (catalogue != NULL)
     periods = read_files (command, catalogue, &error);
   if (periods == NULL
-      || (command->publish
-          && !safeguard_case_periods_suppress (periods, find_threshold (command), &error)))
+      || (options.publish && !safeguard_case_periods_suppress (periods, find_threshold (), &error)))
     return safeguard_command_refuse (command, error);
 
   int status = print_answer (command, periods, listed);
   g_autoptr (SafeguardCliFiles) files = safeguard_cli_files_new (command, NULL);
   g_autofree char *unnamed
-      = command->publish && !command->json
-            ? safeguard_caseload_tell_unnamed (periods->pdata[0], find_threshold (command))
+      = options.publish && !command->json
+            ? safeguard_caseload_tell_unnamed (periods->pdata[0], find_threshold ())
             : NULL;
 
   if (unnamed != NULL)
@@ -784,7 +833,7 @@ run_caseload (SafeguardCommand *command)
 
   /* One that cannot be written costs nobody the answer. */
   if ((command->svg == NULL || add_picture (files, command, periods->pdata[0], catalogue, &error))
-      && (command->output == NULL || add_workbook (files, command, periods, catalogue, &error))
+      && (options.output == NULL || add_workbook (files, command, periods, catalogue, &error))
       && safeguard_cli_files_save (files, &error))
     return status;
   safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
@@ -814,7 +863,9 @@ const SafeguardCliVerb safeguard_cli_caseload = {
       "  safeguard caseload census.xml --overdue --csv > overdue.csv\n"
       "  safeguard caseload census.xml --ics > overdue.ics\n"
       "  safeguard caseload census.xml --by PrimaryNeedCode --publish",
-    .takes = SAFEGUARD_TAKES_POLICY | SAFEGUARD_TAKES_YEAR | SAFEGUARD_TAKES_EXPLAIN
-             | SAFEGUARD_TAKES_CASELOAD | SAFEGUARD_TAKES_ICS | SAFEGUARD_TAKES_SVG,
+    .options
+    = {safeguard_cli_policy_options, safeguard_cli_packs_options, safeguard_cli_json_options,
+       safeguard_cli_explain_options, safeguard_cli_svg_options, safeguard_cli_year_options,
+       option_entries, safeguard_cli_force_options},
     .run = run_caseload,
 };

@@ -145,15 +145,13 @@ safeguard_cli_print_clocks (SafeguardCommand *command, JsonObject *ruling, Safeg
       {"Who", "holder", safeguard_json_words}, {"Limit", "limit"},
       {"State", "state", state_with_caveats},  {NULL},
   };
-  /* "due" is asked of one clock: there its readings are shown when asked for. */
-  gboolean readings = (command->verb->takes & SAFEGUARD_TAKES_CLOCK) == 0 || command->readings;
 
   safeguard_page_list (page, "Clocks", columns, ruling, "clocks");
   for (guint i = 0; i < safeguard_json_length (ruling, "clocks"); i++)
     {
       JsonObject *clock = safeguard_json_element (ruling, "clocks", i);
 
-      if (readings)
+      if (!command->omits_readings)
         safeguard_cli_print_readings (clock, page);
       if (command->explain && safeguard_json_length (clock, "days") > 0)
         print_days (clock, page);

@@ -30,5 +30,5 @@ void safeguard_command_take_day (SafeguardCommand *self,
                                  char **typed,
                                  SafeguardCliDay kind,
                                  const char *beside);
-/* The same of every option that is a day. */
+/* The same of every shared option that is a day. */
 void safeguard_command_take_days (SafeguardCommand *self);

@@ -153,16 +153,10 @@ safeguard_command_take_day (SafeguardCommand *self,
 void
 safeguard_command_take_days (SafeguardCommand *self)
 {
-  gboolean happened = (self->verb->takes & SAFEGUARD_TAKES_CLOCK) != 0;
-
   safeguard_command_take_day (self, &self->on, SAFEGUARD_CLI_DAY_ALONE, NULL);
   safeguard_command_take_day (self, &self->at, SAFEGUARD_CLI_DAY_NEAREST, NULL);
   safeguard_command_take_day (self, &self->known_on, SAFEGUARD_CLI_DAY_LAST, NULL);
   /* That of a caseload may end on a day. */
   safeguard_command_take_day (self, &self->year, SAFEGUARD_CLI_DAY_LAST | SAFEGUARD_CLI_DAY_ALONE,
                               NULL);
-  safeguard_command_take_day (self, &self->from,
-                              happened ? SAFEGUARD_CLI_DAY_LAST : SAFEGUARD_CLI_DAY_ALONE, NULL);
-  safeguard_command_take_day (self, &self->to, SAFEGUARD_CLI_DAY_NEXT | SAFEGUARD_CLI_DAY_ALONE,
-                              self->from != NULL ? self->from : self->on);
 }

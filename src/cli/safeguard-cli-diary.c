@@ -4,6 +4,27 @@
 
 #include <string.h>
 
+static struct
+{
+  char *from;
+  char *to;
+  gboolean ics;
+  char *holidays;
+} options;
+
+static const GOptionEntry calendar_entries[] = {
+    {"from", 0, 0, G_OPTION_ARG_STRING, &options.from, "the first day of the window", "DATE"},
+    {"to", 0, 0, G_OPTION_ARG_STRING, &options.to, "the last day of the window", "DATE"},
+    {"ics", 0, 0, G_OPTION_ARG_NONE, &options.ics, "as an iCalendar file, with alarms", NULL},
+    {NULL},
+};
+
+static const GOptionEntry redate_entries[] = {
+    {"holidays", 0, 0, G_OPTION_ARG_FILENAME, &options.holidays,
+     "the bank holidays that were announced", "FILE"},
+    {NULL},
+};
+
 #define MANY G_MAXUINT
 
 /* --- diary */
@@ -581,39 +602,50 @@ print_diary (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 }
 
 static void
-add_window (SafeguardCommand *command, SafeguardJson *request)
+take_calendar_options (SafeguardCommand *command)
 {
-  safeguard_command_add (request, "from", command->from);
-  safeguard_command_add (request, "to", command->to);
+  command->prints_file = options.ics;
+  safeguard_command_take_day (command, &options.from, SAFEGUARD_CLI_DAY_ALONE, NULL);
+  safeguard_command_take_day (command, &options.to,
+                              SAFEGUARD_CLI_DAY_NEXT | SAFEGUARD_CLI_DAY_ALONE,
+                              options.from != NULL ? options.from : command->on);
+}
+
+static void
+add_window (SafeguardJson *request)
+{
+  safeguard_command_add (request, "from", options.from);
+  safeguard_command_add (request, "to", options.to);
 }
 
 /* Whatever moment a calendar file speaks for, it is made now: of two files a calendar program keeps
  * the later one, and --at is the same for all files of a day. */
 static void
-add_calendar (SafeguardCommand *command, SafeguardJson *request)
+add_calendar (SafeguardJson *request)
 {
   g_autoptr (GDateTime) now = g_date_time_new_now_utc ();
   g_autofree char *stamp = g_date_time_format (now, "%Y-%m-%dT%H:%M:%SZ");
 
   safeguard_json_set_name (request, "icalendar");
-  safeguard_json_put_boolean (request, command->ics);
-  if (command->ics)
+  safeguard_json_put_boolean (request, options.ics);
+  if (options.ics)
     safeguard_command_add (request, "stamp", stamp);
 }
 
 static int
 run_diary (SafeguardCommand *command)
 {
+  take_calendar_options (command);
   if (!safeguard_command_check_policy (command, 1, MANY))
     return SAFEGUARD_EXIT_MISUSED;
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 
-  add_window (command, request);
-  add_calendar (command, request);
+  add_window (request);
+  add_calendar (request);
 
   return safeguard_command_ask_files (command, request, (const char *const *)command->rest,
-                                      command->ics ? print_calendar : print_diary);
+                                      options.ics ? print_calendar : print_diary);
 }
 
 /* --- duties */
@@ -621,23 +653,25 @@ run_diary (SafeguardCommand *command)
 static int
 run_duties (SafeguardCommand *command)
 {
+  take_calendar_options (command);
+  command->picture_is_public = TRUE;
   if (!safeguard_command_check_policy (command, 0, 1))
     return SAFEGUARD_EXIT_MISUSED;
 
   /* People who name no time ask what comes next; a program gets what it asks for. */
-  if (!command->json && !command->ics && command->at == NULL && command->from == NULL
-      && command->to == NULL && command->rest == NULL)
+  if (!command->json && !options.ics && command->at == NULL && options.from == NULL
+      && options.to == NULL && command->rest == NULL)
     {
-      command->from = safeguard_cli_today ();
-      command->to = safeguard_cli_in_years (1);
+      options.from = safeguard_cli_today ();
+      options.to = safeguard_cli_in_years (1);
     }
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 
-  add_window (command, request);
-  add_calendar (command, request);
+  add_window (request);
+  add_calendar (request);
 
   return safeguard_command_ask (command, request, command->rest != NULL ? command->rest[0] : NULL,
-                                command->ics ? print_calendar : print_duties);
+                                options.ics ? print_calendar : print_duties);
 }
 
 /* --- redate */
@@ -723,14 +757,14 @@ run_redate (SafeguardCommand *command)
 {
   if (!safeguard_command_check_policy (command, 1, MANY))
     return SAFEGUARD_EXIT_MISUSED;
-  if (command->holidays == NULL)
+  if (options.holidays == NULL)
     return safeguard_command_misuse (command,
                                      "--holidays is missing: which bank holidays were announced?");
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
   g_autoptr (GPtrArray) files = g_ptr_array_new ();
 
-  g_ptr_array_add (files, command->holidays);
+  g_ptr_array_add (files, options.holidays);
   for (guint i = 0; command->rest[i] != NULL; i++)
     g_ptr_array_add (files, command->rest[i]);
   g_ptr_array_add (files, NULL);
@@ -820,8 +854,8 @@ const SafeguardCliVerb safeguard_cli_diary = {
             "    examples/stockport/diary/review.json\n"
             "  safeguard diary -p stockport --at 2019-10-16 --ics \\\n"
             "    examples/stockport/diary/*.json > open.ics",
-    .takes
-    = SAFEGUARD_TAKES_CASE | SAFEGUARD_TAKES_WINDOW | SAFEGUARD_TAKES_ICS | SAFEGUARD_TAKES_SVG,
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS, calendar_entries, safeguard_cli_svg_options,
+                safeguard_cli_force_options},
     .run = run_diary,
 };
 
@@ -842,8 +876,9 @@ const SafeguardCliVerb safeguard_cli_duties = {
       "  safeguard duties -p stockport --from 2017-04-01 --to 2018-03-31 --at 2018-03-31 \\\n"
       "    examples/stockport/year-2017-18/what-was-done.json\n"
       "  safeguard duties -p salford --from 2023-01-01 --to 2023-12-31 --ics > duties.ics",
-    .takes
-    = SAFEGUARD_TAKES_CASE | SAFEGUARD_TAKES_WINDOW | SAFEGUARD_TAKES_ICS | SAFEGUARD_TAKES_SVG,
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS, calendar_entries, safeguard_cli_svg_options,
+                safeguard_cli_force_options},
+    .defaults_to_national = TRUE,
     .run = run_duties,
 };
 
@@ -861,7 +896,7 @@ const SafeguardCliVerb safeguard_cli_redate = {
       "  safeguard redate --policy stockport --known-on 2022-09-08 --at 2022-09-10 \\\n"
       "    --holidays examples/stockport/holidays/state-funeral.json \\\n"
       "    examples/stockport/reviews/in-september-2022.json",
-    .takes = SAFEGUARD_TAKES_CASE | SAFEGUARD_TAKES_HOLIDAYS,
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS, redate_entries},
     .run = run_redate,
 };
 
@@ -873,7 +908,8 @@ const SafeguardCliVerb safeguard_cli_statistics = {
     .details = FILES "Examples:\n"
                      "  safeguard statistics --policy stockport --at 2020-12-31 \\\n"
                      "    examples/stockport/disputes/*-in-2020.json",
-    .takes
-    = SAFEGUARD_TAKES_POLICY | SAFEGUARD_TAKES_ON | SAFEGUARD_TAKES_AT | SAFEGUARD_TAKES_KNOWN_ON,
+    .options
+    = {safeguard_cli_policy_options, safeguard_cli_on_options, safeguard_cli_at_options,
+       safeguard_cli_known_on_options, safeguard_cli_packs_options, safeguard_cli_json_options},
     .run = run_statistics,
 };

@@ -5,6 +5,25 @@
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-deadline-private.h"
 
+static struct
+{
+  char *clock;
+  char *from;
+  char **events;
+  gboolean readings;
+} options;
+
+static const GOptionEntry option_entries[] = {
+    {"clock", 'c', 0, G_OPTION_ARG_STRING, &options.clock, "which timescale", "ID"},
+    {"from", 'f', 0, G_OPTION_ARG_STRING, &options.from, "when its start event happened",
+     "DATE-OR-TIME"},
+    {"event", 'e', 0, G_OPTION_ARG_STRING_ARRAY, &options.events,
+     "when another event happened; may be repeated", "ID=DATE"},
+    {"readings", 0, 0, G_OPTION_ARG_NONE, &options.readings,
+     "each reading of the document, saying which binds", NULL},
+    {NULL},
+};
+
 /* In days. What began before is asked about for its date, and not for what is late. */
 #define LATELY 92
 
@@ -50,7 +69,7 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
     safeguard_page_field (page, "may move", "the bank holidays of that year are not published yet");
 
   /* Among all that explains it they stand already. */
-  if (command->readings && !command->explain)
+  if (options.readings && !command->explain)
     safeguard_cli_print_readings (clock, page);
   safeguard_cli_print_rest (command, answer, page);
 }
@@ -70,24 +89,24 @@ is_given_before (char **events, char **event, gsize length)
 static gboolean
 add_events (SafeguardCommand *command, SafeguardJson *request)
 {
-  if (command->events == NULL)
+  if (options.events == NULL)
     return TRUE;
 
   safeguard_json_set_name (request, "events");
   safeguard_json_begin_object (request);
-  for (guint i = 0; command->events[i] != NULL; i++)
+  for (guint i = 0; options.events[i] != NULL; i++)
     {
-      const char *sign = strchr (command->events[i], '=');
+      const char *sign = strchr (options.events[i], '=');
 
-      if (sign == NULL || sign == command->events[i] || sign[1] == '\0')
+      if (sign == NULL || sign == options.events[i] || sign[1] == '\0')
         {
-          safeguard_command_misuse (command, "--event takes ID=DATE, not '%s'", command->events[i]);
+          safeguard_command_misuse (command, "--event takes ID=DATE, not '%s'", options.events[i]);
           return FALSE;
         }
 
-      gsize length = (gsize)(sign - command->events[i]);
-      g_autofree char *id = g_strndup (command->events[i], length);
-      if (is_given_before (command->events, command->events + i, length))
+      gsize length = (gsize)(sign - options.events[i]);
+      g_autofree char *id = g_strndup (options.events[i], length);
+      if (is_given_before (options.events, options.events + i, length))
         {
           safeguard_command_misuse (command, "--event gives '%s' twice: which is meant?", id);
           return FALSE;
@@ -106,7 +125,7 @@ add_events (SafeguardCommand *command, SafeguardJson *request)
 static void
 take_arguments (SafeguardCommand *command)
 {
-  char **given[] = {&command->clock, &command->from};
+  char **given[] = {&options.clock, &options.from};
   guint taken = 0;
 
   for (guint i = 0; i < G_N_ELEMENTS (given); i++)
@@ -136,27 +155,28 @@ began_lately (const char *from)
 static int
 run (SafeguardCommand *command)
 {
+  command->omits_readings = !options.readings;
   take_arguments (command);
   if (!safeguard_command_check_arguments (command, 0, 0))
     return SAFEGUARD_EXIT_MISUSED;
-  if (command->clock == NULL)
+  if (options.clock == NULL)
     return safeguard_command_misuse (command, "--clock is missing: which timescale?");
-  if (command->from == NULL)
+  if (options.from == NULL)
     return safeguard_command_misuse (command, "--from is missing: when did it start?");
 
-  if (!g_utf8_validate (command->clock, -1, NULL) || !g_utf8_validate (command->from, -1, NULL))
+  if (!g_utf8_validate (options.clock, -1, NULL) || !g_utf8_validate (options.from, -1, NULL))
     return safeguard_command_misuse (command, "an argument is not valid UTF-8");
 
-  safeguard_command_take_day (command, &command->from, SAFEGUARD_CLI_DAY_LAST, NULL);
-  if (began_lately (command->from))
+  safeguard_command_take_day (command, &options.from, SAFEGUARD_CLI_DAY_LAST, NULL);
+  if (began_lately (options.from))
     safeguard_cli_speak_for_now (command);
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 
-  safeguard_command_add (request, "clock", command->clock);
-  safeguard_command_add (request, "from", command->from);
+  safeguard_command_add (request, "clock", options.clock);
+  safeguard_command_add (request, "from", options.from);
   safeguard_json_set_name (request, "readings");
-  safeguard_json_put_boolean (request, command->readings);
+  safeguard_json_put_boolean (request, options.readings);
   if (!add_events (command, request))
     return SAFEGUARD_EXIT_MISUSED;
 
@@ -185,6 +205,6 @@ const SafeguardCliVerb safeguard_cli_due = {
       "  safeguard due --policy stockport --clock rapid-review --from 2019-10-09 --readings\n"
       "  safeguard due -p stockport -c rapid-review -f 2019-10-09 --readings \\\n"
       "    --event notification-sent=2019-10-11 --explain",
-    .takes = SAFEGUARD_TAKES_CASE | SAFEGUARD_TAKES_CLOCK,
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS, option_entries},
     .run = run,
 };

@@ -7,6 +7,33 @@
 
 /* What is asked before an act of the fund. */
 
+static struct
+{
+  char *fund;
+  char *append;
+  char *meeting;
+} options;
+
+const GOptionEntry safeguard_cli_fund_options[] = {
+    {"fund", 0, 0, G_OPTION_ARG_FILENAME, &options.fund, "what happened to the fund so far",
+     "FILE"},
+    {"append", 0, 0, G_OPTION_ARG_FILENAME, &options.append,
+     "as --fund, and the answer is written into it, whole or not at all", "FILE"},
+    {NULL},
+};
+
+static const GOptionEntry meeting_entries[] = {
+    {"meeting", 0, 0, G_OPTION_ARG_FILENAME, &options.meeting,
+     "the meeting that decided, or its vote", "FILE"},
+    {NULL},
+};
+
+const GOptionEntry safeguard_cli_fund_force_options[] = {
+    {"force", 0, 0, G_OPTION_ARG_NONE, &safeguard_cli_command.force,
+     "not needed, because --append keeps what the file contains", NULL},
+    {NULL},
+};
+
 char *
 safeguard_cli_write_event (JsonObject *event)
 {
@@ -20,6 +47,9 @@ safeguard_cli_write_event (JsonObject *event)
 void
 safeguard_cli_print_event (JsonObject *event, SafeguardPage *page)
 {
+  if (options.append != NULL)
+    return;
+
   g_autofree char *text = safeguard_cli_write_event (event);
 
   g_string_append_printf (page->text, "%s\n", text);
@@ -49,27 +79,35 @@ print_act (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   safeguard_page_close (&beside, stderr);
 }
 
+const char *
+safeguard_cli_get_fund_file (void)
+{
+  return options.fund != NULL ? options.fund : options.append;
+}
+
 int
 safeguard_cli_ask_fund (SafeguardCommand *command,
                         const char *const *files,
                         SafeguardCliPrint print)
 {
+  command->prints_file = TRUE;
   if (!safeguard_command_check_policy (command, 1, 1))
     return SAFEGUARD_EXIT_MISUSED;
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 
-  return command->append != NULL ? safeguard_cli_append_answer (command, request, files, print)
-                                 : safeguard_command_ask_files (command, request, files, print);
+  return options.append != NULL
+             ? safeguard_cli_append_answer (command, options.append, request, files, print)
+             : safeguard_command_ask_files (command, request, files, print);
 }
 
 static int
 run_act (SafeguardCommand *command)
 {
-  const char *files[]
-      = {command->rest != NULL ? command->rest[0] : NULL, command->fund, command->meeting, NULL};
+  const char *files[] = {command->rest != NULL ? command->rest[0] : NULL,
+                         safeguard_cli_get_fund_file (), options.meeting, NULL};
 
-  if (command->fund == NULL)
+  if (safeguard_cli_get_fund_file () == NULL)
     return safeguard_command_misuse (command, "--fund is missing: what happened before?");
 
   return safeguard_cli_ask_fund (command, files, print_act);
@@ -91,8 +129,10 @@ const SafeguardCliVerb safeguard_cli_fund_approve = {
       "Examples:\n"
       "  safeguard fund approve --policy stockport --fund examples/fund/fund.jsonl \\\n"
       "    examples/fund/decision.json",
-    .takes
-    = SAFEGUARD_TAKES_POLICY | SAFEGUARD_TAKES_ON | SAFEGUARD_TAKES_FUND | SAFEGUARD_TAKES_MEETING,
+    .options = {safeguard_cli_policy_options, safeguard_cli_on_options, safeguard_cli_packs_options,
+                safeguard_cli_json_options, safeguard_cli_fund_options, meeting_entries,
+                safeguard_cli_fund_force_options},
+    .max_file_bytes = SAFEGUARD_FUND_MAX_BYTES,
     .run = run_act,
 };
 
@@ -107,7 +147,9 @@ const SafeguardCliVerb safeguard_cli_fund_commit = {
                "Examples:\n"
                "  safeguard fund commit --policy stockport --fund examples/fund/fund.jsonl \\\n"
                "    examples/fund/order.json",
-    .takes
-    = SAFEGUARD_TAKES_POLICY | SAFEGUARD_TAKES_ON | SAFEGUARD_TAKES_FUND | SAFEGUARD_TAKES_MEETING,
+    .options = {safeguard_cli_policy_options, safeguard_cli_on_options, safeguard_cli_packs_options,
+                safeguard_cli_json_options, safeguard_cli_fund_options, meeting_entries,
+                safeguard_cli_fund_force_options},
+    .max_file_bytes = SAFEGUARD_FUND_MAX_BYTES,
     .run = run_act,
 };

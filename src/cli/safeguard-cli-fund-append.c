@@ -54,16 +54,17 @@ write_events (SafeguardHeldFile *file, const char *name, JsonObject *answer, GEr
  * what the first added. */
 int
 safeguard_cli_append_answer (SafeguardCommand *command,
+                             const char *path,
                              SafeguardJson *request,
                              const char *const *files,
                              SafeguardCliPrint print)
 {
-  if (strcmp (command->append, "-") == 0)
+  if (strcmp (path, "-") == 0)
     return safeguard_command_misuse (command, "--append takes the name of a file");
 
   g_autoptr (GError) error = NULL;
-  g_autofree char *name = g_filename_display_name (command->append);
-  g_autoptr (SafeguardHeldFile) file = safeguard_held_file_new (command->append, &error);
+  g_autofree char *name = g_filename_display_name (path);
+  g_autoptr (SafeguardHeldFile) file = safeguard_held_file_new (path, &error);
   g_autoptr (JsonNode) answer = NULL;
 
   if (file != NULL)

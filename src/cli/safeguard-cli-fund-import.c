@@ -5,6 +5,16 @@
 
 /* The extract of a bank or a finance system. */
 
+static struct
+{
+  char *mapping;
+} options;
+
+static const GOptionEntry option_entries[] = {
+    {"mapping", 0, 0, G_OPTION_ARG_FILENAME, &options.mapping, "how the extract is read", "FILE"},
+    {NULL},
+};
+
 /* How many lines are named beside the first that has the same fault. */
 #define MAX_LINES 10
 
@@ -102,10 +112,10 @@ print_import (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page
 static int
 run_import (SafeguardCommand *command)
 {
-  const char *files[]
-      = {command->mapping, command->rest != NULL ? command->rest[0] : NULL, command->fund, NULL};
+  const char *files[] = {options.mapping, command->rest != NULL ? command->rest[0] : NULL,
+                         safeguard_cli_get_fund_file (), NULL};
 
-  if (command->mapping == NULL)
+  if (options.mapping == NULL)
     return safeguard_command_misuse (command, "--mapping is missing: how is the extract read?");
 
   return safeguard_cli_ask_fund (command, files, print_import);
@@ -129,7 +139,9 @@ const SafeguardCliVerb safeguard_cli_fund_import = {
       "Examples:\n"
       "  safeguard fund import --policy stockport --mapping examples/fund/bank.yaml \\\n"
       "    examples/fund/april.csv >>fund.jsonl",
-    .takes = SAFEGUARD_TAKES_POLICY | SAFEGUARD_TAKES_ON | SAFEGUARD_TAKES_AT
-             | SAFEGUARD_TAKES_MAPPING | SAFEGUARD_TAKES_FUND,
+    .options = {safeguard_cli_policy_options, safeguard_cli_on_options, safeguard_cli_at_options,
+                safeguard_cli_packs_options, safeguard_cli_json_options, option_entries,
+                safeguard_cli_fund_options, safeguard_cli_fund_force_options},
+    .max_file_bytes = SAFEGUARD_FUND_MAX_BYTES,
     .run = run_import,
 };

@@ -2,20 +2,28 @@
 #pragma once
 
 #include "safeguard-cli-private.h"
+#include "safeguard-fund-text-private.h"
 
 /* The verbs of the fund whose answer is to be appended to a FILE of one event a line: standard
  * output holds such lines and nothing else. */
 
+extern const GOptionEntry safeguard_cli_fund_options[];       /* --fund and --append */
+extern const GOptionEntry safeguard_cli_fund_force_options[]; /* a --force that does nothing */
+/* The file that --fund or --append names, or NULL. */
+const char *safeguard_cli_get_fund_file (void);
+
 /* One event, as JSON text in one line; (transfer full). */
 char *safeguard_cli_write_event (JsonObject *event);
+/* Prints nothing with --append, which writes the event into the fund instead. */
 void safeguard_cli_print_event (JsonObject *event, SafeguardPage *page);
 /* About one argument and a policy; @files ends in NULL. Returns the exit status. */
 int safeguard_cli_ask_fund (SafeguardCommand *command,
                             const char *const *files,
                             SafeguardCliPrint print);
-/* As safeguard_command_ask_files(), with the events of the answer written into the file of the fund
- * that the command names. */
+/* As safeguard_command_ask_files(), with the events of the answer written into the fund at @path.
+ */
 int safeguard_cli_append_answer (SafeguardCommand *command,
+                                 const char *path,
                                  SafeguardJson *request,
                                  const char *const *files,
                                  SafeguardCliPrint print);

@@ -2,6 +2,20 @@
 #include "safeguard-cli-first-private.h"
 #include "safeguard-cli-fund-private.h"
 
+static struct
+{
+  char *against;
+  char *total;
+} options;
+
+static const GOptionEntry option_entries[] = {
+    {"against", 0, 0, G_OPTION_ARG_STRING, &options.against,
+     "the financial year to compare it with", "YEAR"},
+    {"total", 0, 0, G_OPTION_ARG_STRING, &options.total,
+     "a new total to divide by the same shares, such as £250,000", "POUNDS"},
+    {NULL},
+};
+
 /* "1,234.50"; with @sign a rise has a plus. (transfer full) */
 static char *
 write_pounds (JsonObject *object, const char *name, gboolean sign)
@@ -91,11 +105,11 @@ static int
 run (SafeguardCommand *command)
 {
   const char *year = command->year;
-  const char *against = command->against;
+  const char *against = options.against;
   /* A pound sign is awkward to type in some terminals. */
-  g_autofree char *total = command->total == NULL || g_str_has_prefix (command->total, "£")
-                               ? g_strdup (command->total)
-                               : g_strconcat ("£", command->total, NULL);
+  g_autofree char *total = options.total == NULL || g_str_has_prefix (options.total, "£")
+                               ? g_strdup (options.total)
+                               : g_strconcat ("£", options.total, NULL);
 
   if (!safeguard_command_check_arguments (command, 0, 1))
     return SAFEGUARD_EXIT_MISUSED;
@@ -135,7 +149,8 @@ const SafeguardCliVerb safeguard_cli_fund_shares = {
       "Examples:\n"
       "  safeguard fund shares examples/fund/shares.json\n"
       "  safeguard fund shares examples/fund/two-years.json",
-    .takes
-    = SAFEGUARD_TAKES_POLICY | SAFEGUARD_TAKES_ON | SAFEGUARD_TAKES_YEAR | SAFEGUARD_TAKES_AGAINST,
+    .options = {safeguard_cli_policy_options, safeguard_cli_on_options, safeguard_cli_packs_options,
+                safeguard_cli_json_options, safeguard_cli_year_options, option_entries},
+    .max_file_bytes = SAFEGUARD_FUND_MAX_BYTES,
     .run = run,
 };

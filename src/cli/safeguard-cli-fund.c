@@ -7,6 +7,17 @@
 
 #include "safeguard-ledger-private.h"
 
+static struct
+{
+  char *format;
+} options;
+
+static const GOptionEntry export_entries[] = {
+    {"format", 0, 0, G_OPTION_ARG_STRING, &options.format, "hledger, ledger or beancount",
+     "FORMAT"},
+    {NULL},
+};
+
 char *
 safeguard_cli_pounds (gint64 pence)
 {
@@ -254,16 +265,16 @@ ask (SafeguardCommand *command, SafeguardCliPrint print)
 {
   if (!safeguard_command_check_policy (command, 1, 1))
     return SAFEGUARD_EXIT_MISUSED;
-  if (command->year == NULL && (command->verb->takes & SAFEGUARD_TAKES_YEAR) != 0)
+  if (command->year == NULL && safeguard_command_has_option (command, "year"))
     return safeguard_command_misuse (command, "--year is missing: which financial year?");
-  if (command->format == NULL && (command->verb->takes & SAFEGUARD_TAKES_FORMAT) != 0)
+  if (options.format == NULL && safeguard_command_has_option (command, "format"))
     return safeguard_command_misuse (command, "--format is missing: hledger, ledger or beancount?");
 
   default_to_today (command, command->year);
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
   safeguard_command_add (request, "year", command->year);
-  safeguard_command_add (request, "format", command->format);
+  safeguard_command_add (request, "format", options.format);
 
   return safeguard_command_ask (command, request, command->rest[0], print);
 }
@@ -271,6 +282,8 @@ ask (SafeguardCommand *command, SafeguardCliPrint print)
 static int
 run_statement (SafeguardCommand *command)
 {
+  command->picture_is_public = TRUE;
+
   return ask (command, print_statement);
 }
 
@@ -283,6 +296,8 @@ run_check (SafeguardCommand *command)
 static int
 run_export (SafeguardCommand *command)
 {
+  command->prints_file = TRUE;
+
   return ask (command, print_export);
 }
 
@@ -305,7 +320,9 @@ const SafeguardCliVerb safeguard_cli_fund_statement = {
       "    examples/stockport-2017-18/fund.json\n"
       "  safeguard fund statement -p stockport --year 2017-18 --at 2018-03-31 --json \\\n"
       "    examples/stockport-2017-18/fund.json",
-    .takes = SAFEGUARD_TAKES_CASE | SAFEGUARD_TAKES_YEAR | SAFEGUARD_TAKES_SVG,
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS, safeguard_cli_svg_options, safeguard_cli_year_options,
+                safeguard_cli_force_options},
+    .max_file_bytes = SAFEGUARD_FUND_MAX_BYTES,
     .run = run_statement,
 };
 
@@ -318,7 +335,8 @@ const SafeguardCliVerb safeguard_cli_fund_check = {
                "Examples:\n"
                "  safeguard fund check --policy stockport --year 2017-18 \\\n"
                "    examples/stockport-2017-18/fund.json",
-    .takes = SAFEGUARD_TAKES_CASE | SAFEGUARD_TAKES_YEAR,
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS, safeguard_cli_year_options},
+    .max_file_bytes = SAFEGUARD_FUND_MAX_BYTES,
     .run = run_check,
 };
 
@@ -331,7 +349,9 @@ const SafeguardCliVerb safeguard_cli_fund_export = {
                "Examples:\n"
                "  safeguard fund export --policy stockport --format hledger \\\n"
                "    examples/stockport-2017-18/fund.json",
-    .takes = SAFEGUARD_TAKES_POLICY | SAFEGUARD_TAKES_ON | SAFEGUARD_TAKES_KNOWN_ON
-             | SAFEGUARD_TAKES_FORMAT,
+    .options
+    = {safeguard_cli_policy_options, safeguard_cli_on_options, safeguard_cli_known_on_options,
+       safeguard_cli_packs_options, safeguard_cli_json_options, export_entries},
+    .max_file_bytes = SAFEGUARD_FUND_MAX_BYTES,
     .run = run_export,
 };

@@ -126,7 +126,7 @@ const SafeguardCliVerb safeguard_cli_meeting = {
       "Examples:\n"
       "  safeguard meeting --policy stockport meeting.json\n"
       "  safeguard meeting --policy stockport --at 2019-10-15T11:30 --explain meeting.json",
-    .takes = SAFEGUARD_TAKES_CASE,
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS},
     .run = run_meeting,
 };
 
@@ -144,6 +144,8 @@ const SafeguardCliVerb safeguard_cli_vote = {
       "Examples:\n"
       "  safeguard vote --policy cheshire-west-and-chester --on 2019-10-01 vote.json\n"
       "  safeguard vote --policy cheshire-west-and-chester --explain --json vote.json",
-    .takes = SAFEGUARD_TAKES_CASE & ~SAFEGUARD_TAKES_AT,
+    .options
+    = {safeguard_cli_policy_options, safeguard_cli_on_options, safeguard_cli_known_on_options,
+       safeguard_cli_packs_options, safeguard_cli_json_options, safeguard_cli_explain_options},
     .run = run_vote,
 };

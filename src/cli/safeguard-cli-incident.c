@@ -69,7 +69,8 @@ const SafeguardCliVerb safeguard_cli_incident = {
       "  safeguard incident \"baby found dead this morning, bruises on his head\"\n"
       "  safeguard incident incident.json\n"
       "  safeguard incident --policy stockport --at 2019-10-11T12:00 --explain incident.json",
-    .takes = SAFEGUARD_TAKES_CASE | SAFEGUARD_TAKES_SVG,
-    .takes_answers = TRUE,
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS, safeguard_cli_svg_options, safeguard_cli_force_options,
+                safeguard_cli_confirm_options},
+    .defaults_to_national = TRUE,
     .run = run,
 };

@@ -13,6 +13,17 @@
 #include "safeguard-moment-private.h"
 #include "safeguard-request-private.h"
 
+static struct
+{
+  char *child;
+} options;
+
+static const GOptionEntry option_entries[] = {
+    {"child", 0, 0, G_OPTION_ARG_STRING, &options.child, "one child of a council's own files",
+     "ID"},
+    {NULL},
+};
+
 /* Of each list on the first screen. */
 #define A_FEW 3
 #define MOST_LEVELS 6
@@ -243,7 +254,7 @@ follow_child (SafeguardCommand *command, GError **error)
       = policy != NULL ? safeguard_policy_get_journeys (policy, error) : NULL;
   g_autoptr (SafeguardJourney) journey
       = journeys != NULL
-            ? safeguard_caseload_make_journey (caseload, command->child, journeys, error)
+            ? safeguard_caseload_make_journey (caseload, options.child, journeys, error)
             : NULL;
 
   return journey != NULL ? safeguard_journeys_follow_at (journeys, journey, at, error) : NULL;
@@ -272,7 +283,7 @@ run (SafeguardCommand *command)
 {
   if (!safeguard_cli_check_answers (command))
     return SAFEGUARD_EXIT_MISUSED;
-  if (command->child != NULL)
+  if (options.child != NULL)
     return safeguard_command_check_arguments (command, 1, G_MAXUINT) ? run_child (command)
                                                                      : SAFEGUARD_EXIT_MISUSED;
   safeguard_cli_speak_for_now (command);
@@ -301,7 +312,8 @@ const SafeguardCliVerb safeguard_cli_journey = {
       "  safeguard journey journey.json\n"
       "  safeguard journey --policy stockport --at 2026-03-20 --explain journey.json\n"
       "  safeguard journey census.xml --child C-07",
-    .takes = SAFEGUARD_TAKES_CASE | SAFEGUARD_TAKES_CHILD | SAFEGUARD_TAKES_SVG,
-    .takes_answers = TRUE,
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS, safeguard_cli_svg_options, option_entries,
+                safeguard_cli_force_options, safeguard_cli_confirm_options},
+    .defaults_to_national = TRUE,
     .run = run,
 };

@@ -148,7 +148,7 @@ const SafeguardCliVerb safeguard_cli_partnership = {
       "Examples:\n"
       "  safeguard partnership --policy salford --at 2022-07-01 partnership.json\n"
       "  safeguard partnership --policy stockport --at 2019-10-01 --explain partnership.json",
-    .takes = SAFEGUARD_TAKES_CASE,
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS},
     .run = run_partnership,
 };
 
@@ -212,6 +212,6 @@ const SafeguardCliVerb safeguard_cli_information = {
       "information-request.\n\n"
       "Examples:\n"
       "  safeguard information --policy cheshire-west-and-chester information.json",
-    .takes = SAFEGUARD_TAKES_CASE,
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS},
     .run = run_information,
 };

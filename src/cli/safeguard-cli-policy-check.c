@@ -6,6 +6,20 @@
 #include "safeguard-glib-private.h"
 #include "safeguard-request-private.h"
 
+static struct
+{
+  char *profile;
+  char *code;
+} options;
+
+static const GOptionEntry option_entries[] = {
+    {"profile", 0, 0, G_OPTION_ARG_FILENAME, &options.profile,
+     "how much each complaint matters: author, release, or a file", "NAME|FILE"},
+    {"explain", 0, 0, G_OPTION_ARG_STRING, &options.code,
+     "what the code of a complaint or a finding means, and what to do", "CODE"},
+    {NULL},
+};
+
 /* "2 of 12 scenarios fail" */
 static char *
 describe_scenarios (JsonObject *answer, const char *member)
@@ -277,19 +291,19 @@ add_profile (SafeguardCommand *command, SafeguardJson *request, GError **error)
 {
   g_auto (GStrv) names = safeguard_severity_profile_list_names ();
 
-  if (command->profile == NULL)
+  if (options.profile == NULL)
     return TRUE;
 
   g_autoptr (SafeguardSeverityProfile) profile
-      = safeguard_severity_profile_load (command->profile, error);
+      = safeguard_severity_profile_load (options.profile, error);
   if (profile == NULL)
     return FALSE;
 
   safeguard_command_add (request, "profile", safeguard_severity_profile_get_name (profile));
-  if (g_strv_contains ((const char *const *)names, command->profile))
+  if (g_strv_contains ((const char *const *)names, options.profile))
     return TRUE;
 
-  g_autoptr (GBytes) bytes = safeguard_catalogue_read_file (command->profile, error);
+  g_autoptr (GBytes) bytes = safeguard_catalogue_read_file (options.profile, error);
   if (bytes == NULL)
     return FALSE;
 
@@ -407,17 +421,19 @@ print_explained (SafeguardCommand *command, JsonObject *answer, SafeguardPage *p
 static int
 explain (SafeguardCommand *command)
 {
-  SafeguardCliVerb verb = *command->verb;
+  /* The command still points to it after this function returns. */
+  static SafeguardCliVerb verb;
 
   if (command->rest != NULL)
     return safeguard_command_misuse (command, "with --explain there is no FILE to check");
-  if (!g_utf8_validate (command->code, -1, NULL))
+  if (!g_utf8_validate (options.code, -1, NULL))
     return safeguard_command_misuse (command, "CODE is not valid UTF-8");
 
+  verb = *command->verb;
   verb.ask = "explain";
   command->verb = &verb;
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
-  safeguard_command_add (request, "code", command->code);
+  safeguard_command_add (request, "code", options.code);
 
   return safeguard_command_ask (command, request, NULL, print_explained);
 }
@@ -439,7 +455,7 @@ name_packs (char **arguments)
 static int
 run (SafeguardCommand *command)
 {
-  if (command->code != NULL)
+  if (options.code != NULL)
     return explain (command);
   if (!safeguard_command_check_arguments (command, 1, G_MAXUINT))
     return SAFEGUARD_EXIT_MISUSED;
@@ -462,7 +478,6 @@ const SafeguardCliVerb safeguard_cli_policy_check = {
     .name = "policy check",
     .ask = "policy-check",
     .arguments = "FILE...",
-    .takes = SAFEGUARD_TAKES_PROFILE,
     .summary = "every complaint about policy packs, for their authors",
     .details
     = "FILE may be a folder: then each *.yaml, *.yml and *.json in it is checked. Each is checked\n"
@@ -475,5 +490,6 @@ const SafeguardCliVerb safeguard_cli_policy_check = {
       "  safeguard policy check examples/writing-a-pack/borchester-2027.yaml\n"
       "  safeguard policy check --profile author examples/writing-a-pack/\n"
       "  safeguard policy check --explain shadowed-row",
+    .options = {safeguard_cli_packs_options, safeguard_cli_json_options, option_entries},
     .run = run,
 };

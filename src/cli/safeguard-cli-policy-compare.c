@@ -177,7 +177,6 @@ run (SafeguardCommand *command)
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 
-  safeguard_command_add (request, "as", command->as);
   return safeguard_command_ask_sides (command, request, print);
 }
 
@@ -197,8 +196,11 @@ const SafeguardCliVerb safeguard_cli_policy_compare = {
       "    --facts examples/stockport/contacts/07-significant-harm.json\n"
       "  safeguard policy compare stockport-2017 stockport-2019 \\\n"
       "    --facts examples/comparing/contacts.jsonl",
-    .takes = SAFEGUARD_TAKES_ON | SAFEGUARD_TAKES_AT | SAFEGUARD_TAKES_KNOWN_ON
-             | SAFEGUARD_TAKES_EXPLAIN | SAFEGUARD_TAKES_SECOND_DAY | SAFEGUARD_TAKES_FACTS,
     .long_work = TRUE,
+    .options
+    = {safeguard_cli_on_options, safeguard_cli_at_options, safeguard_cli_known_on_options,
+       safeguard_cli_packs_options, safeguard_cli_json_options, safeguard_cli_explain_options,
+       safeguard_cli_second_day_options, safeguard_cli_facts_options},
+    .max_file_bytes = G_MAXINT32,
     .run = run,
 };

@@ -4,6 +4,16 @@
 #include "safeguard-cli-first-private.h"
 #include "safeguard-policy-diff-private.h"
 
+static struct
+{
+  gboolean release_note;
+} options;
+
+static const GOptionEntry option_entries[] = {
+    {"release-note", 0, 0, G_OPTION_ARG_NONE, &options.release_note, "as a note in Markdown", NULL},
+    {NULL},
+};
+
 /* What changes for practice comes first; of each part so many differences stand on the first
  * screen. A difference is of the first part that has its room, and a rule that begins like its own.
  */
@@ -227,7 +237,7 @@ print_part (JsonObject *answer, guint part, SafeguardPage *page)
 static void
 print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
-  if (command->release_note)
+  if (options.release_note)
     {
       g_string_append (page->text, safeguard_json_text (answer, "text"));
       return;
@@ -261,7 +271,7 @@ run (SafeguardCommand *command)
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 
   safeguard_json_set_name (request, "release-note");
-  safeguard_json_put_boolean (request, command->release_note);
+  safeguard_json_put_boolean (request, options.release_note);
 
   return safeguard_command_ask_sides (command, request, print);
 }
@@ -281,7 +291,8 @@ const SafeguardCliVerb safeguard_cli_policy_diff = {
       "  safeguard policy diff england-2018 england-2023\n"
       "  safeguard policy diff --on 2019-10-01 --to 2024-06-01 stockport\n"
       "  safeguard policy diff england-2018 england-2023 --release-note",
-    .takes = SAFEGUARD_TAKES_ON | SAFEGUARD_TAKES_KNOWN_ON | SAFEGUARD_TAKES_EXPLAIN
-             | SAFEGUARD_TAKES_SECOND_DAY | SAFEGUARD_TAKES_RELEASE_NOTE,
+    .options = {safeguard_cli_on_options, safeguard_cli_known_on_options,
+                safeguard_cli_packs_options, safeguard_cli_json_options,
+                safeguard_cli_explain_options, safeguard_cli_second_day_options, option_entries},
     .run = run,
 };

@@ -1,6 +1,19 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-first-private.h"
 
+static struct
+{
+  char *group;
+  int threshold;
+} options = {.threshold = SAFEGUARD_NO_THRESHOLD};
+
+static const GOptionEntry option_entries[] = {
+    {"group", 0, 0, G_OPTION_ARG_STRING, &options.group, "the key that groups the cases", "KEY"},
+    {"threshold", 0, 0, G_OPTION_ARG_INT, &options.threshold,
+     "the least number that is shown (default: 5)", "N"},
+    {NULL},
+};
+
 /* A count that is suppressed is a star, as in the field's own tables. */
 static char *
 count_or_star (JsonObject *row, const char *member)
@@ -79,12 +92,11 @@ run (SafeguardCommand *command)
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 
-  safeguard_command_add (request, "as", command->as);
-  safeguard_command_add (request, "group", command->group);
-  if (command->threshold != SAFEGUARD_NO_THRESHOLD)
+  safeguard_command_add (request, "group", options.group);
+  if (options.threshold != SAFEGUARD_NO_THRESHOLD)
     {
       safeguard_json_set_name (request, "threshold");
-      safeguard_json_put_integer (request, command->threshold);
+      safeguard_json_put_integer (request, options.threshold);
     }
 
   return safeguard_command_ask_sides (command, request, print);
@@ -104,9 +116,11 @@ const SafeguardCliVerb safeguard_cli_policy_impact = {
       "Examples:\n"
       "  safeguard policy impact stockport-2017 stockport-2019 --group ward \\\n"
       "    --facts examples/comparing/contacts.jsonl",
-    .takes = SAFEGUARD_TAKES_ON | SAFEGUARD_TAKES_AT | SAFEGUARD_TAKES_KNOWN_ON
-             | SAFEGUARD_TAKES_EXPLAIN | SAFEGUARD_TAKES_SECOND_DAY | SAFEGUARD_TAKES_FACTS
-             | SAFEGUARD_TAKES_GROUP,
     .long_work = TRUE,
+    .options
+    = {safeguard_cli_on_options, safeguard_cli_at_options, safeguard_cli_known_on_options,
+       safeguard_cli_packs_options, safeguard_cli_json_options, safeguard_cli_explain_options,
+       safeguard_cli_second_day_options, safeguard_cli_facts_options, option_entries},
+    .max_file_bytes = G_MAXINT32,
     .run = run,
 };

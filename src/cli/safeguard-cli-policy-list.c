@@ -4,6 +4,21 @@
 
 #include <string.h>
 
+static struct
+{
+  gboolean to_check;
+} options;
+
+static const GOptionEntry option_entries[] = {
+    {"to-check", 0, 0, G_OPTION_ARG_NONE, &options.to_check,
+     "what answers rest on that nobody has read, or not for a year", NULL},
+    {"on", 0, 0, G_OPTION_ARG_STRING, &safeguard_cli_command.on,
+     "with --to-check: the answers of which day (default: today)", "DATE"},
+    {"explain", 0, 0, G_OPTION_ARG_NONE, &safeguard_cli_command.explain,
+     "with --to-check: every document, and each rule", NULL},
+    {NULL},
+};
+
 /* Whether another edition of the same area comes after the one at @i. */
 static gboolean
 is_followed (JsonObject *answer, guint i)
@@ -212,12 +227,12 @@ run (SafeguardCommand *command)
   if (!safeguard_command_check_arguments (command, 0, 0))
     return SAFEGUARD_EXIT_MISUSED;
 
-  if (!command->to_check && (command->on != NULL || command->explain))
+  if (!options.to_check && (command->on != NULL || command->explain))
     return safeguard_command_misuse (command, "--on and --explain go with --to-check");
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 
-  if (!command->to_check)
+  if (!options.to_check)
     return safeguard_command_ask (command, request, NULL, print);
   safeguard_json_add_boolean (request, "to-check", TRUE);
 
@@ -233,6 +248,7 @@ const SafeguardCliVerb safeguard_cli_policy_list = {
                "  safeguard policy list\n"
                "  safeguard policy list --to-check\n"
                "  safeguard policy list --packs my-packs/ --json",
-    .takes = SAFEGUARD_TAKES_KNOWN_ON | SAFEGUARD_TAKES_TO_CHECK,
+    .options = {safeguard_cli_known_on_options, safeguard_cli_packs_options,
+                safeguard_cli_json_options, option_entries},
     .run = run,
 };

@@ -9,6 +9,26 @@
 #include "safeguard-error-private.h"
 #include "safeguard-seal-private.h"
 
+static SafeguardCliNewOptions options;
+
+static const GOptionEntry option_entries[] = {
+    {"name", 0, 0, G_OPTION_ARG_STRING, &options.name, "what people call the partnership", "NAME"},
+    {"from", 0, 0, G_OPTION_ARG_STRING, &options.from,
+     "the first day in force, or its month (default: today)", "DATE"},
+    {"output", 'o', 0, G_OPTION_ARG_FILENAME, &options.output, "write the pack to a file", "FILE"},
+    {"model", 0, 0, G_OPTION_ARG_NONE, &safeguard_cli_command.model,
+     "without a terminal, write a short file that adopts the model", NULL},
+    {"full", 0, 0, G_OPTION_ARG_NONE, &options.full,
+     "ask about a whole document, instead of starting from the model", NULL},
+    {"recipe", 0, 0, G_OPTION_ARG_STRING_ARRAY, &options.recipes,
+     "a rule to begin with: quorum-and-chair, timed-ladder, stricter-limit or flat-grant", "NAME"},
+    {"answer", 0, 0, G_OPTION_ARG_STRING_ARRAY, &options.answers,
+     "a number for a recipe, such as members=5", "WHAT=N"},
+    {"answers", 0, 0, G_OPTION_ARG_FILENAME, &options.answers_file,
+     "answers to the questions, as a run keeps them", "FILE"},
+    {NULL},
+};
+
 static void
 print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
@@ -25,7 +45,7 @@ save (const SafeguardCommand *command, const char *path, const char *text, FILE 
 
   if (strcmp (path, "-") == 0)
     path = "/dev/stdout";
-  if (command->output != NULL)
+  if (options.output != NULL)
     safeguard_seal_append (SAFEGUARD_SEAL_TEXT, pack);
   if (safeguard_cli_save_text (command, path, pack->str, SAFEGUARD_CLI_PUBLIC, &error))
     return TRUE;
@@ -134,11 +154,11 @@ begin_pack (SafeguardCommand *command)
   command->no_model = !command->model;
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
-  safeguard_command_add (request, "name", command->name);
-  safeguard_command_take_day (command, &command->from, SAFEGUARD_CLI_DAY_ALONE, NULL);
-  safeguard_command_add (request, "from", command->from);
-  add_texts (request, "recipes", command->recipes);
-  add_answers (request, command->answers);
+  safeguard_command_add (request, "name", options.name);
+  safeguard_command_take_day (command, &options.from, SAFEGUARD_CLI_DAY_ALONE, NULL);
+  safeguard_command_add (request, "from", options.from);
+  add_texts (request, "recipes", options.recipes);
+  add_answers (request, options.answers);
 
   return safeguard_command_answer (command, request, NULL);
 }
@@ -176,17 +196,16 @@ static JsonNode *
 begin_pack_as_asked (SafeguardCommand *command)
 {
   if (!ask_area (command)
-      || !ask_for (&command->name, "What do people call the partnership?", "Enter: not known"))
+      || !ask_for (&options.name, "What do people call the partnership?", "Enter: not known"))
     return NULL;
 
-  while (ask_area (command)
-         && ask_for (&command->from, "From when is it in force?", "Enter: today"))
+  while (ask_area (command) && ask_for (&options.from, "From when is it in force?", "Enter: today"))
     {
       g_autoptr (JsonNode) answer = begin_pack (command);
       JsonObject *error = safeguard_json_object (json_node_get_object (answer), "error");
       const char *path = safeguard_json_text (safeguard_json_object (error, "at"), "path");
       char **refused = g_strcmp0 (path, "policy") == 0 ? &command->rest[0]
-                       : g_strcmp0 (path, "from") == 0 ? &command->from
+                       : g_strcmp0 (path, "from") == 0 ? &options.from
                                                        : NULL;
 
       if (refused == NULL)
@@ -209,7 +228,7 @@ stop (void)
 static int
 begin (SafeguardCommand *command)
 {
-  gboolean asks = safeguard_cli_can_interview () && command->output == NULL && !command->json;
+  gboolean asks = safeguard_cli_can_interview () && options.output == NULL && !command->json;
 
   if (!asks && !safeguard_command_check_arguments (command, 1, 1))
     return SAFEGUARD_EXIT_MISUSED;
@@ -219,16 +238,16 @@ begin (SafeguardCommand *command)
     return stop ();
 
   const char *pack = safeguard_json_text (json_node_get_object (answer), "text");
-  if (pack == NULL || (!asks && command->output == NULL))
+  if (pack == NULL || (!asks && options.output == NULL))
     return safeguard_command_print (command, answer, print);
   if (asks)
-    command->output = save_as_asked (command, pack, NULL);
-  if (command->output == NULL)
+    options.output = save_as_asked (command, pack, NULL);
+  if (options.output == NULL)
     return stop ();
-  if (!asks && !save (command, command->output, pack, stderr))
+  if (!asks && !save (command, options.output, pack, stderr))
     return SAFEGUARD_EXIT_REFUSED;
 
-  g_autofree char *name = g_filename_display_name (command->output);
+  g_autofree char *name = g_filename_display_name (options.output);
   safeguard_cli_print_line (stdout, "%s: %s", name,
                             command->model
                                 ? "written. Edit it to give your own rules"
@@ -290,7 +309,7 @@ static int
 ask (SafeguardCliAnswers *answers)
 {
   g_autofree char *path = NULL;
-  g_autofree char *wanted = g_steal_pointer (&answers->command->output);
+  g_autofree char *wanted = g_steal_pointer (&options.output);
 
   for (gboolean again = TRUE; again;)
     {
@@ -342,12 +361,12 @@ write_answered (const SafeguardCliAnswers *answers)
           problem != NULL ? "is not taken. " : "is missing", problem != NULL ? problem : "");
       return refuse (command, error);
     }
-  if (command->output == NULL || safeguard_cli_answers_are_refused (answers))
+  if (options.output == NULL || safeguard_cli_answers_are_refused (answers))
     return safeguard_command_print (command, answers->reply, print_pack);
-  if (!save (command, command->output, safeguard_cli_answers_get (answers, "pack"), stderr))
+  if (!save (command, options.output, safeguard_cli_answers_get (answers, "pack"), stderr))
     return SAFEGUARD_EXIT_REFUSED;
 
-  g_autofree char *name = g_filename_display_name (command->output);
+  g_autofree char *name = g_filename_display_name (options.output);
   safeguard_cli_print_line (stdout, "%s: written", name);
 
   return SAFEGUARD_EXIT_ANSWERED;
@@ -358,15 +377,15 @@ write_answered (const SafeguardCliAnswers *answers)
 static gboolean
 is_asked (const SafeguardCommand *command)
 {
-  if (command->json || g_strcmp0 (command->answers_file, "-") == 0)
+  if (command->json || g_strcmp0 (options.answers_file, "-") == 0)
     return FALSE;
-  if (command->output != NULL)
-    return safeguard_cli_can_interview () && command->from == NULL && command->name == NULL
-           && command->answers_file == NULL;
+  if (options.output != NULL)
+    return safeguard_cli_can_interview () && options.from == NULL && options.name == NULL
+           && options.answers_file == NULL;
 
   return safeguard_cli_can_interview ()
-         || (isatty (STDIN_FILENO) && isatty (STDERR_FILENO) && command->from == NULL
-             && command->name == NULL && command->answers_file == NULL);
+         || (isatty (STDIN_FILENO) && isatty (STDERR_FILENO) && options.from == NULL
+             && options.name == NULL && options.answers_file == NULL);
 }
 
 static int
@@ -374,15 +393,15 @@ use_questions (SafeguardCommand *command)
 {
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardCliAnswers) answers
-      = command->answers_file != NULL
-            ? safeguard_cli_answers_read (command, command->answers_file, &error)
-            : safeguard_cli_answers_new (command);
+      = options.answers_file != NULL
+            ? safeguard_cli_answers_read (command, &options, options.answers_file, &error)
+            : safeguard_cli_answers_new (command, &options);
 
   if (answers == NULL)
     return refuse (command, error);
   if (!is_asked (command) || safeguard_cli_answers_are_refused (answers))
     return write_answered (answers);
-  if (command->answers_file == NULL && !safeguard_cli_offer_kept (&answers))
+  if (options.answers_file == NULL && !safeguard_cli_offer_kept (&answers))
     return stop ();
 
   return ask (answers);
@@ -415,17 +434,18 @@ join_area (SafeguardCommand *command)
 static int
 run (SafeguardCommand *command)
 {
-  gboolean has_recipe = command->recipes != NULL || command->answers != NULL;
+  gboolean has_recipe = options.recipes != NULL || options.answers != NULL;
 
+  safeguard_command_take_day (command, &options.from, SAFEGUARD_CLI_DAY_ALONE, NULL);
   if (command->rest != NULL && !join_area (command))
     return SAFEGUARD_EXIT_MISUSED;
-  if (has_recipe && command->answers_file != NULL)
+  if (has_recipe && options.answers_file != NULL)
     return safeguard_command_misuse (command, "--answers goes with no --recipe and no --answer");
-  if (command->model && (has_recipe || command->full || command->name != NULL))
+  if (command->model && (has_recipe || options.full || options.name != NULL))
     return safeguard_command_misuse (
         command, "--model cannot be used with --full, --name, --recipe or --answer");
 
-  return command->answers_file != NULL || (!has_recipe && is_asked (command))
+  return options.answers_file != NULL || (!has_recipe && is_asked (command))
              ? use_questions (command)
              : begin (command);
 }
@@ -456,6 +476,7 @@ const SafeguardCliVerb safeguard_cli_policy_new = {
       "  safeguard policy new --name \"Borchester Safeguarding Partnership\" \\\n"
       "      --output borchester-draft.yaml borchester\n"
       "  safeguard policy new --recipe timed-ladder --answer executive=15 borchester",
-    .takes = SAFEGUARD_TAKES_STARTER,
+    .options = {safeguard_cli_packs_options, safeguard_cli_json_options, option_entries,
+                safeguard_cli_force_options},
     .run = run,
 };

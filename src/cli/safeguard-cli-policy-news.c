@@ -4,6 +4,17 @@
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-first-private.h"
 
+static struct
+{
+  char *since;
+} options;
+
+static const GOptionEntry option_entries[] = {
+    {"since", 0, 0, G_OPTION_ARG_STRING, &options.since,
+     "a day, or a version of the packs (default: the release before)", "DAY"},
+    {NULL},
+};
+
 /* In the order of the answer. Of each so many get a place on the first screen before any other. */
 static const struct
 {
@@ -321,13 +332,13 @@ run (SafeguardCommand *command)
 
   if (area != NULL && command->policy != NULL)
     return safeguard_command_misuse (command, "name the area once, with --policy or without");
-  safeguard_command_take_day (command, &command->since,
+  safeguard_command_take_day (command, &options.since,
                               SAFEGUARD_CLI_DAY_LAST | SAFEGUARD_CLI_DAY_ALONE, NULL);
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 
   safeguard_command_add (request, "policy", area);
-  safeguard_command_add (request, "since", command->since);
+  safeguard_command_add (request, "since", options.since);
 
   return safeguard_command_ask (command, request, NULL, print);
 }
@@ -345,7 +356,7 @@ const SafeguardCliVerb safeguard_cli_policy_news = {
                "  safeguard policy news\n"
                "  safeguard policy news --since 2026-12-23 kent\n"
                "  safeguard policy news --packs my-packs/",
-    .takes
-    = SAFEGUARD_TAKES_POLICY | SAFEGUARD_TAKES_ON | SAFEGUARD_TAKES_EXPLAIN | SAFEGUARD_TAKES_SINCE,
+    .options = {safeguard_cli_policy_options, safeguard_cli_on_options, safeguard_cli_packs_options,
+                safeguard_cli_json_options, safeguard_cli_explain_options, option_entries},
     .run = run,
 };

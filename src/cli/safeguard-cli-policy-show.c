@@ -2,6 +2,20 @@
 #include "safeguard-cli-first-private.h"
 #include "safeguard-names-private.h"
 
+static struct
+{
+  char *section;
+  char *of;
+} options;
+
+static const GOptionEntry option_entries[] = {
+    {"section", 0, 0, G_OPTION_ARG_STRING, &options.section, "only this part of what it says",
+     "NAME"},
+    {"of", 0, 0, G_OPTION_ARG_STRING, &options.of,
+     "only what an agency, a body or a seat is there to do", "WHO"},
+    {NULL},
+};
+
 /* "the project's own; not endorsed"; NULL if the pack does not say. */
 static char *
 status_of (JsonObject *layer, const char *member)
@@ -511,10 +525,10 @@ is_looked_up (const char *section)
 static void
 print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
-  const char *section = find_section (command->section);
-  gboolean in_part = is_looked_up (section) || (section == NULL && command->of != NULL);
+  const char *section = find_section (options.section);
+  gboolean in_part = is_looked_up (section) || (section == NULL && options.of != NULL);
 
-  if (section == NULL && command->of == NULL && !command->explain)
+  if (section == NULL && options.of == NULL && !command->explain)
     {
       print_first (answer, page);
       return;
@@ -534,8 +548,8 @@ run (SafeguardCommand *command)
 
   command->policy = g_strdup (command->rest[0]);
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
-  safeguard_command_add (request, "section", find_section (command->section));
-  safeguard_command_add (request, "of", command->of);
+  safeguard_command_add (request, "section", find_section (options.section));
+  safeguard_command_add (request, "of", options.of);
 
   return safeguard_command_ask (command, request, NULL, print);
 }
@@ -564,7 +578,8 @@ const SafeguardCliVerb safeguard_cli_policy_show = {
       "  safeguard policy show --of health --on 2012-10-01 stockport\n"
       "  safeguard policy show --on 2019-10-01 stockport\n"
       "  safeguard policy show --json england",
-    .takes = SAFEGUARD_TAKES_ON | SAFEGUARD_TAKES_KNOWN_ON | SAFEGUARD_TAKES_EXPLAIN
-             | SAFEGUARD_TAKES_SECTION,
+    .options
+    = {safeguard_cli_on_options, safeguard_cli_known_on_options, safeguard_cli_packs_options,
+       safeguard_cli_json_options, safeguard_cli_explain_options, option_entries},
     .run = run,
 };

@@ -9,6 +9,17 @@
 
 /* Signatures are of files, and the door opens none: these two verbs do without it. */
 
+static struct
+{
+  char **keys;
+} options;
+
+static const GOptionEntry option_entries[] = {
+    {"key", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &options.keys,
+     "a key: the public one of who may sign packs (may be repeated)", "FILE"},
+    {NULL},
+};
+
 static void
 print_signed (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
@@ -57,10 +68,10 @@ sign (SafeguardCommand *command)
 
   if (!safeguard_command_check_arguments (command, 1, 1))
     return SAFEGUARD_EXIT_MISUSED;
-  if (command->keys == NULL || g_strv_length (command->keys) != 1)
+  if (options.keys == NULL || g_strv_length (options.keys) != 1)
     return safeguard_command_misuse (command, "it takes one --key, the private key to sign with");
 
-  char *key = safeguard_sign_file_full (command->rest[0], command->keys[0], command->force, &error);
+  char *key = safeguard_sign_file_full (command->rest[0], options.keys[0], command->force, &error);
 
   return conclude (command, command->rest[0], key, error);
 }
@@ -73,11 +84,11 @@ verify (SafeguardCommand *command)
 
   if (!safeguard_command_check_arguments (command, 1, 1))
     return SAFEGUARD_EXIT_MISUSED;
-  if (command->keys == NULL)
+  if (options.keys == NULL)
     return safeguard_command_misuse (command, "--key is missing: whose signature is trusted?");
 
   g_autoptr (SafeguardTrustedKeys) keys
-      = safeguard_trusted_keys_new ((const char *const *)command->keys, &error);
+      = safeguard_trusted_keys_new ((const char *const *)options.keys, &error);
   if (keys != NULL)
     key = safeguard_trusted_keys_check_file (keys, command->rest[0], &error);
 
@@ -94,8 +105,7 @@ const SafeguardCliVerb safeguard_cli_policy_sign = {
                "  openssl pkey -in private.pem -pubout -out public.pem\n\n"
                "Examples:\n"
                "  safeguard policy sign --key private.pem our-town-2027.yaml",
-    .takes_key = TRUE,
-    .takes_force = TRUE,
+    .options = {option_entries, safeguard_cli_json_options, safeguard_cli_force_options},
     .run = sign,
 };
 
@@ -110,6 +120,6 @@ const SafeguardCliVerb safeguard_cli_policy_verify = {
                "  safeguard policy verify --key public.pem our-town-2027.yaml\n"
                "  safeguard risk --require-signed --key public.pem --packs our-town-2027.yaml \\\n"
                "    --policy our-town --score 12",
-    .takes_key = TRUE,
+    .options = {option_entries, safeguard_cli_json_options},
     .run = verify,
 };

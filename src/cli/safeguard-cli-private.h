@@ -15,50 +15,11 @@
 /* No number that --threshold could mean. */
 #define SAFEGUARD_NO_THRESHOLD G_MININT
 
-/* For so many tables of a year a command has room. */
-#define SAFEGUARD_CLI_MOST_TABLES 32
+#define SAFEGUARD_CLI_MAX_OPTION_GROUPS 12
 
 typedef struct _SafeguardCommand SafeguardCommand;
 
-/* What a verb takes beside --packs and --json: an option that it would not heed, it refuses. */
-typedef enum
-{
-  SAFEGUARD_TAKES_POLICY = 1 << 0,
-  SAFEGUARD_TAKES_ON = 1 << 1,
-  SAFEGUARD_TAKES_AT = 1 << 2,
-  SAFEGUARD_TAKES_KNOWN_ON = 1 << 3,
-  SAFEGUARD_TAKES_EXPLAIN = 1 << 4,
-  SAFEGUARD_TAKES_CLOCK = 1 << 5,  /* --clock and what goes with it */
-  SAFEGUARD_TAKES_WINDOW = 1 << 6, /* --from and --to */
-  SAFEGUARD_TAKES_ICS = 1 << 7,
-  SAFEGUARD_TAKES_HOLIDAYS = 1 << 8,
-  SAFEGUARD_TAKES_SCORE = 1 << 9,
-  SAFEGUARD_TAKES_YEAR = 1 << 10,
-  SAFEGUARD_TAKES_FORMAT = 1 << 11,
-  SAFEGUARD_TAKES_MAPPING = 1 << 12,
-  SAFEGUARD_TAKES_FUND = 1 << 13,
-  SAFEGUARD_TAKES_MEETING = 1 << 14,
-  SAFEGUARD_TAKES_SECTION = 1 << 15,
-  SAFEGUARD_TAKES_SVG = 1 << 18,
-  SAFEGUARD_TAKES_SECOND_DAY = 1 << 20,
-  SAFEGUARD_TAKES_RELEASE_NOTE = 1 << 21,
-  SAFEGUARD_TAKES_FACTS = 1 << 22,
-  SAFEGUARD_TAKES_TO_CHECK = 1 << 30,
-  SAFEGUARD_TAKES_GROUP = 1 << 23,    /* --group and --threshold */
-  SAFEGUARD_TAKES_CASELOAD = 1 << 25, /* --measures, --overdue, --by, ... */
-  SAFEGUARD_TAKES_CHILD = 1 << 26,
-  SAFEGUARD_TAKES_SINCE = 1 << 29,
-  SAFEGUARD_TAKES_PROFILE = 1 << 16, /* --profile, and --explain with a code */
-  SAFEGUARD_TAKES_STARTER = 1 << 17, /* --name, --from, --output, --recipe, --answer(s) */
-  SAFEGUARD_TAKES_AGAINST = 1 << 19, /* --against, a year, and --total */
-  SAFEGUARD_TAKES_DECIDES = 1 << 24, /* --decides, and --format of a page */
-  SAFEGUARD_TAKES_OFFICE = 1 << 27,  /* --owner, --agenda, --new, and an option for each table */
-  SAFEGUARD_TAKES_REPORT = 1 << 28,  /* --missing, and --on and --output of a yearly report */
-  SAFEGUARD_TAKES_CASE = SAFEGUARD_TAKES_POLICY | SAFEGUARD_TAKES_ON | SAFEGUARD_TAKES_AT
-                         | SAFEGUARD_TAKES_KNOWN_ON | SAFEGUARD_TAKES_EXPLAIN,
-} SafeguardTakes;
-
-/* One verb of the command line. */
+/* Describes a command. Each is defined in its own file and listed in safeguard-cli-commands.def. */
 typedef struct
 {
   const char *name; /* as typed: "policy show" */
@@ -66,151 +27,91 @@ typedef struct
   const char *arguments;
   const char *summary;
   const char *details; /* what FILE holds, and examples */
-  SafeguardTakes takes;
-  gboolean takes_negative; /* -7 is an argument */
-  gboolean long_work;      /* its progress is shown on a terminal */
-  gboolean takes_key;      /* --key is its own */
-  gboolean takes_role;     /* --as says who asks */
-  gboolean takes_answers;  /* --confirm and --reject answer what a note suggests */
-  gboolean takes_force;    /* it writes a file that no option names */
+  /* Shared groups and the command's own entries, in the order of --help. Any other option is
+   * rejected. The values are freed when the command ends. */
+  const GOptionEntry *options[SAFEGUARD_CLI_MAX_OPTION_GROUPS];
+  gboolean defaults_to_national; /* without --policy, the national rules answer */
+  gsize max_file_bytes;          /* 0 for the usual limit of a document */
+  gboolean long_work;            /* its progress is shown on a terminal */
+  /* Optional: appends GOptionEntry items that are only known at run time. */
+  void (*add_options) (GArray *entries);
+  /* Optional: takes words out of the command line before the options are parsed. */
+  void (*before_parsing) (char **words);
+  /* Optional: adds keys to every request that the command makes. */
+  void (*add_to_request) (SafeguardJson *request);
   int (*run) (SafeguardCommand *command);
 } SafeguardCliVerb;
 
-/* One command line, read. */
+/* A running command. Options that are not shared belong in the command's own file. */
 struct _SafeguardCommand
 {
   const SafeguardCliVerb *verb;
+  char **rest; /* the arguments, or NULL */
+
+  /* The values of the shared options. */
   char *policy;
   char *on;
+  gboolean lapsed, model, no_model;
   char *at;
   char *known_on;
   char **packs;
   char *packs_version;
-  const char *answered_by; /* the "packs_version" of what was printed, interned; or NULL */
-  gboolean has_told_pin;   /* that older packs are pinned */
+  gboolean require_signed;
   char **keys;
-  char *clock;
-  char *from;
-  char *to;
-  char *since;
-  char *holidays;
-  char *score;
-  char *year;
-  char *against;
-  char *total;
-  char **recipes;
-  char **answers;
-  char *answers_file;
-  char *format;
-  char *mapping;
-  char *fund;
-  char *append; /* the file of the fund that the answer is written into, and not printed */
-  char *svg;    /* the file of the picture */
-  char *meeting;
-  char *section;
-  char *of;
-  char *decides;
-  char *profile;
-  char *code;
-  char *name;
-  char *output;
-  char **events;
-  char **rest;
-  char *negative; /* an argument such as -7 */
   gboolean json;
-  gboolean force;
-  gboolean lapsed, model, no_model, full;
-  gboolean national; /* no area was named, and the verb needs none */
   gboolean explain;
-  gboolean at_is_default; /* --at was not given, and `at` is the current time */
-  gboolean first_screen;  /* no more of a ruling is printed */
-  gboolean readings;
-  gboolean ics;
-  char *facts;
-  char *group;
-  char *as;
+  char *svg;
+  char *year;
+  gboolean force;
   char **confirmed;
   char **rejected;
-  int threshold; /* SAFEGUARD_NO_THRESHOLD: none was given */
-  gboolean release_note;
-  gboolean measures;
-  gboolean activity;
-  gboolean rolling;
-  char **periods;
-  char *population;
-  gboolean overdue;
-  gboolean children;
-  gboolean csv;
-  gboolean publish;
-  char *by;
-  char *list; /* the measure whose children are */
-  char *child;
-  char *owner;
-  char *agenda;
-  char *new_workbook;
-  gboolean tables[SAFEGUARD_CLI_MOST_TABLES]; /* in the order of the subjects of a year */
-  gboolean missing;
-  gboolean to_check;
-  char **returns;
-  gboolean require_signed;
-  GString *guesses; /* which days were guessed, or NULL */
+
+  /* How to ask, and how to print the answer. */
+  gboolean national;          /* no area was named, and the verb needs none */
+  gboolean at_is_default;     /* --at was not given, and `at` is the current time */
+  gboolean first_screen;      /* no more of a ruling is printed */
+  gboolean prints_file;       /* standard output is for a program, so notices go to stderr */
+  gboolean omits_readings;    /* the other readings of a timescale are not printed */
+  gboolean picture_is_public; /* the picture shows no case, so anyone may read its file */
+  const char *answered_by;    /* the "packs_version" of what was printed, interned; or NULL */
+  gboolean has_told_pin;      /* that older packs are pinned */
+  GString *guesses;           /* which days were guessed, or NULL */
 };
 
-extern const SafeguardCliVerb safeguard_cli_assess;
-extern const SafeguardCliVerb safeguard_cli_workstream;
-extern const SafeguardCliVerb safeguard_cli_risk;
-extern const SafeguardCliVerb safeguard_cli_may;
-extern const SafeguardCliVerb safeguard_cli_partnership;
-extern const SafeguardCliVerb safeguard_cli_information;
-extern const SafeguardCliVerb safeguard_cli_duties;
-extern const SafeguardCliVerb safeguard_cli_decisions;
-extern const SafeguardCliVerb safeguard_cli_caseload;
-extern const SafeguardCliVerb safeguard_cli_check;
-extern const SafeguardCliVerb safeguard_cli_attendance;
-extern const SafeguardCliVerb safeguard_cli_assurance;
-extern const SafeguardCliVerb safeguard_cli_diary;
-extern const SafeguardCliVerb safeguard_cli_dispute;
-extern const SafeguardCliVerb safeguard_cli_due;
-extern const SafeguardCliVerb safeguard_cli_fund_approve;
-extern const SafeguardCliVerb safeguard_cli_fund_check;
-extern const SafeguardCliVerb safeguard_cli_fund_commit;
-extern const SafeguardCliVerb safeguard_cli_fund_export;
-extern const SafeguardCliVerb safeguard_cli_fund_import;
-extern const SafeguardCliVerb safeguard_cli_fund_shares;
-extern const SafeguardCliVerb safeguard_cli_fund_statement;
-extern const SafeguardCliVerb safeguard_cli_incident;
-extern const SafeguardCliVerb safeguard_cli_journey;
-extern const SafeguardCliVerb safeguard_cli_meeting;
-extern const SafeguardCliVerb safeguard_cli_policy_check;
-extern const SafeguardCliVerb safeguard_cli_policy_compare;
-extern const SafeguardCliVerb safeguard_cli_policy_diff;
-extern const SafeguardCliVerb safeguard_cli_policy_impact;
-extern const SafeguardCliVerb safeguard_cli_policy_list;
-extern const SafeguardCliVerb safeguard_cli_policy_new;
-extern const SafeguardCliVerb safeguard_cli_policy_news;
-extern const SafeguardCliVerb safeguard_cli_policy_show;
-extern const SafeguardCliVerb safeguard_cli_policy_sign;
-extern const SafeguardCliVerb safeguard_cli_policy_verify;
-extern const SafeguardCliVerb safeguard_cli_redate;
-extern const SafeguardCliVerb safeguard_cli_report_check;
-extern const SafeguardCliVerb safeguard_cli_review;
-extern const SafeguardCliVerb safeguard_cli_search;
-extern const SafeguardCliVerb safeguard_cli_statistics;
-extern const SafeguardCliVerb safeguard_cli_vote;
-extern const SafeguardCliVerb safeguard_cli_who;
-extern const SafeguardCliVerb safeguard_cli_working_days;
-extern const SafeguardCliVerb safeguard_cli_year;
-extern const SafeguardCliVerb safeguard_cli_report;
-extern const SafeguardCliVerb safeguard_cli_serve;
+/* The command of this process. Option entries point into it; other code takes it as an argument. */
+extern SafeguardCommand safeguard_cli_command;
+
+extern const GOptionEntry safeguard_cli_policy_options[];
+extern const GOptionEntry safeguard_cli_on_options[]; /* with --lapsed, --model and --no-model */
+extern const GOptionEntry safeguard_cli_at_options[];
+extern const GOptionEntry safeguard_cli_known_on_options[];
+extern const GOptionEntry
+    safeguard_cli_packs_options[]; /* with --packs-version, --require-signed and --key */
+extern const GOptionEntry safeguard_cli_json_options[];
+extern const GOptionEntry safeguard_cli_explain_options[];
+extern const GOptionEntry safeguard_cli_svg_options[];
+extern const GOptionEntry safeguard_cli_year_options[];
+extern const GOptionEntry safeguard_cli_force_options[];
+extern const GOptionEntry safeguard_cli_confirm_options[]; /* with --reject */
+
+/* The options of a command that applies a policy to a case. */
+#define SAFEGUARD_CLI_CASE_OPTIONS                                                                 \
+  safeguard_cli_policy_options, safeguard_cli_on_options, safeguard_cli_at_options,                \
+      safeguard_cli_known_on_options, safeguard_cli_packs_options, safeguard_cli_json_options,     \
+      safeguard_cli_explain_options
 
 /* Lays an answer out. */
 typedef void (*SafeguardCliPrint) (SafeguardCommand *command,
                                    JsonObject *answer,
                                    SafeguardPage *page);
 
-/* Reads the options of @command->verb out of @words; FALSE, with the exit status, if that ends it.
- */
-gboolean safeguard_command_parse (SafeguardCommand *self, char ***words, int *status);
+/* Parses @words as the command line of @self->verb. Reports a mistake and returns FALSE. @verbs
+ * lists all commands and ends in NULL. */
+gboolean safeguard_command_parse (SafeguardCommand *self,
+                                  const SafeguardCliVerb *const *verbs,
+                                  char ***words);
+/* Whether the command accepts the option --@name. */
+gboolean safeguard_command_has_option (const SafeguardCommand *self, const char *name);
 void safeguard_command_clear (SafeguardCommand *self);
 /* Says on stderr what is wrong with the command line; the exit status. */
 int safeguard_command_misuse (SafeguardCommand *self, const char *format, ...) G_GNUC_PRINTF (2, 3);
@@ -269,6 +170,8 @@ JsonNode *safeguard_command_answer_files (SafeguardCommand *self,
 /* ... and printed, a list of answers in JSON only; returns the exit status. */
 int safeguard_command_print (SafeguardCommand *self, JsonNode *answer, SafeguardCliPrint print);
 
+extern const GOptionEntry safeguard_cli_second_day_options[]; /* --to */
+extern const GOptionEntry safeguard_cli_facts_options[];      /* with --as */
 /* The arguments A and B of what is put side by side, and the --facts that a verb takes beside them:
  * whether they are there, ... */
 gboolean safeguard_command_check_sides (SafeguardCommand *self);

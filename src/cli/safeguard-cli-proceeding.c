@@ -196,7 +196,8 @@ const SafeguardCliVerb safeguard_cli_dispute = {
       "  safeguard dispute \"school disagrees with social care, raised on Monday\"\n"
       "  safeguard dispute --policy stockport dispute.json\n"
       "  safeguard dispute --policy stockport --at 2020-03-20T12:00 --explain dispute.json",
-    .takes = SAFEGUARD_TAKES_CASE | SAFEGUARD_TAKES_SVG,
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS, safeguard_cli_svg_options, safeguard_cli_force_options},
+    .defaults_to_national = TRUE,
     .run = run_dispute,
 };
 
@@ -214,7 +215,8 @@ const SafeguardCliVerb safeguard_cli_review = {
       "Examples:\n"
       "  safeguard review review.json\n"
       "  safeguard review --policy stockport --at 2019-10-25T09:00 --explain review.json",
-    .takes = SAFEGUARD_TAKES_CASE | SAFEGUARD_TAKES_SVG,
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS, safeguard_cli_svg_options, safeguard_cli_force_options},
+    .defaults_to_national = TRUE,
     .run = run,
 };
 
@@ -231,6 +233,6 @@ const SafeguardCliVerb safeguard_cli_workstream = {
                "Examples:\n"
                "  safeguard workstream --policy stockport remedies.json\n"
                "  safeguard workstream --policy stockport --at 2012-04-20 --json remedies.json",
-    .takes = SAFEGUARD_TAKES_CASE | SAFEGUARD_TAKES_SVG,
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS, safeguard_cli_svg_options, safeguard_cli_force_options},
     .run = run,
 };

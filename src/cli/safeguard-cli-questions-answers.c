@@ -62,14 +62,15 @@ ask_library (SafeguardCliAnswers *self)
 
 /* Takes @typed. */
 static SafeguardCliAnswers *
-make (SafeguardCommand *command, JsonObject *typed)
+make (SafeguardCommand *command, const SafeguardCliNewOptions *options, JsonObject *typed)
 {
   SafeguardCliAnswers *self = g_new0 (SafeguardCliAnswers, 1);
   const char *const given[][2] = {{"area", command->rest != NULL ? command->rest[0] : NULL},
-                                  {"name", command->name},
-                                  {"first-day", command->from}};
+                                  {"name", options->name},
+                                  {"first-day", options->from}};
 
   self->command = command;
+  self->options = options;
   self->typed = typed;
   self->questions = g_ptr_array_new ();
   self->titles = g_ptr_array_new ();
@@ -82,14 +83,14 @@ make (SafeguardCommand *command, JsonObject *typed)
 }
 
 SafeguardCliAnswers *
-safeguard_cli_answers_new (SafeguardCommand *command)
+safeguard_cli_answers_new (SafeguardCommand *command, const SafeguardCliNewOptions *options)
 {
   JsonObject *typed = json_object_new ();
 
-  if (!command->full)
+  if (!options->full)
     json_object_set_string_member (typed, "start", "model");
 
-  return make (command, typed);
+  return make (command, options, typed);
 }
 
 void
@@ -316,21 +317,24 @@ read_typed (const char *path, GError **error)
 }
 
 SafeguardCliAnswers *
-safeguard_cli_answers_read (SafeguardCommand *command, const char *path, GError **error)
+safeguard_cli_answers_read (SafeguardCommand *command,
+                            const SafeguardCliNewOptions *options,
+                            const char *path,
+                            GError **error)
 {
   JsonObject *typed = read_typed (path, error);
 
   if (typed == NULL)
     return NULL;
 
-  SafeguardCliAnswers *self = make (command, typed);
+  SafeguardCliAnswers *self = make (command, options, typed);
   g_autofree char *area = safeguard_cli_answers_dup_area (self);
 
   /* A file that somebody wrote is not written over: it may have comments. */
   if (!g_str_has_suffix (path, ENDING))
     return self;
   self->path = g_strdup (path);
-  if (command->answers_file == NULL && area != NULL && g_str_has_prefix (path, area))
+  if (options->answers_file == NULL && area != NULL && g_str_has_prefix (path, area))
     self->area = g_steal_pointer (&area);
 
   return self;

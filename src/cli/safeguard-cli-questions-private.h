@@ -6,11 +6,24 @@
 /* The questions from which `policy new` writes a pack. The library knows them and reads the
  * answers; the command asks, and keeps what was typed. */
 
+/* The options of `policy new`. */
+typedef struct
+{
+  char *name;
+  char *from;
+  char *output;
+  gboolean full;
+  char **recipes;
+  char **answers;
+  char *answers_file;
+} SafeguardCliNewOptions;
+
 /* --- the answers, and their file */
 
 typedef struct
 {
   SafeguardCommand *command;
+  const SafeguardCliNewOptions *options;
   JsonObject *typed;    /* texts, by the key of their question */
   JsonNode *reply;      /* of policy-questions to these; it may be an error */
   GPtrArray *questions; /* of the reply in their order, and ... */
@@ -20,15 +33,18 @@ typedef struct
 } SafeguardCliAnswers;
 
 /* What the command line gives is answered. */
-SafeguardCliAnswers *safeguard_cli_answers_new (SafeguardCommand *command);
+SafeguardCliAnswers *safeguard_cli_answers_new (SafeguardCommand *command,
+                                                const SafeguardCliNewOptions *options);
 gboolean safeguard_cli_answers_are_from_model (const SafeguardCliAnswers *self);
 void safeguard_cli_answers_free (SafeguardCliAnswers *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardCliAnswers, safeguard_cli_answers_free)
 
 /* Those of a file, "-" being standard input; what the command line gives comes before them. NULL
  * with an error. */
-SafeguardCliAnswers *
-safeguard_cli_answers_read (SafeguardCommand *command, const char *path, GError **error);
+SafeguardCliAnswers *safeguard_cli_answers_read (SafeguardCommand *command,
+                                                 const SafeguardCliNewOptions *options,
+                                                 const char *path,
+                                                 GError **error);
 /* The files of answers in this folder, of the area of @self if it has one; the newest first.
  * (transfer full) */
 GPtrArray *safeguard_cli_answers_list_kept (const SafeguardCliAnswers *self);

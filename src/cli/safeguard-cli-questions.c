@@ -452,8 +452,8 @@ read_kept (const SafeguardCliAnswers *answers)
   for (guint i = 0; i < paths->len; i++)
     {
       g_autoptr (GError) error = NULL;
-      SafeguardCliAnswers *one
-          = safeguard_cli_answers_read (answers->command, paths->pdata[i], &error);
+      SafeguardCliAnswers *one = safeguard_cli_answers_read (answers->command, answers->options,
+                                                             paths->pdata[i], &error);
 
       if (one != NULL)
         g_ptr_array_add (kept, one);

@@ -76,5 +76,6 @@ const SafeguardCliVerb safeguard_cli_report_check = {
       "be the report.json that safeguard report wrote for that year.\n\n"
       "Examples:\n"
       "  safeguard report check draft-report.html",
+    .options = {safeguard_cli_packs_options, safeguard_cli_json_options},
     .run = run_check,
 };

@@ -16,6 +16,25 @@
 
 /* The yearly report: what it still lacks, and its page, workbook and tables. */
 
+static struct
+{
+  char **returns;
+  gboolean missing;
+  char *output;
+} options;
+
+static const GOptionEntry option_entries[] = {
+    {"on", 0, 0, G_OPTION_ARG_STRING, &safeguard_cli_command.on,
+     "the day on which the report is made (default: today)", "DAY"},
+    {"returns", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &options.returns,
+     "a return of the council, as for safeguard caseload; may be repeated", "FILE"},
+    {"missing", 0, 0, G_OPTION_ARG_NONE, &options.missing,
+     "what is still owed, by whom, and when the report is due", NULL},
+    {"output", 'o', 0, G_OPTION_ARG_FILENAME, &options.output,
+     "the public page (.html), the office's workbook (.xlsx), or a folder of CSV", "PATH"},
+    {NULL},
+};
+
 /* (transfer full) */
 static char *
 to_json (const SafeguardYearlyReport *report)
@@ -90,7 +109,7 @@ static gboolean
 print_proof (const SafeguardCommand *command, const SafeguardYearlyReport *report)
 {
   g_autoptr (GPtrArray) lines = safeguard_report_proof_list_published (
-      report->proof, !safeguard_cli_year_is_folder (command->output));
+      report->proof, !safeguard_cli_year_is_folder (options.output));
   SafeguardPage page;
 
   safeguard_page_open (&page, stdout);
@@ -99,7 +118,7 @@ print_proof (const SafeguardCommand *command, const SafeguardYearlyReport *repor
                               "It has this text from your files. Read it before you publish:");
   for (guint i = 0; i < lines->len; i++)
     safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "- ", lines->pdata[i]);
-  if (!command->missing)
+  if (!options.missing)
     print_approvals (&page, report->proof->withheld);
 
   return safeguard_page_close (&page, stdout);
@@ -113,15 +132,15 @@ print_text (const SafeguardCommand *command, const SafeguardYearlyReport *report
 
   safeguard_page_open (&page, stdout);
   /* The headline and the due day are enough above the list. */
-  for (guint i = 0; i < (command->missing ? 2 : lines->len); i++)
+  for (guint i = 0; i < (options.missing ? 2 : lines->len); i++)
     safeguard_page_paragraph (&page, i == 0 ? SAFEGUARD_TONE_STRONG : SAFEGUARD_TONE_PLAIN, "",
                               lines->pdata[i]);
-  if (command->missing)
+  if (options.missing)
     {
       print_missing (&page, report);
       print_approvals (&page, report->proof->withheld);
     }
-  else if (command->output == NULL)
+  else if (options.output == NULL)
     safeguard_page_paragraph (
         &page, SAFEGUARD_TONE_FAINT, "",
         "More: --missing lists what to add or approve; --output report.html writes it.");
@@ -193,8 +212,8 @@ static gboolean
 save_tables (const SafeguardCommand *command, const SafeguardYearlyReport *report, GError **error)
 {
   g_autoptr (GPtrArray) listings = safeguard_report_list_public (report);
-  g_autoptr (SafeguardCliFiles) files = safeguard_cli_files_new (command, command->output);
-  g_autofree char *mark = g_build_filename (command->output, "report.json", NULL);
+  g_autoptr (SafeguardCliFiles) files = safeguard_cli_files_new (command, options.output);
+  g_autofree char *mark = g_build_filename (options.output, "report.json", NULL);
 
   if (!safeguard_cli_year_check_apart (mark, command->rest, error))
     return FALSE;
@@ -206,7 +225,7 @@ save_tables (const SafeguardCommand *command, const SafeguardYearlyReport *repor
                                   "Name another folder, or use --force to replace it.", error);
   safeguard_cli_files_add_unsealed (files, "report.json", to_json (report), SAFEGUARD_CLI_PRIVATE);
   for (guint i = 0; i < listings->len; i++)
-    add_table (files, command->output, listings->pdata[i]);
+    add_table (files, options.output, listings->pdata[i]);
 
   return safeguard_cli_files_save (files, error);
 }
@@ -214,23 +233,23 @@ save_tables (const SafeguardCommand *command, const SafeguardYearlyReport *repor
 static gboolean
 save (const SafeguardCommand *command, const SafeguardYearlyReport *report, GError **error)
 {
-  if (safeguard_cli_year_is_folder (command->output))
+  if (safeguard_cli_year_is_folder (options.output))
     return save_tables (command, report, error);
-  if (!safeguard_cli_has_ending (command->output, ".xlsx"))
+  if (!safeguard_cli_has_ending (options.output, ".xlsx"))
     {
       g_autofree char *html = safeguard_report_write_page (report);
 
-      return safeguard_cli_save_text (command, command->output, html, SAFEGUARD_CLI_PUBLIC, error);
+      return safeguard_cli_save_text (command, options.output, html, SAFEGUARD_CLI_PUBLIC, error);
     }
-  if (!safeguard_cli_year_check_apart (command->output, command->rest, error))
+  if (!safeguard_cli_year_check_apart (options.output, command->rest, error))
     return FALSE;
 
   g_autoptr (GError) cause = NULL;
   g_autoptr (GBytes) book = safeguard_report_write_workbook (report, &cause);
 
   return book != NULL
-             ? safeguard_cli_save (command, command->output, book, SAFEGUARD_CLI_PRIVATE, error)
-             : safeguard_cli_explain_no_workbook (command->output, cause, error);
+             ? safeguard_cli_save (command, options.output, book, SAFEGUARD_CLI_PRIVATE, error)
+             : safeguard_cli_explain_no_workbook (options.output, cause, error);
 }
 
 static gboolean
@@ -248,7 +267,7 @@ sort_files (const SafeguardCommand *command, GPtrArray *records, GPtrArray *retu
 {
   for (char **path = command->rest; *path != NULL; path++)
     g_ptr_array_add (safeguard_cli_has_ending (*path, ".xml") ? returns : records, *path);
-  for (char **path = command->returns; path != NULL && *path != NULL; path++)
+  for (char **path = options.returns; path != NULL && *path != NULL; path++)
     g_ptr_array_add (returns, *path);
   g_ptr_array_add (records, NULL);
   g_ptr_array_add (returns, NULL);
@@ -286,7 +305,7 @@ run_report (SafeguardCommand *command)
   SafeguardReportAsked asked
       = {.area = command->policy, .year = command->year, .today = safeguard_cli_today_number ()};
 
-  if (command->output != NULL && !is_output (command->output))
+  if (options.output != NULL && !is_output (options.output))
     return safeguard_command_misuse (command,
                                      "--output is a page (.html), a workbook (.xlsx) or a folder");
   if (!safeguard_command_check_arguments (command, 1, G_MAXUINT))
@@ -316,7 +335,7 @@ run_report (SafeguardCommand *command)
   fflush (stdout);
   if (command->guesses != NULL)
     safeguard_cli_print_line (stderr, "%s.", command->guesses->str);
-  if (command->output == NULL)
+  if (options.output == NULL)
     return status;
   if (!save (command, report, &error))
     {
@@ -325,11 +344,11 @@ run_report (SafeguardCommand *command)
     }
   if (!command->json)
     safeguard_cli_print_line (
-        stdout, "Wrote %s%s.", command->output,
-        safeguard_cli_year_is_folder (command->output) ? "; its report.json is not for the public"
-        : safeguard_cli_has_ending (command->output, ".xlsx") ? ", which is not for the public"
-                                                              : "");
-  if (!command->json && !safeguard_cli_has_ending (command->output, ".xlsx")
+        stdout, "Wrote %s%s.", options.output,
+        safeguard_cli_year_is_folder (options.output) ? "; its report.json is not for the public"
+        : safeguard_cli_has_ending (options.output, ".xlsx") ? ", which is not for the public"
+                                                             : "");
+  if (!command->json && !safeguard_cli_has_ending (options.output, ".xlsx")
       && !print_proof (command, report))
     return SAFEGUARD_EXIT_REFUSED;
 
@@ -351,6 +370,8 @@ const SafeguardCliVerb safeguard_cli_report = {
       "  safeguard report office --year 2025-26\n"
       "  safeguard report office --year 2025-26 --missing\n"
       "  safeguard report office --year 2025-26 --output yearly-report.html",
-    .takes = SAFEGUARD_TAKES_POLICY | SAFEGUARD_TAKES_YEAR | SAFEGUARD_TAKES_REPORT,
+    .options
+    = {safeguard_cli_policy_options, safeguard_cli_packs_options, safeguard_cli_json_options,
+       safeguard_cli_year_options, option_entries, safeguard_cli_force_options},
     .run = run_report,
 };

@@ -73,7 +73,10 @@ const SafeguardCliVerb safeguard_cli_may = {
       "  safeguard may --policy stockport executive sign action-plan\n"
       "  safeguard may --policy salford executive approve annual-report\n"
       "  safeguard may --policy stockport --on 2012-04-02 partnership direct partners",
-    .takes = SAFEGUARD_TAKES_POLICY | SAFEGUARD_TAKES_ON | SAFEGUARD_TAKES_KNOWN_ON,
+    .options
+    = {safeguard_cli_policy_options, safeguard_cli_on_options, safeguard_cli_known_on_options,
+       safeguard_cli_packs_options, safeguard_cli_json_options},
+    .defaults_to_national = TRUE,
     .run = run_may,
 };
 
@@ -135,6 +138,7 @@ const SafeguardCliVerb safeguard_cli_decisions = {
                "   \"matter\": MATTER, \"about\": WHICH}, ...]}\n\n"
                "Examples:\n"
                "  safeguard decisions --policy stockport decisions.json",
-    .takes = SAFEGUARD_TAKES_CASE,
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS},
+    .defaults_to_national = TRUE,
     .run = run_decisions,
 };

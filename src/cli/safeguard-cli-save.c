@@ -146,19 +146,14 @@ safeguard_cli_files_add_unsealed (SafeguardCliFiles *self,
 gboolean
 safeguard_cli_files_add_picture (SafeguardCliFiles *self, const char *svg, GError **error)
 {
-  /* These pictures show no case, unless --by puts the text of a column into them. */
-  static const char *const public_verbs[]
-      = {"attendance", "caseload", "duties", "fund statement", NULL};
   const SafeguardCommand *command = self->command;
 
   if (strcmp (command->svg, "-") == 0)
     return safeguard_output_fail (command->svg, "--svg needs the name of a file",
                                   "Name a file, or /dev/stdout.", error);
   safeguard_cli_files_add_text (self, command->svg, g_strdup (svg),
-                                g_strv_contains (public_verbs, command->verb->name)
-                                        && command->by == NULL
-                                    ? SAFEGUARD_CLI_PUBLIC
-                                    : SAFEGUARD_CLI_PRIVATE);
+                                command->picture_is_public ? SAFEGUARD_CLI_PUBLIC
+                                                           : SAFEGUARD_CLI_PRIVATE);
 
   return TRUE;
 }

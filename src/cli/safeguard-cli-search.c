@@ -174,7 +174,8 @@ const SafeguardCliVerb safeguard_cli_search = {
       "  safeguard search rapid review\n"
       "  safeguard search --policy salford independent scrutiny\n"
       "  safeguard search --policy stockport --on 2018-03-31 police contribution",
-    .takes = SAFEGUARD_TAKES_POLICY | SAFEGUARD_TAKES_ON | SAFEGUARD_TAKES_KNOWN_ON
-             | SAFEGUARD_TAKES_EXPLAIN,
+    .options
+    = {safeguard_cli_policy_options, safeguard_cli_on_options, safeguard_cli_known_on_options,
+       safeguard_cli_packs_options, safeguard_cli_json_options, safeguard_cli_explain_options},
     .run = run,
 };

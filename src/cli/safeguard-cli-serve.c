@@ -79,5 +79,6 @@ const SafeguardCliVerb safeguard_cli_serve = {
                "read once.\n\n"
                "Examples:\n"
                "  echo '{\"safeguard-request\": 1, \"verb\": \"policy-list\"}' | safeguard serve",
+    .options = {safeguard_cli_packs_options, safeguard_cli_json_options},
     .run = run_serve,
 };

@@ -1,8 +1,30 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-cli-day-private.h"
 #include "safeguard-cli-private.h"
 #include "safeguard-cli-system-private.h"
 
 #include <string.h>
+
+static struct
+{
+  char *to;
+  char *facts;
+  char *as;
+} options;
+
+const GOptionEntry safeguard_cli_second_day_options[] = {
+    {"to", 0, 0, G_OPTION_ARG_STRING, &options.to, "the other day, of one area on two days",
+     "DATE"},
+    {NULL},
+};
+
+const GOptionEntry safeguard_cli_facts_options[] = {
+    {"facts", 0, 0, G_OPTION_ARG_FILENAME, &options.facts, "a case, a list of cases, or one a line",
+     "FILE"},
+    {"as", 0, 0, G_OPTION_ARG_STRING, &options.as,
+     "what the cases are, where they do not show it: assess, incident, vote, ...", "KIND"},
+    {NULL},
+};
 
 /* A pack's file, unless it is the name of an area or an edition: those have no dots and slashes. */
 static gboolean
@@ -39,14 +61,17 @@ safeguard_command_ask_sides (SafeguardCommand *self,
                              SafeguardJson *request,
                              SafeguardCliPrint print)
 {
-  gboolean two_days = self->to != NULL;
+  gboolean two_days = options.to != NULL;
   g_autoptr (GPtrArray) files = g_ptr_array_new ();
 
+  safeguard_command_take_day (self, &options.to, SAFEGUARD_CLI_DAY_NEXT | SAFEGUARD_CLI_DAY_ALONE,
+                              self->on);
+  safeguard_command_add (request, "as", options.as);
   /* One area on two days, or two policies, both on the day that is given for all. */
   add_side (request, "first", self->rest[0], two_days ? self->on : NULL, files);
-  add_side (request, "second", self->rest[two_days ? 0 : 1], self->to, files);
-  if (self->facts != NULL)
-    g_ptr_array_add (files, self->facts);
+  add_side (request, "second", self->rest[two_days ? 0 : 1], options.to, files);
+  if (options.facts != NULL)
+    g_ptr_array_add (files, options.facts);
   g_ptr_array_add (files, NULL);
 
   return safeguard_command_ask_files (self, request, (const char *const *)files->pdata, print);
@@ -55,7 +80,7 @@ safeguard_command_ask_sides (SafeguardCommand *self,
 static gboolean
 check_facts (SafeguardCommand *self)
 {
-  if ((self->verb->takes & SAFEGUARD_TAKES_FACTS) == 0 || self->facts != NULL)
+  if (options.facts != NULL || !safeguard_command_has_option (self, "facts"))
     return TRUE;
   safeguard_command_misuse (self, "--facts is missing: the FILE of the cases");
 
@@ -73,7 +98,7 @@ safeguard_command_check_sides (SafeguardCommand *self)
         safeguard_command_misuse (self, "the name of a policy is not valid UTF-8");
         return FALSE;
       }
-  if (self->to == NULL)
+  if (options.to == NULL)
     return safeguard_command_check_arguments (self, 2, 2) && check_facts (self);
   if (self->on == NULL)
     {

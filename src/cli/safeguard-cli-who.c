@@ -3,6 +3,20 @@
 
 #include <string.h>
 
+static struct
+{
+  char *decides;
+  char *format;
+} options;
+
+static const GOptionEntry option_entries[] = {
+    {"decides", 0, 0, G_OPTION_ARG_STRING, &options.decides, "who decides, signs or publishes this",
+     "MATTER"},
+    {"format", 0, 0, G_OPTION_ARG_STRING, &options.format, "html: a page to print, of each body",
+     "html"},
+    {NULL},
+};
+
 /* So many of each stand on the first screen; of the seats, all that fit. */
 #define MOST_RIGHTS 5
 #define MOST_OWED 4
@@ -427,17 +441,19 @@ run (SafeguardCommand *command)
   static const char *const names[] = {"who", "decides"};
   /* "safeguard who the executive": a name may be typed as it is spoken. */
   g_autofree char *who = command->rest != NULL ? g_strjoinv (" ", command->rest) : NULL;
-  const char *texts[] = {who, command->decides};
+  const char *texts[] = {who, options.decides};
 
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
     if (texts[i] != NULL && !g_utf8_validate (texts[i], -1, NULL))
       return safeguard_command_misuse (command, "'%s' is not valid UTF-8", texts[i]);
 
+  command->prints_file = options.format != NULL;
+
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
     safeguard_command_add (request, names[i], texts[i]);
-  safeguard_command_add (request, "format", command->format);
+  safeguard_command_add (request, "format", options.format);
 
   return safeguard_command_ask (command, request, NULL, print);
 }
@@ -457,7 +473,9 @@ const SafeguardCliVerb safeguard_cli_who = {
       "  safeguard who --policy stockport designated-nurse\n"
       "  safeguard who --policy stockport --decides 'action plan'\n"
       "  safeguard who strategy discussion",
-    .takes = SAFEGUARD_TAKES_POLICY | SAFEGUARD_TAKES_ON | SAFEGUARD_TAKES_KNOWN_ON
-             | SAFEGUARD_TAKES_EXPLAIN | SAFEGUARD_TAKES_DECIDES,
+    .options = {safeguard_cli_policy_options, safeguard_cli_on_options,
+                safeguard_cli_known_on_options, safeguard_cli_packs_options,
+                safeguard_cli_json_options, safeguard_cli_explain_options, option_entries},
+    .defaults_to_national = TRUE,
     .run = run,
 };

@@ -18,6 +18,33 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
     safeguard_cli_print_day (safeguard_json_element (answer, "days", i), page);
 }
 
+/* An argument such as -7, which the parser would take for an option. */
+static char *negative;
+
+static void
+take_negative (char **words)
+{
+  guint kept = 0;
+
+  for (guint i = 0; words[i] != NULL; i++)
+    if (i > 0 && negative == NULL && words[i][0] == '-' && g_ascii_isdigit (words[i][1]))
+      negative = words[i];
+    else
+      words[kept++] = words[i];
+  words[kept] = NULL;
+}
+
+/* Makes it the last argument. */
+static void
+put_back_negative (SafeguardCommand *command)
+{
+  guint n = command->rest != NULL ? g_strv_length (command->rest) : 0;
+
+  command->rest = g_renew (char *, command->rest, n + 2);
+  command->rest[n] = g_steal_pointer (&negative);
+  command->rest[n + 1] = NULL;
+}
+
 static gboolean
 read_number (const char *text, gint64 *number)
 {
@@ -29,13 +56,15 @@ run (SafeguardCommand *command)
 {
   gint64 number = 0;
 
+  if (negative != NULL)
+    put_back_negative (command);
   if (!safeguard_command_check_arguments (command, 2, 2))
     return SAFEGUARD_EXIT_MISUSED;
 
   if (!g_utf8_validate (command->rest[0], -1, NULL))
     return safeguard_command_misuse (command, "an argument is not valid UTF-8");
 
-  const char *days = command->negative != NULL ? command->negative : command->rest[1];
+  const char *days = command->rest[1];
   if (!read_number (days, &number))
     return safeguard_command_misuse (command, "N is a whole number of days, not '%s'", days);
 
@@ -65,8 +94,9 @@ const SafeguardCliVerb safeguard_cli_working_days = {
                "  safeguard working-days 2019-12-20 5\n"
                "  safeguard working-days 2026-04-07 -7\n"
                "  safeguard working-days --known-on 2022-09-07 2022-09-07 15",
-    .takes_negative = TRUE,
-    .takes = SAFEGUARD_TAKES_POLICY | SAFEGUARD_TAKES_ON | SAFEGUARD_TAKES_KNOWN_ON
-             | SAFEGUARD_TAKES_EXPLAIN,
+    .options
+    = {safeguard_cli_policy_options, safeguard_cli_on_options, safeguard_cli_known_on_options,
+       safeguard_cli_packs_options, safeguard_cli_json_options, safeguard_cli_explain_options},
+    .before_parsing = take_negative,
     .run = run,
 };

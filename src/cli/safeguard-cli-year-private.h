@@ -15,18 +15,20 @@ void safeguard_cli_year_print_questions (SafeguardPage *page,
                                          guint most);
 
 /* Whether the table of that subject was asked for, and how many were. */
-gboolean safeguard_cli_year_asks_for (const SafeguardCommand *command, guint subject);
-guint safeguard_cli_year_count_tables (const SafeguardCommand *command);
+gboolean safeguard_cli_year_asks_for (guint subject);
+guint safeguard_cli_year_count_tables (void);
 
 /* Whether --output names a folder: one that is there, or a name without an ending. */
 gboolean safeguard_cli_year_is_folder (const char *path);
 /* FALSE if @path is one of @inputs, or would be read with them next time. */
 gboolean safeguard_cli_year_check_apart (const char *path, char **inputs, GError **error);
-/* Writes what --output names. */
+/* Writes the page, workbook or folder at @path. */
 gboolean safeguard_cli_year_save (const SafeguardCommand *command,
+                                  const char *path,
                                   const SafeguardYearAsked *asked,
                                   GError **error);
-/* Writes the empty workbook of the year of @on to the file that --new names. */
+/* Writes the empty workbook of the year of @on to @path. */
 gboolean safeguard_cli_year_save_new (const SafeguardCommand *command,
+                                      const char *path,
                                       SafeguardDayNumber on,
                                       GError **error);

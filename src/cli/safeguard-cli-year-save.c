@@ -54,7 +54,6 @@ safeguard_cli_year_check_apart (const char *path, char **inputs, GError **error)
 
 typedef struct
 {
-  const SafeguardCommand *command;
   const SafeguardYearAsked *asked;
   guint next;
 } Sheets;
@@ -65,14 +64,13 @@ next_sheet (gpointer data)
 {
   const SafeguardYearSubject *subjects = safeguard_year_get_subjects ();
   Sheets *self = data;
-  gboolean all = safeguard_cli_year_count_tables (self->command) == 0;
+  gboolean all = safeguard_cli_year_count_tables () == 0;
 
   while (subjects[self->next].name != NULL)
     {
       guint i = self->next++;
-      g_autoptr (SafeguardListing) listing = all || safeguard_cli_year_asks_for (self->command, i)
-                                                 ? subjects[i].list (self->asked)
-                                                 : NULL;
+      g_autoptr (SafeguardListing) listing
+          = all || safeguard_cli_year_asks_for (i) ? subjects[i].list (self->asked) : NULL;
 
       if (listing != NULL && (!all || i == 0 || safeguard_listing_get_n_rows (listing) > 0))
         return g_steal_pointer (&listing);
@@ -82,18 +80,19 @@ next_sheet (gpointer data)
 }
 
 static gboolean
-save_workbook (const SafeguardCommand *command, const SafeguardYearAsked *asked, GError **error)
+save_workbook (const SafeguardCommand *command,
+               const char *path,
+               const SafeguardYearAsked *asked,
+               GError **error)
 {
-  if (!safeguard_cli_year_check_apart (command->output, command->rest, error))
+  if (!safeguard_cli_year_check_apart (path, command->rest, error))
     return FALSE;
 
   g_autoptr (GError) cause = NULL;
-  g_autoptr (GBytes) book
-      = safeguard_listings_make_workbook (next_sheet, &(Sheets){command, asked}, &cause);
+  g_autoptr (GBytes) book = safeguard_listings_make_workbook (next_sheet, &(Sheets){asked}, &cause);
 
-  return book != NULL
-             ? safeguard_cli_save (command, command->output, book, SAFEGUARD_CLI_PRIVATE, error)
-             : safeguard_cli_explain_no_workbook (command->output, cause, error);
+  return book != NULL ? safeguard_cli_save (command, path, book, SAFEGUARD_CLI_PRIVATE, error)
+                      : safeguard_cli_explain_no_workbook (path, cause, error);
 }
 
 /* "quality-and-performance-group.html": letters and digits alone, whatever a cell holds, and
@@ -162,33 +161,35 @@ add_pages (SafeguardCliFiles *files,
 
 gboolean
 safeguard_cli_year_save (const SafeguardCommand *command,
+                         const char *path,
                          const SafeguardYearAsked *asked,
                          GError **error)
 {
-  gboolean is_folder = safeguard_cli_year_is_folder (command->output);
+  gboolean is_folder = safeguard_cli_year_is_folder (path);
 
-  if (!is_folder && safeguard_cli_has_ending (command->output, ".xlsx"))
-    return save_workbook (command, asked, error);
+  if (!is_folder && safeguard_cli_has_ending (path, ".xlsx"))
+    return save_workbook (command, path, asked, error);
 
-  g_autoptr (SafeguardCliFiles) files
-      = safeguard_cli_files_new (command, is_folder ? command->output : NULL);
+  g_autoptr (SafeguardCliFiles) files = safeguard_cli_files_new (command, is_folder ? path : NULL);
 
   if (!is_folder)
-    add_page (files, command->output, asked);
-  else if (!add_pages (files, command->output, asked, error))
+    add_page (files, path, asked);
+  else if (!add_pages (files, path, asked, error))
     return FALSE;
 
   return safeguard_cli_files_save (files, error);
 }
 
 gboolean
-safeguard_cli_year_save_new (const SafeguardCommand *command, SafeguardDayNumber on, GError **error)
+safeguard_cli_year_save_new (const SafeguardCommand *command,
+                             const char *path,
+                             SafeguardDayNumber on,
+                             GError **error)
 {
   g_autoptr (GError) cause = NULL;
   g_autoptr (GBytes) book = safeguard_year_write_new_workbook (
       (guint)safeguard_day_number_get_financial_year (on), &cause);
 
-  return book != NULL ? safeguard_cli_save (command, command->new_workbook, book,
-                                            SAFEGUARD_CLI_PUBLIC, error)
-                      : safeguard_cli_explain_no_workbook (command->new_workbook, cause, error);
+  return book != NULL ? safeguard_cli_save (command, path, book, SAFEGUARD_CLI_PUBLIC, error)
+                      : safeguard_cli_explain_no_workbook (path, cause, error);
 }

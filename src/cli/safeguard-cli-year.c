@@ -12,31 +12,78 @@
 
 /* The records of a partnership's office: what is late and what is due, and then any table. */
 
-gboolean
-safeguard_cli_year_asks_for (const SafeguardCommand *command, guint subject)
+#define MAX_TABLES 32
+
+static struct
 {
-  return command->tables[subject]
-         || (command->agenda != NULL
+  char *owner;
+  char *group;
+  char *agenda;
+  gboolean csv;
+  char *output;
+  char *new_workbook;
+  gboolean tables[MAX_TABLES]; /* for each subject of a year, whether its option was given */
+} options;
+
+static const GOptionEntry option_entries[] = {
+    {"on", 0, 0, G_OPTION_ARG_STRING, &safeguard_cli_command.on,
+     "as things stood at the end of this day (default: today)", "DAY"},
+    {"owner", 0, 0, G_OPTION_ARG_STRING, &options.owner, "only what is this agency's", "AGENCY"},
+    {"group", 0, 0, G_OPTION_ARG_STRING, &options.group, "only what is this group's", "GROUP"},
+    {"agenda", 0, 0, G_OPTION_ARG_STRING, &options.agenda,
+     "what waits for the next meeting of this group", "GROUP"},
+    {"csv", 0, 0, G_OPTION_ARG_NONE, &options.csv, "one table for a spreadsheet (default: --late)",
+     NULL},
+    {"output", 'o', 0, G_OPTION_ARG_FILENAME, &options.output,
+     "a page (.html), a workbook (.xlsx), or a folder with a page for each group", "PATH"},
+    {"new", 0, 0, G_OPTION_ARG_FILENAME, &options.new_workbook,
+     "write an empty workbook to keep the records in", "FILE.xlsx"},
+    {NULL},
+};
+
+/* Each table has an option of the same name, except the agenda, whose option takes a group. */
+static void
+add_table_options (GArray *entries)
+{
+  const SafeguardYearSubject *subjects = safeguard_year_get_subjects ();
+
+  for (guint i = 0; subjects[i].name != NULL; i++)
+    {
+      g_assert (i < MAX_TABLES);
+
+      GOptionEntry entry
+          = {subjects[i].name, 0, 0, G_OPTION_ARG_NONE, &options.tables[i], subjects[i].help};
+
+      if (strcmp (subjects[i].name, "agenda") != 0)
+        g_array_append_val (entries, entry);
+    }
+}
+
+gboolean
+safeguard_cli_year_asks_for (guint subject)
+{
+  return options.tables[subject]
+         || (options.agenda != NULL
              && strcmp (safeguard_year_get_subjects ()[subject].name, "agenda") == 0);
 }
 
 guint
-safeguard_cli_year_count_tables (const SafeguardCommand *command)
+safeguard_cli_year_count_tables (void)
 {
   guint n = 0;
 
   for (guint i = 0; safeguard_year_get_subjects ()[i].name != NULL; i++)
-    n += safeguard_cli_year_asks_for (command, i);
+    n += safeguard_cli_year_asks_for (i);
 
   return n;
 }
 
 static gboolean
-asks_for_faults (const SafeguardCommand *command)
+asks_for_faults (void)
 {
   for (guint i = 0; safeguard_year_get_subjects ()[i].name != NULL; i++)
     if (strcmp (safeguard_year_get_subjects ()[i].name, "faults") == 0)
-      return command->tables[i];
+      return options.tables[i];
 
   return FALSE;
 }
@@ -161,7 +208,7 @@ print_text (const SafeguardCommand *command, const SafeguardYearAsked *asked)
   SafeguardPage page;
 
   safeguard_page_open (&page, stdout);
-  if (safeguard_cli_year_count_tables (command) == 0)
+  if (safeguard_cli_year_count_tables () == 0)
     print_first_screen (command, asked, &page);
   else
     {
@@ -170,9 +217,9 @@ print_text (const SafeguardCommand *command, const SafeguardYearAsked *asked)
       safeguard_page_paragraph (&page, SAFEGUARD_TONE_FAINT, "", scope);
     }
   for (guint i = 0; subjects[i].name != NULL; i++)
-    if (safeguard_cli_year_asks_for (command, i))
+    if (safeguard_cli_year_asks_for (i))
       print_subject (command, asked, &subjects[i], &page);
-  if (asks_for_faults (command) && asked->records->questions->len > 0)
+  if (asks_for_faults () && asked->records->questions->len > 0)
     {
       safeguard_page_heading (&page, "Questions");
       safeguard_cli_year_print_questions (&page, asked->records, (const char *const *)command->rest,
@@ -191,8 +238,7 @@ print_aside (const SafeguardCommand *command, const SafeguardYearRecords *record
   fflush (stdout);
   if (command->guesses != NULL)
     safeguard_cli_print_line (stderr, "%s.", command->guesses->str);
-  if (command->json || (asks_for_faults (command) && !command->csv)
-      || safeguard_cli_can_interview ())
+  if (command->json || (asks_for_faults () && !options.csv) || safeguard_cli_can_interview ())
     return;
   safeguard_page_open (&page, stderr);
   safeguard_cli_year_print_questions (&page, records, (const char *const *)command->rest, 1);
@@ -219,7 +265,7 @@ print_sheet (const SafeguardCommand *command, const SafeguardYearAsked *asked)
   const SafeguardYearSubject *subjects = safeguard_year_get_subjects (), *subject = subjects;
 
   for (guint i = 0; subjects[i].name != NULL; i++)
-    if (safeguard_cli_year_asks_for (command, i))
+    if (safeguard_cli_year_asks_for (i))
       subject = &subjects[i];
 
   g_autoptr (SafeguardListing) listing = subject->list (asked);
@@ -233,20 +279,20 @@ print_sheet (const SafeguardCommand *command, const SafeguardYearAsked *asked)
 static const char *
 find_misuse (const SafeguardCommand *command)
 {
-  const char *output = command->output;
+  const char *output = options.output;
 
-  if (command->new_workbook != NULL
-      && (command->rest != NULL || output != NULL || command->json || command->csv
-          || command->owner != NULL || command->group != NULL || command->policy != NULL
-          || safeguard_cli_year_count_tables (command) > 0))
+  if (options.new_workbook != NULL
+      && (command->rest != NULL || output != NULL || command->json || options.csv
+          || options.owner != NULL || options.group != NULL || command->policy != NULL
+          || safeguard_cli_year_count_tables () > 0))
     return "--new writes an empty workbook, and takes nothing else but --on, a day of its year";
-  if (command->new_workbook != NULL && !safeguard_cli_has_ending (command->new_workbook, ".xlsx"))
+  if (options.new_workbook != NULL && !safeguard_cli_has_ending (options.new_workbook, ".xlsx"))
     return "--new writes a workbook, whose name ends in .xlsx";
-  if (command->json && command->csv)
+  if (command->json && options.csv)
     return "it takes one of --json and --csv";
-  if (command->csv && safeguard_cli_year_count_tables (command) > 1)
+  if (options.csv && safeguard_cli_year_count_tables () > 1)
     return "--csv is one table; --output FILE.xlsx has a sheet for each";
-  if (command->agenda != NULL && command->group != NULL)
+  if (options.agenda != NULL && options.group != NULL)
     return "--agenda names its group itself, and takes no --group";
   if (output != NULL && !safeguard_cli_year_is_folder (output)
       && !safeguard_cli_has_ending (output, ".xlsx") && !safeguard_cli_has_ending (output, ".html")
@@ -266,25 +312,25 @@ answer (SafeguardCommand *command, SafeguardDayNumber on)
   g_autoptr (SafeguardCatalogue) catalogue = safeguard_command_load (command, &error);
   g_autoptr (SafeguardYearRecords) records
       = catalogue != NULL ? safeguard_cli_year_read ((const char *const *)command->rest,
-                                                     !command->json && !command->csv, &error)
+                                                     !command->json && !options.csv, &error)
                           : NULL;
   SafeguardYearAsked asked = {.records = records,
                               .on = on,
                               .catalogue = catalogue,
                               .area = command->policy,
-                              .owner = command->owner,
-                              .group = command->agenda != NULL ? command->agenda : command->group};
+                              .owner = options.owner,
+                              .group = options.agenda != NULL ? options.agenda : options.group};
 
   if (records == NULL || !safeguard_year_asked_settle (&asked, &error))
     return safeguard_command_refuse (command, error);
 
-  int status = command->json  ? print_json (&asked)
-               : command->csv ? print_sheet (command, &asked)
-                              : print_text (command, &asked);
+  int status = command->json ? print_json (&asked)
+               : options.csv ? print_sheet (command, &asked)
+                             : print_text (command, &asked);
 
   print_aside (command, records);
   /* One that cannot be written costs nobody the answer. */
-  if (command->output == NULL || safeguard_cli_year_save (command, &asked, &error))
+  if (options.output == NULL || safeguard_cli_year_save (command, options.output, &asked, &error))
     return status;
   safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
 
@@ -294,25 +340,27 @@ answer (SafeguardCommand *command, SafeguardDayNumber on)
 static int
 run_year (SafeguardCommand *command)
 {
+  command->prints_file = options.csv;
+
   const char *misuse = find_misuse (command);
   g_autoptr (GError) error = NULL;
   SafeguardDayNumber on = safeguard_cli_today_number ();
 
   if (misuse != NULL)
     return safeguard_command_misuse (command, "%s", misuse);
-  if (command->new_workbook == NULL && !safeguard_command_check_arguments (command, 1, G_MAXUINT))
+  if (options.new_workbook == NULL && !safeguard_command_check_arguments (command, 1, G_MAXUINT))
     return SAFEGUARD_EXIT_MISUSED;
   if (command->on != NULL && !safeguard_day_number_parse (command->on, NULL, &on, &error))
     return safeguard_command_refuse (command, error);
   if (on == 0)
     return safeguard_command_misuse (command, "--on is missing: the time zone of London is not "
                                               "installed, so today is not known");
-  if (command->new_workbook == NULL)
+  if (options.new_workbook == NULL)
     return answer (command, on);
-  if (!safeguard_cli_year_save_new (command, on, &error))
+  if (!safeguard_cli_year_save_new (command, options.new_workbook, on, &error))
     return safeguard_command_refuse (command, error);
   safeguard_cli_print_line (stdout, "Wrote %s. Put your records in place of its examples.",
-                            command->new_workbook);
+                            options.new_workbook);
 
   return SAFEGUARD_EXIT_ANSWERED;
 }
@@ -332,6 +380,9 @@ const SafeguardCliVerb safeguard_cli_year = {
       "  safeguard year office --on 2025-12-31 --risks --csv > risks.csv\n"
       "  safeguard year office --on 2025-12-31 --output pages\n"
       "  safeguard year --new partnership.xlsx",
-    .takes = SAFEGUARD_TAKES_POLICY | SAFEGUARD_TAKES_EXPLAIN | SAFEGUARD_TAKES_OFFICE,
+    .options
+    = {safeguard_cli_policy_options, safeguard_cli_packs_options, safeguard_cli_json_options,
+       safeguard_cli_explain_options, option_entries, safeguard_cli_force_options},
+    .add_options = add_table_options,
     .run = run_year,
 };

@@ -9,62 +9,22 @@
 #include "safeguard-nearest-private.h"
 #include "safeguard-place-names-private.h"
 
+#define COMMAND(name) extern const SafeguardCliVerb safeguard_cli_##name;
+#include "safeguard-cli-commands.def"
+#undef COMMAND
+
 static const SafeguardCliVerb *const verbs[] = {
-    /* clang-format off */
-    &safeguard_cli_assess,
-    &safeguard_cli_incident,
-    &safeguard_cli_journey,
-    &safeguard_cli_review,
-    &safeguard_cli_dispute,
-    &safeguard_cli_year,
-    &safeguard_cli_report_check,
-    &safeguard_cli_report,
-    &safeguard_cli_partnership,
-    &safeguard_cli_meeting,
-    &safeguard_cli_vote,
-    &safeguard_cli_risk,
-    &safeguard_cli_search,
-    &safeguard_cli_who,
-    &safeguard_cli_may,
-    &safeguard_cli_decisions,
-    &safeguard_cli_check,
-    &safeguard_cli_attendance,
-    &safeguard_cli_workstream,
-    &safeguard_cli_assurance,
-    &safeguard_cli_information,
-    &safeguard_cli_duties,
-    &safeguard_cli_diary,
-    &safeguard_cli_redate,
-    &safeguard_cli_statistics,
-    &safeguard_cli_caseload,
-    &safeguard_cli_due,
-    &safeguard_cli_policy_list,
-    &safeguard_cli_policy_show,
-    &safeguard_cli_policy_check,
-    &safeguard_cli_policy_new,
-    &safeguard_cli_policy_news,
-    &safeguard_cli_policy_diff,
-    &safeguard_cli_policy_compare,
-    &safeguard_cli_policy_impact,
-    &safeguard_cli_policy_sign,
-    &safeguard_cli_policy_verify,
-    &safeguard_cli_fund_statement,
-    &safeguard_cli_fund_check,
-    &safeguard_cli_fund_shares,
-    &safeguard_cli_fund_export,
-    &safeguard_cli_fund_import,
-    &safeguard_cli_fund_approve,
-    &safeguard_cli_fund_commit,
-    &safeguard_cli_working_days,
-    &safeguard_cli_serve,
-    /* clang-format on */
+#define COMMAND(name) &safeguard_cli_##name,
+#include "safeguard-cli-commands.def"
+#undef COMMAND
+    NULL,
 };
 
 /* A line for each verb whose name begins with @start. */
 static void
 list_verbs (FILE *stream, const char *start)
 {
-  for (guint i = 0; i < G_N_ELEMENTS (verbs); i++)
+  for (guint i = 0; verbs[i] != NULL; i++)
     {
       g_autofree char *line = g_strdup_printf ("%s %s", verbs[i]->name, verbs[i]->arguments);
 
@@ -117,10 +77,10 @@ half_usage (const char *half)
 static int
 no_such_verb (const char *name)
 {
-  const char *names[G_N_ELEMENTS (verbs) + 1] = {NULL};
+  const char *names[G_N_ELEMENTS (verbs)] = {NULL};
   SafeguardPage page;
 
-  for (guint i = 0; i < G_N_ELEMENTS (verbs); i++)
+  for (guint i = 0; verbs[i] != NULL; i++)
     names[i] = verbs[i]->name;
 
   g_autofree char *valid = g_utf8_make_valid (name, -1);
@@ -144,7 +104,7 @@ find_verb (char **words, int n_words, int *length)
 {
   g_autofree char *pair = n_words > 1 ? g_strconcat (words[0], " ", words[1], NULL) : NULL;
 
-  for (guint i = 0; i < G_N_ELEMENTS (verbs); i++)
+  for (guint i = 0; verbs[i] != NULL; i++)
     {
       gboolean two = g_strcmp0 (pair, verbs[i]->name) == 0;
 
@@ -170,7 +130,7 @@ print_place (const SafeguardCommand *command)
   const char *name = command->verb->name;
   SafeguardCatalogue *catalogue = safeguard_cli_peek_packs ();
   gboolean is_unsaid = g_str_equal (name, "caseload") || g_str_equal (name, "report")
-                       || (g_str_equal (name, "year") && (command->json || command->csv));
+                       || (g_str_equal (name, "year") && (command->json || command->prints_file));
   g_autoptr (SafeguardPlaceNote) place
       = is_unsaid && catalogue != NULL && command->policy != NULL
             ? safeguard_catalogue_find_place (catalogue, command->policy, 0)
@@ -186,13 +146,13 @@ static int
 run (char **words, int n_words)
 {
   int length = 0;
-  SafeguardCommand command = {.threshold = SAFEGUARD_NO_THRESHOLD};
+  SafeguardCommand *command = &safeguard_cli_command;
   int status = SAFEGUARD_EXIT_MISUSED;
 
-  command.verb = find_verb (words, n_words, &length);
-  if (command.verb == NULL && n_words > 1 && is_half (words[0]) && asks_for_help (words[1]))
+  command->verb = find_verb (words, n_words, &length);
+  if (command->verb == NULL && n_words > 1 && is_half (words[0]) && asks_for_help (words[1]))
     return half_usage (words[0]);
-  if (command.verb == NULL)
+  if (command->verb == NULL)
     {
       gboolean pair = n_words > 1 && is_half (words[0]) && words[1][0] != '-';
       g_autofree char *name
@@ -203,13 +163,13 @@ run (char **words, int n_words)
 
   /* The parser takes the first word for the name of the program. */
   g_auto (GStrv) argv = g_strdupv (words + length - 1);
-  if (safeguard_command_parse (&command, &argv, &status))
-    status = command.verb->run (&command);
+  if (safeguard_command_parse (command, verbs, &argv))
+    status = command->verb->run (command);
   if (status == SAFEGUARD_EXIT_ANSWERED)
-    print_place (&command);
+    print_place (command);
   if (status != SAFEGUARD_EXIT_MISUSED)
-    safeguard_command_print_packs (&command);
-  safeguard_command_clear (&command);
+    safeguard_command_print_packs (command);
+  safeguard_command_clear (command);
 
   return status;
 }
