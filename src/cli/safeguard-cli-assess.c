@@ -120,7 +120,7 @@ const SafeguardCliVerb safeguard_cli_assess = {
     .name = "assess",
     .ask = "assess",
     .arguments = "[FILE]",
-    .summary = "what is owed to a child, the level of need, and what to do now",
+    .summary = "the level of need, the duties towards a child, and what to do now",
     .details
     = "Without FILE it asks at the terminal, the "
       "most serious first, and keeps nothing.\n"

@@ -111,7 +111,7 @@ const SafeguardCliVerb safeguard_cli_risk = {
     .name = "risk",
     .ask = "risk",
     .arguments = "--score N | FILE",
-    .summary = "what becomes of a risk by its score: kept, or up to another body",
+    .summary = "whether a risk is kept or escalated, based on its score",
     .details
     = "FILE holds one risk of a register, or a list of them:\n"
       "  {\"id\": ID, \"events\": [{\"type\": \"raised\", \"at\": TIME, \"by\": BODY},\n"
@@ -182,7 +182,7 @@ const SafeguardCliVerb safeguard_cli_check = {
     .name = "check",
     .ask = "check",
     .arguments = "CHECKLIST FILE",
-    .summary = "a set of tests, each answered with its reason: who may be a lay member, ...",
+    .summary = "the result of a checklist, such as who may be a lay member",
     .details = "FILE holds what is known; a fact that it does not name is unknown:\n"
                "  {\"present\": [FACT...], \"absent\": [FACT...]}\n\n"
                "Examples:\n"
@@ -319,7 +319,7 @@ const SafeguardCliVerb safeguard_cli_assurance = {
     .name = "assurance",
     .ask = "assurance",
     .arguments = "FILE",
-    .summary = "who has not supplied what, and what no evidence, scrutiny or rating covers",
+    .summary = "missing returns, and gaps in evidence, scrutiny or ratings",
     .details
     = "FILE holds what is in hand over a period:\n"
       "  {\"id\": ID, \"from\": DATE, \"to\": DATE, \"events\": [\n"

@@ -135,7 +135,7 @@ const SafeguardCliVerb safeguard_cli_attendance = {
     .name = "attendance",
     .ask = "attendance",
     .arguments = "FILE",
-    .summary = "who attended, whether each minimum can still be met, what may be missed",
+    .summary = "who attended, and whether each minimum can still be met",
     .details
     = "FILE holds the meetings of one body over a period:\n"
       "  {\"body\": BODY, \"from\": DATE, \"to\": DATE,\n"

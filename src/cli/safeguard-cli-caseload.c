@@ -844,7 +844,7 @@ run_caseload (SafeguardCommand *command)
 const SafeguardCliVerb safeguard_cli_caseload = {
     .name = "caseload",
     .arguments = "FILE...",
-    .summary = "who is overdue for what, and the published measures, from a council's own files",
+    .summary = "overdue duties and published measures, from a council's files",
     .details
     = "FILEs are the children in need census, the looked-after return (SSDA903), lists of Annex "
       "A,\n"

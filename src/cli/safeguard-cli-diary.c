@@ -846,7 +846,7 @@ const SafeguardCliVerb safeguard_cli_diary = {
     .name = "diary",
     .ask = "diary",
     .arguments = "FILE...",
-    .summary = "everything open in many records, in the order in which it falls due",
+    .summary = "everything that is open in many records, by due date",
     .details
     = FILES "Examples:\n"
             "  safeguard diary --policy stockport --at 2019-10-16 examples/stockport/diary/*.json\n"
@@ -863,7 +863,7 @@ const SafeguardCliVerb safeguard_cli_duties = {
     .name = "duties",
     .ask = "duties",
     .arguments = "[FILE]",
-    .summary = "what a partnership itself owes in a window: meetings, reports, reviews",
+    .summary = "the meetings, reports and reviews that are due in a period",
     .details
     = "FILE, if given, holds what was done: {\"id\": ID, \"events\": [{\"type\": EVENT, "
       "\"at\": TIME}, ...]}.\n"
@@ -886,7 +886,7 @@ const SafeguardCliVerb safeguard_cli_redate = {
     .name = "redate",
     .ask = "redate",
     .arguments = "--holidays FILE FILE...",
-    .summary = "which open dates move when bank holidays are announced",
+    .summary = "which due dates move when bank holidays are announced",
     .details
     = "--holidays takes the government's file of bank holidays (JSON or .ics), a table (CSV) with\n"
       "a day and a name in each row, a list of {\"date\", \"name\", \"published\"}, or a pack "
@@ -904,7 +904,7 @@ const SafeguardCliVerb safeguard_cli_statistics = {
     .name = "statistics",
     .ask = "statistics",
     .arguments = "FILE...",
-    .summary = "time in each stage, outcomes and lateness over many matters",
+    .summary = "time in each stage, outcomes and delays across many records",
     .details = FILES "Examples:\n"
                      "  safeguard statistics --policy stockport --at 2020-12-31 \\\n"
                      "    examples/stockport/disputes/*-in-2020.json",

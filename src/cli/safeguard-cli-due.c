@@ -187,7 +187,7 @@ const SafeguardCliVerb safeguard_cli_due = {
     .name = "due",
     .ask = "due",
     .arguments = "WHAT WHEN",
-    .summary = "when a timescale falls due",
+    .summary = "the due date for a timescale",
     .details
     = "WHAT, or --clock, is named as people name it: icpc, \"rapid review\", lado. WHEN, or "
       "--from, is\n"

@@ -117,7 +117,7 @@ const SafeguardCliVerb safeguard_cli_fund_approve = {
     .name = "fund approve",
     .ask = "fund-approve",
     .arguments = "FILE",
-    .summary = "whether a business case may be decided on, before it is",
+    .summary = "whether a business case can be approved",
     .details
     = "FILE holds the decision, to be appended to the fund if nothing stands in its way:\n"
       "  {\"type\": \"decided\", \"at\": DATE, \"by\": \"board\", \"case\": ID}\n"
@@ -140,7 +140,7 @@ const SafeguardCliVerb safeguard_cli_fund_commit = {
     .name = "fund commit",
     .ask = "fund-commit",
     .arguments = "FILE",
-    .summary = "whether money may be committed, before it is",
+    .summary = "whether money can be committed",
     .details = "FILE holds the commitment, as for fund approve:\n"
                "  {\"type\": \"committed\", \"at\": DATE, \"id\": ID, \"case\": ID, \"pence\": N}\n"
                "It is refused where a test, the decision, the signature or cover is lacking.\n\n"

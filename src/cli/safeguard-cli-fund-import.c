@@ -125,7 +125,7 @@ const SafeguardCliVerb safeguard_cli_fund_import = {
     .name = "fund import",
     .ask = "fund-import",
     .arguments = "FILE",
-    .summary = "the rows of a bank's or finance system's extract, as events of the fund",
+    .summary = "turn a bank's or finance system's extract into fund events",
     .details
     = "FILE is the extract, in CSV; the mapping says which column holds what and which row is "
       "what.\n"

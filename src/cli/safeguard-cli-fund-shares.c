@@ -133,7 +133,7 @@ const SafeguardCliVerb safeguard_cli_fund_shares = {
     .name = "fund shares",
     .ask = "fund-shares",
     .arguments = "[FILE]",
-    .summary = "what each contributor gives, to the penny and step by step",
+    .summary = "how much each contributor pays, with the calculation",
     .details
     = "Without a FILE each gives what the documents of the area say. FILE says the sum, and how "
       "it\n"

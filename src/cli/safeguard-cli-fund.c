@@ -305,7 +305,7 @@ const SafeguardCliVerb safeguard_cli_fund_statement = {
     .name = "fund statement",
     .ask = "fund-statement",
     .arguments = "FILE",
-    .summary = "what came in and went out of the pooled fund in a financial year",
+    .summary = "the fund's income and spending in a financial year",
     .details
     = "FILE holds what happened to the fund: {\"entries\": [EVENT...]}, or one event a line:\n"
       "  {\"type\": \"received\", \"at\": DATE, \"from\": CONTRIBUTOR, \"pence\": 55000, \"id\": "

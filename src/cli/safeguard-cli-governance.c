@@ -134,7 +134,7 @@ const SafeguardCliVerb safeguard_cli_vote = {
     .name = "vote",
     .ask = "vote",
     .arguments = "FILE",
-    .summary = "what follows from a vote, and whose vote turned it",
+    .summary = "the outcome of a vote, and whose vote decided it",
     .details
     = "FILE holds who voted how; a vote that it does not name is not known:\n"
       "  {\"decision\": VOTE, \"at\": TIME,\n"

@@ -297,7 +297,7 @@ const SafeguardCliVerb safeguard_cli_journey = {
     .name = "journey",
     .ask = "journey",
     .arguments = "FILE",
-    .summary = "where a child's case stands, what is next, and what was late",
+    .summary = "the status of a child's case, the next steps, and what was late",
     .details
     = "In place of FILE it takes a note of what happened and when, and says what it understood.\n"
       "Harm that the note describes is only a suggestion until you use --confirm or --reject.\n\n"

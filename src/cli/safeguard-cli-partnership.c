@@ -133,7 +133,7 @@ const SafeguardCliVerb safeguard_cli_partnership = {
     .name = "partnership",
     .ask = "partnership",
     .arguments = "FILE",
-    .summary = "who holds which seat, who stays accountable, what is vacant, what was taken over",
+    .summary = "members, vacancies, delegations and successor organisations",
     .details
     = "FILE holds what the partnership is made of, with days; a day left out is no limit:\n"
       "  {\"organisations\": [{\"organisation\": ID, \"agency\": AGENCY, \"from\": DATE,\n"
@@ -200,7 +200,7 @@ const SafeguardCliVerb safeguard_cli_information = {
     .name = "information",
     .ask = "information",
     .arguments = "FILE",
-    .summary = "who controls the data, who has not answered a request, what was not handed over",
+    .summary = "data controllers, unanswered requests and missing handovers",
     .details
     = "FILE holds what was asked and answered, and what passed from the board before:\n"
       "  {\"id\": ID, \"events\": [{\"type\": \"requested\", \"at\": TIME, \"about\": WHICH},\n"

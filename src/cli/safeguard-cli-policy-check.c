@@ -478,7 +478,7 @@ const SafeguardCliVerb safeguard_cli_policy_check = {
     .name = "policy check",
     .ask = "policy-check",
     .arguments = "FILE...",
-    .summary = "every complaint about policy packs, for their authors",
+    .summary = "find errors and warnings in policy packs",
     .details
     = "FILE may be a folder: then each *.yaml, *.yml and *.json in it is checked. Each is checked\n"
       "on top of the packs that are held, and of the others given with it if these can be read.\n"

@@ -184,7 +184,7 @@ const SafeguardCliVerb safeguard_cli_policy_compare = {
     .name = "policy compare",
     .ask = "policy-compare",
     .arguments = "A [B]",
-    .summary = "the same facts under two policies",
+    .summary = "the same cases under two policies",
     .details
     = "A and B as for safeguard policy diff. --facts is a case, a list of them, or one a line; of\n"
       "many, those that change are shown, and how many change and which way. A case is the FILE\n"

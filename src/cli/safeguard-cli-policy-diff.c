@@ -280,7 +280,7 @@ const SafeguardCliVerb safeguard_cli_policy_diff = {
     .name = "policy diff",
     .ask = "policy-diff",
     .arguments = "A [B]",
-    .summary = "what two policies decide differently",
+    .summary = "the differences between two policies",
     .details
     = "A and B are each an edition, an area (today, or as in force --on a day), an area\n"
       "and its day as AREA@DATE, or the file of a pack. One area on two days is A with\n"

@@ -106,7 +106,7 @@ const SafeguardCliVerb safeguard_cli_policy_impact = {
     .name = "policy impact",
     .ask = "policy-impact",
     .arguments = "A [B]",
-    .summary = "how many cases move under another policy, by group",
+    .summary = "how many cases would change under another policy, by group",
     .details
     = "A and B as for safeguard policy diff, --facts as for safeguard policy compare. --group is\n"
       "a key of the cases, such as ward: a case without it, or with an empty text, is counted as\n"

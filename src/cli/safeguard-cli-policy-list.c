@@ -243,7 +243,7 @@ const SafeguardCliVerb safeguard_cli_policy_list = {
     .name = "policy list",
     .ask = "policy-list",
     .arguments = "",
-    .summary = "the areas and editions that are held",
+    .summary = "the areas and editions that are included",
     .details = "Examples:\n"
                "  safeguard policy list\n"
                "  safeguard policy list --to-check\n"

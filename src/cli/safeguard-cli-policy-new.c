@@ -454,7 +454,7 @@ const SafeguardCliVerb safeguard_cli_policy_new = {
     .name = "policy new",
     .ask = "policy-new",
     .arguments = "[AREA]",
-    .summary = "a policy pack, from your answers to questions",
+    .summary = "write a policy pack by answering questions",
     .details
     = "At a terminal it starts from the model arrangements and asks what differs. Enter keeps the\n"
       "suggestion. With --full it asks what a whole document says; type - where the document does\n"

@@ -347,7 +347,7 @@ const SafeguardCliVerb safeguard_cli_policy_news = {
     .name = "policy news",
     .ask = "policy-news",
     .arguments = "[AREA]",
-    .summary = "what changed in the packs, and whom it concerns",
+    .summary = "what changed in the packs, and who is affected",
     .details = "Compares the packs with those of the release before, or with those that were\n"
                "the newest on the day of --since.\n"
                "With --packs it tells what a draft or a new package would change. With AREA,\n"

@@ -98,7 +98,7 @@ verify (SafeguardCommand *command)
 const SafeguardCliVerb safeguard_cli_policy_sign = {
     .name = "policy sign",
     .arguments = "FILE",
-    .summary = "sign a pack: writes FILE.sig",
+    .summary = "sign a pack, and write the signature to FILE.sig",
     .details = "The key is an Ed25519 private key, as PEM without a passphrase. To make one, and "
                "its public half:\n"
                "  openssl genpkey -algorithm ed25519 -out private.pem\n"
@@ -112,7 +112,7 @@ const SafeguardCliVerb safeguard_cli_policy_sign = {
 const SafeguardCliVerb safeguard_cli_policy_verify = {
     .name = "policy verify",
     .arguments = "FILE",
-    .summary = "whether a pack is as a trusted key signed it",
+    .summary = "check that a pack is unchanged since a trusted key signed it",
     .details = "Looks at FILE.sig; the exit status is 1 if FILE is not as the holder of a --key "
                "signed it.\n"
                "Of any other verb, --require-signed --key FILE checks all --packs so.\n\n"

@@ -178,7 +178,7 @@ const SafeguardCliVerb safeguard_cli_dispute = {
     .name = "dispute",
     .ask = "dispute",
     .arguments = "FILE",
-    .summary = "where a disagreement stands on its ladder, and whose move it is",
+    .summary = "the stage that a disagreement has reached, and who acts next",
     .details
     = "In place of FILE it takes a note of what happened and when, and says what it understood.\n\n"
       "FILE holds what happened:\n"
@@ -205,7 +205,7 @@ const SafeguardCliVerb safeguard_cli_review = {
     .name = "review",
     .ask = "review",
     .arguments = "FILE",
-    .summary = "where the review of a serious incident stands, and what is next",
+    .summary = "the status of the review of a serious incident, and the next steps",
     .details
     = "FILE holds what happened, from the first awareness to the last action signed off:\n"
       "  {\"id\": ID, \"events\": [{\"type\": \"authority-aware\", \"at\": TIME, \"by\": "
@@ -224,7 +224,7 @@ const SafeguardCliVerb safeguard_cli_workstream = {
     .name = "workstream",
     .ask = "workstream",
     .arguments = "FILE",
-    .summary = "where a remedy, an action plan, an audit or a task-and-finish group stands",
+    .summary = "the status of a remedy, action plan, audit or task group",
     .details = "FILE holds what happened:\n"
                "  {\"id\": ID, \"kind\": \"remedies\", \"parties\": [AGENCY...],\n"
                "   \"events\": [{\"type\": EVENT, \"at\": TIME, \"by\": BODY}, ...],\n"

@@ -69,7 +69,7 @@ run_check (SafeguardCommand *command)
 const SafeguardCliVerb safeguard_cli_report_check = {
     .name = "report check",
     .arguments = "DRAFT [LAST-YEAR]",
-    .summary = "which figures in the tables of a drafted report disagree",
+    .summary = "find figures that disagree in the tables of a draft report",
     .details
     = "DRAFT, and last year's report, are in Word (.docx), a workbook, CSV or HTML. It checks\n"
       "totals, percentages, changes, and figures that stand in two tables. LAST-YEAR may also\n"

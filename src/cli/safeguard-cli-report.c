@@ -358,7 +358,7 @@ run_report (SafeguardCommand *command)
 const SafeguardCliVerb safeguard_cli_report = {
     .name = "report",
     .arguments = "FILE-OR-FOLDER...",
-    .summary = "the draft of the yearly report, from an office's own records",
+    .summary = "draft the yearly (annual) report from your own records",
     .details
     = "The files are those of safeguard year. What people write stands beside them: foreword.txt,\n"
       "effect.txt, scrutineer.txt, and one for each agency, such as police.txt; or the same in\n"

@@ -64,7 +64,7 @@ const SafeguardCliVerb safeguard_cli_may = {
     .name = "may",
     .ask = "may",
     .arguments = "BODY ACT MATTER",
-    .summary = "whether a body may decide, sign or direct something, and what comes before",
+    .summary = "whether a board or group may decide, sign or direct something",
     .details
     = "BODY is a body, an organisation or a seat. The answer is no only where a document\n"
       "forbids it, keeps it to another, or gave it for a time that has passed; where another is\n"
@@ -132,7 +132,7 @@ const SafeguardCliVerb safeguard_cli_decisions = {
     .name = "decisions",
     .ask = "decisions",
     .arguments = "FILE",
-    .summary = "whether what the bodies did was theirs to do, and in its order",
+    .summary = "whether decisions were made by the right people, in order",
     .details = "FILE holds what was done; the type of an event is the act:\n"
                "  {\"id\": ID, \"events\": [{\"type\": \"sign\", \"at\": TIME, \"by\": BODY,\n"
                "   \"matter\": MATTER, \"about\": WHICH}, ...]}\n\n"

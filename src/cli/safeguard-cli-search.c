@@ -165,7 +165,7 @@ const SafeguardCliVerb safeguard_cli_search = {
     .name = "search",
     .ask = "search",
     .arguments = "WORDS...",
-    .summary = "find a body, role, timescale, figure, definition or any other rule",
+    .summary = "find a group, role, timescale, figure, definition or other rule",
     .details
     = "Lists the best matches, each with its source and a command that tells you more. --explain\n"
       "lists them all. Other editions are searched too, and so are other areas if you give no\n"

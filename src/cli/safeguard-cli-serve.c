@@ -72,7 +72,7 @@ run_serve (SafeguardCommand *command)
 const SafeguardCliVerb safeguard_cli_serve = {
     .name = "serve",
     .arguments = "",
-    .summary = "JSON requests on standard input, answers on standard output",
+    .summary = "answer JSON requests from standard input",
     .details = "One request a line, one answer a line, in the same order, until the input ends. A "
                "request\n"
                "that cannot be answered gets {\"error\": {...}} and spoils no other. The packs are "

@@ -462,7 +462,7 @@ const SafeguardCliVerb safeguard_cli_who = {
     .name = "who",
     .ask = "who",
     .arguments = "[WHO]",
-    .summary = "who sits on a body and for whom, what they decide and what they owe",
+    .summary = "who sits on a board or group, and what they decide and must do",
     .details
     = "WHO is a body, a seat, an agency or a multi-agency meeting, as people call it; without it\n"
       "every body is listed. --decides MATTER tells who decides, signs or publishes something.\n"

@@ -86,7 +86,7 @@ const SafeguardCliVerb safeguard_cli_working_days = {
     .name = "working-days",
     .ask = "working-days",
     .arguments = "DATE N",
-    .summary = "the day that is N working days after DATE, or before it",
+    .summary = "the date that is N working days after or before DATE",
     .details = "Working days of England and Wales, bank holidays as published; the day itself is\n"
                "day 0. With --known-on, the bank holidays that were known by then.\n\n"
                "Examples:\n"

@@ -368,7 +368,7 @@ run_year (SafeguardCommand *command)
 const SafeguardCliVerb safeguard_cli_year = {
     .name = "year",
     .arguments = "FILE-OR-FOLDER...",
-    .summary = "what is late and due, agendas and registers, from an office's own records",
+    .summary = "overdue actions, agendas and registers, from your own records",
     .details
     = "The files are workbooks (.xlsx, .ods) or CSV as the office keeps them: actions, meetings,\n"
       "risks, figures, audits, courses. Each table is known by its columns; no file is changed.\n"

@@ -9,6 +9,7 @@
 #include "safeguard-nearest-private.h"
 #include "safeguard-place-names-private.h"
 
+#define HEADING(text)
 #define COMMAND(name) extern const SafeguardCliVerb safeguard_cli_##name;
 #include "safeguard-cli-commands.def"
 #undef COMMAND
@@ -17,34 +18,38 @@ static const SafeguardCliVerb *const verbs[] = {
 #define COMMAND(name) &safeguard_cli_##name,
 #include "safeguard-cli-commands.def"
 #undef COMMAND
+#undef HEADING
     NULL,
 };
 
-/* A line for each verb whose name begins with @start. */
 static void
-list_verbs (FILE *stream, const char *start)
+print_verb (FILE *stream, const SafeguardCliVerb *verb)
 {
-  for (guint i = 0; verbs[i] != NULL; i++)
-    {
-      g_autofree char *line = g_strdup_printf ("%s %s", verbs[i]->name, verbs[i]->arguments);
+  g_autofree char *line = g_strdup_printf ("%s %s", verb->name, verb->arguments);
 
-      if (g_str_has_prefix (verbs[i]->name, start))
-        fprintf (stream, "  %-30s %s\n", line, verbs[i]->summary);
-    }
+  fprintf (stream, "  %-30s  %s\n", line, verb->summary);
 }
 
 static int
 usage (FILE *stream)
 {
-  fputs ("Usage: safeguard VERB [OPTIONS] [FILE]\n\n"
-         "What published child-safeguarding arrangements say of a case, with why, which document\n"
-         "says so, and what is not known. It does not replace a professional's judgement.\n\n",
+  fputs ("Usage: safeguard COMMAND [OPTIONS] [FILE]\n\n"
+         "Applies published child safeguarding arrangements to a case. Each answer gives its "
+         "reasons,\n"
+         "its sources and what is not known. It does not replace a professional's judgement.\n",
          stream);
-  list_verbs (stream, "");
-  fputs ("\nFILE is JSON or YAML; - is standard input.\n"
-         "safeguard help VERB shows the options and examples of each; safeguard --version.\n\n"
-         "Exit status: 0 an answer, whatever it says; 1 input that was refused, or an answer that\n"
-         "could not be written; 2 a command line that was not understood.\n\n"
+#define HEADING(text) fprintf (stream, "\n%s:\n", text);
+#define COMMAND(name) print_verb (stream, &safeguard_cli_##name);
+#include "safeguard-cli-commands.def"
+#undef COMMAND
+#undef HEADING
+  fputs ("\nFILE is usually JSON or YAML. Use - for standard input.\n"
+         "Run safeguard help COMMAND for options and examples, or safeguard --version for the "
+         "version.\n\n"
+         "Exit status:\n"
+         "  0  The command gave an answer, whatever the answer says.\n"
+         "  1  The input was rejected, or the answer could not be written.\n"
+         "  2  The command line was not understood.\n\n"
          "Examples:\n"
          "  echo '{\"present\": [\"neglect\"]}' | safeguard assess --policy leeds -\n"
          "  safeguard due 'rapid review' today\n"
@@ -67,9 +72,11 @@ half_usage (const char *half)
 {
   g_autofree char *start = g_strconcat (half, " ", NULL);
 
-  printf ("Usage: safeguard %s VERB [OPTIONS]\n\n", half);
-  list_verbs (stdout, start);
-  printf ("\nsafeguard %s VERB --help shows the options and examples of each.\n", half);
+  printf ("Usage: safeguard %s COMMAND [OPTIONS]\n\n", half);
+  for (guint i = 0; verbs[i] != NULL; i++)
+    if (g_str_has_prefix (verbs[i]->name, start))
+      print_verb (stdout, verbs[i]);
+  printf ("\nRun safeguard help %s COMMAND for options and examples.\n", half);
 
   return SAFEGUARD_EXIT_ANSWERED;
 }
@@ -103,18 +110,20 @@ static const SafeguardCliVerb *
 find_verb (char **words, int n_words, int *length)
 {
   g_autofree char *pair = n_words > 1 ? g_strconcat (words[0], " ", words[1], NULL) : NULL;
+  const SafeguardCliVerb *found = NULL;
 
+  /* "report check" is preferred to "report". */
   for (guint i = 0; verbs[i] != NULL; i++)
-    {
-      gboolean two = g_strcmp0 (pair, verbs[i]->name) == 0;
+    if (g_strcmp0 (pair, verbs[i]->name) == 0)
+      {
+        *length = 2;
+        return verbs[i];
+      }
+    else if (strcmp (words[0], verbs[i]->name) == 0)
+      found = verbs[i];
+  *length = 1;
 
-      if (!two && strcmp (words[0], verbs[i]->name) != 0)
-        continue;
-      *length = two ? 2 : 1;
-      return verbs[i];
-    }
-
-  return NULL;
+  return found;
 }
 
 static gboolean

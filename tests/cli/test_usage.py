@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The command line itself: verbs, options, help, exit status."""
 import os
+import pathlib
 import re
 import subprocess
 import unittest
@@ -28,7 +29,7 @@ TAKES = {
     'working-days': CASE - {'--at'},
 }
 MISUSES = (
-    ((), 'Usage: safeguard VERB [OPTIONS] [FILE]'),
+    ((), 'Usage: safeguard COMMAND [OPTIONS] [FILE]'),
     (('asess',), "no verb 'asess'", "did you mean 'assess'?"),
     (('policy', 'lst'), "did you mean 'policy list'?"),
     (('policy',), "no verb 'policy'"),
@@ -76,6 +77,22 @@ class UsageTest(CommandTest):
             for verb in VERBS:
                 self.assertIn(f'  {verb} ', shown)
             self.assertIn('Exit status', shown)
+
+    def test_help_groups_the_commands(self):
+        groups = dict(re.findall(r'^(\w[\w ]*):\n((?:  .*\n)+)', self.text('help').split('Exit status')[0], re.M))
+        members = {'Thresholds': 'assess', 'Governance': 'vote', 'Rapid reviews': 'incident', 'Escalation': 'dispute',
+                   'The pooled fund': 'fund shares', 'Tools for analysts': 'caseload',
+                   'Tools for business units': 'report check', 'Tools for pack authors': 'policy new'}
+        self.assertEqual(list(groups), list(members))
+        manual = (pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT']) / 'doc' / 'safeguard.1.rst').read_text('utf-8')
+        sections = dict(re.findall(r'^(.+)\n~+\n((?:(?!.+\n[~=]+\n).*\n)+)', manual, re.M))
+        self.assertEqual(list(sections), list(members))
+        for heading, member in members.items():
+            self.assertIn(f'  {member} ', groups[heading])
+            for line in groups[heading].splitlines():
+                self.assertLessEqual(len(line), 100)
+                name = re.match(r'  ([a-z-]+(?: [a-z]+)?)', line)[1]
+                self.assertIn(f'**{name}**', sections[heading])
 
     def test_help_of_each_verb_has_options_and_examples(self):
         self.assertEqual(set(TAKES), set(VERBS))

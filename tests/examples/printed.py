@@ -18,7 +18,7 @@ for followed in ('writing-a-pack', 'c', 'dotnet', 'gjs', 'node', 'java', 'sql'):
 
 BLOCK = re.compile(r'^```(\w*)\n(.*?)^```$', re.M | re.S)
 HERE = re.compile(r"<<-?\s*'?(\w+)'?")
-VERB = re.compile(r'  ((?:(?:policy|fund) )?[a-z-]+)\b.*?  +\S')
+VERB = re.compile(r'  ((?:(?:policy|fund) |report (?=check))?[a-z][a-z-]*)\b.*?  +\S')
 # "safeguard ...   # refused: no-edition" is how an example says that it is to be refused.
 REFUSED = re.compile(r'# refused: ([a-z-]+)$')
 

@@ -44,7 +44,7 @@ class ZipTest(CommandTest):
         shutil.copytree(FOLDER / 'examples', self.folder / 'examples')
         self.assertIn('Safeguarding concerns', self.text('assess', '--policy', 'stockport', 'examples\\concern.json'))
         self.assertIn('2026', self.text('due', '--clock', 'notify-panel', '--from', '2026-01-05'))
-        self.assertIn('safeguard VERB', self.text('help'))
+        self.assertIn('safeguard COMMAND', self.text('help'))
 
     def test_a_census(self):
         shutil.copy(FOLDER / 'examples' / 'census.xml', self.folder)
