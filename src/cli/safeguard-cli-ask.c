@@ -6,11 +6,11 @@
 #include "safeguard-cli-json-private.h"
 #include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
+#include "safeguard-cli-progress-private.h"
 #include "safeguard-cli-save-private.h"
 #include "safeguard-cli-system-private.h"
 
 #include <string.h>
-#include <unistd.h>
 
 /* The command is linked with the inside of the library, above all for this: what a user's FILE
  * holds has to reach the reader as the bytes that they are. The reader alone knows its limits and
@@ -81,9 +81,14 @@ read_file (const char *file, gsize most, GError **error)
   if (strcmp (file, "-") != 0)
     return safeguard_file_read (file, most, error);
 
+  /* Somebody may be typing. */
+  safeguard_cli_end_progress ();
   g_autoptr (GDataInputStream) input = safeguard_cli_open_input ("-", error);
+  GBytes *bytes
+      = safeguard_file_read_stream ("standard input", G_INPUT_STREAM (input), most, error);
+  safeguard_cli_begin_progress ();
 
-  return safeguard_file_read_stream ("standard input", G_INPUT_STREAM (input), most, error);
+  return bytes;
 }
 
 /* The FILEs of a command line, as the door takes them. */
@@ -126,14 +131,10 @@ files_read (Files *self, const char *const *files, gsize most, GError **error)
   return TRUE;
 }
 
-/* How far long work has come, on a terminal; wiped away at its end. */
 static void
 show_progress (guint done, guint all, gpointer data)
 {
-  if (done < all && done % 100 == 0)
-    fprintf (stderr, "\r%u of %u cases", done, all);
-  if (done == all && all > 100)
-    fprintf (stderr, "\r%*s\r", 40, "");
+  safeguard_cli_show_progress (done, all, data);
 }
 
 /* One more than is read of a FILE. */
@@ -165,7 +166,7 @@ answer (SafeguardCommand *self, const char *request, const char *const *files)
              .n_beside = read.beside->len,
              .first_screen = self->first_screen,
              .at_is_default = self->at_is_default,
-             .progress = self->verb->long_work && isatty (STDERR_FILENO) ? show_progress : NULL};
+             .progress = show_progress};
 
       tree = safeguard_json_ask (door, error, request, &aside);
     }
@@ -319,7 +320,11 @@ safeguard_command_answer_files (SafeguardCommand *self,
   safeguard_json_end_object (request);
   g_autofree char *asked = safeguard_json_to_text (request);
 
-  return answer (self, asked, files);
+  safeguard_cli_begin_progress ();
+  JsonNode *tree = answer (self, asked, files);
+  safeguard_cli_end_progress ();
+
+  return tree;
 }
 
 JsonNode *

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "safeguard-cli-input-private.h"
 #include "safeguard-cli-json-private.h"
 #include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
+#include "safeguard-cli-progress-private.h"
 #include "safeguard-encoding-private.h"
 #include "safeguard-file-private.h"
 #include "safeguard-json-private.h"
@@ -131,7 +133,8 @@ typedef struct
   const GError *failure;   /* why no case can be judged; NULL: each can */
   char *notice;            /* that was said last: whose rules answer */
   gboolean has_told_role;  /* that --as is wrong */
-  GPtrArray *lines;        /* of Line, for people */
+  gboolean prints_to_terminal;
+  GPtrArray *lines; /* of Line, for people */
 } Asked;
 
 /* What people read of a case. */
@@ -309,6 +312,8 @@ judge_line (Asked *asked, char *line, gsize length, guint number)
             : safeguard_door_refuse_in_a_line (asked->door, safeguard_cli_peek_packs (),
                                                asked->failure, request, 0, &aside);
 
+  if (asked->prints_to_terminal)
+    safeguard_cli_pause_progress ();
   puts (text);
 
   return !safeguard_door_line_is_error (text);
@@ -431,11 +436,18 @@ safeguard_cli_judge_cases (SafeguardCommand *command, const char *file)
   g_autoptr (GDataInputStream) input
       = door != NULL ? safeguard_cli_open_input (file, &error) : NULL;
   g_autoptr (GPtrArray) lines = g_ptr_array_new_with_free_func ((GDestroyNotify)line_free);
-  Asked asked = {.command = command, .door = door, .failure = failure, .lines = lines};
+  Asked asked = {.command = command,
+                 .door = door,
+                 .failure = failure,
+                 .prints_to_terminal = isatty (STDOUT_FILENO),
+                 .lines = lines};
   int status = SAFEGUARD_EXIT_REFUSED;
 
   if (failure != NULL)
     safeguard_cli_print_line (stderr, "safeguard: %s", failure->message);
+  /* Waiting for the next case on standard input is not work. */
+  if (strcmp (file, "-") != 0)
+    safeguard_cli_begin_progress ();
   if (input != NULL && safeguard_cli_begins_with (input, LIST_OF_CASES))
     {
       g_autoptr (GBytes) bytes
@@ -446,6 +458,7 @@ safeguard_cli_judge_cases (SafeguardCommand *command, const char *file)
     }
   else if (input != NULL)
     status = judge_lines (&asked, input, &error);
+  safeguard_cli_end_progress ();
   print_lines (&asked);
   g_free (asked.request);
   g_clear_pointer (&asked.read, safeguard_document_unref);

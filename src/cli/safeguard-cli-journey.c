@@ -9,6 +9,7 @@
 #include "safeguard-cli-note-parts-private.h"
 #include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
+#include "safeguard-cli-progress-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-moment-private.h"
 #include "safeguard-request-private.h"
@@ -271,7 +272,11 @@ static int
 run_child (SafeguardCommand *command)
 {
   g_autoptr (GError) error = NULL;
+
+  safeguard_cli_begin_progress ();
   g_autoptr (SafeguardJourneyRuling) ruling = follow_child (command, &error);
+  safeguard_cli_end_progress ();
+
   g_autoptr (JsonNode) answer = ruling != NULL ? safeguard_json_build (write_ruling, ruling)
                                                : safeguard_json_read_error (error);
 

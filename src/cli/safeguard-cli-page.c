@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "safeguard-cli-progress-private.h"
 #include "safeguard-cli-long-table-private.h"
 #include "safeguard-shown-private.h"
 
@@ -53,6 +54,8 @@ safeguard_page_open (SafeguardPage *self, FILE *stream)
 gboolean
 safeguard_page_close (SafeguardPage *self, FILE *stream)
 {
+  safeguard_cli_pause_progress ();
+
   gsize written = fwrite (self->text->str, 1, self->text->len, stream);
   gboolean good = written == self->text->len && fflush (stream) == 0 && !ferror (stream);
 
@@ -119,6 +122,7 @@ safeguard_cli_print_line (FILE *stream, const char *format, ...)
   va_end (arguments);
   g_autofree char *shown = safeguard_shown_text (text);
 
+  safeguard_cli_pause_progress ();
   fprintf (stream, "%s\n", shown);
 }
 

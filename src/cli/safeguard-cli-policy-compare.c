@@ -196,7 +196,6 @@ const SafeguardCliVerb safeguard_cli_policy_compare = {
       "    --facts examples/stockport/contacts/07-significant-harm.json\n"
       "  safeguard policy compare stockport-2017 stockport-2019 \\\n"
       "    --facts examples/comparing/contacts.jsonl",
-    .long_work = TRUE,
     .options
     = {safeguard_cli_on_options, safeguard_cli_at_options, safeguard_cli_known_on_options,
        safeguard_cli_packs_options, safeguard_cli_json_options, safeguard_cli_explain_options,

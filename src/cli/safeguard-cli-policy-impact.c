@@ -116,7 +116,6 @@ const SafeguardCliVerb safeguard_cli_policy_impact = {
       "Examples:\n"
       "  safeguard policy impact stockport-2017 stockport-2019 --group ward \\\n"
       "    --facts examples/comparing/contacts.jsonl",
-    .long_work = TRUE,
     .options
     = {safeguard_cli_on_options, safeguard_cli_at_options, safeguard_cli_known_on_options,
        safeguard_cli_packs_options, safeguard_cli_json_options, safeguard_cli_explain_options,

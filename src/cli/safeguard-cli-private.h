@@ -32,7 +32,6 @@ typedef struct
   const GOptionEntry *options[SAFEGUARD_CLI_MAX_OPTION_GROUPS];
   gboolean defaults_to_national; /* without --policy, the national rules answer */
   gsize max_file_bytes;          /* 0 for the usual limit of a document */
-  gboolean long_work;            /* its progress is shown on a terminal */
   /* Optional: appends GOptionEntry items that are only known at run time. */
   void (*add_options) (GArray *entries);
   /* Optional: takes words out of the command line before the options are parsed. */

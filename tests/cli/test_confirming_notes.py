@@ -61,7 +61,7 @@ class TerminalTest(CommandTest):
         modes[1] &= ~termios.ONLCR
         modes[3] &= ~termios.ECHO
         termios.tcsetattr(terminal, termios.TCSANOW, modes)
-        environment = {**os.environ, 'LC_ALL': 'C.UTF-8', 'NO_COLOR': '1', 'COLUMNS': '100'}
+        environment = {**os.environ, 'LC_ALL': 'C.UTF-8', 'NO_COLOR': '1', 'TERM': 'dumb', 'COLUMNS': '100'}
         replies = iter(reply) if isinstance(reply, list) else None
         with subprocess.Popen([PROGRAM, *arguments], stdin=terminal, stdout=terminal, stderr=terminal,
                               env=environment) as process:

@@ -22,7 +22,7 @@ class Typist:
         termios.tcsetattr(terminal, termios.TCSANOW, modes)
         self.process = subprocess.Popen(
             arguments, stdin=terminal, stdout=stdout or terminal, stderr=terminal, cwd=folder,
-            env={**os.environ, 'LC_ALL': 'C.UTF-8', 'NO_COLOR': '1', 'COLUMNS': '1000'})
+            env={**os.environ, 'LC_ALL': 'C.UTF-8', 'NO_COLOR': '1', 'TERM': 'dumb', 'COLUMNS': '1000'})
         os.close(terminal)
         test.addCleanup(self.leave)
         self.said = self.read()
