@@ -22,6 +22,7 @@ safeguard_sources += files(
   'safeguard-phrase.c',
   'safeguard-seal.c',
   'safeguard-shown.c',
+  'safeguard-stem.c',
   'safeguard-texts.c',
   'safeguard-time-of-day.c',
   'safeguard-version.c',

@@ -8,13 +8,33 @@
 #define FOOTER_LINES 2
 /* Without --explain, a longer text is shortened. In characters. */
 #define MAX_TEXT 180
+/* The column of labels in a whole rule, and the indent of each level in it. */
+#define LABEL_WIDTH 20
+#define INDENT 2
+
+static void
+print_place (JsonObject *place, SafeguardPage *page)
+{
+  const char *command = safeguard_json_text (place, "command");
+
+  safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "", safeguard_json_text (place, "says"));
+  safeguard_page_field (page, "contact", safeguard_json_text (place, "contact"));
+  if (command != NULL)
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "    ", command);
+}
 
 static void
 print_words (JsonObject *answer, SafeguardPage *page)
 {
   g_autofree char *missing = safeguard_json_joined (answer, "not_found");
   g_autoptr (GString) text = g_string_new (NULL);
+  JsonObject *place = safeguard_json_object (answer, "named_place");
+  JsonObject *first = safeguard_json_length (answer, "results") > 0
+                          ? safeguard_json_element (answer, "results", 0)
+                          : NULL;
 
+  if (place != NULL)
+    print_place (place, page);
   for (guint i = 0; i < safeguard_json_length (answer, "corrected"); i++)
     {
       JsonObject *word = safeguard_json_element (answer, "corrected", i);
@@ -25,9 +45,9 @@ print_words (JsonObject *answer, SafeguardPage *page)
     }
   if (safeguard_json_length (answer, "not_found") > 0)
     g_string_append_printf (text, "Not found in any pack: %s. ", missing);
-  if (safeguard_json_length (answer, "results") == 0)
+  if (first == NULL && place == NULL)
     g_string_append (text, "No results. Try other words, or 'safeguard policy show AREA'.");
-  else if (!safeguard_json_boolean (safeguard_json_element (answer, "results", 0), "all_words"))
+  else if (first != NULL && !safeguard_json_boolean (first, "all_words"))
     g_string_append (text, "The first result matches only some of the words.");
   if (text->len > 0)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", g_strchomp (text->str));
@@ -45,6 +65,7 @@ describe_source (JsonObject *result)
       {"model", "Suggested by the model arrangements"},
   };
   const char *found_in = safeguard_json_text (result, "found_in");
+  const char *edition = safeguard_json_text (result, "edition");
   const char *basis = safeguard_json_text (result, "basis");
   g_autoptr (GString) text = g_string_new (NULL);
 
@@ -54,7 +75,10 @@ describe_source (JsonObject *result)
   if (strcmp (found_in, "policy") != 0)
     g_string_append_printf (
         text, "From another %s: ", strcmp (found_in, "other-area") == 0 ? "area" : "edition");
-  g_string_append_printf (text, "%s, %s", basis, safeguard_json_text (result, "edition"));
+  if (strcmp (edition, "telephones") == 0)
+    g_string_append (text, "Public web page");
+  else
+    g_string_append_printf (text, "%s, %s", basis, edition);
 
   return safeguard_cli_with_source (text->str, result);
 }
@@ -99,10 +123,16 @@ print_details (SafeguardCommand *command, JsonObject *result, SafeguardPage *pag
   for (guint i = 0; i < safeguard_json_length (result, "details"); i++)
     {
       JsonObject *detail = safeguard_json_element (result, "details", i);
-      g_autofree char *key
-          = g_strdelimit (g_strdup (safeguard_json_text (detail, "key")), "-", ' ');
+      int indent = INDENT * (int)json_object_get_int_member (detail, "depth");
+      const char *text = safeguard_json_text (detail, "text");
+      g_autofree char *label
+          = g_strdup_printf ("  %*s%-*s ", indent, "", MAX (LABEL_WIDTH - indent, 0),
+                             safeguard_json_text (detail, "label"));
 
-      safeguard_page_field (page, key, safeguard_json_text (detail, "text"));
+      if (*text != '\0')
+        safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, label, text);
+      else
+        safeguard_page_line (page, SAFEGUARD_TONE_PLAIN, g_strchomp (label));
     }
   if (!command->explain)
     safeguard_page_cut (page, 0);
@@ -171,6 +201,7 @@ const SafeguardCliVerb safeguard_cli_search = {
       "lists them all. Other editions are searched too, and so are other areas if you give no\n"
       "--policy or the area has no match.\n\n"
       "Examples:\n"
+      "  safeguard search --policy essex out of hours\n"
       "  safeguard search rapid review\n"
       "  safeguard search --policy salford independent scrutiny\n"
       "  safeguard search --policy stockport --on 2018-03-31 police contribution",

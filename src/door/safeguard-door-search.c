@@ -70,11 +70,11 @@ safeguard_door_search (SafeguardRequest *request, SafeguardJson *builder, GError
   if (policy == NULL)
     return FALSE;
 
-  const SafeguardLayers *layers = safeguard_policy_peek_layers (policy);
+  SafeguardLayers *layers = safeguard_policy_peek_layers (policy);
   SafeguardSearch search = {
       .query = query,
       .layers = layers,
-      .editions = safeguard_catalogue_peek_editions (request->catalogue),
+      .catalogue = request->catalogue,
       .area_was_named = safeguard_node_get (request->root, "policy") != NULL,
       .is_today = safeguard_layers_get_on (layers) == request->today,
       .max_results = request->explain ? G_MAXUINT : MAX_RESULTS,

@@ -7,12 +7,12 @@
 #include "safeguard-governance-unlisted-private.h"
 #include "safeguard-offices-private.h"
 #include "safeguard-rights-private.h"
+#include "safeguard-stem-private.h"
 #include "safeguard-who-private.h"
 
 #include <string.h>
 
 #define MAX_NAME_BYTES 200
-#define MIN_STEM 3
 
 /* A list of words has a space before and after each word. */
 #define SMALL_WORDS " the a an and or of on for to about s its their our "
@@ -23,36 +23,6 @@
   SMALL_WORDS "any all other future new relevant allocation allocations level levels lscb scp "
 
 /* --- words */
-
-static gboolean
-cut_ending (GString *word, const char *ending, const char *replacement)
-{
-  if (word->len < strlen (ending) + MIN_STEM || !g_str_has_suffix (word->str, ending))
-    return FALSE;
-  g_string_truncate (word, word->len - strlen (ending));
-  g_string_append (word, replacement);
-
-  return TRUE;
-}
-
-/* "charge", "charges" and "charging" all give "charg". */
-static char *
-make_stem (const char *text)
-{
-  GString *word = g_string_new (text);
-
-  if (!cut_ending (word, "ies", "y") && !cut_ending (word, "ied", "y")
-      && !cut_ending (word, "ing", "") && !cut_ending (word, "ed", "")
-      && !g_str_has_suffix (text, "ss"))
-    cut_ending (word, "s", "");
-  while (cut_ending (word, "e", ""))
-    continue;
-  if (word->len > MIN_STEM && g_ascii_isalpha (word->str[word->len - 1])
-      && word->str[word->len - 1] == word->str[word->len - 2])
-    g_string_truncate (word, word->len - 1);
-
-  return g_string_free (word, FALSE);
-}
 
 static const char *
 spell_out (const char *word)
@@ -85,9 +55,10 @@ list_stems (const char *text, const char *ignored)
 
       for (guint j = 0; parts[j] != NULL; j++)
         {
-          g_autofree char *stem = make_stem (parts[j]);
+          g_autoptr (GString) stem = g_string_new (parts[j]);
 
-          g_strv_builder_add (stems, stem);
+          safeguard_stem_cut_inflection (stem);
+          g_strv_builder_add (stems, stem->str);
         }
     }
 

@@ -65,6 +65,38 @@ safeguard_telephones_find (const SafeguardLayers *layers, gboolean at_night, gbo
   return NULL;
 }
 
+const SafeguardTelephone *
+safeguard_telephones_get_nth (const SafeguardLayers *layers, guint n)
+{
+  return n < G_N_ELEMENTS (telephones) && find_council (layers) != NULL ? &telephones[n] : NULL;
+}
+
+const char *
+safeguard_telephone_get_council (const SafeguardTelephone *self)
+{
+  return self->council;
+}
+
+gboolean
+safeguard_telephone_is_for_night (const SafeguardTelephone *self)
+{
+  return self->hours == NIGHT;
+}
+
+const char *
+safeguard_telephone_get_callers (const SafeguardTelephone *self)
+{
+  static const char *const callers[] = {"anyone", "professionals", "members of the public"};
+
+  return callers[self->callers];
+}
+
+const char *
+safeguard_telephone_get_how (const SafeguardTelephone *self)
+{
+  return self->how;
+}
+
 const char *
 safeguard_telephone_get_number (const SafeguardTelephone *self)
 {
@@ -87,7 +119,7 @@ safeguard_telephone_describe (const SafeguardTelephone *self)
 GListModel *
 safeguard_telephone_cite (const SafeguardTelephone *self)
 {
-  const SafeguardCitationFields fields = {.edition = "telephones",
+  const SafeguardCitationFields fields = {.edition = SAFEGUARD_TELEPHONES_EDITION,
                                           .source = self->council,
                                           .document = self->source,
                                           .verified = FALSE,
@@ -102,15 +134,20 @@ get_concerns (const SafeguardTelephone *self)
   return self->hours == NIGHT ? "out-of-hours" : "office-hours";
 }
 
+char *
+safeguard_telephone_make_id (const SafeguardTelephone *self)
+{
+  return g_strconcat (get_concerns (self), self->callers == PUBLIC ? "-public" : "", "-number",
+                      NULL);
+}
+
 static void
 write_contact (const SafeguardTelephone *self, SafeguardJson *builder)
 {
-  static const char *const callers[] = {"anyone", "professionals", "members of the public"};
   static const char *const absent[] = {"email", "url", "checked", "gap"};
   const char *const numbers[] = {self->number, NULL};
   const char *const addresses[] = {NULL};
-  g_autofree char *id = g_strconcat (get_concerns (self), self->callers == PUBLIC ? "-public" : "",
-                                     "-number", NULL);
+  g_autofree char *id = safeguard_telephone_make_id (self);
   g_autofree char *name
       = g_strconcat (get_name (self), safeguard_phrase ("ring-unconfirmed"), NULL);
   g_autoptr (GListModel) citations = safeguard_telephone_cite (self);
@@ -118,7 +155,7 @@ write_contact (const SafeguardTelephone *self, SafeguardJson *builder)
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "id", id);
   safeguard_json_add_text (builder, "name", name);
-  safeguard_json_add_text (builder, "for", callers[self->callers]);
+  safeguard_json_add_text (builder, "for", safeguard_telephone_get_callers (self));
   safeguard_json_add_text (builder, "concerns", get_concerns (self));
   safeguard_json_add_text (builder, "note", self->how);
   for (gsize i = 0; i < G_N_ELEMENTS (absent); i++)

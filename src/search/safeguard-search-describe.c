@@ -14,7 +14,7 @@ static const struct
     /* clang-format off */
     {"says", ""}, {"ask", ""}, {"do", ""}, {"route", ""}, {"telephone", "telephone "},
     {"email", "email "}, {"url", ""}, {"number", "level "}, {"per-cent", "percentage: "},
-    {"kind", ""}, {"lead", "lead: "}, {"delegate", "delegate: "}, {"chair", "chair: "},
+    {"kind", "type: "}, {"lead", "lead: "}, {"delegate", "delegate: "}, {"chair", "chair: "},
     {"body", "body: "}, {"with", "together with "}, {"reports-to", "reports to "}, {"agency", "agency: "},
     {"holder", "responsible: "}, {"who", "who: "}, {"by", "by "}, {"of", "of "}, {"for", "for "},
     {"voters", "voters: "}, {"takes-part", "takes part: "}, {"recipients", "goes to "},
@@ -23,8 +23,8 @@ static const struct
     /* clang-format on */
 };
 
-static const SafeguardNode *
-find_rule (const SafeguardSearchScope *scope, const char *section, const char *id)
+const SafeguardNode *
+safeguard_search_find_rule (const SafeguardSearchScope *scope, const char *section, const char *id)
 {
   for (guint i = 0; i < scope->packs->len; i++)
     {
@@ -38,9 +38,8 @@ find_rule (const SafeguardSearchScope *scope, const char *section, const char *i
   return NULL;
 }
 
-/* Appends an id as words, and any other text as it is. */
-static void
-append_words (GString *out, const char *text)
+void
+safeguard_search_append_words (GString *out, const char *text)
 {
   gboolean is_id = g_ascii_islower (*text) && text[strspn (text, ID_CHARACTERS)] == '\0';
 
@@ -48,16 +47,33 @@ append_words (GString *out, const char *text)
     g_string_append_c (out, (is_id && *c == '-') || *c == '\n' ? ' ' : *c);
 }
 
-/* Appends the name of the body, seat or agency with the id @text, if there is one. */
-static void
-append_name (GString *out, const SafeguardSearchScope *scope, const char *text)
+void
+safeguard_search_append_name (GString *out, const SafeguardSearchScope *scope, const char *text)
 {
   static const char *const sections[] = {"governance.bodies", "actors", "governance.seats"};
   const char *name = NULL;
 
   for (guint i = 0; name == NULL && i < G_N_ELEMENTS (sections); i++)
-    name = safeguard_node_say (find_rule (scope, sections[i], text), "name");
-  append_words (out, name != NULL ? name : text);
+    name = safeguard_node_say (safeguard_search_find_rule (scope, sections[i], text), "name");
+  safeguard_search_append_words (out, name != NULL ? name : text);
+}
+
+/* The same id can mean something else under another key: "panel" is a body and a kind of body. */
+void
+safeguard_search_append_value (GString *out,
+                               const SafeguardSearchScope *scope,
+                               const char *key,
+                               const char *text)
+{
+  static const char *const names[]
+      = {"agency",     "body",   "by",      "chair", "delegate", "for",        "goes-to",
+         "holder",     "lead",   "members", "of",    "others",   "recipients", "reports-to",
+         "takes-part", "voters", "who",     "with",  NULL};
+
+  if (g_strv_contains (names, key))
+    safeguard_search_append_name (out, scope, text);
+  else
+    safeguard_search_append_words (out, text);
 }
 
 static void
@@ -89,7 +105,7 @@ append_values (GString *out,
       else
         g_string_append (out, ", ");
       is_first = FALSE;
-      append_name (out, scope, value->text);
+      safeguard_search_append_value (out, scope, node->key, value->text);
     }
 }
 
@@ -168,16 +184,61 @@ append_limit (GString *out, const SafeguardSearchEntry *entry)
       return;
     }
   begin_part (out, "");
-  append_words (out, limit);
+  safeguard_search_append_words (out, limit);
   if (starts != NULL)
     {
       g_string_append (out, before ? " before: " : " from: ");
-      append_words (out, starts);
+      safeguard_search_append_words (out, starts);
     }
   if (every != NULL)
     g_string_append_printf (out, "; repeats every %s", every);
   if (safeguard_node_get (entry->node, "readings") != NULL)
     g_string_append (out, "; the document can be read in more than one way");
+}
+
+/* "quorate with the police present; otherwise not quorate" */
+static void
+append_quorum (GString *out, const SafeguardSearchEntry *entry)
+{
+  const SafeguardNode *rows = safeguard_node_get (entry->node, "rows");
+
+  if (rows == NULL || !safeguard_search_kind_is (entry->kind, "quorum"))
+    return;
+  SAFEGUARD_NODE_FOREACH (row, rows)
+    {
+      const SafeguardNode *when = safeguard_node_get (row, "when");
+      const char *then = safeguard_node_say (row, "then");
+
+      if (when == NULL || then == NULL)
+        continue;
+
+      gboolean is_last = g_strcmp0 (when->text, "otherwise") == 0;
+
+      begin_part (out, is_last ? "otherwise " : "");
+      safeguard_search_append_words (out, then);
+      if (!is_last)
+        safeguard_search_append_condition (g_string_append (out, " with "), entry->scope, when);
+    }
+}
+
+/* The stages of an escalation process, or the document that has them. */
+static void
+append_stages (GString *out, const SafeguardSearchEntry *entry)
+{
+  const SafeguardNode *stages = safeguard_node_get (entry->node, "stages");
+  const SafeguardNode *document = safeguard_node_get (entry->node, "by-reference");
+  guint number = 0;
+
+  if (!safeguard_search_kind_is (entry->kind, "escalation"))
+    return;
+  if (stages != NULL)
+    SAFEGUARD_NODE_FOREACH (stage, stages)
+      if (safeguard_node_say (stage, "name") != NULL)
+        {
+          begin_part (out, "");
+          g_string_append_printf (out, "%u. %s", ++number, safeguard_node_say (stage, "name"));
+        }
+  append_values (out, entry->scope, "see ", safeguard_node_get (document, "name"));
 }
 
 static gboolean
@@ -202,16 +263,18 @@ safeguard_search_make_title (const SafeguardSearchEntry *entry)
     name = safeguard_node_say (entry->node, "what");
   if (name != NULL)
     g_string_append (title, name);
+  else if (safeguard_search_kind_is (entry->kind, "quorum"))
+    safeguard_search_append_name (g_string_append (title, "Quorum of "), entry->scope, entry->id);
   else if (matter != NULL && act != NULL)
     {
-      append_words (title, matter);
-      append_words (g_string_append (title, ": "), act);
+      safeguard_search_append_words (title, matter);
+      safeguard_search_append_words (g_string_append (title, ": "), act);
     }
   else if (g_str_has_prefix (entry->path, "governance/")
            || g_str_has_prefix (entry->path, "funding/"))
-    append_name (title, entry->scope, entry->id);
+    safeguard_search_append_name (title, entry->scope, entry->id);
   else
-    append_words (title, entry->id);
+    safeguard_search_append_words (title, entry->id);
   title->str[0] = g_ascii_toupper (title->str[0]);
 
   return g_string_free (title, FALSE);
@@ -220,6 +283,9 @@ safeguard_search_make_title (const SafeguardSearchEntry *entry)
 char *
 safeguard_search_make_text (const SafeguardSearchEntry *entry, const SafeguardSearchEntry *earlier)
 {
+  if (entry->text != NULL)
+    return g_strdup (entry->text);
+
   GString *text = g_string_new (NULL);
 
   if (is_unverified (entry->node))
@@ -235,6 +301,8 @@ safeguard_search_make_text (const SafeguardSearchEntry *entry, const SafeguardSe
                               safeguard_pack_get_id (earlier->pack), amount->str);
     }
   append_limit (text, entry);
+  append_quorum (text, entry);
+  append_stages (text, entry);
   append_figure (text, entry->node);
   /* Without this, a rule that forbids something would read as if it allowed it. */
   if (g_strcmp0 (safeguard_node_say (entry->node, "forbidden"), "true") == 0)
@@ -251,9 +319,16 @@ safeguard_search_make_text (const SafeguardSearchEntry *entry, const SafeguardSe
 }
 
 char *
-safeguard_search_make_command (const SafeguardSearchEntry *entry, gboolean needs_date)
+safeguard_search_make_command (const SafeguardSearchEntry *entry,
+                               const SafeguardSearchEntry *earlier,
+                               gboolean needs_date)
 {
+  if (earlier != NULL)
+    return safeguard_search_make_command (earlier, NULL, TRUE);
+
   const SafeguardSearchKind *kind = entry->kind;
+  /* Amounts are listed with the figures, and not with the rules of the fund. */
+  const char *section = safeguard_search_find_income (entry) != NULL ? "figures" : kind->section;
   const char *area = entry->scope->area;
   const char *matter = safeguard_node_say (entry->node, "matter");
   const char *limit = safeguard_node_say (entry->node, "limit");
@@ -279,108 +354,11 @@ safeguard_search_make_command (const SafeguardSearchEntry *entry, gboolean needs
                                            : "today",
                               needs_date && needs_time ? "T09:00" : "");
     }
-  if (kind->section != NULL)
-    return g_strdup_printf ("safeguard policy show --explain --section %s%s %s", kind->section, on,
-                            area);
+  if (section != NULL)
+    return g_strdup_printf ("safeguard policy show --explain --section %s%s %s", section, on, area);
   if (strchr (entry->path, '/') != NULL
       && entry->path[strspn (entry->path, ID_CHARACTERS "/")] == '\0')
     return g_strdup_printf ("safeguard search --policy %s%s %s", area, on, entry->path);
 
   return g_strdup_printf ("safeguard policy show --explain%s %s", on, area);
-}
-
-static gboolean
-is_detail (const SafeguardNode *node)
-{
-  return node->key == NULL
-         || !(strcmp (node->key, "cite") == 0 || strcmp (node->key, "id") == 0
-              || g_str_has_prefix (node->key, "x-"));
-}
-
-/* The same id can mean something else under another key: "partnership" is a body and a level. */
-static gboolean
-names_somebody (const SafeguardNode *value)
-{
-  static const char *const keys[] = {
-      "agency",  "body",       "by",         "chair",      "delegate", "goes-to", "holder", "lead",
-      "members", "recipients", "reports-to", "takes-part", "voters",   "who",     "with",   NULL};
-  const char *key = value->key != NULL ? value->key : value->parent->key;
-
-  return key != NULL && g_strv_contains (keys, key);
-}
-
-/* Appends @node and all that is in it. Brackets keep the meaning of a nested condition. */
-static void
-append_node (GString *out, const SafeguardSearchScope *scope, const SafeguardNode *node)
-{
-  const char *separator = "";
-
-  if (node->kind == SAFEGUARD_NODE_SCALAR)
-    {
-      if (names_somebody (node))
-        append_name (out, scope, node->text);
-      else
-        append_words (out, node->text);
-      return;
-    }
-  SAFEGUARD_NODE_FOREACH (child, node)
-    {
-      gboolean is_nested = child->kind == SAFEGUARD_NODE_MAP
-                           || (child->kind == SAFEGUARD_NODE_LIST && child->key == NULL);
-
-      if (!is_detail (child))
-        continue;
-      g_string_append (out, separator);
-      separator = node->kind == SAFEGUARD_NODE_MAP ? "; " : ", ";
-      if (child->key != NULL && strcmp (child->key, "name") != 0)
-        {
-          append_words (out, child->key);
-          g_string_append (out, ": ");
-        }
-      append_node (g_string_append (out, is_nested ? "(" : ""), scope, child);
-      g_string_append (out, is_nested ? ")" : "");
-    }
-}
-
-static void
-write_detail (const SafeguardSearchEntry *entry,
-              const char *key,
-              const SafeguardNode *node,
-              SafeguardJson *json)
-{
-  g_autoptr (GString) text = g_string_new (NULL);
-
-  append_node (text, entry->scope, node);
-  safeguard_json_begin_object (json);
-  safeguard_json_add_text (json, "key", key);
-  safeguard_json_add_text (json, "text", text->str);
-  safeguard_json_end_object (json);
-}
-
-/* Whether @node contains named rules, such as the stages of a procedure. */
-static gboolean
-has_named_parts (const SafeguardNode *node)
-{
-  SAFEGUARD_NODE_FOREACH (child, node)
-    if (safeguard_node_say (child, "name") == NULL)
-      return FALSE;
-
-  return node->n_children > 0;
-}
-
-void
-safeguard_search_write_details (const SafeguardSearchEntry *entry, SafeguardJson *json)
-{
-  safeguard_json_begin_list (json, "details");
-  SAFEGUARD_NODE_FOREACH (child, entry->node)
-    {
-      if (!is_detail (child) || strcmp (child->key, "name") == 0)
-        continue;
-      if (!has_named_parts (child))
-        write_detail (entry, child->key, child, json);
-      else
-        SAFEGUARD_NODE_FOREACH (part, child)
-          write_detail (entry, child->key, part, json);
-    }
-  safeguard_json_end_array (json);
 }

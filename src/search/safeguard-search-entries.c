@@ -7,6 +7,7 @@
 #define IN_NAME 100
 #define IN_ID 80
 #define IN_KIND 70
+#define IN_CITATION 60
 #define IN_TEXT 45
 #define IN_CONTEXT 25
 #define SYNONYM_PER_CENT 85
@@ -14,7 +15,7 @@
 typedef struct
 {
   const SafeguardSearchScope *scope;
-  SafeguardSearchWords *words;
+  SafeguardSearchWords *words; /* may be NULL */
   GPtrArray *entries;
   GHashTable *by_path; /* the entries of higher layers; NULL for a rule that is switched off */
   SafeguardPack *pack;
@@ -52,7 +53,7 @@ weigh_stems (SafeguardSearchEntry *entry, const GPtrArray *stems, guint weight)
 static void
 add_text (Walk *walk, SafeguardSearchEntry *entry, const char *text, guint weight)
 {
-  if (text == NULL)
+  if (text == NULL || walk->words == NULL)
     return;
 
   g_autoptr (GPtrArray) stems = safeguard_search_words_read (walk->words, text);
@@ -83,17 +84,25 @@ find_id (const SafeguardNode *node)
   return node->key != NULL ? node->key : safeguard_node_say (node, "id");
 }
 
+/* The quorum of a body, if it has rows. It is a rule of its own. */
+static gboolean
+is_quorum (const SafeguardNode *node)
+{
+  return (g_strcmp0 (node->key, "quorum") == 0 || g_strcmp0 (node->parent->key, "quorum") == 0)
+         && safeguard_node_get (node, "rows") != NULL;
+}
+
 /* A rule has a name, or else a citation. The rows and readings of a rule are part of that rule. */
 static gboolean
 is_rule (const SafeguardNode *node, const SafeguardSearchEntry *owner)
 {
   return node->kind == SAFEGUARD_NODE_MAP && find_id (node) != NULL
          && (safeguard_node_say (node, "name") != NULL || safeguard_node_say (node, "ask") != NULL
-             || (owner == NULL && safeguard_node_get (node, "cite") != NULL));
+             || is_quorum (node) || (owner == NULL && safeguard_node_get (node, "cite") != NULL));
 }
 
 static SafeguardSearchEntry *
-add_entry (Walk *walk, const SafeguardNode *node, const SafeguardSearchEntry *owner)
+new_entry (Walk *walk, const SafeguardNode *node, const char *id)
 {
   SafeguardSearchEntry *entry = g_new (SafeguardSearchEntry, 1);
 
@@ -102,25 +111,119 @@ add_entry (Walk *walk, const SafeguardNode *node, const SafeguardSearchEntry *ow
       .kind = safeguard_search_kind_find (walk->path->str),
       .pack = walk->pack,
       .node = node,
-      .id = find_id (node),
       .path = g_strdup (walk->path->str),
       .names = g_ptr_array_new_with_free_func ((GDestroyNotify)g_ptr_array_unref),
       .weights = g_hash_table_new (NULL, NULL),
       .position = walk->entries->len,
   };
-  entry->title = safeguard_search_make_title (entry);
+  entry->id = entry->path + walk->path->len - strlen (id);
   g_ptr_array_add (walk->entries, entry);
-  g_hash_table_insert (walk->by_path, g_strdup (entry->path), entry);
+
+  return entry;
+}
+
+/* "The rapid review is with the Panel" has the same stems as "rapid review panel". */
+static gboolean
+is_sentence (const char *title)
+{
+  static const char *const verbs[] = {" is ", " are ", " was ", " were ", " has ", " have "};
+
+  for (guint i = 0; i < G_N_ELEMENTS (verbs); i++)
+    if (strstr (title, verbs[i]) != NULL)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* "Common Assessment Framework (CAF)" is known by either half. */
+static void
+add_titles (Walk *walk, SafeguardSearchEntry *entry)
+{
+  const char *bracket = g_str_has_suffix (entry->title, ")") ? strstr (entry->title, " (") : NULL;
+  g_autofree char *first
+      = bracket != NULL ? g_strndup (entry->title, (gsize)(bracket - entry->title)) : NULL;
+  g_auto (GStrv) terms
+      = entry->kind->titles != NULL ? g_strsplit (entry->kind->titles, "|", -1) : NULL;
 
   add_text (walk, entry, entry->title, IN_NAME);
+  add_text (walk, entry, first, IN_NAME);
+  /* The brackets of a contact have its council or its hours, and not another name. */
+  if (!safeguard_search_kind_is (entry->kind, "contact"))
+    add_text (walk, entry, bracket, IN_NAME);
+  for (char **term = terms; term != NULL && *term != NULL; term++)
+    add_text (walk, entry, *term, IN_NAME);
+  entry->n_titles = entry->names->len;
+  entry->is_sentence = walk->words != NULL && is_sentence (entry->title);
+}
+
+/* Anyone who asks for a telephone number most likely wants the one for concerns about a child. */
+static void
+add_words_of_front_door (Walk *walk, SafeguardSearchEntry *entry)
+{
+  add_text (walk, entry, "telephone number", IN_ID);
+  add_text (walk, entry, "call ring contact", IN_KIND);
+  add_text (walk, entry, "report a concern, referral", IN_TEXT);
+}
+
+void
+safeguard_search_add_contact (SafeguardSearchIndex *index,
+                              const SafeguardSearchScope *scope,
+                              const char *id,
+                              const char *title,
+                              const char *hours,
+                              const char *text,
+                              GListModel *citations)
+{
+  g_autoptr (GString) path = g_string_append (g_string_new ("contacts/"), id);
+  Walk walk = {scope, index->words, index->entries, NULL, NULL, path};
+  SafeguardSearchEntry *entry = new_entry (&walk, NULL, id);
+
+  entry->title = g_strdup (title);
+  entry->title[0] = g_ascii_toupper (title[0]);
+  entry->text = g_strdup (text);
+  entry->citations = g_object_ref (citations);
+  add_titles (&walk, entry);
+  add_words_of_front_door (&walk, entry);
+  add_text (&walk, entry, hours, IN_NAME);
+  add_text (&walk, entry, text, IN_TEXT);
+  add_text (&walk, entry, scope->area, IN_CONTEXT);
+}
+
+static SafeguardSearchEntry *
+add_entry (Walk *walk, const SafeguardNode *node, const SafeguardSearchEntry *owner)
+{
+  gboolean is_in_body = owner != NULL && is_quorum (node);
+  SafeguardSearchEntry *entry = new_entry (walk, node, is_in_body ? owner->id : find_id (node));
+
+  entry->title = safeguard_search_make_title (entry);
+  g_hash_table_insert (walk->by_path, g_strdup (entry->path), entry);
+  add_titles (walk, entry);
+  if (safeguard_node_get (node, "concerns") != NULL
+      && safeguard_node_get (node, "telephone") != NULL)
+    add_words_of_front_door (walk, entry);
   /* A heading such as "police-contribution" says less than the contributor that it is for. */
   add_text (walk, entry, entry->id,
-            g_str_has_prefix (entry->path, "funding/headings/") ? IN_KIND : IN_ID);
+            safeguard_search_kind_is (entry->kind, "fund heading") || is_quorum (node) ? IN_KIND
+                                                                                       : IN_ID);
   add_text (walk, entry, entry->kind->words, IN_KIND);
   add_text (walk, entry, owner != NULL ? owner->title : NULL, IN_CONTEXT);
   add_text (walk, entry, safeguard_pack_get_area (walk->pack), IN_CONTEXT);
 
   return entry;
+}
+
+/* A rule that cites a section is a better answer than one that mentions it. */
+static void
+add_sections (Walk *walk, SafeguardSearchEntry *entry, const char *cited)
+{
+  g_auto (GStrv) words
+      = cited != NULL && walk->words != NULL && strpbrk (cited, "0123456789") != NULL
+            ? safeguard_search_split (cited)
+            : NULL;
+
+  for (char **word = words; word != NULL && *word != NULL; word++)
+    if (g_str_has_prefix (*word, SAFEGUARD_SEARCH_SECTION))
+      add_text (walk, entry, *word, IN_CITATION);
 }
 
 static void
@@ -131,11 +234,23 @@ add_citation (Walk *walk, SafeguardSearchEntry *entry, const SafeguardNode *cite
       const SafeguardNode *one = safeguard_node_get_nth_or (cite, i);
 
       add_text (walk, entry, safeguard_node_say (one, "section"), IN_CONTEXT);
+      add_sections (walk, entry, safeguard_node_say (one, "section"));
       add_text (walk, entry, safeguard_node_say (one, "paragraph"), IN_CONTEXT);
     }
 }
 
 static void visit (Walk *walk, const SafeguardNode *node, SafeguardSearchEntry *owner);
+
+/* It gets the path under which a higher layer would replace it. */
+static void
+visit_quorum (Walk *walk, const SafeguardNode *node, SafeguardSearchEntry *body)
+{
+  g_autoptr (GString) path = g_string_append (g_string_new ("governance/quorum/"), body->id);
+  Walk inner = *walk;
+
+  inner.path = path;
+  visit (&inner, node, body);
+}
 
 static void
 visit_children (Walk *walk, const SafeguardNode *node, SafeguardSearchEntry *owner)
@@ -147,6 +262,11 @@ visit_children (Walk *walk, const SafeguardNode *node, SafeguardSearchEntry *own
 
       if (is_left_out (child->key))
         continue;
+      if (owner != NULL && is_quorum (child))
+        {
+          visit_quorum (walk, child, owner);
+          continue;
+        }
       if (id != NULL)
         g_string_append (length > 0 ? g_string_append_c (walk->path, '/') : walk->path, id);
       visit (walk, child, owner);
@@ -228,7 +348,8 @@ safeguard_search_add_entries (const SafeguardSearchScope *scope,
       walk.pack = scope->packs->pdata[i];
       visit_children (&walk, safeguard_pack_get_root (walk.pack), NULL);
     }
-  add_names_of_actors (&walk, first);
+  if (words != NULL)
+    add_names_of_actors (&walk, first);
 }
 
 void
@@ -238,6 +359,8 @@ safeguard_search_entry_free (gpointer item)
 
   g_free (entry->path);
   g_free (entry->title);
+  g_free (entry->text);
+  g_clear_object (&entry->citations);
   g_ptr_array_unref (entry->names);
   g_hash_table_unref (entry->weights);
   g_free (entry);

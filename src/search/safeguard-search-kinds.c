@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-search-index-private.h"
 
+#include <string.h>
+
 #define SECTION SAFEGUARD_MORE_SECTION
 #define WHO SAFEGUARD_MORE_WHO
 
@@ -13,7 +15,9 @@ static const SafeguardSearchKind kinds[] = {
     {"definitions/*", "definition", "definitions", SECTION, 1.05, "definition meaning"},
     {"escalation/ladders/*/stages/*", "escalation stage", NULL, SECTION, 0.95, "escalation stage"},
     {"escalation/ladders/*/acts/*", "event", NULL, SECTION, 0.8, "escalation"},
-    {"escalation/*", "escalation", NULL, SECTION, 1, "escalation process"},
+    {"escalation/ladders/*/*", "escalation", NULL, SECTION, 1, "escalation process"},
+    {"escalation/ladders/*", "escalation", NULL, SECTION, 1.05, "", "escalation|escalation process|escalation procedure|dispute"},
+    {"escalation/*", "escalation", NULL, SECTION, 0.9, "dispute"},
     {"facts/*", "fact", "facts", SECTION, 0.9, "fact"},
     {"figures/*", "figure", "figures", SECTION, 1, "figure number many"},
     {"funding/contributors/*", "contributor", "money", SECTION, 1.05, "contribution fund"},
@@ -33,6 +37,7 @@ static const SafeguardSearchKind kinds[] = {
     {"governance/multi-agency-meetings/*", "meeting", NULL, WHO, 1, "meeting"},
     {"governance/procedures/*/acts/*", "event", NULL, SECTION, 0.85, ""},
     {"governance/procedures/*", "procedure", NULL, SECTION, 0.95, "procedure"},
+    {"governance/quorum/*", "quorum", NULL, SECTION, 1, "", "quorum"},
     {"governance/reports/*", "report", "reports", SECTION, 1, "report"},
     {"governance/responsibilities/*", "responsibility", "responsibilities", SECTION, 0.9, "responsibility"},
     {"governance/rights/*", "decision", NULL, SAFEGUARD_MORE_DECIDES, 0.9, "decision power"},
@@ -47,6 +52,7 @@ static const SafeguardSearchKind kinds[] = {
     {"priorities/*", "priority", "priorities", SECTION, 1, "priority"},
     {"reviews/procedure/acts/*", "event", NULL, SECTION, 0.8, "review"},
     {"reviews/*", "review", NULL, SECTION, 0.9, "review"},
+    {"thresholds/duties/early-help", "threshold", NULL, SECTION, 0.95, "threshold", "team around the child|team around the family"},
     {"thresholds/levels/*", "level", "levels", SECTION, 1.05, "level threshold"},
     {"thresholds/routes/*", "contact", NULL, SECTION, 0.95, "contact referral"},
     {"thresholds/*", "threshold", NULL, SECTION, 0.95, "threshold"},
@@ -60,8 +66,16 @@ safeguard_search_kind_find (const char *path)
   static const SafeguardSearchKind other = {"*", "rule", NULL, SECTION, 1, ""};
 
   for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
-    if (kinds[i].path[0] == path[0] && g_pattern_match_simple (kinds[i].path, path))
+    if (kinds[i].path[0] == path[0]
+        && strncmp (kinds[i].path, path, strcspn (kinds[i].path, "*")) == 0
+        && g_pattern_match_simple (kinds[i].path, path))
       return &kinds[i];
 
   return &other;
+}
+
+gboolean
+safeguard_search_kind_is (const SafeguardSearchKind *self, const char *name)
+{
+  return g_str_equal (self->name, name);
 }

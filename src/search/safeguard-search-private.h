@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-editions-private.h"
+#include "safeguard-catalogue-private.h"
 
 /* The length of the longest query, in characters. */
 #define SAFEGUARD_SEARCH_MAX_QUERY 300
@@ -9,10 +9,10 @@
 typedef struct
 {
   const char *query;
-  const SafeguardLayers *layers;     /* the policy that is searched first */
-  const SafeguardEditions *editions; /* the other editions and areas */
-  gboolean area_was_named;           /* if not, other areas count almost as much as @layers */
-  gboolean is_today;                 /* commands about @layers need no --on */
+  SafeguardLayers *layers;       /* the policy that is searched first */
+  SafeguardCatalogue *catalogue; /* has the other editions and areas */
+  gboolean area_was_named;       /* if not, other areas count almost as much as @layers */
+  gboolean is_today;             /* commands about @layers need no --on */
   guint max_results;
 } SafeguardSearch;
 

@@ -1,67 +1,153 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """`safeguard search` finds the right rule first, and the commands that it suggests work."""
-import concurrent.futures
+import json
 import pathlib
 import shlex
+import subprocess
 import unittest
 
-from command import CommandTest
+from command import PROGRAM, CommandTest
 
 DATES = {'stockport-2010': '2012-10-01', 'stockport-2017': '2018-03-31', 'stockport-2019': '2019-10-01',
          'salford-2022': '2023-10-02', 'cheshire-west-and-chester-2019': '2019-10-01'}
+NO_AREA = {}
+FINDER = 'https://www.gov.uk/report-child-abuse-to-local-council'
 
 
-def policy(edition):
-    return '--policy', edition[:-len('-2019')], '--on', DATES[edition]
+def edition(name):
+    return {'policy': name[:-len('-2019')], 'on': DATES[name]}
+
+
+def policy(name):
+    return '--policy', edition(name)['policy'], '--on', DATES[name]
+
+
+def area(name):
+    """What the command asks for when a person gives --policy."""
+    return {'policy': name, 'lapsed': True, 'model': True}
 
 
 class SearchTest(CommandTest):
-    def first(self, *arguments):
-        return self.answer('search', *arguments)['results'][0]
+    """One process answers most queries, because it keeps its index while the policy stays the same."""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.server = subprocess.Popen([PROGRAM, 'serve'], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                                      encoding='utf-8')
+
+    @classmethod
+    def tearDownClass(cls):
+        cls.server.communicate(timeout=60)
+        assert cls.server.returncode == 0
+
+    def search(self, query, keys=NO_AREA, **more):
+        request = {'safeguard-request': 1, 'verb': 'search', 'query': query, 'on': '2026-12-01', **keys, **more}
+        print(json.dumps(request), file=self.server.stdin, flush=True)
+        answer = json.loads(self.server.stdout.readline())
+        self.assertNotIn('error', answer)
+        return answer
+
+    def first(self, query, keys=NO_AREA, **more):
+        return self.search(query, keys, **more)['results'][0]
 
     def test_first_results(self):
         lines = pathlib.Path(__file__).with_name('search-queries.txt').read_text(encoding='utf-8').splitlines()
-        for edition, query, path in (line.split(' | ') for line in lines if not line.startswith('#')):
+        for name, query, path in sorted(line.split(' | ') for line in lines if not line.startswith('#')):
             with self.subTest(query):
-                result = self.first(*policy(edition), query)
+                result = self.first(query, edition(name))
                 self.assertRegex(result['path'], path)
                 self.assertEqual(result['found_in'], 'policy')
 
     def test_figure_and_limit(self):
-        police = self.first(*policy('stockport-2017'), 'police', 'contribution')
+        police = self.answer('search', *policy('stockport-2017'), 'police', 'contribution')['results'][0]
         self.assertIn('£13,800 (2017/18)', police['text'])
         self.assertEqual((police['basis'], police['citations'][0]['section']), ('local', 'Appendix C'))
-        conference = self.first('--on', '2024-06-03', 'ICPC')
+        self.assertIn('13800', self.text(*shlex.split(police['command'])[1:]))
+        conference = self.first('ICPC', on='2024-06-03')
         self.assertEqual((conference['kind'], conference['id']), ('timescale', 'initial-conference'))
         self.assertIn('15 working days', conference['text'])
 
-    def test_first_results_without_an_area_or_a_date(self):
-        for query, expected in (('police contribution', 'funding/contributors/police'),
-                                ('stillbirth', 'definitions/child-death-overview-panel'),
-                                ('operation strive', 'definitions/strive')):
-            for arguments in ((), ('--policy', 'stockport', '--lapsed')):
-                with self.subTest((query, arguments)):
-                    result = self.first(*arguments, query)
+    def test_first_results_in_other_editions(self):
+        for keys in (NO_AREA, {'policy': 'stockport', 'lapsed': True}):
+            for query, expected in (('police contribution', 'funding/contributors/police'),
+                                    ('stillbirth', 'definitions/child-death-overview-panel'),
+                                    ('still births', 'definitions/child-death-overview-panel'),
+                                    ('operation strive', 'definitions/strive')):
+                with self.subTest((query, keys)):
+                    result = self.first(query, keys)
                     self.assertEqual((result['path'], result['all_words']), (expected, True))
 
+    def test_names_and_citations(self):
+        for keys in (NO_AREA, area('leeds')):
+            for query, path in (('common assessment framework', 'definitions/.*(caf|common)'),
+                                ('CAF', 'definitions/.*(caf|common)'),
+                                ('rapid review panel', 'governance/bodies/rapid-review-panel'),
+                                ('escalation', 'escalation/ladders/between-practitioners$'),
+                                ('TAC', 'thresholds/duties/early-help'),
+                                ('section 45', 'timescales/emergency-protection-order$'),
+                                ('s45', 'timescales/emergency-protection-order$'),
+                                ('s46', 'timescales/police-protection'), ('s.47', 'thresholds/duties/section-47'),
+                                ('47(6)', 'facts/access-refused'), ('section 47(6)', 'facts/access-refused')):
+                with self.subTest((query, keys)):
+                    self.assertRegex(self.first(query, keys)['path'], path)
+
+    def test_a_quorum_is_given(self):
+        results = {result['path']: result for result in self.search('quorum', area('leeds'))['results']}
+        self.assertEqual(next(iter(results.values()))['kind'], 'quorum')
+        self.assertRegex(results['governance/quorum/executive']['text'], 'quorate .*local authority.*health.*police')
+        self.assertNotIn('Practice Review', self.first('rapid review panel', area('leeds'))['text'])
+
+    def test_telephone_numbers(self):
+        for keys, query, expected in (
+                (area('essex'), 'out of hours', '0345 606 1212'), (area('essex'), 'phone number', '0345 603 7627'),
+                (area('barnsley'), 'emergency duty team', '01226 787789'), (area('barnsley'), 'office hours', FINDER),
+                (area('Watford'), 'telephone', FINDER), (NO_AREA, 'out of hours', FINDER),
+                (NO_AREA, '0345 606 1212', '0345 606 1212'), (NO_AREA, '03456061212', '0345 606 1212'),
+                (NO_AREA, 'Colchester out of hours', '0345 606 1212')):
+            with self.subTest((keys, query)):
+                results = self.search(query, keys, explain=True)['results']
+                self.assertIn(expected, results[0]['text'])
+                self.assertEqual(results[0]['text'].startswith('Not confirmed'), expected != FINDER)
+                if expected == FINDER or 'policy' in keys:
+                    self.assertNotIn(('contact', 'other-area'), [(one['kind'], one['found_in']) for one in results])
+        self.assertEqual(self.search('0345 606 1212', area('leeds'))['results'], [])
+
+    def test_places(self):
+        for query, council in (('Watford', 'hertfordshire'), ('telephone in St Albans', 'hertfordshire'),
+                               ("King's Lynn and West Norfolk", 'norfolk'), ('Cardiff', None),
+                               ('ZZ9 9ZZ', None)):
+            with self.subTest(query):
+                answer = self.search(query)
+                self.assertEqual((answer['named_place']['council'], answer['corrected'], answer['not_found']),
+                                 (council, [], []))
+        for query in ('s46', 'level 3', 'essex'):
+            self.assertNotIn('named_place', self.search(query))
+
     def test_an_earlier_amount_names_its_edition(self):
-        police = self.first(*policy('stockport-2019'), 'police contribution')
+        police = self.first('police contribution', edition('stockport-2019'))
         self.assertEqual((police['kind'], police['edition']), ('contributor', 'stockport-2019'))
         self.assertRegex(police['text'], r'stockport-2017 .*£13,800 \(2017/18\)')
-        self.assertNotIn('13,800', self.first(*policy('stockport-2010'), 'funding/contributors/police')['text'])
+        self.assertIn('13800', self.text(*shlex.split(police['command'])[1:]))
+        self.assertNotIn('13,800', self.first('funding/contributors/police', edition('stockport-2010'))['text'])
 
     def test_an_unverified_rule_says_so(self):
         for path, unverified in (('contacts/front-door', True), ('contacts/partnership', False)):
-            result = self.first('--policy', 'salford', '--on', '2026-06-03', '--lapsed', path)
+            result = self.first(path, policy='salford', on='2026-06-03', lapsed=True)
             self.assertEqual((result['path'], result['text'].startswith('Not confirmed')), (path, unverified))
 
     def test_a_path_gives_the_whole_rule(self):
-        found = self.first(*policy('stockport-2010'), 'summon chief executive')
-        self.assertNotIn('details', found)
+        self.assertNotIn('details', self.first('summon chief executive', edition('stockport-2010')))
         arguments = ('search', *policy('stockport-2010'), 'governance/procedures/remedies')
         rule, = self.answer(*arguments)['results']
         self.assertIn('summoned', [part['text'] for part in rule['details'] if part['key'] == 'stages'][1])
         self.assertLessEqual(len(self.text(*arguments).splitlines()), 25)
+
+    def test_the_parts_of_a_rule_have_their_own_lines(self):
+        lines = self.first('thresholds/duties/section-47')['details']
+        steps = [at for at, line in enumerate(lines) if (line['key'], line['depth']) == ('steps', 0)]
+        self.assertEqual([lines[at]['label'] for at in steps], ['step 1', 'step 2'])
+        self.assertEqual([(line['key'], line['depth'], line['text']) for line in lines[steps[1] + 1:steps[1] + 3]],
+                         [('who', 1, 'social worker'), ('by', 1, 'today')])
 
     def test_an_unknown_name_points_to_search(self):
         for verb, *words in (('who', 'zzz'), ('who', '--decides', 'zzz'), ('may', 'zzz', 'agree', 'budget'),
@@ -72,16 +158,16 @@ class SearchTest(CommandTest):
                 self.assertIn('safeguard search', ' '.join(err.split()))
 
     def test_other_editions_and_areas(self):
-        for arguments, found_in in (((), 'other-area'), (policy('salford-2022'), 'other-area'),
-                                    (policy('stockport-2019'), 'other-edition')):
-            with self.subTest(arguments):
-                result = self.first(*arguments, 'operation strive')
+        for keys, found_in in ((NO_AREA, 'other-area'), (edition('salford-2022'), 'other-area'),
+                               (edition('stockport-2019'), 'other-edition')):
+            with self.subTest(keys):
+                result = self.first('operation strive', keys)
                 self.assertEqual([result[key] for key in ('id', 'found_in', 'area', 'edition')],
                                  ['strive', found_in, 'stockport', 'stockport-2017'])
                 self.assertIn('STRIVE', self.text(*shlex.split(result['command'])[1:]))
 
     def test_other_areas_are_left_out_if_the_area_has_a_match(self):
-        results = self.answer('search', '--explain', *policy('salford-2022'), 'quorum')['results']
+        results = self.search('quorum', edition('salford-2022'), explain=True)['results']
         self.assertEqual(results[0]['found_in'], 'policy')
         self.assertNotIn('other-area', {result['found_in'] for result in results})
 
@@ -91,46 +177,44 @@ class SearchTest(CommandTest):
         self.assertIn('model', {result['basis'] for result in self.answer(*arguments, '--model')['results']})
 
     def test_typos_and_unknown_words(self):
-        answer = self.answer('search', *policy('stockport-2017'), 'Polcie contributoin zzzqqq')
+        answer = self.search('Polcie contributoin zzzqqq', edition('stockport-2017'))
         self.assertEqual([word['taken_as'] for word in answer['corrected']], ['police', 'contribution'])
         self.assertEqual((answer['not_found'], answer['results'][0]['id']), (['zzzqqq'], 'police'))
-        for query in ('zzzqqq', 'the', '?'):
-            self.assertEqual(self.answer('search', query)['results'], [])
+        for query in ('zzzqqq', 'the', '?', 'toxic trio', 'tonic'):
+            self.assertEqual(self.search(query)['results'], [])
 
     def test_summary_and_explain(self):
         arguments = ('search', '--policy', 'stockport', 'review')
         self.assertLessEqual(len(self.text(*arguments).splitlines()), 25)
-        answer = self.answer('search', *policy('stockport-2019'), 'review')
+        answer = self.search('review', edition('stockport-2019'))
         self.assertEqual(len(answer['results']), 10)
-        self.assertEqual(len(self.answer('search', '--explain', *policy('stockport-2019'), 'review')['results']),
+        self.assertEqual(len(self.search('review', edition('stockport-2019'), explain=True)['results']),
                          answer['total'])
 
     def test_long_query(self):
-        self.answer('search', 'é' * 300)
+        self.search('é' * 300)
         error = self.assert_refused(('search', 'qwerty ' * 43), 'too-large', '300')
         self.assertNotIn('qwerty', str(error))
         self.assert_misused(('search',))
 
     def test_danger_comes_first(self):
         query = 'baby is not breathing'
-        self.assertIn('danger', self.answer('search', query))
+        self.assertIn('danger', self.search(query))
         for arguments in ((query,), ('--policy', 'nowhere', query), (query + '. ' + 'review ' * 50,)):
             self.assertRegex(self.run_command('search', *arguments)[1], r'^!!! IMMEDIATE DANGER')
-        self.assertNotIn('danger', self.answer('search', 'child death review'))
+        self.assertNotIn('danger', self.search('child death review'))
 
     def test_suggested_commands_succeed(self):
         """Every rule is found by the name of its area."""
-        searches = [(*policy(edition), edition.split('-')[0]) for edition in DATES]
-        searches += [('--on', '2026-12-01', word) for word in ('england', 'manchester', 'level', 'stage')]
-        searches += [('--model', '--policy', area, '--on', '2026-12-01', 'model') for area in ('leeds', 'rutland')]
-        commands = sorted({result['command'] for arguments in searches
-                           for result in self.answer('search', '--explain', *arguments)['results']})
+        searches = [(name.split('-')[0], edition(name)) for name in DATES]
+        searches += [(word, NO_AREA) for word in ('england', 'manchester', 'level', 'stage')]
+        searches += [('model', area(name)) for name in ('leeds', 'rutland')]
+        commands = sorted({result['command'] for query, keys in searches
+                           for result in self.search(query, keys, explain=True)['results']})
         self.assertGreater(len(commands), 300)
         # The commands are sorted, so this sample is spread over the types of command and the editions.
-        commands = commands[::8]
-        with concurrent.futures.ThreadPoolExecutor(2) as pool:
-            outcomes = pool.map(lambda command: self.run_command(*shlex.split(command)[1:]), commands)
-        self.assertEqual([(command, err) for command, (status, _, err) in zip(commands, outcomes) if status], [])
+        outcomes = [(command, self.run_command(*shlex.split(command)[1:])) for command in commands[::8]]
+        self.assertEqual([(command, err) for command, (status, _, err) in outcomes if status], [])
 
 
 if __name__ == '__main__':

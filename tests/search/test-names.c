@@ -90,6 +90,8 @@ test_word_endings (void)
       {"children's", "child"},
       {"CAFÉ", "cafe"},
       {"£13,800", "13800"},
+      {"agreement", "agreed"},
+      {"meetings", "meet"},
       {"escalating", "escalation"},
   };
   g_autoptr (SafeguardSearchWords) words = safeguard_search_words_new ();
@@ -103,8 +105,34 @@ test_word_endings (void)
       g_assert_cmpstr (((SafeguardStem *)one->pdata[0])->text, ==,
                        ((SafeguardStem *)other->pdata[0])->text);
     }
-  g_assert_true (safeguard_search_words_stem (words, "police")
-                 != safeguard_search_words_stem (words, "policy"));
+
+  g_autoptr (GPtrArray) different = safeguard_search_words_read (words, "police policy");
+
+  g_assert_true (different->pdata[0] != different->pdata[1]);
+}
+
+static void
+test_numbers (void)
+{
+  static const char *const cases[][2] = {
+      {"S.47", "section 47"},
+      {"s 16E duty", "section 16e|duty"},
+      {"47(1)(b)", "section 47|section 47(1)|section 47(1)(b)"},
+      {"sections 44, 45(2) and more", "section 44|section 45|section 45(2)|and|more"},
+      {"section 7, 45 days", "section 7|45|days"},
+      {"a child's 5 rights", "a|child|s|5|rights"},
+      {"47( s", "47|s"},
+      {"0161 496 0000 or 0161-496-0001", "01614960000|or|01614960001"},
+      {"0 to 5", "0|to|5"},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_auto (GStrv) words = safeguard_search_split (cases[i][0]);
+      g_autofree char *joined = g_strjoinv ("|", words);
+
+      g_assert_cmpstr (joined, ==, cases[i][1]);
+    }
 }
 
 int
@@ -115,6 +143,7 @@ main (int argc, char **argv)
 
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/search/word-endings", test_word_endings);
+  g_test_add_func ("/search/numbers", test_numbers);
   for (guint i = 0; i < G_N_ELEMENTS (editions); i++)
     {
       g_autofree char *path = g_strconcat ("/search/names/", editions[i], NULL);
