@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-door-files-private.h"
+#include "safeguard-request-types-private.h"
 
 #include "safeguard-fund-text-private.h"
 #include "safeguard-job-private.h"
@@ -73,6 +73,17 @@ ask_about_records (SafeguardDoor *self,
   return NULL;
 }
 
+static gboolean
+reads_files (SafeguardDocument *request)
+{
+  const SafeguardNode *verb = safeguard_node_get (safeguard_document_get_root (request), "verb");
+  const SafeguardRequestType *type = verb != NULL && verb->kind == SAFEGUARD_NODE_SCALAR
+                                         ? safeguard_request_type_find (verb->text)
+                                         : NULL;
+
+  return type != NULL && type->answer_files != NULL;
+}
+
 static SafeguardResponse *
 ask (SafeguardDoor *self,
      const char *request,
@@ -90,8 +101,7 @@ ask (SafeguardDoor *self,
   /* A malformed request is reported below, with any danger that it names. */
   g_autoptr (SafeguardDocument) document = safeguard_document_read_request (request, NULL);
   SafeguardResponse *response
-      = document != NULL
-                && safeguard_door_find_file_handler (safeguard_document_get_root (document)) != NULL
+      = document != NULL && reads_files (document)
             ? safeguard_door_ask_files (self, document, inputs, monitor, error)
             : ask_about_records (self, request, document, inputs, monitor, error);
 

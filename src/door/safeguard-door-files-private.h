@@ -26,14 +26,11 @@ typedef struct
 typedef SafeguardResponse *(*SafeguardFileHandler) (const SafeguardFileRequest *request,
                                                     GError **error);
 
-SafeguardResponse *safeguard_door_answer_caseload (const SafeguardFileRequest *request,
-                                                   GError **error);
-SafeguardResponse *safeguard_door_answer_year (const SafeguardFileRequest *request, GError **error);
-SafeguardResponse *safeguard_door_answer_report (const SafeguardFileRequest *request,
+#define FILES(verb, id, day)                                                                       \
+  SafeguardResponse *safeguard_door_answer_##id (const SafeguardFileRequest *request,              \
                                                  GError **error);
+#include "safeguard-request-types.def"
 
-/* The handler for the type of the request @root, or NULL if that type reads no files. */
-SafeguardFileHandler safeguard_door_find_file_handler (const SafeguardNode *root);
 /* As safeguard_door_ask(), but only for the types that read files. (transfer full) */
 SafeguardResponse *safeguard_door_ask_files (SafeguardDoor *door,
                                              SafeguardDocument *request,

@@ -1,24 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-door-files-private.h"
+#include "safeguard-request-types-private.h"
 
 #include "safeguard-json-private.h"
-#include "safeguard-request-keys-private.h"
 
-/* Which verbs read files. A further one is an entry here, and its keys in the schema of requests.
- */
-
-typedef struct
-{
-  const char *name;
-  const char *const *keys;
-  SafeguardFileHandler answer;
-} Verb;
-
-static const Verb verbs[] = {
-    {"caseload", safeguard_request_caseload_keys, safeguard_door_answer_caseload},
-    {"year", safeguard_request_year_keys, safeguard_door_answer_year},
-    {"report", safeguard_request_report_keys, safeguard_door_answer_report},
-};
+/* What all the request types that read files have in common. */
 
 gboolean
 safeguard_file_request_require_input (const SafeguardFileRequest *self, GError **error)
@@ -44,34 +29,24 @@ safeguard_door_add_workbook (GBytes *book, SafeguardJson *builder)
   return TRUE;
 }
 
-/* Of a request without a verb the keys are told against the first. */
-static const Verb *
-find_verb (const SafeguardNode *node, SafeguardIssueLog *log)
+/* The keys of a request with no verb are checked against the first type that reads files. */
+static const SafeguardRequestType *
+find_type (const SafeguardNode *node, SafeguardIssueLog *log)
 {
   const char *name = safeguard_node_as_text (node, log);
   g_autoptr (GString) known = g_string_new (NULL);
 
-  for (guint i = 0; i < G_N_ELEMENTS (verbs); i++)
+  for (const SafeguardRequestType *type = safeguard_request_types_get (); type->name != NULL;
+       type++)
     {
-      if (name == NULL || g_str_equal (name, verbs[i].name))
-        return &verbs[i];
-      g_string_append_printf (known, "%s\"%s\"", i > 0 ? ", " : "", verbs[i].name);
+      if (type->answer_files == NULL)
+        continue;
+      if (name == NULL || g_str_equal (name, type->name))
+        return type;
+      g_string_append_printf (known, "%s\"%s\"", known->len > 0 ? ", " : "", type->name);
     }
   safeguard_node_complain (node, log, SAFEGUARD_ERROR_UNKNOWN_VERB, NULL,
                            "files are only read for the verbs %s", known->str);
-
-  return NULL;
-}
-
-SafeguardFileHandler
-safeguard_door_find_file_handler (const SafeguardNode *root)
-{
-  const SafeguardNode *verb = safeguard_node_get (root, "verb");
-
-  for (guint i = 0; verb != NULL && verb->kind == SAFEGUARD_NODE_SCALAR && i < G_N_ELEMENTS (verbs);
-       i++)
-    if (g_str_equal (verb->text, verbs[i].name))
-      return verbs[i].answer;
 
   return NULL;
 }
@@ -138,21 +113,21 @@ safeguard_door_ask_files (SafeguardDoor *door,
   const SafeguardNode *root = safeguard_document_get_root (document);
   SafeguardFileRequest request
       = {.catalogue = safeguard_door_peek_catalogue (door), .root = root, .monitor = monitor};
-  const Verb *verb = find_verb (safeguard_node_get (root, "verb"), log);
+  const SafeguardRequestType *type = find_type (safeguard_node_get (root, "verb"), log);
   g_autofree const char **renamed = NULL;
 
   while (inputs[request.n_inputs] != NULL)
     request.n_inputs++;
-  if (verb != NULL && safeguard_node_check_keys (root, verb->keys, log))
+  if (type != NULL && safeguard_node_check_keys (root, type->keys, log))
     {
       safeguard_request_check_format (root, log);
       safeguard_node_require (root, "verb", log);
       renamed = read_names (root, request.n_inputs, log);
     }
-  if (!safeguard_issue_log_check (log, error) || verb == NULL)
+  if (!safeguard_issue_log_check (log, error) || type == NULL)
     return NULL;
 
-  SafeguardResponse *response = call_handler (verb->answer, &request, inputs, renamed, error);
+  SafeguardResponse *response = call_handler (type->answer_files, &request, inputs, renamed, error);
 
   if (response != NULL)
     {

@@ -17,8 +17,7 @@ safeguard_door_form (SafeguardRequest *request, SafeguardJson *builder, GError *
   if (!safeguard_request_check (request, error) || chosen < 0)
     return FALSE;
 
-  const SafeguardRecordKind *kind
-      = safeguard_record_kind_find (records[chosen], SAFEGUARD_TAKEN_BY_VERB);
+  const SafeguardRecordKind *kind = safeguard_record_kind_get (records[chosen]);
 
   request->spares = request->leaves_out && kind->spares;
   if (!safeguard_request_read_input (request, kind->keys, error))

@@ -151,8 +151,8 @@ read_ruling (SafeguardRequest *request, GError **error)
   g_autoptr (GDateTime) at = safeguard_moment_to_date_time (&request->at);
   SafeguardSubject subject = {request, meeting != NULL ? meeting : vote, request->root, NULL, at};
   const char *kind = meeting != NULL ? "meeting" : "vote";
-  SafeguardRuling *ruling = safeguard_subject_judge (
-      &subject, safeguard_record_kind_find (kind, SAFEGUARD_TAKEN_BY_VERB), error);
+  SafeguardRuling *ruling
+      = safeguard_subject_judge (&subject, safeguard_record_kind_get (kind), error);
 
   g_clear_object (&subject.policy);
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-door-news-private.h"
+#include "safeguard-request-private.h"
 
 #include <string.h>
 

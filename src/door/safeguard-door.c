@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-record-kinds-private.h"
+#include "safeguard-request-types-private.h"
 
 #include <string.h>
 
-#include "safeguard-door-news-private.h"
 #include "safeguard-door-place-private.h"
-#include "safeguard-door-search-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-nearest-private.h"
@@ -82,66 +80,39 @@ safeguard_door_peek_catalogue (SafeguardDoor *self)
   return self->catalogue;
 }
 
-/* The schema of requests says which keys each verb reads. */
-static const struct
+static void
+reject_unknown_type (const char *verb, GError **error)
 {
-  const char *name;
-  SafeguardVerb answer;
-  const char *day; /* the key that says it; NULL: the answer rests on no day */
-} verbs[] = {
-    /* Those that judge one record stand in safeguard-record-kinds.c. */
-    {"diary", safeguard_door_diary, "on"},
-    {"due", safeguard_door_due, "from"},
-    {"duties", safeguard_door_duties, "on"},
-    {"form", safeguard_door_form, "on"},
-    {"fund-approve", safeguard_door_fund_approve, "on"},
-    {"explain", safeguard_door_explain, NULL},
-    {"fund-check", safeguard_door_fund_check, "on"},
-    {"fund-commit", safeguard_door_fund_commit, "on"},
-    {"fund-export", safeguard_door_fund_export, "on"},
-    {"fund-import", safeguard_door_fund_import, "on"},
-    {"fund-shares", safeguard_door_fund_shares, "on"},
-    {"fund-statement", safeguard_door_fund_statement, "on"},
-    {"may", safeguard_door_may, "on"},
-    {"policy-check", safeguard_door_policy_check, NULL},
-    {"policy-compare", safeguard_door_policy_compare, "on"},
-    {"policy-diff", safeguard_door_policy_diff, "on"},
-    {"policy-impact", safeguard_door_policy_impact, "on"},
-    {"policy-list", safeguard_door_policy_list, NULL},
-    {"policy-new", safeguard_door_policy_new, "from"},
-    {"policy-questions", safeguard_door_policy_questions, NULL},
-    {"policy-news", safeguard_door_policy_news, "on"},
-    {"policy-show", safeguard_door_policy_show, "on"},
-    {"redate", safeguard_door_redate, "on"},
-    {"search", safeguard_door_search, "on"},
-    {"statistics", safeguard_door_statistics, "on"},
-    {"who", safeguard_door_who, "on"},
-    {"working-days", safeguard_door_working_days, "date"},
-};
+  g_autoptr (GPtrArray) names = g_ptr_array_new ();
+
+  for (const SafeguardRequestType *type = safeguard_request_types_get (); type->name != NULL;
+       type++)
+    g_ptr_array_add (names, (gpointer)type->name);
+  g_ptr_array_add (names, NULL);
+  safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_VERB, NULL,
+                       safeguard_nearest (verb, (const char *const *)names->pdata),
+                       "nothing answers '%.40s'", verb);
+}
 
 static gboolean
 answer_verb (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
-  const SafeguardRecordKind *kind
-      = safeguard_record_kind_find (request->verb, SAFEGUARD_TAKEN_BY_VERB);
-  g_autoptr (GPtrArray) names = g_ptr_array_new ();
+  const SafeguardRequestType *type = safeguard_request_type_find (request->verb);
 
-  if (kind != NULL)
-    return safeguard_door_judge (request, kind, builder, error);
-  for (guint i = 0; i < G_N_ELEMENTS (verbs); i++)
-    {
-      g_ptr_array_add (names, (gpointer)verbs[i].name);
-      if (strcmp (verbs[i].name, request->verb) == 0)
-        return verbs[i].answer (request, builder, error)
-               && safeguard_request_check_unread (request,
-                                                  &(SafeguardVerbKeys){.day = verbs[i].day}, error);
-    }
-  safeguard_record_kind_add_names (names, SAFEGUARD_TAKEN_BY_VERB);
-  g_ptr_array_add (names, NULL);
-
-  safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_VERB, NULL,
-                       safeguard_nearest (request->verb, (const char *const *)names->pdata),
-                       "nothing answers '%.40s'", request->verb);
+  if (type != NULL && type->answer != NULL)
+    return type->answer (request, builder, error)
+           && safeguard_request_check_unread (request, &(SafeguardVerbKeys){.day = type->day},
+                                              error);
+  if (type != NULL && type->answer_files == NULL)
+    return safeguard_door_judge (request, safeguard_record_kind_get (type->name), type->day,
+                                 builder, error);
+  if (type != NULL)
+    safeguard_error_set (
+        error, SAFEGUARD_ERROR_UNKNOWN_VERB, NULL, NULL,
+        "'%s' reads files, so use safeguard_door_ask() or safeguard_plain_answer_files()",
+        type->name);
+  else
+    reject_unknown_type (request->verb, error);
   safeguard_request_locate (safeguard_node_get (request->root, "verb"), error);
 
   return FALSE;
@@ -324,7 +295,7 @@ add_picture (SafeguardJson *answer, const SafeguardRequest *request)
       safeguard_json_add_text (answer, "svg", request->picture);
       return;
     }
-  if (safeguard_record_kind_find (request->verb, SAFEGUARD_TAKEN_BY_VERB) != NULL)
+  if (safeguard_request_type_find_kind (request->verb) != NULL)
     why = g_strdup ("there is no picture: nothing in this answer has a time limit to draw");
   else
     why = g_strdup_printf ("there is no picture of what '%s' answers", request->verb);

@@ -150,8 +150,7 @@ judge_kind (SafeguardSubject *subject, const SafeguardRecordKind *kind, GError *
       SafeguardSubject work = *subject;
 
       work.policy = NULL;
-      ruling = safeguard_subject_judge (
-          &work, safeguard_record_kind_find ("workstream", SAFEGUARD_TAKEN_BY_VERB), NULL);
+      ruling = safeguard_subject_judge (&work, safeguard_record_kind_get ("workstream"), NULL);
       if (ruling != NULL)
         {
           g_clear_error (&unknown);

@@ -2,7 +2,7 @@
 #include "safeguard-newest-private.h"
 
 #include "safeguard-phrase-private.h"
-#include "safeguard-record-kinds-private.h"
+#include "safeguard-request-types-private.h"
 
 void
 safeguard_newest_clear (SafeguardNewest *self)
@@ -27,8 +27,7 @@ find_duty (SafeguardRuling *ruling)
 static void
 judge (SafeguardNewest *self, SafeguardRequest *request)
 {
-  const SafeguardRecordKind *kind
-      = safeguard_record_kind_find (request->verb, SAFEGUARD_TAKEN_BY_VERB);
+  const SafeguardRecordKind *kind = safeguard_request_type_find_kind (request->verb);
 
   if (kind == NULL || !kind->is_of_child)
     return;

@@ -16,12 +16,11 @@ typedef struct
 /* A ruling on the subject; NULL with an error. (transfer full) */
 typedef SafeguardRuling *(*SafeguardJudge) (const SafeguardSubject *subject, GError **error);
 
-/* Where a kind of record is taken. */
+/* Where a kind of record is accepted, apart from its own request type. */
 typedef enum
 {
-  SAFEGUARD_TAKEN_BY_VERB = 1 << 0,
-  SAFEGUARD_TAKEN_TO_COMPARE = 1 << 1, /* under two policies */
-  SAFEGUARD_TAKEN_BY_DIARY = 1 << 2,   /* and by the statistics: the record says its "kind" */
+  SAFEGUARD_TAKEN_TO_COMPARE = 1 << 0, /* under two policies */
+  SAFEGUARD_TAKEN_BY_DIARY = 1 << 1,   /* and by the statistics: the record says its "kind" */
 } SafeguardTakenBy;
 
 /* One kind of record: all that the door knows of it. */
@@ -48,6 +47,8 @@ typedef struct
   void (*write_headline) (SafeguardRuling *ruling, SafeguardJson *builder);
 } SafeguardRecordKind;
 
+/* The kind with that name, which must exist. */
+const SafeguardRecordKind *safeguard_record_kind_get (const char *name);
 /* The kind of that name, among those that are taken there; NULL if there is none. */
 const SafeguardRecordKind *safeguard_record_kind_find (const char *name, SafeguardTakenBy taken);
 /* Adds the names of those that are taken there. */
@@ -58,9 +59,10 @@ const SafeguardRecordKind *safeguard_record_kind_recognise (const SafeguardNode 
 SafeguardRuling *safeguard_subject_judge (SafeguardSubject *subject,
                                           const SafeguardRecordKind *kind,
                                           GError **error);
-/* Answers a verb that judges one record. */
+/* Answers a verb that judges one record. @day_key is the key that gives its date. */
 gboolean safeguard_door_judge (SafeguardRequest *request,
                                const SafeguardRecordKind *kind,
+                               const char *day_key,
                                SafeguardJson *builder,
                                GError **error);
 

@@ -9,8 +9,8 @@
 #include "safeguard-newest-private.h"
 #include "safeguard-request-keys-private.h"
 
-/* Every kind of record, once. The verbs, comparing, the diary and the statistics read this table;
- * a new kind is one entry and the function that judges it. */
+/* Every kind of record, once. A new kind is one entry and the function that judges it. A RECORD
+ * line in safeguard-request-types.def gives it a request type. */
 
 /* --- the day of a record */
 
@@ -65,14 +65,13 @@ find_period (SafeguardRequest *request, const SafeguardNode *record)
 
 /* --- the kinds */
 
-#define VERB SAFEGUARD_TAKEN_BY_VERB
 #define COMPARE SAFEGUARD_TAKEN_TO_COMPARE
 #define DIARY SAFEGUARD_TAKEN_BY_DIARY
 
 static const SafeguardRecordKind kinds[] = {
     {
         .name = "assess",
-        .taken = VERB | COMPARE,
+        .taken = COMPARE,
         .is_urgent = TRUE,
         .keys = safeguard_request_contact_keys,
         .find_day = find_date,
@@ -85,7 +84,7 @@ static const SafeguardRecordKind kinds[] = {
     },
     {
         .name = "vote",
-        .taken = VERB | COMPARE,
+        .taken = COMPARE,
         .keys = safeguard_request_vote_keys,
         .find_day = find_moment,
         .judge = safeguard_judge_vote,
@@ -94,7 +93,7 @@ static const SafeguardRecordKind kinds[] = {
     },
     {
         .name = "meeting",
-        .taken = VERB | COMPARE,
+        .taken = COMPARE,
         .keys = safeguard_request_meeting_keys,
         .find_day = find_moment,
         .judge = safeguard_judge_meeting,
@@ -103,7 +102,7 @@ static const SafeguardRecordKind kinds[] = {
     },
     {
         .name = "risk",
-        .taken = VERB | COMPARE,
+        .taken = COMPARE,
         .keys = safeguard_request_log_keys,
         .find_day = find_period,
         .judge = safeguard_judge_risk,
@@ -114,7 +113,7 @@ static const SafeguardRecordKind kinds[] = {
     },
     {
         .name = "incident",
-        .taken = VERB | COMPARE,
+        .taken = COMPARE,
         .is_urgent = TRUE,
         .keys = safeguard_request_incident_keys,
         .find_day = safeguard_incident_find_day,
@@ -126,7 +125,7 @@ static const SafeguardRecordKind kinds[] = {
     },
     {
         .name = "check",
-        .taken = VERB | COMPARE,
+        .taken = COMPARE,
         .keys = safeguard_request_check_keys,
         .find_day = find_date,
         .judge = safeguard_judge_check,
@@ -136,7 +135,7 @@ static const SafeguardRecordKind kinds[] = {
     },
     {
         .name = "dispute",
-        .taken = VERB | COMPARE | DIARY,
+        .taken = COMPARE | DIARY,
         .is_urgent = TRUE,
         .keys = safeguard_request_dispute_keys,
         .find_day = find_beginning,
@@ -146,7 +145,7 @@ static const SafeguardRecordKind kinds[] = {
     },
     {
         .name = "review",
-        .taken = VERB | COMPARE | DIARY,
+        .taken = COMPARE | DIARY,
         .is_urgent = TRUE,
         .keys = safeguard_request_matter_keys,
         .find_day = find_beginning,
@@ -155,7 +154,7 @@ static const SafeguardRecordKind kinds[] = {
     },
     {
         .name = "journey",
-        .taken = VERB | COMPARE | DIARY,
+        .taken = COMPARE | DIARY,
         .is_urgent = TRUE,
         .keys = safeguard_request_journey_keys,
         .find_day = safeguard_journey_find_day,
@@ -166,7 +165,7 @@ static const SafeguardRecordKind kinds[] = {
     },
     {
         .name = "workstream",
-        .taken = VERB | COMPARE,
+        .taken = COMPARE,
         .keys = safeguard_request_matter_keys,
         .find_day = find_period,
         .judge = safeguard_judge_workstream,
@@ -174,35 +173,30 @@ static const SafeguardRecordKind kinds[] = {
     },
     {
         .name = "assurance",
-        .taken = VERB,
         .keys = safeguard_request_assurance_keys,
         .find_day = find_period,
         .judge = safeguard_judge_assurance,
     },
     {
         .name = "attendance",
-        .taken = VERB,
         .keys = safeguard_request_attendance_keys,
         .find_day = find_period,
         .judge = safeguard_judge_attendance,
     },
     {
         .name = "decisions",
-        .taken = VERB,
         .keys = safeguard_request_log_keys,
         .find_day = find_period,
         .judge = safeguard_judge_decisions,
     },
     {
         .name = "information",
-        .taken = VERB,
         .keys = safeguard_request_log_keys,
         .find_day = find_period,
         .judge = safeguard_judge_information,
     },
     {
         .name = "partnership",
-        .taken = VERB,
         .keys = safeguard_request_partnership_keys,
         .find_day = find_asked,
         .judge = safeguard_judge_partnership,
@@ -222,6 +216,16 @@ static const SafeguardRecordKind kinds[] = {
         .judge = safeguard_judge_fund,
     },
 };
+
+const SafeguardRecordKind *
+safeguard_record_kind_get (const char *name)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
+    if (strcmp (kinds[i].name, name) == 0)
+      return &kinds[i];
+
+  g_return_val_if_reached (NULL);
+}
 
 const SafeguardRecordKind *
 safeguard_record_kind_find (const char *name, SafeguardTakenBy taken)
@@ -386,12 +390,13 @@ judge_register (SafeguardRequest *request,
 gboolean
 safeguard_door_judge (SafeguardRequest *request,
                       const SafeguardRecordKind *kind,
+                      const char *day_key,
                       SafeguardJson *builder,
                       GError **error)
 {
   gboolean needs_record
       = kind->alone == NULL || safeguard_node_get (request->root, kind->alone) == NULL;
-  const SafeguardVerbKeys own = {"on", kind->keys, needs_record ? NULL : kind->alone};
+  const SafeguardVerbKeys own = {day_key, kind->keys, needs_record ? NULL : kind->alone};
 
   request->spares = request->leaves_out && kind->spares;
   if (needs_record && !safeguard_request_read_input (request, kind->keys, error))

@@ -249,48 +249,10 @@ void safeguard_request_hear_of_case (SafeguardRequest *request,
                                      const SafeguardNode *node,
                                      SafeguardCase *record);
 
-gboolean safeguard_door_diary (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean safeguard_door_redate (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean
-safeguard_door_statistics (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean safeguard_door_duties (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean safeguard_door_form (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean safeguard_door_may (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean safeguard_door_who (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean
-safeguard_door_fund_approve (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean
-safeguard_door_fund_commit (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean
-safeguard_door_fund_import (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean
-safeguard_door_fund_statement (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean
-safeguard_door_fund_check (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean
-safeguard_door_fund_shares (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean
-safeguard_door_fund_export (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean safeguard_door_due (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean
-safeguard_door_working_days (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean
-safeguard_door_policy_compare (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean
-safeguard_door_policy_diff (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean
-safeguard_door_policy_impact (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean
-safeguard_door_policy_list (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean
-safeguard_door_policy_show (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean
-safeguard_door_policy_check (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean
-safeguard_door_policy_new (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean
-safeguard_door_policy_questions (SafeguardRequest *request, SafeguardJson *builder, GError **error);
-gboolean safeguard_door_explain (SafeguardRequest *request, SafeguardJson *builder, GError **error);
+#define ANSWER(verb, id, day)                                                                      \
+  gboolean safeguard_door_##id (SafeguardRequest *request, SafeguardJson *builder, GError **error);
+#include "safeguard-request-types.def"
+
 /* `{"safeguard-answer": 1,` */
 void safeguard_door_begin_answer (SafeguardJson *builder);
 /* ... and whose policy answers: "area", "edition", "on", "digest". */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-request-private.h"
+#include "safeguard-request-types-private.h"
 
 #include <string.h>
 
@@ -89,7 +89,7 @@ safeguard_request_check_unread (SafeguardRequest *request,
                                 const SafeguardVerbKeys *own,
                                 GError **error)
 {
-  const char *const *keys = safeguard_request_keys_of (request->verb);
+  const char *const *keys = safeguard_request_type_find (request->verb)->keys;
 
   SAFEGUARD_NODE_FOREACH (node, request->root)
     {

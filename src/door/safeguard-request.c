@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "safeguard-list-private.h"
-#include "safeguard-record-kinds-private.h"
+#include "safeguard-request-types-private.h"
 #include "safeguard-record-read-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-words-private.h"
@@ -158,8 +158,7 @@ safeguard_request_read_lines (SafeguardRequest *request)
 static gboolean
 takes_list (const SafeguardRequest *request)
 {
-  const SafeguardRecordKind *kind
-      = safeguard_record_kind_find (request->verb, SAFEGUARD_TAKEN_BY_VERB);
+  const SafeguardRecordKind *kind = safeguard_request_type_find_kind (request->verb);
 
   return kind != NULL && kind->register_name != NULL;
 }
