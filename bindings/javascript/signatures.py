@@ -36,9 +36,12 @@ class Signatures:
         return name if name in self.enumerations else KINDS.get(name, 'other')
 
     def arguments_of(self, function: ElementTree.Element) -> list:
+        parameters = function.findall(f'{CORE}parameters/{CORE}parameter')
+        # GJS supplies the data of a callback, and the function that frees it.
+        hidden = {one.get(key) for one in parameters if one.get('scope') for key in ('closure', 'destroy')}
         return [[one.get('name'), self.kind_of(one), one.get('nullable') == '1']
-                for one in function.findall(f'{CORE}parameters/{CORE}parameter')
-                if one.get('direction', 'in') != 'out']
+                for place, one in enumerate(parameters)
+                if one.get('direction', 'in') != 'out' and str(place) not in hidden]
 
     def functions_of(self, holder: ElementTree.Element, *kinds: str) -> dict:
         return {one.get('shadows') or one.get('name'): self.arguments_of(one)

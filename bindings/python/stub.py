@@ -19,7 +19,7 @@ HEAD = '''# SPDX-License-Identifier: LGPL-2.1-or-later
 import datetime
 import enum
 import os
-from typing import Any, Iterable, Mapping, Optional, Tuple, Union
+from typing import Any, Callable, Iterable, Mapping, Optional, Tuple, Union
 
 '''
 # What a call of the class takes beyond its new(), by the class it derives from.
@@ -50,6 +50,7 @@ PLAIN = {
     'utf8': 'str', 'filename': 'str', 'gboolean': 'bool', 'gdouble': 'float', 'gfloat': 'float',
     'none': 'None', 'GLib.Date': 'datetime.date', 'GLib.DateTime': 'datetime.datetime',
     'GLib.Bytes': 'bytes', 'GLib.Variant': 'Any', 'GObject.Object': 'Any', 'GType': 'Any',
+    'ProgressCallback': 'Callable[[int, int], object]', 'Gio.AsyncReadyCallback': 'Callable[[Any, Any], object]',
 }
 
 

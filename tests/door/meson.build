@@ -14,6 +14,10 @@ foreach name : ['danger', 'headline']
     executable('test-door-' + name, 'test-' + name + '.c', dependencies: [internal_dep, json_dep]),
     env: door_env, suite: ['unit', 'door'], protocol: 'tap', timeout: 120)
 endforeach
+test('door-ask',
+  executable('test-door-ask', 'test-ask.c', dependencies: [safeguard_dep, json_dep],
+    c_args: '-DHAVE_WORKBOOKS=@0@'.format(xlsx_dep.found() ? 1 : 0)),
+  env: door_env, suite: ['unit', 'door'], protocol: 'tap', timeout: 120)
 test('door-year',
   executable('test-door-year', 'test-year.c', dependencies: [safeguard_dep, json_dep]),
   env: door_env, suite: ['unit', 'door'], protocol: 'tap', timeout: 120)

@@ -55,7 +55,9 @@ def about_parameter(entry, parameter, block, is_length):
     if gir.doc_of(parameter) is None:
         yield f'{entry.name}: {label} {name} is not documented'
     type_, _ = type_name(parameter)
-    is_closure = parameter.get('closure') is not None or name == 'user_data'
+    others = entry.element.findall(f'{gir.CORE}parameters/{gir.CORE}parameter')
+    is_closure = (parameter.get('closure') is not None or name == 'user_data'
+                  or any(others[int(one.get('closure'))] is parameter for one in others if one.get('closure')))
     hidden = entry.element.get('introspectable') == '0'
     if type_ == 'varargs':
         yield f'{entry.name} takes a variable number of arguments'

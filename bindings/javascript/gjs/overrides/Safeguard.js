@@ -20,6 +20,7 @@
 //   {events: [{type: 'raised', at: '2020-03-02', by: 'police'}]}.
 //   A fact that is null is not recorded, which is not absent.
 // * An error has the stable name of its code: error.nick === 'unknown-fact'.
+// * A function that ends in _async returns a promise, unless it is given a callback.
 // * String(object) is what to_text() says.
 // * Whole numbers are whole: 1.5, NaN and "12" are refused where the library counts.
 //
@@ -255,9 +256,32 @@ function addFilling(klass, n) {
     };
 }
 
+// Without its callback, which is argument number `last`, the function returns a promise.
+function addPromise(holder, name, last) {
+    const start = holder[name];
+    const finish = name.replace(/_async$/, '_finish');
+    holder[name] = function (...values) {
+        if (values[last])
+            return start.apply(this, values);
+        return new Promise((resolve, reject) => {
+            start.call(this, ...Array.from({length: last}, (_value, place) => values[place] ?? null),
+                (source, result) => {
+                    try {
+                        resolve((source ?? holder)[finish](result));
+                    } catch (error) {
+                        reject(error);
+                    }
+                });
+        });
+    };
+}
+
 function adaptFunctions(holder, signatures) {
-    for (const [name, signature] of Object.entries(signatures))
+    for (const [name, signature] of Object.entries(signatures)) {
         holder[name] = adapted(signature, holder[name]);
+        if (name.endsWith('_async'))
+            addPromise(holder, name, signature.length - 1);
+    }
 }
 
 function addProperties(klass, methods) {

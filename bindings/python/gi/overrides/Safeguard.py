@@ -30,6 +30,7 @@ when the module is imported, so that a new type needs no line here.
   and a caseload its totals.
 * A caseload is read from paths, tables of pandas or bytes, and `caseload.to_pandas()` has every deadline.
   So is a partnership's year, and `year.to_pandas('actions', on='2026-03-31')` is one of its tables.
+* Callbacks take no user data: `door.ask_async(request, inputs, progress=show, callback=finished)`.
 * Whole numbers are whole: a float is refused where the library counts, and so is a Decimal with
   decimal places. Money is in pence.
 """
@@ -98,6 +99,8 @@ def _signature(arguments, bound):
 def _adapted(function, info, bound=False):
     """`function` with its arguments converted; if `bound`, the object comes before them."""
     declared = values.arguments_of(info)
+    if info.__name__.endswith('_async'):
+        function = values.without_progress_data(function, ['self'] * bound + [argument.name for argument in declared])
     takes = [argument.taker() for argument in declared]
     by_name = {name: (argument.name, take) for argument, take in zip(declared, takes)
                for name in (argument.name, argument.shown)}

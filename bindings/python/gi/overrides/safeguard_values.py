@@ -24,6 +24,7 @@ MONEY = {'pence', 'flat', 'least', 'most'}
 FACTS = {'present', 'absent'}
 ONLY_TEXT = {str}
 EMPTY_CELLS = {'NAType', 'NaTType'}
+CALLBACK_DATA = {'user_data', 'progress_data', 'progress_destroy'}
 
 
 def plain(value: Any) -> Any:
@@ -222,8 +223,12 @@ def content(_name: str, value: Any) -> Any:
 
 def contents(name: str, value: Any) -> list:
     if isinstance(value, (str, bytes)) or not hasattr(value, '__iter__'):
-        raise TypeError(f'{name} is a list of bytes, not {type(value).__name__}')
-    return [content(name, one) for one in value]
+        raise TypeError(f'{name} is a list, not {type(value).__name__}')
+    given = [content(name, one) for one in value]
+    if any(one is None for one in given):
+        # To C it is the end of the list, and what follows would be lost.
+        raise TypeError(f'{name} is a list, and must not contain None')
+    return given
 
 
 def member_of(enumeration: Any) -> Callable[[str, Any], Any]:
@@ -302,13 +307,26 @@ class Argument(NamedTuple):
 
 
 def arguments_of(info: Any) -> list:
+    """What a caller writes. The data of a callback, and the function that frees it, are left out."""
     found = []
     for argument in info.get_arguments():
+        name = argument.get_name_unescaped()
+        if name in CALLBACK_DATA:
+            continue
         # PyGObject 3.52 renamed it.
         kind = (getattr(argument, 'get_type_info', None) or argument.get_type)()
-        found.append(Argument(argument.get_name_unescaped(), argument.get_name(),
-                              _converter(kind), argument.may_be_null()))
+        found.append(Argument(name, argument.get_name(), _converter(kind), argument.may_be_null()))
     return found
+
+
+def without_progress_data(function: Callable[..., Any], names: list) -> Callable[..., Any]:
+    """For a function with two callbacks. PyGObject expects the data of the first between them, as a tuple."""
+    def call(*arguments: Any, **named: Any) -> Any:
+        first = names.index('progress')
+        if len(arguments) > len(names):
+            raise TypeError(f'expected at most {len(names)} arguments, not {len(arguments)}')
+        return function(*arguments[:first], **dict(zip(names[first:], arguments[first:])), **named, progress_data=())
+    return call
 
 
 # --- what belongs to an event, as JSON has it
