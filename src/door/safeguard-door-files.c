@@ -136,5 +136,6 @@ safeguard_door_ask_files (SafeguardDoor *door,
                                (GDestroyNotify)safeguard_document_unref);
     }
 
+  /* cppcheck-suppress returnDanglingLifetime ; a handler does not keep the request itself */
   return response;
 }
