@@ -16,7 +16,6 @@
  * holds has to reach the reader as the bytes that they are. The reader alone knows its limits and
  * says at which byte a text stops being UTF-8, and JSON, which is what the public door takes, can
  * carry no such text. */
-#include "safeguard-authorities-private.h"
 #include "safeguard-catalogue-private.h"
 #include "safeguard-file-private.h"
 #include "safeguard-json-private.h"
@@ -177,15 +176,14 @@ answer (SafeguardCommand *self, const char *request, const char *const *files)
   return tree;
 }
 
-/* Whether no pack is held of @area, which is a local authority: its first one can be begun. */
+/* Whether @area has no pack at all, so that its first one can be begun. */
 static gboolean
 can_be_begun (SafeguardCommand *self, const char *area)
 {
   g_autoptr (SafeguardCatalogue) catalogue = safeguard_command_load (self, NULL);
+  g_auto (GStrv) areas = catalogue != NULL ? safeguard_catalogue_get_areas (catalogue) : NULL;
 
-  return catalogue != NULL && area != NULL && safeguard_authorities_find (area) != NULL
-         && safeguard_editions_find_area (safeguard_catalogue_peek_editions (catalogue), area)
-                == NULL;
+  return areas != NULL && area != NULL && !g_strv_contains ((const char *const *)areas, area);
 }
 
 /* What answered in place of arrangements in force, or was read long ago; (transfer full)

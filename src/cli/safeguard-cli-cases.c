@@ -216,8 +216,8 @@ print_notice (Asked *asked, JsonObject *answer)
 {
   const char *member = safeguard_json_object (answer, "lapsed") != NULL ? "lapsed" : "place";
   const char *notice = safeguard_json_text (safeguard_json_object (answer, member), "says");
-  const char *pinned
-      = safeguard_catalogue_get_pin_notice (safeguard_door_peek_catalogue (asked->door));
+  SafeguardCatalogue *catalogue = safeguard_cli_peek_packs ();
+  const char *pinned = catalogue != NULL ? safeguard_catalogue_get_pin_notice (catalogue) : NULL;
 
   if (pinned != NULL && !asked->command->has_told_pin)
     take_line (asked, RANK_NOTICE, g_strdup (pinned));

@@ -391,14 +391,14 @@ is_asked (const SafeguardCommand *command)
 static int
 use_questions (SafeguardCommand *command)
 {
-  g_autoptr (GError) error = NULL;
+  g_autoptr (JsonNode) failure = NULL;
   g_autoptr (SafeguardCliAnswers) answers
       = options.answers_file != NULL
-            ? safeguard_cli_answers_read (command, &options, options.answers_file, &error)
+            ? safeguard_cli_answers_read (command, &options, options.answers_file, &failure)
             : safeguard_cli_answers_new (command, &options);
 
   if (answers == NULL)
-    return refuse (command, error);
+    return safeguard_command_print (command, failure, print_pack);
   if (!is_asked (command) || safeguard_cli_answers_are_refused (answers))
     return write_answered (answers);
   if (options.answers_file == NULL && !safeguard_cli_offer_kept (&answers))

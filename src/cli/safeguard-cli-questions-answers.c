@@ -5,11 +5,7 @@
 #include <string.h>
 
 #include "safeguard-cli-day-private.h"
-#include "safeguard-cli-system-private.h"
-#include "safeguard-error-private.h"
-#include "safeguard-file-private.h"
 #include "safeguard-output-private.h"
-#include "safeguard-node-private.h"
 
 /* What was typed to the questions of a pack, what the library makes of it, and the file in which it
  * outlasts the run. */
@@ -18,7 +14,6 @@
 #define VERSION 1
 /* Not .json, which a folder of packs would be searched for. */
 #define ENDING ".answers"
-#define MOST_BYTES (1024 * 1024)
 
 static void
 add_typed (const SafeguardCliAnswers *self, SafeguardJson *builder)
@@ -32,20 +27,29 @@ add_typed (const SafeguardCliAnswers *self, SafeguardJson *builder)
   safeguard_json_end_object (builder);
 }
 
-static void
-ask_library (SafeguardCliAnswers *self)
+/* Asks about the answers in the file at @path, or else about those of @typed. (transfer full) */
+static JsonNode *
+ask (const SafeguardCommand *running, const char *path, const SafeguardCliAnswers *typed)
 {
-  SafeguardCliVerb verb = *self->command->verb;
-  SafeguardCommand command = *self->command;
+  SafeguardCliVerb verb = *running->verb;
+  SafeguardCommand command = *running;
 
   verb.ask = "policy-questions";
   command.verb = &verb;
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (&command);
 
-  add_typed (self, request);
+  if (path == NULL)
+    add_typed (typed, request);
+
+  return safeguard_command_answer (&command, request, path);
+}
+
+static void
+ask_library (SafeguardCliAnswers *self)
+{
   g_clear_pointer (&self->reply, json_node_unref);
-  self->reply = safeguard_command_answer (&command, request, NULL);
+  self->reply = ask (self->command, NULL, self);
   g_ptr_array_set_size (self->questions, 0);
   g_ptr_array_set_size (self->titles, 0);
 
@@ -240,94 +244,22 @@ safeguard_cli_answers_give (SafeguardCliAnswers *self, const char *key, const ch
 
 /* --- the file */
 
-static GBytes *
-read_bytes (const char *path, const char *name, GError **error)
-{
-  g_autoptr (GError) cause = NULL;
-  g_autoptr (GInputStream) stream = strcmp (path, "-") == 0 ? safeguard_cli_standard_input ()
-                                                            : safeguard_file_open (path, &cause);
-  g_autofree char *data = g_malloc (MOST_BYTES + 1);
-  gsize length = 0;
-
-  if (stream == NULL
-      || !g_input_stream_read_all (stream, data, MOST_BYTES + 1, &length, NULL, &cause))
-    safeguard_error_set (error, SAFEGUARD_ERROR_FILE_UNREADABLE, NULL, NULL, "%s", cause->message);
-  else if (length > MOST_BYTES)
-    safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
-                         "%s: a file of answers has 1 MiB at most", name);
-  else
-    return g_bytes_new (data, length);
-
-  return NULL;
-}
-
-/* (transfer full); complains in @log of what is wrong. */
-static JsonObject *
-take_typed (const SafeguardNode *root, SafeguardIssueLog *log)
-{
-  JsonObject *typed = json_object_new ();
-  gint64 version = VERSION;
-
-  if (!safeguard_node_is_map (root, log))
-    return typed;
-
-  const SafeguardNode *format = safeguard_node_require (root, FORMAT, log);
-  safeguard_node_as_integer (format, 1, G_MAXINT, log, &version);
-  if (version != VERSION)
-    {
-      safeguard_node_complain (format, log, SAFEGUARD_ERROR_NEWER_FORMAT, NULL,
-                               "these answers are of format %d, and this version reads %d",
-                               (int)version, VERSION);
-      return typed;
-    }
-
-  const SafeguardNode *answers = safeguard_node_require (root, "answers", log);
-  if (safeguard_node_is_map (answers, log))
-    SAFEGUARD_NODE_FOREACH (answer, answers)
-      {
-        const char *text = safeguard_node_as_text (answer, log);
-
-        if (text != NULL)
-          json_object_set_string_member (typed, answer->key, text);
-      }
-
-  return typed;
-}
-
-static JsonObject *
-read_typed (const char *path, GError **error)
-{
-  g_autofree char *name = g_filename_display_name (path);
-  g_autoptr (GBytes) bytes = read_bytes (path, name, error);
-
-  if (bytes == NULL)
-    return NULL;
-
-  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
-  const char *data = g_bytes_get_size (bytes) > 0 ? g_bytes_get_data (bytes, NULL) : "";
-  g_autoptr (SafeguardDocument) document
-      = safeguard_document_read_settings (name, data, g_bytes_get_size (bytes), error);
-
-  if (document == NULL)
-    return NULL;
-
-  g_autoptr (JsonObject) typed = take_typed (safeguard_document_get_root (document), log);
-
-  return safeguard_issue_log_check (log, error) ? g_steal_pointer (&typed) : NULL;
-}
-
 SafeguardCliAnswers *
 safeguard_cli_answers_read (SafeguardCommand *command,
                             const SafeguardCliNewOptions *options,
                             const char *path,
-                            GError **error)
+                            JsonNode **failure)
 {
-  JsonObject *typed = read_typed (path, error);
+  g_autoptr (JsonNode) reply = ask (command, path, NULL);
+  JsonObject *typed = safeguard_json_object (json_node_get_object (reply), "answers");
 
   if (typed == NULL)
-    return NULL;
+    {
+      *failure = g_steal_pointer (&reply);
+      return NULL;
+    }
 
-  SafeguardCliAnswers *self = make (command, options, typed);
+  SafeguardCliAnswers *self = make (command, options, json_object_ref (typed));
   g_autofree char *area = safeguard_cli_answers_dup_area (self);
 
   /* A file that somebody wrote is not written over: it may have comments. */

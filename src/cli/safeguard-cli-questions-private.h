@@ -40,11 +40,11 @@ void safeguard_cli_answers_free (SafeguardCliAnswers *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardCliAnswers, safeguard_cli_answers_free)
 
 /* Those of a file, "-" being standard input; what the command line gives comes before them. NULL
- * with an error. */
+ * if the file cannot be read, with the answer that says why in @failure. */
 SafeguardCliAnswers *safeguard_cli_answers_read (SafeguardCommand *command,
                                                  const SafeguardCliNewOptions *options,
                                                  const char *path,
-                                                 GError **error);
+                                                 JsonNode **failure);
 /* The files of answers in this folder, of the area of @self if it has one; the newest first.
  * (transfer full) */
 GPtrArray *safeguard_cli_answers_list_kept (const SafeguardCliAnswers *self);

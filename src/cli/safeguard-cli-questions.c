@@ -451,15 +451,21 @@ read_kept (const SafeguardCliAnswers *answers)
 
   for (guint i = 0; i < paths->len; i++)
     {
-      g_autoptr (GError) error = NULL;
+      g_autoptr (JsonNode) failure = NULL;
       SafeguardCliAnswers *one = safeguard_cli_answers_read (answers->command, answers->options,
-                                                             paths->pdata[i], &error);
+                                                             paths->pdata[i], &failure);
 
       if (one != NULL)
-        g_ptr_array_add (kept, one);
-      else
-        safeguard_cli_say (SAFEGUARD_TONE_ALARM, "", "%s cannot be read, and is left as it is: %s",
-                           (char *)paths->pdata[i], error->message);
+        {
+          g_ptr_array_add (kept, one);
+          continue;
+        }
+
+      JsonObject *error = safeguard_json_object (json_node_get_object (failure), "error");
+      g_autofree char *place = safeguard_cli_place_of (error);
+
+      safeguard_cli_say (SAFEGUARD_TONE_ALARM, "", "%s cannot be read, and is left as it is: %s%s",
+                         (char *)paths->pdata[i], place, safeguard_json_text (error, "message"));
     }
 
   return kept;

@@ -34,6 +34,9 @@ foreach name, check : checks
   test('lint-' + name, python, args: [files(check[0])] + check[1], env: lint_env, suite: 'lint', timeout: 180)
 endforeach
 
+test('lint-private-symbols', python, args: [files('count_private_symbols.py'), source_root, meson.project_build_root()],
+  depends: safeguard_cli, env: lint_env, suite: 'lint')
+
 shell = find_program('sh')
 linters = {'c': ['cppcheck'], 'python': ['flake8', 'mypy'], 'javascript': ['eslint']}
 foreach language, programs : linters
