@@ -16,6 +16,7 @@ endif
 subdir('base')
 subdir('pack')
 subdir('sheet')
+subdir('disclosure')
 subdir('record')
 subdir('calendar')
 subdir('condition')

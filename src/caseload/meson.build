@@ -21,7 +21,6 @@ safeguard_sources += files(
   'safeguard-case-periods-suppress.c',
   'safeguard-case-periods.c',
   'safeguard-case-rows.c',
-  'safeguard-case-sums.c',
   'safeguard-case-table.c',
   'safeguard-case-whole-checks.c',
   'safeguard-case-xml.c',

@@ -1,16 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-case-activity-private.h"
 
-/* Whoever reads the activity knows that age bands and categories add up to their total, and that
- * the plans open a year ago and those begun are those ended and those open now, in all and often in
- * each category. That is no table of rows and columns, but each count stands in two sums at most:
- * the sums are the points of a graph, and the counts are arrows between them. A count can be
- * another only round a circle of suppressed arrows, which are raised along their way and lowered
- * against it. As in a table, what is 0 is published, so that none is lowered below 1; and no total
- * is lowered, which the measures might rule out.
+#include "safeguard-disclosure-private.h"
+
+/* The sums that a reader knows about in the activity of one period. Age bands and categories add up
+ * to their total. The plans open a year ago, plus those begun, equal those ended plus those open
+ * now. That holds in total, and often in each category.
  *
- * Where last year's column does not have the plans that were open when the period began, they
- * follow from the others all the same: they are counts too, which are never shown. */
+ * If last year's column does not show the plans open when the period began, a reader can still work
+ * them out. So they are counts too, although they are never published. */
 
 #define N_COUNTS (2 * SAFEGUARD_ACTIVITY_N)
 
@@ -25,21 +23,20 @@ enum
   N_SUMS,
 };
 
+/* A count is subtracted in one sum and added in another. */
 typedef struct
 {
-  guint ends[2];
-  guint32 number;
-  gboolean is_total;
-  gboolean *suppressed;
-} Arrow;
+  guint id, subtracted_in, added_in;
+  gboolean *suppressed; /* NULL if it is never published */
+} Entry;
 
 typedef struct
 {
-  Arrow arrows[(N_COUNTS + 1) * SAFEGUARD_ACTIVITY_N_CELLS];
-  guint n_arrows;
+  SafeguardDisclosure *disclosure;
+  Entry entries[(N_COUNTS + 1) * SAFEGUARD_ACTIVITY_N_CELLS];
+  guint n_entries;
   gboolean has_opening; /* it is not in last year's column, and follows from this year's */
-  gboolean unshown;     /* TRUE, for its arrows */
-} Graph;
+} Reader;
 
 static gboolean
 turns_over (const SafeguardActivity *activity, guint cell)
@@ -51,7 +48,7 @@ turns_over (const SafeguardActivity *activity, guint cell)
 }
 
 static guint
-find_turnover (const Graph *self, const SafeguardActivity *activity, gboolean is_now, guint cell)
+find_turnover (const Reader *self, const SafeguardActivity *activity, gboolean is_now, guint cell)
 {
   if (self->has_opening)
     return is_now ? TURNOVER + cell - SAFEGUARD_ACTIVITY_CATEGORIES : NO_SUM;
@@ -66,7 +63,7 @@ find_turnover (const Graph *self, const SafeguardActivity *activity, gboolean is
 /* From the age bands through the total to the categories; the other way round for the plans that
  * are taken off. */
 static void
-add_count (Graph *self, SafeguardActivity *activity, guint place)
+add_count (Reader *self, SafeguardActivity *activity, guint place)
 {
   gboolean is_now = place < SAFEGUARD_ACTIVITY_N;
   SafeguardActivityKind kind = place % SAFEGUARD_ACTIVITY_N;
@@ -90,12 +87,17 @@ add_count (Graph *self, SafeguardActivity *activity, guint place)
           from = CATEGORIES + place;
           to = turns ? find_turnover (self, activity, is_now, cell) : NO_SUM;
         }
-      if (count->cells[cell] > 0)
-        self->arrows[self->n_arrows++]
-            = (Arrow){{is_taken_off ? to : from, is_taken_off ? from : to},
-                      count->cells[cell],
-                      cell == SAFEGUARD_ACTIVITY_TOTAL,
-                      &count->suppressed[cell]};
+      if (count->cells[cell] == 0)
+        continue;
+
+      guint id = safeguard_disclosure_add_count (
+          self->disclosure, count->cells[cell],
+          cell == SAFEGUARD_ACTIVITY_TOTAL ? SAFEGUARD_RANK_TOTAL : SAFEGUARD_RANK_PART);
+
+      if (count->suppressed[cell])
+        safeguard_disclosure_hide (self->disclosure, id);
+      self->entries[self->n_entries++] = (Entry){
+          id, is_taken_off ? to : from, is_taken_off ? from : to, &count->suppressed[cell]};
     }
 }
 
@@ -112,102 +114,44 @@ has_opening (const SafeguardActivity *activity, gboolean is_year)
 
 /* Less than 0, where plans changed their category, is no small number of children. */
 static void
-add_opening (Graph *self, const SafeguardActivity *activity, guint cell, guint threshold)
+add_opening (Reader *self, const SafeguardActivity *activity, guint cell, guint threshold)
 {
   gboolean is_total = cell == SAFEGUARD_ACTIVITY_TOTAL;
   gint64 number = (gint64)activity->now[SAFEGUARD_ACTIVITY_PLANS_OPEN].cells[cell]
                   + activity->now[SAFEGUARD_ACTIVITY_PLANS_ENDED].cells[cell]
                   - activity->now[SAFEGUARD_ACTIVITY_PLANS_BEGUN].cells[cell];
+  guint id = safeguard_disclosure_add_count (self->disclosure, number < 0 ? threshold : number,
+                                             SAFEGUARD_RANK_UNPUBLISHED);
 
-  self->arrows[self->n_arrows++]
-      = (Arrow){{is_total ? NO_SUM : OPENING,
-                 is_total ? OPENING : TURNOVER + cell - SAFEGUARD_ACTIVITY_CATEGORIES},
-                number < 0 ? threshold : (guint32)number,
-                FALSE,
-                &self->unshown};
+  self->entries[self->n_entries++]
+      = (Entry){id, is_total ? NO_SUM : OPENING,
+                is_total ? OPENING : TURNOVER + cell - SAFEGUARD_ACTIVITY_CATEGORIES, NULL};
 }
 
-/* What it tells; -1 where there is no going. A total is the last to be given up. */
-static gint64
-get_cost (const Arrow *arrow, gboolean lowered)
-{
-  if (lowered && (arrow->number < 2 || arrow->is_total))
-    return -1;
-
-  return *arrow->suppressed ? 0 : arrow->number + (arrow->is_total ? (gint64)G_MAXUINT32 : 0);
-}
-
-typedef struct
-{
-  gint64 costs[N_SUMS];    /* -1: there is no way yet */
-  const Arrow *by[N_SUMS]; /* the last arrow on it */
-} Ways;
-
-/* The cheapest way back to where @own is entered; its cost, or -1. */
-static gint64
-find_circle (const Graph *self, const Arrow *own, guint lowered, Ways *ways)
-{
-  gboolean changed = get_cost (own, lowered) >= 0;
-
-  for (guint i = 0; i < N_SUMS; i++)
-    {
-      ways->costs[i] = i == own->ends[!lowered] ? 0 : -1;
-      ways->by[i] = NULL;
-    }
-  while (changed)
-    {
-      changed = FALSE;
-      for (guint i = 0; i < 2 * self->n_arrows; i++)
-        {
-          const Arrow *arrow = &self->arrows[i / 2];
-          gint64 before = ways->costs[arrow->ends[i % 2]], cost = get_cost (arrow, i % 2);
-          guint to = arrow->ends[1 - i % 2];
-
-          if (arrow == own || before < 0 || cost < 0
-              || (ways->costs[to] >= 0 && ways->costs[to] <= before + cost))
-            continue;
-          ways->costs[to] = before + cost;
-          ways->by[to] = arrow;
-          changed = TRUE;
-        }
-    }
-
-  return ways->costs[own->ends[lowered]];
-}
-
-/* There always is a circle: with one child more, in each sum a count that is not 0 is raised. */
 static void
-protect (const Graph *self, const Arrow *own)
+add_sum (const Reader *self, guint sum)
 {
-  Ways ways[2];
-  gint64 raising = find_circle (self, own, 0, &ways[0]);
-  gint64 lowering = find_circle (self, own, 1, &ways[1]);
-  guint lowered = lowering >= 0 && (raising < 0 || lowering < raising) ? 1 : 0;
-
-  for (guint sum = own->ends[lowered]; ways[lowered].by[sum] != NULL;)
-    {
-      const Arrow *arrow = ways[lowered].by[sum];
-
-      *arrow->suppressed = TRUE;
-      sum = arrow->ends[arrow->ends[0] == sum ? 1 : 0];
-    }
+  for (const Entry *entry = self->entries; entry < self->entries + self->n_entries; entry++)
+    if (entry->added_in == sum || entry->subtracted_in == sum)
+      safeguard_disclosure_add_term (self->disclosure, entry->id, entry->added_in == sum ? 1 : -1);
+  safeguard_disclosure_end_sum (self->disclosure);
 }
 
 void
 safeguard_activity_suppress (SafeguardActivity *self, gboolean is_year, guint threshold)
 {
-  Graph graph = {.has_opening = has_opening (self, is_year), .unshown = TRUE};
+  g_autoptr (SafeguardDisclosure) disclosure = safeguard_disclosure_new (threshold);
+  Reader reader = {.disclosure = disclosure, .has_opening = has_opening (self, is_year)};
 
   for (guint i = 0; i < N_COUNTS; i++)
-    add_count (&graph, self, i);
-  for (guint cell = 0; graph.has_opening && cell < SAFEGUARD_ACTIVITY_N_CELLS; cell++)
+    add_count (&reader, self, i);
+  for (guint cell = 0; reader.has_opening && cell < SAFEGUARD_ACTIVITY_N_CELLS; cell++)
     if (cell == SAFEGUARD_ACTIVITY_TOTAL || cell >= SAFEGUARD_ACTIVITY_CATEGORIES)
-      add_opening (&graph, self, cell, threshold);
-  for (guint i = 0; i < graph.n_arrows; i++)
-    *graph.arrows[i].suppressed |= graph.arrows[i].number < threshold;
-  for (guint i = 0; i < graph.n_arrows; i++)
-    if (graph.arrows[i].suppressed == &graph.unshown
-            ? graph.arrows[i].number > 0 && graph.arrows[i].number < threshold
-            : *graph.arrows[i].suppressed)
-      protect (&graph, &graph.arrows[i]);
+      add_opening (&reader, self, cell, threshold);
+  for (guint sum = NO_SUM + 1; sum < N_SUMS; sum++)
+    add_sum (&reader, sum);
+  safeguard_disclosure_suppress (disclosure);
+  for (const Entry *entry = reader.entries; entry < reader.entries + reader.n_entries; entry++)
+    if (entry->suppressed != NULL)
+      *entry->suppressed = safeguard_disclosure_is_hidden (disclosure, entry->id);
 }

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-case-periods-private.h"
 
-#include "safeguard-case-sums-private.h"
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-error-private.h"
 
@@ -33,7 +32,7 @@ typedef struct
 {
   const GPtrArray *periods;
   guint n_groups; /* with that of all, which is the first */
-  SafeguardSums *sums;
+  SafeguardDisclosure *sums;
   GArray *shown;     /* of Span: each period, and the same a year before */
   GArray *stretches; /* of Span, one after the other; of the first its last day alone counts */
 } Reader;
@@ -72,12 +71,26 @@ holds (const SafeguardCaseYear *period, const SafeguardCaseYear *stretch)
   return period->from <= stretch->from && stretch->to <= period->to;
 }
 
+/* A reader may know of a 0 even where it is not published. */
+static guint
+add_count (Reader *self, guint32 value, guint series, SafeguardRank rank)
+{
+  if (value == 0)
+    return 0;
+
+  guint id = safeguard_disclosure_add_count (self->sums, value, rank);
+
+  safeguard_disclosure_set_series (self->sums, id, series + 1);
+
+  return id;
+}
+
 static void
 differ (Reader *self, guint one, guint other)
 {
-  safeguard_sums_take (self->sums, one, 1);
-  safeguard_sums_take (self->sums, other, -1);
-  safeguard_sums_end_difference (self->sums);
+  safeguard_disclosure_add_term (self->sums, one, 1);
+  safeguard_disclosure_add_term (self->sums, other, -1);
+  safeguard_disclosure_end_difference (self->sums);
 }
 
 /* --- within the same days */
@@ -85,10 +98,10 @@ differ (Reader *self, guint one, guint other)
 static void
 add_up_cells (Reader *self, const guint *cells, guint first, guint end)
 {
-  safeguard_sums_take (self->sums, cells[SAFEGUARD_ACTIVITY_TOTAL], -1);
+  safeguard_disclosure_add_term (self->sums, cells[SAFEGUARD_ACTIVITY_TOTAL], -1);
   for (guint i = first; i < end; i++)
-    safeguard_sums_take (self->sums, cells[i], 1);
-  safeguard_sums_end (self->sums);
+    safeguard_disclosure_add_term (self->sums, cells[i], 1);
+  safeguard_disclosure_end_sum (self->sums);
 }
 
 static void
@@ -98,11 +111,11 @@ add_activity (Reader *self, Span *span, const SafeguardActivityCount *counts, gb
     {
       span->is_counted[kind] = counts[kind].covered != SAFEGUARD_COVERED_NOT;
       for (guint cell = 0; cell < SAFEGUARD_ACTIVITY_N_CELLS; cell++)
-        span->cells[kind][cell] = safeguard_sums_add (
-            self->sums, counts[kind].cells[cell], kind * SAFEGUARD_ACTIVITY_N_CELLS + cell,
-            !is_shown                          ? SAFEGUARD_SUMS_UNSHOWN
-            : cell == SAFEGUARD_ACTIVITY_TOTAL ? SAFEGUARD_SUMS_TOTAL
-                                               : SAFEGUARD_SUMS_PART);
+        span->cells[kind][cell]
+            = add_count (self, counts[kind].cells[cell], kind * SAFEGUARD_ACTIVITY_N_CELLS + cell,
+                         !is_shown                          ? SAFEGUARD_RANK_UNPUBLISHED
+                         : cell == SAFEGUARD_ACTIVITY_TOTAL ? SAFEGUARD_RANK_TOTAL
+                                                            : SAFEGUARD_RANK_PART);
       add_up_cells (self, span->cells[kind], SAFEGUARD_ACTIVITY_AGES,
                     SAFEGUARD_ACTIVITY_CATEGORIES);
       if (kind >= SAFEGUARD_ACTIVITY_PLANS_BEGUN && kind <= SAFEGUARD_ACTIVITY_PLANS_OPEN)
@@ -125,21 +138,21 @@ add_measure (Reader *self, Span *span, const GArray *tallies, guint kind, gboole
         {
           guint place = place_measure (group, kind, column);
 
-          span->measures[place] = safeguard_sums_add (
-              self->sums, values[column], SAFEGUARD_ACTIVITY_N * SAFEGUARD_ACTIVITY_N_CELLS + place,
-              !is_shown || column == MISSED ? SAFEGUARD_SUMS_UNSHOWN
-              : group == 0                  ? SAFEGUARD_SUMS_MEASURE
-                                            : SAFEGUARD_SUMS_PART);
-          safeguard_sums_take (self->sums, span->measures[place], column == ALL ? -1 : 1);
+          span->measures[place] = add_count (
+              self, values[column], SAFEGUARD_ACTIVITY_N * SAFEGUARD_ACTIVITY_N_CELLS + place,
+              !is_shown || column == MISSED ? SAFEGUARD_RANK_UNPUBLISHED
+              : group == 0                  ? SAFEGUARD_RANK_HEADLINE
+                                            : SAFEGUARD_RANK_PART);
+          safeguard_disclosure_add_term (self->sums, span->measures[place], column == ALL ? -1 : 1);
         }
-      safeguard_sums_end (self->sums);
+      safeguard_disclosure_end_sum (self->sums);
     }
   for (guint column = 0; self->n_groups > 1 && column < N_COLUMNS; column++)
     {
       for (guint group = 0; group < self->n_groups; group++)
-        safeguard_sums_take (self->sums, span->measures[place_measure (group, kind, column)],
-                             group == 0 ? -1 : 1);
-      safeguard_sums_end (self->sums);
+        safeguard_disclosure_add_term (
+            self->sums, span->measures[place_measure (group, kind, column)], group == 0 ? -1 : 1);
+      safeguard_disclosure_end_sum (self->sums);
     }
 }
 
@@ -243,16 +256,16 @@ add_stretches (Reader *self)
 static void
 add_up_activity (Reader *self, const Span *span, guint kind, guint cell)
 {
-  safeguard_sums_take (self->sums, span->cells[kind][cell], -1);
+  safeguard_disclosure_add_term (self->sums, span->cells[kind][cell], -1);
   for (guint i = 0; i < self->stretches->len; i++)
     {
       const Span *stretch = span_at (self->stretches, i);
 
       if (kind >= SAFEGUARD_ACTIVITY_PLANS_OPEN ? stretch->days.to == span->days.to
                                                 : holds (&span->days, &stretch->days))
-        safeguard_sums_take (self->sums, stretch->cells[kind][cell], 1);
+        safeguard_disclosure_add_term (self->sums, stretch->cells[kind][cell], 1);
     }
-  safeguard_sums_end (self->sums);
+  safeguard_disclosure_end_sum (self->sums);
 }
 
 /* Two periods that end together have the same children on that day, of whom more were late in the
@@ -267,11 +280,11 @@ add_up_measure (Reader *self, const Span *span, guint place)
           differ (self, span->measures[place], other->measures[place]);
       return;
     }
-  safeguard_sums_take (self->sums, span->measures[place], -1);
+  safeguard_disclosure_add_term (self->sums, span->measures[place], -1);
   for (guint i = 0; i < self->stretches->len; i++)
     if (holds (&span->days, &span_at (self->stretches, i)->days))
-      safeguard_sums_take (self->sums, span_at (self->stretches, i)->measures[place], 1);
-  safeguard_sums_end (self->sums);
+      safeguard_disclosure_add_term (self->sums, span_at (self->stretches, i)->measures[place], 1);
+  safeguard_disclosure_end_sum (self->sums);
 }
 
 static void
@@ -289,25 +302,26 @@ add_up_stretches (Reader *self, const Span *span)
 static void
 turn_over (Reader *self, guint last, guint cell)
 {
-  SafeguardSums *sums = self->sums;
+  SafeguardDisclosure *sums = self->sums;
 
-  safeguard_sums_take (
+  safeguard_disclosure_add_term (
       sums, span_at (self->stretches, last)->cells[SAFEGUARD_ACTIVITY_PLANS_OPEN][cell], -1);
   for (guint i = last; i > 0; i--)
     {
       const Span *stretch = span_at (self->stretches, i);
       guint open = span_at (self->stretches, i - 1)->cells[SAFEGUARD_ACTIVITY_PLANS_OPEN][cell];
 
-      safeguard_sums_take (sums, stretch->cells[SAFEGUARD_ACTIVITY_PLANS_BEGUN][cell], 1);
-      safeguard_sums_take (sums, stretch->cells[SAFEGUARD_ACTIVITY_PLANS_ENDED][cell], -1);
-      if (safeguard_sums_take (sums, open, 1) == 0)
+      safeguard_disclosure_add_term (sums, stretch->cells[SAFEGUARD_ACTIVITY_PLANS_BEGUN][cell], 1);
+      safeguard_disclosure_add_term (sums, stretch->cells[SAFEGUARD_ACTIVITY_PLANS_ENDED][cell],
+                                     -1);
+      if (safeguard_disclosure_add_term (sums, open, 1) == 0)
         {
-          safeguard_sums_end (sums);
+          safeguard_disclosure_end_sum (sums);
           return;
         }
-      safeguard_sums_take (sums, open, -1);
+      safeguard_disclosure_add_term (sums, open, -1);
     }
-  safeguard_sums_drop (sums);
+  safeguard_disclosure_cancel_sum (sums);
 }
 
 /* --- the whole */
@@ -318,7 +332,7 @@ keep_back_counts (const Reader *self, const Span *span, SafeguardActivityCount *
   for (guint kind = 0; kind < SAFEGUARD_ACTIVITY_N; kind++)
     for (guint cell = 0; cell < SAFEGUARD_ACTIVITY_N_CELLS; cell++)
       counts[kind].suppressed[cell]
-          = safeguard_sums_is_suppressed (self->sums, span->cells[kind][cell]);
+          = safeguard_disclosure_is_hidden (self->sums, span->cells[kind][cell]);
 }
 
 static void
@@ -334,16 +348,16 @@ keep_back (const Reader *self, guint period, SafeguardKeptBack *kept)
         const guint *columns = &now->measures[place_measure (group, kind, 0)];
 
         kept->groups[group].numerators[kind]
-            = safeguard_sums_is_suppressed (self->sums, columns[HIT]);
+            = safeguard_disclosure_is_hidden (self->sums, columns[HIT]);
         kept->groups[group].denominators[kind]
-            = safeguard_sums_is_suppressed (self->sums, columns[ALL]);
+            = safeguard_disclosure_is_hidden (self->sums, columns[ALL]);
       }
 }
 
 static void
 suppress (const GPtrArray *periods, guint n_groups, guint threshold)
 {
-  g_autoptr (SafeguardSums) sums = safeguard_sums_new (threshold);
+  g_autoptr (SafeguardDisclosure) sums = safeguard_disclosure_new (threshold);
   g_autoptr (GArray) shown = g_array_new (FALSE, FALSE, sizeof (Span));
   g_autoptr (GArray) stretches = g_array_new (FALSE, FALSE, sizeof (Span));
   Reader self = {periods, n_groups, sums, shown, stretches};
@@ -367,7 +381,7 @@ suppress (const GPtrArray *periods, guint n_groups, guint threshold)
     for (guint cell = 0; cell < SAFEGUARD_ACTIVITY_N_CELLS; cell++)
       if (cell == SAFEGUARD_ACTIVITY_TOTAL || cell >= SAFEGUARD_ACTIVITY_CATEGORIES)
         turn_over (&self, i, cell);
-  safeguard_sums_suppress (sums);
+  safeguard_disclosure_suppress (sums);
   for (guint i = 0; i < periods->len; i++)
     keep_back (&self, i, ((SafeguardCaseload *)periods->pdata[i])->kept_back);
 }

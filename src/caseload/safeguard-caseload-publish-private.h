@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-case-activity-private.h"
+#include "safeguard-disclosure-private.h"
 
 /* Which measures look at the same children, the wider one second. */
 static const SafeguardMeasureKind safeguard_measures_related[][2] = {

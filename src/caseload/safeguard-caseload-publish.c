@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-caseload-publish-private.h"
 
+#include "safeguard-count-table-private.h"
 #include "safeguard-office-vocabulary-private.h"
 #include "safeguard-office-words-private.h"
 #include "safeguard-json-private.h"
-#include "safeguard-suppression-private.h"
 
 /* Measures that may be published. Each is a table: a row for each group of children, and in it how
  * many hit, how many missed, and how many are counted by another measure of the same children
@@ -24,6 +24,7 @@ typedef struct
   guint n_groups;                                   /* 1 where children are not put into groups */
   SafeguardCountTable *tables[SAFEGUARD_MEASURE_N]; /* NULL: not counted */
   SafeguardMeasureKind wider[SAFEGUARD_MEASURE_N];  /* which counts all of its children, and more */
+  gboolean is_safe[SAFEGUARD_MEASURE_N];            /* its suppressed cells are all protected */
   SafeguardActivity activity;
 } Publication;
 
@@ -90,8 +91,10 @@ hide_row (Publication *self, SafeguardMeasureKind kind, guint row)
         {
           guint cell = safeguard_count_table_at (table, row, j);
 
-          changed |= table->counts[cell] > 0 && !table->suppressed[cell];
-          table->suppressed[cell] |= table->counts[cell] > 0;
+          if (table->counts[cell] == 0 || table->suppressed[cell])
+            continue;
+          table->suppressed[cell] = changed = TRUE;
+          self->is_safe[i] = FALSE;
         }
     }
 
@@ -109,8 +112,11 @@ suppress (Publication *self, guint threshold)
     {
       changed = FALSE;
       for (guint i = 0; i < SAFEGUARD_MEASURE_N; i++)
-        if (self->tables[i] != NULL)
-          safeguard_count_table_suppress (self->tables[i], threshold);
+        if (self->tables[i] != NULL && !self->is_safe[i])
+          {
+            safeguard_count_table_suppress (self->tables[i], threshold);
+            self->is_safe[i] = TRUE;
+          }
       for (guint i = 0; i < SAFEGUARD_MEASURE_N; i++)
         for (guint row = 0; self->tables[i] != NULL && row <= self->n_groups; row++)
           if (self->tables[i]
@@ -250,10 +256,14 @@ may_identify_people (const char *heading)
 
 /* The groups whose names may be published. The name of a small group may be a family's surname or
  * address, so it has to be one that libsafeguard recognises. So has every name in a column of
- * people. A group of one child is never named. (transfer container) */
+ * people. A group of one child is never named. Returns NULL if there are no groups or nothing is
+ * suppressed. (transfer container) */
 static GHashTable *
 find_public_groups (const SafeguardCaseload *caseload, guint threshold)
 {
+  if (caseload->groups->len <= 1 || threshold <= 1)
+    return NULL;
+
   g_autoptr (GHashTable) sizes = g_hash_table_new (g_str_hash, g_str_equal);
   GHashTable *named = g_hash_table_new (g_str_hash, g_str_equal);
   gboolean is_personal = may_identify_people (caseload->rows->by);
@@ -272,31 +282,35 @@ find_public_groups (const SafeguardCaseload *caseload, guint threshold)
   return named;
 }
 
+static const char *
+describe_unnamed (const SafeguardCaseload *self, GHashTable *named)
+{
+  return named != NULL && g_hash_table_size (named) < self->groups->len - 1
+             ? "Groups whose names could identify someone are not listed. Their children are in "
+               "the totals."
+             : NULL;
+}
+
 char *
 safeguard_caseload_tell_unnamed (const SafeguardCaseload *self, guint threshold)
 {
-  g_autoptr (GHashTable) named
-      = self->groups->len > 1 && threshold > 1 ? find_public_groups (self, threshold) : NULL;
+  g_autoptr (GHashTable) named = find_public_groups (self, threshold);
 
-  return named != NULL && g_hash_table_size (named) < self->groups->len - 1
-             ? g_strdup ("Groups whose names could identify someone are not listed. Their children "
-                         "are in the totals.")
-             : NULL;
+  return g_strdup (describe_unnamed (self, named));
 }
 
 /* All children first, then each group. */
 static GArray *
-list_measures (const Publication *self, guint threshold)
+list_measures (const Publication *self, GHashTable *named)
 {
   gboolean grouped = self->caseload->groups->len > 1;
-  g_autoptr (GHashTable) shared = grouped ? find_public_groups (self->caseload, threshold) : NULL;
   GArray *rows = g_array_new (FALSE, FALSE, sizeof (SafeguardPublishedMeasure));
 
   for (guint i = 0; i < (grouped ? self->n_groups + 1 : 1); i++)
     for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
       if (self->tables[kind] != NULL
-          && (i == 0 || threshold == 1
-              || g_hash_table_contains (shared, g_ptr_array_index (self->caseload->groups, i))))
+          && (i == 0 || named == NULL
+              || g_hash_table_contains (named, g_ptr_array_index (self->caseload->groups, i))))
         add_row (self, (SafeguardMeasureKind)kind, i == 0 ? self->n_groups : i - 1, rows);
 
   return rows;
@@ -305,11 +319,12 @@ list_measures (const Publication *self, guint threshold)
 GArray *
 safeguard_caseload_list_published (const SafeguardCaseload *self, guint threshold)
 {
+  g_autoptr (GHashTable) named = find_public_groups (self, threshold);
   Publication publication;
 
   publication_init (&publication, self, threshold);
 
-  GArray *rows = list_measures (&publication, threshold);
+  GArray *rows = list_measures (&publication, named);
 
   publication_clear (&publication);
 
@@ -329,9 +344,9 @@ write_number (SafeguardJson *builder, const char *name, gint64 number)
 }
 
 static void
-write_measures (const Publication *self, guint threshold, SafeguardJson *builder)
+write_measures (const Publication *self, GHashTable *named, SafeguardJson *builder)
 {
-  g_autoptr (GArray) rows = list_measures (self, threshold);
+  g_autoptr (GArray) rows = list_measures (self, named);
 
   safeguard_json_begin_list (builder, "measures");
   for (guint i = 0; i < rows->len; i++)
@@ -357,7 +372,8 @@ safeguard_caseload_write_published (const SafeguardCaseload *self,
 {
   g_autoptr (GPtrArray) uncovered = safeguard_caseload_list_uncovered (self);
   g_autoptr (GArray) activity = NULL;
-  g_autofree char *unnamed = safeguard_caseload_tell_unnamed (self, threshold);
+  g_autoptr (GHashTable) named = find_public_groups (self, threshold);
+  const char *unnamed = describe_unnamed (self, named);
   Publication publication;
 
   publication_init (&publication, self, threshold);
@@ -370,7 +386,7 @@ safeguard_caseload_write_published (const SafeguardCaseload *self,
   for (guint i = 0; i < uncovered->len; i++)
     safeguard_json_put_text (builder, g_ptr_array_index (uncovered, i));
   safeguard_json_end_array (builder);
-  write_measures (&publication, threshold, builder);
+  write_measures (&publication, named, builder);
   if (unnamed != NULL)
     safeguard_json_add_text (builder, "unnamed_groups", unnamed);
   safeguard_caseload_write_activity (self, activity, builder);

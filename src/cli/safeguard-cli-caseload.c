@@ -75,9 +75,6 @@ static const GOptionEntry option_entries[] = {
 /* Of a list on the first screen. */
 #define A_FEW 5
 
-/* The Department for Education suppresses 1 to 5. */
-#define LEAST_PUBLISHED 6
-
 /* The least number that is shown. */
 static guint
 find_threshold (void)
@@ -85,7 +82,8 @@ find_threshold (void)
   if (!options.publish)
     return 1;
 
-  return options.threshold != SAFEGUARD_NO_THRESHOLD ? (guint)options.threshold : LEAST_PUBLISHED;
+  return options.threshold != SAFEGUARD_NO_THRESHOLD ? (guint)options.threshold
+                                                     : SAFEGUARD_DEFAULT_THRESHOLD;
 }
 
 /* --- rows for a table */

@@ -10,7 +10,7 @@ static struct
 static const GOptionEntry option_entries[] = {
     {"group", 0, 0, G_OPTION_ARG_STRING, &options.group, "the key that groups the cases", "KEY"},
     {"threshold", 0, 0, G_OPTION_ARG_INT, &options.threshold,
-     "the least number that is shown (default: 5)", "N"},
+     "the least number that is shown (default: 6)", "N"},
     {NULL},
 };
 
@@ -110,7 +110,7 @@ const SafeguardCliVerb safeguard_cli_policy_impact = {
     .details
     = "A and B as for safeguard policy diff, --facts as for safeguard policy compare. --group is\n"
       "a key of the cases, such as ward: a case without it, or with an empty text, is counted as\n"
-      "not recorded, and a key that no case has is refused. Numbers under --threshold (5) are "
+      "not recorded, and a key that no case has is refused. Numbers under --threshold (6) are "
       "suppressed, and with\n"
       "them as many others as it takes that none can be worked out from the totals.\n\n"
       "Examples:\n"

@@ -9,9 +9,6 @@
 
 /* A caseload through the door: the files stand beside the request, as the bytes that they are. */
 
-/* The Department for Education suppresses 1 to 5. */
-#define LEAST_PUBLISHED 6
-
 typedef struct
 {
   SafeguardCaseSaid said;
@@ -96,7 +93,7 @@ static void
 read_publishing (Asked *self, const SafeguardNode *root, SafeguardIssueLog *log)
 {
   const SafeguardNode *least = safeguard_node_get (root, "threshold");
-  gint64 threshold = LEAST_PUBLISHED;
+  gint64 threshold = SAFEGUARD_DEFAULT_THRESHOLD;
   gboolean publish = FALSE;
 
   safeguard_node_as_boolean (safeguard_node_get (root, "publish"), log, &publish);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-disclosure-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-phrase-private.h"
@@ -479,8 +480,6 @@ safeguard_door_policy_compare (SafeguardRequest *request, SafeguardJson *builder
   return failure == NULL;
 }
 
-#define LEAST_PUBLISHED 5
-
 /* A misspelt key would put every case into one group that looks like a finding. */
 static void
 check_group (SafeguardRequest *request, const Cases *cases)
@@ -512,7 +511,7 @@ safeguard_door_policy_impact (SafeguardRequest *request, SafeguardJson *builder,
 {
   const char *group
       = safeguard_node_as_text (safeguard_node_get (request->root, "group"), request->log);
-  gint64 threshold = LEAST_PUBLISHED;
+  gint64 threshold = SAFEGUARD_DEFAULT_THRESHOLD;
   g_autoptr (SafeguardPolicyDiff) diff = compare_policies (request, error);
   g_auto (Cases) cases = {0};
   g_autoptr (SafeguardPolicyImpact) impact = NULL;

@@ -43,6 +43,5 @@ safeguard_sources += files(
   'safeguard-release-note.c',
   'safeguard-releases.c',
   'safeguard-severity-profile.c',
-  'safeguard-suppression.c',
   'safeguard-to-check.c',
 )

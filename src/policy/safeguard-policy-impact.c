@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-policy-comparison-private.h"
 
+#include "safeguard-count-table-private.h"
+#include "safeguard-disclosure-private.h"
 #include "safeguard-json-private.h"
-#include "safeguard-suppression-private.h"
 
 /**
  * SafeguardPolicyImpact:
@@ -66,7 +67,7 @@ safeguard_policy_impact_init (SafeguardPolicyImpact *self)
 /**
  * safeguard_policy_impact_new:
  * @diff: the comparison of the two policies
- * @threshold: the least number that is published, from 1; 5 is usual
+ * @threshold: the least number that is published, from 1; 6 is usual
  *
  * Begins to count.
  *
@@ -194,6 +195,23 @@ fill_row (SafeguardPolicyImpact *self, guint row, GHashTable *counts)
         = GPOINTER_TO_UINT (g_hash_table_lookup (counts, g_tree_node_key (node)));
 }
 
+/* The default threshold was 5 in version 1.2, and a higher threshold can show a cell that a lower
+ * one hides. Someone may have both tables of the same cases, so hide the cells that either would.
+ */
+static void
+suppress (SafeguardCountTable *table, gint64 threshold)
+{
+  guint n_cells = (table->n_rows + 1) * (table->n_columns + 1);
+  g_autofree gboolean *earlier = g_new0 (gboolean, n_cells);
+  SafeguardCountTable same = {table->n_rows, table->n_columns, table->counts, earlier};
+
+  if (threshold == SAFEGUARD_DEFAULT_THRESHOLD)
+    safeguard_count_table_suppress (&same, threshold - 1);
+  safeguard_count_table_suppress (table, threshold);
+  for (guint i = 0; i < n_cells; i++)
+    table->suppressed[i] |= earlier[i];
+}
+
 static void
 publish (SafeguardPolicyImpact *self)
 {
@@ -207,7 +225,7 @@ publish (SafeguardPolicyImpact *self)
        node = g_tree_node_next (node))
     fill_row (self, row++, g_tree_node_value (node));
   safeguard_count_table_add_up (self->table);
-  safeguard_count_table_suppress (self->table, self->threshold);
+  suppress (self->table, self->threshold);
 }
 
 /**

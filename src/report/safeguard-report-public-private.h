@@ -3,12 +3,11 @@
 
 #include <math.h>
 
+#include "safeguard-disclosure-private.h"
 #include "safeguard-report-labels-private.h"
 #include "safeguard-year-standing-private.h"
 
 /* How the public's copies of the tables that count children lose their small numbers. */
-
-#define SAFEGUARD_REPORT_LARGEST_SMALL 5
 
 /* A count of a whole year, in a list: an indicator, a total of the returns, reviews, disputes. */
 typedef struct
@@ -33,7 +32,7 @@ void safeguard_report_suppress_shares (const SafeguardYearlyReport *self,
 static inline gboolean
 safeguard_report_is_small (double number)
 {
-  return number > 0 && number <= SAFEGUARD_REPORT_LARGEST_SMALL;
+  return number > 0 && number <= SAFEGUARD_MAX_SMALL_COUNT;
 }
 
 static inline void

@@ -3,10 +3,8 @@
 #include "safeguard-report-making-private.h"
 
 #include "safeguard-case-activity-private.h"
+#include "safeguard-disclosure-private.h"
 #include "safeguard-ledger-private.h"
-
-/* The smallest number that is published, as for a caseload. */
-#define THRESHOLD 6
 
 static void
 put_number (SafeguardListing *listing, gint64 number)
@@ -31,7 +29,7 @@ list_activity (SafeguardYearlyReport *report,
                                             SAFEGUARD_REPORT_COUNT ("this_year", now),
                                             {NULL}};
   g_autoptr (GArray) rows
-      = safeguard_caseload_list_activity (caseload, is_internal ? 0 : THRESHOLD);
+      = safeguard_caseload_list_activity (caseload, is_internal ? 0 : SAFEGUARD_DEFAULT_THRESHOLD);
   SafeguardListing *listing = safeguard_report_begin_table (
       report, is_internal ? "returns_in_full" : "returns",
       is_internal ? "The council's returns, in full" : "From the council's returns", columns,

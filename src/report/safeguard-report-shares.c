@@ -60,7 +60,7 @@ find_part (const Row *row, guint quarter, double whole)
 static gboolean
 is_of_few (const Row *row, guint quarter, double whole)
 {
-  for (guint few = 1; few <= SAFEGUARD_REPORT_LARGEST_SMALL && few <= whole; few++)
+  for (guint few = 1; few <= SAFEGUARD_MAX_SMALL_COUNT && few <= whole; few++)
     if (fits (row, quarter, few, whole) || fits (row, quarter, whole - few, whole))
       return TRUE;
 
@@ -74,8 +74,8 @@ find_whole_of_few (const Row *row, guint quarter)
   double least = MIN (row->percents[quarter], fabs (100 - row->percents[quarter])) - row->slack;
 
   if (!(least > 0))
-    return isnan (least) ? 0 : SAFEGUARD_REPORT_LARGEST_SMALL;
-  for (guint few = SAFEGUARD_REPORT_LARGEST_SMALL; few > 0; few--)
+    return isnan (least) ? 0 : SAFEGUARD_MAX_SMALL_COUNT;
+  for (guint few = SAFEGUARD_MAX_SMALL_COUNT; few > 0; few--)
     if (is_of_few (row, quarter, floor (100 * few / least + 1e-6)))
       return floor (100 * few / least + 1e-6);
 
@@ -157,7 +157,7 @@ tells_with_indicator (const Shares *self, const Row *row, const SafeguardYearInd
         continue;
       if (figure.state == SAFEGUARD_FIGURE_TOO_SMALL)
         {
-          for (guint n = 1; n <= SAFEGUARD_REPORT_LARGEST_SMALL; n++)
+          for (guint n = 1; n <= SAFEGUARD_MAX_SMALL_COUNT; n++)
             is_few |= is_of_few (row, i, n);
           if (!is_few)
             return FALSE;

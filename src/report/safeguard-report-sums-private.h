@@ -14,25 +14,17 @@ typedef struct
   double value;       /* 1 where it is not known */
   double quarters[4]; /* of an indicator; NAN: not given */
   GPtrArray *fellows; /* the activity of its year, indicators last; NULL: it is no activity */
-  gboolean is_known, is_indicator, is_on_the_day, is_total, is_hidden, is_explored, is_safe;
-  int moved;
-  GPtrArray *sums; /* in which it stands */
+  gboolean is_known, is_indicator, is_on_the_day, is_total, is_hidden, is_explored;
+  guint id; /* in the disclosure: its index in the counts, plus 1 */
 } SafeguardReportCount;
 
-/* The first @n_left of @counts are as many as the others. */
 typedef struct
 {
+  SafeguardDisclosure *disclosure;
   GPtrArray *counts;
-  guint n_left;
-  int surplus; /* of the others, as they are moved */
-} SafeguardReportSum;
-
-typedef struct
-{
-  GPtrArray *counts, *sums;
   GPtrArray *lists[2];    /* the counts of last year and of this one that stand in lists */
   GPtrArray *activity[2]; /* those of them that stand beside another year */
-  guint n_explored;
+  guint n_sums, n_explored;
 } SafeguardReportSums;
 
 /* The arguments are those of safeguard_report_suppress_counts(). */

@@ -13,6 +13,8 @@
 #define MOST_TERMS 4
 #define MOST_EXPLORED 1000
 #define MOST_SUMS 100000
+/* The value of a count only ranks it, so one that is absurdly large is capped to avoid overflow. */
+#define MAX_VALUE 1e12
 
 typedef SafeguardReportSums Sums;
 typedef SafeguardReportCount Count;
@@ -25,20 +27,6 @@ typedef struct
   guint n;
 } Terms;
 
-static void
-free_count (gpointer count)
-{
-  g_ptr_array_unref (((Count *)count)->sums);
-  g_free (count);
-}
-
-static void
-free_sum (gpointer sum)
-{
-  g_ptr_array_unref (((SafeguardReportSum *)sum)->counts);
-  g_free (sum);
-}
-
 static gboolean
 is_same (const char *a, const char *b)
 {
@@ -48,7 +36,10 @@ is_same (const char *a, const char *b)
 static Count *
 keep_count (Sums *self, Count count)
 {
-  count.sums = g_ptr_array_new ();
+  count.id = safeguard_disclosure_add_count (
+      self->disclosure, (gint64)CLAMP (count.value, 1, MAX_VALUE), SAFEGUARD_RANK_PART);
+  if (count.is_hidden)
+    safeguard_disclosure_hide (self->disclosure, count.id);
   g_ptr_array_add (self->counts, g_memdup2 (&count, sizeof count));
 
   return self->counts->pdata[self->counts->len - 1];
@@ -99,45 +90,37 @@ add_count (Sums *self, const SafeguardListing *listing, guint at, const GPtrArra
   return keep_count (self, count);
 }
 
-/* Takes @counts. */
 static void
-keep_sum (Sums *self, GPtrArray *counts, guint n_left)
+end_sum (Sums *self)
 {
-  SafeguardReportSum *sum = g_new (SafeguardReportSum, 1);
-
-  *sum = (SafeguardReportSum){counts, n_left, 0};
-  for (guint i = 0; i < counts->len; i++)
-    g_ptr_array_add (((Count *)counts->pdata[i])->sums, sum);
-  g_ptr_array_add (self->sums, sum);
+  safeguard_disclosure_end_sum (self->disclosure);
+  self->n_sums++;
 }
 
 /* What the parts leave of their whole, if it is not 0, is a count too. */
 static void
 add_sum (Sums *self, Count *whole, Count *const *parts, guint n, double rest)
 {
-  GPtrArray *counts = g_ptr_array_new ();
-
-  g_ptr_array_add (counts, whole);
+  safeguard_disclosure_add_term (self->disclosure, whole->id, 1);
   for (guint i = 0; i < n; i++)
-    g_ptr_array_add (counts, parts[i]);
+    safeguard_disclosure_add_term (self->disclosure, parts[i]->id, -1);
   if (rest > 0)
-    g_ptr_array_add (counts, keep_count (self, (Count){.value = rest, .is_hidden = TRUE}));
-  keep_sum (self, counts, 1);
+    safeguard_disclosure_add_term (
+        self->disclosure, keep_count (self, (Count){.value = rest, .is_hidden = TRUE})->id, -1);
+  end_sum (self);
 }
 
+/* The order of the terms decides which of two equal counts is hidden. */
 static void
 add_terms (Sums *self, const Terms *terms)
 {
-  GPtrArray *counts = g_ptr_array_new ();
-  guint n_left = 0;
-
+  for (guint i = terms->n; i > 0; i--)
+    if (terms->counts[i - 1] != NULL && terms->signs[i - 1] > 0)
+      safeguard_disclosure_add_term (self->disclosure, terms->counts[i - 1]->id, 1);
   for (guint i = 0; i < terms->n; i++)
-    if (terms->counts[i] != NULL)
-      {
-        g_ptr_array_insert (counts, terms->signs[i] > 0 ? 0 : -1, terms->counts[i]);
-        n_left += terms->signs[i] > 0;
-      }
-  keep_sum (self, counts, n_left);
+    if (terms->counts[i] != NULL && terms->signs[i] < 0)
+      safeguard_disclosure_add_term (self->disclosure, terms->counts[i]->id, -1);
+  end_sum (self);
 }
 
 /* A part is no larger than its whole in any quarter; where they are equal it is no smaller either.
@@ -189,10 +172,11 @@ add_runs (Sums *self, Count *const *at, gssize step, guint n, gboolean is_all)
         }
       if (is_all ? i == n && parts->len > 0
                  : sum <= total->value
-                       && sum + n_unknown * (SAFEGUARD_REPORT_LARGEST_SMALL - 1) >= total->value)
+                       && sum + n_unknown * (SAFEGUARD_MAX_SMALL_COUNT - 1) >= total->value)
         {
           add_sum (self, total, (Count **)parts->pdata, parts->len, 0);
           total->is_total = TRUE;
+          safeguard_disclosure_set_rank (self->disclosure, total->id, SAFEGUARD_RANK_TOTAL);
           g_ptr_array_set_size (parts, 0);
           sum = n_unknown = 0;
         }
@@ -230,7 +214,7 @@ add_pairs (Sums *self, Count *const *counts, guint n)
         Count *whole = sorted->pdata[i], *part = sorted->pdata[j - 1];
         double rest = whole->value - part->value;
 
-        if (rest > SAFEGUARD_REPORT_LARGEST_SMALL)
+        if (rest > SAFEGUARD_MAX_SMALL_COUNT)
           break;
         if (may_be_parts (whole, &part, 1, rest == 0))
           add_sum (self, whole, &part, 1, rest);
@@ -260,7 +244,7 @@ add_repeats (Sums *self, Count *a)
 gboolean
 safeguard_report_sums_are_spent (const Sums *self)
 {
-  return self->n_explored > MOST_EXPLORED || self->sums->len > MOST_SUMS;
+  return self->n_explored > MOST_EXPLORED || self->n_sums > MOST_SUMS;
 }
 
 /* Of a sum whose rows lie so far @apart. @gaps: what is left over in each quarter, or NAN. */
@@ -532,8 +516,8 @@ safeguard_report_sums_new (const SafeguardYearlyReport *report,
   Sums *self = g_new (Sums, 1);
   g_autoptr (GPtrArray) with_totals = g_ptr_array_new ();
 
-  *self = (Sums){g_ptr_array_new_with_free_func (free_count),
-                 g_ptr_array_new_with_free_func (free_sum),
+  *self = (Sums){safeguard_disclosure_new (SAFEGUARD_DEFAULT_THRESHOLD),
+                 g_ptr_array_new_with_free_func (g_free),
                  {g_ptr_array_new (), g_ptr_array_new ()},
                  {g_ptr_array_new (), g_ptr_array_new ()}};
   for (guint i = 0; i < tables->len; i++)
@@ -556,6 +540,6 @@ safeguard_report_sums_free (Sums *self)
       g_ptr_array_unref (self->activity[i]);
     }
   g_ptr_array_unref (self->counts);
-  g_ptr_array_unref (self->sums);
+  safeguard_disclosure_free (self->disclosure);
   g_free (self);
 }

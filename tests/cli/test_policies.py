@@ -439,6 +439,23 @@ class Impact(CommandTest):
                              '--facts', facts)
         self.assertEqual(answer['groups'][0]['counts'], [2, 28])
 
+    def impact_counts(self, wards, *options):
+        cases = [case('a', fact, ward=str(ward)) for ward, numbers in enumerate(wards)
+                 for fact, number in zip(('complex-needs', 'significant-harm'), numbers) for _ in range(number)]
+        answer = self.answer('policy', 'impact', OLD, NEW, '--group', 'ward', *options,
+                             '--facts', self.file('year.jsonl', lines(cases)))
+        return [row['counts'] for row in answer['groups']]
+
+    def test_five_is_hidden_by_default(self):
+        self.assertEqual(self.impact_counts([(5, 20), (9, 30)]), [[None, None], [None, None]])
+        self.assertEqual(self.impact_counts([(5, 20), (9, 30)], '--threshold', '5'), [[5, 20], [9, 30]])
+
+    def test_the_default_hides_what_a_threshold_of_five_hides(self):
+        """The 5 could protect the 2, but a table with a threshold of 5 has shown it and hidden the 6."""
+        wards = [(2, 20), (5, 30), (6, 7), (40, 50)]
+        self.assertEqual(self.impact_counts(wards, '--threshold', '5'), [[None, None], [5, 30], [None, None], [40, 50]])
+        self.assertEqual(self.impact_counts(wards), [[None, None]] * 3 + [[40, 50]])
+
     def test_a_case_without_the_key(self):
         cases = [{'present': ['complex-needs']}, {'present': ['complex-needs'], 'ward': ''},
                  {'present': ['complex-needs'], 'ward': ' '}] * 2

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-suppression-private.h"
+#include "safeguard-count-table-private.h"
 
 #include <string.h>
 
