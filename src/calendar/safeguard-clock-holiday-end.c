@@ -3,7 +3,9 @@
 
 #include "safeguard-json-private.h"
 
-/* A Saturday is not a public holiday, unless it is Christmas Day. */
+/* The calendar lists only the weekday that replaces a holiday on a Saturday. But section 45(2)
+ * names Christmas Day, and 26 December is a bank holiday on a Saturday too (Banking and Financial
+ * Dealings Act 1971, Schedule 1). That Schedule does not list 1 January for England. */
 static gboolean
 is_public_holiday (SafeguardCalendar *calendar, SafeguardDayNumber number)
 {
@@ -13,7 +15,7 @@ is_public_holiday (SafeguardCalendar *calendar, SafeguardDayNumber number)
   safeguard_day_number_to_ymd (number, &year, &month, &day);
 
   return kind == SAFEGUARD_DAY_KIND_SUNDAY || kind == SAFEGUARD_DAY_KIND_BANK_HOLIDAY
-         || (month == G_DATE_DECEMBER && day == 25);
+         || (month == G_DATE_DECEMBER && (day == 25 || day == 26));
 }
 
 /* An end date that was copied from the order is the court's own, so it does not move. */

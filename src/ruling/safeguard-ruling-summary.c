@@ -359,6 +359,8 @@ fill_rule (SafeguardRuling *self, SafeguardSummaryParts *parts)
   for (guint i = 0; citations == NULL && i < findings->len; i++)
     if (g_list_model_get_n_items (safeguard_finding_get_citations (findings->pdata[i])) > 0)
       citations = g_object_ref (safeguard_finding_get_citations (findings->pdata[i]));
+  if (citations == NULL && g_list_model_get_n_items (clocks) == 1)
+    citations = safeguard_clock_get_citations (safeguard_list_peek (clocks, 0));
   safeguard_summary_set_rule (parts, self->layers, citations, NULL, "rule for this");
 }
 

@@ -13,6 +13,14 @@
 #define CHILD "(?:child|children|kids?|baby|boy|girl|son|daughter|him|her|them)"
 #define NOT_DENIED "(?<!not |never |not been |n't |n’t |nobody |no one |nobody has )"
 #define ENTRY "(?:access|entry|sight)"
+#define REFUSED "(?:refus\\w+|den(?:y|ies|ied|ying)|block\\w*|prevent\\w*|obstruct\\w*)"
+#define RELATIVE                                                                                   \
+  "(?:mum|mother|dad|father|step-?\\w+|parents?|grand\\w+|aunt|uncle|boyfriend|partner|ex)"
+#define TRADE                                                                                      \
+  "(?:engineer|plumber|electrician|builder|contractor|landlord|bailiff|courier|meter reader)s?"
+#define BE "(?: (?:is|are|am|was|were|has|have|had|been|being|got|keeps?|getting|now|ever|also))"
+/* Ends a pattern for words that are not a match. The search continues after them. */
+#define IGNORE "\\b(*SKIP)(*FAIL)"
 #define OTHER_AREA                                                                                 \
   "(?:another|a different|a neighbouring) (?:council|local authority|authority|borough|county|"    \
   "area|la)"
@@ -23,17 +31,31 @@ typedef struct
   GRegex *compiled;
 } Pattern;
 
-static Pattern enquiry = {"(?<!'|’)(?:section|sec|s)[. -]{0,2}47"
-                          "|(?:child protection|cp) (?:[ei]nquir(?:y|ies)|investigations?)",
-                          NULL};
-
 /* clang-format off */
+/* An enquiry that is over does not count, unless the note says why it stopped or that it goes on. */
+static Pattern enquiry = {
+    "(?<!'|’|previous |historic |historical )"
+    "(?:(?:section|sec|s)[. -]{0,2}47|(?:child protection|cp) (?:[ei]nquir(?:y|ies)|investigations?))"
+    "(?!(?: [ei]nquir\\w+| investigations?)?[,:]?" BE "{0,3}"
+    " (?:ended|closed|concluded|finished|last year|\\w+ years? ago)\\b"
+    "(?! (?:when|because|as|after|early)\\b|.{0,80}\\b(?:re-?opened|still open|ongoing|new one|another one)))",
+    NULL};
+
 static Pattern refused_access = {
+    /* Nobody was refused. */
+    "(?:no|if) " ENTRY BE "{0,3} " REFUSED IGNORE
+    "|(?:no|never|nobody|no[ -]one|neither parent)" BE "{0,3} (?:refusal|refused|denied|turned)" IGNORE
+    "|at no (?:point|time|stage)" GAP "(?:" REFUSED "|turned)" IGNORE
+    /* The person who was refused is not making the enquiry. */
+    "|" RELATIVE BE "{0,2} (?:was|were|been|being) (?:refused|denied|turned away)" IGNORE
+    "|" REFUSED " " ENTRY " (?:to|for) (?:the|an?|their|her|his) (?:\\w+ )?" TRADE "\\b(?!,| and | or )" IGNORE
+    "|" REFUSED " " ENTRY GAP "by (?:the|a) (?:family )?(?:court|judge)" IGNORE
+    "|"
     WILL_NOT " (?:let|allow|permit)\\w*" GAP WORKER "(?: to)? (?:see|in|inside|into|near|visit|enter|speak|talk)"
     "|" WILL_NOT " (?:let|allow|permit)\\w*" GAP "(?:be seen|" ENTRY "|visits?)"
     "|" WILL_NOT " (?:allowed|let) (?:in|inside|into|to see|to speak to|to enter)"
     "|" WILL_NOT " (?:give|giving|given|grant\\w*)" GAP ENTRY
-    "|" NOT_DENIED "(?:refus\\w+|den(?:y|ies|ied|ying)|block\\w*|prevent\\w*|obstruct\\w*)" GAP ENTRY
+    "|" NOT_DENIED REFUSED GAP ENTRY
     "|" ENTRY "(?: to the \\w+| to \\w+)?(?: is| was| has been)?(?: being)? (?:refused|denied|blocked|prevented)"
     "|" WILL_NOT " (?:say|tell|disclos|reveal|giv)\\w*" GAP "(?:whereabouts|location|where" GAP "(?:is|are|lives?)|where(?=[.,;]| ?$))"
     "|" NOT_DENIED "(?:withh[eo]ld|conceal|hid)\\w*" GAP "(?:whereabouts|location)"
@@ -42,7 +64,8 @@ static Pattern refused_access = {
     "|" NOT_DENIED "(?:prevent|stop|block|barr)\\w* (?:the )?" WORKER "(?: from)? (?:seeing|entering|visiting|speaking)"
     "|" WILL_NOT " open\\w* the door"
     "|" NOT_DENIED "turned (?:the )?" WORKER " away"
-    "|(?:we|i|" WORKER ") (?:was|were) turned away",
+    "|(?:we|i|" WORKER ")(?:(?:'|’)(?:ve|re|m))?" BE "{1,3} turned away"
+    "|" NOT_DENIED "turned away (?:at|from) the (?:front )?(?:door|doorstep|house|home|address)",
     NULL};
 
 static Pattern other_area = {

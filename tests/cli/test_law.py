@@ -8,7 +8,9 @@ from command import CommandTest
 # The date of the order, its eighth day, and the noon until which the court may let it run.
 ORDERS = (
     ('2026-12-20', '2026-12-27', '2026-12-29T12:00:00+00:00'),  # a Sunday, then a bank holiday
-    ('2026-12-18', '2026-12-25', '2026-12-26T12:00:00+00:00'),  # the bank holiday for Boxing Day is on Monday
+    ('2026-12-18', '2026-12-25', '2026-12-29T12:00:00+00:00'),  # Saturday 26 December is a bank holiday
+    ('2026-12-19', '2026-12-26', '2026-12-29T12:00:00+00:00'),
+    ('2021-12-25', '2022-01-01', None),  # the 1971 Act does not list 1 January, and Monday was appointed instead
     ('2026-12-25', '2027-01-01', '2027-01-02T12:00:00+00:00'),
     ('2027-03-19', '2027-03-26', '2027-03-27T12:00:00+00:00'),  # Good Friday
     ('2027-03-21', '2027-03-28', '2027-03-30T12:00:00+01:00'),  # Easter Day, when the clocks change
@@ -35,6 +37,16 @@ REFUSED = (
     's47 parents refuse to let health visitor see the child',
     'CP enquiry, the worker was not allowed in',
     'section 47: parents will not allow the baby to be seen',
+    'we are doing a section 47 and have been turned away at the door three times',
+    "s47 enquiry: we've been turned away twice",
+    's47 visit: no answer at first, then access refused',
+    's47 last year, closed. New s47 today and mum refused entry',
+    's47 closed in May but reopened today. Access refused',
+    's47 visit ended when dad refused entry',
+    's47 ended because dad refused entry',
+    's47: mum refused entry to the gas engineer and the social worker',
+    's47: at no point was access denied last week, but today they refused entry',
+    's47: the social worker was refused access',
 )
 NOT_REFUSED = (
     'section 47 enquiry under way and the parents let the social worker see the child',
@@ -46,6 +58,14 @@ NOT_REFUSED = (
     'Lives at number 47. Dad was refused entry to the pub.',
     "Dad says he's 47. He was refused entry to the pub.",
     'Section 47 enquiry. The teacher does not know where the bruise came from.',
+    's47 enquiry: no access refused',
+    'S47: at no point was access denied',
+    's47: we have never been turned away at the door',
+    's47 last year, closed. Mum refused entry to the gas engineer',
+    's47 is open. Mum refused entry to the gas engineer',
+    's47 ended. Dad was refused access to the children by the court',
+    's47 is open. Dad was refused access to the children by the court',
+    'The section 47 enquiry has been closed. Mum refused entry',
 )
 TEAM = (
     {'person': 'a', 'agency': 'local-authority', 'role': 'team-social-worker'},
@@ -73,6 +93,12 @@ class ProtectionOrder(CommandTest):
                 for result in (answer['result'], answer['clocks'][0]):
                     self.assertEqual((result['due'], result.get('may_run_until')), (due, later))
                 self.assertEqual('clock-may-run-on' in [one['code'] for one in answer['findings']], later is not None)
+
+    def test_a_timescale_from_an_act_is_law(self):
+        for timescale in ('epo', 'police-protection'):
+            for at in ('2026-12-19', '2027-02-01'):
+                summary = self.answer('due', timescale, '2026-12-18T10:00', '--at', at)['summary']
+                self.assertEqual(summary['basis'], 'law')
 
     def test_extension_does_not_run_on(self):
         result = self.answer('due', 'epo-extension', '2026-12-20')['result']
