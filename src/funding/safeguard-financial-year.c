@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "safeguard-issue-private.h"
+
 /* The quarter of every day, worked out once: it is asked for with every entry. */
 static const guint16 *
 quarters_by_day (void)
@@ -121,8 +123,11 @@ safeguard_financial_year_parse (const char *text, gint *year, GError **error)
 
   if (first == 0)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, NULL, NULL,
-                           "expected a financial year such as 2017-18");
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_IMPOSSIBLE_DATE, NULL, "expected a financial year such as 2017-18",
+          "Give the year in which it starts and the next year, for example 2017-18 or 2017/18.");
+
+      safeguard_error_set_issue (error, issue);
       return FALSE;
     }
   if (!safeguard_financial_year_check (first, error))

@@ -17,7 +17,8 @@
 /* A list of words has a space before and after each word. */
 #define SMALL_WORDS " the a an and or of on for to about s its their our "
 #define GROUP_WORDS SMALL_WORDS "group subgroup sub committee subcommittee meeting meetings "
-#define ASKING_WORDS SMALL_WORDS "who what is are role length two team operation "
+#define QUESTION_WORDS SMALL_WORDS "who what is are role "
+#define ASKING_WORDS QUESTION_WORDS "length two team operation "
 /* These words do not change the matter. Any other word could: "the school budget". */
 #define NEUTRAL_WORDS                                                                              \
   SMALL_WORDS "any all other future new relevant allocation allocations level levels lscb scp "
@@ -90,11 +91,43 @@ has_same_words (const char *name, const char *said, const char *ignored)
   return has_words (name, said, ignored) && has_words (said, name, ignored);
 }
 
+/* Whether @said is the last word of @name, or the last before "of", "for" or a bracket. */
+static gboolean
+is_main_noun (const char *name, const char *said)
+{
+  static const char *const ends[] = {" of ", " for ", " (", ", "};
+  g_autofree char *head = g_strdup (name);
+
+  for (guint i = 0; i < G_N_ELEMENTS (ends); i++)
+    {
+      char *end = strstr (head, ends[i]);
+
+      if (end != NULL)
+        *end = '\0';
+    }
+
+  const char *space = strrchr (head, ' ');
+
+  return has_words (space != NULL ? space : head, said, ASKING_WORDS);
+}
+
+/* One word says too little, unless it is the main noun: a child is not a child protection team. */
+static gboolean
+is_part_of_name (const char *name, const char *said)
+{
+  if (!has_words (name, said, ASKING_WORDS))
+    return FALSE;
+
+  g_auto (GStrv) asked = list_stems (said, QUESTION_WORDS);
+
+  return g_strv_length (asked) > 1 || is_main_noun (name, said);
+}
+
 gboolean
 safeguard_name_has_words (const char *name, const char *said)
 {
   return is_name (said)
-         && (has_words (name, said, ASKING_WORDS)
+         && (is_part_of_name (name, said)
              || safeguard_likeness (said, name) >= SAFEGUARD_LIKENESS_SAME - 1);
 }
 
@@ -221,17 +254,17 @@ find_with_words (SafeguardGovernance *self, const char *said)
     {
       const SafeguardBody *body = g_ptr_array_index (self->bodies, i);
 
-      if (has_words (body->name, said, ASKING_WORDS))
+      if (is_part_of_name (body->name, said))
         match_add (&match, safeguard_offices_first (self, body->id));
     }
   for (guint i = 0; actors[i] != NULL; i++)
-    if (has_words (safeguard_actors_name (self->actors, actors[i]), said, ASKING_WORDS))
+    if (is_part_of_name (safeguard_actors_name (self->actors, actors[i]), said))
       match_add (&match, safeguard_offices_first (self, actors[i]));
   for (guint i = 0; i < self->seats->len; i++)
     {
       const SafeguardSeat *seat = g_ptr_array_index (self->seats, i);
 
-      if (has_words (seat->name, said, ASKING_WORDS))
+      if (is_part_of_name (seat->name, said))
         match_add (&match, safeguard_offices_first (self, seat->id));
     }
 

@@ -268,7 +268,10 @@ add_steps_before (SafeguardRightRuling *self, SafeguardSummaryParts *out)
       const SafeguardRight *other = g_ptr_array_index (before, i);
       g_autofree char *whose = safeguard_right_holders_in_words (rules_of (self), other);
       g_autofree char *words = safeguard_right_in_words (rules_of (self), other);
-      g_autofree char *act = safeguard_summary_make_sentence (words);
+      g_autofree char *with_terms
+          = other->note != NULL ? g_strdup_printf ("%s (%s)", words, other->note) : NULL;
+      g_autofree char *act
+          = safeguard_summary_make_sentence (with_terms != NULL ? with_terms : words);
 
       safeguard_summary_add_step (out, act, whose, safeguard_phrase ("summary-before"), 0);
     }

@@ -39,6 +39,10 @@ class May(CommandTest):
                 self.assertIn('right-name-matched', codes(answer))
                 self.assertTrue(answer['summary']['notices'])
 
+    def test_an_earlier_step_has_its_terms(self):
+        step, = self.answer('may', *BOARD, 'chair', 'summon', 'partner')['summary']['steps']
+        self.assertIn('full agreement', step['do'])
+
     def test_a_listed_name_is_not_reported(self):
         self.assertNotIn('right-name-matched', codes(self.answer('may', *BOARD, 'chair', 'summon', 'partner')))
 
@@ -78,6 +82,11 @@ class Who(CommandTest):
             with self.subTest(said=said):
                 who = self.answer('who', *policy, said)['who']
                 self.assertEqual((who['id'], 'matched' in who), (expected, matched))
+
+    def test_one_word_must_be_the_main_noun(self):
+        for said in ('child', 'protection', 'who is the child'):
+            self.assertEqual(self.run_command('who', '-p', 'leeds', said)[0], 1)
+        self.assertEqual(self.answer('who', '-p', 'leeds', 'protection team')['who']['id'], 'child-protection-team')
 
     def test_a_chair_whose_year_has_ended_is_not_named(self):
         who = self.answer('who', *CHESHIRE[:3], '2021-01-04', 'chair of the executive')['who']
@@ -133,6 +142,10 @@ class Fund(CommandTest):
                             'year': f'{year}-{year - 1999}'} for year, amount in pounds.items()]
                 found = codes(self.statement(area, max(pounds), at, entries))
                 self.assertEqual([code for code in found if code.endswith('-cut')], expected)
+
+    def test_the_remedy_for_a_wrong_year_gives_a_year(self):
+        error = self.assert_refused(('fund', 'shares', *REPORT[:2], '--year', '2017/19'), 'impossible-date')
+        self.assertIn('2017-18', error['remedy'])
 
     def test_contributors_who_share_a_heading_have_their_own_shares(self):
         entries = [{'type': 'received', 'at': '2019-07-01', 'from': who, 'pence': pence}
