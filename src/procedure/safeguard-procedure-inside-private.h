@@ -26,7 +26,7 @@ struct _SafeguardProcedure
   SafeguardNames *act_names; /* what records call acts and stages */
   /* The same without `at-risk` and the model's acts, which must not make a stored name unclear. */
   SafeguardNames *main_act_names;
-  SafeguardUnderstood *matched_acts; /* what safeguard_procedure_match_act() found among all acts */
+  SafeguardUnderstood *matched_acts; /* the act that each name in a record was taken for */
   SafeguardNames *stage_names;
   SafeguardStatement reference;
   SafeguardStatement whistleblowing;
@@ -54,3 +54,9 @@ void
 safeguard_procedure_read_acts (SafeguardProcedure *self, GArray *rules, SafeguardIssueLog *log);
 /* Whether @rule, or a timescale that it replaces, names @stage as its `stage`. */
 gboolean safeguard_procedure_is_step_of (const SafeguardTimescaleRule *rule, const char *stage);
+
+/* Whether taking @said for the act @id would claim that someone was informed, although @said lacks
+ * the verb. Other partial names, such as "final decision", are in stored records and are safe. */
+gboolean safeguard_procedure_is_unsafe_match (const SafeguardProcedure *self,
+                                              const char *said,
+                                              const char *id);

@@ -139,11 +139,22 @@ const SafeguardActRule *safeguard_procedure_get_act (const SafeguardProcedure *s
 int safeguard_procedure_find_act (const SafeguardProcedure *self, const char *id, GError **error);
 int safeguard_procedure_find_stage (const SafeguardProcedure *self, const char *id, GError **error);
 /* The id of the only act with a name that contains every word of @said, or a word with the same
- * meaning. Only the acts in @among count, unless it is NULL. Borrowed; NULL if there is no such
- * act, or more than one. */
+ * meaning. @said must include the act's verb. Only the acts in @among count, unless it is NULL.
+ * Borrowed; NULL if there is no such act, or more than one. */
 const char *safeguard_procedure_match_act (const SafeguardProcedure *self,
                                            const char *said,
                                            const char *const *among);
+/* The id of the act to suggest for the unknown name @said, or NULL. @among is as above. @record has
+ * the events so far, and may be NULL. */
+const char *safeguard_procedure_suggest_act (const SafeguardProcedure *self,
+                                             const char *said,
+                                             const char *const *among,
+                                             SafeguardRecord *record);
+/* Sets the error for the unknown name @said, with that suggestion. */
+void safeguard_procedure_reject_act (const SafeguardProcedure *self,
+                                     const char *said,
+                                     SafeguardRecord *record,
+                                     GError **error);
 /* Whether @said is the id of an act, or one of the names that the packs give it. */
 gboolean safeguard_procedure_lists_act (const SafeguardProcedure *self, const char *said);
 /* The same of what people write in records, who need not know the ids: "rapid review done". */

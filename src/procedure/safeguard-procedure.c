@@ -396,9 +396,9 @@ safeguard_procedure_is_suggested (const SafeguardProcedure *self)
          && safeguard_stage_rule_is_suggested (g_ptr_array_index (self->stages, 0));
 }
 
-/* The id of the act that @said means, or NULL. (transfer full) */
+/* The id of the only act whose names have the words of @said, or NULL. (transfer full) */
 static char *
-resolve_act (const SafeguardProcedure *self, const char *said)
+find_named_act (const SafeguardProcedure *self, const char *said)
 {
   char *meant = safeguard_names_resolve (self->act_names, said);
 
@@ -411,15 +411,43 @@ resolve_act (const SafeguardProcedure *self, const char *said)
   if (safeguard_index_find (self->act_by_id, id) != SAFEGUARD_NOWHERE)
     return g_steal_pointer (&id);
 
-  meant = safeguard_names_resolve (self->main_act_names, said);
-  if (meant != NULL || safeguard_understood_recall (self->matched_acts, said, &meant))
+  return safeguard_names_resolve (self->main_act_names, said);
+}
+
+/* The id of the act that @said means, or NULL. (transfer full) */
+static char *
+resolve_act (const SafeguardProcedure *self, const char *said)
+{
+  char *meant;
+
+  if (safeguard_understood_recall (self->matched_acts, said, &meant))
     return meant;
 
-  meant = g_strdup (safeguard_procedure_match_act (self, said, NULL));
+  meant = find_named_act (self, said);
+  if (meant == NULL)
+    meant = g_strdup (safeguard_procedure_match_act (self, said, NULL));
+  else if (safeguard_procedure_is_unsafe_match (self, said, meant))
+    g_clear_pointer (&meant, g_free);
   if (meant != NULL)
     safeguard_understood_keep (self->matched_acts, said, meant);
 
   return meant;
+}
+
+void
+safeguard_procedure_reject_act (const SafeguardProcedure *self,
+                                const char *said,
+                                SafeguardRecord *record,
+                                GError **error)
+{
+  if (error == NULL)
+    return;
+
+  const char *nearest = safeguard_procedure_suggest_act (self, said, NULL, record);
+  g_autofree char *there_is = list_there_is (nearest, self->act_ids);
+
+  safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, NULL, nearest,
+                       "'%.80s' is nothing that can happen in %s%s", said, self->name, there_is);
 }
 
 int
@@ -432,14 +460,10 @@ safeguard_procedure_understand_act (const SafeguardProcedure *self,
 
   if (meant != NULL)
     return safeguard_procedure_find_act (self, meant, NULL);
-  if (found != SAFEGUARD_NO_ACT || error == NULL)
-    return found;
+  if (found == SAFEGUARD_NO_ACT)
+    safeguard_procedure_reject_act (self, said, NULL, error);
 
-  const char *nearest = safeguard_names_nearest (self->act_names, said);
-  g_autofree char *there_is = list_there_is (nearest, self->act_ids);
-  safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, NULL, nearest,
-                       "'%.80s' is nothing that can happen in %s%s", said, self->name, there_is);
-  return SAFEGUARD_NO_ACT;
+  return found;
 }
 
 int

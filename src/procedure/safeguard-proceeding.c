@@ -76,11 +76,14 @@ safeguard_proceeding_accepts_event (SafeguardRecord *record, SafeguardEvent *eve
   /* A binding can make an object of the type that no constructor of ours has seen. */
   g_return_val_if_fail (self->procedure != NULL, FALSE);
 
-  int act = safeguard_procedure_understand_act (self->procedure,
-                                                safeguard_event_get_event_type (event), error);
+  const char *type = safeguard_event_get_event_type (event);
+  int act = safeguard_procedure_understand_act (self->procedure, type, NULL);
 
   if (act == SAFEGUARD_NO_ACT)
-    return FALSE;
+    {
+      safeguard_procedure_reject_act (self->procedure, type, record, error);
+      return FALSE;
+    }
 
   const SafeguardActRule *rule = safeguard_procedure_get_act (self->procedure, (guint)act);
   /* Any agency can be asked for a return, under any name. */

@@ -3,6 +3,7 @@
 #include "safeguard-reviews-private.h"
 
 #include "safeguard-names-private.h"
+#include "safeguard-nearest-private.h"
 #include "safeguard-timescale-rule-private.h"
 
 /* Who knew when, the notification and that the rapid review was held belong to any incident,
@@ -86,7 +87,7 @@ safeguard_reviews_understand_event (SafeguardReviews *self, const char *said, GE
   g_autoptr (SafeguardNames) names = list_names (self, ids);
   const char *id = safeguard_names_find_called (names, said, FALSE);
 
-  /* The name of another step of a review, such as "published", means that step and no other. */
+  /* A listed name of a later step, such as "published", is never a near name for these events. */
   if (id == NULL && self->procedure != NULL
       && !safeguard_procedure_lists_act (self->procedure, said))
     id = safeguard_procedure_match_act (self->procedure, said, ids);
@@ -96,7 +97,9 @@ safeguard_reviews_understand_event (SafeguardReviews *self, const char *said, GE
   g_autofree char *all = g_strjoinv (", ", (char **)ids);
 
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, NULL,
-                       safeguard_names_nearest (names, said),
+                       self->procedure != NULL
+                           ? safeguard_procedure_suggest_act (self->procedure, said, ids, NULL)
+                           : safeguard_nearest (said, ids),
                        "'%.80s' is not an event of an incident. Use one of these: %s", said, all);
 
   return NULL;
