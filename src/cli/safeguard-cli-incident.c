@@ -35,9 +35,18 @@ static void
 print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   safeguard_cli_print_suggestions (command, answer, page, print_rest);
-  /* A death can have so many steps that there is no room for blank lines. */
-  if (!command->explain && safeguard_page_count_lines (page, 0) > SAFEGUARD_FIRST_SCREEN)
-    g_string_replace (page->text, "\n\n", "\n", 0);
+  if (command->explain || safeguard_page_count_lines (page, 0) <= SAFEGUARD_FIRST_SCREEN)
+    return;
+
+  guint n_questions
+      = safeguard_json_length (safeguard_json_object (answer, "summary"), "questions");
+
+  /* A death can have so many steps that there is no room for blank lines, or for every question.
+   * The steps and a note's suggestions are never cut. */
+  g_string_replace (page->text, "\n\n", "\n", 0);
+  if (!json_object_has_member (answer, "suggested")
+      && safeguard_page_count_lines (page, 0) <= SAFEGUARD_FIRST_SCREEN + n_questions)
+    safeguard_page_cut (page, 0);
 }
 
 static int

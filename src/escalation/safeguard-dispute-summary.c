@@ -312,8 +312,8 @@ tell_position (SafeguardDisputeRuling *self,
   if (is_worded && !is_general && state == SAFEGUARD_CLOCK_STATE_OVERDUE && !uses_stages (screen))
     return;
   /* The general advice is about the first conversation. */
-  while (is_general && (is_late || proceeding->progress->stage > 0) && out->steps->len > 0)
-    g_object_unref (g_ptr_array_steal_index (out->steps, 0));
+  if (is_general && (is_late || proceeding->progress->stage > 0))
+    safeguard_summary_keep_steps (out, 0);
   if (!is_worded)
     out->urgency = state == SAFEGUARD_CLOCK_STATE_OVERDUE
                            || safeguard_procedure_is_suggested (proceeding->procedure)

@@ -10,6 +10,8 @@ typedef struct
   char *council; /* the council's id; NULL if no single council in England fits */
   char *nation;  /* NULL unless the place is outside England */
   char *contact; /* who to contact there; set with @nation */
+  char *former;  /* the abolished council that was responsible on the date asked, or NULL */
+  gboolean is_outside_uk; /* 101 and the NSPCC helpline may not work there */
 } SafeguardPlaceNote;
 
 /* Returns the same layers with a copy of @note. Their notice begins with what the note says. If the

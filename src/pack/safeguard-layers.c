@@ -9,6 +9,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-layers-place-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-phrase-private.h"
 #include "safeguard-same-private.h"
 
 struct _SafeguardLayers
@@ -127,8 +128,9 @@ safeguard_layers_on (SafeguardLayers *self, const SafeguardLayers *other)
 SafeguardPlaceNote *
 safeguard_place_note_copy (const SafeguardPlaceNote *self)
 {
-  SafeguardPlaceNote copy = {g_strdup (self->says), g_strdup (self->council),
-                             g_strdup (self->nation), g_strdup (self->contact)};
+  SafeguardPlaceNote copy
+      = {g_strdup (self->says),    g_strdup (self->council), g_strdup (self->nation),
+         g_strdup (self->contact), g_strdup (self->former),  self->is_outside_uk};
 
   return g_memdup2 (&copy, sizeof copy);
 }
@@ -140,6 +142,7 @@ safeguard_place_note_free (SafeguardPlaceNote *self)
   g_free (self->council);
   g_free (self->nation);
   g_free (self->contact);
+  g_free (self->former);
   g_free (self);
 }
 
@@ -152,6 +155,16 @@ safeguard_layers_for_place (SafeguardLayers *self, const SafeguardPlaceNote *not
 
   same->place = safeguard_place_note_copy (note);
   g_free (same->notice);
+  if (note->former != NULL && note->council != NULL && self->notice != NULL
+      && safeguard_layers_get_lapsed (self) == 0)
+    {
+      /* Today's council did not exist then, so its missing arrangements are beside the point. */
+      same->notice
+          = safeguard_phrase_fill ("place-national-answer", "says", note->says, (char *)NULL);
+      g_free (same->called);
+      same->called = g_strdup (note->former);
+      return same;
+    }
   same->notice = g_strjoin (" ", note->says, note->council != NULL ? self->notice : NULL, NULL);
   if (note->council == NULL)
     g_clear_pointer (&same->called, g_free);

@@ -731,13 +731,13 @@ thresholds:
       family: Tell the parents, unless home may be the cause. Ask the child how.
       tell-family: "yes"
       steps:
-        - {do: Listen. Have the wounds seen to., who: an adult whom the child trusts, by: now}
+        - {do: Listen. Have the wounds seen to., who: an adult whom the child trusts, by: now, anywhere: true}
     - when:
         all:
           - {any: [non-mobile-baby-with-bruise, {all: [unexplained-injury, {age: {under: 1}}]}]}
           - {none: [seen-by-childrens-doctor]}
       steps:
-        - {do: Have a children's doctor see the baby., who: children's social care, by: now}
+        - {do: Have a children's doctor see the baby., who: children's social care, by: now, anywhere: true}
     # What is reason by itself is discussed at once, whatever else comes first.
     - when:
         any:
@@ -791,6 +791,7 @@ thresholds:
     - when: {all: [goes-missing, {none: [child-back]}]}
       steps:
         - do: Is the child still missing? Call the police now, 999 if you fear for the child.
+          anywhere: true
           who: whoever cares for them
           by: now
     - when: privately-fostered
@@ -806,14 +807,14 @@ thresholds:
         - {do: Say what worries you and when the baby is due., who: "midwife, or whoever knows", by: as soon as anything worries you, contact: true, not-for: social-worker}
     - when: nobody-to-care
       steps:
-        - {do: Stay with the child until somebody comes., who: whoever is there, by: now}
+        - {do: Stay with the child until somebody comes., who: whoever is there, by: now, anywhere: true}
         - {do: "Take the child in, or find somebody safe who can care for them.", who: social worker, by: today}
     - when: unaccompanied-asylum-seeker
       steps:
         - {do: Give the child a safe home for tonight. Look for signs of trafficking., who: social worker, by: tonight}
     - when: age-disputed
       steps:
-        - {do: Treat them as a child until their age is assessed., who: everybody who meets them, by: now}
+        - {do: Treat them as a child until their age is assessed., who: everybody who meets them, by: now, anywhere: true}
     - when: child-protection-plan
       steps:
         - &own-worker
@@ -844,13 +845,13 @@ thresholds:
         - {do: Find out with the police and probation how dangerous the person is., who: social worker, by: today}
     - when: sibling-harmed
       steps:
-        - {do: See that every child of the home is safe., who: social worker, by: today}
+        - {do: See that every child of the home is safe., who: social worker, by: today, anywhere: true}
     - when: suspect-released
       steps:
         - {do: Look again at how every child whom the suspect can reach is kept safe., who: police and social worker, by: "before the release, or else today"}
     - when: allegation-against-staff
       steps:
-        - {do: See that no child is left with the person whom it is about., who: the employer, by: now}
+        - {do: See that no child is left with the person whom it is about., who: the employer, by: now, anywhere: true}
         - &designated-officer
           do: "Tell the council's designated officer, who deals with allegations against people who work with children."
           who: the employer
@@ -871,7 +872,7 @@ thresholds:
           by: today
     - when: forced-marriage
       steps:
-        - {do: Call 999 if the child may be taken away soon., who: whoever knows, by: now}
+        - {do: Call 999 if the child may be taken away soon., who: whoever knows, by: now, anywhere: true}
     - when: mental-health-problems-in-the-family
       steps:
         - do: Does the parent think of suicide, or see the child as part of a delusion? Tell children's social care at once.
@@ -974,6 +975,7 @@ thresholds:
               by: now
               contact: true
             - do: Nobody answers? Keep the child with you; call 999 if home may be unsafe.
+              anywhere: true
               who: safeguarding lead, or whoever is with the child
               by: before the child goes home
             - strategy-discussion
@@ -1019,6 +1021,7 @@ thresholds:
         headline: Get the child medical help now, then decide what follows
         steps:
           - do: See that someone stays with the child and gets medical help. Call 999 if the child cannot be kept safe.
+            anywhere: true
             who: social worker
             by: now
           - reply
@@ -1067,6 +1070,7 @@ thresholds:
           steps:
             - {do: "Pass on the child's own words. Ask if home is safe.", who: whoever was told, by: now, contact: true}
             - do: Nobody answers? Keep the child with you; call 999 if home may be unsafe.
+              anywhere: true
               who: safeguarding lead, or whoever is with the child
               by: before the child goes home
         # The child who is born and hurt comes first.
@@ -1076,12 +1080,12 @@ thresholds:
           short: "Today: tell children's social care"
           steps:
             - {do: "Say what you see, and how it is explained.", who: whoever knows of it, by: today, contact: true}
-            - {do: "Plan how the baby will be safe, with a parent who is no danger.", who: social worker and midwife, by: now}
+            - {do: "Plan how the baby will be safe, with a parent who is no danger.", who: social worker and midwife, by: now, anywhere: true}
         - when: unborn-child
           headline: Tell children's social care today. Do not wait for the birth.
           steps:
             - {do: Say what worries you and when the baby is due., who: "midwife, or whoever knows", by: today, contact: true}
-            - {do: "Plan how the baby will be safe, with a parent who is no danger.", who: social worker and midwife, by: now}
+            - {do: "Plan how the baby will be safe, with a parent who is no danger.", who: social worker and midwife, by: now, anywhere: true}
             - strategy-discussion
         - when: {any: [child-sexual-exploitation, criminal-exploitation, modern-slavery, exploitation]}
           headline: Tell children's social care today. Someone may be using this child.
@@ -1133,7 +1137,7 @@ thresholds:
           headline: See that no child is left with that person, and tell social care today
           short: "Today: keep children from that person"
           steps:
-            - {do: See that no child is left with the person whom it is about., who: the employer, by: now}
+            - {do: See that no child is left with the person whom it is about., who: the employer, by: now, anywhere: true}
             - *designated-officer
             - weigh-harm
           family: Agree with the designated officer who tells them.
@@ -1156,7 +1160,7 @@ thresholds:
           short: "Today: tell children's social care"
           steps:
             - {do: Say what worries you and when the baby is due., who: "midwife, or whoever knows", by: today, contact: true}
-            - {do: "Plan how the baby will be safe, with a parent who is no danger.", who: social worker and midwife, by: now}
+            - {do: "Plan how the baby will be safe, with a parent who is no danger.", who: social worker and midwife, by: now, anywhere: true}
         - when: signs-of-harm
           headline: Tell children's social care today. You do not need to be sure.
           short: "Today: tell children's social care"
@@ -1165,7 +1169,7 @@ thresholds:
             - reply
         - when: self-harm
           steps:
-            - {do: Listen. Have the wounds seen to., who: an adult whom the child trusts, by: now}
+            - {do: Listen. Have the wounds seen to., who: an adult whom the child trusts, by: now, anywhere: true}
             - weigh-harm
         - when: {all: [goes-missing, child-back]}
           steps:
@@ -1175,6 +1179,7 @@ thresholds:
         - when: goes-missing
           steps:
             - do: Is the child still missing? Call the police now, 999 if you fear for the child.
+              anywhere: true
               who: whoever cares for them
               by: now
             - {do: "Once the child is back, ask what happened.", who: whoever cares for them, by: today}

@@ -84,6 +84,7 @@ reviews:
       unless: {any: [{immediate-danger: absent}, {all: [death-expected, {abuse-or-neglect-known-or-suspected: absent}]}]}
       do: find out which children are still at risk, siblings first, and see that they are safe
       by: police, social care
+      anywhere: true
       cite: {document: children-act-1989, section: section 47(1)(b)}
     strategy-discussion:
       when: abuse-or-neglect-known-or-suspected

@@ -75,7 +75,8 @@ read_authorities (void)
     {
       SafeguardAuthority authority
           = {entry->key, safeguard_node_get (entry, "name")->text, read_also (entry),
-             safeguard_node_get (entry, "shares-names") != NULL};
+             safeguard_node_get (entry, "shares-names") != NULL,
+             safeguard_node_say (entry, "namesake")};
 
       g_array_append_val (self->all, authority);
       add_name (self, authority.id);

@@ -84,10 +84,10 @@ safeguard_catalogue_refuse_area (SafeguardCatalogue *self, const char *name, GEr
   g_autofree char *called = safeguard_area_to_name (area);
   safeguard_error_set (
       error, SAFEGUARD_ERROR_UNKNOWN_AREA, NULL, NULL,
-      "%s%sno pack of %s is held; the national rules ('%s') answer for it where that "
-      "is asked for: --lapsed on the command line, \"lapsed\": true in a "
-      "request, get_policy_or_lapsed() of the catalogue in code",
-      place != NULL ? place->says : "", place != NULL ? " But " : "", called, NATIONAL);
+      "%s%slibsafeguard does not include %s's own arrangements. To use the national rules ('%s') "
+      "instead, give --lapsed on the command line or \"lapsed\": true in a request, or call "
+      "get_policy_or_lapsed() on the catalogue",
+      place != NULL ? place->says : "", place != NULL ? " " : "", called, NATIONAL);
 }
 
 /* --- what is said of it */

@@ -51,21 +51,46 @@ safeguard_catalogue_find_area (SafeguardCatalogue *self, const char *name)
   return council != NULL ? safeguard_catalogue_find_council (self, council) : area;
 }
 
+/* Describes a short name of @council that another place has too. Returns NULL for any other name.
+ */
+static SafeguardPlaceNote *
+describe_assumed (const char *name, const char *council)
+{
+  if (g_ascii_strcasecmp (name, council) == 0)
+    return NULL;
+
+  g_auto (GStrv) spellings = safeguard_area_spellings (name);
+  const SafeguardAuthority *authority = safeguard_authorities_find (council);
+
+  if (authority == NULL || authority->namesake == NULL
+      || !g_strv_contains (authority->also, spellings[0]))
+    return NULL;
+
+  SafeguardPlaceNote *note = g_new0 (SafeguardPlaceNote, 1);
+
+  note->council = g_strdup (council);
+  note->says = safeguard_phrase_fill ("place-assumed", "council", authority->name, "namesake",
+                                      authority->namesake, (char *)NULL);
+
+  return note;
+}
+
 SafeguardPlaceNote *
 safeguard_catalogue_find_place (SafeguardCatalogue *self, const char *name, SafeguardDayNumber day)
 {
-  return safeguard_catalogue_find_council (self, name) == NULL
-             ? safeguard_places_describe (name, day)
-             : NULL;
+  const char *council = safeguard_catalogue_find_council (self, name);
+
+  return council == NULL ? safeguard_places_describe (name, day) : describe_assumed (name, council);
 }
 
 void
 safeguard_place_refuse (const SafeguardPlaceNote *note, GError **error)
 {
-  g_autofree char *message = note->nation != NULL
-                                 ? safeguard_phrase_fill ("place-outside-error", "says", note->says,
-                                                          "contact", note->contact, (char *)NULL)
-                                 : g_strdup (note->says);
+  g_autofree char *message
+      = note->nation != NULL ? safeguard_phrase_fill (
+            note->is_outside_uk ? "place-outside-uk-error" : "place-outside-error", "says",
+            note->says, "contact", note->contact, (char *)NULL)
+                             : g_strdup (note->says);
   g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
       SAFEGUARD_ERROR_UNKNOWN_AREA, NULL, message,
       safeguard_phrase (note->nation != NULL ? "place-outside-remedy" : "place-remedy"));

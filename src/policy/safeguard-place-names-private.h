@@ -22,7 +22,8 @@ const char *const *safeguard_places_get_names (void);
 
 /* The area that has @name as one of its own names, or NULL. Does not usually read the list. */
 const char *safeguard_catalogue_find_council (SafeguardCatalogue *self, const char *name);
-/* As safeguard_places_describe(), but NULL if @name is an area's own name. (transfer full) */
+/* As safeguard_places_describe(), but NULL if @name is an area's own name and no other place shares
+ * it. (transfer full) */
 SafeguardPlaceNote *
 safeguard_catalogue_find_place (SafeguardCatalogue *self, const char *name, SafeguardDayNumber day);
 /* Sets the error for a place that no single council in England covers. */

@@ -116,10 +116,12 @@ read_places (void)
     add_entries (self, KIND_ABOLISHED, safeguard_node_get (group, "councils"), group);
   SAFEGUARD_NODE_FOREACH (nation, get_list (self, "nations"))
     {
+      const SafeguardNode *councils = safeguard_node_get (nation, "councils");
       const SafeguardNode *towns = safeguard_node_get (nation, "towns");
 
       add_entry (self, (Place){KIND_NATION, nation, nation});
-      add_entries (self, KIND_OUTSIDE, safeguard_node_get (nation, "councils"), nation);
+      if (councils != NULL)
+        add_entries (self, KIND_OUTSIDE, councils, nation);
       if (towns != NULL)
         SAFEGUARD_NODE_FOREACH (town, towns)
           add_id (self, town->text, (Place){KIND_OUTSIDE_TOWN, town, nation});
@@ -215,6 +217,17 @@ has_text (const SafeguardNode *list, const char *text)
   return FALSE;
 }
 
+static gboolean
+ends_with_any (const char *id, const SafeguardNode *endings)
+{
+  if (endings != NULL)
+    SAFEGUARD_NODE_FOREACH (ending, endings)
+      if (g_str_has_suffix (id, ending->text))
+        return TRUE;
+
+  return FALSE;
+}
+
 /* The nation of "North Wales", or of one of its councils' ONS codes; otherwise NULL. */
 static const SafeguardNode *
 find_nation (const char *name)
@@ -230,7 +243,8 @@ find_nation (const char *name)
       g_auto (GStrv) own = safeguard_area_spellings (safeguard_node_say (nation, "name"));
       g_autofree char *ending = g_strconcat ("-", own[0], NULL);
 
-      if (g_str_has_suffix (id, ending)
+      if ((g_str_has_suffix (id, ending)
+           && !ends_with_any (id, safeguard_node_get (nation, "except")))
           || (code != NULL && strlen (id) == ONS_CODE_LENGTH
               && g_ascii_strncasecmp (id, code, strlen (code)) == 0))
         return nation;
@@ -239,16 +253,15 @@ find_nation (const char *name)
   return NULL;
 }
 
-/* NULL if the postcode may be in England. */
+/* The nation whose list under @key has the postcode @district or its area; otherwise NULL. */
 static const SafeguardNode *
-find_postcode_nation (const char *district)
+find_postcode_nation (const char *district, const char *key)
 {
   g_autofree char *area = g_strndup (district, strcspn (district, "0123456789"));
 
-  if (has_text (get_list (get_places (), "border-postcodes"), district))
-    return NULL;
   SAFEGUARD_NODE_FOREACH (nation, get_list (get_places (), "nations"))
-    if (has_text (safeguard_node_get (nation, "postcodes"), area))
+    if (has_text (safeguard_node_get (nation, key), area)
+        || has_text (safeguard_node_get (nation, key), district))
       return nation;
 
   return NULL;
@@ -286,6 +299,7 @@ describe_outside (const SafeguardNode *nation, const char *opening, const char *
   const char *contact = safeguard_node_say (nation, "contact");
 
   note->nation = g_strdup (safeguard_node_say (nation, "name"));
+  note->is_outside_uk = safeguard_node_get (nation, "outside-uk") != NULL;
   note->contact = url != NULL ? g_strdup_printf ("%s (%s)", contact, url) : g_strdup (contact);
   note->says = safeguard_phrase_fill ("place-outside", "opening", opening, (char *)NULL);
 
@@ -306,9 +320,10 @@ describe_in_nation (const SafeguardNode *nation, const char *name, const char *u
 static SafeguardPlaceNote *
 describe_postcode (const char *district)
 {
-  const SafeguardNode *nation = find_postcode_nation (district);
+  const SafeguardNode *border = find_postcode_nation (district, "border");
+  const SafeguardNode *nation = find_postcode_nation (district, "postcodes");
 
-  if (nation != NULL)
+  if (nation != NULL && border == NULL)
     {
       g_autofree char *opening = safeguard_phrase_fill (
           "place-postcode-outside", "nation", safeguard_node_say (nation, "name"), (char *)NULL);
@@ -318,13 +333,16 @@ describe_postcode (const char *district)
 
   SafeguardPlaceNote *note = g_new0 (SafeguardPlaceNote, 1);
 
-  note->says = g_strdup (safeguard_phrase ("place-postcode"));
+  note->says = border != NULL
+                   ? safeguard_phrase_fill ("place-postcode-border", "nation",
+                                            safeguard_node_say (border, "name"), (char *)NULL)
+                   : g_strdup (safeguard_phrase ("place-postcode"));
 
   return note;
 }
 
-static char *
-describe_abolished (const Place *place, SafeguardDayNumber day)
+static void
+describe_abolished (const Place *place, SafeguardDayNumber day, SafeguardPlaceNote *note)
 {
   const SafeguardNode *now = safeguard_node_get (place->group, "now");
   const char *year = safeguard_node_get (place->group, "year")->text;
@@ -339,12 +357,13 @@ describe_abolished (const Place *place, SafeguardDayNumber day)
       = safeguard_phrase_fill (second != NULL ? "place-divided" : "place-successor", "council",
                                first, "other", second != NULL ? second : "", (char *)NULL);
 
-  return safeguard_phrase_fill (!existed         ? "place-abolished"
-                                : before != NULL ? "place-abolished-later"
-                                                 : "place-was-district",
-                                "place", safeguard_node_say (place->entry, "name"), "year", year,
-                                "before", before != NULL ? before : first, "successor", successor,
-                                (char *)NULL);
+  note->former = existed ? g_strdup (before) : NULL;
+  note->says = safeguard_phrase_fill (!existed         ? "place-abolished"
+                                      : before != NULL ? "place-abolished-later"
+                                                       : "place-was-district",
+                                      "place", safeguard_node_say (place->entry, "name"), "year",
+                                      year, "before", before != NULL ? before : first, "successor",
+                                      successor, (char *)NULL);
 }
 
 static SafeguardPlaceNote *
@@ -378,7 +397,7 @@ describe_listed (const Place *place, SafeguardDayNumber day)
   if (place->kind == KIND_SHARED)
     note->says = g_strdup (safeguard_node_say (place->entry, "says"));
   else if (place->kind == KIND_ABOLISHED)
-    note->says = describe_abolished (place, day);
+    describe_abolished (place, day, note);
   else
     {
       g_autofree char *council = safeguard_area_to_name (note->council);

@@ -27,16 +27,22 @@ char *
 safeguard_postcode_find_district (const char *text)
 {
   g_autofree char *capitals = g_ascii_strup (text, -1);
-  g_auto (GStrv) words = g_strsplit (g_strcanon (capitals, LETTERS "0123456789", ' '), " ", -1);
+  const char *whole = g_strstrip (g_strcanon (capitals, LETTERS "0123456789", ' '));
 
-  for (guint i = 0; words[i] != NULL; i++)
+  /* Among other words, half a postcode is more likely to be a ward, a room or a road. */
+  if (is_first_half (whole, strlen (whole)) && strchr (whole, ' ') == NULL)
+    return g_strdup (whole);
+  for (const char *word = whole; *word != '\0';)
     {
-      gsize length = strlen (words[i]);
+      gsize length = strcspn (word, " ");
+      const char *next = word + length + strspn (word + length, " ");
 
-      if (length > SECOND_HALF && is_second_half (words[i] + length - SECOND_HALF))
-        length -= SECOND_HALF;
-      if (is_first_half (words[i], length))
-        return g_strndup (words[i], length);
+      if (length > SECOND_HALF && is_second_half (word + length - SECOND_HALF)
+          && is_first_half (word, length - SECOND_HALF))
+        return g_strndup (word, length - SECOND_HALF);
+      if (is_first_half (word, length) && is_second_half (next))
+        return g_strndup (word, length);
+      word = next;
     }
 
   return NULL;

@@ -54,6 +54,7 @@ compile_act (const SafeguardRule *rule, SafeguardVocabulary *vocabulary, Safegua
   self->act = g_strdup (safeguard_node_require_text (node, "do", log));
   self->by = g_strdup (safeguard_node_require_text (node, "by", log));
   self->notifies = g_strdup (safeguard_node_as_text (safeguard_node_get (node, "notifies"), log));
+  self->anywhere = safeguard_step_read_anywhere (node, log);
   self->citations = safeguard_pack_read_citations (rule->pack, node, log);
 
   return self;

@@ -74,6 +74,7 @@ add_act (gpointer ruling, const char *rule, SafeguardSummaryParts *out)
 
   safeguard_screen_add_rule (out, act->act, act->by, safeguard_phrase ("summary-now"), 0,
                              ring->says);
+  safeguard_summary_step_set_anywhere (out->steps->pdata[out->steps->len - 1], act->anywhere);
 }
 
 static gboolean

@@ -101,13 +101,6 @@ say_later_by (const Pair *pair, SafeguardDayNumber allowed, const char *conditio
                           safeguard_limit_is_late (pair->later) ? "was" : "is", due);
 }
 
-static void
-clear_steps (SafeguardSummaryParts *out)
-{
-  while (out->steps->len > 0)
-    g_object_unref (g_ptr_array_steal_index (out->steps, out->steps->len - 1));
-}
-
 /* Names whoever is responsible at the stage of the two duties. */
 static void
 add_step (SafeguardProceedingRuling *self,
@@ -180,7 +173,7 @@ lead_with_earlier (SafeguardProceedingRuling *self,
       = say_later_by (pair, is_late ? find_first_allowed (self, pair, today) : 0,
                       " if the step before is done today");
 
-  clear_steps (out);
+  safeguard_summary_keep_steps (out, 0);
   if (!is_written)
     add_stage_step (self, pair, out);
   add_earlier_step (self, pair, earlier, out);
@@ -204,7 +197,7 @@ tell_wait (SafeguardProceedingRuling *self,
   gboolean must_wait = allowed > safeguard_proceeding_ruling_get_day (self);
   g_autofree char *by = say_later_by (pair, must_wait ? allowed : 0, "");
 
-  clear_steps (out);
+  safeguard_summary_keep_steps (out, 0);
   add_step (self, pair, get_act (pair->later->rule), by, pair->later->dates.due.day, out);
   add_stage_step (self, pair, out);
   if (!must_wait)

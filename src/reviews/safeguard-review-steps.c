@@ -11,6 +11,8 @@
 
 #define RAPID_REVIEW "rapid-review"
 #define AGENCY_RETURNS "agency-returns"
+#define PUBLICATION "publication"
+#define PUBLISH "publish-local-review"
 #define MAX_STEPS_SHOWN 4
 
 static int
@@ -179,6 +181,52 @@ add_rows (SafeguardProceedingRuling *self,
     safeguard_summary_add_row (out, "then", then->str);
 }
 
+/* Whether the summary lists sending the report, or publishing it, as a step of its own. */
+static gboolean
+lists_publication (SafeguardProceedingRuling *self, SafeguardClock *binding)
+{
+  int publication = safeguard_procedure_find_stage (self->procedure, PUBLICATION, NULL);
+
+  return binding != NULL
+         && (binding->rule->before
+             || (strcmp (binding->rule->id, PUBLISH) == 0 && publication != SAFEGUARD_NO_STAGE
+                 && self->progress->stage >= publication));
+}
+
+/* A suggested date is not a due date. (transfer full) */
+static SafeguardSummaryStep *
+make_step (SafeguardProceedingRuling *self, SafeguardClock *clock)
+{
+  SafeguardClock *due = limit_to_review (self, clock);
+  gboolean is_suggested = safeguard_clock_is_open_suggestion (clock);
+  g_autofree char *act = g_strconcat (safeguard_clock_get_name (clock), ".", NULL);
+  g_autofree char *day = safeguard_clock_name_due (due);
+  g_autofree char *by = !is_suggested ? safeguard_summary_say_by (due)
+                        : due->state == SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED
+                            ? g_strdup_printf ("the suggested date, %s, has passed", day)
+                            : g_strdup_printf ("suggested by %s", day);
+
+  return safeguard_summary_step_new (act, NULL, by, is_suggested ? 0 : due->dates.due.day, NULL);
+}
+
+/* The report is signed off and shared with the family before it is sent and published. */
+static void
+insert_steps (SafeguardProceedingRuling *self, const GPtrArray *steps, SafeguardSummaryParts *out)
+{
+  guint place = 0;
+
+  for (; place < out->steps->len; place++)
+    {
+      g_autoptr (GDate) due = safeguard_summary_step_get_due_day (out->steps->pdata[place]);
+
+      if (due != NULL)
+        break;
+    }
+  for (guint i = 0; i < MIN (steps->len, MAX_STEPS_SHOWN); i++)
+    g_ptr_array_insert (out->steps, (int)(place + i), make_step (self, steps->pdata[i]));
+  safeguard_summary_sort_steps (out);
+}
+
 static void
 tell_rule (SafeguardProceedingRuling *self,
            SafeguardClock *binding,
@@ -275,7 +323,10 @@ safeguard_review_tell_steps (SafeguardProceedingRuling *self,
 
   if (needs_returns)
     tell_uncounted (self, out);
-  add_rows (self, steps, needs_returns && self->returns->missing->len > 0, out);
+  if (!needs_returns && lists_publication (self, binding))
+    insert_steps (self, steps, out);
+  else
+    add_rows (self, steps, needs_returns && self->returns->missing->len > 0, out);
   tell_rule (self, binding, steps, out);
   if (is_rapid && steps->len > 0)
     tell_working_day (binding, out);

@@ -39,8 +39,9 @@ typedef struct
   SafeguardTable *when;   /* one row */
   SafeguardTable *unless; /* one row, which has to be known; or NULL */
   char *act;
-  char *by;       /* in words */
-  char *notifies; /* who notifies in the place of this authority, or NULL */
+  char *by;          /* in words */
+  char *notifies;    /* who notifies in the place of this authority, or NULL */
+  gboolean anywhere; /* it applies outside England too */
   GListModel *citations;
 } SafeguardIncidentAct;
 

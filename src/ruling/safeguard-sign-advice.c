@@ -175,6 +175,8 @@ add_step (const SafeguardNode *step,
   g_ptr_array_insert (
       out->steps, (int)position,
       safeguard_summary_step_new_timed (act, safeguard_node_say (step, "who"), by, clock, contact));
+  safeguard_summary_step_set_anywhere (out->steps->pdata[position],
+                                       safeguard_step_read_anywhere (step, NULL));
   place->urgent += is_now (by) ? 1 : 0;
   place->next = MAX (place->next, position) + 1;
 }

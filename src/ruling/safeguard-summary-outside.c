@@ -4,12 +4,35 @@
 #include "safeguard-layers-place-private.h"
 #include "safeguard-phrase-private.h"
 
-/* @items may be NULL. The lists of a summary have no free function of their own. */
+/* @texts may be NULL. The lists of a summary have no free function of their own. */
 static void
-keep_first (GPtrArray *items, guint n, GDestroyNotify free_item)
+clear_texts (GPtrArray *texts)
 {
-  while (items != NULL && items->len > n)
-    free_item (g_ptr_array_steal_index (items, items->len - 1));
+  while (texts != NULL && texts->len > 0)
+    g_free (g_ptr_array_steal_index (texts, texts->len - 1));
+}
+
+/* Removes the steps that depend on England's law, and keeps their urgency. Returns the position of
+ * the first one, which is where the call to local services goes. */
+static guint
+remove_english_steps (SafeguardSummaryParts *self)
+{
+  guint first = self->steps->len;
+
+  /* In danger, the first step is the call to 999. */
+  for (guint i = self->steps->len; i > (self->danger ? 1 : 0); i--)
+    {
+      SafeguardSummaryStep *step = g_ptr_array_index (self->steps, i - 1);
+
+      if (safeguard_summary_step_is_anywhere (step))
+        continue;
+      if (g_strcmp0 (safeguard_summary_step_get_by (step), safeguard_phrase ("summary-now")) == 0)
+        self->urgency = SAFEGUARD_URGENCY_NOW;
+      g_object_unref (g_ptr_array_steal_index (self->steps, i - 1));
+      first = i - 1;
+    }
+
+  return first;
 }
 
 void
@@ -17,16 +40,16 @@ safeguard_summary_reword_outside_england (SafeguardSummaryParts *self,
                                           const SafeguardLayers *layers)
 {
   const SafeguardPlaceNote *place = safeguard_layers_get_place (layers);
+  guint position = remove_english_steps (self);
   gboolean is_now = self->danger || self->urgency == SAFEGUARD_URGENCY_NOW;
   const char *headline = is_now                                     ? "outside-now"
                          : self->urgency == SAFEGUARD_URGENCY_TODAY ? "outside-today"
                                                                     : "outside-if-concerned";
+  const char *act = safeguard_phrase (place->is_outside_uk ? "outside-uk-step" : "outside-step");
 
-  keep_first (self->notices, 0, g_free);
-  /* In danger, the first step is the call to 999. */
-  keep_first (self->steps, self->danger ? 1 : 0, g_object_unref);
-  keep_first (self->row_names, 0, g_free);
-  keep_first (self->rows, 0, g_free);
+  clear_texts (self->notices);
+  clear_texts (self->row_names);
+  clear_texts (self->rows);
   g_clear_pointer (&self->why, g_free);
   /* Keep a warning not to tell the family. Other advice about them describes England's process. */
   if (!self->danger && self->tell_family == SAFEGUARD_TELL_FAMILY_YES)
@@ -41,7 +64,7 @@ safeguard_summary_reword_outside_england (SafeguardSummaryParts *self,
       safeguard_summary_set_headline (self, headline, headline);
       safeguard_summary_add_notice (self, safeguard_phrase ("outside-danger"));
     }
-  g_ptr_array_add (self->steps,
-                   safeguard_summary_step_new (safeguard_phrase ("outside-step"), NULL,
-                                               is_now ? "now" : "today", 0, place->contact));
+  g_ptr_array_insert (
+      self->steps, (int)position,
+      safeguard_summary_step_new (act, NULL, is_now ? "now" : "today", 0, place->contact));
 }

@@ -43,12 +43,19 @@ SafeguardSummaryStep *safeguard_summary_step_new (
 /* The same, by the day of @clock; or @by where that is NULL, or has no day. (transfer full) */
 SafeguardSummaryStep *safeguard_summary_step_new_timed (
     const char *act, const char *who, const char *by, SafeguardClock *clock, const char *contact);
+/* Sets whether the step applies outside England too. Call it before the summary is made. */
+void safeguard_summary_step_set_anywhere (SafeguardSummaryStep *step, gboolean anywhere);
+gboolean safeguard_summary_step_is_anywhere (SafeguardSummaryStep *step);
+/* Reads the key `anywhere` of a step in a pack. */
+gboolean safeguard_step_read_anywhere (const SafeguardNode *node, SafeguardIssueLog *log);
 /* Adds a step; for those who have nothing to say of a contact. */
 void safeguard_summary_add_step (SafeguardSummaryParts *self,
                                  const char *act,
                                  const char *who,
                                  const char *by,
                                  SafeguardDayNumber due);
+/* Removes all but the first @n steps. */
+void safeguard_summary_keep_steps (SafeguardSummaryParts *self, guint n);
 /* Moves each step with a due date in front of those that are due later. */
 void safeguard_summary_sort_steps (SafeguardSummaryParts *self);
 void safeguard_summary_add_notice (SafeguardSummaryParts *self, const char *notice);

@@ -80,6 +80,7 @@ struct _SafeguardSummaryStep
   char *by;
   SafeguardDayNumber due; /* 0: no day is set */
   char *contact;
+  gboolean anywhere;
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardSummaryStep, safeguard_summary_step, G_TYPE_OBJECT)
@@ -121,6 +122,28 @@ safeguard_summary_step_new (
   self->contact = g_strdup (contact);
 
   return self;
+}
+
+void
+safeguard_summary_step_set_anywhere (SafeguardSummaryStep *step, gboolean anywhere)
+{
+  step->anywhere = anywhere;
+}
+
+gboolean
+safeguard_summary_step_is_anywhere (SafeguardSummaryStep *step)
+{
+  return step->anywhere;
+}
+
+gboolean
+safeguard_step_read_anywhere (const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  gboolean anywhere = FALSE;
+
+  safeguard_node_as_boolean (safeguard_node_get (node, "anywhere"), log, &anywhere);
+
+  return anywhere;
 }
 
 /**
@@ -305,6 +328,13 @@ safeguard_summary_add_step (SafeguardSummaryParts *self,
                             SafeguardDayNumber due)
 {
   g_ptr_array_add (self->steps, safeguard_summary_step_new (act, who, by, due, NULL));
+}
+
+void
+safeguard_summary_keep_steps (SafeguardSummaryParts *self, guint n)
+{
+  while (self->steps->len > n)
+    g_object_unref (g_ptr_array_steal_index (self->steps, self->steps->len - 1));
 }
 
 void

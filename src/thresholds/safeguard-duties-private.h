@@ -124,6 +124,7 @@ typedef struct
   char *clock;         /* the time limit that says when, or NULL */
   gboolean contacts;   /* children's social care is contacted */
   gboolean to_officer; /* the designated officer is */
+  gboolean anywhere;   /* it applies outside England too */
   SafeguardAudience not_for;
 } SafeguardDutyStep;
 

@@ -134,6 +134,7 @@ add_step (const SafeguardDutyReader *self, const SafeguardNode *node, GPtrArray 
   step->who = g_strdup (safeguard_node_as_text (safeguard_node_get (node, "who"), self->log));
   step->by = g_strdup (safeguard_node_as_text (safeguard_node_get (node, "by"), self->log));
   step->clock = g_strdup (safeguard_node_as_id (safeguard_node_get (node, "clock"), self->log));
+  step->anywhere = safeguard_step_read_anywhere (node, self->log);
   step->not_for = safeguard_step_read_not_for (node, self->log);
   step->to_officer = g_strcmp0 (safeguard_node_say (node, "contact"), SAFEGUARD_ALLEGATIONS) == 0;
   if (!step->to_officer)

@@ -69,6 +69,7 @@ add_step (SafeguardLevelRuling *self,
   g_ptr_array_add (out->steps, safeguard_summary_step_new_timed (
                                    step->act, step->who, step->by != NULL ? step->by : otherwise,
                                    clock, step->contacts ? contact : officer));
+  safeguard_summary_step_set_anywhere (out->steps->pdata[out->steps->len - 1], step->anywhere);
 }
 
 /* Who answers at that hour; by day the area's own door, with a number where one is held.

@@ -44,7 +44,7 @@ class Places(CommandTest):
                     self.assertEqual(answer['place']['council'], council)
                     self.assertTrue(answer['summary']['notices'][0].startswith(answer['place']['says']))
                 else:
-                    self.assertIn(name, ('Buckinghamshire County', 'Dorset County', 'Newcastle'))
+                    self.assertIn(name, ('Buckinghamshire County', 'Dorset County'))
 
     def test_every_district(self):
         districts = [(one, county) for county, listed in PLACES['districts'].items() for one in listed]
@@ -88,6 +88,7 @@ class Places(CommandTest):
         before, after = self.ask([concern('Corby', at=day + 'T10:00') for day in ('2021-03-31', '2021-04-01')])
         self.assertIn('Northamptonshire County Council', before['place']['says'])
         self.assertNotIn('County Council', after['place']['says'])
+        self.assertEqual(json.dumps(before['summary']).count('North Northamptonshire'), 1)
 
     def test_a_district_gets_the_answer_of_its_county(self):
         district, county = self.ask([due('Colchester'), due('essex')])
@@ -109,7 +110,8 @@ class Places(CommandTest):
 
     def test_a_postcode_is_not_repeated(self):
         for postcode, nation in (('ZZ9 9ZZ', None), ('zz99zz', None), ('ZZ9', None), ('Watford ZZ9 9ZZ', None),
-                                 ('W9Z', None), ('NP16', None), ('CF99', 'Wales'), ('BT99 9ZZ', 'Northern Ireland')):
+                                 ('W9Z', None), ('NP16', None), ('CF99', 'Wales'), ('BT99 9ZZ', 'Northern Ireland'),
+                                 ('CH5', 'Wales'), ('SY16', 'Wales')):
             with self.subTest(postcode):
                 child, refused = self.ask([concern(postcode), due(postcode, lapsed=True)])
                 self.assertEqual(child['place']['nation'], nation)
@@ -119,13 +121,15 @@ class Places(CommandTest):
                 self.assertNotIn(postcode, json.dumps(child))
 
     def test_outside_england(self):
-        councils = {one['name']: nation['name'] for nation in PLACES['nations'] for one in nation['councils']
+        councils = {one['name']: nation['name'] for nation in PLACES['nations'] for one in nation.get('councils', ())
                     if one['name'] not in ('Newport', 'Bangor')}
         self.assertEqual(len(councils), 64)
         expected = {**councils, 'Newport City Council': 'Wales', 'Newport, Wales': 'Wales', 'North Wales': 'Wales',
                     'Scotland': 'Scotland', 'City of Edinburgh Council': 'Scotland', 'S12000049': 'Scotland',
                     'Londonderry': 'Northern Ireland', 'Barry': 'Wales', 'Elgin': 'Scotland',
-                    'Oban, Argyll': 'Scotland', 'Dungannon': 'Northern Ireland'}
+                    'Oban, Argyll': 'Scotland', 'Dungannon': 'Northern Ireland',
+                    'Isle of Man': 'Isle of Man', 'Jersey': 'Jersey', 'Guernsey': 'Guernsey',
+                    'Dublin': 'Ireland', 'Ireland': 'Ireland', 'Anytown, Northern Ireland': 'Northern Ireland'}
         for (name, nation), answer in zip(expected.items(), self.ask([concern(name) for name in expected])):
             with self.subTest(name):
                 summary = answer['summary']
@@ -133,6 +137,36 @@ class Places(CommandTest):
                 self.assertEqual([step['contact'] for step in summary['steps']], [answer['result']['ring']['says']])
                 self.assertIn('999', ' '.join(summary['notices']))
                 self.assertNotRegex(json.dumps(summary), 'section 47|Children Act|Working Together|report-child')
+
+    def test_urgency_and_safety_steps_apply_outside_england(self):
+        harmed = {'aware': '2026-12-21', 'present': ['child-seriously-harmed', 'abuse-or-neglect-known-or-suspected']}
+        for request, n_kept in (({**concern('england'), 'verb': 'incident', 'input': harmed}, 1),
+                                (concern('england', 'self-harm'), 1), (concern('england', 'goes-missing'), 1),
+                                (concern('england', 'in-police-protection'), 0)):
+            with self.subTest(request['input']):
+                inside, outside = (answer['summary']['steps']
+                                   for answer in self.ask([request, {**request, 'policy': 'Cardiff'}]))
+                self.assertEqual((inside[0]['by'], outside[0]['by']), ('now', 'now'))
+                self.assertEqual(len({step['do'] for step in inside} & {step['do'] for step in outside}), n_kept)
+
+    def test_names_that_only_look_like_a_place(self):
+        for answer in self.ask([concern(name) for name in ('New South Wales', 'New Jersey', 'Ward G4')]):
+            self.assertNotIn('place', answer)
+
+    def test_a_border_postcode_has_a_warning(self):
+        for postcode, nation in (('SY10', 'Wales'), ('CH4 9ZZ', 'Wales'), ('NP16', 'Wales'), ('TD15', 'Scotland')):
+            answer, = self.ask([concern(postcode)])
+            self.assertIsNone(answer['place']['nation'])
+            self.assertIn(nation, answer['summary']['notices'][0])
+
+    def test_a_short_name_says_what_was_assumed(self):
+        for name, council, other in (('Richmond', 'richmond-upon-thames', 'North Yorkshire'),
+                                     ('kingston', 'kingston-upon-thames', 'Hull'),
+                                     ('Newcastle', 'newcastle-upon-tyne', 'Newcastle-under-Lyme')):
+            short, full = self.ask([concern(name), concern(council)])
+            self.assertEqual((short['place']['council'], short['result']), (council, full['result']))
+            self.assertIn(other, short['summary']['notices'][0])
+            self.assertNotIn('place', full)
 
     def test_danger_comes_first_anywhere(self):
         for name in ('Glasgow', 'ZZ9 9ZZ', 'Cumbria', 'Watford'):
@@ -152,6 +186,10 @@ class Places(CommandTest):
             with self.subTest(council=council, hours=hours):
                 self.assertEqual(answer['result']['ring']['telephone'], number)
                 self.assertIn('check it', answer['result']['ring']['says'])
+
+    def test_the_telephone_is_mentioned_once(self):
+        answer, = self.ask([concern('norfolk', 'neglect', at=DAY)])
+        self.assertEqual(answer['summary']['steps'][0]['contact'].count('telephone'), 1)
 
     def test_whose_number_is_used(self):
         self.file('ours.yaml', 'safeguard-pack: 1\nid: essex-ours\noverlays: essex\ntitle: Our numbers\n'

@@ -117,7 +117,7 @@ class ShortPacks(CommandTest):
                 self.assertIn(told, ' '.join(shown.split()))
 
     def test_the_first_screen_has_the_front_door_and_the_age_of_the_text(self):
-        for area, told in (('newcastle', 'of March 2018'), ('norfolk', '(CADS), by telephone'),
+        for area, told in (('newcastle', 'of March 2018'), ('norfolk', '(CADS). By telephone'),
                            ('nottinghamshire', 'as named in 2014'), ('sheffield', 'Safeguarding Hub (at any hour'),
                            ('staffordshire', 'as named in 2016'), ('surrey', '(C-SPA)'),
                            ('tameside', 'early help services'),

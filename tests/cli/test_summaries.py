@@ -31,6 +31,9 @@ CLAIMS = {
     'was resolved': {'resolved'},
     'was agreed': {'resolved'},
 }
+# Parts of the names of events, which do not say that anything was done.
+NEAR_NAMES = ('serious incident', 'rapid review report', 'full report', 'the panel', 'review ready', 'draft report',
+              'report due', 'report started')
 WRITTEN = {'authority-aware': '2026-06-01', 'notification-sent': '2026-06-04', 'local-review-decided': '2026-06-23',
            'rapid-review-sent': '2026-06-24', 'local-review-commissioned': '2026-07-10', 'review-written': '2026-12-10'}
 
@@ -120,6 +123,18 @@ class RecordedTest(SummaryTest):
         self.assertGreater(answered, len(cases) * 0.85)
         self.assertGreater(claimed, 20)
 
+    def test_a_name_without_a_verb_meets_no_duty(self):
+        cases = [{'verb': verb, 'policy': area, 'at': f'{year}-03-05',
+                  'input': listed(events) if verb == 'review' else {'present': DIED, 'events': events}}
+                 for area in FULL_PACKS[:4] for year in (2020, 2026) for verb in ('incident', 'review')
+                 for name in NEAR_NAMES for events in [{'authority-aware': f'{year}-03-03', name: f'{year}-03-04'}]]
+        for request, answer in zip(cases, self.serve(cases)):
+            if 'error' in answer:
+                self.assertEqual(answer['error']['code'], 'unknown-event', request)
+                continue
+            self.assertEqual(list_claims(answer['summary']), [], request)
+            self.assertFalse([clock['id'] for clock in answer['clocks'] if clock['met']], request)
+
     def test_the_notification_comes_before_the_rapid_review(self):
         record = {'aware': {'local-authority': '2020-04-06', 'partners': '2020-04-06'}, 'present': DIED}
         self.assertEqual(self.due_dates(self.ask('incident', record, '2020-04-07T10:00', 'stockport')),
@@ -175,6 +190,9 @@ class EarliestDateTest(SummaryTest):
                 with self.subTest(model=model, day=day):
                     answer = self.ask('review', listed(WRITTEN), f'2026-12-{day}T10:00', model=model)
                     self.assertEqual(self.due_dates(answer), ['2026-12-14', '2026-12-23'])
+                    # The model's sign-off and sharing with the family come first, and have no due date.
+                    self.assertEqual([step['due'] for step in answer['summary']['steps']],
+                                     [None, None] * model + ['2026-12-14', '2026-12-23'])
                     self.assertEqual(answer['summary']['urgency'], urgency)
                     self.assertIn('14 Dec 2026', answer['summary']['headline'])
                     self.assertNotIn('14 Dec', json.dumps(answer['summary']['rows']))
@@ -235,6 +253,13 @@ class PastTest(SummaryTest):
         self.assertIn('as at Tue 4 Mar 2025', shown)
         self.assertNotIn('tonight', shown)
 
+    def test_a_past_summary_fits_the_screen(self):
+        for verb, record in (('review', listed(WRITTEN)), ('incident', {'aware': '2026-12-14', 'present': DIED}),
+                             ('assess', {'present': ['neglect', 'in-police-protection']})):
+            for area in ('kent', 'stockport', 'Corby', 'Richmond'):
+                shown = self.text(verb, '-p', area, '--on', '2026-12-18', '-', given=json.dumps(record).encode())
+                self.assertLessEqual(len(shown.splitlines()), 25, shown)
+
     def test_on_hides_no_later_event(self):
         record = listed({'raised': '2025-03-04', 'immediate-risk': '2025-03-20'}, kind='between-practitioners')
         shown = self.text('dispute', '-p', 'leeds', '--on', '2025-03-04', '-', given=json.dumps(record).encode())
@@ -279,6 +304,16 @@ class EventNameTest(SummaryTest):
                 self.assertIn(meant, self.matched(answer)[0])
                 self.assertIn(self.matched(answer)[0], answer['summary']['notices'])
                 self.assertEqual(self.matched(exact), [])
+
+    def test_a_suggestion_has_the_same_verb_and_is_still_to_do(self):
+        unsent = {name: day for name, day in WRITTEN.items() if day < WRITTEN['rapid-review-sent']}
+        for events, said, nearest in ((WRITTEN, 'report sent to panel', 'report-sent-before-publication'),
+                                      (unsent, 'report sent to panel', 'rapid-review-sent'),
+                                      (WRITTEN, 'review-writen', 'review-written'), (WRITTEN, 'draft report', None),
+                                      (WRITTEN, 'report due', None), (WRITTEN, 'report started', None)):
+            with self.subTest(said):
+                error = self.ask('review', listed({**events, said: '2026-12-10'}), '2026-12-11')['error']
+                self.assertEqual(error['nearest'], nearest)
 
     def test_a_published_report_is_not_a_sent_report(self):
         answer, exact = (self.ask('review', listed({**WRITTEN, name: '2026-12-10'}), '2026-12-11')

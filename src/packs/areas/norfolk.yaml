@@ -29,7 +29,7 @@ thresholds:
   routes:
     professional:
       id: front-door
-      name: "the Children's Advice and Duty Service (CADS), by telephone"
+      name: "the Children's Advice and Duty Service (CADS)"
       cite: {document: referrals}
 
 escalation:

@@ -3,7 +3,8 @@
 # of this list without a pack is answered by the national rules. Its id is what a pack of it calls its
 # area. `also` has what people call it beside its name; "Council", "Borough of" and the like are left
 # out of what they write, and need no entry. `shares-names` means that one of those other
-# names is also in places.yaml, which is then checked first.
+# names is also in places.yaml, which is then checked first. `namesake` is shown when one of them is used
+# and another place has the same name.
 #
 # Written from general knowledge and not held against an official list.
 safeguard-authorities: 1
@@ -52,13 +53,15 @@ authorities:
   hounslow: {name: Hounslow}
   islington: {name: Islington}
   kensington-and-chelsea: {name: Kensington and Chelsea, also: [kensington, chelsea, rbkc]}
-  kingston-upon-thames: {name: Kingston upon Thames, also: [kingston]}
+  kingston-upon-thames: {name: Kingston upon Thames, also: [kingston],
+    namesake: "For Kingston upon Hull, use 'Hull'."}
   lambeth: {name: Lambeth}
   lewisham: {name: Lewisham}
   merton: {name: Merton}
   newham: {name: Newham}
   redbridge: {name: Redbridge}
-  richmond-upon-thames: {name: Richmond upon Thames, also: [richmond]}
+  richmond-upon-thames: {name: Richmond upon Thames, also: [richmond],
+    namesake: "For Richmond in North Yorkshire, use 'North Yorkshire'."}
   southwark: {name: Southwark}
   sutton: {name: Sutton}
   tower-hamlets: {name: Tower Hamlets, also: [lbth]}
@@ -81,7 +84,8 @@ authorities:
   leeds: {name: Leeds}
   liverpool: {name: Liverpool}
   manchester: {name: Manchester}
-  newcastle-upon-tyne: {name: Newcastle upon Tyne, also: [newcastle], shares-names: true}
+  newcastle-upon-tyne: {name: Newcastle upon Tyne, also: [newcastle], shares-names: true,
+    namesake: "For Newcastle-under-Lyme, use 'Staffordshire'."}
   north-tyneside: {name: North Tyneside}
   oldham: {name: Oldham}
   rochdale: {name: Rochdale}

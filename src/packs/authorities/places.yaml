@@ -465,12 +465,17 @@ abolished:
 # The other nations of the UK. `code` is how their councils' ONS codes begin. Councils in Northern Ireland do not
 # provide children's services, so they have no home page here. `towns` have at least 5,000 people, and a name that
 # GeoNames does not list in England.
+# `postcodes` has postcode areas and districts. `border` has districts that are partly in England, and takes priority.
+# `except` has names that end with the nation's name but are somewhere else.
 nations:
   - name: Wales
     also: [cymru, gwent, dyfed, clwyd, glamorgan]
     contact: children's social services at the local council
     code: W06
-    postcodes: [CF, LD, LL, NP, SA]
+    postcodes: [CF, LD, LL, NP, SA, CH5, CH6, CH7, CH8, SY16, SY17, SY18, SY19, SY20, SY23, SY24, SY25]
+    border: [CH1, CH4, GL16, HR2, HR3, HR5, LD7, LD8, LL11, LL12, LL13, LL14, LL20, NP5, NP6, NP7, NP16, NP25, SY5, SY7,
+      SY9, SY10, SY11, SY12, SY13, SY14, SY15, SY21, SY22]
+    except: [new-south-wales, prince-of-wales, princess-of-wales]
     towns: [Abercanaid, Abercarn, Abercynon, Aberdare, Abergavenny, Abergele, Aberkenfig, Abertillery, Abertridwr,
       Ammanford, Bargoed, Barry, Beddau, Bedwas, Blaenavon, Brecon, Briton Ferry, Brymbo, Brynamman, Brynmawr, Brynna,
       Buckley, Burry Port, Caerleon, Caernarfon, Caldicot, Cardigan, Chepstow, Clydach, Coedpoeth, Coity, Colwyn Bay,
@@ -508,7 +513,8 @@ nations:
     also: [alba, ayrshire, lanarkshire, lothian]
     contact: the social work department of the local council
     code: S12
-    postcodes: [AB, DD, DG, EH, FK, G, HS, IV, KA, KW, KY, ML, PA, PH, ZE]
+    postcodes: [AB, DD, DG, EH, FK, G, HS, IV, KA, KW, KY, ML, PA, PH, TD, ZE]
+    border: [CA6, DG14, DG16, TD5, TD9, TD12, TD15]
     towns: [Airdrie, Alloa, Alness, Annan, Arbroath, Ardrossan, Armadale, Balerno, Ballingry, Banchory, Bannockburn,
       Barrhead, Bathgate, Bearsden, Beith, Bellshill, Bishopbriggs, Blantyre, Bonhill, Bonnybridge, Bonnyrigg, Bothwell,
       Brechin, Bridge of Allan, Broxburn, Buckie, Burntisland, Cambuslang, Carluke, Carnoustie, Chapelhall, Clarkston,
@@ -560,7 +566,7 @@ nations:
       - {name: West Dunbartonshire, url: "https://www.west-dunbarton.gov.uk"}
       - {name: West Lothian, url: "https://www.westlothian.gov.uk", also: [livingston]}
   - name: Northern Ireland
-    also: [ni, n-ireland, ulster, county-down, tyrone, county-tyrone, county-antrim, county-armagh]
+    also: [ni, n-ireland, north-ireland, north-of-ireland, ulster, county-down, tyrone, county-tyrone, county-antrim, county-armagh]
     contact: the Gateway team of the local Health and Social Care Trust
     code: N09
     postcodes: [BT]
@@ -584,9 +590,29 @@ nations:
     contact: children's social services at the council in Wales, or the local Gateway team in Northern Ireland
     councils:
       - {name: Bangor}
-
-# Postcode districts in the areas above that reach into England.
-border-postcodes: [DG14, DG16, LD7, LD8, LL11, LL12, LL13, LL14, LL20, NP5, NP6, NP7, NP16, NP25]
+  - name: Isle of Man
+    also: [iom]
+    contact: the island's children and families social work team
+    outside-uk: true
+    postcodes: [IM]
+  - name: Jersey
+    contact: the island's Children and Families Hub
+    outside-uk: true
+    postcodes: [JE]
+    except: [new-jersey]
+  - name: Guernsey
+    contact: the island's multi-agency support hub
+    outside-uk: true
+    postcodes: [GY]
+  - name: Jersey or Guernsey
+    also: [channel-islands]
+    contact: the island's children's services
+    outside-uk: true
+  - name: Ireland
+    also: [republic-of-ireland, eire, southern-ireland]
+    contact: Tusla, the Child and Family Agency (in Northern Ireland, the local Gateway team)
+    outside-uk: true
+    towns: [Cork, Dublin, Galway, Limerick]
 
 # Names that belong to more than one place or council. These take priority over the lists above.
 shared:
