@@ -485,6 +485,10 @@ export interface YearOptions {
   policy?: string;
   owner?: string;
   group?: string;
+  /** The names of files that were found but cannot be opened. The name of a folder ends in a slash. */
+  unread?: readonly string[];
+  /** The tables that the workbook has; all if left out. */
+  sheets?: readonly string[];
   /** The name of a table that the answer has as CSV too. */
   csv?: string;
   html?: boolean;
@@ -526,6 +530,8 @@ export interface ReportOptions {
   beside?: readonly string[];
   /** For each file, its folder ("2025-26", "2025-26/cases"), or "" if it was chosen itself. Text in subfolders is not published. */
   folders?: readonly string[];
+  /** The names of files that were found but cannot be opened. The name of a folder ends in a slash. */
+  unread?: readonly string[];
   csv?: boolean;
   html?: boolean;
   workbook?: boolean;

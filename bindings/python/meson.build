@@ -11,7 +11,7 @@ install_data('gi/overrides/Safeguard.py', 'gi/overrides/safeguard_frames.py', 'g
 # `import safeguard`: over the plain C functions, without introspection.
 install_data('safeguard/__init__.py', 'safeguard/_caseload.py', 'safeguard/_door.py', 'safeguard/_error.py',
   'safeguard/_files.py', 'safeguard/_library.py', 'safeguard/_request.py', 'safeguard/_table.py', 'safeguard/_year.py',
-  'safeguard/_long_answer.py', 'safeguard/_report.py', 'safeguard/py.typed',
+  'safeguard/_long_answer.py', 'safeguard/_office.py', 'safeguard/_report.py', 'safeguard/py.typed',
   install_dir: python.get_install_dir(pure: true) / 'safeguard')
 
 # Where Python finds what is not installed yet.

@@ -43,7 +43,7 @@ extern "C"
    * and then safeguard_plain_last_error() says so. */
   SAFEGUARD_PLAIN char *safeguard_plain_answer (int64_t door, const char *request);
 
-  /* Answers a request whose verb reads files, "caseload" or "year": @data has the bytes of
+  /* Answers a request whose verb reads files, such as "year": @data has the bytes of
    * @n_files of them, one after the other, and @sizes how many each has. They are read where they
    * are and no longer than this call. @watch is told how many of all bytes have been read, on this
    * thread, and stops the reading by returning anything but 0; it may be NULL. Else as
@@ -66,6 +66,16 @@ extern "C"
                             int32_t n_files,
                             int (*watch) (int64_t read, int64_t all, void *user),
                             void *user);
+
+  /* Finds the files that the command would read for the request type @verb, "year" or "report".
+   * Each of the @n_files has a name in @names, and in @paths a file, a folder, or NULL if it is in
+   * memory. No file is read: pass those that are found to safeguard_plain_answer_files(). Paths are
+   * in the encoding of the file system, which is UTF-8 on Windows. Returns JSON, for
+   * safeguard_plain_free(), or NULL, and then safeguard_plain_last_error() says why. Since 1.3. */
+  SAFEGUARD_PLAIN char *safeguard_plain_find_files (const char *verb,
+                                                    const char *const *paths,
+                                                    const char *const *names,
+                                                    int32_t n_files);
 
   /* Flags for safeguard_plain_write_file(). Since 1.3. */
   enum

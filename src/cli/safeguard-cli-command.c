@@ -19,8 +19,6 @@ list_options (const SafeguardCliVerb *verb)
   for (guint i = 0; i < G_N_ELEMENTS (verb->options) && verb->options[i] != NULL; i++)
     for (const GOptionEntry *entry = verb->options[i]; entry->long_name != NULL; entry++)
       g_array_append_vals (entries, entry, 1);
-  if (verb->add_options != NULL)
-    verb->add_options (entries);
   g_array_append_val (entries, argument_entry);
 
   return entries;

@@ -32,8 +32,6 @@ typedef struct
   const GOptionEntry *options[SAFEGUARD_CLI_MAX_OPTION_GROUPS];
   gboolean defaults_to_national; /* without --policy, the national rules answer */
   gsize max_file_bytes;          /* 0 for the usual limit of a document */
-  /* Optional: appends GOptionEntry items that are only known at run time. */
-  void (*add_options) (GArray *entries);
   /* Optional: takes words out of the command line before the options are parsed. */
   void (*before_parsing) (char **words);
   /* Optional: adds keys to every request that the command makes. */

@@ -1,45 +1,33 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-cli-private.h"
+#include "safeguard-cli-year-private.h"
 
 #include "safeguard-cli-output-private.h"
-#include "safeguard-cli-packs-private.h"
-#include "safeguard-draft-private.h"
-#include "safeguard-file-private.h"
+#include "safeguard-cli-response-private.h"
 
 /* The figures of a drafted report that disagree with each other. */
 
-static void
-print_json (const SafeguardDraft *draft)
+static int
+print_text (SafeguardResponse *response)
 {
-  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+  SafeguardSummary *summary = safeguard_response_get_summary (response);
+  const char *const *notice = safeguard_summary_get_notices (summary);
+  g_autoptr (SafeguardTable) faults = safeguard_response_make_table (response, "faults", NULL);
 
-  safeguard_draft_write (draft, builder);
-
-  g_autofree char *written = safeguard_json_to_text (builder);
-  g_autofree char *text = safeguard_cli_add_versions (written);
-
-  puts (text);
-}
-
-static void
-print_text (const SafeguardDraft *draft)
-{
-  g_autofree char *headline = safeguard_draft_say_headline (draft);
-
-  safeguard_cli_print_line (stdout, "%s", headline);
-  if (draft->reported != NULL)
-    safeguard_cli_print_line (stdout, "Figures that %s has under the same year and label: %u.",
-                              draft->reported, draft->n_compared);
-  for (guint i = 0; i < draft->faults->len; i++)
+  safeguard_cli_print_line (stdout, "%s", safeguard_summary_get_headline (summary));
+  /* The last notice says what was not checked, and goes below the list. */
+  for (; notice[1] != NULL; notice++)
+    safeguard_cli_print_line (stdout, "%s", *notice);
+  for (guint row = 0; row < safeguard_table_get_n_rows (faults); row++)
     {
-      const SafeguardYearRemark *fault = &g_array_index (draft->faults, SafeguardYearRemark, i);
-      g_autofree char *place = safeguard_cell_place_to_text (&fault->at);
-
       puts ("");
-      safeguard_cli_print_line (stdout, "%s", place);
-      safeguard_cli_print_line (stdout, "  %s", fault->says);
+      safeguard_cli_print_line (stdout, "%s", safeguard_cli_get_cell (faults, row, "place"));
+      safeguard_cli_print_line (stdout, "  %s", safeguard_cli_get_cell (faults, row, "says"));
     }
-  puts ("\nOnly tables are read: check the figures in sentences and pictures yourself.");
+  puts ("");
+  safeguard_cli_print_line (stdout, "%s", *notice);
+
+  return fflush (stdout) == 0 && !ferror (stdout) ? SAFEGUARD_EXIT_ANSWERED
+                                                  : SAFEGUARD_EXIT_REFUSED;
 }
 
 static int
@@ -48,26 +36,19 @@ run_check (SafeguardCommand *command)
   if (!safeguard_command_check_arguments (command, 1, 2))
     return SAFEGUARD_EXIT_MISUSED;
 
-  const char *name = command->rest[0], *last_name = command->rest[1];
   g_autoptr (GError) error = NULL;
-  g_autoptr (GBytes) bytes = safeguard_file_read (name, SAFEGUARD_DRAFT_MAX_BYTES + 1, &error);
-  g_autoptr (GBytes) last_year
-      = bytes != NULL && last_name != NULL
-            ? safeguard_file_read (last_name, SAFEGUARD_DRAFT_MAX_BYTES + 1, &error)
-            : NULL;
-  g_autoptr (SafeguardDraft) draft
-      = error == NULL ? safeguard_draft_check (name, bytes, last_name, last_year, &error) : NULL;
+  g_autoptr (SafeguardJson) request = safeguard_cli_year_begin_request (command, 0);
+  g_autoptr (SafeguardResponse) response = safeguard_command_ask_paths (command, request, &error);
 
-  if (draft == NULL)
+  if (response == NULL)
     return safeguard_command_refuse (command, error);
-  (command->json ? print_json : print_text) (draft);
 
-  return fflush (stdout) == 0 && !ferror (stdout) ? SAFEGUARD_EXIT_ANSWERED
-                                                  : SAFEGUARD_EXIT_REFUSED;
+  return command->json ? safeguard_cli_print_response_json (response) : print_text (response);
 }
 
 const SafeguardCliVerb safeguard_cli_report_check = {
     .name = "report check",
+    .ask = "report-check",
     .arguments = "DRAFT [LAST-YEAR]",
     .summary = "find figures that disagree in the tables of a draft report",
     .details

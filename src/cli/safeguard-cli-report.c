@@ -4,17 +4,14 @@
 #include <glib/gstdio.h>
 #include <string.h>
 
-#include "safeguard-cli-day-private.h"
 #include "safeguard-cli-output-private.h"
-#include "safeguard-cli-packs-private.h"
+#include "safeguard-cli-response-private.h"
 #include "safeguard-cli-save-private.h"
-#include "safeguard-json-large-private.h"
-#include "safeguard-ledger-private.h"
-#include "safeguard-report-labels-private.h"
-#include "safeguard-report-proof-private.h"
-#include "safeguard-request-private.h"
 
 /* The yearly report: what it still lacks, and its page, workbook and tables. */
+
+/* What the id of a table for the public starts with. */
+#define PUBLIC "public/"
 
 static struct
 {
@@ -35,53 +32,23 @@ static const GOptionEntry option_entries[] = {
     {NULL},
 };
 
-/* (transfer full) */
-static char *
-to_json (const SafeguardYearlyReport *report)
-{
-  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
-
-  safeguard_json_begin_object (builder);
-  safeguard_report_write (report, builder);
-  safeguard_door_add_version (safeguard_cli_peek_packs (), builder);
-
-  char *text = safeguard_json_to_text (builder);
-  gsize length = strlen (text);
-
-  /* The text may be too long to copy. */
-  text = g_realloc (text, length + sizeof "\n");
-  memcpy (text + length, "\n", sizeof "\n");
-
-  return text;
-}
-
-static int
-print_json (const SafeguardYearlyReport *report)
-{
-  g_autoptr (SafeguardJson) builder = safeguard_json_new_stream (stdout);
-
-  safeguard_json_begin_object (builder);
-  safeguard_report_write (report, builder);
-  safeguard_door_add_version (safeguard_cli_peek_packs (), builder);
-
-  return safeguard_json_end_stream (builder) ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
-}
-
 static void
-print_missing (SafeguardPage *page, const SafeguardYearlyReport *report)
+print_missing (SafeguardPage *page, SafeguardResponse *response)
 {
-  for (guint i = 0; i < report->sections->len; i++)
-    {
-      const SafeguardReportSection *section
-          = &g_array_index (report->sections, SafeguardReportSection, i);
+  g_autoptr (SafeguardTable) contents = safeguard_response_make_table (response, "contents", NULL);
 
-      if (section->missing == NULL)
+  for (guint row = 0; row < safeguard_table_get_n_rows (contents); row++)
+    {
+      const char *missing = safeguard_cli_get_cell (contents, row, "missing");
+      const char *asked_by = safeguard_cli_get_cell (contents, row, "asked_by");
+
+      if (missing == NULL)
         continue;
 
-      g_autofree char *said
-          = g_strconcat (section->title, ": ", section->missing, ". Owed by: ", section->owed_by,
-                         section->asked_by != NULL ? ". Asked for by: " : "",
-                         section->asked_by != NULL ? section->asked_by : "", ".", NULL);
+      g_autofree char *said = g_strconcat (
+          safeguard_cli_get_cell (contents, row, "part"), ": ", missing,
+          ". Owed by: ", safeguard_cli_get_cell (contents, row, "owed_by"),
+          asked_by != NULL ? ". Asked for by: " : "", asked_by != NULL ? asked_by : "", ".", NULL);
 
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "- ", said);
     }
@@ -89,27 +56,84 @@ print_missing (SafeguardPage *page, const SafeguardYearlyReport *report)
 
 /* Each on a line of its own, however long, so that it can be copied. */
 static void
-print_approvals (SafeguardPage *page, const GArray *withheld)
+print_approvals (SafeguardPage *page, SafeguardResponse *response)
 {
-  if (withheld->len > 0)
+  g_autoptr (SafeguardTable) withheld = safeguard_response_make_table (response, "withheld", NULL);
+
+  if (safeguard_table_get_n_rows (withheld) > 0)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "",
                               "These labels are counted under \"Other\" or left out. If one is "
-                              "safe to publish, copy its line into " SAFEGUARD_YEAR_MAPPING
-                              " beside the records:");
-  for (guint i = 0; i < withheld->len; i++)
-    {
-      g_autofree char *line
-          = safeguard_label_to_approval (g_array_index (withheld, SafeguardReportText, i).text);
+                              "safe to publish, copy its line into safeguard-year.txt "
+                              "beside the records:");
+  for (guint row = 0; row < safeguard_table_get_n_rows (withheld); row++)
+    safeguard_page_line (page, SAFEGUARD_TONE_PLAIN,
+                         safeguard_cli_get_cell (withheld, row, "approve_with"));
+}
 
-      safeguard_page_line (page, SAFEGUARD_TONE_PLAIN, line);
+/* In quotation marks, and on one line. */
+static void
+append_quoted (GString *line, const char *text)
+{
+  g_auto (GStrv) words = g_strsplit_set (text, " \t\n", -1);
+  gsize start = line->len;
+
+  for (char **word = words; *word != NULL; word++)
+    if (**word != '\0')
+      g_string_append_printf (line, "%s%s", line->len > start ? " " : "“", *word);
+  g_string_append (line, "”");
+}
+
+static void
+free_line (gpointer line)
+{
+  g_string_free (line, TRUE);
+}
+
+/* A GString for each file that has text in the page, or in the CSV files. (transfer full) */
+static GPtrArray *
+group_by_file (SafeguardTable *published, gboolean is_page)
+{
+  g_autoptr (GHashTable) by_file = g_hash_table_new (g_str_hash, g_str_equal);
+  GPtrArray *lines = g_ptr_array_new_with_free_func (free_line);
+  guint in_tables = (guint)safeguard_table_find_column (published, "in_tables");
+
+  for (guint row = 0; row < safeguard_table_get_n_rows (published); row++)
+    {
+      if (!is_page && (guint)safeguard_table_get_number (published, row, in_tables) == 0)
+        continue;
+
+      const char *text = safeguard_cli_get_cell (published, row, "text");
+      const char *file = safeguard_cli_get_cell (published, row, "file");
+
+      if (file == NULL)
+        file = "the records";
+
+      GString *line = g_hash_table_lookup (by_file, file);
+
+      if (line != NULL)
+        g_string_append (line, "; ");
+      else
+        {
+          line = g_string_append (g_string_new (file), ": ");
+          g_hash_table_insert (by_file, (char *)file, line);
+          g_ptr_array_add (lines, line);
+        }
+      if (g_str_equal (safeguard_cli_get_cell (published, row, "basis"), "written"))
+        append_quoted (line, text);
+      else
+        g_string_append (line, text);
     }
+
+  return lines;
 }
 
 static gboolean
-print_proof (const SafeguardCommand *command, const SafeguardYearlyReport *report)
+print_proof (SafeguardResponse *response)
 {
-  g_autoptr (GPtrArray) lines = safeguard_report_proof_list_published (
-      report->proof, !safeguard_cli_year_is_folder (options.output));
+  g_autoptr (SafeguardTable) published
+      = safeguard_response_make_table (response, "published", NULL);
+  g_autoptr (GPtrArray) lines
+      = group_by_file (published, !safeguard_cli_year_is_folder (options.output));
   SafeguardPage page;
 
   safeguard_page_open (&page, stdout);
@@ -117,28 +141,30 @@ print_proof (const SafeguardCommand *command, const SafeguardYearlyReport *repor
     safeguard_page_paragraph (&page, SAFEGUARD_TONE_STRONG, "",
                               "It has this text from your files. Read it before you publish:");
   for (guint i = 0; i < lines->len; i++)
-    safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "- ", lines->pdata[i]);
+    safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "- ", ((GString *)lines->pdata[i])->str);
   if (!options.missing)
-    print_approvals (&page, report->proof->withheld);
+    print_approvals (&page, response);
 
   return safeguard_page_close (&page, stdout);
 }
 
 static int
-print_text (const SafeguardCommand *command, const SafeguardYearlyReport *report)
+print_text (SafeguardResponse *response)
 {
-  g_autoptr (GPtrArray) lines = safeguard_report_summarise (report);
+  SafeguardSummary *summary = safeguard_response_get_summary (response);
+  const char *const *notices = safeguard_summary_get_notices (summary);
   SafeguardPage page;
 
   safeguard_page_open (&page, stdout);
-  /* The headline and the due day are enough above the list. */
-  for (guint i = 0; i < (options.missing ? 2 : lines->len); i++)
-    safeguard_page_paragraph (&page, i == 0 ? SAFEGUARD_TONE_STRONG : SAFEGUARD_TONE_PLAIN, "",
-                              lines->pdata[i]);
+  safeguard_page_paragraph (&page, SAFEGUARD_TONE_STRONG, "",
+                            safeguard_summary_get_headline (summary));
+  /* The first notice has the due date, which is enough above the list. */
+  for (guint i = 0; notices[i] != NULL && (i == 0 || !options.missing); i++)
+    safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "", notices[i]);
   if (options.missing)
     {
-      print_missing (&page, report);
-      print_approvals (&page, report->proof->withheld);
+      print_missing (&page, response);
+      print_approvals (&page, response);
     }
   else if (options.output == NULL)
     safeguard_page_paragraph (
@@ -158,11 +184,12 @@ has_content (const char *path)
 
 /* Whether it is an earlier draft of this year's report. Last year's is needed for this one. */
 static gboolean
-is_draft (const char *path, const SafeguardYearlyReport *report)
+is_draft (const char *path, SafeguardResponse *response)
 {
   g_autoptr (JsonParser) parser = json_parser_new ();
-  g_autofree char *text = safeguard_financial_year_to_text ((gint)report->year);
-  g_autoptr (JsonNode) own = json_node_init_string (json_node_alloc (), text);
+  g_autoptr (SafeguardTable) about = safeguard_response_make_table (response, "about", NULL);
+  g_autoptr (JsonNode) own
+      = json_node_init_string (json_node_alloc (), safeguard_cli_get_cell (about, 0, "year"));
   JsonNode *root
       = json_parser_load_from_file (parser, path, NULL) ? json_parser_get_root (parser) : NULL;
   JsonObject *old
@@ -172,22 +199,11 @@ is_draft (const char *path, const SafeguardYearlyReport *report)
   return year != NULL && json_object_has_member (old, "contents") && json_node_equal (year, own);
 }
 
-/* (transfer full) */
-static char *
-to_csv (const SafeguardListing *listing)
-{
-  g_autofree char *rows = safeguard_listing_to_csv (listing);
-
-  /* Without the mark a spreadsheet misreads what is not ASCII. */
-  return g_strconcat ("\xef\xbb\xbf", rows, NULL);
-}
-
 /* An office's own attendance.csv has the name of one of ours, but not its first heading with the
  * mark and the quotes; nor has one of ours that a spreadsheet saved. */
 static gboolean
-is_our_table (const char *path, const SafeguardListing *listing)
+is_our_table (const char *path, const char *own)
 {
-  g_autofree char *own = to_csv (listing);
   gsize n = strcspn (own, ",");
   g_autoptr (GMappedFile) old
       = g_file_test (path, G_FILE_TEST_IS_REGULAR) ? g_mapped_file_new (path, FALSE, NULL) : NULL;
@@ -198,165 +214,135 @@ is_our_table (const char *path, const SafeguardListing *listing)
 
 /* An empty table has no file, so its file from an earlier draft is removed. */
 static void
-add_table (SafeguardCliFiles *files, const char *folder, const SafeguardListing *listing)
+add_table (SafeguardCliFiles *files,
+           const char *folder,
+           SafeguardResponse *response,
+           const char *id)
 {
-  g_autofree char *name = g_strconcat (listing->id, ".csv", NULL);
+  g_autoptr (SafeguardTable) table = safeguard_response_make_table (response, id, NULL);
+  g_autofree char *name = g_strconcat (id + strlen (PUBLIC), ".csv", NULL);
   g_autofree char *path = g_build_filename (folder, name, NULL);
-  g_autofree char *text = safeguard_listing_get_n_rows (listing) > 0 ? to_csv (listing) : NULL;
+  g_autofree char *rows = safeguard_table_to_csv (table);
+  /* Without the mark a spreadsheet misreads what is not ASCII. */
+  char *text = g_strconcat ("\xef\xbb\xbf", rows, NULL);
+  g_autoptr (GBytes) content = g_bytes_new_take (text, strlen (text));
 
-  if (text != NULL || is_our_table (path, listing))
-    safeguard_cli_files_add_unsealed (files, name, g_steal_pointer (&text), SAFEGUARD_CLI_PUBLIC);
+  if (safeguard_table_get_n_rows (table) > 0)
+    safeguard_cli_files_add_unsealed (files, name, content, SAFEGUARD_CLI_PUBLIC);
+  else if (is_our_table (path, text))
+    safeguard_cli_files_add_unsealed (files, name, NULL, SAFEGUARD_CLI_PUBLIC);
 }
 
 static gboolean
-save_tables (const SafeguardCommand *command, const SafeguardYearlyReport *report, GError **error)
+save_tables (const SafeguardCommand *command, SafeguardResponse *response, GError **error)
 {
-  g_autoptr (GPtrArray) listings = safeguard_report_list_public (report);
   g_autoptr (SafeguardCliFiles) files = safeguard_cli_files_new (command, options.output);
   g_autofree char *mark = g_build_filename (options.output, "report.json", NULL);
 
   if (!safeguard_cli_year_check_apart (mark, command->rest, error))
     return FALSE;
   /* A report beside the records is opened in case it is last year's. */
-  if (is_draft (mark, report))
+  if (is_draft (mark, response))
     safeguard_cli_forget_input (mark);
   else if (!command->force && has_content (mark))
     return safeguard_output_fail (mark, "it is not a draft of this year's report",
                                   "Name another folder, or use --force to replace it.", error);
-  safeguard_cli_files_add_unsealed (files, "report.json", to_json (report), SAFEGUARD_CLI_PRIVATE);
-  for (guint i = 0; i < listings->len; i++)
-    add_table (files, options.output, listings->pdata[i]);
+
+  g_autoptr (GBytes) json = safeguard_response_make_document (response, "report.json", error);
+
+  if (json == NULL)
+    return FALSE;
+  safeguard_cli_files_add_unsealed (files, "report.json", json, SAFEGUARD_CLI_PRIVATE);
+  for (const char *const *id = safeguard_response_get_table_ids (response); *id != NULL; id++)
+    if (g_str_has_prefix (*id, PUBLIC))
+      add_table (files, options.output, response, *id);
 
   return safeguard_cli_files_save (files, error);
 }
 
-static gboolean
-save (const SafeguardCommand *command, const SafeguardYearlyReport *report, GError **error)
+/* The returns go last, because the request means the later of two files with one name.
+ * (transfer full) */
+static SafeguardResponse *
+ask (SafeguardCommand *command, SafeguardDayNumber on, GError **error)
 {
-  if (safeguard_cli_year_is_folder (options.output))
-    return save_tables (command, report, error);
-  if (!safeguard_cli_has_ending (options.output, ".xlsx"))
-    {
-      g_autofree char *html = safeguard_report_write_page (report);
+  g_autoptr (SafeguardJson) request = safeguard_cli_year_begin_request (command, on);
+  g_autoptr (GPtrArray) paths = g_ptr_array_new ();
 
-      return safeguard_cli_save_text (command, options.output, html, SAFEGUARD_CLI_PUBLIC, error);
-    }
-  if (!safeguard_cli_year_check_apart (options.output, command->rest, error))
-    return FALSE;
-
-  g_autoptr (GError) cause = NULL;
-  g_autoptr (GBytes) book = safeguard_report_write_workbook (report, &cause);
-
-  return book != NULL
-             ? safeguard_cli_save (command, options.output, book, SAFEGUARD_CLI_PRIVATE, error)
-             : safeguard_cli_explain_no_workbook (options.output, cause, error);
-}
-
-static gboolean
-is_output (const char *output)
-{
-  return strcmp (output, "-") != 0
-         && (safeguard_cli_year_is_folder (output) || safeguard_cli_has_ending (output, ".xlsx")
-             || safeguard_cli_has_ending (output, ".html")
-             || safeguard_cli_has_ending (output, ".htm"));
-}
-
-/* A census is known by its ending; a table of children is named by --returns. */
-static void
-sort_files (const SafeguardCommand *command, GPtrArray *records, GPtrArray *returns)
-{
   for (char **path = command->rest; *path != NULL; path++)
-    g_ptr_array_add (safeguard_cli_has_ending (*path, ".xml") ? returns : records, *path);
+    g_ptr_array_add (paths, *path);
+  safeguard_command_add (request, "year", command->year);
+  safeguard_json_begin_list (request, "returns");
   for (char **path = options.returns; path != NULL && *path != NULL; path++)
-    g_ptr_array_add (returns, *path);
-  g_ptr_array_add (records, NULL);
-  g_ptr_array_add (returns, NULL);
+    {
+      g_autoptr (SafeguardInput) input = safeguard_input_new_for_path (*path);
+
+      safeguard_json_put_text (request, safeguard_input_get_name (input));
+      g_ptr_array_add (paths, *path);
+    }
+  safeguard_json_end_array (request);
+  g_ptr_array_add (paths, NULL);
+
+  return safeguard_command_ask_about (command, request, (char **)paths->pdata, error);
 }
 
-/* "2025" may be either of two. */
-static gboolean
-check_year (const char *text, GError **error)
+static int
+save (SafeguardCommand *command, SafeguardResponse *response)
 {
-  g_autoptr (GError) cause = NULL;
-  gint year;
+  g_autoptr (GError) error = NULL;
+  gboolean is_folder = safeguard_cli_year_is_folder (options.output);
+  gboolean is_workbook = !is_folder && safeguard_cli_has_ending (options.output, ".xlsx");
 
-  if (text == NULL || safeguard_financial_year_parse (text, &year, &cause))
-    return TRUE;
+  if (is_folder
+          ? !save_tables (command, response, &error)
+          : !safeguard_cli_year_save_file (command, response, "report", options.output, &error))
+    {
+      safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
+      return SAFEGUARD_EXIT_REFUSED;
+    }
+  if (command->json)
+    return SAFEGUARD_EXIT_ANSWERED;
+  safeguard_cli_print_line (stdout, "Wrote %s%s.", options.output,
+                            is_folder     ? "; its report.json is not for the public"
+                            : is_workbook ? ", which is not for the public"
+                                          : "");
 
-  gint64 typed = g_ascii_strtoll (text, NULL, 10);
-  int first = typed > 1978 && typed < 2099 ? (int)typed : 2025;
-  g_autofree char *before = safeguard_financial_year_to_text (first - 1);
-  g_autofree char *own = safeguard_financial_year_to_text (first);
-  g_autofree char *remedy = g_strdup_printf (
-      "Write --year %s for the year from April %d, or --year %s for that to March %d.", own, first,
-      before, first);
-  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
-      cause->code, NULL, safeguard_issue_get_message (safeguard_error_peek_issue (cause)), remedy);
-
-  safeguard_error_set_issue (error, issue);
-
-  return FALSE;
+  return is_workbook || print_proof (response) ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
 }
 
 static int
 run_report (SafeguardCommand *command)
 {
-  g_autoptr (GError) error = NULL;
-  SafeguardReportAsked asked
-      = {.area = command->policy, .year = command->year, .today = safeguard_cli_today_number ()};
+  SafeguardDayNumber on;
 
-  if (options.output != NULL && !is_output (options.output))
+  if (options.output != NULL && !safeguard_cli_year_is_output (options.output))
     return safeguard_command_misuse (command,
                                      "--output is a page (.html), a workbook (.xlsx) or a folder");
   if (!safeguard_command_check_arguments (command, 1, G_MAXUINT))
     return SAFEGUARD_EXIT_MISUSED;
-  if (!check_year (command->year, &error))
+
+  int status = safeguard_cli_year_read_date (command, &on);
+
+  if (status != SAFEGUARD_EXIT_ANSWERED)
+    return status;
+
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardResponse) response = ask (command, on, &error);
+
+  if (response == NULL)
     return safeguard_command_refuse (command, error);
-  if (command->on != NULL && !safeguard_day_number_parse (command->on, NULL, &asked.today, &error))
-    return safeguard_command_refuse (command, error);
-
-  g_autoptr (SafeguardCatalogue) catalogue = safeguard_command_load (command, &error);
-  g_autoptr (GPtrArray) records = g_ptr_array_new (), returns = g_ptr_array_new ();
-
-  sort_files (command, records, returns);
-  asked.returns = (const char *const *)returns->pdata;
-  asked.catalogue = catalogue;
-
-  g_autoptr (SafeguardYearlyReport) report
-      = catalogue != NULL ? safeguard_yearly_report_read_paths ((const char *const *)records->pdata,
-                                                                &asked, &error)
-                          : NULL;
-
-  if (report == NULL)
-    return safeguard_command_refuse (command, error);
-
-  int status = command->json ? print_json (report) : print_text (command, report);
-
+  status = command->json ? safeguard_cli_print_response_json (response) : print_text (response);
   fflush (stdout);
   if (command->guesses != NULL)
     safeguard_cli_print_line (stderr, "%s.", command->guesses->str);
-  if (options.output == NULL)
-    return status;
-  if (!save (command, report, &error))
-    {
-      safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
-      return SAFEGUARD_EXIT_REFUSED;
-    }
-  if (!command->json)
-    safeguard_cli_print_line (
-        stdout, "Wrote %s%s.", options.output,
-        safeguard_cli_year_is_folder (options.output) ? "; its report.json is not for the public"
-        : safeguard_cli_has_ending (options.output, ".xlsx") ? ", which is not for the public"
-                                                             : "");
-  if (!command->json && !safeguard_cli_has_ending (options.output, ".xlsx")
-      && !print_proof (command, report))
-    return SAFEGUARD_EXIT_REFUSED;
 
-  return status;
+  return options.output == NULL || save (command, response) == SAFEGUARD_EXIT_ANSWERED
+             ? status
+             : SAFEGUARD_EXIT_REFUSED;
 }
 
 const SafeguardCliVerb safeguard_cli_report = {
     .name = "report",
+    .ask = "report",
     .arguments = "FILE-OR-FOLDER...",
     .summary = "draft the yearly (annual) report from your own records",
     .details

@@ -30,16 +30,16 @@ void safeguard_cli_files_add (SafeguardCliFiles *self,
                               const char *path,
                               GBytes *content,
                               SafeguardCliAudience audience);
-/* This and the next take @text, which may be hundreds of megabytes. */
+/* Takes @text, which may be hundreds of megabytes. */
 void safeguard_cli_files_add_text (SafeguardCliFiles *self,
                                    const char *path,
                                    char *text,
                                    SafeguardCliAudience audience);
 /* Adds a file in the folder that has no room for a seal, such as CSV or JSON. Its digest goes into
- * a hidden file in the folder. If @text is NULL, the file is removed, under the same rules. */
+ * a hidden file in the folder. If @content is NULL, the file is removed, under the same rules. */
 void safeguard_cli_files_add_unsealed (SafeguardCliFiles *self,
                                        const char *name,
-                                       char *text,
+                                       GBytes *content,
                                        SafeguardCliAudience audience);
 /* Adds the picture that --svg asks for. FALSE with FILE_UNWRITABLE if the name is "-". */
 gboolean safeguard_cli_files_add_picture (SafeguardCliFiles *self, const char *svg, GError **error);

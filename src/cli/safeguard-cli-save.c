@@ -132,11 +132,11 @@ safeguard_cli_files_add_text (SafeguardCliFiles *self,
 void
 safeguard_cli_files_add_unsealed (SafeguardCliFiles *self,
                                   const char *name,
-                                  char *text,
+                                  GBytes *content,
                                   SafeguardCliAudience audience)
 {
   File *file = file_new (g_build_filename (self->folder, name, NULL),
-                         text != NULL ? g_bytes_new_take (text, strlen (text)) : NULL, audience);
+                         content != NULL ? g_bytes_ref (content) : NULL, audience);
 
   file->name = g_strdup (name);
   g_ptr_array_add (self->files, file);

@@ -2,33 +2,41 @@
 #pragma once
 
 #include "safeguard-cli-private.h"
-#include "safeguard-year-subjects-private.h"
+#include "safeguard-moment-private.h"
 
-/* The records of @paths. With @may_ask, somebody at a terminal is asked what cannot be told from
- * them, and the answers are kept in their mapping. (transfer full) */
-SafeguardYearRecords *
-safeguard_cli_year_read (const char *const *paths, gboolean may_ask, GError **error);
-/* What is still open, @most of it, each with the lines that would answer it. */
+/* What the commands year, report and report check share. */
+
+/* Reads --on, which defaults to today. Returns the exit status, after reporting any mistake. */
+int safeguard_cli_year_read_date (SafeguardCommand *command, SafeguardDayNumber *on);
+/* Begins the command's request. An @on of 0 is left out. (transfer full) */
+SafeguardJson *safeguard_cli_year_begin_request (SafeguardCommand *command, SafeguardDayNumber on);
+/* The text in the column with this @id, or NULL. */
+const char *safeguard_cli_get_cell (SafeguardTable *table, guint row, const char *id);
+
+/* Asks the open questions at the terminal until one is answered, and adds the answer to the
+ * mapping. Returns FALSE if none was. @asked remembers the questions between calls. */
+gboolean safeguard_cli_year_ask_question (SafeguardResponse *response, GHashTable *asked);
+/* Prints up to @most open questions, each with the lines that would answer it. @heading may be
+ * NULL. */
 void safeguard_cli_year_print_questions (SafeguardPage *page,
-                                         const SafeguardYearRecords *records,
-                                         const char *const *paths,
+                                         SafeguardResponse *response,
+                                         const char *heading,
                                          guint most);
-
-/* Whether the table of that subject was asked for, and how many were. */
-gboolean safeguard_cli_year_asks_for (guint subject);
-guint safeguard_cli_year_count_tables (void);
 
 /* Whether --output names a folder: one that is there, or a name without an ending. */
 gboolean safeguard_cli_year_is_folder (const char *path);
-/* FALSE if @path is one of @inputs, or would be read with them next time. */
+/* Whether --output names a page, a workbook or a folder. */
+gboolean safeguard_cli_year_is_output (const char *path);
+/* FALSE if @path is one of @inputs, or would be read with them next time. @inputs may be NULL. */
 gboolean safeguard_cli_year_check_apart (const char *path, char **inputs, GError **error);
-/* Writes the page, workbook or folder at @path. */
-gboolean safeguard_cli_year_save (const SafeguardCommand *command,
-                                  const char *path,
-                                  const SafeguardYearAsked *asked,
-                                  GError **error);
-/* Writes the empty workbook of the year of @on to @path. */
-gboolean safeguard_cli_year_save_new (const SafeguardCommand *command,
-                                      const char *path,
-                                      SafeguardDayNumber on,
-                                      GError **error);
+/* Saves the document "@stem.xlsx" or "@stem.html", whichever the ending of @path asks for. */
+gboolean safeguard_cli_year_save_file (const SafeguardCommand *command,
+                                       SafeguardResponse *response,
+                                       const char *stem,
+                                       const char *path,
+                                       GError **error);
+/* Saves the page of each group in @folder. */
+gboolean safeguard_cli_year_save_pages (const SafeguardCommand *command,
+                                        SafeguardResponse *response,
+                                        const char *folder,
+                                        GError **error);

@@ -7,14 +7,38 @@
 
 /* What cannot be told from an office's files: asked once, and kept beside them for next month. */
 
+/* The table of questions has a row for each choice. This finds the row after the last choice of the
+ * question that starts at @first. */
+static guint
+find_end (SafeguardTable *questions, guint first)
+{
+  guint column = (guint)safeguard_table_find_column (questions, "number"), end = first + 1;
+
+  while (end < safeguard_table_get_n_rows (questions)
+         && (guint)safeguard_table_get_number (questions, end, column)
+                == (guint)safeguard_table_get_number (questions, first, column))
+    end++;
+
+  return end;
+}
+
 /* (transfer full) */
 static char *
-say_question (const SafeguardYearQuestion *question)
+say_question (SafeguardTable *questions, guint row)
 {
-  g_autofree char *place = safeguard_cell_place_to_text (&question->at);
+  const char *place = safeguard_cli_get_cell (questions, row, "place");
+  const char *asks = safeguard_cli_get_cell (questions, row, "asks");
 
-  return place != NULL ? g_strconcat (place, ": ", question->asks, NULL)
-                       : g_strdup (question->asks);
+  return place != NULL ? g_strconcat (place, ": ", asks, NULL) : g_strdup (asks);
+}
+
+/* (transfer full) */
+static char *
+find_mapping (SafeguardResponse *response)
+{
+  g_autoptr (SafeguardTable) about = safeguard_response_make_table (response, "about", NULL);
+
+  return g_strdup (safeguard_cli_get_cell (about, 0, "mapping"));
 }
 
 static gboolean
@@ -46,9 +70,9 @@ append_line (const char *path, const char *line, GError **error)
 
 /* The choice, from 0. */
 static int
-ask (const SafeguardYearQuestion *question, const char *said)
+ask (SafeguardTable *questions, guint first, const char *said)
 {
-  guint n = g_strv_length ((char **)question->choices);
+  guint n = find_end (questions, first) - first;
   g_autofree char *answers = g_strdup_printf ("1-%u, Enter to skip, q to stop", n);
   SafeguardPage page;
 
@@ -58,7 +82,8 @@ ask (const SafeguardYearQuestion *question, const char *said)
     {
       g_autofree char *number = g_strdup_printf ("%3u  ", i + 1);
 
-      safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, number, question->choices[i]);
+      safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, number,
+                                safeguard_cli_get_cell (questions, first + i, "choice"));
     }
   if (!safeguard_page_close (&page, stdout))
     return STOPPED;
@@ -76,27 +101,30 @@ ask (const SafeguardYearQuestion *question, const char *said)
     }
 }
 
-/* Asks until one is answered, which may settle others or raise new ones. FALSE if none was. */
-static gboolean
-settle_one (const SafeguardYearRecords *records, const char *mapping, GHashTable *asked)
+gboolean
+safeguard_cli_year_ask_question (SafeguardResponse *response, GHashTable *asked)
 {
-  for (guint i = 0; i < records->questions->len; i++)
+  g_autoptr (SafeguardTable) questions
+      = safeguard_response_make_table (response, "questions", NULL);
+  g_autofree char *mapping = find_mapping (response);
+
+  for (guint row = 0; row < safeguard_table_get_n_rows (questions); row = find_end (questions, row))
     {
-      const SafeguardYearQuestion *question
-          = &g_array_index (records->questions, SafeguardYearQuestion, i);
-      g_autofree char *said = say_question (question);
+      g_autofree char *said = say_question (questions, row);
       g_autoptr (GError) error = NULL;
 
-      if (question->choices[0] == NULL || !g_hash_table_add (asked, g_strdup (said)))
+      if (safeguard_cli_get_cell (questions, row, "choice") == NULL
+          || !g_hash_table_add (asked, g_strdup (said)))
         continue;
 
-      int choice = ask (question, said);
+      int choice = ask (questions, row, said);
 
       if (choice == STOPPED)
         return FALSE;
       if (choice == SKIPPED)
         continue;
-      if (!append_line (mapping, question->lines[choice], &error))
+      if (!append_line (mapping, safeguard_cli_get_cell (questions, row + (guint)choice, "line"),
+                        &error))
         {
           safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
           return FALSE;
@@ -109,54 +137,38 @@ settle_one (const SafeguardYearRecords *records, const char *mapping, GHashTable
   return FALSE;
 }
 
-SafeguardYearRecords *
-safeguard_cli_year_read (const char *const *paths, gboolean may_ask, GError **error)
-{
-  SafeguardYearRecords *records = safeguard_year_records_read_paths (paths, error);
-
-  if (records == NULL || !may_ask || !safeguard_cli_can_interview ())
-    return records;
-
-  g_autofree char *mapping = safeguard_year_find_mapping (paths);
-  g_autoptr (GHashTable) asked = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-
-  while (records != NULL && settle_one (records, mapping, asked))
-    {
-      safeguard_year_records_free (records);
-      records = safeguard_year_records_read_paths (paths, error);
-    }
-
-  return records;
-}
-
 void
 safeguard_cli_year_print_questions (SafeguardPage *page,
-                                    const SafeguardYearRecords *records,
-                                    const char *const *paths,
+                                    SafeguardResponse *response,
+                                    const char *heading,
                                     guint most)
 {
-  guint n = records->questions->len;
+  g_autoptr (SafeguardTable) questions
+      = safeguard_response_make_table (response, "questions", NULL);
+  guint n_rows = safeguard_table_get_n_rows (questions), row = 0;
 
-  if (n == 0)
+  if (n_rows == 0)
     return;
-
-  g_autofree char *mapping = safeguard_year_find_mapping (paths);
-  g_autofree char *how = g_strdup_printf ("To answer, write the line that is right into %s%s.",
-                                          mapping, n > most ? "; --faults has all questions" : "");
-
-  for (guint i = 0; i < MIN (n, most); i++)
+  if (heading != NULL)
+    safeguard_page_heading (page, heading);
+  for (guint n = 0; n < most && row < n_rows; n++)
     {
-      const SafeguardYearQuestion *question
-          = &g_array_index (records->questions, SafeguardYearQuestion, i);
-      g_autofree char *said = say_question (question);
+      g_autofree char *said = say_question (questions, row);
 
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", said);
-      for (guint j = 0; question->lines[j] != NULL; j++)
+      for (guint end = find_end (questions, row); row < end; row++)
         {
-          g_autofree char *line = g_strconcat ("  ", question->lines[j], NULL);
+          g_autofree char *line
+              = g_strconcat ("  ", safeguard_cli_get_cell (questions, row, "line"), NULL);
 
           safeguard_page_line (page, SAFEGUARD_TONE_PLAIN, line);
         }
     }
+
+  g_autofree char *mapping = find_mapping (response);
+  g_autofree char *how
+      = g_strdup_printf ("To answer, write the line that is right into %s%s.", mapping,
+                         row < n_rows ? "; --faults has all questions" : "");
+
   safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", how);
 }

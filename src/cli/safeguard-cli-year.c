@@ -4,15 +4,13 @@
 #include <string.h>
 
 #include "safeguard-cli-day-private.h"
-#include "safeguard-cli-output-private.h"
-#include "safeguard-cli-packs-private.h"
-#include "safeguard-json-large-private.h"
 #include "safeguard-cli-long-table-private.h"
-#include "safeguard-request-private.h"
+#include "safeguard-cli-output-private.h"
+#include "safeguard-cli-response-private.h"
 
 /* The records of a partnership's office: what is late and what is due, and then any table. */
 
-#define MAX_TABLES 32
+#define N_TABLE_OPTIONS 17
 
 static struct
 {
@@ -22,7 +20,7 @@ static struct
   gboolean csv;
   char *output;
   char *new_workbook;
-  gboolean tables[MAX_TABLES]; /* for each subject of a year, whether its option was given */
+  gboolean tables[N_TABLE_OPTIONS];
 } options;
 
 static const GOptionEntry option_entries[] = {
@@ -41,69 +39,118 @@ static const GOptionEntry option_entries[] = {
     {NULL},
 };
 
-/* Each table has an option of the same name, except the agenda, whose option takes a group. */
-static void
-add_table_options (GArray *entries)
+/* Each has the id of its table as its name. */
+static const GOptionEntry table_entries[N_TABLE_OPTIONS + 1] = {
+    {"late", 0, 0, G_OPTION_ARG_NONE, &options.tables[0], "what is late, or due within four weeks"},
+    {"actions", 0, 0, G_OPTION_ARG_NONE, &options.tables[1], "the open actions"},
+    {"figures", 0, 0, G_OPTION_ARG_NONE, &options.tables[2],
+     "the figures of the last quarter, and how they changed"},
+    {"risks", 0, 0, G_OPTION_ARG_NONE, &options.tables[3],
+     "the open risks, beside the limit of their group"},
+    {"attendance", 0, 0, G_OPTION_ARG_NONE, &options.tables[4],
+     "who came to which group since 1 April"},
+    {"training", 0, 0, G_OPTION_ARG_NONE, &options.tables[5],
+     "the courses since 1 April, and who came"},
+    {"audits", 0, 0, G_OPTION_ARG_NONE, &options.tables[6], "the audits, and how far each is"},
+    {"incidents", 0, 0, G_OPTION_ARG_NONE, &options.tables[7],
+     "serious incidents: notification, rapid review and local review"},
+    {"disputes", 0, 0, G_OPTION_ARG_NONE, &options.tables[8],
+     "the disputes, and their time limits"},
+    {"meetings", 0, 0, G_OPTION_ARG_NONE, &options.tables[9],
+     "the meetings that were held, and whether they were quorate"},
+    {"decisions", 0, 0, G_OPTION_ARG_NONE, &options.tables[10],
+     "the decisions: whose they were, and whether votes were carried"},
+    {"fund", 0, 0, G_OPTION_ARG_NONE, &options.tables[11],
+     "contributions, spending and the balance"},
+    {"statement", 0, 0, G_OPTION_ARG_NONE, &options.tables[12],
+     "the fund under the headings of the area's documents"},
+    {"limits", 0, 0, G_OPTION_ARG_NONE, &options.tables[13],
+     "each group's limit of risks, beside the area's"},
+    {"expected-attendance", 0, 0, G_OPTION_ARG_NONE, &options.tables[14],
+     "attendance beside what the area's documents expect"},
+    {"duties", 0, 0, G_OPTION_ARG_NONE, &options.tables[15],
+     "the duties of the year, and when each is next due"},
+    {"faults", 0, 0, G_OPTION_ARG_NONE, &options.tables[16],
+     "what is wrong or unclear in the files, and where"},
+    {NULL},
+};
+
+static gboolean
+asks_for (const char *id)
 {
-  const SafeguardYearSubject *subjects = safeguard_year_get_subjects ();
+  for (guint i = 0; i < N_TABLE_OPTIONS; i++)
+    if (strcmp (table_entries[i].long_name, id) == 0)
+      return options.tables[i];
 
-  for (guint i = 0; subjects[i].name != NULL; i++)
-    {
-      g_assert (i < MAX_TABLES);
-
-      GOptionEntry entry
-          = {subjects[i].name, 0, 0, G_OPTION_ARG_NONE, &options.tables[i], subjects[i].help};
-
-      if (strcmp (subjects[i].name, "agenda") != 0)
-        g_array_append_val (entries, entry);
-    }
+  return options.agenda != NULL && strcmp (id, "agenda") == 0;
 }
 
-gboolean
-safeguard_cli_year_asks_for (guint subject)
+static guint
+count_tables (void)
 {
-  return options.tables[subject]
-         || (options.agenda != NULL
-             && strcmp (safeguard_year_get_subjects ()[subject].name, "agenda") == 0);
-}
+  guint n = options.agenda != NULL;
 
-guint
-safeguard_cli_year_count_tables (void)
-{
-  guint n = 0;
-
-  for (guint i = 0; safeguard_year_get_subjects ()[i].name != NULL; i++)
-    n += safeguard_cli_year_asks_for (i);
+  for (guint i = 0; i < N_TABLE_OPTIONS; i++)
+    n += options.tables[i] ? 1 : 0;
 
   return n;
 }
 
-static gboolean
-asks_for_faults (void)
-{
-  for (guint i = 0; safeguard_year_get_subjects ()[i].name != NULL; i++)
-    if (strcmp (safeguard_year_get_subjects ()[i].name, "faults") == 0)
-      return options.tables[i];
+/* --- shared with the report */
 
-  return FALSE;
+int
+safeguard_cli_year_read_date (SafeguardCommand *command, SafeguardDayNumber *on)
+{
+  g_autoptr (GError) error = NULL;
+
+  *on = safeguard_cli_today_number ();
+  if (command->on != NULL && !safeguard_day_number_parse (command->on, NULL, on, &error))
+    return safeguard_command_refuse (command, error);
+  if (*on == 0)
+    return safeguard_command_misuse (command, "--on is missing: the time zone of London is not "
+                                              "installed, so today is not known");
+
+  return SAFEGUARD_EXIT_ANSWERED;
+}
+
+SafeguardJson *
+safeguard_cli_year_begin_request (SafeguardCommand *command, SafeguardDayNumber on)
+{
+  SafeguardJson *request = safeguard_json_new ();
+
+  safeguard_json_begin_object (request);
+  safeguard_json_add_integer (request, "safeguard-request", 1);
+  safeguard_command_add (request, "verb", command->verb->ask);
+  safeguard_command_add (request, "policy", command->policy);
+  if (on != 0)
+    safeguard_json_add_day (request, "on", on);
+
+  return request;
+}
+
+const char *
+safeguard_cli_get_cell (SafeguardTable *table, guint row, const char *id)
+{
+  return safeguard_table_get_text (table, row, (guint)safeguard_table_find_column (table, id));
 }
 
 /* --- for people */
 
-/* A column of a listing may have an empty text; one of a terminal has a dash there. (transfer full)
- */
+/* A cell of a table may be empty; on a terminal it has a dash. (transfer full) */
 static JsonObject *
 to_row (guint position, gconstpointer data)
 {
-  const SafeguardListing *listing = data;
+  SafeguardTable *table = (SafeguardTable *)data;
   JsonObject *row = json_object_new ();
 
-  for (guint i = 0; i < listing->columns->len; i++)
+  for (guint i = 0, n = safeguard_table_get_n_columns (table); i < n; i++)
     {
-      g_autofree char *said = safeguard_listing_say_cell (listing, position, i);
+      if (safeguard_table_is_detail_column (table, i))
+        continue;
 
-      json_object_set_string_member (row,
-                                     g_array_index (listing->columns, SafeguardListingColumn, i).id,
+      g_autofree char *said = safeguard_table_format_cell (table, position, i);
+
+      json_object_set_string_member (row, safeguard_table_get_column_id (table, i),
                                      said[0] != '\0' ? said : NULL);
     }
 
@@ -111,35 +158,33 @@ to_row (guint position, gconstpointer data)
 }
 
 static void
-print_table (SafeguardPage *page, const SafeguardListing *listing)
+print_briefly (SafeguardPage *page, SafeguardTable *table)
 {
-  g_autofree SafeguardColumn *columns = g_new0 (SafeguardColumn, listing->columns->len + 1);
+  guint n_columns = safeguard_table_get_n_columns (table);
+  g_autofree SafeguardColumn *columns = g_new0 (SafeguardColumn, n_columns + 1);
 
-  for (guint i = 0; i < listing->columns->len; i++)
-    {
-      const SafeguardListingColumn *column
-          = &g_array_index (listing->columns, SafeguardListingColumn, i);
-
-      columns[i] = (SafeguardColumn){column->heading, column->id, NULL,
-                                     column->type == SAFEGUARD_COLUMN_DAY};
-    }
-  safeguard_page_long_table (page, stdout, NULL, columns, safeguard_listing_get_n_rows (listing),
-                             to_row, listing);
+  for (guint i = 0, n = 0; i < n_columns; i++)
+    if (!safeguard_table_is_detail_column (table, i))
+      columns[n++] = (SafeguardColumn){
+          safeguard_table_get_column_heading (table, i), safeguard_table_get_column_id (table, i),
+          NULL, safeguard_table_get_column_type (table, i) == SAFEGUARD_COLUMN_DAY};
+  safeguard_page_long_table (page, stdout, NULL, columns, safeguard_table_get_n_rows (table),
+                             to_row, table);
 }
 
 /* All columns are too many to stand side by side: each row has its lines. */
 static void
-print_in_full (SafeguardPage *page, const SafeguardListing *listing)
+print_in_full (SafeguardPage *page, SafeguardTable *table)
 {
-  for (guint row = 0; row < safeguard_listing_get_n_rows (listing); row++)
+  for (guint row = 0; row < safeguard_table_get_n_rows (table); row++)
     {
       safeguard_page_drain (page, stdout);
       safeguard_page_break (page);
-      for (guint i = 0; i < listing->columns->len; i++)
+      for (guint i = 0; i < safeguard_table_get_n_columns (table); i++)
         {
-          g_autofree char *said = safeguard_listing_say_cell (listing, row, i);
-          g_autofree char *name = g_strdup_printf (
-              "%-16s ", g_array_index (listing->columns, SafeguardListingColumn, i).heading);
+          g_autofree char *said = safeguard_table_format_cell (table, row, i);
+          g_autofree char *name
+              = g_strdup_printf ("%-16s ", safeguard_table_get_column_heading (table, i));
 
           if (said[0] != '\0')
             safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, name, said);
@@ -148,189 +193,217 @@ print_in_full (SafeguardPage *page, const SafeguardListing *listing)
 }
 
 static void
-print_subject (const SafeguardCommand *command,
-               const SafeguardYearAsked *asked,
-               const SafeguardYearSubject *subject,
-               SafeguardPage *page)
+print_table (const SafeguardCommand *command,
+             SafeguardResponse *response,
+             const char *id,
+             SafeguardPage *page)
 {
-  g_autoptr (SafeguardListing) listing
-      = command->explain ? subject->list (asked) : safeguard_year_list_briefly (asked, subject);
+  g_autoptr (SafeguardTable) table = safeguard_response_make_table (response, id, NULL);
 
-  safeguard_page_heading (page, listing->title);
-  if (safeguard_listing_get_n_rows (listing) == 0)
+  safeguard_page_heading (page, safeguard_table_get_title (table));
+  if (safeguard_table_get_n_rows (table) == 0)
     safeguard_page_line (page, SAFEGUARD_TONE_PLAIN, "None in the records.");
   else if (command->explain)
-    print_in_full (page, listing);
+    print_in_full (page, table);
   else
-    print_table (page, listing);
+    print_briefly (page, table);
 }
 
 static void
-print_sources (SafeguardPage *page, const SafeguardYearRecords *records)
+print_sources (SafeguardPage *page, SafeguardResponse *response)
 {
-  safeguard_page_heading (page, "What was read");
-  for (guint i = 0; i < records->sources->len; i++)
+  g_autoptr (SafeguardTable) sources = safeguard_response_make_table (response, "sources", NULL);
+  guint records = (guint)safeguard_table_find_column (sources, "records");
+
+  safeguard_page_heading (page, safeguard_table_get_title (sources));
+  for (guint row = 0; row < safeguard_table_get_n_rows (sources); row++)
     {
-      const SafeguardYearSource *source = &g_array_index (records->sources, SafeguardYearSource, i);
-      g_autofree char *place = safeguard_cell_place_to_text (&source->at);
-      g_autofree char *said = g_strdup_printf ("%s: %u, in %s", source->kind, source->n_records,
-                                               safeguard_or_dash (place));
+      g_autofree char *said
+          = g_strdup_printf ("%s: %u, in %s", safeguard_cli_get_cell (sources, row, "kind"),
+                             (guint)safeguard_table_get_number (sources, row, records),
+                             safeguard_or_dash (safeguard_cli_get_cell (sources, row, "place")));
 
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ", said);
     }
 }
 
 static void
-print_first_screen (const SafeguardCommand *command,
-                    const SafeguardYearAsked *asked,
-                    SafeguardPage *page)
+print_summary (const SafeguardCommand *command, SafeguardResponse *response, SafeguardPage *page)
 {
-  g_autoptr (GPtrArray) lines = safeguard_year_summarise (asked);
+  SafeguardSummary *summary = safeguard_response_get_summary (response);
+  const char *const *notices = safeguard_summary_get_notices (summary);
 
-  for (guint i = 0; i < lines->len; i++)
-    safeguard_page_paragraph (page,
-                              i == 0   ? SAFEGUARD_TONE_STRONG
-                              : i == 1 ? SAFEGUARD_TONE_FAINT
-                                       : SAFEGUARD_TONE_PLAIN,
-                              "", lines->pdata[i]);
+  safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "",
+                            safeguard_summary_get_headline (summary));
+  /* The first notice only says what the answer covers. */
+  for (guint i = 0; notices[i] != NULL; i++)
+    safeguard_page_paragraph (page, i == 0 ? SAFEGUARD_TONE_FAINT : SAFEGUARD_TONE_PLAIN, "",
+                              notices[i]);
   if (command->explain)
-    print_sources (page, asked->records);
+    print_sources (page, response);
   else
     safeguard_page_paragraph (
         page, SAFEGUARD_TONE_FAINT, "",
         "More: --late, --risks, --figures, --agenda GROUP, --faults; --help has all.");
 }
 
-static int
-print_text (const SafeguardCommand *command, const SafeguardYearAsked *asked)
+static void
+print_tables (const SafeguardCommand *command, SafeguardResponse *response, SafeguardPage *page)
 {
-  const SafeguardYearSubject *subjects = safeguard_year_get_subjects ();
+  g_autoptr (SafeguardTable) about = safeguard_response_make_table (response, "about", NULL);
+
+  safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "",
+                            safeguard_cli_get_cell (about, 0, "scope"));
+  for (const char *const *id = safeguard_response_get_table_ids (response); *id != NULL; id++)
+    if (asks_for (*id))
+      print_table (command, response, *id, page);
+  if (asks_for ("faults"))
+    safeguard_cli_year_print_questions (page, response, "Questions", G_MAXUINT);
+}
+
+static int
+print_text (const SafeguardCommand *command, SafeguardResponse *response)
+{
   SafeguardPage page;
 
   safeguard_page_open (&page, stdout);
-  if (safeguard_cli_year_count_tables () == 0)
-    print_first_screen (command, asked, &page);
-  else
-    {
-      g_autofree char *scope = safeguard_year_say_scope (asked);
-
-      safeguard_page_paragraph (&page, SAFEGUARD_TONE_FAINT, "", scope);
-    }
-  for (guint i = 0; subjects[i].name != NULL; i++)
-    if (safeguard_cli_year_asks_for (i))
-      print_subject (command, asked, &subjects[i], &page);
-  if (asks_for_faults () && asked->records->questions->len > 0)
-    {
-      safeguard_page_heading (&page, "Questions");
-      safeguard_cli_year_print_questions (&page, asked->records, (const char *const *)command->rest,
-                                          G_MAXUINT);
-    }
+  (count_tables () == 0 ? print_summary : print_tables) (command, response, &page);
 
   return safeguard_page_close (&page, stdout) ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
 }
 
 /* Beside the answer, whatever its form: a day that was guessed, and the first open question. */
 static void
-print_aside (const SafeguardCommand *command, const SafeguardYearRecords *records)
+print_aside (const SafeguardCommand *command, SafeguardResponse *response)
 {
   SafeguardPage page;
 
   fflush (stdout);
   if (command->guesses != NULL)
     safeguard_cli_print_line (stderr, "%s.", command->guesses->str);
-  if (command->json || (asks_for_faults () && !options.csv) || safeguard_cli_can_interview ())
+  if (command->json || (asks_for ("faults") && !options.csv) || safeguard_cli_can_interview ())
     return;
   safeguard_page_open (&page, stderr);
-  safeguard_cli_year_print_questions (&page, records, (const char *const *)command->rest, 1);
+  safeguard_cli_year_print_questions (&page, response, NULL, 1);
   safeguard_page_close (&page, stderr);
 }
 
 /* --- for other programs */
 
 static int
-print_json (const SafeguardYearAsked *asked)
+print_csv (SafeguardResponse *response)
 {
-  g_autoptr (SafeguardJson) builder = safeguard_json_new_stream (stdout);
+  const char *chosen = "late";
 
-  safeguard_json_begin_object (builder);
-  safeguard_year_write (asked, builder);
-  safeguard_door_add_version (safeguard_cli_peek_packs (), builder);
+  for (const char *const *id = safeguard_response_get_table_ids (response); *id != NULL; id++)
+    if (asks_for (*id))
+      chosen = *id;
 
-  return safeguard_json_end_stream (builder) ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
-}
-
-static int
-print_sheet (const SafeguardCommand *command, const SafeguardYearAsked *asked)
-{
-  const SafeguardYearSubject *subjects = safeguard_year_get_subjects (), *subject = subjects;
-
-  for (guint i = 0; subjects[i].name != NULL; i++)
-    if (safeguard_cli_year_asks_for (i))
-      subject = &subjects[i];
-
-  g_autoptr (SafeguardListing) listing = subject->list (asked);
-  g_autofree char *text = safeguard_listing_to_csv (listing);
+  g_autoptr (SafeguardTable) table = safeguard_response_make_table (response, chosen, NULL);
+  g_autofree char *text = safeguard_table_to_csv (table);
 
   return safeguard_cli_print_csv (text);
 }
 
-/* --- the verb */
+/* --- the command */
 
 static const char *
 find_misuse (const SafeguardCommand *command)
 {
-  const char *output = options.output;
-
   if (options.new_workbook != NULL
-      && (command->rest != NULL || output != NULL || command->json || options.csv
+      && (command->rest != NULL || options.output != NULL || command->json || options.csv
           || options.owner != NULL || options.group != NULL || command->policy != NULL
-          || safeguard_cli_year_count_tables () > 0))
+          || count_tables () > 0))
     return "--new writes an empty workbook, and takes nothing else but --on, a day of its year";
   if (options.new_workbook != NULL && !safeguard_cli_has_ending (options.new_workbook, ".xlsx"))
     return "--new writes a workbook, whose name ends in .xlsx";
   if (command->json && options.csv)
     return "it takes one of --json and --csv";
-  if (options.csv && safeguard_cli_year_count_tables () > 1)
+  if (options.csv && count_tables () > 1)
     return "--csv is one table; --output FILE.xlsx has a sheet for each";
   if (options.agenda != NULL && options.group != NULL)
     return "--agenda names its group itself, and takes no --group";
-  if (output != NULL && !safeguard_cli_year_is_folder (output)
-      && !safeguard_cli_has_ending (output, ".xlsx") && !safeguard_cli_has_ending (output, ".html")
-      && !safeguard_cli_has_ending (output, ".htm"))
+  if (g_strcmp0 (options.output, "-") == 0)
+    return "--output takes the name of a file or a folder";
+  if (options.output != NULL && !safeguard_cli_year_is_output (options.output))
     return "--output is a page (.html), a workbook (.xlsx) or a folder; a table is printed by "
            "--csv";
-  if (g_strcmp0 (output, "-") == 0)
-    return "--output takes the name of a file or a folder";
 
   return NULL;
+}
+
+/* (transfer full) */
+static SafeguardResponse *
+ask (SafeguardCommand *command, SafeguardDayNumber on, gboolean is_narrowed, GError **error)
+{
+  g_autoptr (SafeguardJson) request = safeguard_cli_year_begin_request (command, on);
+
+  if (is_narrowed)
+    {
+      safeguard_command_add (request, "owner", options.owner);
+      safeguard_command_add (request, "group",
+                             options.agenda != NULL ? options.agenda : options.group);
+    }
+  safeguard_json_add_boolean (request, "new", options.new_workbook != NULL);
+  safeguard_json_begin_list (request, "sheets");
+  for (guint i = 0; i < N_TABLE_OPTIONS; i++)
+    if (options.tables[i])
+      safeguard_json_put_text (request, table_entries[i].long_name);
+  if (options.agenda != NULL)
+    safeguard_json_put_text (request, "agenda");
+  safeguard_json_end_array (request);
+
+  return safeguard_command_ask_paths (command, request, error);
+}
+
+/* An answer may settle other questions or raise new ones, so the files are read again after each.
+ * (transfer full) */
+static SafeguardResponse *
+ask_with_questions (SafeguardCommand *command, SafeguardDayNumber on, GError **error)
+{
+  g_autoptr (GHashTable) asked = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  while (TRUE)
+    {
+      g_autoptr (GError) failure = NULL;
+      g_autoptr (SafeguardResponse) response = ask (command, on, TRUE, &failure);
+
+      /* The owner or the group may be in a table that has not been recognised yet. */
+      if (g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_ACTOR)
+          || g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_BODY))
+        response = ask (command, on, FALSE, NULL);
+      if (response != NULL && safeguard_cli_year_ask_question (response, asked))
+        continue;
+      if (failure == NULL)
+        return g_steal_pointer (&response);
+      g_propagate_error (error, g_steal_pointer (&failure));
+
+      return NULL;
+    }
 }
 
 static int
 answer (SafeguardCommand *command, SafeguardDayNumber on)
 {
   g_autoptr (GError) error = NULL;
-  g_autoptr (SafeguardCatalogue) catalogue = safeguard_command_load (command, &error);
-  g_autoptr (SafeguardYearRecords) records
-      = catalogue != NULL ? safeguard_cli_year_read ((const char *const *)command->rest,
-                                                     !command->json && !options.csv, &error)
-                          : NULL;
-  SafeguardYearAsked asked = {.records = records,
-                              .on = on,
-                              .catalogue = catalogue,
-                              .area = command->policy,
-                              .owner = options.owner,
-                              .group = options.agenda != NULL ? options.agenda : options.group};
+  g_autoptr (SafeguardResponse) response
+      = !command->json && !options.csv && safeguard_cli_can_interview ()
+            ? ask_with_questions (command, on, &error)
+            : ask (command, on, TRUE, &error);
 
-  if (records == NULL || !safeguard_year_asked_settle (&asked, &error))
+  if (response == NULL)
     return safeguard_command_refuse (command, error);
 
-  int status = command->json ? print_json (&asked)
-               : options.csv ? print_sheet (command, &asked)
-                             : print_text (command, &asked);
+  int status = command->json ? safeguard_cli_print_response_json (response)
+               : options.csv ? print_csv (response)
+                             : print_text (command, response);
 
-  print_aside (command, records);
+  print_aside (command, response);
   /* One that cannot be written costs nobody the answer. */
-  if (options.output == NULL || safeguard_cli_year_save (command, options.output, &asked, &error))
+  if (options.output == NULL
+      || (safeguard_cli_year_is_folder (options.output)
+              ? safeguard_cli_year_save_pages (command, response, options.output, &error)
+              : safeguard_cli_year_save_file (command, response, "year", options.output, &error)))
     return status;
   safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
 
@@ -338,35 +411,44 @@ answer (SafeguardCommand *command, SafeguardDayNumber on)
 }
 
 static int
-run_year (SafeguardCommand *command)
+write_new_workbook (SafeguardCommand *command, SafeguardDayNumber on)
 {
-  command->prints_file = options.csv;
-
-  const char *misuse = find_misuse (command);
   g_autoptr (GError) error = NULL;
-  SafeguardDayNumber on = safeguard_cli_today_number ();
+  g_autoptr (SafeguardResponse) response = ask (command, on, FALSE, &error);
 
-  if (misuse != NULL)
-    return safeguard_command_misuse (command, "%s", misuse);
-  if (options.new_workbook == NULL && !safeguard_command_check_arguments (command, 1, G_MAXUINT))
-    return SAFEGUARD_EXIT_MISUSED;
-  if (command->on != NULL && !safeguard_day_number_parse (command->on, NULL, &on, &error))
+  if (response == NULL
+      || !safeguard_cli_year_save_file (command, response, "year", options.new_workbook, &error))
     return safeguard_command_refuse (command, error);
-  if (on == 0)
-    return safeguard_command_misuse (command, "--on is missing: the time zone of London is not "
-                                              "installed, so today is not known");
-  if (options.new_workbook == NULL)
-    return answer (command, on);
-  if (!safeguard_cli_year_save_new (command, options.new_workbook, on, &error))
-    return safeguard_command_refuse (command, error);
-  safeguard_cli_print_line (stdout, "Wrote %s. Put your records in place of its examples.",
-                            options.new_workbook);
+  safeguard_cli_print_line (
+      stdout, "Wrote %s. %s", options.new_workbook,
+      safeguard_summary_get_notices (safeguard_response_get_summary (response))[0]);
 
   return SAFEGUARD_EXIT_ANSWERED;
 }
 
+static int
+run_year (SafeguardCommand *command)
+{
+  const char *misuse = find_misuse (command);
+  SafeguardDayNumber on;
+
+  command->prints_file = options.csv;
+  if (misuse != NULL)
+    return safeguard_command_misuse (command, "%s", misuse);
+  if (options.new_workbook == NULL && !safeguard_command_check_arguments (command, 1, G_MAXUINT))
+    return SAFEGUARD_EXIT_MISUSED;
+
+  int status = safeguard_cli_year_read_date (command, &on);
+
+  if (status != SAFEGUARD_EXIT_ANSWERED)
+    return status;
+
+  return options.new_workbook != NULL ? write_new_workbook (command, on) : answer (command, on);
+}
+
 const SafeguardCliVerb safeguard_cli_year = {
     .name = "year",
+    .ask = "year",
     .arguments = "FILE-OR-FOLDER...",
     .summary = "overdue actions, agendas and registers, from your own records",
     .details
@@ -382,7 +464,6 @@ const SafeguardCliVerb safeguard_cli_year = {
       "  safeguard year --new partnership.xlsx",
     .options
     = {safeguard_cli_policy_options, safeguard_cli_packs_options, safeguard_cli_json_options,
-       safeguard_cli_explain_options, option_entries, safeguard_cli_force_options},
-    .add_options = add_table_options,
+       safeguard_cli_explain_options, option_entries, safeguard_cli_force_options, table_entries},
     .run = run_year,
 };

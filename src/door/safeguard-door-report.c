@@ -4,11 +4,18 @@
 #include <string.h>
 
 #include "safeguard-door-place-private.h"
+#include "safeguard-door-office-private.h"
+#include "safeguard-issue-private.h"
+#include "safeguard-ledger-private.h"
 #include "safeguard-office-beside-private.h"
-#include "safeguard-office-private.h"
 #include "safeguard-report-making-private.h"
+#include "safeguard-report-proof-private.h"
+#include "safeguard-summary-lines-private.h"
 
 /* A partnership's yearly report through the door. */
+
+/* What the id of a table for the public starts with. */
+#define PUBLIC "public/"
 
 typedef enum
 {
@@ -23,6 +30,7 @@ typedef struct
   SafeguardCatalogue *catalogue;
   const char *area;
   gboolean csv, html, workbook;
+  GPtrArray *public_tables; /* NULL until one is needed */
 } Content;
 
 static void
@@ -30,6 +38,7 @@ content_free (gpointer data)
 {
   Content *self = data;
 
+  g_clear_pointer (&self->public_tables, g_ptr_array_unref);
   g_clear_pointer (&self->report, safeguard_yearly_report_free);
   g_free (self);
 }
@@ -88,125 +97,90 @@ read_folders (const SafeguardNode *node, guint n_files, SafeguardIssueLog *log)
   return NULL;
 }
 
+/* "2025" could mean either of two years, so the error suggests both. */
 static gboolean
-is_census (const char *name)
+check_year (const char *text, GError **error)
 {
-  const char *ending = strrchr (name, '.');
+  g_autoptr (GError) cause = NULL;
+  gint year;
 
-  return ending != NULL && g_ascii_strcasecmp (ending, ".xml") == 0;
+  if (text == NULL || safeguard_financial_year_parse (text, &year, &cause))
+    return TRUE;
+
+  gint64 typed = g_ascii_strtoll (text, NULL, 10);
+  int first = typed > 1978 && typed < 2099 ? (int)typed : 2025;
+  g_autofree char *before = safeguard_financial_year_to_text (first - 1);
+  g_autofree char *own = safeguard_financial_year_to_text (first);
+  g_autofree char *remedy
+      = g_strdup_printf ("Write %s for the year from April %d, or %s for the year to March %d.",
+                         own, first, before, first);
+  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+      cause->code, NULL, safeguard_issue_get_message (safeguard_error_peek_issue (cause)), remedy);
+
+  safeguard_error_set_issue (error, issue);
+
+  return FALSE;
 }
 
-/* The inputs that have @role, and then NULL. (transfer container) */
+/* The inputs that are returns, or those that are not, and then NULL. (transfer container) */
 static SafeguardInput **
-select_inputs (const SafeguardFileRequest *request, const Role *roles, Role role)
+select_inputs (const SafeguardFileRequest *request, const Role *roles, gboolean are_returns)
 {
   SafeguardInput **inputs = g_new0 (SafeguardInput *, request->n_inputs + 1);
 
   for (guint i = 0, n = 0; i < request->n_inputs; i++)
-    if (roles[i] == role)
+    if ((roles[i] == ROLE_RETURNS) == are_returns)
       inputs[n++] = request->inputs[i];
 
   return inputs;
 }
 
-/* The business unit's files, in memory. */
-typedef struct
+/* All files but the returns. @folders may be NULL. (transfer full) */
+static GPtrArray *
+load_office (const SafeguardFileRequest *request,
+             const Role *roles,
+             const char *const *folders,
+             GError **error)
 {
-  GPtrArray *bytes, *names, *folders;
-} Files;
+  g_autofree SafeguardInput **inputs = select_inputs (request, roles, FALSE);
+  g_autoptr (GPtrArray) given = safeguard_office_files_new_for_inputs (inputs, error);
 
-static void
-files_clear (Files *self)
-{
-  g_ptr_array_unref (self->bytes);
-  g_ptr_array_unref (self->names);
-  g_ptr_array_unref (self->folders);
-}
-
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Files, files_clear)
-
-static gboolean
-add_files (Files *self,
-           const SafeguardFileRequest *request,
-           const char *const *folders,
-           const Role *roles,
-           Role role,
-           GError **error)
-{
-  g_autofree SafeguardInput **inputs = select_inputs (request, roles, role);
-  g_autoptr (GPtrArray) loaded = safeguard_inputs_load (inputs, SAFEGUARD_OFFICE_MAX_BYTES, error);
-
-  for (guint i = 0, n = 0; loaded != NULL && i < request->n_inputs; i++)
+  if (given == NULL)
+    return NULL;
+  for (guint i = 0, n = 0; i < request->n_inputs; i++)
     {
-      const char *name = safeguard_input_get_name (request->inputs[i]);
-      GBytes *bytes = roles[i] == role ? loaded->pdata[n++] : NULL;
-
-      if (bytes == NULL
-          || (role == ROLE_BESIDE && !safeguard_office_is_report (name)
-              && !safeguard_office_is_writing (name, bytes)))
+      if (roles[i] == ROLE_RETURNS)
         continue;
-      if (!safeguard_monitor_add (request->monitor, g_bytes_get_size (bytes), error))
-        return FALSE;
-      g_ptr_array_add (self->bytes, g_bytes_ref (bytes));
-      g_ptr_array_add (self->names, (char *)name);
-      g_ptr_array_add (self->folders, (char *)(folders != NULL       ? folders[i]
-                                               : role == ROLE_BESIDE ? "."
-                                                                     : ""));
+
+      SafeguardOfficeFile *file = given->pdata[n++];
+
+      if (roles[i] == ROLE_BESIDE)
+        file->role = SAFEGUARD_OFFICE_FILE_BESIDE;
+      g_free (file->folder);
+      file->folder = g_strdup (folders != NULL ? folders[i] : roles[i] == ROLE_BESIDE ? "." : "");
     }
 
-  return loaded != NULL;
+  return safeguard_door_load_office (request, given, TRUE, error);
 }
 
-static SafeguardYearlyReport *
-read_from_memory (const SafeguardFileRequest *request,
-                  const Role *roles,
-                  SafeguardReportAsked asked,
-                  GError **error)
-{
-  g_auto (Files) files = {g_ptr_array_new_with_free_func ((GDestroyNotify)g_bytes_unref),
-                          g_ptr_array_new (), g_ptr_array_new ()};
-
-  if (!add_files (&files, request, asked.folders, roles, ROLE_BESIDE, error))
-    return NULL;
-  asked.n_beside = files.bytes->len;
-  if (!add_files (&files, request, asked.folders, roles, ROLE_RECORDS, error))
-    return NULL;
-  g_ptr_array_add (files.bytes, NULL);
-  g_ptr_array_add (files.names, NULL);
-  asked.folders = (const char *const *)files.folders->pdata;
-
-  return safeguard_yearly_report_read (
-      (GBytes *const *)files.bytes->pdata,
-      request->names != NULL ? (const char *const *)files.names->pdata : NULL, &asked, error);
-}
-
-/* With paths, the library finds what is beside the records, unless the request says that itself.
- * (transfer full) */
+/* (transfer full) */
 static SafeguardYearlyReport *
 read_report (const SafeguardFileRequest *request,
              Role *roles,
+             const char *const *folders,
              SafeguardReportAsked asked,
              GError **error)
 {
   for (guint i = 0; i < request->n_inputs; i++)
-    if (is_census (safeguard_input_get_name (request->inputs[i])))
+    if (safeguard_office_is_census (safeguard_input_get_name (request->inputs[i])))
       roles[i] = ROLE_RETURNS;
 
-  g_autofree SafeguardInput **returns = select_inputs (request, roles, ROLE_RETURNS);
+  g_autofree SafeguardInput **returns = select_inputs (request, roles, TRUE);
+  g_autoptr (GPtrArray) files = load_office (request, roles, folders, error);
 
-  asked.return_inputs = returns;
-  asked.watch = safeguard_monitor_advance;
-  asked.watch_data = request->monitor;
-  if (request->paths == NULL || asked.folders != NULL
-      || safeguard_node_get (request->root, "beside") != NULL)
-    return read_from_memory (request, roles, asked, error);
+  asked.returns = returns;
 
-  g_autofree SafeguardInput **records = select_inputs (request, roles, ROLE_RECORDS);
-  g_autofree const char **paths = safeguard_inputs_list_paths (records);
-
-  return safeguard_monitor_add_inputs (request->monitor, records, error)
-             ? safeguard_yearly_report_read_paths (paths, &asked, error)
-             : NULL;
+  return files != NULL ? safeguard_yearly_report_read (files, &asked, error) : NULL;
 }
 
 static void
@@ -261,7 +235,26 @@ make_summary (gpointer content)
   const Content *self = content;
   g_autoptr (GPtrArray) lines = safeguard_report_summarise (self->report);
 
-  return safeguard_response_summarise_lines (lines);
+  return safeguard_summary_new_for_lines (lines);
+}
+
+/* Every table that is not internal has a public form, even if it has no rows. */
+static void
+list_public_tables (const SafeguardYearlyReport *report, SafeguardResponse *response)
+{
+  for (guint i = 0; i < report->sections->len; i++)
+    {
+      const GArray *tables = g_array_index (report->sections, SafeguardReportSection, i).tables;
+
+      for (guint j = 0; j < tables->len; j++)
+        {
+          const SafeguardReportTable *table = &g_array_index (tables, SafeguardReportTable, j);
+          g_autofree char *id = g_strconcat (PUBLIC, table->listing->id, NULL);
+
+          if (!table->is_internal)
+            safeguard_response_add_table (response, id);
+        }
+    }
 }
 
 static void
@@ -272,15 +265,34 @@ list_parts (gpointer content, SafeguardResponse *response)
 
   for (guint i = 0; i < listings->len; i++)
     safeguard_response_add_table (response, ((const SafeguardListing *)listings->pdata[i])->id);
+  safeguard_response_add_table (response, "about");
+  safeguard_response_add_table (response, "contents");
+  safeguard_response_add_table (response, "published");
+  safeguard_response_add_table (response, "withheld");
+  list_public_tables (self->report, response);
   safeguard_response_add_document (response, "report.html", SAFEGUARD_DOCUMENT_PUBLIC);
   safeguard_response_add_document (response, "report.xlsx", SAFEGUARD_DOCUMENT_PRIVATE);
+  safeguard_response_add_document (response, "report.json", SAFEGUARD_DOCUMENT_PRIVATE);
 }
 
 static SafeguardListing *
-make_table (gpointer content, const char *id, GError **error)
+list_about (const SafeguardYearlyReport *report)
 {
-  const Content *self = content;
-  g_autoptr (GPtrArray) listings = safeguard_report_select_tables (self->report, TRUE);
+  static const SafeguardListingColumn columns[]
+      = {{"year", "Year"}, {"due", "Due", SAFEGUARD_COLUMN_DAY}, {NULL}};
+  SafeguardListing *listing = safeguard_listing_new ("about", "About this report", columns);
+  g_autofree char *year = safeguard_financial_year_to_text ((gint)report->year);
+
+  safeguard_listing_put_text (listing, year);
+  safeguard_listing_put_day (listing, report->due);
+
+  return listing;
+}
+
+/* One of @listings has @id. (transfer full) */
+static SafeguardListing *
+copy_table (const GPtrArray *listings, const char *id)
+{
   guint i = 0;
 
   while (!g_str_equal (((const SafeguardListing *)listings->pdata[i])->id, id))
@@ -289,14 +301,62 @@ make_table (gpointer content, const char *id, GError **error)
   return safeguard_listing_copy (listings->pdata[i]);
 }
 
+static SafeguardListing *
+make_table (gpointer content, const char *id, GError **error)
+{
+  Content *self = content;
+
+  if (g_str_equal (id, "about"))
+    return list_about (self->report);
+  if (g_str_equal (id, "contents"))
+    return safeguard_report_list_contents (self->report);
+  if (g_str_equal (id, "published"))
+    return safeguard_report_proof_list_published (self->report->proof);
+  if (g_str_equal (id, "withheld"))
+    return safeguard_report_proof_list_withheld (self->report->proof);
+  if (g_str_has_prefix (id, PUBLIC))
+    {
+      /* Small numbers are suppressed across all tables together. */
+      if (self->public_tables == NULL)
+        self->public_tables = safeguard_report_list_public (self->report);
+
+      return copy_table (self->public_tables, id + strlen (PUBLIC));
+    }
+
+  g_autoptr (GPtrArray) listings = safeguard_report_select_tables (self->report, TRUE);
+
+  return copy_table (listings, id);
+}
+
+/* The answer as a file, which next year's report reads. */
+static GBytes *
+make_json_file (Content *self, GError **error)
+{
+  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+
+  if (!write_json (self, builder, error))
+    return NULL;
+
+  char *text = safeguard_json_to_text (builder);
+  gsize length = strlen (text);
+
+  /* The text may be too long to copy. */
+  text = g_realloc (text, length + sizeof "\n");
+  memcpy (text + length, "\n", sizeof "\n");
+
+  return safeguard_response_take_text (text);
+}
+
 static GBytes *
 make_document (gpointer content, const char *name, GError **error)
 {
-  const Content *self = content;
+  Content *self = content;
 
-  return g_str_equal (name, "report.html")
-             ? safeguard_response_take_text (safeguard_report_write_page (self->report))
-             : safeguard_report_write_workbook (self->report, error);
+  if (g_str_equal (name, "report.html"))
+    return safeguard_response_take_text (safeguard_report_write_page (self->report));
+
+  return g_str_equal (name, "report.json") ? make_json_file (self, error)
+                                           : safeguard_report_write_workbook (self->report, error);
 }
 
 SafeguardResponse *
@@ -314,7 +374,7 @@ safeguard_door_answer_report (const SafeguardFileRequest *request, GError **erro
   g_autofree Role *roles = g_new0 (Role, request->n_inputs + 1);
   g_autofree const char **folders
       = read_folders (safeguard_node_get (root, "folders"), request->n_inputs, log);
-  SafeguardReportAsked asked = {.catalogue = request->catalogue, .folders = folders};
+  SafeguardReportAsked asked = {.catalogue = request->catalogue, .monitor = request->monitor};
 
   safeguard_node_as_day (safeguard_node_require (root, "on", log), log, &asked.today);
   asked.year = safeguard_node_as_text (safeguard_node_get (root, "year"), log);
@@ -324,12 +384,12 @@ safeguard_door_answer_report (const SafeguardFileRequest *request, GError **erro
   safeguard_node_as_boolean (safeguard_node_get (root, "workbook"), log, &self->workbook);
   read_role (safeguard_node_get (root, "returns"), request->names, ROLE_RETURNS, roles, log);
   read_role (safeguard_node_get (root, "beside"), request->names, ROLE_BESIDE, roles, log);
-  if (!safeguard_issue_log_check (log, error)
+  if (!safeguard_issue_log_check (log, error) || !check_year (asked.year, error)
       || !safeguard_file_request_require_input (request, error))
     return NULL;
   self->catalogue = asked.catalogue;
   self->area = asked.area;
-  self->report = read_report (request, roles, asked, error);
+  self->report = read_report (request, roles, folders, asked, error);
 
   return self->report != NULL ? safeguard_response_new (&funcs, g_steal_pointer (&self)) : NULL;
 }

@@ -2,7 +2,9 @@
 #include "safeguard-door-files-private.h"
 
 #include "safeguard-door-place-private.h"
-#include "safeguard-office-inputs-private.h"
+#include "safeguard-door-office-private.h"
+#include "safeguard-ledger-private.h"
+#include "safeguard-summary-lines-private.h"
 #include "safeguard-year-subjects-private.h"
 
 /* A partnership's year through the door. */
@@ -11,7 +13,10 @@ typedef struct
 {
   SafeguardYearAsked year;
   SafeguardYearRecords *records; /* NULL for the empty workbook */
+  char *mapping;                 /* its path; NULL if no input has a path */
   const char *csv;               /* the name of a table */
+  GPtrArray *sheets;             /* of SafeguardYearSubject; empty if none is named */
+  GHashTable *pages;             /* the name of a document -> its group */
   gboolean html, workbook;
   gboolean is_new; /* the empty workbook is wanted, and nothing is read */
 } Asked;
@@ -22,6 +27,9 @@ asked_free (gpointer data)
   Asked *self = data;
 
   g_clear_pointer (&self->records, safeguard_year_records_free);
+  g_clear_pointer (&self->sheets, g_ptr_array_unref);
+  g_clear_pointer (&self->pages, g_hash_table_unref);
+  g_free (self->mapping);
   g_free (self);
 }
 
@@ -40,35 +48,80 @@ read_asked (Asked *self, const SafeguardNode *root, SafeguardIssueLog *log)
   safeguard_node_as_boolean (safeguard_node_get (root, "new"), log, &self->is_new);
 }
 
+/* Checks the names of the tables before any file is read. */
+static gboolean
+find_tables (Asked *self, const char *const *sheets, GError **error)
+{
+  self->sheets = g_ptr_array_new ();
+  for (; sheets != NULL && *sheets != NULL; sheets++)
+    {
+      const SafeguardYearSubject *subject = safeguard_year_find_subject (*sheets, error);
+
+      if (subject == NULL)
+        return FALSE;
+      g_ptr_array_add (self->sheets, (gpointer)subject);
+    }
+
+  return self->csv == NULL || safeguard_year_find_subject (self->csv, error) != NULL;
+}
+
 typedef struct
 {
-  const SafeguardYearAsked *asked;
+  const Asked *asked;
+  gboolean with_empty;
   const SafeguardYearSubject *next;
 } Sheets;
 
+/* The tables that are named. If none is, the first table and all others that have rows. */
 static SafeguardListing *
 next_sheet (gpointer data)
 {
   Sheets *self = data;
+  gboolean are_named = self->asked->sheets->len > 0;
 
-  return self->next->name != NULL ? self->next++->list (self->asked) : NULL;
+  while (self->next->name != NULL)
+    {
+      const SafeguardYearSubject *subject = self->next++;
+
+      if (are_named && !g_ptr_array_find (self->asked->sheets, subject, NULL))
+        continue;
+
+      g_autoptr (SafeguardListing) listing = subject->list (&self->asked->year);
+
+      if (are_named || self->with_empty || subject == safeguard_year_get_subjects ()
+          || safeguard_listing_get_n_rows (listing) > 0)
+        return g_steal_pointer (&listing);
+    }
+
+  return NULL;
 }
 
 static GBytes *
-make_workbook (const SafeguardYearAsked *asked, GError **error)
+make_workbook (const Asked *asked, gboolean with_empty, GError **error)
 {
-  return safeguard_listings_make_workbook (next_sheet,
-                                           &(Sheets){asked, safeguard_year_get_subjects ()}, error);
+  if (asked->is_new)
+    return safeguard_year_write_new_workbook (
+        (guint)safeguard_day_number_get_financial_year (asked->year.on), error);
+
+  return safeguard_listings_make_workbook (
+      next_sheet, &(Sheets){asked, with_empty, safeguard_year_get_subjects ()}, error);
 }
 
-/* That of the year from April in which @day lies. */
-static GBytes *
-make_new_workbook (SafeguardDayNumber day, GError **error)
+/* (transfer full) */
+static GPtrArray *
+summarise (const Asked *asked)
 {
-  g_autoptr (GDate) date = safeguard_day_number_to_date (day);
+  if (!asked->is_new)
+    return safeguard_year_summarise (&asked->year);
 
-  return safeguard_year_write_new_workbook (
-      (guint)g_date_get_year (date) - (g_date_get_month (date) < G_DATE_APRIL), error);
+  g_autofree char *year
+      = safeguard_financial_year_to_text (safeguard_day_number_get_financial_year (asked->year.on));
+  GPtrArray *lines = g_ptr_array_new_with_free_func (g_free);
+
+  g_ptr_array_add (lines, g_strdup_printf ("This is an empty workbook for %s.", year));
+  g_ptr_array_add (lines, g_strdup ("Put your records in place of its examples."));
+
+  return lines;
 }
 
 static gboolean
@@ -118,9 +171,7 @@ write_year (const Asked *asked, SafeguardJson *builder, GError **error)
       safeguard_json_add_text (builder, "html", page);
     }
 
-  return (asked->csv == NULL || add_csv (asked, builder, error))
-         && (!asked->workbook
-             || safeguard_door_add_workbook (make_workbook (&asked->year, error), builder));
+  return asked->csv == NULL || add_csv (asked, builder, error);
 }
 
 static gboolean
@@ -129,9 +180,16 @@ write_json (gpointer content, SafeguardJson *builder, GError **error)
   const Asked *asked = content;
 
   safeguard_json_begin_object (builder);
-  if (asked->is_new
-          ? !safeguard_door_add_workbook (make_new_workbook (asked->year.on, error), builder)
-          : !write_year (asked, builder, error))
+  if (asked->is_new)
+    {
+      g_autoptr (GPtrArray) lines = summarise (asked);
+
+      safeguard_summary_add_lines_to_json (lines, builder);
+    }
+  else if (!write_year (asked, builder, error))
+    return FALSE;
+  if ((asked->is_new || asked->workbook)
+      && !safeguard_door_add_workbook (make_workbook (asked, TRUE, error), builder))
     return FALSE;
   safeguard_json_end_object (builder);
   safeguard_door_add_place (asked->year.catalogue, asked->year.area, builder);
@@ -143,34 +201,60 @@ write_json (gpointer content, SafeguardJson *builder, GError **error)
 static SafeguardSummary *
 make_summary (gpointer content)
 {
-  const Asked *asked = content;
-  g_autoptr (GPtrArray) lines = asked->is_new ? NULL : safeguard_year_summarise (&asked->year);
+  g_autoptr (GPtrArray) lines = summarise (content);
 
-  return lines != NULL ? safeguard_response_summarise_lines (lines) : NULL;
+  return safeguard_summary_new_for_lines (lines);
+}
+
+static void
+list_pages (Asked *self, SafeguardResponse *response)
+{
+  g_autoptr (GPtrArray) groups = safeguard_year_find_groups (self->records);
+  g_autoptr (GPtrArray) names = safeguard_year_name_pages (groups);
+
+  self->pages = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  for (guint i = 0; i < groups->len; i++)
+    if (safeguard_year_asks_group (&self->year, groups->pdata[i]))
+      {
+        char *name = g_strconcat ("groups/", names->pdata[i], NULL);
+
+        g_hash_table_insert (self->pages, name, groups->pdata[i]);
+        safeguard_response_add_document (response, name, SAFEGUARD_DOCUMENT_PRIVATE);
+      }
 }
 
 static void
 list_parts (gpointer content, SafeguardResponse *response)
 {
-  const Asked *asked = content;
+  Asked *asked = content;
 
-  safeguard_response_add_document (response, "year.xlsx", SAFEGUARD_DOCUMENT_PRIVATE);
+  safeguard_response_add_document (response, "year.xlsx",
+                                   asked->is_new ? SAFEGUARD_DOCUMENT_PUBLIC
+                                                 : SAFEGUARD_DOCUMENT_PRIVATE);
   if (asked->is_new)
     return;
   safeguard_response_add_document (response, "year.html", SAFEGUARD_DOCUMENT_PRIVATE);
+  list_pages (asked, response);
   for (const char *const *name = safeguard_year_get_table_names (); *name != NULL; name++)
     safeguard_response_add_table (response, *name);
+  safeguard_response_add_table (response, "about");
+  safeguard_response_add_table (response, "sources");
+  safeguard_response_add_table (response, "questions");
 }
 
 static SafeguardListing *
 make_table (gpointer content, const char *id, GError **error)
 {
   const Asked *asked = content;
-  const SafeguardYearSubject *subject = safeguard_year_get_subjects ();
 
-  while (!g_str_equal (subject->name, id))
-    subject++;
+  if (g_str_equal (id, "about"))
+    return safeguard_year_list_about (&asked->year, asked->mapping);
+  if (g_str_equal (id, "sources"))
+    return safeguard_year_list_sources (asked->records);
+  if (g_str_equal (id, "questions"))
+    return safeguard_year_list_questions (asked->records);
 
+  const SafeguardYearSubject *subject = safeguard_year_find_subject (id, NULL);
   SafeguardListing *listing = subject->list (&asked->year);
   g_auto (GStrv) details = g_strsplit (subject->details != NULL ? subject->details : "", " ", -1);
 
@@ -190,11 +274,15 @@ make_document (gpointer content, const char *name, GError **error)
 {
   const Asked *asked = content;
 
-  if (g_str_equal (name, "year.html"))
-    return safeguard_response_take_text (safeguard_year_write_page (&asked->year));
+  if (g_str_equal (name, "year.xlsx"))
+    return make_workbook (asked, FALSE, error);
 
-  return asked->is_new ? make_new_workbook (asked->year.on, error)
-                       : make_workbook (&asked->year, error);
+  SafeguardYearAsked page = asked->year;
+
+  if (!g_str_equal (name, "year.html"))
+    page.group = g_hash_table_lookup (asked->pages, name);
+
+  return safeguard_response_take_text (safeguard_year_write_page (&page));
 }
 
 static gboolean
@@ -202,9 +290,15 @@ read_records (Asked *self, const SafeguardFileRequest *request, GError **error)
 {
   if (!safeguard_file_request_require_input (request, error))
     return FALSE;
-  self->records = safeguard_year_records_read_inputs (request->inputs, request->paths != NULL,
-                                                      request->monitor, error);
-  self->year.records = self->records;
+
+  g_autoptr (GPtrArray) given = safeguard_office_files_new_for_inputs (request->inputs, error);
+  g_autoptr (GPtrArray) files
+      = given != NULL ? safeguard_door_load_office (request, given, FALSE, error) : NULL;
+
+  if (files == NULL)
+    return FALSE;
+  self->mapping = safeguard_office_files_find_mapping (given);
+  self->year.records = self->records = safeguard_office_files_read_records (files, FALSE, error);
 
   return self->records != NULL && safeguard_year_asked_settle (&self->year, error);
 }
@@ -220,6 +314,8 @@ safeguard_door_answer_year (const SafeguardFileRequest *request, GError **error)
                                                .free = asked_free};
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
   g_autoptr (Asked) asked = g_new0 (Asked, 1);
+  g_autofree const char **sheets
+      = safeguard_node_as_texts (safeguard_node_get (request->root, "sheets"), log);
 
   asked->year.catalogue = request->catalogue;
   read_asked (asked, request->root, log);
@@ -227,7 +323,7 @@ safeguard_door_answer_year (const SafeguardFileRequest *request, GError **error)
     safeguard_node_complain (safeguard_node_get (request->root, "new"), log,
                              SAFEGUARD_ERROR_WRONG_VALUE, NULL,
                              "the empty workbook is made of no files: leave them out");
-  if (!safeguard_issue_log_check (log, error)
+  if (!safeguard_issue_log_check (log, error) || !find_tables (asked, sheets, error)
       || (!asked->is_new && !read_records (asked, request, error)))
     return NULL;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-door-files-private.h"
+#include "safeguard-door-office-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-output-private.h"
 #include "safeguard-seal-private.h"
@@ -232,6 +232,30 @@ safeguard_plain_caseload (int64_t number,
                           void *user)
 {
   return safeguard_plain_answer_files (number, request, data, sizes, n_files, watch, user);
+}
+
+char *
+safeguard_plain_find_files (const char *verb,
+                            const char *const *paths,
+                            const char *const *names,
+                            int32_t n_files)
+{
+  gboolean for_report = g_strcmp0 (verb, "report") == 0;
+  const char *misuse = !for_report && g_strcmp0 (verb, "year") != 0
+                           ? "files are only found for \"year\" and \"report\""
+                       : n_files < 0 ? "the number of files is negative"
+                       : n_files > 0 && (paths == NULL || names == NULL)
+                           ? "the paths or the names are NULL"
+                           : NULL;
+
+  if (misuse != NULL)
+    {
+      refuse (misuse);
+      return NULL;
+    }
+  keep_error (NULL);
+
+  return safeguard_door_find_office (paths, names, (guint)n_files, for_report);
 }
 
 /* The bindings have always replaced an earlier workbook, so these still count as unchanged. */

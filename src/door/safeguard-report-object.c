@@ -179,7 +179,7 @@ safeguard_report_read (const char *const *paths,
 
 /**
  * safeguard_report_read_async:
- * @files: (array zero-terminated=1): workbooks and CSV files, or folders if all are local
+ * @files: (array zero-terminated=1): workbooks and CSV files, or local folders
  * @return_files: (nullable) (array zero-terminated=1): the council's returns
  * @year: (nullable): the year, such as "2025-26", or %NULL for the year of the records
  * @area: (nullable): the area whose arrangements add their rules

@@ -49,8 +49,5 @@ void safeguard_response_keep (SafeguardResponse *self, gpointer data, GDestroyNo
 gpointer safeguard_response_peek_content (SafeguardResponse *self,
                                           const SafeguardResponseFuncs *funcs);
 
-/* A summary whose headline is the first of @lines, and whose notices are the rest. (transfer full)
- */
-SafeguardSummary *safeguard_response_summarise_lines (const GPtrArray *lines);
 /* Takes @text. (transfer full) */
 GBytes *safeguard_response_take_text (char *text);

@@ -132,20 +132,6 @@ safeguard_response_peek_content (SafeguardResponse *self, const SafeguardRespons
   return self->funcs == funcs ? self->content : NULL;
 }
 
-SafeguardSummary *
-safeguard_response_summarise_lines (const GPtrArray *lines)
-{
-  SafeguardSummaryParts parts = {.headline = g_strdup (lines->pdata[0]),
-                                 .brief = safeguard_summary_shorten (lines->pdata[0]),
-                                 .notices = g_ptr_array_new (),
-                                 .steps = g_ptr_array_new ()};
-
-  for (guint i = 1; i < lines->len; i++)
-    g_ptr_array_add (parts.notices, g_strdup (lines->pdata[i]));
-
-  return safeguard_summary_new_take (&parts, safeguard_list_new_empty (SAFEGUARD_TYPE_QUESTION));
-}
-
 GBytes *
 safeguard_response_take_text (char *text)
 {

@@ -17,18 +17,5 @@ gboolean safeguard_office_is_report (const char *name);
 /* Such a report, or something that people wrote. */
 gboolean safeguard_office_is_beside (const char *name, GBytes *bytes);
 gboolean safeguard_office_is_mapping (const char *name);
-
-/* Three lists of the same length. */
-typedef struct
-{
-  GPtrArray *files, *names;
-  /* Where each was found: "" if it was named, otherwise its folder. That is one name for a top
-   * folder ("2025-26"), and has a slash for any other ("2025-26/cases"). */
-  GPtrArray *folders;
-} SafeguardOfficeBeside;
-
-/* As safeguard_year_records_read_paths(). Such files, and all JSON, are added to @beside: those
- * among @paths, in their folders, or beside their files. */
-SafeguardYearRecords *safeguard_year_records_read_beside (const char *const *paths,
-                                                          SafeguardOfficeBeside *beside,
-                                                          GError **error);
+/* By its ending: a council's census, which belongs with the returns. */
+gboolean safeguard_office_is_census (const char *name);

@@ -102,6 +102,14 @@ safeguard_office_is_json (const char *name)
 }
 
 gboolean
+safeguard_office_is_census (const char *name)
+{
+  const char *ending = strrchr (name, '.');
+
+  return ending != NULL && g_ascii_strcasecmp (ending, ".xml") == 0;
+}
+
+gboolean
 safeguard_office_is_mapping (const char *name)
 {
   g_autofree char *base = g_path_get_basename (name);

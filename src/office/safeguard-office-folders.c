@@ -1,71 +1,25 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Finds a business unit's files in the files and folders that someone has named. */
+#include "safeguard-office-files-private.h"
+
+#include "safeguard-office-beside-private.h"
 #include "safeguard-office-private.h"
 
-#include "safeguard-file-private.h"
-#include "safeguard-office-beside-private.h"
-
+#include <glib/gstdio.h>
 #include <string.h>
 
 /* Folders in folders, as by year and by group. */
 #define DEEPEST 4
+/* R_OK, which Windows does not define. */
+#define MAY_READ 4
 
 typedef struct
 {
-  GPtrArray *files, *names, *folders, *unread;
-  gsize n_bytes;
-  SafeguardOfficeBeside *beside; /* NULL: tables alone are asked for */
-  gboolean has_mapping;
+  GPtrArray *files;
+  gboolean for_report;
   const char *top; /* the folder whose texts may be published; may be NULL */
-} Gathered;
-
-static gboolean
-is_full (const Gathered *self)
-{
-  return self->files->len > SAFEGUARD_OFFICE_MAX_FILES
-         || self->n_bytes > SAFEGUARD_OFFICE_MAX_BYTES;
-}
-
-static gboolean
-add_file (Gathered *self, const char *path, const char *name, const char *found_in, GError **error)
-{
-  if (is_full (self) || (safeguard_office_is_mapping (name) && self->has_mapping))
-    return TRUE;
-
-  GBytes *bytes = safeguard_file_read (path, SAFEGUARD_OFFICE_MAX_BYTES + 1 - self->n_bytes, error);
-
-  if (bytes == NULL)
-    return FALSE;
-  self->has_mapping |= safeguard_office_is_mapping (name);
-  self->n_bytes += g_bytes_get_size (bytes);
-  g_ptr_array_add (self->files, bytes);
-  g_ptr_array_add (self->names, g_strdup (name));
-  g_ptr_array_add (self->folders, g_strdup (found_in));
-
-  return TRUE;
-}
-
-/* Takes @bytes. */
-static void
-add_beside (Gathered *self, GBytes *bytes, const char *name, const char *found_in)
-{
-  g_ptr_array_add (self->beside->files, bytes);
-  g_ptr_array_add (self->beside->names, g_strdup (name));
-  g_ptr_array_add (self->beside->folders, g_strdup (found_in));
-}
-
-/* Most documents are minutes and the like, which are never looked into: so they are mapped, and
- * count towards no limit. One that cannot be opened is empty. */
-static void
-add_unread (Gathered *self, const char *path, const char *name, const char *found_in)
-{
-  g_autoptr (GMappedFile) file
-      = g_file_test (path, G_FILE_TEST_IS_REGULAR) ? g_mapped_file_new (path, FALSE, NULL) : NULL;
-
-  safeguard_file_note_input (path);
-  add_beside (self, file != NULL ? g_mapped_file_get_bytes (file) : g_bytes_new (NULL, 0), name,
-              found_in);
-}
+  guint n_tables;
+} Search;
 
 static gboolean
 has_tables (const char *name)
@@ -84,53 +38,106 @@ compare_names (gconstpointer a, gconstpointer b)
   return strcmp (*(const char *const *)a, *(const char *const *)b);
 }
 
-static void
-add_folder (Gathered *self, const char *folder, const char *found_in, guint depth)
+/* The sorted names in @folder, or NULL if it cannot be opened. (transfer full) */
+static GPtrArray *
+list_folder (const char *folder)
 {
-  g_autoptr (GError) failure = NULL;
-  g_autoptr (GDir) dir = g_dir_open (folder, 0, &failure);
-  g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
-  const char *found;
+  g_autoptr (GDir) dir = g_dir_open (folder, 0, NULL);
 
   if (dir == NULL)
+    return NULL;
+
+  GPtrArray *names = g_ptr_array_new_with_free_func (g_free);
+
+  /* A spreadsheet keeps "~$Book.xlsx" while it has the book open. */
+  for (const char *name; (name = g_dir_read_name (dir)) != NULL;)
+    if (*name != '.' && *name != '~')
+      g_ptr_array_add (names, g_strdup (name));
+  g_ptr_array_sort (names, compare_names);
+
+  return names;
+}
+
+static gboolean
+is_readable (const char *path)
+{
+  return g_file_test (path, G_FILE_TEST_IS_REGULAR) && g_access (path, MAY_READ) == 0;
+}
+
+/* One that cannot be opened has no path, and so is empty. */
+static void
+add_beside (Search *self, const char *path, const char *name, const char *found_in)
+{
+  safeguard_office_files_add (self->files, SAFEGUARD_OFFICE_FILE_BESIDE,
+                              is_readable (path) ? path : NULL, NULL, name, found_in);
+}
+
+static void
+add_found (Search *self, const char *path, const char *name, const char *found_in)
+{
+  gboolean can_read = is_readable (path);
+
+  safeguard_office_files_add (
+      self->files, can_read ? SAFEGUARD_OFFICE_FILE_RECORDS : SAFEGUARD_OFFICE_FILE_UNREAD, path,
+      NULL, name, found_in);
+  self->n_tables += can_read && has_tables (name);
+}
+
+static void
+add_folder (Search *self, const char *folder, const char *found_in, guint depth)
+{
+  g_autoptr (GPtrArray) names = list_folder (folder);
+
+  if (names == NULL)
     {
-      g_ptr_array_add (self->unread, g_filename_display_basename (folder));
-      g_ptr_array_add (self->unread, g_strdup ("the folder cannot be opened"));
+      g_autofree char *base = g_path_get_basename (folder), *name = g_strconcat (base, "/", NULL);
+
+      safeguard_office_files_add (self->files, SAFEGUARD_OFFICE_FILE_UNREAD, folder, NULL, name,
+                                  found_in);
       return;
     }
-  /* A spreadsheet keeps "~$Book.xlsx" while it has the book open. */
-  while ((found = g_dir_read_name (dir)) != NULL)
-    if (*found != '.' && *found != '~')
-      g_ptr_array_add (names, g_strdup (found));
-  g_ptr_array_sort (names, compare_names);
-  for (guint i = 0; i < names->len && !is_full (self); i++)
+  /* One table too many is enough for the importer to reject the files. */
+  for (guint i = 0; i < names->len && self->n_tables <= SAFEGUARD_OFFICE_MAX_FILES; i++)
     {
-      g_autofree char *path = g_build_filename (folder, names->pdata[i], NULL);
+      const char *name = names->pdata[i];
+      g_autofree char *path = g_build_filename (folder, name, NULL);
 
       if (g_file_test (path, G_FILE_TEST_IS_DIR) && depth < DEEPEST
           && !g_file_test (path, G_FILE_TEST_IS_SYMLINK))
         {
-          g_autofree char *below = g_strconcat (found_in, "/", names->pdata[i], NULL);
+          g_autofree char *below = g_strconcat (found_in, "/", name, NULL);
 
           add_folder (self, path, below, depth + 1);
         }
       /* No document in a subfolder is published, but the report says so of a foreword. */
-      else if (self->beside != NULL && safeguard_office_is_document (path)
-               && (depth == 1 || safeguard_office_is_always_written (path)))
-        add_unread (self, path, names->pdata[i], found_in);
-      else if ((has_tables (names->pdata[i])
-                || (self->beside != NULL && safeguard_office_is_json (names->pdata[i])))
-               && (!g_file_test (path, G_FILE_TEST_IS_REGULAR)
-                   || !add_file (self, path, names->pdata[i], found_in, NULL)))
-        {
-          g_ptr_array_add (self->unread, g_filename_display_name (names->pdata[i]));
-          g_ptr_array_add (self->unread, g_strdup ("the file cannot be opened, and is left out"));
-        }
+      else if (self->for_report && safeguard_office_is_document (name)
+               && (depth == 1 || safeguard_office_is_always_written (name)))
+        add_beside (self, path, name, found_in);
+      else if (has_tables (name) || (self->for_report && safeguard_office_is_json (name)))
+        add_found (self, path, name, found_in);
     }
 }
 
-char *
-safeguard_year_find_mapping (const char *const *paths)
+/* The paths around which other files are looked for. Ends in NULL. (transfer container) */
+static const char **
+list_paths (const GPtrArray *given, gboolean for_report)
+{
+  const char **paths = g_new0 (const char *, given->len + 1);
+
+  for (guint i = 0, n = 0; i < given->len; i++)
+    {
+      const SafeguardOfficeFile *file = given->pdata[i];
+
+      if (file->path != NULL && file->role == SAFEGUARD_OFFICE_FILE_RECORDS
+          && !(for_report && safeguard_office_is_census (file->name)))
+        paths[n++] = file->path;
+    }
+
+  return paths;
+}
+
+static char *
+find_mapping (const char *const *paths)
 {
   g_autofree char *first = NULL;
 
@@ -150,7 +157,15 @@ safeguard_year_find_mapping (const char *const *paths)
         first = g_steal_pointer (&mapping);
     }
 
-  return first != NULL ? g_steal_pointer (&first) : g_strdup (SAFEGUARD_YEAR_MAPPING);
+  return g_steal_pointer (&first);
+}
+
+char *
+safeguard_office_files_find_mapping (const GPtrArray *given)
+{
+  g_autofree const char **paths = list_paths (given, FALSE);
+
+  return find_mapping (paths);
 }
 
 /* Last year's report may be kept anywhere. */
@@ -244,9 +259,9 @@ find_top_folder (const char *const *paths)
   return g_strdup (top);
 }
 
-/* As SafeguardOfficeBeside has it. (transfer full) */
+/* As SafeguardOfficeFile has it. (transfer full) */
 static char *
-describe_folder (const Gathered *self, const char *folder)
+describe_folder (const Search *self, const char *folder)
 {
   g_autofree char *whole = g_canonicalize_filename (folder, NULL);
   g_autofree char *name = g_strdelimit (g_path_get_basename (whole), "/", '.');
@@ -254,100 +269,82 @@ describe_folder (const Gathered *self, const char *folder)
   return g_strconcat (g_strcmp0 (whole, self->top) == 0 ? "" : "./", name, NULL);
 }
 
-/* Of the files in the folder of @path, the texts and reports that were not read yet. @seen has the
- * folders, and the names of the files. */
+/* Adds the texts and reports in the folder of @path. @seen has the folders that have been searched,
+ * and the names of the files that are already known. */
 static void
-add_neighbours (Gathered *self, const char *path, GHashTable *seen)
+add_neighbours (Search *self, const char *path, GHashTable *seen)
 {
   g_autofree char *folder = g_path_get_dirname (path);
-  g_autoptr (GDir) dir = g_hash_table_add (seen, g_strconcat (folder, "/", NULL))
-                             ? g_dir_open (folder, 0, NULL)
-                             : NULL;
-  g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
-  const char *found;
+  g_autoptr (GPtrArray) names
+      = g_hash_table_add (seen, g_strconcat (folder, "/", NULL)) ? list_folder (folder) : NULL;
+  g_autofree char *found_in = names != NULL ? describe_folder (self, folder) : NULL;
 
-  while (dir != NULL && (found = g_dir_read_name (dir)) != NULL)
-    if (*found != '.' && *found != '~' && !g_hash_table_contains (seen, found)
-        && (g_str_has_suffix (found, ".txt") || g_str_has_suffix (found, ".TXT")
-            || safeguard_office_is_report (found) || safeguard_office_is_document (found)))
-      g_ptr_array_add (names, g_strdup (found));
-  g_ptr_array_sort (names, compare_names);
-
-  g_autofree char *found_in = names->len > 0 ? describe_folder (self, folder) : NULL;
-
-  for (guint i = 0; i < names->len; i++)
+  for (guint i = 0; names != NULL && i < names->len; i++)
     {
-      g_autofree char *its = g_build_filename (folder, names->pdata[i], NULL);
+      const char *name = names->pdata[i];
+      g_autofree char *neighbour = g_build_filename (folder, name, NULL);
 
-      if (safeguard_office_is_document (its) || !g_file_test (its, G_FILE_TEST_IS_REGULAR)
-          || !add_file (self, its, names->pdata[i], found_in, NULL))
-        add_unread (self, its, names->pdata[i], found_in);
+      if (!g_hash_table_contains (seen, name)
+          && (g_str_has_suffix (name, ".txt") || g_str_has_suffix (name, ".TXT")
+              || safeguard_office_is_report (name) || safeguard_office_is_document (name)))
+        add_beside (self, neighbour, name, found_in);
     }
 }
 
 static void
-find_beside (Gathered *self, const char *const *paths)
+add_all_neighbours (Search *self, const char *const *paths)
 {
   g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  guint n_named = self->files->len;
 
-  for (guint i = 0; i < n_named; i++)
-    if (strchr (self->folders->pdata[i], '/') == NULL)
-      g_hash_table_add (seen, g_strdup (self->names->pdata[i]));
-  for (const char *const *path = paths; *path != NULL; path++)
-    if (has_neighbours (*path))
-      add_neighbours (self, *path, seen);
   for (guint i = 0; i < self->files->len; i++)
-    if (safeguard_office_is_json (self->names->pdata[i])
-        || safeguard_office_is_beside (self->names->pdata[i], self->files->pdata[i]))
-      add_beside (self, g_bytes_ref (self->files->pdata[i]), self->names->pdata[i],
-                  self->folders->pdata[i]);
-  g_ptr_array_set_size (self->files, (int)n_named);
-  for (guint i = n_named; i-- > 0;)
-    if (safeguard_office_is_json (self->names->pdata[i]))
-      {
-        g_ptr_array_remove_index (self->files, i);
-        g_ptr_array_remove_index (self->names, i);
-      }
-}
-
-SafeguardYearRecords *
-safeguard_year_records_read_paths (const char *const *paths, GError **error)
-{
-  return safeguard_year_records_read_beside (paths, NULL, error);
-}
-
-SafeguardYearRecords *
-safeguard_year_records_read_beside (const char *const *paths,
-                                    SafeguardOfficeBeside *beside,
-                                    GError **error)
-{
-  g_autoptr (GPtrArray) files = g_ptr_array_new_with_free_func ((GDestroyNotify)g_bytes_unref);
-  g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
-  g_autoptr (GPtrArray) unread = g_ptr_array_new_with_free_func (g_free);
-  g_autofree char *mapping = safeguard_year_find_mapping (paths);
-  g_autoptr (GPtrArray) folders = g_ptr_array_new_with_free_func (g_free);
-  g_autofree char *top = beside != NULL ? find_top_folder (paths) : NULL;
-  Gathered gathered = {files, names, folders, unread, .beside = beside, .top = top};
-
-  for (const char *const *path = paths; *path != NULL; path++)
     {
-      gboolean is_folder = g_file_test (*path, G_FILE_TEST_IS_DIR);
-      g_autofree char *name
-          = is_folder ? describe_folder (&gathered, *path) : g_path_get_basename (*path);
+      const SafeguardOfficeFile *file = self->files->pdata[i];
 
-      if (is_folder)
-        add_folder (&gathered, *path, name, 1);
-      else if (!add_file (&gathered, *path, name, "", error))
-        return NULL;
+      if (file->role == SAFEGUARD_OFFICE_FILE_RECORDS && strchr (file->folder, '/') == NULL)
+        g_hash_table_add (seen, g_strdup (file->name));
     }
-  if (g_file_test (mapping, G_FILE_TEST_IS_REGULAR)
-      && !add_file (&gathered, mapping, SAFEGUARD_YEAR_MAPPING, "", error))
-    return NULL;
-  if (beside != NULL)
-    find_beside (&gathered, paths);
-  g_ptr_array_add (files, NULL);
+  for (; *paths != NULL; paths++)
+    if (has_neighbours (*paths))
+      add_neighbours (self, *paths, seen);
+}
 
-  return safeguard_office_read_files ((GBytes *const *)files->pdata,
-                                      (const char *const *)names->pdata, unread, error);
+GPtrArray *
+safeguard_office_files_find (const GPtrArray *given, gboolean for_report)
+{
+  g_autofree const char **paths = list_paths (given, for_report);
+  g_autofree char *top = for_report ? find_top_folder (paths) : NULL;
+  g_autofree char *mapping = find_mapping (paths);
+  Search search = {safeguard_office_files_new (), for_report, top};
+  gboolean has_mapping = FALSE;
+
+  for (guint i = 0; i < given->len; i++)
+    {
+      const SafeguardOfficeFile *file = given->pdata[i];
+      gboolean is_records = file->role == SAFEGUARD_OFFICE_FILE_RECORDS;
+      gboolean is_mapping = is_records && safeguard_office_is_mapping (file->name);
+
+      if (is_records && file->path != NULL && g_file_test (file->path, G_FILE_TEST_IS_DIR))
+        {
+          g_autofree char *found_in = describe_folder (&search, file->path);
+
+          add_folder (&search, file->path, found_in, 1);
+          continue;
+        }
+      /* A wildcard may name the mappings of several folders. */
+      if (is_mapping && has_mapping && file->path != NULL)
+        continue;
+
+      SafeguardOfficeFile *copy = safeguard_office_files_add (
+          search.files, file->role, file->path, file->bytes, file->name, file->folder);
+
+      copy->position = (int)i;
+      has_mapping |= is_mapping;
+    }
+  if (!has_mapping && mapping != NULL && g_file_test (mapping, G_FILE_TEST_IS_REGULAR))
+    safeguard_office_files_add (search.files, SAFEGUARD_OFFICE_FILE_RECORDS, mapping, NULL,
+                                SAFEGUARD_YEAR_MAPPING, "");
+  if (for_report)
+    add_all_neighbours (&search, paths);
+
+  return search.files;
 }

@@ -181,6 +181,8 @@ void safeguard_office_ask (SafeguardOffice *self,
                            const char *asks,
                            const GPtrArray *answers);
 void
+safeguard_office_set_too_large (const char *file, const char *what, guint most, GError **error);
+void
 safeguard_office_refuse (SafeguardOffice *self, const char *file, const char *what, guint most);
 
 /* safeguard-office-read.c. @unread, which may be NULL, has the name of each file that could not be

@@ -157,11 +157,17 @@ safeguard_office_ask (SafeguardOffice *self,
 }
 
 void
+safeguard_office_set_too_large (const char *file, const char *what, guint most, GError **error)
+{
+  safeguard_error_set (
+      error, SAFEGUARD_ERROR_TOO_LARGE, &(SafeguardPlace){.source = file}, NULL,
+      "the files have more than %u %s; name those of one partnership, and of fewer years", most,
+      what);
+}
+
+void
 safeguard_office_refuse (SafeguardOffice *self, const char *file, const char *what, guint most)
 {
   if (self->refusal == NULL)
-    safeguard_error_set (
-        &self->refusal, SAFEGUARD_ERROR_TOO_LARGE, &(SafeguardPlace){.source = file}, NULL,
-        "the files have more than %u %s; name those of one partnership, and of fewer years", most,
-        what);
+    safeguard_office_set_too_large (file, what, most, &self->refusal);
 }

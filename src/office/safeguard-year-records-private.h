@@ -293,7 +293,3 @@ safeguard_year_records_read (GBytes *const *files, const char *const *names, GEr
 /* The same where @names may be NULL, or not as many as the files, which is refused. */
 SafeguardYearRecords *
 safeguard_year_records_read_named (GBytes *const *files, const char *const *names, GError **error);
-/* The same of files and folders, with the mapping that stands beside them. */
-SafeguardYearRecords *safeguard_year_records_read_paths (const char *const *paths, GError **error);
-/* Where the mapping of these files is, or would be. (transfer full) */
-char *safeguard_year_find_mapping (const char *const *paths);

@@ -39,8 +39,8 @@ SafeguardDraft *safeguard_draft_check (
     const char *name, GBytes *draft, const char *last_name, GBytes *last_year, GError **error);
 void safeguard_draft_free (SafeguardDraft *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardDraft, safeguard_draft_free)
-/* (transfer full) */
-char *safeguard_draft_say_headline (const SafeguardDraft *self);
+/* The headline, and then the notices. The last says what is not checked. (transfer full) */
+GPtrArray *safeguard_draft_summarise (const SafeguardDraft *self);
 /* {"summary", "tables", "figures", "faults": [{"place", "table", "sheet", "row", "column",
  * "says"}]} */
 void safeguard_draft_write (const SafeguardDraft *self, SafeguardJson *builder);

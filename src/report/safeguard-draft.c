@@ -8,6 +8,7 @@
 #include "safeguard-issue-private.h"
 #include "safeguard-office-beside-private.h"
 #include "safeguard-shown-private.h"
+#include "safeguard-summary-lines-private.h"
 #include "safeguard-workbook-private.h"
 
 /* So many bytes of a cell are kept. */
@@ -471,8 +472,8 @@ safeguard_draft_free (SafeguardDraft *self)
 
 /* --- the answer */
 
-char *
-safeguard_draft_say_headline (const SafeguardDraft *self)
+static char *
+say_headline (const SafeguardDraft *self)
 {
   guint n = self->faults->len;
   g_autofree char *found = n == 0   ? g_strdup ("No figure was found to disagree")
@@ -483,16 +484,30 @@ safeguard_draft_say_headline (const SafeguardDraft *self)
                           self->n_tables == 1 ? "" : "s");
 }
 
+GPtrArray *
+safeguard_draft_summarise (const SafeguardDraft *self)
+{
+  GPtrArray *lines = g_ptr_array_new_with_free_func (g_free);
+
+  g_ptr_array_add (lines, say_headline (self));
+  if (self->reported != NULL)
+    g_ptr_array_add (lines,
+                     g_strdup_printf ("Figures that %s has under the same year and label: %u.",
+                                      self->reported, self->n_compared));
+  g_ptr_array_add (
+      lines,
+      g_strdup ("Only tables are read: check the figures in sentences and pictures yourself."));
+
+  return lines;
+}
+
 void
 safeguard_draft_write (const SafeguardDraft *self, SafeguardJson *builder)
 {
-  g_autofree char *headline = safeguard_draft_say_headline (self);
+  g_autoptr (GPtrArray) lines = safeguard_draft_summarise (self);
 
   safeguard_json_begin_object (builder);
-  safeguard_json_set_name (builder, "summary");
-  safeguard_json_begin_object (builder);
-  safeguard_json_add_text (builder, "headline", headline);
-  safeguard_json_end_object (builder);
+  safeguard_summary_add_lines_to_json (lines, builder);
   safeguard_json_add_integer (builder, "tables", self->n_tables);
   safeguard_json_add_integer (builder, "figures", self->n_figures);
   if (self->reported != NULL)

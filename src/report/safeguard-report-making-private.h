@@ -100,7 +100,7 @@ void safeguard_report_add_agencies (const SafeguardReportMaking *self);
  * the due day. */
 void safeguard_report_add_asked (const SafeguardReportMaking *self);
 
-/* Of those among the files that are JSON records, before any section is there. */
+/* Reads JSON records, which end in NULL. Call it before any section is added. */
 void safeguard_report_take_records (const SafeguardReportMaking *making,
                                     GBytes *const *files,
                                     const char *const *names);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-monitor-private.h"
 #include "safeguard-year-answers-private.h"
 
 /* A partnership's yearly report, made from its records: sections of tables, and what people wrote.
@@ -58,34 +59,26 @@ typedef struct
   const char *area; /* may be NULL */
   const char *year; /* "2025-26"; NULL: that of the records */
   SafeguardDayNumber today;
-  const char *const *returns; /* the paths of the council's returns; it ends in NULL, or is NULL */
-  SafeguardInput *const *return_inputs;          /* in place of @returns, unless NULL */
-  gboolean (*watch) (gsize read, gpointer data); /* a SafeguardCaseWatch of the returns, or NULL */
-  gpointer watch_data;
-  guint n_beside; /* so many of the first files in memory were only found beside the records */
-  /* For each file in memory, as SafeguardOfficeBeside has them. NULL: all were named. */
-  const char *const *folders;
+  SafeguardInput *const *returns; /* the council's returns; it ends in NULL */
+  SafeguardMonitor *monitor;      /* of reading the returns */
 } SafeguardReportAsked;
 
-/* Of an office's files, the text files beside them, last year's report.json and JSON
- * records, each known by its name or its content. Both lists end in NULL. */
-SafeguardYearlyReport *safeguard_yearly_report_read (GBytes *const *files,
-                                                     const char *const *names,
+/* @files are loaded SafeguardOfficeFile: the records, the written parts, last year's report.json
+ * and JSON records. Each is known by its name or its content. */
+SafeguardYearlyReport *safeguard_yearly_report_read (const GPtrArray *files,
                                                      const SafeguardReportAsked *asked,
                                                      GError **error);
-/* The same of files and folders. */
-SafeguardYearlyReport *safeguard_yearly_report_read_paths (const char *const *paths,
-                                                           const SafeguardReportAsked *asked,
-                                                           GError **error);
 void safeguard_yearly_report_free (SafeguardYearlyReport *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardYearlyReport, safeguard_yearly_report_free)
 
 /* For the office: every number, into the object that @builder is in. Beside the numbers stand
- * "summary": {"headline", "lines"}, "contents", "missing", "published", "withheld", "faults" and
+ * "summary", "contents", "missing", "published", "withheld", "faults" and
  * "tables". */
 void safeguard_report_write (const SafeguardYearlyReport *self, SafeguardJson *builder);
 /* The first screen: the headline, the due day, and then other lines. (transfer full) */
 GPtrArray *safeguard_report_summarise (const SafeguardYearlyReport *self);
+/* One row for each section, with what it lacks. (transfer full) */
+SafeguardListing *safeguard_report_list_contents (const SafeguardYearlyReport *self);
 /* For the office too. (transfer full) */
 GBytes *safeguard_report_write_workbook (const SafeguardYearlyReport *self, GError **error);
 

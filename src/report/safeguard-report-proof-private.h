@@ -26,6 +26,6 @@ void safeguard_report_proof_free (SafeguardReportProof *self);
 
 /* Adds "published" and "withheld" to the object that @builder is in. */
 void safeguard_report_proof_write (const SafeguardReportProof *self, SafeguardJson *builder);
-/* One line for each file. Only the page has the title and the written sections. (transfer full) */
-GPtrArray *safeguard_report_proof_list_published (const SafeguardReportProof *self,
-                                                  gboolean is_page);
+/* The same two lists as tables. (transfer full) */
+SafeguardListing *safeguard_report_proof_list_published (const SafeguardReportProof *self);
+SafeguardListing *safeguard_report_proof_list_withheld (const SafeguardReportProof *self);

@@ -239,51 +239,55 @@ safeguard_report_proof_write (const SafeguardReportProof *self, SafeguardJson *b
   write_texts (self->withheld, "withheld", builder);
 }
 
-/* On one line. (transfer full) */
-static char *
-quote (const char *text)
+SafeguardListing *
+safeguard_report_proof_list_published (const SafeguardReportProof *self)
 {
-  g_auto (GStrv) words = g_strsplit_set (text, " \t\n", -1);
-  GString *said = g_string_new (NULL);
-
-  for (char **word = words; *word != NULL; word++)
-    if (**word != '\0')
-      g_string_append_printf (said, "%s%s", said->len > 0 ? " " : "“", *word);
-
-  return g_string_free (g_string_append (said, "”"), FALSE);
-}
-
-GPtrArray *
-safeguard_report_proof_list_published (const SafeguardReportProof *self, gboolean is_page)
-{
-  g_autoptr (GPtrArray) order = g_ptr_array_new ();
-  g_autoptr (GHashTable) by_file = g_hash_table_new (g_str_hash, g_str_equal);
-  GPtrArray *lines = g_ptr_array_new_with_free_func (g_free);
+  static const SafeguardListingColumn columns[]
+      = {{"text", "Text"},
+         {"part", "Part"},
+         {"file", "File"},
+         {"basis", "Basis"},
+         {"in_tables", "In the CSV files too", SAFEGUARD_COLUMN_BOOLEAN},
+         {NULL}};
+  SafeguardListing *listing
+      = safeguard_listing_new ("published", "Text from the files that is published", columns);
 
   for (guint i = 0; i < self->published->len; i++)
     {
       const SafeguardReportText *one = &g_array_index (self->published, SafeguardReportText, i);
-      const char *file = one->file != NULL ? one->file : "the records";
-      gboolean is_written = strcmp (one->basis, "written") == 0;
 
-      if (!is_page && (is_written || strcmp (one->part, "title") == 0))
-        continue;
-
-      g_autofree char *quoted = is_written ? quote (one->text) : NULL;
-      GString *line = g_hash_table_lookup (by_file, file);
-
-      if (line != NULL)
-        g_string_append (line, "; ");
-      else
-        {
-          line = g_string_append (g_string_new (file), ": ");
-          g_hash_table_insert (by_file, (char *)file, line);
-          g_ptr_array_add (order, line);
-        }
-      g_string_append (line, is_written ? quoted : one->text);
+      safeguard_listing_put_text (listing, one->text);
+      safeguard_listing_put_text (listing, one->part);
+      safeguard_listing_put_text (listing, one->file);
+      safeguard_listing_put_text (listing, one->basis);
+      safeguard_listing_put_number (
+          listing, TRUE, strcmp (one->basis, "written") != 0 && strcmp (one->part, "title") != 0);
     }
-  for (guint i = 0; i < order->len; i++)
-    g_ptr_array_add (lines, g_string_free (order->pdata[i], FALSE));
 
-  return lines;
+  return listing;
+}
+
+SafeguardListing *
+safeguard_report_proof_list_withheld (const SafeguardReportProof *self)
+{
+  static const SafeguardListingColumn columns[] = {{"text", "Text"},
+                                                   {"part", "Part"},
+                                                   {"file", "File"},
+                                                   {"approve_with", "Line for the mapping"},
+                                                   {NULL}};
+  SafeguardListing *listing
+      = safeguard_listing_new ("withheld", "Labels that need approval", columns);
+
+  for (guint i = 0; i < self->withheld->len; i++)
+    {
+      const SafeguardReportText *one = &g_array_index (self->withheld, SafeguardReportText, i);
+      g_autofree char *line = safeguard_label_to_approval (one->text);
+
+      safeguard_listing_put_text (listing, one->text);
+      safeguard_listing_put_text (listing, one->part);
+      safeguard_listing_put_text (listing, one->file);
+      safeguard_listing_put_text (listing, line);
+    }
+
+  return listing;
 }

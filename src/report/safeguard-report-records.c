@@ -449,13 +449,11 @@ safeguard_report_take_records (const SafeguardReportMaking *making,
 
   for (guint i = 0; i < reader.records->meetings->len; i++)
     find_first (&reader, &g_array_index (reader.records->meetings, SafeguardYearMeeting, i), i);
-  for (guint i = 0; names != NULL && files[i] != NULL; i++)
+  for (guint i = 0; files[i] != NULL; i++)
     {
       g_autofree char *name = g_utf8_make_valid (names[i], -1);
       g_autoptr (GError) error = NULL;
 
-      if (!safeguard_office_is_json (name) || safeguard_office_is_report (name))
-        continue;
       reader.file = keep (&reader, name);
 
       const char *why = read_file (&reader, files[i], &error);

@@ -5,6 +5,7 @@
 #include "safeguard-report-public-private.h"
 
 #include "safeguard-ledger-private.h"
+#include "safeguard-summary-lines-private.h"
 
 static const SafeguardReportSection *
 get_section (const SafeguardYearlyReport *self, guint i)
@@ -122,9 +123,8 @@ safeguard_report_summarise (const SafeguardYearlyReport *self)
   return lines;
 }
 
-/* (transfer full) */
-static SafeguardListing *
-list_contents (const SafeguardYearlyReport *self)
+SafeguardListing *
+safeguard_report_list_contents (const SafeguardYearlyReport *self)
 {
   static const SafeguardListingColumn columns[]
       = {{"part", "Part"},       {"state", "State"},     {"asked_by", "Asked for by"},
@@ -196,12 +196,7 @@ safeguard_report_write (const SafeguardYearlyReport *self, SafeguardJson *builde
   safeguard_json_add_text (builder, "partnership", self->records->partnership);
   safeguard_json_add_text (builder, "year", year);
   safeguard_json_add_day (builder, "due", self->due);
-  safeguard_json_set_name (builder, "summary");
-  safeguard_json_begin_object (builder);
-  safeguard_json_add_text (builder, "headline", lines->pdata[0]);
-  g_ptr_array_add (lines, NULL);
-  safeguard_json_add_texts (builder, "lines", (const char *const *)lines->pdata + 1);
-  safeguard_json_end_object (builder);
+  safeguard_summary_add_lines_to_json (lines, builder);
   write_sections (self, FALSE, builder);
   write_sections (self, TRUE, builder);
   safeguard_report_proof_write (self->proof, builder);
@@ -222,7 +217,7 @@ safeguard_report_write (const SafeguardYearlyReport *self, SafeguardJson *builde
 GBytes *
 safeguard_report_write_workbook (const SafeguardYearlyReport *self, GError **error)
 {
-  g_autoptr (SafeguardListing) contents = list_contents (self);
+  g_autoptr (SafeguardListing) contents = safeguard_report_list_contents (self);
   g_autoptr (GPtrArray) listings = safeguard_report_select_tables (self, TRUE);
 
   g_ptr_array_insert (listings, 0, contents);

@@ -5,6 +5,7 @@
 #include "safeguard-caseload-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-office-beside-private.h"
+#include "safeguard-office-files-private.h"
 #include "safeguard-report-labels-private.h"
 #include "safeguard-report-proof-private.h"
 
@@ -93,26 +94,33 @@ add_sections (const SafeguardReportMaking *making)
   safeguard_report_add_agencies (making);
 }
 
-/* Files that were named come first, so that they win over those that were only found. */
 static void
-take_beside (const SafeguardReportMaking *making,
-             GBytes *const *files,
-             const char *const *names,
-             const char *const *folders)
+take_file (const SafeguardReportMaking *making, const SafeguardOfficeFile *file)
 {
-  for (int round = 0; round < 2; round++)
-    for (guint i = 0; names != NULL && files[i] != NULL; i++)
-      {
-        g_autofree char *base = g_path_get_basename (names[i]),
-                        *name = g_utf8_make_valid (base, -1);
-        g_autofree char *found_in = g_utf8_make_valid (folders != NULL ? folders[i] : "", -1);
+  g_autofree char *base = g_path_get_basename (file->name), *name = g_utf8_make_valid (base, -1);
+  g_autofree char *found_in = g_utf8_make_valid (file->folder, -1);
 
-        if ((*found_in != '\0') != round)
-          continue;
-        if (safeguard_office_is_report (name))
-          safeguard_report_take_last_year (making->report, name, files[i]);
-        else if (safeguard_office_is_writing (name, files[i]))
-          safeguard_report_take_writing (making, name, found_in, files[i]);
+  if (safeguard_office_is_report (name))
+    safeguard_report_take_last_year (making->report, name, file->bytes);
+  else if (safeguard_office_is_writing (name, file->bytes))
+    safeguard_report_take_writing (making, name, found_in, file->bytes);
+}
+
+/* Of two files for one section, the first is used. So files that were named come first, then the
+ * documents that were found, and then the other files that were found. */
+static void
+take_beside (const SafeguardReportMaking *making, const GPtrArray *files)
+{
+  for (int turn = 0; turn < 3; turn++)
+    for (guint i = 0; i < files->len; i++)
+      {
+        const SafeguardOfficeFile *file = files->pdata[i];
+        int its_turn = file->folder[0] == '\0'                     ? 0
+                       : safeguard_office_is_document (file->name) ? 1
+                                                                   : 2;
+
+        if (its_turn == turn && file->role != SAFEGUARD_OFFICE_FILE_UNREAD)
+          take_file (making, file);
       }
 }
 
@@ -135,23 +143,61 @@ read_returns (const SafeguardYearlyReport *self, const SafeguardReportAsked *ask
   g_autofree char *year = safeguard_financial_year_to_text ((gint)self->year);
   const SafeguardCaseSaid said = {.year = year, .area = asked->area, .catalogue = asked->catalogue};
 
-  if (asked->return_inputs != NULL)
-    return safeguard_caseload_read_inputs (asked->return_inputs, &said, asked->watch,
-                                           asked->watch_data, error);
-
-  return safeguard_caseload_read_watched (asked->returns, &said, asked->watch, asked->watch_data,
-                                          error);
+  return safeguard_caseload_read_inputs (asked->returns, &said, safeguard_monitor_advance,
+                                         asked->monitor, error);
 }
 
-/* Takes @records, which are NULL where they could not be read. */
-static SafeguardYearlyReport *
-make (SafeguardYearRecords *records,
-      GBytes *const *files,
-      const char *const *names,
-      const SafeguardReportAsked *asked,
-      GError **error)
+static gboolean
+has_json_records (const SafeguardOfficeFile *file)
+{
+  return file->role == SAFEGUARD_OFFICE_FILE_RECORDS && safeguard_office_is_json (file->name)
+         && !safeguard_office_is_report (file->name);
+}
+
+static void
+take_json_records (const SafeguardReportMaking *making, const GPtrArray *files)
+{
+  g_autoptr (GPtrArray) bytes = g_ptr_array_new (), names = g_ptr_array_new ();
+
+  for (guint i = 0; i < files->len; i++)
+    {
+      const SafeguardOfficeFile *file = files->pdata[i];
+
+      if (!has_json_records (file))
+        continue;
+      g_ptr_array_add (bytes, file->bytes);
+      g_ptr_array_add (names, file->name);
+    }
+  g_ptr_array_add (bytes, NULL);
+  safeguard_report_take_records (making, (GBytes *const *)bytes->pdata,
+                                 (const char *const *)names->pdata);
+}
+
+/* JSON records are enough, so with them it is not an error to have no tables. (transfer full) */
+static SafeguardYearRecords *
+read_records (const GPtrArray *files, GError **error)
+{
+  g_autoptr (GError) failure = NULL;
+  SafeguardYearRecords *records = safeguard_office_files_read_records (files, TRUE, &failure);
+
+  if (records != NULL)
+    return records;
+  for (guint i = 0; i < files->len; i++)
+    if (has_json_records (files->pdata[i])
+        && g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_WRONG_VALUE))
+      return safeguard_year_records_new ();
+  g_propagate_error (error, g_steal_pointer (&failure));
+
+  return NULL;
+}
+
+SafeguardYearlyReport *
+safeguard_yearly_report_read (const GPtrArray *files,
+                              const SafeguardReportAsked *asked,
+                              GError **error)
 {
   g_autoptr (SafeguardYearlyReport) self = report_new ();
+  SafeguardYearRecords *records = read_records (files, error);
 
   self->records = records;
   if (records == NULL || !settle_year (self, asked, error))
@@ -171,15 +217,13 @@ make (SafeguardYearRecords *records,
 
   g_autoptr (SafeguardCaseload) returns = NULL;
 
-  if ((asked->return_inputs != NULL ? asked->return_inputs[0] != NULL
-                                    : asked->returns != NULL && asked->returns[0] != NULL)
-      && (returns = read_returns (self, asked, error)) == NULL)
+  if (asked->returns[0] != NULL && (returns = read_returns (self, asked, error)) == NULL)
     return NULL;
   making.returns = returns;
-  safeguard_report_take_records (&making, files, names);
+  take_json_records (&making, files);
   learn_names (&making);
   add_sections (&making);
-  take_beside (&making, files, names, asked->folders);
+  take_beside (&making, files);
 
   g_autoptr (GPtrArray) listings = safeguard_report_select_tables (self, FALSE);
 
@@ -187,77 +231,4 @@ make (SafeguardYearRecords *records,
   self->proof = safeguard_report_proof_new (self);
 
   return g_steal_pointer (&self);
-}
-
-/* JSON records are enough: then it is no @failure that there are no @records. Takes both. */
-static SafeguardYearRecords *
-or_none (SafeguardYearRecords *records,
-         GError *failure,
-         GBytes *const *files,
-         const char *const *names,
-         GError **error)
-{
-  if (records != NULL)
-    return records;
-  for (guint i = 0; names != NULL && files[i] != NULL && names[i] != NULL; i++)
-    if (safeguard_office_is_json (names[i]) && !safeguard_office_is_report (names[i])
-        && g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_WRONG_VALUE))
-      {
-        g_error_free (failure);
-        return safeguard_year_records_new ();
-      }
-  g_propagate_error (error, failure);
-
-  return NULL;
-}
-
-SafeguardYearlyReport *
-safeguard_yearly_report_read (GBytes *const *files,
-                              const char *const *names,
-                              const SafeguardReportAsked *asked,
-                              GError **error)
-{
-  g_autoptr (GPtrArray) tables = g_ptr_array_new (), table_names = g_ptr_array_new ();
-  GError *failure = NULL;
-  guint n = 0;
-
-  while (files[n] != NULL)
-    n++;
-  /* Without a name for each, no file is known by it. */
-  if (names == NULL || g_strv_length ((char **)names) != n)
-    return make (safeguard_year_records_read_named (files, names, error), files, NULL, asked,
-                 error);
-  for (guint i = MIN (asked->n_beside, n); i <= n; i++)
-    if (i == n || !safeguard_office_is_json (names[i]))
-      {
-        g_ptr_array_add (tables, files[i]);
-        g_ptr_array_add (table_names, (char *)names[i]);
-      }
-
-  SafeguardYearRecords *records = safeguard_year_records_read (
-      (GBytes *const *)tables->pdata, (const char *const *)table_names->pdata, &failure);
-
-  return make (or_none (records, failure, files, names, error), files, names, asked, error);
-}
-
-SafeguardYearlyReport *
-safeguard_yearly_report_read_paths (const char *const *paths,
-                                    const SafeguardReportAsked *asked,
-                                    GError **error)
-{
-  g_autoptr (GPtrArray) bytes = g_ptr_array_new_with_free_func ((GDestroyNotify)g_bytes_unref);
-  g_autoptr (GPtrArray) found = g_ptr_array_new_with_free_func (g_free);
-  g_autoptr (GPtrArray) folders = g_ptr_array_new_with_free_func (g_free);
-  GError *failure = NULL;
-  SafeguardYearRecords *records = safeguard_year_records_read_beside (
-      paths, &(SafeguardOfficeBeside){bytes, found, folders}, &failure);
-  SafeguardReportAsked with_folders = *asked;
-
-  g_ptr_array_add (bytes, NULL);
-  with_folders.folders = (const char *const *)folders->pdata;
-
-  GBytes *const *files = (GBytes *const *)bytes->pdata;
-  const char *const *names = (const char *const *)found->pdata;
-
-  return make (or_none (records, failure, files, names, error), files, names, &with_folders, error);
 }

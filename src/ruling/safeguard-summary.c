@@ -3,6 +3,7 @@
 
 #include "safeguard-json-summary-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-summary-lines-private.h"
 #include "safeguard-nick-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-question-private.h"
@@ -711,8 +712,9 @@ safeguard_summary_peek_reason (SafeguardSummary *self)
   return why != NULL ? why + start : NULL;
 }
 
-void
-safeguard_summary_write (SafeguardSummary *self, SafeguardJson *builder)
+/* Leaves the object open. */
+static void
+begin_json (SafeguardSummary *self, SafeguardJson *builder)
 {
   safeguard_json_keep_summary (builder, self);
   safeguard_json_begin_object (builder);
@@ -744,6 +746,38 @@ safeguard_summary_write (SafeguardSummary *self, SafeguardJson *builder)
   safeguard_basis_write (self->basis, builder);
   safeguard_json_add_text (builder, "rule", self->rule);
   safeguard_json_add_list (builder, "questions", self->questions, safeguard_question_write);
+}
+
+void
+safeguard_summary_write (SafeguardSummary *self, SafeguardJson *builder)
+{
+  begin_json (self, builder);
+  safeguard_json_end_object (builder);
+}
+
+SafeguardSummary *
+safeguard_summary_new_for_lines (const GPtrArray *lines)
+{
+  SafeguardSummaryParts parts = {.headline = g_strdup (lines->pdata[0]),
+                                 .brief = safeguard_summary_shorten (lines->pdata[0]),
+                                 .notices = g_ptr_array_new (),
+                                 .steps = g_ptr_array_new (),
+                                 .basis = SAFEGUARD_BASIS_GUIDANCE};
+
+  for (guint i = 1; i < lines->len; i++)
+    g_ptr_array_add (parts.notices, g_strdup (lines->pdata[i]));
+
+  return safeguard_summary_new_take (&parts, safeguard_list_new_empty (SAFEGUARD_TYPE_QUESTION));
+}
+
+void
+safeguard_summary_add_lines_to_json (const GPtrArray *lines, SafeguardJson *builder)
+{
+  g_autoptr (SafeguardSummary) summary = safeguard_summary_new_for_lines (lines);
+
+  safeguard_json_set_name (builder, "summary");
+  begin_json (summary, builder);
+  safeguard_json_add_texts (builder, "lines", (const char *const *)summary->notices);
   safeguard_json_end_object (builder);
 }
 

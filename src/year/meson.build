@@ -25,6 +25,7 @@ safeguard_sources += files(
   'safeguard-year-late.c',
   'safeguard-year-learning.c',
   'safeguard-year-page.c',
+  'safeguard-year-reading.c',
   'safeguard-year-risks.c',
   'safeguard-year-standing.c',
   'safeguard-year-subjects.c',

@@ -32,8 +32,8 @@ const char *const *safeguard_year_get_table_names (void);
 /* NULL, with the nearest name, if there is no such table. (transfer full) */
 SafeguardListing *
 safeguard_year_list (const SafeguardYearAsked *asked, const char *name, GError **error);
-/* The members of the answer, into the object that @builder is in. "summary" has the first screen:
- * {"headline", "lines"}; "tables" every table by its name. */
+/* The members of the answer, into the object that @builder is in. "tables" has every table by its
+ * name. */
 void safeguard_year_write (const SafeguardYearAsked *asked, SafeguardJson *builder);
 /* The page of a group, or of all, to print or mail. (transfer full) */
 char *safeguard_year_write_page (const SafeguardYearAsked *asked);

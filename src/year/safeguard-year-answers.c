@@ -5,50 +5,38 @@
 
 #include "safeguard-ledger-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-summary-lines-private.h"
 
 /* In the order of the first screen and of the page. */
 static const SafeguardYearSubject subjects[] = {
-    {"late", "what is late, or due within four weeks", safeguard_year_list_late, NULL,
-     safeguard_year_tell_late, "kind group", FALSE},
-    {"agenda", "what waits for the next meeting of a group", safeguard_year_list_agenda,
-     safeguard_year_write_agenda, safeguard_year_tell_next_meeting, NULL, TRUE},
-    {"actions", "the open actions", safeguard_year_list_actions, safeguard_year_write_actions, NULL,
+    {"late", safeguard_year_list_late, NULL, safeguard_year_tell_late, "kind group", FALSE},
+    {"agenda", safeguard_year_list_agenda, safeguard_year_write_agenda,
+     safeguard_year_tell_next_meeting, NULL, TRUE},
+    {"actions", safeguard_year_list_actions, safeguard_year_write_actions, NULL,
      "group source priority raised", TRUE},
-    {"figures", "the figures of the last quarter, and how they changed",
-     safeguard_year_list_figures, safeguard_year_write_figures, safeguard_year_tell_figures,
-     "agency quarter kind last_quarter last_year", TRUE},
-    {"risks", "the open risks, beside the limit of their group", safeguard_year_list_risks,
-     safeguard_year_write_risks, safeguard_year_tell_risks,
+    {"figures", safeguard_year_list_figures, safeguard_year_write_figures,
+     safeguard_year_tell_figures, "agency quarter kind last_quarter last_year", TRUE},
+    {"risks", safeguard_year_list_risks, safeguard_year_write_risks, safeguard_year_tell_risks,
      "owner likelihood impact typed_score score_before mitigation reviewed", TRUE},
-    {"attendance", "who came to which group since 1 April", safeguard_year_list_attendance,
-     safeguard_year_write_attendance, NULL, "deputies apologies", TRUE},
-    {"training", "the courses since 1 April, and who came", safeguard_year_list_training, NULL,
-     NULL, "booked learners confidence_before confidence_after asked_later answered changed",
-     FALSE},
-    {"audits", "the audits, and how far each is", safeguard_year_list_audits, NULL, NULL,
-     "kind group done report_due reported asked", TRUE},
-    {"incidents", "serious incidents: notification, rapid review and local review",
-     safeguard_year_list_incidents, NULL, NULL,
+    {"attendance", safeguard_year_list_attendance, safeguard_year_write_attendance, NULL,
+     "deputies apologies", TRUE},
+    {"training", safeguard_year_list_training, NULL, NULL,
+     "booked learners confidence_before confidence_after asked_later answered changed", FALSE},
+    {"audits", safeguard_year_list_audits, NULL, NULL, "kind group done report_due reported asked",
+     TRUE},
+    {"incidents", safeguard_year_list_incidents, NULL, NULL,
      "known notified rapid_review_finished published note", TRUE},
-    {"disputes", "the disputes, and their time limits", safeguard_year_list_disputes, NULL, NULL,
-     "stage settled note", TRUE},
-    {"meetings", "the meetings that were held, and whether they were quorate",
-     safeguard_year_list_meetings, NULL, NULL, "ref present expected", FALSE},
-    {"decisions", "the decisions: whose they were, and whether votes were carried",
-     safeguard_year_list_decisions, NULL, NULL, "group again", FALSE},
-    {"fund", "contributions, spending and the balance", safeguard_year_list_fund, NULL, NULL, NULL,
-     TRUE},
-    {"statement", "the fund under the headings of the area's documents",
-     safeguard_year_list_statement, NULL, NULL, "note", FALSE},
-    {"limits", "each group's limit of risks, beside the area's", safeguard_year_list_limits, NULL,
-     safeguard_year_tell_limits, NULL, FALSE},
-    {"expected-attendance", "attendance beside what the area's documents expect",
-     safeguard_year_list_expected_attendance, NULL, safeguard_year_tell_expected_attendance, NULL,
-     TRUE},
-    {"duties", "the duties of the year, and when each is next due", safeguard_year_list_duties,
-     NULL, NULL, NULL, FALSE},
-    {"faults", "what is wrong or unclear in the files, and where", safeguard_year_list_faults,
-     safeguard_year_write_faults, safeguard_year_tell_faults, NULL, FALSE},
+    {"disputes", safeguard_year_list_disputes, NULL, NULL, "stage settled note", TRUE},
+    {"meetings", safeguard_year_list_meetings, NULL, NULL, "ref present expected", FALSE},
+    {"decisions", safeguard_year_list_decisions, NULL, NULL, "group again", FALSE},
+    {"fund", safeguard_year_list_fund, NULL, NULL, NULL, TRUE},
+    {"statement", safeguard_year_list_statement, NULL, NULL, "note", FALSE},
+    {"limits", safeguard_year_list_limits, NULL, safeguard_year_tell_limits, NULL, FALSE},
+    {"expected-attendance", safeguard_year_list_expected_attendance, NULL,
+     safeguard_year_tell_expected_attendance, NULL, TRUE},
+    {"duties", safeguard_year_list_duties, NULL, NULL, NULL, FALSE},
+    {"faults", safeguard_year_list_faults, safeguard_year_write_faults, safeguard_year_tell_faults,
+     NULL, FALSE},
     {NULL},
 };
 
@@ -74,12 +62,12 @@ safeguard_year_get_table_names (void)
   return names;
 }
 
-SafeguardListing *
-safeguard_year_list (const SafeguardYearAsked *asked, const char *name, GError **error)
+const SafeguardYearSubject *
+safeguard_year_find_subject (const char *name, GError **error)
 {
   for (const SafeguardYearSubject *subject = subjects; subject->name != NULL; subject++)
     if (g_ascii_strcasecmp (subject->name, name) == 0)
-      return subject->list (asked);
+      return subject;
 
   g_autofree char *all = g_strjoinv (", ", (char **)safeguard_year_get_table_names ());
 
@@ -88,6 +76,14 @@ safeguard_year_list (const SafeguardYearAsked *asked, const char *name, GError *
                        "a year has no table of that name; it has %s", all);
 
   return NULL;
+}
+
+SafeguardListing *
+safeguard_year_list (const SafeguardYearAsked *asked, const char *name, GError **error)
+{
+  const SafeguardYearSubject *subject = safeguard_year_find_subject (name, error);
+
+  return subject != NULL ? subject->list (asked) : NULL;
 }
 
 SafeguardListing *
@@ -103,28 +99,16 @@ safeguard_year_list_briefly (const SafeguardYearAsked *asked, const SafeguardYea
   return listing;
 }
 
-static void
-write_summary (const SafeguardYearAsked *asked, SafeguardJson *builder)
-{
-  g_autoptr (GPtrArray) lines = safeguard_year_summarise (asked);
-
-  safeguard_json_set_name (builder, "summary");
-  safeguard_json_begin_object (builder);
-  safeguard_json_add_text (builder, "headline", lines->pdata[0]);
-  g_ptr_array_remove_index (lines, 0);
-  safeguard_year_add_refs (builder, "lines", lines);
-  safeguard_json_end_object (builder);
-}
-
 void
 safeguard_year_write (const SafeguardYearAsked *asked, SafeguardJson *builder)
 {
   g_autofree char *year = asked->records->year != 0
                               ? safeguard_financial_year_to_text ((gint)asked->records->year)
                               : NULL;
+  g_autoptr (GPtrArray) lines = safeguard_year_summarise (asked);
 
   safeguard_json_neutralise (builder);
-  write_summary (asked, builder);
+  safeguard_summary_add_lines_to_json (lines, builder);
   safeguard_json_add_text (builder, "partnership", asked->records->partnership);
   safeguard_json_add_text (builder, "year", year);
   safeguard_json_add_day (builder, "on", asked->on);

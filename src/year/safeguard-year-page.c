@@ -4,6 +4,61 @@
 #include "safeguard-markup-writer-private.h"
 #include "safeguard-printed-page-private.h"
 
+#include <string.h>
+
+/* The longest name of a page, in bytes. */
+#define MAX_NAME_BYTES 80
+
+/* Windows keeps these names for itself. */
+static gboolean
+is_device (const char *stem)
+{
+  static const char *const devices[] = {"con", "prn", "aux", "nul", NULL};
+
+  return g_strv_contains (devices, stem)
+         || ((g_str_has_prefix (stem, "com") || g_str_has_prefix (stem, "lpt"))
+             && strlen (stem) == 4 && g_ascii_isdigit (stem[3]));
+}
+
+/* "quality-and-performance-group": only letters and digits, whatever the cell contains. */
+static char *
+make_stem (const char *group)
+{
+  g_autofree char *plain = g_str_to_ascii (group, "C");
+  GString *stem = g_string_new (NULL);
+
+  for (const char *letter = plain; *letter != '\0' && stem->len < MAX_NAME_BYTES; letter++)
+    if (g_ascii_isalnum (*letter))
+      {
+        if (stem->len > 0 && !g_ascii_isalnum (letter[-1]))
+          g_string_append_c (stem, '-');
+        g_string_append_c (stem, g_ascii_tolower (*letter));
+      }
+  if (stem->len == 0 || is_device (stem->str))
+    g_string_append (stem, stem->len > 0 ? "-group" : "group");
+
+  return g_string_free (stem, FALSE);
+}
+
+GPtrArray *
+safeguard_year_name_pages (const GPtrArray *groups)
+{
+  g_autoptr (GHashTable) stems = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  GPtrArray *names = g_ptr_array_new_with_free_func (g_free);
+
+  for (guint i = 0; i < groups->len; i++)
+    {
+      char *stem = make_stem (groups->pdata[i]);
+
+      g_ptr_array_add (names, g_hash_table_contains (stems, stem)
+                                  ? g_strdup_printf ("%s_%u.html", stem, i + 1)
+                                  : g_strconcat (stem, ".html", NULL));
+      g_hash_table_add (stems, stem);
+    }
+
+  return names;
+}
+
 static void
 add_summary (const SafeguardYearAsked *asked, GString *page)
 {

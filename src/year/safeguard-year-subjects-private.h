@@ -5,15 +5,14 @@
 #include "safeguard-year-standing-private.h"
 
 /* What the year is asked about. Each subject is one line of the table in safeguard-year-answers.c,
- * from which follow its option, its table in JSON, its sheet and its part of the page. */
+ * from which follow its table in JSON, its sheet and its part of the page. */
 
 /* What is due within so many days is told beside what is late. */
 #define SAFEGUARD_YEAR_SOON 28
 
 typedef struct
 {
-  const char *name; /* of the table, and of the option */
-  const char *help; /* of the option */
+  const char *name; /* of the table */
   /* (transfer full). Its last column is SAFEGUARD_YEAR_PLACE. */
   SafeguardListing *(*list) (const SafeguardYearAsked *asked);
   /* Its members of the answer, beside "tables"; or NULL. */
@@ -28,9 +27,22 @@ typedef struct
 
 /* It ends in one without a name. */
 const SafeguardYearSubject *safeguard_year_get_subjects (void);
+/* NULL, with the nearest name, if there is no such table. */
+const SafeguardYearSubject *safeguard_year_find_subject (const char *name, GError **error);
 /* Its table without the details. (transfer full) */
 SafeguardListing *safeguard_year_list_briefly (const SafeguardYearAsked *asked,
                                                const SafeguardYearSubject *subject);
+
+/* --- tables that are not subjects; all are (transfer full) */
+
+/* One row: what the answer covers, and the path of the @mapping, which may be NULL. */
+SafeguardListing *safeguard_year_list_about (const SafeguardYearAsked *asked, const char *mapping);
+SafeguardListing *safeguard_year_list_sources (const SafeguardYearRecords *records);
+/* One row for each choice of each question. */
+SafeguardListing *safeguard_year_list_questions (const SafeguardYearRecords *records);
+
+/* A file name for the page of each of @groups. No two are the same. (transfer full) */
+GPtrArray *safeguard_year_name_pages (const GPtrArray *groups);
 
 /* --- what subjects have in common */
 

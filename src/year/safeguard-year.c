@@ -2,7 +2,7 @@
 #include "safeguard-job-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-office-inputs-private.h"
+#include "safeguard-office-files-private.h"
 #include "safeguard-year-answers-private.h"
 #include "safeguard-json-large-private.h"
 
@@ -125,7 +125,11 @@ safeguard_year_read (const char *const *paths, SafeguardCatalogue *catalogue, GE
   g_return_val_if_fail (catalogue == NULL || SAFEGUARD_IS_CATALOGUE (catalogue), NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  return year_new_take (safeguard_year_records_read_paths (paths, error), catalogue, error);
+  g_autoptr (GPtrArray) inputs = safeguard_inputs_new_for_paths (paths);
+
+  return year_new_take (safeguard_year_records_read_inputs ((SafeguardInput *const *)inputs->pdata,
+                                                            &(SafeguardMonitor){0}, error),
+                        catalogue, error);
 }
 
 typedef struct
@@ -151,14 +155,14 @@ read_in_thread (gpointer data, SafeguardMonitor *monitor, GError **error)
   g_autoptr (GPtrArray) inputs
       = safeguard_monitor_begin (monitor, (SafeguardInput *const *)self->inputs->pdata, NULL);
 
-  return year_new_take (safeguard_year_records_read_inputs ((SafeguardInput *const *)inputs->pdata,
-                                                            TRUE, monitor, error),
-                        self->catalogue, error);
+  return year_new_take (
+      safeguard_year_records_read_inputs ((SafeguardInput *const *)inputs->pdata, monitor, error),
+      self->catalogue, error);
 }
 
 /**
  * safeguard_year_read_async:
- * @files: (array zero-terminated=1): workbooks and CSV files, or folders if all are local
+ * @files: (array zero-terminated=1): workbooks and CSV files, or local folders
  * @catalogue: (nullable): the packs to use, or %NULL for those that come with the library
  * @cancellable: (nullable): cancels the work
  * @progress: (nullable) (scope notified) (closure progress_data) (destroy progress_destroy): called

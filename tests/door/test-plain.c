@@ -70,6 +70,12 @@ main (void)
   n_wrong += safeguard_plain_write_file (".", "a", 1, NULL, SAFEGUARD_PLAIN_WRITE_FORCE) != 0;
   expect ("writing to a folder", safeguard_plain_last_error (), "file-unwritable");
 
+  n_wrong += safeguard_plain_find_files ("caseload", NULL, NULL, 0) != NULL;
+  n_wrong += safeguard_plain_find_files (NULL, NULL, NULL, 0) != NULL;
+  n_wrong += safeguard_plain_find_files ("year", NULL, NULL, -1) != NULL;
+  n_wrong += safeguard_plain_find_files ("year", NULL, NULL, 1) != NULL;
+  expect ("finding files without paths", safeguard_plain_last_error (), "wrong-value");
+
   /* As the command finds them: see XDG_DATA_HOME of this test. */
   expect_answer (other, "{\"safeguard-request\": 1, \"verb\": \"policy-list\"}",
                  "\"plainford-2026\"");

@@ -92,8 +92,10 @@ await test('the yearly report', async () => {
     const report = Safeguard.Report.read([office.get_path()], null, '2025-26', null, '2026-06-01');
     const answer = JSON.parse(report.to_json());
     assertEqual([answer.due, answer.summary.headline], ['2026-09-30', report.summary.headline]);
-    assertEqual(Object.fromEntries(report.tableIds.map(id => [id, JSON.parse(report.make_table(id).to_json())])),
+    assertEqual(Object.fromEntries(Object.keys(answer.tables).map(id => [id, JSON.parse(report.make_table(id).to_json())])),
         answer.tables);
+    assertEqual(report.tableIds.filter(id => !id.startsWith('public/')),
+        [...Object.keys(answer.tables), 'about', 'contents', 'published', 'withheld']);
     assert(report.to_html().includes('2025-26'));
     assertEqual(decode(report.to_workbook().slice(0, 2)), 'PK');
     const later = await Safeguard.Report.read_async([office], null, '2025-26', null, '2026-06-01');

@@ -9,9 +9,12 @@ import tempfile
 import unittest
 import zipfile
 
+import jsonschema
+
 import safeguard
 
 ROOT = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'])
+RULING = json.loads((ROOT / 'src' / 'door' / 'safeguard-ruling.schema.json').read_text(encoding='utf-8'))
 CENSUS = ROOT / 'examples' / 'files' / 'census.xml'
 LIST = b'Child ID,Date of referral\nA-1,2025-05-02\nA-2,2025-04-01\nA-3,2026-03-31\n'
 WORD = ('<w:document xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"><w:body>'
@@ -38,7 +41,7 @@ class ReportTest(unittest.TestCase):
         done = subprocess.run([os.environ['SAFEGUARD'], 'report', *words, '--on', ON, '--json', '--output', page],
                               capture_output=True, check=True)
         told = json.loads(done.stdout)
-        self.assertEqual({name: report.answer[name] for name in told}, told)
+        self.assertEqual(report.answer, told)
         self.assertEqual(report.to_html(), page.read_text(encoding='utf-8'))
 
     def test_a_folder_and_a_list_of_children(self):
@@ -89,6 +92,43 @@ class ReportTest(unittest.TestCase):
                            ('file-unreadable', lambda: safeguard.Report(self.home / 'none' / 'none.csv'))):
             with self.subTest(code), self.assertRaises(safeguard.Error) as caught:
                 call()
+            self.assertEqual(caught.exception.code, code)
+
+
+class CheckTest(unittest.TestCase):
+    """The request type report-check."""
+    HEADINGS = b'Category,2025-26\nNeglect,120\nOther,18\n'
+
+    def check(self, *files, **keys):
+        request = {'safeguard-request': 1, 'verb': 'report-check', **keys}
+        return safeguard.Door()._answer_of_files(request, b''.join(files), [len(file) for file in files])
+
+    def test_a_wrong_total(self):
+        answer = self.check(self.HEADINGS + b'Total,139\n')
+        self.assertEqual((answer['tables'], answer['figures']), (1, 3))
+        self.assertEqual([(fault['row'], fault['column']) for fault in answer['faults']], [(4, 2)])
+        self.assertEqual(answer['summary']['lines'], answer['summary']['notices'])
+        jsonschema.validate(answer, {'$defs': RULING['$defs'], '$ref': '#/$defs/report-check'})
+        jsonschema.validate(answer, RULING)
+        self.assertEqual(self.check(self.HEADINGS + b'Total,138\n')['faults'], [])
+
+    def test_it_is_the_answer_of_the_command(self):
+        draft = ROOT / 'examples' / 'files' / 'draft-report.html'
+        done = subprocess.run([os.environ['SAFEGUARD'], 'report', 'check', draft, '--json'], capture_output=True,
+                              check=True)
+        self.assertEqual(self.check(draft.read_bytes(), files=[str(draft)]), json.loads(done.stdout))
+
+    def test_last_years_report_is_known_by_its_name(self):
+        report = json.dumps(safeguard.Report(ROOT / 'tests' / 'door' / 'office', on=ON).answer).encode()
+        self.assertEqual(self.check(self.HEADINGS, report, files=['draft.csv', 'report.json'])['compared'], 0)
+
+    def test_refusals(self):
+        for code, files, keys in (('wrong-value', [], {}), ('wrong-value', [self.HEADINGS] * 3, {}),
+                                  ('wrong-value', [b'No figures here.'], {}),
+                                  ('wrong-value', [self.HEADINGS], {'files': ['a.csv', 'b.csv']}),
+                                  ('unknown-key', [self.HEADINGS], {'owner': 'Police'})):
+            with self.subTest(files=files, keys=keys), self.assertRaises(safeguard.Error) as caught:
+                self.check(*files, **keys)
             self.assertEqual(caught.exception.code, code)
 
 

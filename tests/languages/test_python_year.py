@@ -2,9 +2,12 @@
 """`safeguard.Year`, and through it the verb "year" of the JSON interface."""
 import base64
 import datetime
+import io
 import json
 import os
 import pathlib
+import re
+import shutil
 import tempfile
 import unittest
 import zipfile
@@ -47,6 +50,28 @@ class YearTest(unittest.TestCase):
         self.assertEqual(sorted(self.year.answer['choices']['owners']), ['Police', 'Probation'])
         alone = safeguard.Year.read((OFFICE / 'Actions.csv').read_bytes(), on='2025-11-01')
         self.assertEqual(alone.answer['actions']['late_refs'], ['A01'])
+
+    def test_folders_are_read_as_the_command_reads_them(self):
+        rows = 'Ref\tAction\tOwner\tDue\n{}\tPlan\tPolice\t31/10/2025\n'
+        with tempfile.TemporaryDirectory() as folder:
+            office = pathlib.Path(folder, os.fsdecode(b'office \xff%41'))
+            (office / '2025' / 'executive').mkdir(parents=True)
+            (office / '2025' / 'executive' / 'actions.tsv').write_text(rows.format('A1'))
+            (office / 'more actions.txt').write_text(rows.format('A2'))
+            (office / '~$locked.tsv').write_text(rows.format('A3'))
+            (office / 'lost.csv').symlink_to('nowhere')
+            year = safeguard.Year([office, rows.format('A4').encode()], on=DAY)
+            shutil.rmtree(office)
+        self.assertEqual(year.answer['actions']['late_refs'], ['A1', 'A2', 'A4'])
+        self.assertEqual([one['file'] for one in year.answer['remarks'] if one['kind'] == 'fault'], ['lost.csv'])
+        # A later question is about the files as they were read.
+        self.assertEqual(len(year.table('actions', owner='Police')), 3)
+
+    def test_a_workbook_of_named_tables(self):
+        book = base64.b64decode(safeguard.Year(OFFICE, on=DAY, workbook=True, sheets=['risks']).answer['workbook'])
+        with zipfile.ZipFile(io.BytesIO(book)) as parts:
+            self.assertEqual(re.findall(rb'<sheet name="(\w+)"', parts.read('xl/workbook.xml')), [b'Risks'])
+        self.assertRaises(safeguard.Error, safeguard.Year, OFFICE, sheets=['riks'])
 
     def test_a_table_is_narrowed(self):
         self.assertEqual({row['ref']: row['due'] for row in self.year.table('actions', owner='Probation')},

@@ -122,8 +122,10 @@ class AskTest(unittest.TestCase):
         report = Safeguard.Report.read([OFFICE], year='2025-26', on='2026-06-01')
         answer = json.loads(report.to_json())
         self.assertEqual((answer['due'], answer['summary']['headline']), ('2026-09-30', report.summary.headline))
-        self.assertEqual({name: json.loads(report.make_table(name).to_json()) for name in report.table_ids},
+        self.assertEqual({name: json.loads(report.make_table(name).to_json()) for name in answer['tables']},
                          answer['tables'])
+        self.assertEqual([name for name in report.table_ids if not name.startswith('public/')],
+                         [*answer['tables'], 'about', 'contents', 'published', 'withheld'])
         self.assertIn('2025-26', report.to_html())
         self.assertEqual(report.to_workbook()[:2], b'PK')
         result = wait(lambda callback: Safeguard.Report.read_async(

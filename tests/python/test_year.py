@@ -33,6 +33,10 @@ class YearTest(unittest.TestCase):
         self.assertEqual(late(self.year, owner='Probation'), ['A02'])
         self.assertEqual(late(self.year, group='Executive'), ['A01'])
 
+    def test_a_folder_with_bytes(self):
+        more = b'Ref,Action,Owner,Due\nB1,Plan,Police,31/10/2025\n'
+        self.assertEqual(sorted(late(Safeguard.Year.read([OFFICE, more]))), ['A01', 'A02', 'B1'])
+
     def test_paths_and_bytes(self):
         actions = OFFICE / 'Actions.csv'
         for given in (str(actions), [actions, OFFICE / 'Risks.csv'], actions.read_bytes()):

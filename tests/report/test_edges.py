@@ -141,7 +141,7 @@ class EdgesTest(unittest.TestCase):
 
     def test_remedies(self):
         self.assertIn('outside the folder', self.refusal('--output', 'office/out'))
-        self.assertRegex(self.refusal('--year', '2024'), '--year 2024-25 .*--year 2023-24')
+        self.assertRegex(self.refusal('--year', '2024'), 'Write 2024-25 .* or 2023-24')
 
 
 if __name__ == '__main__':

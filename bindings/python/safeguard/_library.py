@@ -23,6 +23,7 @@ _FUNCTIONS: Dict[str, Sequence[Any]] = {
     'open': (_NUMBER, _TEXT),
     'answer': (_POINTER, _NUMBER, _TEXT),
     'answer_files': (_POINTER, _NUMBER, _TEXT, _TEXT, ctypes.POINTER(_NUMBER), ctypes.c_int32, _WATCH, _POINTER),
+    'find_files': (_POINTER, _TEXT, ctypes.POINTER(_TEXT), ctypes.POINTER(_TEXT), ctypes.c_int32),
     'write_file': (ctypes.c_int32, _TEXT, _TEXT, _NUMBER, ctypes.POINTER(_TEXT), ctypes.c_int32),
     'free': (None, _POINTER),
     'last_error': (_TEXT,),
@@ -104,6 +105,11 @@ def close_door(number: int) -> None:
 
 def answer(door: int, request: bytes) -> Dict[str, Any]:
     return _take(_load().safeguard_plain_answer(door, request))
+
+
+def find_files(verb: str, paths: Sequence[Optional[bytes]], names: Sequence[bytes]) -> Dict[str, Any]:
+    strings = _TEXT * len(paths)
+    return _take(_load().safeguard_plain_find_files(verb.encode(), strings(*paths), strings(*names), len(paths)))
 
 
 def write_private_file(path: bytes, data: bytes, inputs: Sequence[bytes], force: bool) -> None:

@@ -1,18 +1,14 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The records that a partnership's office keeps."""
 import datetime
-import os
-import pathlib
 from typing import Any, Iterable, List, Mapping, Optional, Union
 
 from ._door import Answer, Door
 from ._error import refusal
-from ._files import File, Subject, _is_one
-from ._request import name_of
+from ._files import File
+from ._office import OfficeSubject, find_files, name_files
 from ._table import DAY, NUMBER, TEXT, WHOLE, Table
 
-_MAPPING = 'safeguard-year.txt'
-_ENDINGS = ('.csv', '.ods', '.tsv', '.xlsm', '.xlsx')
 _KINDS = {'text': TEXT, 'day': DAY, 'count': WHOLE, 'number': NUMBER, 'percent': NUMBER, 'pence': 'Int64'}
 
 
@@ -50,36 +46,7 @@ class Listing(Table):
         return frame
 
 
-def _in_folder(folder: pathlib.Path) -> List[pathlib.Path]:
-    """Without hidden files, and those by which Excel locks a workbook."""
-    try:
-        return sorted(path for path in folder.iterdir()
-                      if path.suffix.lower() in _ENDINGS and not path.name.startswith(('.', '~$')) and path.is_file())
-    except OSError as error:
-        raise refusal('file-unreadable', f'cannot be read: {error.strerror}', source=name_of(folder)) from error
-
-
-def _gather(given: Iterable[Any]) -> List[Any]:
-    """The files of folders, and the mapping that stands beside the first path."""
-    files: List[Any] = []
-    mappings: List[pathlib.Path] = []
-    for one in given:
-        if not isinstance(one, (str, os.PathLike)):
-            files.append(one)
-            continue
-        path = pathlib.Path(one)
-        is_folder = os.path.isdir(one)
-        if path.name == _MAPPING:
-            mappings.insert(0, path)
-            continue
-        files += _in_folder(path) if is_folder else [path]
-        mapping = (path if is_folder else path.parent) / _MAPPING
-        if os.path.isfile(mapping):
-            mappings.append(mapping)
-    return files + mappings[:1]
-
-
-class Year(Subject):
+class Year(OfficeSubject):
     """What is late and what is due in a partnership: of a workbook, a folder, several files, bytes or DataFrames.
 
     Keys are those of the request: on (today, if left out), policy, owner and group. Each method takes them too, in
@@ -89,8 +56,7 @@ class Year(Subject):
     _VERB = 'year'
 
     def __init__(self, files: Union[File, Iterable[File]], *, door: Optional[Door] = None, **keys: Any) -> None:
-        given: Any = [files] if _is_one(files) else files
-        super().__init__(_gather(given), door=door, **keys)
+        self._read_office(*find_files(self._VERB, name_files(files)), door, keys)
 
     def __repr__(self) -> str:
         says = self.answer['summary']['headline'] if 'summary' in self.answer else 'the empty workbook'

@@ -76,8 +76,13 @@ def year_reader(read: Callable[..., Any], read_bytes: Callable[..., Any]) -> Cal
         parts = _parts(paths)
         if all(map(_is_path, parts)):
             return read(parts, catalogue)
-        names = [os.fsdecode(part) if _is_path(part) else f'file {number}' for number, part in enumerate(parts, 1)]
-        return read_bytes([_content(part) for part in parts], names, catalogue)
+        from safeguard._error import refusal
+        from safeguard._office import find_files, name_each, name_files
+
+        files, unread = find_files('year', name_files(parts))
+        if unread:
+            raise refusal('file-unreadable', 'it cannot be opened', source=unread[0])
+        return read_bytes([_content(one.file) for one in files], name_each(files), catalogue)
 
     call.__doc__ = read.__doc__
     return call

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-door-files-private.h"
+#include "safeguard-office-files-private.h"
+
+/* Returns the files of a request for a year or a report, loaded. Paths in @given are searched,
+ * unless the request itself says what its files are. (transfer full) */
+GPtrArray *safeguard_door_load_office (const SafeguardFileRequest *request,
+                                       GPtrArray *given,
+                                       gboolean for_report,
+                                       GError **error);
+/* The JSON of safeguard_plain_find_files(). (transfer full) */
+char *safeguard_door_find_office (const char *const *paths,
+                                  const char *const *names,
+                                  guint n_files,
+                                  gboolean for_report);

@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A business unit's files in the JSON interface. */
+#include "safeguard-door-office-private.h"
+
+/* An uploaded file has a path too, but the other files in its folder have nothing to do with it. */
+static gboolean
+describes_files (const SafeguardNode *root)
+{
+  return safeguard_node_get (root, "files") != NULL || safeguard_node_get (root, "folders") != NULL
+         || safeguard_node_get (root, "beside") != NULL;
+}
+
+GPtrArray *
+safeguard_door_load_office (const SafeguardFileRequest *request,
+                            GPtrArray *given,
+                            gboolean for_report,
+                            GError **error)
+{
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+  g_autofree const char **unread
+      = safeguard_node_as_texts (safeguard_node_get (request->root, "unread"), log);
+
+  if (!safeguard_issue_log_check (log, error))
+    return NULL;
+
+  g_autoptr (GPtrArray) files = describes_files (request->root)
+                                    ? g_ptr_array_ref (given)
+                                    : safeguard_office_files_find (given, for_report);
+
+  for (guint i = 0; unread != NULL && unread[i] != NULL; i++)
+    safeguard_office_files_add (files, SAFEGUARD_OFFICE_FILE_UNREAD, NULL, NULL, unread[i], "");
+
+  return safeguard_office_files_load (files, request->monitor, error) ? g_steal_pointer (&files)
+                                                                      : NULL;
+}
+
+static void
+write_file (const SafeguardOfficeFile *file, SafeguardJson *json)
+{
+  /* A path need not be UTF-8. */
+  g_autofree char *path = file->path != NULL ? g_uri_escape_string (file->path, "/", FALSE) : NULL;
+
+  safeguard_json_begin_object (json);
+  safeguard_json_set_name (json, "position");
+  if (file->position >= 0)
+    safeguard_json_put_integer (json, file->position);
+  else
+    safeguard_json_put_null (json);
+  safeguard_json_add_text (json, "path", path);
+  safeguard_json_add_text (json, "name", file->name);
+  safeguard_json_add_text (json, "folder", file->folder);
+  safeguard_json_add_boolean (json, "beside", file->role == SAFEGUARD_OFFICE_FILE_BESIDE);
+  safeguard_json_end_object (json);
+}
+
+char *
+safeguard_door_find_office (const char *const *paths,
+                            const char *const *names,
+                            guint n_files,
+                            gboolean for_report)
+{
+  g_autoptr (GPtrArray) given = safeguard_office_files_new ();
+
+  for (guint i = 0; i < n_files; i++)
+    safeguard_office_files_add (given, SAFEGUARD_OFFICE_FILE_RECORDS, paths[i], NULL,
+                                names[i] != NULL ? names[i] : "", "");
+
+  g_autoptr (GPtrArray) files = safeguard_office_files_find (given, for_report);
+  g_autoptr (GPtrArray) unread = g_ptr_array_new ();
+  g_autoptr (SafeguardJson) json = safeguard_json_new ();
+
+  safeguard_json_begin_object (json);
+  safeguard_json_begin_list (json, "files");
+  for (guint i = 0; i < files->len; i++)
+    {
+      const SafeguardOfficeFile *file = files->pdata[i];
+
+      if (file->role == SAFEGUARD_OFFICE_FILE_UNREAD)
+        g_ptr_array_add (unread, file->name);
+      else
+        write_file (file, json);
+    }
+  safeguard_json_end_array (json);
+  g_ptr_array_add (unread, NULL);
+  safeguard_json_add_texts (json, "unread", (const char *const *)unread->pdata);
+  safeguard_json_end_object (json);
+
+  return safeguard_json_to_text (json);
+}

@@ -1,0 +1,189 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Loads a business unit's files, and passes their tables to the importer. */
+#include "safeguard-office-files-private.h"
+
+#include "safeguard-file-private.h"
+#include "safeguard-office-beside-private.h"
+#include "safeguard-office-private.h"
+
+#include <string.h>
+
+static void
+file_free (gpointer data)
+{
+  SafeguardOfficeFile *self = data;
+
+  g_clear_pointer (&self->bytes, g_bytes_unref);
+  g_free (self->path);
+  g_free (self->name);
+  g_free (self->folder);
+  g_free (self);
+}
+
+GPtrArray *
+safeguard_office_files_new (void)
+{
+  return g_ptr_array_new_with_free_func (file_free);
+}
+
+SafeguardOfficeFile *
+safeguard_office_files_add (GPtrArray *files,
+                            SafeguardOfficeFileRole role,
+                            const char *path,
+                            GBytes *bytes,
+                            const char *name,
+                            const char *folder)
+{
+  SafeguardOfficeFile *file = g_new (SafeguardOfficeFile, 1);
+
+  *file = (SafeguardOfficeFile){.role = role,
+                                .path = g_strdup (path),
+                                .bytes = bytes != NULL ? g_bytes_ref (bytes) : NULL,
+                                .name = g_strdup (name),
+                                .folder = g_strdup (folder),
+                                .position = -1};
+  g_ptr_array_add (files, file);
+
+  return file;
+}
+
+GPtrArray *
+safeguard_office_files_new_for_inputs (SafeguardInput *const *inputs, GError **error)
+{
+  g_autoptr (GPtrArray) without_path = g_ptr_array_new ();
+
+  for (guint i = 0; inputs[i] != NULL; i++)
+    if (safeguard_input_get_path (inputs[i]) == NULL)
+      g_ptr_array_add (without_path, inputs[i]);
+  g_ptr_array_add (without_path, NULL);
+
+  g_autoptr (GPtrArray) loaded = safeguard_inputs_load (
+      (SafeguardInput *const *)without_path->pdata, SAFEGUARD_OFFICE_MAX_BYTES, error);
+
+  if (loaded == NULL)
+    return NULL;
+
+  GPtrArray *files = safeguard_office_files_new ();
+
+  for (guint i = 0, n = 0; inputs[i] != NULL; i++)
+    {
+      const char *path = safeguard_input_get_path (inputs[i]);
+
+      safeguard_office_files_add (files, SAFEGUARD_OFFICE_FILE_RECORDS, path,
+                                  path == NULL ? loaded->pdata[n++] : NULL,
+                                  safeguard_input_get_name (inputs[i]), "");
+    }
+
+  return files;
+}
+
+/* Most files beside the records are minutes and the like, which are never looked into. So they are
+ * mapped, and count towards no limit. One that cannot be opened is empty. */
+static GBytes *
+map_file (const char *path)
+{
+  g_autoptr (GMappedFile) file = NULL;
+
+  if (path != NULL && g_file_test (path, G_FILE_TEST_IS_REGULAR))
+    {
+      file = g_mapped_file_new (path, FALSE, NULL);
+      safeguard_file_note_input (path);
+    }
+
+  return file != NULL ? g_mapped_file_get_bytes (file) : g_bytes_new (NULL, 0);
+}
+
+/* @n_bytes counts what has been read from disk so far. */
+static gboolean
+read_file (SafeguardOfficeFile *file, gsize *n_bytes, GError **error)
+{
+  gboolean is_named = file->folder[0] == '\0';
+
+  file->bytes = safeguard_file_read (file->path, SAFEGUARD_OFFICE_MAX_BYTES + 1 - *n_bytes,
+                                     is_named ? error : NULL);
+  if (file->bytes == NULL)
+    {
+      file->role = SAFEGUARD_OFFICE_FILE_UNREAD;
+      return !is_named;
+    }
+  *n_bytes += g_bytes_get_size (file->bytes);
+  if (*n_bytes <= SAFEGUARD_OFFICE_MAX_BYTES)
+    return TRUE;
+
+  g_autofree char *name = g_utf8_make_valid (file->name, -1);
+
+  safeguard_office_set_too_large (name, "bytes", SAFEGUARD_OFFICE_MAX_BYTES, error);
+
+  return FALSE;
+}
+
+gboolean
+safeguard_office_files_load (GPtrArray *files, SafeguardMonitor *monitor, GError **error)
+{
+  gsize n_bytes = 0;
+
+  for (guint i = 0; i < files->len; i++)
+    {
+      SafeguardOfficeFile *file = files->pdata[i];
+
+      if (file->bytes == NULL && file->role == SAFEGUARD_OFFICE_FILE_BESIDE)
+        file->bytes = map_file (file->path);
+      else if (file->bytes == NULL && file->role == SAFEGUARD_OFFICE_FILE_RECORDS
+               && !read_file (file, &n_bytes, error))
+        return FALSE;
+      if (file->bytes != NULL
+          && !safeguard_monitor_add (monitor, g_bytes_get_size (file->bytes), error))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+static void
+add_unread (GPtrArray *unread, const char *name)
+{
+  gboolean is_folder = g_str_has_suffix (name, "/");
+  g_autofree char *stem = g_strndup (name, strlen (name) - (is_folder ? 1 : 0));
+
+  g_ptr_array_add (unread, g_filename_display_name (stem));
+  g_ptr_array_add (unread, g_strdup (is_folder ? "the folder cannot be opened"
+                                               : "the file cannot be opened, and is left out"));
+}
+
+SafeguardYearRecords *
+safeguard_office_files_read_records (const GPtrArray *files, gboolean for_report, GError **error)
+{
+  g_autoptr (GPtrArray) tables = g_ptr_array_new (), names = g_ptr_array_new ();
+  g_autoptr (GPtrArray) unread = g_ptr_array_new_with_free_func (g_free);
+
+  for (guint i = 0; i < files->len; i++)
+    {
+      const SafeguardOfficeFile *file = files->pdata[i];
+
+      if (file->role == SAFEGUARD_OFFICE_FILE_UNREAD)
+        add_unread (unread, file->name);
+      else if (file->role == SAFEGUARD_OFFICE_FILE_RECORDS
+               && !(for_report && safeguard_office_is_json (file->name)))
+        {
+          g_ptr_array_add (tables, file->bytes);
+          g_ptr_array_add (names, file->name);
+        }
+    }
+  g_ptr_array_add (tables, NULL);
+
+  return safeguard_office_read_files ((GBytes *const *)tables->pdata,
+                                      (const char *const *)names->pdata, unread, error);
+}
+
+SafeguardYearRecords *
+safeguard_year_records_read_inputs (SafeguardInput *const *inputs,
+                                    SafeguardMonitor *monitor,
+                                    GError **error)
+{
+  g_autoptr (GPtrArray) given = safeguard_office_files_new_for_inputs (inputs, error);
+  g_autoptr (GPtrArray) files = given != NULL ? safeguard_office_files_find (given, FALSE) : NULL;
+
+  return files != NULL && safeguard_office_files_load (files, monitor, error)
+             ? safeguard_office_files_read_records (files, FALSE, error)
+             : NULL;
+}
