@@ -169,6 +169,7 @@ take (SafeguardReply *reply, guint64 chosen)
                                 (const char *)g_ptr_array_index (reply->labels, i));
         reply->number++;
       }
+  reply->chosen = chosen;
   reply->sort = reply->number > 1 ? "several" : NULL;
   safeguard_reply_take (reply, values->str, labels->str);
 }

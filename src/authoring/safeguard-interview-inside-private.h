@@ -29,6 +29,7 @@ typedef struct
   gint64 number;    /* a count, pence, a day */
   const char *sort; /* of what kind the value is, where that decides what else is asked */
   char *suggests;   /* what an empty answer keeps; may be NULL */
+  guint64 chosen;   /* a bit for each of @values that the answer chose */
   char *understood;
   char *problem;
 } SafeguardReply;

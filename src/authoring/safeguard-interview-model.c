@@ -267,6 +267,13 @@ safeguard_interview_write_overlay (const SafeguardInterview *interview, Safeguar
                                self, "%s-arrangements.yaml", SAY ("area", 0))
                                                    : NULL);
   safeguard_json_add_text (builder, "pack", SAY ("area", 0) != NULL ? text->str : NULL);
+  if (SAY ("area", 0) != NULL)
+    {
+      safeguard_json_add_text (builder, "id",
+                               safeguard_new_pack_print (self, "%s-arrangements", SAY ("area", 0)));
+      safeguard_json_add_text (builder, "area", SAY ("area", 0));
+      safeguard_json_add_day (builder, "from", get_first_day (interview));
+    }
   end_pack (self);
 }
 

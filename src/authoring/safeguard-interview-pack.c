@@ -257,6 +257,9 @@ safeguard_interview_write_pack (const SafeguardInterview *self, SafeguardJson *b
     }
   safeguard_json_add_text (builder, "file", safeguard_new_pack_print (&pack, "%s.yaml", id));
   safeguard_json_add_text (builder, "pack", text->str);
+  safeguard_json_add_text (builder, "id", id);
+  safeguard_json_add_text (builder, "area", safeguard_interview_say (self, "area", 0));
+  safeguard_json_add_day (builder, "from", pack.from);
   g_clear_pointer (&pack.actors, safeguard_actors_unref);
   g_clear_pointer (&pack.national, safeguard_layers_unref);
 }

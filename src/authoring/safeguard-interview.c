@@ -134,6 +134,7 @@ safeguard_reply_refuse (SafeguardReply *self, const char *format, ...)
   va_end (arguments);
   self->state = SAFEGUARD_REPLY_NONE;
   self->number = 0;
+  self->chosen = 0;
   self->sort = NULL;
   g_clear_pointer (&self->value, g_free);
   g_clear_pointer (&self->understood, g_free);
@@ -298,6 +299,8 @@ write_reply (const SafeguardInterview *self, const SafeguardReply *reply, Safegu
       safeguard_json_begin_object (builder);
       safeguard_json_add_text (builder, "value", g_ptr_array_index (reply->values, i));
       safeguard_json_add_text (builder, "label", g_ptr_array_index (reply->labels, i));
+      if (i < 64 && reply->chosen >> i & 1)
+        safeguard_json_add_boolean (builder, "chosen", TRUE);
       safeguard_json_end_object (builder);
     }
   safeguard_json_end_array (builder);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-issue-private.h"
 
+#include "safeguard-issue-hiding-private.h"
 #include "safeguard-list-private.h"
 
 /**
@@ -27,6 +28,7 @@ struct _SafeguardIssue
   char *path;
   char *nearest;
   char *remedy; /* NULL: that of the code */
+  gboolean hides_words;
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardIssue, safeguard_issue, G_TYPE_OBJECT)
@@ -101,8 +103,21 @@ safeguard_issue_new_at (SafeguardIssue *issue, const SafeguardPlace *place)
       = safeguard_issue_new (issue->code, issue->severity, place, issue->nearest, issue->message);
 
   self->remedy = g_strdup (issue->remedy);
+  self->hides_words = issue->hides_words;
 
   return self;
+}
+
+void
+safeguard_issue_set_hides_words (SafeguardIssue *self, gboolean hides_words)
+{
+  self->hides_words = hides_words;
+}
+
+gboolean
+safeguard_issue_get_hides_words (SafeguardIssue *self)
+{
+  return self->hides_words;
 }
 
 SafeguardIssue *

@@ -88,6 +88,21 @@ safeguard_clock_write_at_once (SafeguardClock *self, SafeguardJson *builder)
   safeguard_json_end_object (builder);
 }
 
+/* The limit in words, and as fields if it is not a length of time. */
+static void
+write_limit (const SafeguardTimescaleRule *rule, SafeguardJson *builder)
+{
+  gboolean is_in_readings
+      = rule->start.kind == SAFEGUARD_START_NOT_STATED && rule->readings->len > 1;
+
+  safeguard_json_add_text (builder, "limit", rule->limit_text);
+  if (rule->repeats.kind == SAFEGUARD_REPEATS_TIMES_PER && rule->part == SAFEGUARD_PART_NOT_SAID)
+    safeguard_json_add_integer (builder, "times_per_period", rule->repeats.times);
+  if (rule->limit.unit == SAFEGUARD_UNIT_NONE && rule->at_latest.unit == SAFEGUARD_UNIT_NONE
+      && !is_in_readings)
+    safeguard_json_add_boolean (builder, "no_limit", TRUE);
+}
+
 void
 safeguard_clock_write (SafeguardClock *clock, SafeguardJson *builder, gboolean with_days)
 {
@@ -98,7 +113,7 @@ safeguard_clock_write (SafeguardClock *clock, SafeguardJson *builder, gboolean w
   safeguard_json_add_text (builder, "id", rule->id);
   safeguard_json_add_text (builder, "name", safeguard_clock_get_name (clock));
   safeguard_json_add_text (builder, "holder", safeguard_clock_get_holder (clock));
-  safeguard_json_add_text (builder, "limit", rule->limit_text);
+  write_limit (rule, builder);
   safeguard_json_add_text (builder, "starts", rule->starts_text);
   safeguard_json_add_text (builder, "started", safeguard_clock_get_started_text (clock));
   safeguard_json_add_text (builder, "due", safeguard_clock_get_due_text (clock));

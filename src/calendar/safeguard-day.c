@@ -31,6 +31,7 @@ struct _SafeguardDay
   gboolean beyond_horizon;
   char *date_text;
   char *text;
+  const char *description; /* the part of @text after the date */
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardDay, safeguard_day, G_TYPE_OBJECT)
@@ -111,6 +112,8 @@ safeguard_day_new (const SafeguardDayFields *fields)
   self->beyond_horizon = fields->beyond_horizon;
   self->date_text = safeguard_day_number_to_iso (fields->day);
   self->text = g_string_free (text, FALSE);
+  self->description = self->text + strlen (date);
+  self->description += strspn (self->description, " ");
 
   return self;
 }
@@ -306,5 +309,6 @@ safeguard_day_write (gpointer day, SafeguardJson *builder)
   safeguard_json_add_text (builder, "name", self->name);
   safeguard_json_add_text (builder, "published", published);
   safeguard_json_add_text (builder, "text", self->text);
+  safeguard_json_add_text (builder, "description", self->description);
   safeguard_json_end_object (builder);
 }

@@ -411,8 +411,9 @@ print_left_out (JsonObject *answer, SafeguardPage *page)
           = nearest != NULL ? g_strdup_printf ("; did you mean '%s'?", nearest) : g_strdup (".");
       const char *message = safeguard_json_text (issue, "message");
       /* A word that is not repeated is found by its place. */
-      g_autofree char *place
-          = strstr (message, "…") != NULL ? safeguard_cli_place_of (issue) : g_strdup ("");
+      g_autofree char *place = safeguard_json_boolean (issue, "hides_words")
+                                   ? safeguard_cli_place_of (issue)
+                                   : g_strdup ("");
       g_autofree char *text = g_strconcat (place, message, meant, NULL);
 
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "LEFT OUT: ", text);

@@ -6,6 +6,15 @@
 /* "Wed 30 Oct 2019", the longest that a day is written. */
 #define DAY_WIDTH 15
 
+/* On the due date itself there is time left only if the clock counts hours. */
+static gboolean
+has_time_left (JsonObject *clock)
+{
+  return g_strcmp0 (safeguard_json_text (clock, "state"), "running") == 0
+         && (json_object_get_int_member (clock, "slack") != 0
+             || g_strcmp0 (safeguard_json_text (clock, "slack_unit"), "minutes") == 0);
+}
+
 /* "13 working days left"; what is late, due today or paused says so itself */
 static char *
 left_of (JsonObject *clock)
@@ -14,8 +23,7 @@ left_of (JsonObject *clock)
 
   if (left == NULL)
     return NULL;
-  if (g_str_has_suffix (left, " late") || g_str_has_suffix (left, " left")
-      || strcmp (left, "due today") == 0)
+  if (!has_time_left (clock))
     return g_strdup (left);
 
   return g_strconcat (left, " left", NULL);
@@ -30,7 +38,7 @@ safeguard_cli_clock_state (JsonObject *clock)
                                : NULL;
   g_autofree char *met = safeguard_json_moment (clock, "met");
   g_autofree char *left = left_of (clock);
-  gboolean says_state = left != NULL && state != NULL && g_str_has_prefix (left, state);
+  gboolean says_state = left != NULL && g_strcmp0 (state, "paused") == 0;
   GString *text = g_string_new (says_state ? left : state);
 
   if (state != NULL && met != NULL)
@@ -113,17 +121,12 @@ safeguard_cli_print_readings (JsonObject *clock, SafeguardPage *page)
 void
 safeguard_cli_print_day (JsonObject *day, SafeguardPage *page)
 {
-  const char *text = safeguard_json_text (day, "text");
   g_autofree char *date = safeguard_json_moment (day, "date");
-  gboolean dated = date != NULL && g_str_has_prefix (text, date);
-  g_autofree char *first = g_strdup_printf ("  %-*s  ", DAY_WIDTH, dated ? date : "");
-  const char *counts = dated ? text + strlen (date) : text;
+  g_autofree char *first = g_strdup_printf ("  %-*s  ", DAY_WIDTH, date);
 
-  while (*counts == ' ')
-    counts++;
   safeguard_page_paragraph (
       page, safeguard_json_boolean (day, "counted") ? SAFEGUARD_TONE_PLAIN : SAFEGUARD_TONE_FAINT,
-      first, counts);
+      first, safeguard_json_text (day, "description"));
 }
 
 static void

@@ -32,9 +32,7 @@ static const GOptionEntry option_entries[] = {
 static gboolean
 is_several_times (JsonObject *clock)
 {
-  const char *limit = safeguard_json_text (clock, "limit");
-
-  return limit != NULL && strstr (limit, " times in each ") != NULL;
+  return json_object_get_int_member_with_default (clock, "times_per_period", 0) > 2;
 }
 
 /* What the source says beside the limit, such as from which of several events it counts. */

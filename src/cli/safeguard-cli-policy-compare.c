@@ -115,7 +115,7 @@ print_answer (JsonObject *one, const char *key, const char *first, SafeguardPage
   safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, first,
                             safeguard_or_dash (safeguard_json_text (side, "answer")));
   /* Where no level is decided, the law still asks for something. */
-  if (duty != NULL && !g_str_has_prefix (safeguard_json_text (side, "answer"), "level"))
+  if (duty != NULL && !safeguard_json_boolean (side, "has_level"))
     safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "      in any case: ", duty);
   for (guint i = 0; i < safeguard_json_length (side, "gaps"); i++)
     safeguard_page_short (page, "      left open: ",

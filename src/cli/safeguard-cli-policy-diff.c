@@ -124,15 +124,7 @@ append_facts (GString *text, JsonObject *difference)
 static const char *
 subject_of (JsonObject *difference)
 {
-  static const char *const said[]
-      = {"Time limit ", "Incident, ", "Body ", "Test ", "Procedure ", "Stage ", "Step "};
-  const char *about = safeguard_or_dash (safeguard_json_text (difference, "about"));
-
-  for (guint i = 0; i < G_N_ELEMENTS (said); i++)
-    if (g_str_has_prefix (about, said[i]))
-      return about + strlen (said[i]);
-
-  return about;
+  return safeguard_or_dash (safeguard_json_text (difference, "subject"));
 }
 
 /* "level 4" of "level 4, Section 47 (enquiries to protect a child), single assessment ...": the

@@ -54,23 +54,11 @@ save (const SafeguardCommand *command, const char *path, const char *text, FILE 
   return FALSE;
 }
 
-/* Of a pack that the library wrote. (transfer full) */
-static char *
-find_value (const char *pack, const char *start)
-{
-  const char *value = strstr (pack, start) + strlen (start);
-
-  value += strspn (value, "\"");
-
-  return g_strndup (value, strcspn (value, "\",} \n"));
-}
-
 /* Asks for a file until it is written. Its name; NULL at the end of what is typed, or with @back
  * set where that is offered. */
 static char *
-save_as_asked (const SafeguardCommand *command, const char *pack, gboolean *back)
+save_as_asked (const SafeguardCommand *command, const char *pack, const char *id, gboolean *back)
 {
-  g_autofree char *id = find_value (pack, "\nid: ");
   g_autofree char *usual = g_strconcat (id, ".yaml", NULL);
 
   for (guint n = 2; g_file_test (usual, G_FILE_TEST_EXISTS); n++)
@@ -241,7 +229,8 @@ begin (SafeguardCommand *command)
   if (pack == NULL || (!asks && options.output == NULL))
     return safeguard_command_print (command, answer, print);
   if (asks)
-    options.output = save_as_asked (command, pack, NULL);
+    options.output = save_as_asked (
+        command, pack, safeguard_json_text (json_node_get_object (answer), "id"), NULL);
   if (options.output == NULL)
     return stop ();
   if (!asks && !save (command, options.output, pack, stderr))
@@ -276,9 +265,8 @@ static void
 tell_what_next (const SafeguardCliAnswers *answers, const char *path)
 {
   FILE *terminal = safeguard_cli_terminal ();
-  const char *pack = safeguard_cli_answers_get (answers, "pack");
-  g_autofree char *area = safeguard_cli_answers_dup_area (answers);
-  g_autofree char *from = find_value (strstr (pack, "\nin-force:"), "from: ");
+  const char *area = safeguard_cli_answers_get (answers, "area");
+  const char *from = safeguard_cli_answers_get (answers, "from");
   g_autofree char *file
       = strpbrk (path, " '\"$&;()<>|*?#`") != NULL ? g_shell_quote (path) : g_strdup (path);
 
@@ -320,8 +308,8 @@ ask (SafeguardCliAnswers *answers)
           && save (answers->command, wanted, safeguard_cli_answers_get (answers, "pack"), stdout))
         path = g_steal_pointer (&wanted);
       else if (isatty (STDOUT_FILENO))
-        path
-            = save_as_asked (answers->command, safeguard_cli_answers_get (answers, "pack"), &again);
+        path = save_as_asked (answers->command, safeguard_cli_answers_get (answers, "pack"),
+                              safeguard_cli_answers_get (answers, "id"), &again);
     }
   if (isatty (STDOUT_FILENO))
     {

@@ -142,16 +142,7 @@ safeguard_cli_answers_find (const SafeguardCliAnswers *self, const char *key)
 char *
 safeguard_cli_answers_dup_area (const SafeguardCliAnswers *self)
 {
-  const char *pack = safeguard_cli_answers_get (self, "pack");
-  const char *key = safeguard_cli_answers_are_from_model (self) ? "\noverlays: " : "\narea: ";
-  const char *area = pack != NULL ? strstr (pack, key) : NULL;
-
-  if (area == NULL)
-    return NULL;
-  area += strlen (key);
-  area += strspn (area, "\"");
-
-  return g_strndup (area, strcspn (area, "\" \n"));
+  return g_strdup (safeguard_cli_answers_get (self, "area"));
 }
 
 /* (transfer full) (nullable) */
@@ -183,18 +174,17 @@ find_understood (const SafeguardCliAnswers *self, const char *key)
 static char *
 write_lasting (JsonObject *question)
 {
-  const char *understood = safeguard_json_text (question, "understood");
   g_autoptr (GString) values = g_string_new (NULL);
 
   if (g_strcmp0 (safeguard_json_text (question, "kind"), "day") == 0)
     return g_ascii_strcasecmp (safeguard_json_text (question, "answer"), "today") == 0
                ? safeguard_cli_today ()
                : NULL;
-  for (guint i = 0; understood != NULL && i < safeguard_json_length (question, "choices"); i++)
+  for (guint i = 0; i < safeguard_json_length (question, "choices"); i++)
     {
       JsonObject *choice = safeguard_json_element (question, "choices", i);
 
-      if (strstr (understood, safeguard_json_text (choice, "label")) != NULL)
+      if (safeguard_json_boolean (choice, "chosen"))
         g_string_append_printf (values, "%s%s", values->len > 0 ? ", " : "",
                                 safeguard_json_text (choice, "value"));
     }

@@ -355,9 +355,16 @@ safeguard_door_policy_new (SafeguardRequest *request, SafeguardJson *builder, GE
       return FALSE;
     }
 
+  g_autoptr (SafeguardDocument) pack
+      = safeguard_document_read ("the new pack", text, strlen (text), error);
+
+  if (pack == NULL)
+    return FALSE;
   request->judged_on = day;
   safeguard_door_begin_answer (builder);
   safeguard_json_add_text (builder, "text", text);
+  safeguard_json_add_text (builder, "id",
+                           safeguard_node_say (safeguard_document_get_root (pack), "id"));
   safeguard_pack_recipes_write (builder);
   safeguard_json_end_object (builder);
 

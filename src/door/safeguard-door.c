@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-door-place-private.h"
+#include "safeguard-issue-hiding-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-nearest-private.h"
@@ -175,6 +176,8 @@ safeguard_door_write_issue (gpointer issue, SafeguardJson *builder)
 {
   safeguard_json_begin_object (builder);
   write_issue (issue, builder);
+  if (safeguard_issue_get_hides_words (issue))
+    safeguard_json_add_boolean (builder, "hides_words", TRUE);
   safeguard_json_end_object (builder);
 }
 

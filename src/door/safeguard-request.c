@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-request-private.h"
 
+#include "safeguard-issue-hiding-private.h"
 #include "safeguard-place-names-private.h"
 
 #include <errno.h>
@@ -477,6 +478,9 @@ safeguard_request_locate_as (const SafeguardNode *node, SafeguardTells tells, GE
                 : safeguard_issue_new (code, safeguard_issue_get_severity (issue), &place, nearest,
                                        message);
 
+  safeguard_issue_set_hides_words (
+      placed, safeguard_issue_get_hides_words (issue)
+                  || strcmp (message, safeguard_issue_get_message (issue)) != 0);
   g_clear_error (error);
   safeguard_error_set_issue (error, placed);
 }

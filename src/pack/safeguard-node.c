@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-discretion-private.h"
 #include "safeguard-document-private.h"
+#include "safeguard-issue-hiding-private.h"
 
 #include <string.h>
 
@@ -282,12 +283,13 @@ complain (const SafeguardNode *node,
                                     safeguard_issue_log_is_full (log) ? NULL : &path);
   SafeguardPlace place = {node->document->name, at_key ? node->key_line : node->line,
                           at_key ? node->key_column : node->column, path};
+  g_autoptr (SafeguardIssue) issue = safeguard_issue_new (
+      code,
+      severity < 0 ? safeguard_error_lookup (code)->severity : (SafeguardIssueSeverity)severity,
+      &place, nearest, discreet);
 
-  if (severity < 0)
-    safeguard_issue_log_add (log, code, &place, nearest, "%s", discreet);
-  else
-    safeguard_issue_log_add_at (log, code, (SafeguardIssueSeverity)severity, &place, nearest, "%s",
-                                discreet);
+  safeguard_issue_set_hides_words (issue, strcmp (discreet, message) != 0);
+  safeguard_issue_log_add_issue (log, issue);
 }
 
 void

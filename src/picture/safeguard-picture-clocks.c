@@ -30,15 +30,16 @@ static char *
 say_due (SafeguardClock *clock, const char *due)
 {
   const char *left = safeguard_clock_get_left (clock);
+  gboolean is_due_today = clock->slack == 0 && !clock->dates.due.has_time;
 
   if (due == NULL)
     return g_strdup ("to be done; no time limit is given");
   if (left == NULL)
     return g_strdup_printf ("%s %s", lead_in (clock), due);
 
-  return g_strdup_printf (
-      "%s %s, %s%s", lead_in (clock), due, left,
-      g_str_has_prefix (left, "due") || g_str_has_prefix (left, "paused") ? "" : " left");
+  return g_strdup_printf ("%s %s, %s%s", lead_in (clock), due, left,
+                          is_due_today || clock->state == SAFEGUARD_CLOCK_STATE_PAUSED ? ""
+                                                                                       : " left");
 }
 
 static char *
@@ -101,8 +102,8 @@ say_why (SafeguardClock *clock)
 {
   g_autofree char *holder = safeguard_differences_words (safeguard_clock_get_holder (clock));
   const char *limit = safeguard_clock_get_limit (clock);
-  gboolean counted
-      = clock->started.day != 0 && clock->dates.due.day != 0 && strcmp (limit, "at once") != 0;
+  gboolean counted = clock->started.day != 0 && clock->dates.due.day != 0
+                     && clock->rule->limit.unit != SAFEGUARD_UNIT_AT_ONCE;
   g_autofree char *started = counted ? safeguard_moment_to_text (&clock->started) : NULL;
   g_autofree char *why
       = counted ? g_strdup_printf ("%s %s %s", limit,

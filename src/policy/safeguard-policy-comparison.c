@@ -740,6 +740,8 @@ write_ruling (SafeguardPolicyComparison *self,
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "answer", stance->answer);
   safeguard_json_add_text (builder, "duty", stance->duty);
+  if (stance->has_level)
+    safeguard_json_add_boolean (builder, "has_level", TRUE);
   safeguard_json_add_text (builder, "rule", stance->rule);
   safeguard_json_add_list (builder, "citations", stance->citations, safeguard_citation_write);
   safeguard_json_add_texts (builder, "unheard", (const char *const *)self->unheard[side]);

@@ -25,6 +25,7 @@ struct _SafeguardPolicyDifference
 
   char *room;
   char *rule;
+  char *subject;
   SafeguardAspect aspect;
   const char *term; /* "limit"; static; NULL unless it is one of several terms of the rule */
   SafeguardFinding *words;
@@ -45,6 +46,7 @@ safeguard_policy_difference_finalize (GObject *object)
 
   g_free (self->room);
   g_free (self->rule);
+  g_free (self->subject);
   g_clear_object (&self->words);
   g_strfreev (self->conditions);
   g_strfreev (self->names);
@@ -138,6 +140,28 @@ about (const SafeguardComparedRule *rule)
   const char *aspect = safeguard_phrase (aspects[rule->aspect]);
 
   return rule->name == NULL ? g_strdup (aspect) : g_strdup_printf ("%s %s", aspect, rule->name);
+}
+
+/* As about(), for a list whose heading already says what kind of rule it is. */
+static char *
+make_subject (const SafeguardComparedRule *rule)
+{
+  static const char *const named[]
+      = {"aspect-timescale", "aspect-body", "aspect-test", "aspect-procedure",
+         "aspect-stage",     "aspect-act",  NULL};
+  static const char *const of_incident[][2] = {{"aspect-notifiable", "subject-notifiable"},
+                                               {"aspect-rapid-review", "subject-rapid-review"},
+                                               {"aspect-notifies", "subject-notifies"},
+                                               {"aspect-told", "subject-told"},
+                                               {"aspect-started", "subject-started"}};
+
+  for (guint i = 0; i < G_N_ELEMENTS (of_incident); i++)
+    if (strcmp (aspects[rule->aspect], of_incident[i][0]) == 0)
+      return g_strjoin (" ", safeguard_phrase (of_incident[i][1]), rule->name, NULL);
+
+  return rule->name != NULL && g_strv_contains (named, aspects[rule->aspect])
+             ? g_strdup (rule->name)
+             : about (rule);
 }
 
 char *
@@ -288,6 +312,7 @@ add (SafeguardDifferences *self, const SafeguardComparedRule *rule, const Parts 
 
   difference->room = g_strdup (rule->room);
   difference->rule = g_strdup (rule->rule);
+  difference->subject = make_subject (rule);
   difference->aspect = rule->aspect;
   difference->term = parts->term;
   difference->names = g_strdupv ((char **)parts->names);
@@ -878,6 +903,7 @@ safeguard_policy_difference_write (gpointer difference, SafeguardJson *builder)
   safeguard_json_add_text (builder, "rule", self->rule);
   safeguard_json_add_text (builder, "code", safeguard_finding_get_code (self->words));
   safeguard_json_add_text (builder, "about", subject);
+  safeguard_json_add_text (builder, "subject", self->subject);
   safeguard_json_add_text (builder, "term", self->term);
   safeguard_json_add_text (builder, "message", safeguard_finding_get_message (self->words));
   write_when (self, builder);

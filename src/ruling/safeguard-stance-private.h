@@ -14,6 +14,7 @@ struct _SafeguardStance
   char *move;            /* the answer in a word or two, by which cases are counted: "carried" */
   char *answer;          /* with all that follows from it */
   char *duty;            /* what the law asks for whatever the answer is, by its name; or NULL */
+  gboolean has_level;    /* a level of need is decided */
   char *rule;            /* the id of the rule that prevails; or NULL */
   GListModel *citations; /* of what prevails; or NULL */
   const SafeguardFacts *facts; /* that it was judged by, borrowed from the ruling; or NULL */

@@ -51,6 +51,7 @@ safeguard_level_ruling_take_stance (SafeguardRuling *ruling, SafeguardStance *ou
                                            : g_strdup (outcome));
   g_free (out->answer);
   out->answer = describe (open, decided, text);
+  out->has_level = decided;
   out->duty = duty != NULL ? g_strdup (safeguard_duty_get_name (duty)) : NULL;
   safeguard_stance_add_clocks (out, self->clocks.clocks);
   if (prevails != NULL)

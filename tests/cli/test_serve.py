@@ -32,6 +32,29 @@ class ServeTest(CommandTest):
             with self.subTest(vector['name']):
                 self.assertIsNone(missing(vector['expect'], answer))
 
+    def test_programs_need_not_search_messages(self):
+        stockport = {'policy': 'stockport', 'on': '2019-10-01'}
+        days, no_limit, left_out, pack, questions, diff = self.serve(''.join(
+            json.dumps({'safeguard-request': 1, 'today': '2026-06-01', **request}) + '\n' for request in (
+                {'verb': 'due', 'clock': 'rapid-review', 'from': '2019-10-04', 'explain': True, **stockport},
+                {'verb': 'due', 'clock': 'strategy-discussion', 'from': '2019-10-04', **stockport},
+                {'verb': 'assess', 'leave-out-unknown': True, 'input': {'absent': ['Zzqx', 'zzqy']}, **stockport},
+                {'verb': 'policy-new', 'policy': 'rutland', 'from': '2026-04-01'},
+                {'verb': 'policy-questions',
+                 'answers': {'start': 'model', 'area': 'stockport', 'first-day': '2026-07-01', 'expired-edition': '2'}},
+                {'verb': 'policy-diff', 'first': 'england-2018', 'second': 'england-2023'})))
+        for day in days['clocks'][0]['days']:
+            self.assertRegex(day['text'].removesuffix(day['description']), r'^\w+ \d+ Oct 2019 +$')
+        self.assertEqual([answer['clocks'][0].get('no_limit') for answer in (days, no_limit)], [None, True])
+        self.assertEqual([issue.get('hides_words') for issue in left_out['left_out']], [True, None])
+        self.assertEqual(pack['id'], 'rutland-2026')
+        self.assertEqual([questions[key] for key in ('id', 'area', 'from')],
+                         ['stockport-arrangements', 'stockport', '2026-07-01'])
+        self.assertEqual([choice['value'] for screen in questions['screens'] for question in screen['questions']
+                          for choice in question['choices'] if choice.get('chosen')], ['adopt'])
+        for difference in diff['differences']:
+            self.assertTrue(difference['about'].endswith(difference['subject']))
+
     def test_one_bad_line_spoils_no_other(self):
         bad = ['{', 'null', '[]', '{"safeguard-request": 1, "verb": "no-such"}', '"\x01"', 'a\0b']
         answers = self.serve('\n\r\n'.join([LIST, *bad, LIST]))

@@ -61,7 +61,8 @@ export function urgency(summary, clocks = []) {
   if (summary.urgency !== 'by' || !due)
     return {words: 'No answer yet', look: 'open'};
   const clock = clocks.find(one => one.due?.slice(0, 10) === due.slice(0, 10) && one.left !== null);
-  const left = clock?.left ? `: ${clock.left}${/^\d+ .*(day|hour)s?$/.test(clock.left) ? ' left' : ''}` : '';
+  const hasTimeLeft = clock?.state === 'running' && clock.slack > 0 && clock.slack_unit !== 'minutes';
+  const left = clock?.left ? `: ${clock.left}${hasTimeLeft ? ' left' : ''}` : '';
   const soon = clock?.slack_unit === 'hours' || (clock?.slack ?? 3) <= 2;
   return {words: `By ${dayInWords(due, 'short')}${left}`, look: soon ? 'today' : 'next'};
 }

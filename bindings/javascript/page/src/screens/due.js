@@ -21,9 +21,12 @@ const EVENTS = [
 ];
 
 /** @param {any} clock */
+const isLate = clock => clock.left !== null && ['overdue', 'met-late'].includes(clock.state);
+
+/** @param {any} clock */
 function counted(clock) {
   const from = clock.started ? ` after ${dayInWords(clock.started)}` : '';
-  return clock.limit === 'no limit stated' ? 'No number of days is set' : `${clock.limit}${from}`;
+  return clock.no_limit ? 'No number of days is set' : `${clock.limit}${from}`;
 }
 
 /**
@@ -39,7 +42,7 @@ function allDays({clocks, result}) {
   return element('dl', {class: 'sg-facts sg-dates govuk-body'}, ...running.map((/** @type {any} */ clock) => element('div', {},
     element('dt', {class: 'govuk-heading-s govuk-!-margin-bottom-1'}, clock.due ? dayInWords(clock.due) : 'Now'),
     element('dd', {}, element('strong', {}, clock.name),
-      element('span', {class: 'sg-small'}, `${counted(clock)}${/late$/.test(clock.left ?? '') ? `. ${clock.left}` : ''}`)))));
+      element('span', {class: 'sg-small'}, `${counted(clock)}${isLate(clock) ? `. ${clock.left}` : ''}`)))));
 }
 
 /** @param {any[]} clocks */
