@@ -552,6 +552,8 @@ export interface Report {
   year: string;
   due: string | null;
   summary: {headline: string; lines: string[]};
+  /** The lines of the summary that `missing` and `faults` do not repeat. */
+  notices: string[];
   contents: (ReportPart & {written: string | null})[];
   missing: ReportPart[];
   /** Every text that `html` and `csv` take from the files. */

@@ -45,10 +45,8 @@ say_due (const SafeguardYearlyReport *self)
 }
 
 static void
-tell_faults (const SafeguardYearlyReport *self, GPtrArray *lines)
+tell_disagreements (const SafeguardYearlyReport *self, GPtrArray *lines)
 {
-  guint n_in_files = 0;
-
   for (guint i = 0; i < self->faults->len && i < 3; i++)
     g_ptr_array_add (lines,
                      g_strconcat ("Figures disagree: ",
@@ -56,6 +54,13 @@ tell_faults (const SafeguardYearlyReport *self, GPtrArray *lines)
   if (self->faults->len > 3)
     g_ptr_array_add (
         lines, g_strdup_printf ("Figures disagree in %u more places.", self->faults->len - 3));
+}
+
+static void
+tell_faults (const SafeguardYearlyReport *self, GPtrArray *lines)
+{
+  guint n_in_files = 0;
+
   for (guint i = 0; i < self->records->remarks->len; i++)
     n_in_files += g_array_index (self->records->remarks, SafeguardYearRemark, i).kind
                   == SAFEGUARD_YEAR_REMARK_FAULT;
@@ -89,8 +94,9 @@ tell_withheld (const SafeguardReportProof *proof, GPtrArray *lines)
                                              n == 1 ? "it" : "them"));
 }
 
-GPtrArray *
-safeguard_report_summarise (const SafeguardYearlyReport *self)
+/* Without @with_lists, it leaves out the missing parts and the figures that disagree. */
+static GPtrArray *
+list_lines (const SafeguardYearlyReport *self, gboolean with_lists)
 {
   GPtrArray *lines = g_ptr_array_new_with_free_func (g_free);
   g_autoptr (GPtrArray) asked = g_ptr_array_new (), others = g_ptr_array_new ();
@@ -112,15 +118,26 @@ safeguard_report_summarise (const SafeguardYearlyReport *self)
 
       g_ptr_array_add (lines, g_strdup_printf ("Most of the records are of %s.", theirs));
     }
-  safeguard_year_tell_some (lines, "Missing, and asked for by law or guidance", asked);
-  safeguard_year_tell_some (lines, asked->len > 0 ? "Also missing" : "Missing", others);
+  if (with_lists)
+    {
+      safeguard_year_tell_some (lines, "Missing, and asked for by law or guidance", asked);
+      safeguard_year_tell_some (lines, asked->len > 0 ? "Also missing" : "Missing", others);
+    }
   tell_withheld (self->proof, lines);
   tell_named (self, lines);
+  if (with_lists)
+    tell_disagreements (self, lines);
   tell_faults (self, lines);
   for (guint i = 0; i < self->notes->len; i++)
     g_ptr_array_add (lines, g_strdup (self->notes->pdata[i]));
 
   return lines;
+}
+
+GPtrArray *
+safeguard_report_summarise (const SafeguardYearlyReport *self)
+{
+  return list_lines (self, TRUE);
 }
 
 SafeguardListing *
@@ -189,6 +206,7 @@ void
 safeguard_report_write (const SafeguardYearlyReport *self, SafeguardJson *builder)
 {
   g_autoptr (GPtrArray) lines = safeguard_report_summarise (self);
+  g_autoptr (GPtrArray) notices = list_lines (self, FALSE);
   g_autoptr (GPtrArray) listings = safeguard_report_select_tables (self, TRUE);
   g_autofree char *year = safeguard_financial_year_to_text ((gint)self->year);
 
@@ -197,6 +215,9 @@ safeguard_report_write (const SafeguardYearlyReport *self, SafeguardJson *builde
   safeguard_json_add_text (builder, "year", year);
   safeguard_json_add_day (builder, "due", self->due);
   safeguard_summary_add_lines_to_json (lines, builder);
+  g_ptr_array_add (notices, NULL);
+  /* The first line is the headline. */
+  safeguard_json_add_texts (builder, "notices", (const char *const *)notices->pdata + 1);
   write_sections (self, FALSE, builder);
   write_sections (self, TRUE, builder);
   safeguard_report_proof_write (self->proof, builder);

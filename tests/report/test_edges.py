@@ -51,6 +51,14 @@ class EdgesTest(unittest.TestCase):
         answer, _ = self.answer(*(f'office/{name}' for name in test_verb.FILES))
         return next((line for line in answer['summary']['lines'] if line.startswith('Faults in')), 'none')
 
+    def test_notices_leave_out_what_is_listed_in_full(self):
+        answer, _ = self.answer()
+        lines, notices = answer['summary']['lines'], answer['notices']
+        self.assertEqual([line for line in lines if line in notices], notices)
+        self.assertEqual(notices[0], lines[0])
+        self.assertEqual([any(answer['missing'][0]['title'] in line for line in some) for some in (lines, notices)],
+                         [True, False])
+
     def test_records_in_word_are_not_passed_over(self):
         (self.home / 'log.docx').write_bytes(paragraphs('Do this.'))
         self.assertIn('log.docx', self.call('office', 'log.docx', '--faults', verb='year').stdout)

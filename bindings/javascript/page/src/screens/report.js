@@ -5,8 +5,6 @@ import {ending, refusal} from '../files.js';
 import {saveFile} from '../record.js';
 
 const TITLE = 'Our yearly report';
-// Lines of the first screen that stand in full below it.
-const TOLD_BELOW = /^(Missing|Also missing|Figures disagree)/;
 
 /** @param {string} text */
 const subheading = text => element('h2', {class: 'govuk-heading-m'}, text);
@@ -46,7 +44,7 @@ function upload(id, accept, take) {
 
 /** @param {import('../../../../node/index').Report} answer */
 function result({html = '', csv = [], ...own}) {
-  return [...own.summary.lines.filter(line => !TOLD_BELOW.test(line)).map(line => paragraph(line)),
+  return [...own.notices.map(line => paragraph(line)),
     ...listed('What is missing', own.missing.map(one => `${one.title}: ${one.missing}${one.owed_by ? ` (owed by ${one.owed_by})` : ''}`)),
     ...listed('Figures that disagree', own.faults.map(one => one.says)),
     subheading('For the public'),
