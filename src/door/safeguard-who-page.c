@@ -3,25 +3,11 @@
 
 #include <string.h>
 
-#include "safeguard-shown-private.h"
+#include "safeguard-markup-writer-private.h"
+#include "safeguard-printed-page-private.h"
 
 /* What a partnership hands round: on paper, of each body, who sits there, what it decides and what
  * it owes. Nothing is fetched from anywhere, and no text becomes markup. */
-
-static const char *const style
-    = "@page{size:A4;margin:15mm}"
-      "body{font:11pt/1.4 system-ui,sans-serif;max-width:48rem;margin:2rem auto;padding:0 1rem;"
-      "color:#111;background:#fff}"
-      "h1{font-size:1.5em;margin:0 0 .2em}h2{font-size:1.1em;margin:1.2em 0 .3em}"
-      "table{width:100%;border-collapse:collapse}"
-      "th,td{text-align:left;vertical-align:top;padding:.25em .6em .25em 0;"
-      "border-bottom:1px solid #bbb}"
-      "ul{margin:0;padding-left:1.2em}tr,li{break-inside:avoid}h2{break-after:avoid}"
-      "footer{margin-top:1.5em;font-size:.85em;color:#444}"
-      ".notice{border-left:4px solid #b00;padding-left:.6em}"
-      "article+article{break-before:page;margin-top:3rem}"
-      "@media "
-      "print{body{font-size:9.5pt;max-width:none;margin:0;padding:0}article+article{margin-top:0}}";
 
 static const char *
 text_of (const SafeguardNode *object, const char *name)
@@ -45,27 +31,6 @@ nth_of (const SafeguardNode *object, const char *name, guint n)
   return safeguard_node_get_nth (safeguard_node_get (object, name), n);
 }
 
-static void
-add_escaped (GString *page, const char *text)
-{
-  g_autofree char *shown = safeguard_shown_text (text);
-  g_autofree char *escaped = g_markup_escape_text (shown, -1);
-
-  g_string_append (page, escaped);
-}
-
-/* <@element>@text</@element>; nothing without a text. */
-static void
-add_element (GString *page, const char *element, const char *text)
-{
-  if (text == NULL)
-    return;
-
-  g_string_append_printf (page, "<%s>", element);
-  add_escaped (page, text);
-  g_string_append_printf (page, "</%.*s>\n", (int)strcspn (element, " "), element);
-}
-
 /* A name as a sentence begins: "The Executive". */
 static char *
 begin_sentence (const char *text)
@@ -79,41 +44,38 @@ begin_sentence (const char *text)
 static void
 add_seats (GString *page, const SafeguardNode *who)
 {
-  guint n = length_of (who, "seats");
   gboolean of_body = g_strcmp0 (text_of (who, "kind"), "body") == 0;
+  const SafeguardListingColumn columns[]
+      = {{"name", "Seat"},
+         {of_body ? "agency_name" : "body_names", of_body ? "For" : "On"},
+         {"class", "As"},
+         {NULL}};
+  g_autoptr (SafeguardListing) seats
+      = safeguard_listing_new ("seats", of_body ? "Who sits there" : "Its seats", columns);
 
-  if (n == 0)
-    return;
-  add_element (page, "h2", of_body ? "Who sits there" : "Its seats");
-  g_string_append_printf (page, "<table>\n<tr><th>Seat</th><th>%s</th><th>As</th></tr>\n",
-                          of_body ? "For" : "On");
-  for (guint i = 0; i < n; i++)
+  for (guint i = 0; i < length_of (who, "seats"); i++)
     {
       const SafeguardNode *seat = nth_of (who, "seats", i);
-      const char *beside = text_of (seat, of_body ? "agency_name" : "body_names"),
-                 *klass = text_of (seat, "class");
+      const char *klass = text_of (seat, "class");
 
-      g_string_append (page, "<tr>");
-      add_element (page, "td", text_of (seat, "name"));
-      add_element (page, "td", beside != NULL ? beside : "");
-      add_element (page, "td",
-                   klass != NULL                    ? klass
-                   : text_of (seat, "open") != NULL ? "not said"
-                                                    : "");
-      g_string_append (page, "</tr>\n");
+      safeguard_listing_put_text (seats, text_of (seat, "name"));
+      safeguard_listing_put_text (seats, text_of (seat, columns[1].id));
+      safeguard_listing_put_text (
+          seats, klass == NULL && text_of (seat, "open") != NULL ? "not said" : klass);
     }
-  g_string_append (page, "</table>\n");
+  if (safeguard_listing_get_n_rows (seats) > 0)
+    safeguard_printed_page_add_listing (page, seats);
 }
 
 static void
 add_item (GString *page, const char *text, const char *beside)
 {
   g_string_append (page, "<li>");
-  add_escaped (page, text);
+  safeguard_markup_add_text (page, text);
   if (beside != NULL)
     {
       g_string_append (page, " (");
-      add_escaped (page, beside);
+      safeguard_markup_add_text (page, beside);
       g_string_append (page, ")");
     }
   g_string_append (page, "</li>\n");
@@ -135,7 +97,7 @@ add_rights (
         continue;
       if (!any)
         {
-          add_element (page, "h2", heading);
+          safeguard_markup_add_element (page, "h2", heading);
           g_string_append (page, "<ul>\n");
         }
       any = TRUE;
@@ -172,11 +134,11 @@ add_sources (GString *page, const SafeguardNode *who)
       const char *section = text_of (citation, "section");
 
       g_string_append (page, i == 0 ? "Source: " : "; ");
-      add_escaped (page, text_of (citation, "document"));
+      safeguard_markup_add_text (page, text_of (citation, "document"));
       if (section != NULL)
         {
           g_string_append (page, ", ");
-          add_escaped (page, section);
+          safeguard_markup_add_text (page, section);
         }
     }
   g_string_append (page, length_of (who, "citations") > 0 ? ".<br>\n" : "");
@@ -186,9 +148,10 @@ add_sources (GString *page, const SafeguardNode *who)
 static void
 add_sentence (GString *page, const char *label, const char *text)
 {
-  g_autofree char *whole = text != NULL ? g_strconcat (label, text, NULL) : NULL;
+  g_autofree char *whole = g_strconcat (label, text, NULL);
 
-  add_element (page, "p", whole);
+  if (text != NULL)
+    safeguard_markup_add_element (page, "p", whole);
 }
 
 /* What is said after its name, which may itself have a colon; or NULL. */
@@ -212,14 +175,19 @@ add_article (GString *page,
   g_autofree char *asked = led_by != NULL ? begin_sentence (led_by) : NULL;
 
   g_string_append (page, "<article>\n");
-  add_element (page, "h1", name);
-  add_element (page, "p", asked);
+  safeguard_markup_add_element (page, "h1", name);
+  add_sentence (page, "", asked);
   if (says != NULL && length_of (who, "seats") == 0)
     {
       g_autofree char *sentence = begin_sentence (says);
-      add_element (page, "p", sentence);
+      safeguard_markup_add_element (page, "p", sentence);
     }
-  add_element (page, "p class=\"notice\"", notice);
+  if (notice != NULL)
+    {
+      g_string_append (page, "<p class=\"notice\">");
+      safeguard_markup_add_text (page, notice);
+      g_string_append (page, "</p>\n");
+    }
   add_sentence (page, "Also: ", text_of (who, "others"));
   add_sentence (page, "Chair: ", text_of (who, "chair_name"));
   add_seats (page, who);
@@ -231,27 +199,23 @@ add_article (GString *page,
   add_owed (page, who);
   g_string_append (page, "<footer>");
   add_sources (page, who);
-  add_escaped (page, text_of (answer, "edition"));
+  safeguard_markup_add_text (page, text_of (answer, "edition"));
   g_string_append (page, ", as in force on ");
-  add_escaped (page, text_of (answer, "on"));
+  safeguard_markup_add_text (page, text_of (answer, "on"));
   g_string_append (page, "</footer>\n</article>\n");
 }
 
 char *
 safeguard_who_page_write (const SafeguardNode *answer, const char *notice)
 {
-  GString *page = g_string_new ("<!DOCTYPE html>\n<html lang=\"en-GB\">\n<head>\n"
-                                "<meta charset=\"utf-8\">\n"
-                                "<meta name=\"viewport\" content=\"width=device-width\">\n");
   const SafeguardNode *one = safeguard_node_get (answer, "who");
+  GString *page = safeguard_printed_page_begin_articles (one != NULL ? text_of (one, "name")
+                                                                     : "Who sits where");
 
-  add_element (page, "title", one != NULL ? text_of (one, "name") : "Who sits where");
-  g_string_append_printf (page, "<style>%s</style>\n</head>\n<body>\n", style);
   if (one != NULL)
     add_article (page, answer, one, notice);
   for (guint i = 0; one == NULL && i < length_of (answer, "bodies"); i++)
     add_article (page, answer, nth_of (answer, "bodies", i), notice);
-  g_string_append (page, "</body>\n</html>\n");
 
-  return g_string_free (page, FALSE);
+  return safeguard_printed_page_end (page, TRUE, NULL);
 }

@@ -7,6 +7,8 @@
 
 /* Up to its heading, which is @title. Who adds to it uses safeguard-markup-writer-private.h. */
 GString *safeguard_printed_page_begin (const char *title);
+/* The same without a heading, for <article> elements that each start a new sheet of paper. */
+GString *safeguard_printed_page_begin_articles (const char *title);
 /* A table that is wider than the screen scrolls by itself. */
 void safeguard_printed_page_add_listing (GString *page, const SafeguardListing *listing);
 /* Frees @page; @footer may be NULL. (transfer full) */

@@ -33,17 +33,39 @@ static const char style[]
       ".table{overflow:visible}}\n"
       "</style>\n";
 
-GString *
-safeguard_printed_page_begin (const char *title)
+static const char article_style[] = "<style>\n"
+                                    ".notice{border-left:4px solid #b00;padding-left:.6em}\n"
+                                    "article+article{break-before:page;margin-top:3rem}\n"
+                                    "@media print{article+article{margin-top:0}}\n"
+                                    "</style>\n";
+
+static GString *
+begin_page (const char *title, const char *extra_style)
 {
   GString *page = g_string_new (head);
 
   safeguard_markup_add_element (page, "title", title);
   g_string_append (page, style);
+  g_string_append (page, extra_style);
   g_string_append (page, "</head>\n<body>\n<main>\n");
+
+  return page;
+}
+
+GString *
+safeguard_printed_page_begin (const char *title)
+{
+  GString *page = begin_page (title, "");
+
   safeguard_markup_add_element (page, "h1", title);
 
   return page;
+}
+
+GString *
+safeguard_printed_page_begin_articles (const char *title)
+{
+  return begin_page (title, article_style);
 }
 
 void
