@@ -329,10 +329,24 @@ export interface CaseloadOptions {
   population?: number;
   /** The answer has the workbook too. */
   workbook?: boolean;
+  /** Accept a period that starts after `on`. */
+  future?: boolean;
+  /** The id of a table to add as `csv`, such as "due", "measures" or "activity". */
+  csv?: string;
+  /** Add a calendar of what is overdue or due soon, as `ics`. */
+  ics?: boolean;
+  /** Add the duties towards each child, as JSON Lines in `jsonl`. */
+  jsonl?: boolean;
+  /** Add the picture of the measures, as `svg`. */
+  svg?: boolean;
+  /** The id of a child. The answer is then that child's journey. */
+  child?: string;
+  /** The date and time of the journey, or the time at which the calendar is made. */
+  at?: string;
 }
 
 /** For figures that may be published. */
-export interface PublishOptions extends Omit<CaseloadOptions, 'measure' | 'deadlines'> {
+export interface PublishOptions extends Omit<CaseloadOptions, 'measure' | 'deadlines' | 'ics' | 'jsonl' | 'svg' | 'child'> {
   publish: true;
   /** The least number that is shown; 6 if left out. */
   threshold?: number;
@@ -354,7 +368,10 @@ type Versions = 'library_version' | 'packs_version' | 'pinned';
 
 /** The answer of each period, and what they share. */
 export interface Periods<T> {
-  periods: {[K in keyof T as Exclude<K, 'workbook' | 'last_year_left_out' | Versions>]: T[K]}[];
+  periods: {[K in keyof T as Exclude<K, 'summary' | 'csv' | 'workbook' | 'last_year_left_out' | Versions>]: T[K]}[];
+  /** Of the period that ends last. */
+  summary: Summary;
+  csv?: string;
   workbook?: string;
   last_year_left_out?: string;
   library_version: string;
@@ -404,6 +421,8 @@ export interface Published {
   unknown: string[];
   measures: {id: string; name: string; group?: string; numerator: number | null; denominator: number | null}[];
   activity: Activity;
+  summary: Summary;
+  csv?: string;
   /** A file of .xlsx in base64, if it was asked for. */
   workbook?: string;
   library_version: string;
@@ -600,6 +619,12 @@ export interface Caseload {
   counted?: {measure: string; number: number; columns: Column[]; rows: Counted[]};
   /** By column, if they were asked for: numbers, days since 1 January 1970, or codes that count the categories from 0. */
   deadlines?: Record<string, {numbers?: (number | null)[]; days?: (number | null)[]; categories?: string[]; codes?: (number | null)[]}>;
+  summary: Summary;
+  /** Each of these is present if it was asked for. */
+  csv?: string;
+  ics?: string;
+  jsonl?: string;
+  svg?: string;
   /** A file of .xlsx in base64, if it was asked for. */
   workbook?: string;
   /** Why the workbook lacks last year's measures though the files have that year. */
@@ -654,6 +679,7 @@ export class Door {
    */
   due(clock: string, from: Moment, options?: Options & {policy?: string; events?: Record<string, Moment>}): Clock;
   /** Who is overdue for what, from a council's own files of the same children. */
+  caseload(files: readonly CaseFile[], options: CaseloadOptions & {child: string}): Ruling;
   caseload(files: readonly CaseFile[],
     options: OfPeriods<PublishOptions>): Periods<Published>;
   caseload(files: readonly CaseFile[],
@@ -661,6 +687,8 @@ export class Door {
   caseload(files: readonly CaseFile[], options: PublishOptions): Published;
   caseload(files: readonly CaseFile[], options?: CaseloadOptions): Caseload;
   /** The same on another thread. Once `signal` aborts, it is refused as `stopped`. */
+  caseloadAsync(files: readonly CaseFile[],
+    options: CaseloadOptions & {child: string; signal?: Signal}): Promise<Ruling>;
   caseloadAsync(files: readonly CaseFile[],
     options: OfPeriods<PublishOptions> & {signal?: Signal}): Promise<Periods<Published>>;
   caseloadAsync(files: readonly CaseFile[],

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-caseload-private.h"
+#include "safeguard-listing-private.h"
 
 /* The activity of a year, a quarter or twelve months: how much was done, for how many children. */
 
@@ -32,6 +33,17 @@ safeguard_activity_row_has_change (const SafeguardActivityRow *self)
 {
   return self->number >= 0 && self->last_year >= 0 && !self->in_part;
 }
+
+/* Whether the change is suppressed. */
+static inline gboolean
+safeguard_activity_row_hides_change (const SafeguardActivityRow *self)
+{
+  return !safeguard_activity_row_has_change (self) && self->last_year != SAFEGUARD_ACTIVITY_UNKNOWN
+         && !self->in_part;
+}
+
+/* The columns of the table. The last has no id. */
+extern const SafeguardListingColumn safeguard_activity_columns[];
 
 /* Where the population comes from, as a sentence; NULL unless it is a published one. (transfer
  * full) */

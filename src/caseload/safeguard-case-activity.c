@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#include "safeguard-listing-private.h"
-
 /* Counts the activity of a period and of the same a year before, and makes rows of it. */
 
 static const struct
@@ -387,6 +385,19 @@ safeguard_caseload_tell_population (const SafeguardCaseload *self)
                                     : NULL;
 }
 
+const SafeguardListingColumn safeguard_activity_columns[] = {
+    {"id", "Id", SAFEGUARD_COLUMN_TEXT, TRUE},
+    {"name", "What"},
+    {"by", "By"},
+    {"group", "Group"},
+    {"number", "Number", SAFEGUARD_COLUMN_COUNT},
+    {"last_year", "Last year", SAFEGUARD_COLUMN_COUNT},
+    {"change", "Change", SAFEGUARD_COLUMN_COUNT},
+    {"rate", "Rate per 10,000", SAFEGUARD_COLUMN_NUMBER},
+    {"in_part", "Part of the period only", SAFEGUARD_COLUMN_BOOLEAN},
+    {NULL},
+};
+
 /* --- JSON */
 
 /* null where it is suppressed, and nothing where it is not known. */
@@ -419,7 +430,7 @@ write_row (const SafeguardActivityRow *row, SafeguardJson *builder)
   write_number (builder, "last_year", row->last_year);
   if (safeguard_activity_row_has_change (row))
     safeguard_json_add_integer (builder, "change", row->number - row->last_year);
-  else if (row->last_year != SAFEGUARD_ACTIVITY_UNKNOWN && !row->in_part)
+  else if (safeguard_activity_row_hides_change (row))
     write_number (builder, "change", SAFEGUARD_ACTIVITY_SUPPRESSED);
   if (row->rate < 0)
     write_number (builder, "rate", (gint64)row->rate);
@@ -438,18 +449,6 @@ safeguard_caseload_write_activity (const SafeguardCaseload *self,
                                    const GArray *rows,
                                    SafeguardJson *builder)
 {
-  static const SafeguardListingColumn columns[] = {
-      {"id", "Id"},
-      {"name", "What"},
-      {"by", "By"},
-      {"group", "Group"},
-      {"number", "Number", SAFEGUARD_COLUMN_COUNT},
-      {"last_year", "Last year", SAFEGUARD_COLUMN_COUNT},
-      {"change", "Change", SAFEGUARD_COLUMN_COUNT},
-      {"rate", "Rate per 10,000", SAFEGUARD_COLUMN_NUMBER},
-      {"in_part", "Part of the period only", SAFEGUARD_COLUMN_BOOLEAN},
-  };
-
   safeguard_json_set_name (builder, "activity");
   safeguard_json_begin_object (builder);
   if (self->population != 0)
@@ -459,7 +458,8 @@ safeguard_caseload_write_activity (const SafeguardCaseload *self,
       safeguard_json_add_integer (builder, "population_year", self->population_year);
       safeguard_json_add_text (builder, "population_by", SAFEGUARD_POPULATION_CREDIT);
     }
-  safeguard_listing_write_columns (columns, G_N_ELEMENTS (columns), builder);
+  safeguard_listing_write_columns (safeguard_activity_columns,
+                                   G_N_ELEMENTS (safeguard_activity_columns) - 1, builder);
   safeguard_json_begin_list (builder, "rows");
   for (guint i = 0; i < rows->len; i++)
     write_row (&g_array_index (rows, SafeguardActivityRow, i), builder);

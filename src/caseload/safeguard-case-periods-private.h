@@ -30,9 +30,5 @@ GPtrArray *safeguard_case_periods_look_back (const GPtrArray *self,
  * TOO_LARGE. */
 gboolean safeguard_case_periods_suppress (const GPtrArray *self, guint threshold, GError **error);
 
-/* Under "periods" the answer of each; with a @threshold above 1, what is published of it. (transfer
- * full) */
-char *safeguard_case_periods_to_json (const GPtrArray *self, guint threshold);
-/* One table out of @tables, which has a text of CSV for each, with the days of its period before
- * each row. (transfer full) */
-char *safeguard_case_periods_join_csv (const GPtrArray *self, const GPtrArray *tables);
+/* The index of the period that ends last. */
+guint safeguard_case_periods_find_latest (const GPtrArray *self);

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "safeguard-caseload-publish-private.h"
 #include "safeguard-error-private.h"
 
 /* Each is judged by itself, and so is each stretch of days between them. */
@@ -106,56 +105,15 @@ safeguard_case_periods_look_back (const GPtrArray *self,
   return befores;
 }
 
-char *
-safeguard_case_periods_to_json (const GPtrArray *self, guint threshold)
+guint
+safeguard_case_periods_find_latest (const GPtrArray *self)
 {
-  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
+  guint latest = 0;
 
-  safeguard_json_begin_object (builder);
-  safeguard_json_begin_list (builder, "periods");
-  for (guint i = 0; i < self->len; i++)
-    if (threshold > 1)
-      safeguard_caseload_write_published (self->pdata[i], threshold, builder);
-    else
-      safeguard_caseload_write (self->pdata[i], builder);
-  safeguard_json_end_array (builder);
-  safeguard_json_end_object (builder);
+  for (guint i = 1; i < self->len; i++)
+    if (((const SafeguardCaseload *)self->pdata[i])->year.to
+        > ((const SafeguardCaseload *)self->pdata[latest])->year.to)
+      latest = i;
 
-  return safeguard_json_to_text (builder);
-}
-
-/* With its end; a cell in quotation marks may have several lines. */
-static gsize
-measure_row (const char *row)
-{
-  gboolean is_quoted = FALSE;
-  gsize length = 0;
-
-  for (; row[length] != '\0' && (is_quoted || row[length] != '\n'); length++)
-    is_quoted ^= row[length] == '"';
-
-  return length + (row[length] != '\0' ? 1 : 0);
-}
-
-char *
-safeguard_case_periods_join_csv (const GPtrArray *self, const GPtrArray *tables)
-{
-  GString *all = g_string_new ("\"period_from\",\"period_to\",");
-
-  g_string_append_len (all, tables->pdata[0], (gssize)measure_row (tables->pdata[0]));
-  for (guint i = 0; i < self->len; i++)
-    {
-      const SafeguardCaseload *caseload = self->pdata[i];
-      g_autofree char *from = safeguard_day_number_to_iso (caseload->year.from);
-      g_autofree char *to = safeguard_day_number_to_iso (caseload->year.to);
-      const char *table = tables->pdata[i];
-
-      for (const char *row = table + measure_row (table); *row != '\0'; row += measure_row (row))
-        {
-          g_string_append_printf (all, "\"%s\",\"%s\",", from, to);
-          g_string_append_len (all, row, (gssize)measure_row (row));
-        }
-    }
-
-  return g_string_free (all, FALSE);
+  return latest;
 }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-caseload-icalendar-private.h"
 
+#include <string.h>
+
 #include "safeguard-icalendar-private.h"
 
 /* How far back a file takes back what an earlier one may have had. */
@@ -8,11 +10,13 @@
 
 typedef struct
 {
-  const SafeguardCaseload *caseload;
+  SafeguardCaseload *caseload;
   GString *text;
   GHashTable *uids; /* that it has */
   gint64 stamp;
-  FILE *stream; /* takes the text after each event; or NULL */
+  GOutputStream *stream; /* takes the text after each event; or NULL */
+  GCancellable *cancellable;
+  GError *error; /* of the first write that failed */
 } Calendar;
 
 /* A child is owed one such at a time, and a list tells of the latest alone. */
@@ -39,6 +43,9 @@ make_uid (const SafeguardCaseload *self, const SafeguardCaseDuty *duty)
 static void
 add_event (Calendar *self, const SafeguardCaseDuty *duty, const char *before, gboolean cancelled)
 {
+  if (self->error != NULL)
+    return;
+
   char *uid = make_uid (self->caseload, duty);
 
   if (!g_hash_table_add (self->uids, uid))
@@ -58,7 +65,8 @@ add_event (Calendar *self, const SafeguardCaseDuty *duty, const char *before, gb
   safeguard_icalendar_end_event (self->text);
   if (self->stream == NULL)
     return;
-  fputs (self->text->str, self->stream);
+  g_output_stream_write_all (self->stream, self->text->str, self->text->len, NULL,
+                             self->cancellable, &self->error);
   g_string_truncate (self->text, 0);
 }
 
@@ -93,35 +101,43 @@ take_back (Calendar *self, const SafeguardCaseDuty *duty, guint working_days)
     add_event (self, duty, "No longer due: ", TRUE);
 }
 
-/* Returns the text that was not written to @stream. (transfer full) */
+/* Returns the text that was not written to the stream. (transfer full) */
 static char *
-write_calendar (SafeguardCaseload *self, guint working_days, GDateTime *stamp, FILE *stream)
+write_calendar (Calendar *self, guint working_days)
 {
-  g_autoptr (GPtrArray) overdue = safeguard_caseload_find_overdue (self);
-  g_autoptr (GPtrArray) soon = safeguard_caseload_find_due_within (self, working_days);
+  g_autoptr (GPtrArray) overdue = safeguard_caseload_find_overdue (self->caseload);
+  g_autoptr (GPtrArray) soon = safeguard_caseload_find_due_within (self->caseload, working_days);
   g_autoptr (GHashTable) uids = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  Calendar calendar = {self, safeguard_icalendar_begin (), uids,
-                       safeguard_moment_from_date_time (stamp).instant, stream};
+  const GArray *duties = self->caseload->duties;
 
+  self->text = safeguard_icalendar_begin ();
+  self->uids = uids;
   for (guint i = 0; i < overdue->len; i++)
-    add_event (&calendar, g_ptr_array_index (overdue, i), "Overdue: ", FALSE);
+    add_event (self, g_ptr_array_index (overdue, i), "Overdue: ", FALSE);
   for (guint i = 0; i < soon->len; i++)
-    add_event (&calendar, g_ptr_array_index (soon, i), "", FALSE);
-  for (guint i = 0; i < self->duties->len; i++)
-    take_back (&calendar, &g_array_index (self->duties, SafeguardCaseDuty, i), working_days);
+    add_event (self, g_ptr_array_index (soon, i), "", FALSE);
+  for (guint i = 0; i < duties->len; i++)
+    take_back (self, &g_array_index (duties, SafeguardCaseDuty, i), working_days);
+  self->uids = NULL;
 
-  return safeguard_icalendar_end (calendar.text, g_hash_table_size (uids) == 0);
+  return safeguard_icalendar_end (self->text, g_hash_table_size (uids) == 0);
 }
 
 gboolean
-safeguard_caseload_print_icalendar (SafeguardCaseload *self,
-                                    guint working_days,
-                                    GDateTime *stamp,
-                                    FILE *stream)
+safeguard_caseload_write_icalendar (SafeguardCaseload *self,
+                                    gint64 stamp,
+                                    GOutputStream *stream,
+                                    GCancellable *cancellable,
+                                    GError **error)
 {
-  g_autofree char *rest = write_calendar (self, working_days, stamp, stream);
+  Calendar calendar = {self, .stamp = stamp, .stream = stream, .cancellable = cancellable};
+  g_autofree char *rest = write_calendar (&calendar, SAFEGUARD_CASE_SOON);
 
-  return fputs (rest, stream) != EOF && !ferror (stream);
+  if (calendar.error == NULL)
+    return g_output_stream_write_all (stream, rest, strlen (rest), NULL, cancellable, error);
+  g_propagate_error (error, calendar.error);
+
+  return FALSE;
 }
 
 /**
@@ -145,5 +161,7 @@ safeguard_caseload_to_icalendar (SafeguardCaseload *self, guint working_days, GD
   g_return_val_if_fail (SAFEGUARD_IS_CASELOAD (self) && self->rules != NULL, NULL);
   g_return_val_if_fail (stamp != NULL, NULL);
 
-  return write_calendar (self, working_days, stamp, NULL);
+  Calendar calendar = {self, .stamp = safeguard_moment_from_date_time (stamp).instant};
+
+  return write_calendar (&calendar, working_days);
 }

@@ -5,7 +5,6 @@
 #include "safeguard-issue-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-listing-private.h"
 
 static void
 write_figures (SafeguardMeasure *measure, SafeguardJson *builder)
@@ -190,14 +189,6 @@ safeguard_caseload_write_totals (SafeguardCaseload *self, SafeguardJson *builder
   safeguard_caseload_write_activity (self, activity, builder);
 }
 
-void
-safeguard_caseload_write (SafeguardCaseload *self, SafeguardJson *builder)
-{
-  safeguard_json_begin_object (builder);
-  safeguard_caseload_write_totals (self, builder);
-  safeguard_json_end_object (builder);
-}
-
 /**
  * safeguard_caseload_to_json:
  * @self: a caseload
@@ -216,133 +207,11 @@ safeguard_caseload_to_json (SafeguardCaseload *self)
 
   g_autoptr (SafeguardJson) builder = safeguard_json_new ();
 
-  safeguard_caseload_write (self, builder);
+  safeguard_json_begin_object (builder);
+  safeguard_caseload_write_totals (self, builder);
+  safeguard_json_end_object (builder);
 
   return safeguard_json_to_text (builder);
-}
-
-/* --- who is overdue */
-
-static void
-write_child (const SafeguardCaseload *self, guint32 child, SafeguardJson *builder)
-{
-  const char *id = g_ptr_array_index (self->rows->ids, child);
-  const SafeguardCaseHolder *holder = safeguard_case_rows_get_holder (self->rows, id);
-
-  safeguard_json_add_text (builder, "child", id);
-  if (holder != NULL && holder->team != NULL)
-    safeguard_json_add_text (builder, "team", holder->team);
-  if (holder != NULL && holder->worker != NULL)
-    safeguard_json_add_text (builder, "worker", holder->worker);
-}
-
-static void
-write_deadline (const SafeguardCaseload *self,
-                const SafeguardCaseDuty *duty,
-                SafeguardJson *builder)
-{
-  safeguard_json_begin_object (builder);
-  write_child (self, duty->child, builder);
-  safeguard_json_add_text (builder, "duty", safeguard_case_duty_get_id (duty->kind));
-  safeguard_json_add_text (builder, "name", safeguard_case_duty_get_name (duty->kind));
-  safeguard_json_add_day (builder, "from", duty->from);
-  safeguard_json_add_day (builder, "due", duty->due);
-  if (duty->state == SAFEGUARD_CASE_STATE_OVERDUE)
-    safeguard_json_add_integer (builder, "days_late", (gint64)self->year.to - duty->due);
-  safeguard_json_end_object (builder);
-}
-
-/* At most @most of them, with how many there are. */
-static void
-write_deadlines (const SafeguardCaseload *self,
-                 const char *name,
-                 const GPtrArray *duties,
-                 guint most,
-                 SafeguardJson *builder)
-{
-  static const SafeguardListingColumn columns[] = {
-      {"child", "Child"},
-      {"team", "Team"},
-      {"worker", "Worker"},
-      {"duty", "Duty"},
-      {"name", "What"},
-      {"from", "From", SAFEGUARD_COLUMN_DAY},
-      {"due", "Due", SAFEGUARD_COLUMN_DAY},
-      {"days_late", "Days late", SAFEGUARD_COLUMN_COUNT},
-  };
-
-  safeguard_json_set_name (builder, name);
-  safeguard_json_begin_object (builder);
-  safeguard_json_add_integer (builder, "number", duties->len);
-  safeguard_listing_write_columns (columns, G_N_ELEMENTS (columns), builder);
-  safeguard_json_begin_list (builder, "rows");
-  for (guint i = 0; i < MIN (duties->len, most); i++)
-    write_deadline (self, g_ptr_array_index (duties, i), builder);
-  safeguard_json_end_array (builder);
-  safeguard_json_end_object (builder);
-}
-
-void
-safeguard_caseload_write_deadlines (SafeguardCaseload *self, guint most, SafeguardJson *builder)
-{
-  g_autoptr (GPtrArray) overdue = safeguard_caseload_find_overdue (self);
-  g_autoptr (GPtrArray) soon = safeguard_caseload_find_due_within (self, SAFEGUARD_CASE_SOON);
-
-  write_deadlines (self, "overdue", overdue, most, builder);
-  write_deadlines (self, "due_soon", soon, most, builder);
-}
-
-/* --- the children behind a measure */
-
-static void
-write_counted (const SafeguardCaseload *self,
-               const SafeguardCaseCounted *one,
-               SafeguardJson *builder)
-{
-  guint late = safeguard_caseload_count_days_late (self, one->due, one->done);
-
-  safeguard_json_begin_object (builder);
-  write_child (self, one->child, builder);
-  safeguard_json_add_boolean (builder, "in_numerator", one->hit);
-  if (one->from != 0)
-    safeguard_json_add_day (builder, "from", one->from);
-  if (one->due != 0)
-    safeguard_json_add_day (builder, "due", one->due);
-  if (one->done != 0)
-    safeguard_json_add_day (builder, "done", one->done);
-  if (late > 0)
-    safeguard_json_add_integer (builder, "days_late", late);
-  safeguard_json_end_object (builder);
-}
-
-void
-safeguard_caseload_write_counted (SafeguardCaseload *self,
-                                  SafeguardMeasureKind kind,
-                                  guint most,
-                                  SafeguardJson *builder)
-{
-  static const SafeguardListingColumn columns[] = {
-      {"child", "Child"},
-      {"team", "Team"},
-      {"worker", "Worker"},
-      {"in_numerator", "Counted in the share", SAFEGUARD_COLUMN_BOOLEAN},
-      {"from", "From", SAFEGUARD_COLUMN_DAY},
-      {"due", "Due", SAFEGUARD_COLUMN_DAY},
-      {"done", "Done", SAFEGUARD_COLUMN_DAY},
-      {"days_late", "Days late", SAFEGUARD_COLUMN_COUNT},
-  };
-  g_autoptr (GArray) counted = safeguard_caseload_find_counted (self, kind);
-
-  safeguard_json_set_name (builder, "counted");
-  safeguard_json_begin_object (builder);
-  safeguard_json_add_text (builder, "measure", safeguard_measure_entries[kind].id);
-  safeguard_json_add_integer (builder, "number", counted->len);
-  safeguard_listing_write_columns (columns, G_N_ELEMENTS (columns), builder);
-  safeguard_json_begin_list (builder, "rows");
-  for (guint i = 0; i < MIN (counted->len, most); i++)
-    write_counted (self, &g_array_index (counted, SafeguardCaseCounted, i), builder);
-  safeguard_json_end_array (builder);
-  safeguard_json_end_object (builder);
 }
 
 /* --- one child */

@@ -112,15 +112,5 @@ guint safeguard_caseload_count_days_late (const SafeguardCaseload *self,
                                           SafeguardDayNumber due,
                                           SafeguardDayNumber done);
 
-/* The totals of safeguard_caseload_to_json(), as one object. */
-void safeguard_caseload_write (SafeguardCaseload *self, SafeguardJson *builder);
-/* The same as members of an object that is begun. */
+/* Adds the members of safeguard_caseload_to_json() to an object. */
 void safeguard_caseload_write_totals (SafeguardCaseload *self, SafeguardJson *builder);
-/* Who is overdue for what, and who falls due soon, at most so many rows of each. */
-void
-safeguard_caseload_write_deadlines (SafeguardCaseload *self, guint most, SafeguardJson *builder);
-/* The children behind a measure, at most so many rows. */
-void safeguard_caseload_write_counted (SafeguardCaseload *self,
-                                       SafeguardMeasureKind kind,
-                                       guint most,
-                                       SafeguardJson *builder);

@@ -6,6 +6,7 @@
 
 #include "safeguard-case-activity-private.h"
 #include "safeguard-case-listed-private.h"
+#include "safeguard-case-periods-private.h"
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-ledger-private.h"
@@ -340,19 +341,6 @@ compare_teams (gconstpointer a, gconstpointer b, gpointer caseload)
                     get_owed_child (caseload, *(const SafeguardCaseDuty *const *)b).team);
 }
 
-/* Who is overdue is of one day: the latest. */
-static void
-turn_to_latest (Writer *self)
-{
-  guint latest = 0;
-
-  for (guint period = 0; turn_to (self, period); period++)
-    if (self->caseload->year.to
-        > ((const SafeguardCaseload *)self->periods->pdata[latest])->year.to)
-      latest = period;
-  turn_to (self, latest);
-}
-
 static void
 write_owed (Writer *self)
 {
@@ -500,7 +488,7 @@ safeguard_case_periods_to_workbook (const GPtrArray *periods,
     {
       write_measures (&writer);
       write_activity (&writer, 1);
-      turn_to_latest (&writer);
+      turn_to (&writer, safeguard_case_periods_find_latest (periods));
       write_owed (&writer);
       write_all_counted (&writer);
       write_faults (&writer);

@@ -1,18 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include <string.h>
 
-#include "safeguard-caseload-private.h"
+#include "safeguard-cli-caseload-private.h"
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-deadline-private.h"
 #include "safeguard-cli-first-private.h"
-#include "safeguard-cli-json-private.h"
 #include "safeguard-cli-note-parts-private.h"
-#include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
-#include "safeguard-cli-progress-private.h"
-#include "safeguard-error-private.h"
-#include "safeguard-moment-private.h"
-#include "safeguard-request-private.h"
+#include "safeguard-cli-response-private.h"
 
 static struct
 {
@@ -222,63 +217,21 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 
 /* --- one child of a council's files */
 
-/* At the end of the year that the files are of, unless a moment is named. */
-static GDateTime *
-find_moment (SafeguardCommand *command, SafeguardCaseload *caseload, GError **error)
-{
-  g_autoptr (GDate) last = safeguard_caseload_get_last_day (caseload);
-  SafeguardMoment moment = safeguard_moment_from_day (safeguard_day_number_from_date (last));
-
-  if (command->at != NULL && !safeguard_moment_parse (command->at, NULL, &moment, error))
-    return NULL;
-  if (!moment.has_time)
-    moment = safeguard_moment_from_instant (safeguard_moment_end (&moment));
-
-  return safeguard_moment_to_date_time (&moment);
-}
-
-static SafeguardJourneyRuling *
-follow_child (SafeguardCommand *command, GError **error)
-{
-  const char *area = command->policy != NULL ? command->policy : "england";
-  g_autoptr (SafeguardCatalogue) catalogue = safeguard_command_load (command, error);
-  const SafeguardCaseSaid said = {NULL, NULL, area, catalogue, safeguard_cli_today_number ()};
-  g_autoptr (SafeguardCaseload) caseload
-      = catalogue != NULL ? safeguard_caseload_read_watched ((const char *const *)command->rest,
-                                                             &said, NULL, NULL, error)
-                          : NULL;
-  g_autoptr (GDateTime) at = caseload != NULL ? find_moment (command, caseload, error) : NULL;
-  g_autoptr (GDate) day = caseload != NULL ? safeguard_caseload_get_last_day (caseload) : NULL;
-  g_autoptr (SafeguardPolicy) policy
-      = at != NULL ? safeguard_catalogue_get_policy_or_lapsed (catalogue, area, day, error) : NULL;
-  SafeguardJourneys *journeys
-      = policy != NULL ? safeguard_policy_get_journeys (policy, error) : NULL;
-  g_autoptr (SafeguardJourney) journey
-      = journeys != NULL
-            ? safeguard_caseload_make_journey (caseload, options.child, journeys, error)
-            : NULL;
-
-  return journey != NULL ? safeguard_journeys_follow_at (journeys, journey, at, error) : NULL;
-}
-
-static void
-write_ruling (gpointer ruling, SafeguardJson *json)
-{
-  safeguard_ruling_write (ruling, json, FALSE);
-  safeguard_door_add_version (safeguard_cli_peek_packs (), json);
-}
-
 static int
 run_child (SafeguardCommand *command)
 {
   g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardJson) request = safeguard_cli_caseload_begin_request (command);
 
-  safeguard_cli_begin_progress ();
-  g_autoptr (SafeguardJourneyRuling) ruling = follow_child (command, &error);
-  safeguard_cli_end_progress ();
+  safeguard_json_add_text (request, "child", options.child);
+  safeguard_json_add_text (request, "at", command->at);
 
-  g_autoptr (JsonNode) answer = ruling != NULL ? safeguard_json_build (write_ruling, ruling)
-                                               : safeguard_json_read_error (error);
+  g_autoptr (SafeguardResponse) response = safeguard_command_ask_paths (command, request, &error);
+  g_autofree char *text = response != NULL ? safeguard_response_to_json (response, &error) : NULL;
+  g_autoptr (JsonNode) answer = text != NULL ? json_from_string (text, &error) : NULL;
+
+  if (answer == NULL)
+    answer = safeguard_json_read_error (error);
 
   return safeguard_command_print (command, answer, print);
 }

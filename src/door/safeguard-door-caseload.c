@@ -1,141 +1,368 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-door-caseload-private.h"
 
+#include <string.h>
+
 #include "safeguard-case-periods-private.h"
+#include "safeguard-caseload-icalendar-private.h"
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-caseload-workbook-private.h"
 #include "safeguard-door-place-private.h"
-#include "safeguard-json-private.h"
+#include "safeguard-ledger-private.h"
+#include "safeguard-summary-private.h"
 
-/* A caseload through the door: the files stand beside the request, as the bytes that they are. */
+/* The response to a caseload request. Each part is made only when someone asks for it. */
+
+#define WORKBOOK "caseload.xlsx"
+#define PICTURE "measures.svg"
+#define CALENDAR "due.ics"
+#define CHILDREN "children.jsonl"
+#define CSV_ENDING ".csv"
+
+#define WORKBOOK_NOTES "workbook_notes"
+#define PICTURE_NOTES "picture_notes"
 
 typedef struct
 {
-  SafeguardCaseSaid said;
-  GPtrArray *caseloads;         /* one for each period */
-  const char **periods;         /* NULL: there is that of the year */
-  gboolean is_listed;           /* they were given as a list, and are answered as one */
-  gint64 rows;                  /* of each list of children, at most */
-  SafeguardMeasureKind measure; /* whose children are listed too; SAFEGUARD_MEASURE_N: none is */
-  guint threshold; /* the least number that is published; 0: it is not for the public */
-  gboolean workbook;
-  gboolean deadlines;
-} Asked;
+  SafeguardCaseloadRequest request;
+  GPtrArray *periods; /* of SafeguardCaseload */
+
+  /* Last year's figures, once they have been needed, or the reason why there are none. */
+  GPtrArray *workbook_before;
+  GError *workbook_gap;
+  SafeguardCaseload *picture_before;
+  GError *picture_gap;
+} Content;
 
 static void
-asked_free (gpointer data)
+content_free (gpointer data)
 {
-  Asked *self = data;
+  Content *self = data;
 
-  g_clear_pointer (&self->caseloads, g_ptr_array_unref);
-  g_free (self->periods);
+  safeguard_caseload_request_clear (&self->request);
+  g_clear_pointer (&self->periods, g_ptr_array_unref);
+  g_clear_pointer (&self->workbook_before, g_ptr_array_unref);
+  g_clear_error (&self->workbook_gap);
+  g_clear_object (&self->picture_before);
+  g_clear_error (&self->picture_gap);
   g_free (self);
 }
 
-G_DEFINE_AUTOPTR_CLEANUP_FUNC (Asked, asked_free)
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (Content, content_free)
+
+static SafeguardSummary *
+make_summary (gpointer content)
+{
+  const Content *self = content;
+
+  return safeguard_caseload_make_summary (
+      self->periods->pdata[safeguard_case_periods_find_latest (self->periods)],
+      self->request.tables.threshold);
+}
+
+/* --- last year */
 
 static void
-read_measure (Asked *self, const SafeguardNode *node, SafeguardIssueLog *log)
+look_back_for_workbook (Content *self)
 {
-  const char *id = safeguard_node_as_text (node, log);
-
-  self->measure = id != NULL ? safeguard_measure_find (id) : SAFEGUARD_MEASURE_N;
-  if (id != NULL && self->measure == SAFEGUARD_MEASURE_N)
-    safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "no measure has this id; the answer gives each with its own");
+  if (self->workbook_before == NULL && self->request.tables.threshold == 0)
+    self->workbook_before = safeguard_case_periods_look_back (self->periods, &self->request.said,
+                                                              &self->workbook_gap);
 }
 
 static void
-check_period (const SafeguardNode *node, SafeguardIssueLog *log)
+look_back_for_picture (Content *self)
 {
-  if (!safeguard_case_periods_understand (safeguard_node_as_text (node, log)))
-    safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "expected a quarter such as \"2024-25 Q3\" (Q1 is April to June), a "
-                             "year, a day, or rolling");
+  SafeguardCaseload *caseload = self->periods->pdata[0];
+  gint year = safeguard_day_number_get_financial_year (caseload->year.to) - 1;
+  const SafeguardCaseSaid said
+      = {.area = self->request.said.area,
+         .catalogue = self->request.said.catalogue,
+         .days = {safeguard_financial_year_begin (year), safeguard_financial_year_end (year)}};
+
+  if (self->picture_before == NULL && self->picture_gap == NULL)
+    self->picture_before = safeguard_caseload_look_again (caseload, &said, &self->picture_gap);
 }
 
-static void
-read_periods (Asked *self, const SafeguardNode *node, SafeguardIssueLog *log)
+/* --- tables */
+
+static SafeguardListing *
+make_document_notes (const char *id, const GError *gap)
 {
-  self->periods = safeguard_node_as_texts (node, log);
-  if (self->periods == NULL)
-    return;
-  self->is_listed = node->kind == SAFEGUARD_NODE_LIST;
-  if (self->said.year != NULL)
-    safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "found a period and a year, expected one of them");
-  else if (self->periods[0] == NULL)
-    safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "found an empty list, expected one period at least");
-  else if (!self->is_listed)
-    check_period (node, log);
-  else
-    SAFEGUARD_NODE_FOREACH (period, node)
-      {
-        check_period (period, log);
-      }
+  SafeguardListing *notes = safeguard_caseload_begin_notes (id);
+
+  if (gap != NULL)
+    safeguard_caseload_add_note (notes, "last-year",
+                                 g_strconcat ("The year before is left out: ", gap->message, NULL));
+
+  return notes;
 }
 
-static void
-read_counting (Asked *self, const SafeguardNode *root, SafeguardIssueLog *log)
+static SafeguardListing *
+make_table (gpointer content, const char *id, GError **error)
 {
-  gint64 population = 0;
+  Content *self = content;
 
-  read_periods (self, safeguard_node_get (root, "period"), log);
-  safeguard_node_as_boolean (safeguard_node_get (root, "rolling"), log, &self->said.rolling);
-  safeguard_node_as_integer (safeguard_node_get (root, "population"), 1, G_MAXINT, log,
-                             &population);
-  self->said.population = (guint)population;
+  if (g_str_equal (id, WORKBOOK_NOTES))
+    {
+      look_back_for_workbook (self);
+      return make_document_notes (id, self->workbook_gap);
+    }
+  if (g_str_equal (id, PICTURE_NOTES))
+    {
+      look_back_for_picture (self);
+      return make_document_notes (id, self->picture_gap);
+    }
+  if (!self->request.is_list)
+    return safeguard_caseload_make_table (self->periods->pdata[0], id, &self->request.tables);
+
+  const char *number = strrchr (id, '_');
+  g_autofree char *name = g_strndup (id, (gsize)(number - id));
+  SafeguardListing *table = safeguard_caseload_make_table (
+      self->periods->pdata[g_ascii_strtoull (number + 1, NULL, 10) - 1], name,
+      &self->request.tables);
+
+  table->id = g_string_chunk_insert (table->texts, id);
+
+  return table;
 }
 
-/* Who gives a threshold means to publish, and is not to get children instead. */
-static void
-read_publishing (Asked *self, const SafeguardNode *root, SafeguardIssueLog *log)
-{
-  const SafeguardNode *least = safeguard_node_get (root, "threshold");
-  gint64 threshold = SAFEGUARD_DEFAULT_THRESHOLD;
-  gboolean publish = FALSE;
+/* --- documents */
 
-  safeguard_node_as_boolean (safeguard_node_get (root, "publish"), log, &publish);
-  if (safeguard_node_as_integer (least, 2, G_MAXINT, log, &threshold) && !publish)
-    safeguard_node_complain (least, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "a threshold goes with \"publish\": true");
-  if (publish && self->measure != SAFEGUARD_MEASURE_N)
-    safeguard_node_complain (safeguard_node_get (root, "measure"), log, SAFEGUARD_ERROR_WRONG_VALUE,
-                             NULL, "what is published names no child: leave the measure out");
-  if (publish && self->deadlines)
-    safeguard_node_complain (safeguard_node_get (root, "deadlines"), log,
-                             SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "what is published names no child: leave the deadlines out");
-  self->threshold = publish ? (guint)threshold : 0;
+static GBytes *
+make_document (gpointer content, const char *name, GError **error)
+{
+  Content *self = content;
+
+  if (g_str_equal (name, WORKBOOK))
+    {
+      look_back_for_workbook (self);
+      return safeguard_case_periods_to_workbook (self->periods, self->workbook_before,
+                                                 self->request.tables.threshold, error);
+    }
+  if (g_str_equal (name, PICTURE))
+    {
+      look_back_for_picture (self);
+      return safeguard_response_take_text (
+          safeguard_caseload_to_svg (self->periods->pdata[0], self->picture_before));
+    }
+
+  g_autofree char *id = g_strndup (name, strlen (name) - strlen (CSV_ENDING));
+
+  return safeguard_response_take_text (safeguard_case_periods_to_csv (
+      self->periods, id, &self->request.tables, self->request.is_list));
 }
 
-static void
-read_asked (Asked *self, const SafeguardNode *root, SafeguardIssueLog *log)
-{
-  self->rows = G_MAXINT;
-  self->said.year = safeguard_node_as_text (safeguard_node_get (root, "year"), log);
-  self->said.by = safeguard_node_as_text (safeguard_node_get (root, "by"), log);
-  self->said.area = safeguard_node_as_text (safeguard_node_get (root, "policy"), log);
-  safeguard_node_as_day (safeguard_node_get (root, "on"), log, &self->said.today);
-  safeguard_node_as_integer (safeguard_node_get (root, "rows"), 0, G_MAXINT, log, &self->rows);
-  read_measure (self, safeguard_node_get (root, "measure"), log);
-  safeguard_node_as_boolean (safeguard_node_get (root, "deadlines"), log, &self->deadlines);
-  read_counting (self, root, log);
-  read_publishing (self, root, log);
-  safeguard_node_as_boolean (safeguard_node_get (root, "workbook"), log, &self->workbook);
-}
-
-/* What is judged at the end of a year is not as it stood on a day before it. */
 static gboolean
-check_day (const SafeguardCaseload *caseload,
-           const Asked *asked,
-           const SafeguardNode *root,
-           GError **error)
+write_children (SafeguardCaseload *caseload,
+                GOutputStream *stream,
+                GCancellable *cancellable,
+                GError **error)
+{
+  for (guint i = 0; i < caseload->rows->ids->len; i++)
+    {
+      g_autofree char *json
+          = safeguard_caseload_child_to_json (caseload, caseload->rows->ids->pdata[i], error);
+      g_autofree char *line = g_strconcat (json, "\n", NULL);
+
+      if (line == NULL
+          || !g_output_stream_write_all (stream, line, strlen (line), NULL, cancellable, error))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+/* The library reads no clock, so without "at" the calendar is stamped with a date that it knows. */
+static gint64
+find_stamp (const Content *self)
+{
+  const SafeguardCaseload *caseload = self->periods->pdata[0];
+  SafeguardDayNumber today = self->request.said.today;
+  SafeguardMoment at = self->request.has_at
+                           ? self->request.at
+                           : safeguard_moment_from_day (today != 0 ? today : caseload->year.to);
+
+  return at.has_time ? at.instant : safeguard_moment_end (&at);
+}
+
+static gboolean
+write_document (gpointer content,
+                const char *name,
+                GOutputStream *stream,
+                GCancellable *cancellable,
+                GError **error)
+{
+  const Content *self = content;
+  SafeguardCaseload *caseload = self->periods->pdata[0];
+
+  return g_str_equal (name, CHILDREN) ? write_children (caseload, stream, cancellable, error)
+                                      : safeguard_caseload_write_icalendar (
+                                          caseload, find_stamp (self), stream, cancellable, error);
+}
+
+/* With a list of periods, each has its own tables, but they share each CSV file. */
+static void
+list_table (const Content *self, const char *id, SafeguardResponse *response)
+{
+  if (!self->request.is_list)
+    safeguard_response_add_table (response, id);
+  for (guint i = 0; self->request.is_list && i < self->periods->len; i++)
+    {
+      g_autofree char *numbered = g_strdup_printf ("%s_%u", id, i + 1);
+
+      safeguard_response_add_table (response, numbered);
+    }
+}
+
+static void
+list_parts (gpointer content, SafeguardResponse *response)
+{
+  const Content *self = content;
+  const SafeguardCaseloadRequest *request = &self->request;
+  g_autofree const char **ids = safeguard_caseload_list_table_ids (&request->tables);
+  SafeguardDocumentFlags audience
+      = request->tables.threshold > 0 ? SAFEGUARD_DOCUMENT_PUBLIC : SAFEGUARD_DOCUMENT_PRIVATE;
+
+  for (guint i = 0; ids[i] != NULL; i++)
+    {
+      g_autofree char *name = g_strconcat (ids[i], CSV_ENDING, NULL);
+
+      list_table (self, ids[i], response);
+      safeguard_response_add_document (response, name, audience);
+    }
+  safeguard_response_add_table (response, WORKBOOK_NOTES);
+  safeguard_response_add_document (response, WORKBOOK, audience);
+  if (safeguard_caseload_request_check_picture (request) == NULL)
+    {
+      safeguard_response_add_table (response, PICTURE_NOTES);
+      /* The names of groups come from the files, and could be people's. */
+      safeguard_response_add_document (response, PICTURE,
+                                       request->said.by == NULL ? SAFEGUARD_DOCUMENT_PUBLIC
+                                                                : SAFEGUARD_DOCUMENT_PRIVATE);
+    }
+  if (safeguard_caseload_request_check_list (request) == NULL)
+    {
+      safeguard_response_add_document (response, CALENDAR, SAFEGUARD_DOCUMENT_STREAMED);
+      safeguard_response_add_document (response, CHILDREN, SAFEGUARD_DOCUMENT_STREAMED);
+    }
+}
+
+/* --- JSON */
+
+static void
+write_period (SafeguardCaseload *caseload,
+              const SafeguardCaseloadRequest *request,
+              SafeguardJson *json)
+{
+  const SafeguardCaseTableOptions *options = &request->tables;
+
+  if (options->threshold > 0)
+    {
+      safeguard_caseload_write_published (caseload, options->threshold, json);
+      return;
+    }
+  safeguard_json_begin_object (json);
+  safeguard_caseload_write_totals (caseload, json);
+  safeguard_caseload_write_children (caseload, "overdue", options, (guint)request->max_rows, json);
+  safeguard_caseload_write_children (caseload, "due_soon", options, (guint)request->max_rows, json);
+  if (options->measure != SAFEGUARD_MEASURE_N)
+    safeguard_caseload_write_children (caseload, "counted", options, (guint)request->max_rows,
+                                       json);
+  if (request->deadlines)
+    safeguard_door_write_all_deadlines (caseload, json);
+  safeguard_json_end_object (json);
+}
+
+static gboolean
+add_streamed (Content *self, const char *key, const char *name, SafeguardJson *json, GError **error)
+{
+  g_autoptr (GOutputStream) text = g_memory_output_stream_new_resizable ();
+
+  if (!write_document (self, name, text, NULL, error)
+      || !g_output_stream_write_all (text, "", 1, NULL, NULL, error))
+    return FALSE;
+  safeguard_json_add_text (json, key,
+                           g_memory_output_stream_get_data (G_MEMORY_OUTPUT_STREAM (text)));
+
+  return TRUE;
+}
+
+static gboolean
+add_documents (Content *self, SafeguardJson *json, GError **error)
+{
+  const SafeguardCaseloadRequest *request = &self->request;
+  const GError *gap = NULL;
+
+  if (request->csv != NULL)
+    {
+      g_autofree char *csv = safeguard_case_periods_to_csv (self->periods, request->csv,
+                                                            &request->tables, request->is_list);
+
+      safeguard_json_add_text (json, "csv", csv);
+    }
+  if (request->svg)
+    {
+      look_back_for_picture (self);
+
+      g_autofree char *svg
+          = safeguard_caseload_to_svg (self->periods->pdata[0], self->picture_before);
+
+      safeguard_json_add_text (json, "svg", svg);
+      gap = self->picture_gap;
+    }
+  if (request->workbook
+      && !safeguard_door_add_workbook (make_document (self, WORKBOOK, error), json))
+    return FALSE;
+  if (request->workbook && self->workbook_gap != NULL)
+    gap = self->workbook_gap;
+  if (gap != NULL)
+    safeguard_json_add_text (json, "last_year_left_out", gap->message);
+
+  return (!request->ics || add_streamed (self, "ics", CALENDAR, json, error))
+         && (!request->jsonl || add_streamed (self, "jsonl", CHILDREN, json, error));
+}
+
+static gboolean
+write_json (gpointer content, SafeguardJson *json, GError **error)
+{
+  Content *self = content;
+  const SafeguardCaseloadRequest *request = &self->request;
+  g_autoptr (SafeguardSummary) summary = make_summary (self);
+
+  if (request->is_list)
+    {
+      safeguard_json_begin_object (json);
+      safeguard_json_begin_list (json, "periods");
+      for (guint i = 0; i < self->periods->len; i++)
+        write_period (self->periods->pdata[i], request, json);
+      safeguard_json_end_array (json);
+      safeguard_json_end_object (json);
+    }
+  else
+    write_period (self->periods->pdata[0], request, json);
+  safeguard_json_set_name (json, "summary");
+  safeguard_summary_write (summary, json);
+  if (!add_documents (self, json, error))
+    return FALSE;
+  safeguard_door_add_place (request->said.catalogue, request->said.area, json);
+  safeguard_door_add_version (request->said.catalogue, json);
+
+  return TRUE;
+}
+
+/* --- reading */
+
+/* A period that has not started is judged at its end, which is rarely what someone meant. */
+static gboolean
+check_started (const SafeguardCaseload *caseload,
+               SafeguardDayNumber today,
+               const SafeguardNode *root,
+               GError **error)
 {
   g_autofree char *from = safeguard_day_number_to_text (caseload->year.from);
 
-  if (asked->said.today == 0 || asked->said.today >= caseload->year.from)
+  if (today == 0 || today >= caseload->year.from)
     return TRUE;
   safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
                        "the day lies before the year that is looked at, which begins on %s", from);
@@ -144,108 +371,43 @@ check_day (const SafeguardCaseload *caseload,
   return FALSE;
 }
 
-/* A caseload for each period; (transfer full) */
-static GPtrArray *
-read_files (const Asked *asked, const SafeguardFileRequest *request, GError **error)
-{
-  g_autoptr (GPtrArray) periods = safeguard_case_periods_read (
-      request->inputs, &asked->said, (const char *const *)asked->periods, safeguard_monitor_advance,
-      request->monitor, error);
-
-  if (periods == NULL)
-    return NULL;
-  for (guint i = 0; i < periods->len; i++)
-    if (!check_day (periods->pdata[i], asked, request->root, error))
-      return NULL;
-  if (asked->threshold > 0 && !safeguard_case_periods_suppress (periods, asked->threshold, error))
-    return NULL;
-
-  return g_steal_pointer (&periods);
-}
-
-/* --- the answer */
-
 static gboolean
-write_workbook (const GPtrArray *periods,
-                const Asked *asked,
-                SafeguardJson *builder,
-                GError **error)
+read_files (Content *self, const SafeguardFileRequest *files, GError **error)
 {
-  g_autoptr (GError) cause = NULL;
-  g_autoptr (GPtrArray) befores
-      = asked->threshold == 0 ? safeguard_case_periods_look_back (periods, &asked->said, &cause)
-                              : NULL;
-  g_autoptr (GBytes) book
-      = safeguard_case_periods_to_workbook (periods, befores, asked->threshold, error);
+  const SafeguardCaseloadRequest *request = &self->request;
 
-  if (book == NULL)
+  self->periods = safeguard_case_periods_read (files->inputs, &request->said,
+                                               (const char *const *)request->periods,
+                                               safeguard_monitor_advance, files->monitor, error);
+  if (self->periods == NULL)
     return FALSE;
+  for (guint i = 0; !request->future && i < self->periods->len; i++)
+    if (!check_started (self->periods->pdata[i], request->said.today, files->root, error))
+      return FALSE;
 
-  g_autofree char *text = g_base64_encode (g_bytes_get_data (book, NULL), g_bytes_get_size (book));
-
-  safeguard_json_add_text (builder, "workbook", text);
-  if (cause != NULL)
-    safeguard_json_add_text (builder, "last_year_left_out", cause->message);
-
-  return TRUE;
-}
-
-static void
-write_period (SafeguardCaseload *caseload, const Asked *asked, SafeguardJson *builder)
-{
-  if (asked->threshold > 0)
-    {
-      safeguard_caseload_write_published (caseload, asked->threshold, builder);
-      return;
-    }
-  safeguard_json_begin_object (builder);
-  safeguard_caseload_write_totals (caseload, builder);
-  safeguard_caseload_write_deadlines (caseload, (guint)asked->rows, builder);
-  if (asked->measure != SAFEGUARD_MEASURE_N)
-    safeguard_caseload_write_counted (caseload, asked->measure, (guint)asked->rows, builder);
-  if (asked->deadlines)
-    safeguard_door_write_all_deadlines (caseload, builder);
-  safeguard_json_end_object (builder);
-}
-
-static gboolean
-write_json (gpointer content, SafeguardJson *builder, GError **error)
-{
-  const Asked *asked = content;
-  const GPtrArray *periods = asked->caseloads;
-
-  if (asked->is_listed)
-    {
-      safeguard_json_begin_object (builder);
-      safeguard_json_begin_list (builder, "periods");
-      for (guint i = 0; i < periods->len; i++)
-        write_period (periods->pdata[i], asked, builder);
-      safeguard_json_end_array (builder);
-      safeguard_json_end_object (builder);
-    }
-  else
-    write_period (periods->pdata[0], asked, builder);
-  if (asked->workbook && !write_workbook (periods, asked, builder, error))
-    return FALSE;
-  safeguard_door_add_place (asked->said.catalogue, asked->said.area, builder);
-  safeguard_door_add_version (asked->said.catalogue, builder);
-
-  return TRUE;
+  return request->tables.threshold == 0
+         || safeguard_case_periods_suppress (self->periods, request->tables.threshold, error);
 }
 
 SafeguardResponse *
 safeguard_door_answer_caseload (const SafeguardFileRequest *request, GError **error)
 {
-  static const SafeguardResponseFuncs funcs = {.write_json = write_json, .free = asked_free};
-  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
-  g_autoptr (Asked) asked = g_new0 (Asked, 1);
+  static const SafeguardResponseFuncs funcs = {.write_json = write_json,
+                                               .make_summary = make_summary,
+                                               .list_parts = list_parts,
+                                               .make_table = make_table,
+                                               .make_document = make_document,
+                                               .write_document = write_document,
+                                               .free = content_free};
+  g_autoptr (Content) self = g_new0 (Content, 1);
 
-  asked->said.catalogue = request->catalogue;
-  read_asked (asked, request->root, log);
-  if (safeguard_file_request_require_input (request, error)
-      && safeguard_issue_log_check (log, error))
-    asked->caseloads = read_files (asked, request, error);
+  self->request.said.catalogue = request->catalogue;
+  if (!safeguard_file_request_require_input (request, error)
+      || !safeguard_caseload_request_read (&self->request, request->root, error)
+      || !read_files (self, request, error))
+    return NULL;
+  if (self->request.child != NULL)
+    return safeguard_door_answer_child (&self->request, self->periods->pdata[0], error);
 
-  return asked->caseloads != NULL ? safeguard_response_new (&funcs, g_steal_pointer (&asked))
-                                  : NULL;
+  return safeguard_response_new (&funcs, g_steal_pointer (&self));
 }

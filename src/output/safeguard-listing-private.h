@@ -26,17 +26,33 @@ typedef struct __attribute__ ((packed))
   double number; /* of a day its SafeguardDayNumber */
 } SafeguardListingCell;
 
+/* A string in the cell must last as long as @data. Several threads may call it at once. */
+typedef SafeguardListingCell (*SafeguardComputeCell) (gconstpointer data, guint row, guint column);
+
 typedef struct
 {
   const char *id, *title;
   GArray *columns; /* of SafeguardListingColumn */
   GArray *cells;   /* of SafeguardListingCell, row after row */
   GStringChunk *texts;
+  /* Only in a table that computes its cells. */
+  SafeguardComputeCell compute;
+  guint n_computed_rows;
+  gpointer data;
+  GDestroyNotify free_data;
 } SafeguardListing;
 
 /* Every text that it is given is copied. */
 SafeguardListing *
 safeguard_listing_new (const char *id, const char *title, const SafeguardListingColumn *columns);
+/* A read-only table that stores no cells, for rows that are already in memory. Takes @data. */
+SafeguardListing *safeguard_listing_new_computed (const char *id,
+                                                  const char *title,
+                                                  const SafeguardListingColumn *columns,
+                                                  guint n_rows,
+                                                  SafeguardComputeCell compute,
+                                                  gpointer data,
+                                                  GDestroyNotify free_data);
 void safeguard_listing_free (SafeguardListing *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardListing, safeguard_listing_free)
 
@@ -48,6 +64,9 @@ void safeguard_listing_put_count (SafeguardListing *self, gint64 count);
 void safeguard_listing_put_number (SafeguardListing *self, gboolean is_known, double number);
 
 guint safeguard_listing_get_n_rows (const SafeguardListing *self);
+SafeguardListingCell
+safeguard_listing_read_cell (const SafeguardListing *self, guint row, guint column);
+/* A stored cell, which may be changed. Not for a computed table. */
 SafeguardListingCell *
 safeguard_listing_get_cell (const SafeguardListing *self, guint row, guint column);
 /* Takes the column with that id away, if there is one. */

@@ -22,7 +22,7 @@ keep (SafeguardListing *self, const char *text)
 SafeguardListing *
 safeguard_listing_new (const char *id, const char *title, const SafeguardListingColumn *columns)
 {
-  SafeguardListing *self = g_new (SafeguardListing, 1);
+  SafeguardListing *self = g_new0 (SafeguardListing, 1);
 
   self->texts = g_string_chunk_new (1024);
   self->id = keep (self, id);
@@ -40,9 +40,30 @@ safeguard_listing_new (const char *id, const char *title, const SafeguardListing
   return self;
 }
 
+SafeguardListing *
+safeguard_listing_new_computed (const char *id,
+                                const char *title,
+                                const SafeguardListingColumn *columns,
+                                guint n_rows,
+                                SafeguardComputeCell compute,
+                                gpointer data,
+                                GDestroyNotify free_data)
+{
+  SafeguardListing *self = safeguard_listing_new (id, title, columns);
+
+  self->compute = compute;
+  self->n_computed_rows = n_rows;
+  self->data = data;
+  self->free_data = free_data;
+
+  return self;
+}
+
 void
 safeguard_listing_free (SafeguardListing *self)
 {
+  if (self->free_data != NULL)
+    self->free_data (self->data);
   g_array_unref (self->cells);
   g_array_unref (self->columns);
   g_string_chunk_free (self->texts);
@@ -60,13 +81,14 @@ safeguard_listing_copy (const SafeguardListing *self)
 
   SafeguardListing *copy = safeguard_listing_new (self->id, self->title, columns);
 
-  g_array_append_vals (copy->cells, self->cells->data, self->cells->len);
-  for (guint i = 0; i < copy->cells->len; i++)
-    {
-      SafeguardListingCell *cell = &g_array_index (copy->cells, SafeguardListingCell, i);
+  for (guint row = 0; row < safeguard_listing_get_n_rows (self); row++)
+    for (guint i = 0; i < self->columns->len; i++)
+      {
+        SafeguardListingCell cell = safeguard_listing_read_cell (self, row, i);
 
-      cell->text = keep (copy, cell->text);
-    }
+        cell.text = keep (copy, cell.text);
+        g_array_append_val (copy->cells, cell);
+      }
 
   return copy;
 }
@@ -107,6 +129,9 @@ safeguard_listing_put_count (SafeguardListing *self, gint64 count)
 guint
 safeguard_listing_get_n_rows (const SafeguardListing *self)
 {
+  if (self->compute != NULL)
+    return self->n_computed_rows;
+
   return self->columns->len > 0 ? self->cells->len / self->columns->len : 0;
 }
 
@@ -114,6 +139,13 @@ SafeguardListingCell *
 safeguard_listing_get_cell (const SafeguardListing *self, guint row, guint column)
 {
   return &g_array_index (self->cells, SafeguardListingCell, row * self->columns->len + column);
+}
+
+SafeguardListingCell
+safeguard_listing_read_cell (const SafeguardListing *self, guint row, guint column)
+{
+  return self->compute != NULL ? self->compute (self->data, row, column)
+                               : *safeguard_listing_get_cell (self, row, column);
 }
 
 void
@@ -187,13 +219,13 @@ safeguard_listing_say_number (double number, SafeguardColumnType type)
 char *
 safeguard_listing_say_cell (const SafeguardListing *self, guint row, guint column)
 {
-  const SafeguardListingCell *cell = safeguard_listing_get_cell (self, row, column);
+  SafeguardListingCell cell = safeguard_listing_read_cell (self, row, column);
 
-  if (cell->text != NULL)
-    return safeguard_shown_text (cell->text);
+  if (cell.text != NULL)
+    return safeguard_shown_text (cell.text);
 
-  return cell->has_number ? safeguard_listing_say_number (cell->number, COLUMN (self, column)->type)
-                          : g_strdup ("");
+  return cell.has_number ? safeguard_listing_say_number (cell.number, COLUMN (self, column)->type)
+                         : g_strdup ("");
 }
 
 static const char *
@@ -239,18 +271,16 @@ safeguard_listing_append_html (const SafeguardListing *self, GString *html)
 /* --- for programs */
 
 static void
-write_cell (const SafeguardListingCell *cell,
-            const SafeguardListingColumn *column,
-            SafeguardJson *builder)
+write_cell (SafeguardListingCell cell, const SafeguardListingColumn *column, SafeguardJson *builder)
 {
-  if (!cell->has_number)
-    safeguard_json_add_text (builder, column->id, cell->text);
+  if (!cell.has_number)
+    safeguard_json_add_text (builder, column->id, cell.text);
   else if (column->type == SAFEGUARD_COLUMN_BOOLEAN)
-    safeguard_json_add_boolean (builder, column->id, cell->number != 0);
+    safeguard_json_add_boolean (builder, column->id, cell.number != 0);
   else if (column->type == SAFEGUARD_COLUMN_DAY)
-    safeguard_json_add_day (builder, column->id, (SafeguardDayNumber)cell->number);
+    safeguard_json_add_day (builder, column->id, (SafeguardDayNumber)cell.number);
   else if (column->type == SAFEGUARD_COLUMN_COUNT || column->type == SAFEGUARD_COLUMN_PENCE)
-    safeguard_json_add_integer (builder, column->id, llround (cell->number));
+    safeguard_json_add_integer (builder, column->id, llround (cell.number));
   else
     {
       char written[G_ASCII_DTOSTR_BUF_SIZE];
@@ -258,7 +288,7 @@ write_cell (const SafeguardListingCell *cell,
       /* With the digits that were typed: 0.1, and not 0.10000000000000001. */
       safeguard_json_set_name (builder, column->id);
       safeguard_json_put_plain (builder,
-                                g_ascii_formatd (written, sizeof written, "%.15g", cell->number));
+                                g_ascii_formatd (written, sizeof written, "%.15g", cell.number));
     }
 }
 
@@ -294,7 +324,7 @@ safeguard_listing_write (const SafeguardListing *self, SafeguardJson *builder)
     {
       safeguard_json_begin_object (builder);
       for (guint i = 0; i < self->columns->len; i++)
-        write_cell (safeguard_listing_get_cell (self, row, i), COLUMN (self, i), builder);
+        write_cell (safeguard_listing_read_cell (self, row, i), COLUMN (self, i), builder);
       safeguard_json_end_object (builder);
     }
   safeguard_json_end_array (builder);
@@ -336,14 +366,14 @@ safeguard_listing_to_csv (const SafeguardListing *self)
     {
       for (guint i = 0; i < self->columns->len; i++)
         {
-          const SafeguardListingCell *cell = safeguard_listing_get_cell (self, row, i);
+          SafeguardListingCell cell = safeguard_listing_read_cell (self, row, i);
 
-          if (cell->has_number && COLUMN (self, i)->type == SAFEGUARD_COLUMN_BOOLEAN)
-            add_csv_text (sheet, say_boolean (cell->number));
-          else if (cell->has_number)
-            add_csv_number (sheet, cell->number, COLUMN (self, i)->type);
+          if (cell.has_number && COLUMN (self, i)->type == SAFEGUARD_COLUMN_BOOLEAN)
+            add_csv_text (sheet, say_boolean (cell.number));
+          else if (cell.has_number)
+            add_csv_number (sheet, cell.number, COLUMN (self, i)->type);
           else
-            add_csv_text (sheet, cell->text);
+            add_csv_text (sheet, cell.text);
         }
       g_string_append_c (sheet, '\n');
     }
@@ -352,20 +382,18 @@ safeguard_listing_to_csv (const SafeguardListing *self)
 }
 
 static void
-put_in_sheet (SafeguardWorkbookWriter *writer,
-              const SafeguardListingCell *cell,
-              SafeguardColumnType type)
+put_in_sheet (SafeguardWorkbookWriter *writer, SafeguardListingCell cell, SafeguardColumnType type)
 {
-  if (!cell->has_number)
-    safeguard_workbook_put_text (writer, cell->text);
+  if (!cell.has_number)
+    safeguard_workbook_put_text (writer, cell.text);
   else if (type == SAFEGUARD_COLUMN_BOOLEAN)
-    safeguard_workbook_put_word (writer, say_boolean (cell->number));
+    safeguard_workbook_put_word (writer, say_boolean (cell.number));
   else if (type == SAFEGUARD_COLUMN_DAY)
-    safeguard_workbook_put_day (writer, (SafeguardDayNumber)cell->number);
+    safeguard_workbook_put_day (writer, (SafeguardDayNumber)cell.number);
   else if (type == SAFEGUARD_COLUMN_PERCENT)
-    safeguard_workbook_put_number (writer, cell->number / 100, SAFEGUARD_SHOWN_SHARE);
+    safeguard_workbook_put_number (writer, cell.number / 100, SAFEGUARD_SHOWN_SHARE);
   else
-    safeguard_workbook_put_number (writer, cell->number,
+    safeguard_workbook_put_number (writer, cell.number,
                                    type == SAFEGUARD_COLUMN_PENCE ? SAFEGUARD_SHOWN_PENCE
                                                                   : SAFEGUARD_SHOWN_PLAIN);
 }
@@ -377,7 +405,7 @@ find_width (const SafeguardListing *self, guint column)
 
   for (guint row = 0; row < safeguard_listing_get_n_rows (self); row++)
     {
-      const char *text = safeguard_listing_get_cell (self, row, column)->text;
+      const char *text = safeguard_listing_read_cell (self, row, column).text;
 
       width = MAX (width, text != NULL ? strlen (text) : strlen ("£999,999.00"));
     }
@@ -400,7 +428,7 @@ write_sheet (const SafeguardListing *self, SafeguardWorkbookWriter *writer)
   for (guint row = 0; row < safeguard_listing_get_n_rows (self); row++)
     {
       for (guint i = 0; i < self->columns->len; i++)
-        put_in_sheet (writer, safeguard_listing_get_cell (self, row, i), COLUMN (self, i)->type);
+        put_in_sheet (writer, safeguard_listing_read_cell (self, row, i), COLUMN (self, i)->type);
       safeguard_workbook_end_row (writer);
     }
   safeguard_workbook_add_filter (writer);

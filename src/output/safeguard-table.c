@@ -281,14 +281,14 @@ safeguard_table_get_text (SafeguardTable *self, guint row, guint column)
 {
   g_return_val_if_fail (has_cell (self, row, column), NULL);
 
-  return safeguard_listing_get_cell (self->listing, row, column)->text;
+  return safeguard_listing_read_cell (self->listing, row, column).text;
 }
 
 static gboolean
 holds_number (SafeguardTable *self, guint row, guint column)
 {
   return get_column (self, column)->type != SAFEGUARD_COLUMN_DAY
-         && safeguard_listing_get_cell (self->listing, row, column)->has_number;
+         && safeguard_listing_read_cell (self->listing, row, column).has_number;
 }
 
 /**
@@ -329,7 +329,7 @@ safeguard_table_get_number (SafeguardTable *self, guint row, guint column)
   g_return_val_if_fail (has_cell (self, row, column), NAN);
 
   return holds_number (self, row, column)
-             ? safeguard_listing_get_cell (self->listing, row, column)->number
+             ? safeguard_listing_read_cell (self->listing, row, column).number
              : (double)NAN;
 }
 
@@ -350,10 +350,10 @@ safeguard_table_dup_date (SafeguardTable *self, guint row, guint column)
 {
   g_return_val_if_fail (has_cell (self, row, column), NULL);
 
-  const SafeguardListingCell *cell = safeguard_listing_get_cell (self->listing, row, column);
+  SafeguardListingCell cell = safeguard_listing_read_cell (self->listing, row, column);
 
-  return cell->has_number && get_column (self, column)->type == SAFEGUARD_COLUMN_DAY
-             ? safeguard_day_number_to_date ((SafeguardDayNumber)cell->number)
+  return cell.has_number && get_column (self, column)->type == SAFEGUARD_COLUMN_DAY
+             ? safeguard_day_number_to_date ((SafeguardDayNumber)cell.number)
              : NULL;
 }
 

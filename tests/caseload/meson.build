@@ -8,8 +8,8 @@ foreach name : ['activity', 'expected', 'missed', 'periods', 'recounted', 'workb
     timeout: 300,
   )
 endforeach
-foreach name : ['markup', 'readers']
+foreach name : ['markup', 'readers', 'response']
   test('caseload-' + name,
-    executable('test-' + name, 'test-' + name + '.c', dependencies: safeguard_dep),
+    executable('test-' + name, 'test-' + name + '.c', dependencies: [safeguard_dep, json_dep]),
     env: fatal_env, suite: ['unit', 'caseload'], protocol: 'tap')
 endforeach

@@ -312,7 +312,7 @@ class Activity(unittest.TestCase):
         for options in (('--period', '2023-24 Q5'), ('--period', 'Q3'), ('--period', ''), ('--period', '2023-25 Q1'),
                         ('--period', '2023-24 Q1', '--year', '2023-24'), ('--population', '0'),
                         ('--population', '6,25'), ('--population', 'many'),
-                        ('--rolling', '--svg', self.folder / 'a.svg'), ('--activity', '--measures', '--csv')):
+                        ('--svg', self.folder / 'a.svg', '--rolling'), ('--activity', '--measures', '--csv')):
             with self.subTest(options=options):
                 self.assertIn(options[0], self.ask(census, *options, status=2))
 

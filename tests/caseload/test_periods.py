@@ -143,8 +143,10 @@ class Periods(unittest.TestCase):
                  '2023-12-15': ('--year', '2023-12-15'), '2023-24 Q2 Rolling': ('--period', '2023-24 Q2', '--rolling')}
         whole = self.answer(*paths, *options(alone))
         periods = whole.pop('periods')
-        self.assertEqual([{**period, **whole} for period in periods],
-                         [self.answer(*paths, *said) for said in alone.values()])
+        singles = [self.answer(*paths, *said) for said in alone.values()]
+        summaries = [single.pop('summary') for single in singles]
+        self.assertEqual(whole.pop('summary'), summaries[2])
+        self.assertEqual([{**period, **whole} for period in periods], singles)
         self.assertEqual([(one['from'], one['to']) for one in
                           self.answer(*paths, *options(QUARTERS[:2]), '--rolling')['periods']],
                          [('2022-07-01', '2023-06-30'), ('2022-10-01', '2023-09-30')])
@@ -238,9 +240,9 @@ class Periods(unittest.TestCase):
     def test_what_is_refused(self):
         path = self.referrals(1001)
         for form in ('--ics', '--children'):
-            self.assertIn('one --period', self.ask(path, form, *options(QUARTERS), status=2))
+            self.assertIn(f'{form}: ', self.ask(path, form, *options(QUARTERS), status=2))
         for wrong in ('2023-24 Q5', 'Q3 rolling', 'rolling rolling', ''):
-            self.assertIn('--period is', self.ask(path, *options(['2023-24', wrong]), status=2))
+            self.assertIn('--period: ', self.ask(path, *options(['2023-24', wrong]), status=2))
         self.assertIn('40 at most', self.ask(path, *options(['2023-24'] * 41), status=1))
         self.assertIn('1000 at most', self.ask(path, '--publish', '--by', 'Child ID', *options(QUARTERS), status=1))
 

@@ -68,7 +68,7 @@ expect_same (const char *more, const char *option, const char *value)
                                             "census.xml", NULL);
   const char *const command[]
       = {g_getenv ("SAFEGUARD"), "caseload", path, "--json", option, value, NULL};
-  g_autofree char *request = g_strconcat (ASKED ", \"files\": [\"census.xml\"]", more, "}", NULL);
+  g_autofree char *request = g_strconcat (ASKED ", \"files\": [\"census.xml\"], \"rows\": 0", more, "}", NULL);
   g_autofree char *said = NULL;
   char *answer = ask_census (request);
   int status = 1;
@@ -77,14 +77,8 @@ expect_same (const char *more, const char *option, const char *value)
                 NULL);
   g_assert_cmpint (status, ==, 0);
   g_assert_true (g_str_has_suffix (said, "\n}\n"));
-  /* Both end in the same versions. */
-  char *versions = strstr (said, ",\n  \"library_version\"");
-
-  g_assert_true (g_str_has_suffix (answer, g_strchomp (versions)));
-  *versions = '\0';
   g_assert_cmpuint (strlen (said), >, 1000);
-  answer[strlen (said)] = '\0';
-  g_assert_cmpstr (answer, ==, said);
+  g_assert_cmpstr (answer, ==, g_strchomp (said));
   safeguard_plain_free (answer);
 }
 

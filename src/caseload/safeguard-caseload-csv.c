@@ -1,0 +1,169 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-caseload-tables-private.h"
+
+#include "safeguard-csv-writer-private.h"
+
+/* A caseload's tables as CSV. Analysts' scripts read these files, so the names and the order of
+ * their columns must not change. */
+
+typedef struct
+{
+  const char *id;
+  const char *name; /* in the first row; NULL if it is the id */
+} Field;
+
+#define MAX_FIELDS 16
+
+/* Any other table has all its columns. */
+static const struct
+{
+  const char *table;
+  Field fields[MAX_FIELDS];
+} layouts[] = {
+    {"due", {{"child"}, {"name", "what"}, {"state"}, {"from"}, {"due"}, {"team"}, {"worker"}}},
+    {"counted",
+     {{"child"},
+      {"in_numerator"},
+      {"from"},
+      {"due"},
+      {"done"},
+      {"days_late"},
+      {"team"},
+      {"worker"}}},
+    {"measures", {{"id"}, {"name", "measure"}, {"group"}, {"numerator"}, {"denominator"}}},
+    /* The number of published figures can differ from one period to the next. */
+    {"readings",
+     {{"id"}, {"name", "measure"}, {"group"}, {"numerator"}, {"denominator"}, {"is_reading"}}},
+};
+
+typedef struct
+{
+  guint index;
+  const char *name;
+  SafeguardColumnType type;
+} Column;
+
+static void
+choose_column (GArray *chosen, const SafeguardListing *table, const Field *field)
+{
+  for (guint i = 0; i < table->columns->len; i++)
+    {
+      const SafeguardListingColumn *own
+          = &g_array_index (table->columns, SafeguardListingColumn, i);
+      Column column = {i, field != NULL && field->name != NULL ? field->name : own->id, own->type};
+
+      if (field == NULL || g_str_equal (field->id, own->id))
+        g_array_append_val (chosen, column);
+    }
+}
+
+/* Of Column; (transfer full) */
+static GArray *
+choose_columns (const SafeguardListing *table)
+{
+  GArray *chosen = g_array_new (FALSE, FALSE, sizeof (Column));
+
+  for (guint i = 0; i < G_N_ELEMENTS (layouts); i++)
+    if (g_str_equal (layouts[i].table, table->id))
+      for (const Field *field = layouts[i].fields; field->id != NULL; field++)
+        choose_column (chosen, table, field);
+  if (chosen->len == 0)
+    choose_column (chosen, table, NULL);
+
+  return chosen;
+}
+
+static void
+add_day (GString *csv, SafeguardDayNumber day)
+{
+  g_autofree char *text = day != 0 ? safeguard_day_number_to_iso (day) : NULL;
+
+  safeguard_csv_add_cell (csv, text);
+}
+
+/* A number has no quotes, and nor has the star that replaces a suppressed one. */
+static void
+add_number (GString *csv, SafeguardListingCell cell, SafeguardColumnType type)
+{
+  char number[G_ASCII_DTOSTR_BUF_SIZE];
+  const char *format = type == SAFEGUARD_COLUMN_COUNT ? "%.0f" : "%.1f";
+
+  if (csv->str[csv->len - 1] != '\n')
+    g_string_append_c (csv, ',');
+  if (cell.has_number)
+    g_string_append (csv, g_ascii_formatd (number, sizeof number, format, cell.number));
+  else if (cell.text != NULL)
+    g_string_append (csv, cell.text);
+}
+
+static void
+add_cell (GString *csv, SafeguardListingCell cell, SafeguardColumnType type)
+{
+  if (type == SAFEGUARD_COLUMN_TEXT)
+    safeguard_csv_add_cell (csv, cell.text);
+  else if (type == SAFEGUARD_COLUMN_DAY)
+    add_day (csv, (SafeguardDayNumber)cell.number);
+  else if (type == SAFEGUARD_COLUMN_BOOLEAN)
+    safeguard_csv_add_cell (csv, cell.number != 0 ? "yes" : "no");
+  else
+    add_number (csv, cell, type);
+}
+
+static void
+add_names (GString *csv, const GArray *columns, gboolean name_periods)
+{
+  if (name_periods)
+    {
+      safeguard_csv_add_cell (csv, "period_from");
+      safeguard_csv_add_cell (csv, "period_to");
+    }
+  for (guint i = 0; i < columns->len; i++)
+    safeguard_csv_add_cell (csv, g_array_index (columns, Column, i).name);
+  g_string_append (csv, "\r\n");
+}
+
+/* @period may be NULL. */
+static void
+add_rows (GString *csv,
+          const SafeguardListing *table,
+          const GArray *columns,
+          const SafeguardCaseYear *period)
+{
+  for (guint row = 0; row < safeguard_listing_get_n_rows (table); row++)
+    {
+      if (period != NULL)
+        {
+          add_day (csv, period->from);
+          add_day (csv, period->to);
+        }
+      for (guint i = 0; i < columns->len; i++)
+        {
+          const Column *column = &g_array_index (columns, Column, i);
+
+          add_cell (csv, safeguard_listing_read_cell (table, row, column->index), column->type);
+        }
+      g_string_append (csv, "\r\n");
+    }
+}
+
+char *
+safeguard_case_periods_to_csv (const GPtrArray *periods,
+                               const char *id,
+                               const SafeguardCaseTableOptions *options,
+                               gboolean name_periods)
+{
+  GString *csv = g_string_new (NULL);
+
+  for (guint i = 0; i < periods->len; i++)
+    {
+      SafeguardCaseload *caseload = periods->pdata[i];
+      g_autoptr (SafeguardListing) table = safeguard_caseload_make_table (caseload, id, options);
+      g_autoptr (GArray) columns = choose_columns (table);
+
+      if (i == 0)
+        add_names (csv, columns, name_periods);
+      add_rows (csv, table, columns, name_periods ? &caseload->year : NULL);
+    }
+
+  return g_string_free (csv, FALSE);
+}

@@ -1,0 +1,191 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-caseload-tables-private.h"
+
+#include "safeguard-caseload-publish-private.h"
+#include "safeguard-caseload-workbook-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-summary-private.h"
+
+/* What we say about a caseload in words: its summary, and the notes that go with its tables. */
+
+char *
+safeguard_caseload_name_publication (const SafeguardCaseload *self)
+{
+  g_autofree char *from = safeguard_day_number_to_text (self->year.from);
+  g_autofree char *to = safeguard_day_number_to_text (self->year.to);
+
+  return self->year.from != safeguard_case_find_year_before (self->year.to + 1)
+             ? g_strdup_printf ("Children's social care, %s to %s", from, to)
+             : g_strdup_printf ("Children's social care, year to %s", to);
+}
+
+/* --- notes */
+
+SafeguardListing *
+safeguard_caseload_begin_notes (const char *id)
+{
+  static const SafeguardListingColumn columns[]
+      = {{"topic", "Topic", SAFEGUARD_COLUMN_TEXT, TRUE}, {"text", "Note"}, {NULL}};
+
+  return safeguard_listing_new (id, "Notes", columns);
+}
+
+void
+safeguard_caseload_add_note (SafeguardListing *notes, const char *topic, char *text)
+{
+  if (text == NULL)
+    return;
+  safeguard_listing_put_text (notes, topic);
+  safeguard_listing_put_text (notes, text);
+  g_free (text);
+}
+
+/* A sentence for each thing that the files do not cover. (transfer full) */
+static GPtrArray *
+describe_unknown (const SafeguardCaseload *self, guint threshold)
+{
+  g_autoptr (GPtrArray) unknown = threshold > 0 ? safeguard_caseload_list_uncovered (self)
+                                                : safeguard_caseload_list_unknown (self);
+  GPtrArray *sentences = g_ptr_array_new_with_free_func (g_free);
+
+  for (guint i = 0; i < unknown->len; i++)
+    g_ptr_array_add (sentences, g_strdup_printf ("Not in the files, and so not judged: %s.",
+                                                 (const char *)unknown->pdata[i]));
+
+  return sentences;
+}
+
+static void
+add_measure_notes (SafeguardListing *notes, const SafeguardCaseload *self)
+{
+  const SafeguardTally *all = &g_array_index (self->tallies, SafeguardTally, 0);
+
+  if (self->year.from != safeguard_case_year_find_april (&self->year))
+    {
+      g_autofree char *from = safeguard_day_number_to_text (self->year.from);
+
+      safeguard_caseload_add_note (
+          notes, "period", g_strdup_printf ("Measures and activity are counted from %s.", from));
+    }
+  for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
+    {
+      const SafeguardMeasureEntry *entry = &safeguard_measure_entries[kind];
+      guint n = all->left_out[kind];
+
+      if (n > 0 && !entry->is_reading && all->denominators[kind] > 0)
+        safeguard_caseload_add_note (notes, "left-out",
+                                     g_strdup_printf ("%s: %u more %s %s, and not counted here.",
+                                                      entry->name, n, n == 1 ? "is" : "are",
+                                                      entry->without));
+    }
+  if (self->published->len > 0)
+    safeguard_caseload_add_note (notes, "source",
+                                 g_strdup ("Published: " SAFEGUARD_PUBLISHED_CREDIT "."));
+}
+
+SafeguardListing *
+safeguard_caseload_make_notes_table (SafeguardCaseload *self,
+                                     const SafeguardCaseTableOptions *options)
+{
+  g_autoptr (GPtrArray) unknown = describe_unknown (self, options->threshold);
+  SafeguardListing *notes = safeguard_caseload_begin_notes ("notes");
+
+  for (guint i = 0; i < unknown->len; i++)
+    safeguard_caseload_add_note (notes, "unknown", g_strdup (unknown->pdata[i]));
+  if (options->threshold == 0)
+    add_measure_notes (notes, self);
+  else
+    safeguard_caseload_add_note (
+        notes, "suppressed",
+        g_strdup_printf (SAFEGUARD_CASE_SUPPRESSED, (gint64)options->threshold - 1));
+  safeguard_caseload_add_note (notes, "unnamed-groups",
+                               safeguard_caseload_tell_unnamed (self, options->threshold));
+  safeguard_caseload_add_note (notes, "population", safeguard_caseload_tell_population (self));
+
+  return notes;
+}
+
+/* --- the summary */
+
+static void
+summarise_duties (SafeguardSummaryParts *parts, const SafeguardCaseload *self)
+{
+  SafeguardDutyCounts counts[SAFEGUARD_CASE_DUTY_N];
+  guint overdue = 0, due_soon = 0;
+  g_autofree char *day = safeguard_day_number_to_text (self->year.to);
+  g_autofree char *soon
+      = safeguard_day_number_to_text (safeguard_caseload_count_duties (self, counts));
+
+  for (guint i = 0; i < SAFEGUARD_CASE_DUTY_N; i++)
+    {
+      if (counts[i].overdue + counts[i].due_soon == 0)
+        continue;
+
+      g_autofree char *name = g_ascii_strdown (safeguard_case_duty_get_name (i), -1);
+      g_autofree char *text
+          = g_strdup_printf ("%u overdue, %u due soon", counts[i].overdue, counts[i].due_soon);
+
+      safeguard_summary_add_row (parts, name, text);
+      overdue += counts[i].overdue;
+      due_soon += counts[i].due_soon;
+    }
+  parts->headline = g_strdup_printf ("As at %s, the files show %u overdue %s and %u due by %s", day,
+                                     overdue, overdue == 1 ? "duty" : "duties", due_soon, soon);
+  parts->brief = g_strdup_printf ("%u overdue, %u due soon", overdue, due_soon);
+  parts->urgency = overdue + due_soon > 0 ? SAFEGUARD_URGENCY_BY : SAFEGUARD_URGENCY_NEXT;
+  if (overdue > 0)
+    safeguard_summary_add_step (parts, "Follow up each overdue duty", "Children's social care",
+                                NULL, 0);
+  if (due_soon > 0)
+    safeguard_summary_add_step (parts, "Complete each duty that is due soon",
+                                "Children's social care", "by its due date", 0);
+}
+
+static void
+add_file_notices (SafeguardSummaryParts *parts, const SafeguardCaseload *self)
+{
+  guint64 n = self->rows->n_told;
+
+  if (self->year_is_guessed)
+    {
+      g_autofree char *last = safeguard_day_number_to_text (self->last_told);
+
+      g_ptr_array_add (parts->notices,
+                       g_strdup_printf ("The files do not give their period, so it was worked out "
+                                        "from their dates. The last is %s.",
+                                        last));
+    }
+  if (n > 0)
+    g_ptr_array_add (parts->notices,
+                     g_strdup_printf ("The files have %" G_GUINT64_FORMAT " data %s.", n,
+                                      n == 1 ? "error" : "errors"));
+}
+
+SafeguardSummary *
+safeguard_caseload_make_summary (SafeguardCaseload *self, guint threshold)
+{
+  SafeguardSummaryParts parts = {.notices = describe_unknown (self, threshold),
+                                 .steps = g_ptr_array_new_with_free_func (g_object_unref),
+                                 .basis = SAFEGUARD_BASIS_GUIDANCE};
+
+  if (self->rows->today != 0 && self->rows->today < self->year.from)
+    safeguard_summary_add_notice (&parts, "This period has not started, so duties may appear "
+                                          "overdue before they are due.");
+  if (threshold > 0)
+    {
+      parts.headline = safeguard_caseload_name_publication (self);
+      parts.brief = g_strdup ("Measures and activity to publish");
+      parts.urgency = SAFEGUARD_URGENCY_NEXT;
+      g_ptr_array_add (parts.notices,
+                       g_strdup_printf ("Numbers from 1 to %u are suppressed, and so are any from "
+                                        "which they could be worked out.",
+                                        threshold - 1));
+    }
+  else
+    {
+      summarise_duties (&parts, self);
+      add_file_notices (&parts, self);
+    }
+
+  return safeguard_summary_new_take (&parts, safeguard_list_new_empty (SAFEGUARD_TYPE_QUESTION));
+}

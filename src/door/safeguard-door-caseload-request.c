@@ -1,0 +1,252 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-door-caseload-private.h"
+
+#include <string.h>
+
+#include "safeguard-case-periods-private.h"
+#include "safeguard-disclosure-private.h"
+
+/* Reads and checks a caseload request. The command shows these messages after the name of its
+ * option, so they must make sense for both. */
+
+#define NAMES_CHILDREN "this would name children, so it cannot be published"
+
+/* Does nothing if @reason is NULL. */
+static void
+reject (const SafeguardNode *node, SafeguardIssueLog *log, const char *reason)
+{
+  if (reason != NULL)
+    safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL, "%s", reason);
+}
+
+static gboolean
+read_flag (const SafeguardNode *root, const char *key, SafeguardIssueLog *log)
+{
+  gboolean value = FALSE;
+
+  safeguard_node_as_boolean (safeguard_node_get (root, key), log, &value);
+
+  return value;
+}
+
+/* --- what to count */
+
+/* Part of an id is enough if no other id has it. */
+static SafeguardMeasureKind
+read_measure (const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  const char *text = safeguard_node_as_text (node, log);
+
+  if (text == NULL)
+    return SAFEGUARD_MEASURE_N;
+
+  g_autofree char *words = g_strdelimit (g_ascii_strdown (text, -1), " _", '-');
+  g_autoptr (GString) ids = g_string_new (NULL);
+  SafeguardMeasureKind found = safeguard_measure_find (words);
+  guint n_matches = 0;
+
+  if (found != SAFEGUARD_MEASURE_N)
+    return found;
+  for (guint i = 0; i < SAFEGUARD_MEASURE_N; i++)
+    {
+      const SafeguardMeasureEntry *entry = &safeguard_measure_entries[i];
+
+      if (entry->is_reading)
+        continue;
+      g_string_append_printf (ids, "%s%s", ids->len > 0 ? ", " : "", entry->id);
+      if (strstr (entry->id, words) != NULL)
+        {
+          found = (SafeguardMeasureKind)i;
+          n_matches++;
+        }
+    }
+  if (n_matches == 1)
+    return found;
+  safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                           "this matches %s measure. Use one of %s",
+                           n_matches == 0 ? "no" : "more than one", ids->str);
+
+  return SAFEGUARD_MEASURE_N;
+}
+
+static void
+check_period (const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  if (!safeguard_case_periods_understand (safeguard_node_as_text (node, log)))
+    reject (node, log,
+            "expected a quarter such as \"2024-25 Q3\" (Q1 is April to June), a year, a day, or "
+            "rolling");
+}
+
+static void
+read_periods (SafeguardCaseloadRequest *self, const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  self->periods = safeguard_node_as_texts (node, log);
+  if (self->periods == NULL)
+    return;
+  self->is_list = node->kind == SAFEGUARD_NODE_LIST;
+  if (self->said.year != NULL)
+    reject (node, log, "found a period and a year, expected one of them");
+  else if (self->periods[0] == NULL)
+    reject (node, log, "found an empty list, expected one period at least");
+  else if (!self->is_list)
+    check_period (node, log);
+  else
+    SAFEGUARD_NODE_FOREACH (period, node)
+      {
+        check_period (period, log);
+      }
+}
+
+static void
+read_counting (SafeguardCaseloadRequest *self, const SafeguardNode *root, SafeguardIssueLog *log)
+{
+  gint64 population = 0;
+
+  self->said.year = safeguard_node_as_text (safeguard_node_get (root, "year"), log);
+  self->said.by = safeguard_node_as_text (safeguard_node_get (root, "by"), log);
+  self->said.area = safeguard_node_as_text (safeguard_node_get (root, "policy"), log);
+  safeguard_node_as_day (safeguard_node_get (root, "on"), log, &self->said.today);
+  self->has_at = safeguard_node_as_moment (safeguard_node_get (root, "at"), log, &self->at);
+  self->future = read_flag (root, "future", log);
+  read_periods (self, safeguard_node_get (root, "period"), log);
+  self->said.rolling = read_flag (root, "rolling", log);
+  safeguard_node_as_integer (safeguard_node_get (root, "population"), 1, G_MAXINT, log,
+                             &population);
+  self->said.population = (guint)population;
+}
+
+/* Someone who gives a threshold means to publish, and must not get a list of children instead. */
+static guint
+read_threshold (const SafeguardNode *root, SafeguardIssueLog *log)
+{
+  const SafeguardNode *node = safeguard_node_get (root, "threshold");
+  gboolean publish = read_flag (root, "publish", log);
+  gint64 threshold = SAFEGUARD_DEFAULT_THRESHOLD;
+
+  if (safeguard_node_as_integer (node, 2, G_MAXINT, log, &threshold) && !publish)
+    reject (node, log, "a threshold needs the publish option too");
+
+  return publish ? (guint)threshold : 0;
+}
+
+/* --- what to return */
+
+const char *
+safeguard_caseload_request_check_picture (const SafeguardCaseloadRequest *self)
+{
+  if (self->tables.threshold > 0)
+    return "the picture shows small numbers, so it cannot be published";
+  if (self->periods != NULL || self->said.rolling)
+    return "the picture compares years to 31 March, so it cannot show a period or a rolling year";
+
+  return NULL;
+}
+
+const char *
+safeguard_caseload_request_check_list (const SafeguardCaseloadRequest *self)
+{
+  if (self->tables.threshold > 0)
+    return NAMES_CHILDREN;
+
+  return self->periods != NULL && self->periods[0] != NULL && self->periods[1] != NULL
+             ? "this shows the position on one date, so give only one period"
+             : NULL;
+}
+
+static gboolean
+read_list_flag (const SafeguardCaseloadRequest *self,
+                const SafeguardNode *root,
+                const char *key,
+                SafeguardIssueLog *log)
+{
+  gboolean value = read_flag (root, key, log);
+
+  if (value)
+    reject (safeguard_node_get (root, key), log, safeguard_caseload_request_check_list (self));
+
+  return value;
+}
+
+/* "document" checks that there can be a picture, but leaves it out of the JSON. */
+static void
+read_svg (SafeguardCaseloadRequest *self, const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  gboolean is_document
+      = node != NULL && node->kind == SAFEGUARD_NODE_SCALAR && g_str_equal (node->text, "document");
+
+  if (!is_document)
+    safeguard_node_as_boolean (node, log, &self->svg);
+  if (is_document || self->svg)
+    reject (node, log, safeguard_caseload_request_check_picture (self));
+}
+
+static void
+read_csv (SafeguardCaseloadRequest *self, const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  g_autofree const char **ids = safeguard_caseload_list_table_ids (&self->tables);
+
+  self->csv = safeguard_node_as_text (node, log);
+  if (self->csv == NULL || g_strv_contains (ids, self->csv))
+    return;
+
+  g_autofree char *all = g_strjoinv (", ", (char **)ids);
+
+  safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                           "the answer has no such table. Use one of %s", all);
+}
+
+static void
+read_outputs (SafeguardCaseloadRequest *self, const SafeguardNode *root, SafeguardIssueLog *log)
+{
+  const SafeguardNode *measure = safeguard_node_get (root, "measure");
+
+  self->max_rows = G_MAXINT;
+  safeguard_node_as_integer (safeguard_node_get (root, "rows"), 0, G_MAXINT, log, &self->max_rows);
+  self->tables.measure = read_measure (measure, log);
+  self->tables.threshold = read_threshold (root, log);
+  self->deadlines = read_flag (root, "deadlines", log);
+  if (self->tables.threshold > 0 && self->tables.measure != SAFEGUARD_MEASURE_N)
+    reject (measure, log, NAMES_CHILDREN);
+  if (self->tables.threshold > 0 && self->deadlines)
+    reject (safeguard_node_get (root, "deadlines"), log, NAMES_CHILDREN);
+  self->workbook = read_flag (root, "workbook", log);
+  self->ics = read_list_flag (self, root, "ics", log);
+  self->jsonl = read_list_flag (self, root, "jsonl", log);
+  read_svg (self, safeguard_node_get (root, "svg"), log);
+  read_csv (self, safeguard_node_get (root, "csv"), log);
+}
+
+static void
+read_child (SafeguardCaseloadRequest *self, const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  self->child = safeguard_node_as_text (node, log);
+  if (self->child == NULL)
+    return;
+  reject (node, log, safeguard_caseload_request_check_list (self));
+  if (self->tables.measure != SAFEGUARD_MEASURE_N || self->csv != NULL || self->deadlines
+      || self->workbook || self->svg || self->ics || self->jsonl)
+    reject (
+        node, log,
+        "the answer for one child is their journey. Ask for lists and files in another request");
+}
+
+gboolean
+safeguard_caseload_request_read (SafeguardCaseloadRequest *self,
+                                 const SafeguardNode *root,
+                                 GError **error)
+{
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+
+  read_counting (self, root, log);
+  read_outputs (self, root, log);
+  read_child (self, safeguard_node_get (root, "child"), log);
+
+  return safeguard_issue_log_check (log, error);
+}
+
+void
+safeguard_caseload_request_clear (SafeguardCaseloadRequest *self)
+{
+  g_clear_pointer (&self->periods, g_free);
+}
