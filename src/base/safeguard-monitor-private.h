@@ -24,10 +24,6 @@ GPtrArray *safeguard_monitor_begin (SafeguardMonitor *self,
 gboolean safeguard_monitor_advance (gsize n_bytes, gpointer monitor);
 /* The same, with SAFEGUARD_ERROR_STOPPED. */
 gboolean safeguard_monitor_add (SafeguardMonitor *self, gsize n_bytes, GError **error);
-/* Reports inputs that are read in one go, each by its size if that is known. */
-gboolean safeguard_monitor_add_inputs (SafeguardMonitor *self,
-                                       SafeguardInput *const *inputs,
-                                       GError **error);
 /* Returns @object, which may be NULL. If the work was cancelled, it drops @object and returns NULL,
  * with G_IO_ERROR_CANCELLED in place of any other error. */
 gpointer safeguard_monitor_end (SafeguardMonitor *self, gpointer object, GError **error);

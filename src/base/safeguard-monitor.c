@@ -54,20 +54,6 @@ safeguard_monitor_add (SafeguardMonitor *self, gsize n_bytes, GError **error)
   return FALSE;
 }
 
-gboolean
-safeguard_monitor_add_inputs (SafeguardMonitor *self, SafeguardInput *const *inputs, GError **error)
-{
-  for (; *inputs != NULL; inputs++)
-    {
-      gint64 size = safeguard_input_find_size (*inputs);
-
-      if (!safeguard_monitor_add (self, (gsize)MAX (size, 0), error))
-        return FALSE;
-    }
-
-  return TRUE;
-}
-
 gpointer
 safeguard_monitor_end (SafeguardMonitor *self, gpointer object, GError **error)
 {

@@ -109,7 +109,7 @@ const SafeguardNode *safeguard_report_get_node (const SafeguardNode *map, const 
 const char *safeguard_report_get_text (const SafeguardNode *map, const char *key);
 
 /* Of a file beside the records, by its name without a folder, once all sections are there.
- * @found_in is as in SafeguardOfficeBeside. */
+ * @found_in is the folder of a SafeguardOfficeFile. */
 void safeguard_report_take_writing (const SafeguardReportMaking *self,
                                     const char *name,
                                     const char *found_in,
