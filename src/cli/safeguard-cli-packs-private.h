@@ -7,8 +7,5 @@
 
 /* Those that were read last, borrowed; NULL if none were, or they could not be. */
 SafeguardCatalogue *safeguard_cli_peek_packs (void);
-/* The text of a JSON object that has members, with those that say which library and packs answered.
- * (transfer full) */
-char *safeguard_cli_add_versions (const char *object);
 /* The lines of --version that are about packs. */
 void safeguard_cli_print_packs_version (void);

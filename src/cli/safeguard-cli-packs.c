@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-packs-private.h"
 
-#include <string.h>
-
 #include "safeguard-cli-input-private.h"
 #include "safeguard-cli-system-private.h"
 #include "safeguard-releases-private.h"
@@ -64,20 +62,6 @@ SafeguardCatalogue *
 safeguard_cli_peek_packs (void)
 {
   return loaded;
-}
-
-char *
-safeguard_cli_add_versions (const char *object)
-{
-  g_autoptr (SafeguardJson) builder = safeguard_json_new ();
-  g_autofree char *open = g_strndup (object, (gsize)(strrchr (object, '}') - object));
-
-  safeguard_json_begin_object (builder);
-  safeguard_door_add_version (loaded, builder);
-
-  g_autofree char *versions = safeguard_json_to_text (builder);
-
-  return g_strconcat (g_strchomp (open), ",", versions + strlen ("{"), NULL);
 }
 
 /* That of the package which comes first, or else the library's. No pack is read for it. */

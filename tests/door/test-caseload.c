@@ -68,7 +68,8 @@ expect_same (const char *more, const char *option, const char *value)
                                             "census.xml", NULL);
   const char *const command[]
       = {g_getenv ("SAFEGUARD"), "caseload", path, "--json", option, value, NULL};
-  g_autofree char *request = g_strconcat (ASKED ", \"files\": [\"census.xml\"], \"rows\": 0", more, "}", NULL);
+  g_autofree char *request
+      = g_strconcat (ASKED ", \"files\": [\"census.xml\"], \"rows\": 0", more, "}", NULL);
   g_autofree char *said = NULL;
   char *answer = ask_census (request);
   int status = 1;

@@ -42,15 +42,14 @@ def cells(data):
 class WrittenTest(unittest.TestCase):
     def compare(self, files, **options):
         """The sheets, once they and the answer are found to be those of the command."""
-        answer = ask(files, workbook=True, **options)
+        answer = ask(files, workbook=True, rows=0, **options)
         book = pathlib.Path(TEMPORARY.name, 'out.xlsx')
         words = [f'--{name}' if value is True else f'--{name}={value}' for name, value in options.items()]
         told = json.loads(subprocess.check_output(
             [os.environ['SAFEGUARD'], 'caseload', *files, *words, '--json', '--output', book]))
         self.assertEqual({member: answer[member] for member in told}, told)
         self.assertTrue(answer['activity'])
-        self.assertEqual(set(answer) - set(told) - {'workbook'},
-                         set() if 'publish' in options else {'overdue', 'due_soon'})
+        self.assertEqual(set(answer) - set(told), {'workbook'})
         sheets = cells(base64.b64decode(answer['workbook'], validate=True))
         self.assertEqual(sheets, cells(book.read_bytes()))
         self.assertEqual(list(OWN.iterdir()), [])
@@ -84,12 +83,11 @@ class WrittenTest(unittest.TestCase):
         periods = ['2023-24', '2023-24 Q4', '2023-12-31 rolling']
         book = pathlib.Path(TEMPORARY.name, 'out.xlsx')
         for publish in (False, True):
-            answer = ask([CENSUS], period=periods, publish=publish, workbook=True)
+            answer = ask([CENSUS], period=periods, publish=publish, workbook=True, rows=0)
             told = json.loads(subprocess.check_output(
                 [os.environ['SAFEGUARD'], 'caseload', CENSUS, *(f'--period={one}' for one in periods), '--json',
                  '--output', book, *['--publish'] * publish]))['periods']
-            self.assertEqual([{member: one[member] for member in one if member not in ('overdue', 'due_soon')}
-                              for one in answer['periods']], told)
+            self.assertEqual(answer['periods'], told)
             self.assertEqual(['overdue' in one for one in answer['periods']], [not publish] * 3)
             self.assertEqual(cells(base64.b64decode(answer['workbook'])), cells(book.read_bytes()))
         self.assertEqual(len(ask([CENSUS], period=periods[:1])['periods']), 1)

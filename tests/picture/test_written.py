@@ -165,7 +165,7 @@ class WrittenTest(unittest.TestCase):
     def test_where_there_is_none(self):
         self.assertIn('it does not take --svg', self.ask('who', '--svg', self.path, status=2))
         message = self.ask('caseload', FILES / 'census.xml', '--publish', '--svg', self.path, status=2)
-        self.assertIn('--publish', message)
+        self.assertIn('cannot be published', message)
         self.assertFalse(self.path.exists())
 
 
