@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-headline-private.h"
 #include "safeguard-packs.h"
 
 /* Goes through the questions that apply, and has each reply read. */
@@ -393,6 +394,10 @@ safeguard_interview_write (SafeguardCatalogue *catalogue,
     }
   safeguard_json_end_array (builder);
   safeguard_json_add_text (builder, "next", walk.next);
+  safeguard_headline_keep (builder, NULL,
+                           walk.next != NULL ? "There are still questions to answer for this pack."
+                                             : "Every question for this pack has been answered.",
+                           NULL);
   (self.from_model ? safeguard_interview_write_overlay : safeguard_interview_write_pack) (&self,
                                                                                           builder);
   g_clear_object (&self.adopted);

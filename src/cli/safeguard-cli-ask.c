@@ -186,6 +186,16 @@ can_be_begun (SafeguardCommand *self, const char *area)
   return areas != NULL && area != NULL && !g_strv_contains ((const char *const *)areas, area);
 }
 
+/* Every answer has a summary, but the command lays out some answers itself. Those get their notices
+ * and their danger from this file. */
+static gboolean
+shows_summary (SafeguardCommand *self, JsonObject *answer)
+{
+  return safeguard_json_object (answer, "summary") != NULL
+         && (json_object_has_member (answer, "safeguard-ruling")
+             || g_strcmp0 (self->verb->ask, "fund-shares") == 0);
+}
+
 /* What answered in place of arrangements in force, or was read long ago; (transfer full)
  * (nullable). Which days people work is the same in all. */
 static char *
@@ -196,8 +206,7 @@ notice_of (SafeguardCommand *self, JsonObject *answer)
   const char *area = safeguard_json_text (lapsed, "area");
 
   /* A summary has its notices itself. */
-  if (g_strcmp0 (self->verb->ask, "working-days") == 0
-      || safeguard_json_object (answer, "summary") != NULL)
+  if (g_strcmp0 (self->verb->ask, "working-days") == 0 || shows_summary (self, answer))
     return NULL;
   if (says == NULL && safeguard_json_object (answer, "place") != NULL)
     return g_strdup (safeguard_json_text (safeguard_json_object (answer, "place"), "says"));
@@ -488,7 +497,7 @@ safeguard_command_print (SafeguardCommand *self, JsonNode *answer, SafeguardCliP
 
   self->answered_by = g_intern_string (safeguard_json_text (object, "packs_version"));
   /* A summary has that notice itself. */
-  self->has_told_pin = self->has_told_pin || safeguard_json_object (object, "summary") != NULL;
+  self->has_told_pin = self->has_told_pin || shows_summary (self, object);
   if (error != NULL && !self->json)
     return print_error (self, object, notice);
 
@@ -504,7 +513,8 @@ safeguard_command_print (SafeguardCommand *self, JsonNode *answer, SafeguardCliP
         print_danger_first (self, danger);
       else
         {
-          if (safeguard_json_boolean (safeguard_json_object (object, "summary"), "danger"))
+          if (shows_summary (self, object)
+              && safeguard_json_boolean (safeguard_json_object (object, "summary"), "danger"))
             safeguard_cli_print_summary (object, &page);
           else if (danger != NULL)
             print_danger (danger, &page);

@@ -78,13 +78,13 @@ needs_somebody (JsonObject *finding)
          || g_strcmp0 (severity, "advice") == 0;
 }
 
-/* The summary's row of unpaid contributions already reports these. */
+/* In a statement, the summary's row of unpaid contributions already reports these. */
 static gboolean
 is_in_summary (JsonObject *answer, JsonObject *finding)
 {
   const char *code = safeguard_json_text (finding, "code");
 
-  return safeguard_json_object (answer, "summary") != NULL
+  return json_object_has_member (answer, "safeguard-ruling")
          && (g_strcmp0 (code, "contribution-late") == 0
              || g_strcmp0 (code, "contribution-outstanding") == 0);
 }

@@ -107,11 +107,10 @@ void
 safeguard_cli_print_to_check (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   guint n = safeguard_json_length (answer, "to_check"), shown = 0;
-  g_autofree char *headline = g_strdup_printf (
-      n == 1 ? "%u document to check." : "%u documents to check, the most used first.", n);
 
-  safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "",
-                            n > 0 ? headline : "Nothing to check.");
+  safeguard_page_paragraph (
+      page, SAFEGUARD_TONE_STRONG, "",
+      safeguard_json_text (safeguard_json_object (answer, "summary"), "headline"));
   for (; shown < n; shown++)
     {
       JsonObject *document = safeguard_json_element (answer, "to_check", shown);

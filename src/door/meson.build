@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-answer-summary.c',
   'safeguard-compared-record.c',
   'safeguard-danger-words.c',
   'safeguard-danger.c',

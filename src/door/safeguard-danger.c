@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-answer-summary-private.h"
 #include "safeguard-document-json-private.h"
 #include "safeguard-document-private.h"
 #include "safeguard-encoding-private.h"
@@ -383,7 +384,24 @@ safeguard_danger_read (const SafeguardVocabulary *words,
 
 static const char *const steps[] = {"danger-call", "danger-ambulance", "danger-social-care"};
 
-/* Danger takes the place of a milder summary, whose headline becomes a notice. */
+void
+safeguard_answer_summary_add_danger (SafeguardSummaryParts *parts)
+{
+  if (parts->headline != NULL)
+    g_ptr_array_insert (parts->notices, 0, parts->headline);
+  g_free (parts->brief);
+  parts->danger = TRUE;
+  parts->conditional = FALSE;
+  parts->urgency = SAFEGUARD_URGENCY_NOW;
+  parts->brief = g_strdup (safeguard_phrase (steps[0]));
+  parts->headline = g_strdup (safeguard_phrase ("danger-named"));
+  for (guint i = 0; i < G_N_ELEMENTS (steps); i++)
+    g_ptr_array_insert (
+        parts->steps, (int)i,
+        safeguard_summary_step_new (safeguard_phrase (steps[i]), NULL, NULL, 0, NULL));
+}
+
+/* Danger takes the place of a milder summary. */
 static void
 keep_summary (SafeguardJson *builder)
 {
@@ -392,18 +410,11 @@ keep_summary (SafeguardJson *builder)
   if (other != NULL && safeguard_summary_is_danger (other))
     return;
 
-  SafeguardSummaryParts parts = {.danger = TRUE,
-                                 .urgency = SAFEGUARD_URGENCY_NOW,
-                                 .brief = g_strdup (safeguard_phrase (steps[0])),
-                                 .headline = g_strdup (safeguard_phrase ("danger-named")),
-                                 .notices = g_ptr_array_new (),
-                                 .steps = g_ptr_array_new_with_free_func (g_object_unref)};
+  SafeguardSummaryParts parts = safeguard_answer_summary_begin ();
 
   if (other != NULL)
-    g_ptr_array_add (parts.notices, g_strdup (safeguard_summary_get_headline (other)));
-  for (guint i = 0; i < G_N_ELEMENTS (steps); i++)
-    g_ptr_array_add (parts.steps,
-                     safeguard_summary_step_new (safeguard_phrase (steps[i]), NULL, NULL, 0, NULL));
+    parts.headline = g_strdup (safeguard_summary_get_headline (other));
+  safeguard_answer_summary_add_danger (&parts);
 
   g_autoptr (SafeguardSummary) summary
       = safeguard_summary_new_take (&parts, safeguard_list_new_empty (SAFEGUARD_TYPE_QUESTION));

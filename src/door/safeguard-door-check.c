@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-answer-summary-private.h"
 #include "safeguard-interview-private.h"
 #include "safeguard-code-private.h"
 #include "safeguard-json-private.h"
@@ -161,6 +162,18 @@ write_report (SafeguardPackReport *report, SafeguardJson *builder)
 }
 
 static void
+write_summary (const SafeguardRequest *request, SafeguardPackReport *report, SafeguardJson *builder)
+{
+  g_autofree char *errors = safeguard_headline_count (
+      safeguard_pack_report_count (report, SAFEGUARD_ISSUE_SEVERITY_ERROR), "error", "errors");
+  g_autofree char *warnings = safeguard_headline_count (
+      safeguard_pack_report_count (report, SAFEGUARD_ISSUE_SEVERITY_WARNING), "warning",
+      "warnings");
+
+  safeguard_answer_summary_printf (request, builder, "The pack has %s and %s.", errors, warnings);
+}
+
+static void
 answer (SafeguardRequest *request,
         const SafeguardPackText *pack,
         const Text *scenarios,
@@ -187,6 +200,7 @@ answer (SafeguardRequest *request,
     safeguard_json_add_list (builder, "scenarios", run, safeguard_scenario_write);
   else
     safeguard_json_add_text (builder, "scenarios", NULL);
+  write_summary (request, report, builder);
   safeguard_json_end_object (builder);
 }
 
@@ -234,6 +248,15 @@ safeguard_door_explain (SafeguardRequest *request, SafeguardJson *builder, GErro
   safeguard_door_begin_answer (builder);
   safeguard_json_set_name (builder, "explained");
   safeguard_code_write (code, builder);
+  /* The meaning of a finding is a template, with gaps for its values. */
+  if (safeguard_code_get_kind (code) == SAFEGUARD_CODE_KIND_FINDING)
+    safeguard_answer_summary_printf (
+        request, builder, "The code %s is a finding, and its severity is '%s'.",
+        safeguard_code_get_id (code), safeguard_code_get_severity (code));
+  else
+    safeguard_answer_summary_printf (request, builder, "The code %s means: %s",
+                                     safeguard_code_get_id (code),
+                                     safeguard_code_get_meaning (code));
   safeguard_json_end_object (builder);
 
   return TRUE;
@@ -366,6 +389,9 @@ safeguard_door_policy_new (SafeguardRequest *request, SafeguardJson *builder, GE
   safeguard_json_add_text (builder, "id",
                            safeguard_node_say (safeguard_document_get_root (pack), "id"));
   safeguard_pack_recipes_write (builder);
+  safeguard_answer_summary_printf (request, builder,
+                                   "A draft pack for %s is ready to edit and check.",
+                                   name != NULL ? name : area);
   safeguard_json_end_object (builder);
 
   return TRUE;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-kept-records-private.h"
 
+#include "safeguard-answer-summary-private.h"
 #include "safeguard-clock-holiday-end-private.h"
 #include "safeguard-clock-rounds-private.h"
 #include "safeguard-diary-entry-private.h"
@@ -399,6 +400,123 @@ write_alarms (const GArray *alarms, SafeguardJson *builder)
   safeguard_json_end_array (builder);
 }
 
+/* The summary lists this many alarms and immediate actions. */
+#define MAX_STEPS 3
+
+/* Only a date that binds counts as due. The rest are suggested, assumed or for information. */
+static void
+summarise_entries (SafeguardSummaryParts *parts,
+                   GListModel *entries,
+                   GListModel *undated,
+                   const Window *window,
+                   GDateTime *at)
+{
+  guint n = g_list_model_get_n_items (entries), n_due = 0, n_overdue = 0;
+  const SafeguardDiaryEntry *first = NULL;
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < n; i++)
+    {
+      SafeguardDiaryEntry *entry = safeguard_list_peek (entries, i);
+
+      if (!safeguard_diary_entry_binds (entry))
+        continue;
+      first = first != NULL ? first : entry;
+      n_due++;
+      /* They are in order of due date, so the overdue ones come first. */
+      if (at != NULL && n_overdue + 1 == n_due && safeguard_diary_entry_is_overdue_at (entry, at))
+        n_overdue++;
+    }
+
+  g_autofree char *things
+      = safeguard_headline_count (n_overdue > 0 ? n_overdue : n_due, "action is", "actions are");
+
+  g_string_printf (text, "%s %s%s.", things, n_overdue > 0 ? "overdue" : "due",
+                   window->from != NULL || window->to != NULL ? " in this period" : "");
+  if (first != NULL)
+    {
+      g_autofree char *day = safeguard_day_number_to_text (first->due.day);
+      gboolean is_today = at != NULL && safeguard_moment_from_date_time (at).day >= first->due.day;
+
+      g_string_append_printf (text, " The first due date %s %s.", n_overdue > 0 ? "was" : "is",
+                              day);
+      parts->urgency = is_today ? SAFEGUARD_URGENCY_TODAY : SAFEGUARD_URGENCY_BY;
+      parts->basis = safeguard_timescale_rule_get_basis (first->clock->rule);
+    }
+  if (n > n_due)
+    {
+      g_autofree char *dates = safeguard_headline_count (n - n_due, "date is", "dates are");
+
+      g_string_append_printf (text, " %s only suggested, assumed or for information.", dates);
+    }
+  if (g_list_model_get_n_items (undated) > 0)
+    {
+      g_autofree char *items = safeguard_headline_count (g_list_model_get_n_items (undated),
+                                                         "open item has", "open items have");
+
+      g_string_append_printf (text, " %s no date.", items);
+    }
+  parts->headline = g_string_free (text, FALSE);
+}
+
+/* Some duties must be started at once, whatever their due date. */
+static void
+summarise_at_once (SafeguardSummaryParts *parts, GListModel *entries)
+{
+  for (guint i = 0; i < g_list_model_get_n_items (entries) && parts->steps->len < MAX_STEPS; i++)
+    {
+      SafeguardDiaryEntry *entry = safeguard_list_peek (entries, i);
+      const char *who = NULL;
+      const char *act = safeguard_clock_peek_at_once (entry->clock, &who);
+
+      if (act == NULL)
+        continue;
+
+      g_autofree char *text = g_strdup_printf ("%s: %s", entry->record, act);
+
+      safeguard_summary_add_step (parts, text, who, NULL, 0);
+      parts->urgency = MAX (parts->urgency, SAFEGUARD_URGENCY_TODAY);
+    }
+}
+
+/* Alarms go first, and what is due becomes a notice. */
+static void
+summarise_alarms (SafeguardSummaryParts *parts, const GArray *alarms)
+{
+  guint n_records = 0;
+  gboolean is_danger = FALSE;
+
+  for (guint i = 0; i < alarms->len; i++)
+    {
+      const Alarm *alarm = &g_array_index (alarms, Alarm, i);
+
+      n_records += i == 0 || alarm->record != alarm[-1].record;
+      is_danger = is_danger || strcmp (alarm_codes[alarm->code], SAFEGUARD_DANGER) == 0;
+    }
+  for (guint code = 0; code < G_N_ELEMENTS (alarm_codes); code++)
+    for (guint i = 0; i < alarms->len && parts->steps->len < MAX_STEPS; i++)
+      {
+        const Alarm *alarm = &g_array_index (alarms, Alarm, i);
+
+        if (alarm->code != code)
+          continue;
+
+        g_autofree char *act = g_strdup_printf ("%s: %s", alarm->record, alarm->message);
+
+        safeguard_summary_add_step (parts, act, NULL, NULL, 0);
+      }
+
+  g_autofree char *records = safeguard_headline_count (n_records, "record needs", "records need");
+
+  g_ptr_array_insert (parts->notices, 0, safeguard_summary_make_sentence (parts->headline));
+  g_free (parts->headline);
+  parts->headline
+      = g_strdup_printf ("%s action today, because a child may be at risk of harm.", records);
+  parts->urgency = SAFEGUARD_URGENCY_TODAY;
+  if (is_danger)
+    safeguard_answer_summary_add_danger (parts);
+}
+
 static GPtrArray *
 list_policies (const GPtrArray *records)
 {
@@ -467,6 +585,17 @@ write_diary (SafeguardRequest *request,
   safeguard_policies_write_clocks_off (policies, builder);
   if (!write_calendar (request, diary, window, stamp, builder, error))
     return FALSE;
+
+  SafeguardSummaryParts parts = safeguard_answer_summary_begin ();
+
+  summarise_entries (&parts, entries, undated, window, at);
+  if (window->summary != NULL)
+    safeguard_answer_summary_set_source (&parts, window->summary);
+  if (alarms->len > 0)
+    summarise_alarms (&parts, alarms);
+  summarise_at_once (&parts, undated);
+  summarise_at_once (&parts, entries);
+  safeguard_answer_summary_write (request, &parts, builder);
   safeguard_json_end_object (builder);
   if (request->draws)
     request->picture = safeguard_diary_to_svg (diary, window->from, window->to, at);
@@ -620,6 +749,20 @@ safeguard_door_statistics (SafeguardRequest *request, SafeguardJson *builder, GE
         safeguard_statistics_add (statistics, SAFEGUARD_PROCEEDING_RULING (record->ruling));
     }
   safeguard_statistics_write (statistics, builder);
+
+  g_autoptr (GListModel) holders = safeguard_statistics_get_holders (statistics);
+  guint n_overdue = 0;
+
+  for (guint i = 0; i < g_list_model_get_n_items (holders); i++)
+    n_overdue += safeguard_holder_statistic_get_n_overdue (safeguard_list_peek (holders, i));
+
+  g_autofree char *cases = safeguard_headline_count (
+      safeguard_statistics_get_n_matters (statistics), "record", "records");
+  g_autofree char *overdue
+      = safeguard_headline_count (n_overdue, "overdue action", "overdue actions");
+
+  safeguard_answer_summary_printf (request, builder, "The figures cover %s, with %s.", cases,
+                                   overdue);
 
   return TRUE;
 }

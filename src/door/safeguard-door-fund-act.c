@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-fund-read-private.h"
 
+#include "safeguard-answer-summary-private.h"
 #include "safeguard-finding-private.h"
 #include "safeguard-fund-private.h"
 #include "safeguard-json-private.h"
@@ -37,7 +38,7 @@ read_extract (SafeguardRequest *request, const char **name, GError **error)
 }
 
 static void
-write_import (SafeguardFundImport *import, SafeguardJson *builder)
+write_import (const SafeguardRequest *request, SafeguardFundImport *import, SafeguardJson *builder)
 {
   g_autoptr (GListModel) events = safeguard_fund_import_get_events (import);
   g_autoptr (GListModel) issues = safeguard_fund_import_get_issues (import);
@@ -47,6 +48,14 @@ write_import (SafeguardFundImport *import, SafeguardJson *builder)
   safeguard_json_add_list (builder, "issues", issues, safeguard_door_write_issue);
   safeguard_json_add_integer (builder, "repeated", safeguard_fund_import_get_n_repeated (import));
   safeguard_json_add_integer (builder, "left_out", safeguard_fund_import_get_n_left_out (import));
+
+  g_autofree char *found
+      = safeguard_headline_count (g_list_model_get_n_items (events), "new entry", "new entries");
+  g_autofree char *problems
+      = safeguard_headline_count (g_list_model_get_n_items (issues), "problem", "problems");
+
+  safeguard_answer_summary_printf (request, builder, "The extract has %s for the fund, and %s.",
+                                   found, problems);
   safeguard_json_end_object (builder);
 }
 
@@ -119,7 +128,7 @@ safeguard_door_fund_import (SafeguardRequest *request, SafeguardJson *builder, G
     return FALSE;
   /* The answer to a large extract needs the memory. */
   g_clear_pointer (&extract, safeguard_mapped_extract_free);
-  write_import (imported, builder);
+  write_import (request, imported, builder);
 
   return TRUE;
 }
@@ -202,8 +211,26 @@ check_length (SafeguardEvent *event, const SafeguardNode *node, GError **error)
   return FALSE;
 }
 
+static void
+write_act_summary (const SafeguardRequest *request,
+                   const char *what,
+                   GListModel *warnings,
+                   SafeguardJson *builder)
+{
+  SafeguardSummaryParts parts = safeguard_answer_summary_begin ();
+  guint n = g_list_model_get_n_items (warnings);
+  g_autofree char *count = safeguard_headline_count (n, "warning", "warnings");
+
+  parts.headline
+      = g_strdup_printf ("The %s can be added to the fund's record, with %s.", what, count);
+  for (guint i = 0; i < n; i++)
+    safeguard_summary_add_notice (
+        &parts, safeguard_finding_get_message (safeguard_list_peek (warnings, i)));
+  safeguard_answer_summary_write (request, &parts, builder);
+}
+
 static gboolean
-act (SafeguardRequest *request, SafeguardJson *builder, Act ask, GError **error)
+act (SafeguardRequest *request, SafeguardJson *builder, Act ask, const char *what, GError **error)
 {
   const SafeguardNode *node = safeguard_request_take_first (request, "event", error);
   g_autoptr (SafeguardEvent) event
@@ -241,6 +268,7 @@ act (SafeguardRequest *request, SafeguardJson *builder, Act ask, GError **error)
   safeguard_json_add_list (builder, "warnings", doubts, safeguard_finding_write);
   safeguard_json_add_integer (builder, "held", safeguard_fund_get_held (fund));
   safeguard_json_add_integer (builder, "uncommitted", safeguard_fund_get_uncommitted (fund));
+  write_act_summary (request, what, doubts, builder);
   safeguard_json_end_object (builder);
 
   return TRUE;
@@ -249,11 +277,11 @@ act (SafeguardRequest *request, SafeguardJson *builder, Act ask, GError **error)
 gboolean
 safeguard_door_fund_approve (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
-  return act (request, builder, safeguard_fund_approve, error);
+  return act (request, builder, safeguard_fund_approve, "decision", error);
 }
 
 gboolean
 safeguard_door_fund_commit (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
-  return act (request, builder, safeguard_fund_commit, error);
+  return act (request, builder, safeguard_fund_commit, "commitment", error);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-fund-read-private.h"
 
+#include "safeguard-answer-summary-private.h"
 #include "safeguard-fund-private.h"
 #include "safeguard-json-private.h"
 
@@ -76,6 +77,15 @@ safeguard_door_fund_check (SafeguardRequest *request, SafeguardJson *builder, GE
                            (int)safeguard_summary_get_basis (summary));
   safeguard_json_add_text (builder, "rule", safeguard_summary_get_rule (summary));
   safeguard_json_add_list (builder, "exceptions", exceptions, safeguard_finding_write);
+
+  SafeguardSummaryParts parts = safeguard_answer_summary_begin ();
+  g_autofree char *count
+      = safeguard_headline_count (g_list_model_get_n_items (exceptions), "exception", "exceptions");
+
+  parts.headline = g_strdup_printf ("The fund has %s in %s that an auditor would ask about.", count,
+                                    safeguard_fund_ruling_get_year (ruling));
+  safeguard_answer_summary_set_source (&parts, summary);
+  safeguard_answer_summary_write (request, &parts, builder);
   safeguard_json_end_object (builder);
 
   return TRUE;
@@ -105,6 +115,8 @@ safeguard_door_fund_export (SafeguardRequest *request, SafeguardJson *builder, G
   safeguard_door_begin_answer (builder);
   safeguard_json_add_text (builder, "format", formats[format]);
   safeguard_json_add_text (builder, "text", text);
+  safeguard_answer_summary_printf (request, builder, "The fund has been exported in %s format.",
+                                   formats[format]);
   safeguard_json_end_object (builder);
 
   return TRUE;

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-answer-summary-private.h"
 #include "safeguard-authorities-private.h"
 #include "safeguard-door-place-private.h"
 #include "safeguard-list-private.h"
@@ -173,6 +174,34 @@ make_notice (const Compared *self)
                           oldest);
 }
 
+static void
+write_summary (const SafeguardRequest *request,
+               const Compared *compared,
+               const SafeguardNews *news,
+               const char *area,
+               SafeguardJson *builder)
+{
+  SafeguardSummaryParts parts = safeguard_answer_summary_begin ();
+  g_autoptr (SafeguardPlaceNote) place
+      = area != NULL ? safeguard_catalogue_find_place (compared->sides[1], area, 0) : NULL;
+  g_autofree char *notice = make_notice (compared);
+  g_autofree char *first = say_version (compared->versions[0]);
+  g_autofree char *changes = safeguard_headline_count (news->changes->len, "change", "changes");
+
+  if (!safeguard_news_has_any (news))
+    parts.headline = make_headline (compared, news);
+  else
+    parts.headline = g_strdup_printf ("The %s packs have %s to the rules since the packs of %s.%s",
+                                      compared->has_given   ? "given"
+                                      : compared->is_pinned ? "newest"
+                                                            : "current",
+                                      changes, first,
+                                      news->changes->len == 0 ? " They differ in other ways." : "");
+  safeguard_summary_add_notice (&parts, notice);
+  safeguard_summary_add_notice (&parts, place != NULL ? place->says : NULL);
+  safeguard_answer_summary_write (request, &parts, builder);
+}
+
 /* A day, or a version. */
 static void
 read_since (SafeguardRequest *request, SafeguardDayNumber *since)
@@ -229,6 +258,7 @@ safeguard_door_policy_news (SafeguardRequest *request, SafeguardJson *builder, G
   safeguard_json_add_text (builder, "second_version", compared.versions[1]);
   safeguard_json_add_boolean (builder, "given", compared.has_given);
   safeguard_news_write (news, builder);
+  write_summary (request, &compared, news, area, builder);
   safeguard_json_end_object (builder);
   safeguard_door_add_place (compared.sides[1], area, builder);
 

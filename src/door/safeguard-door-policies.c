@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "safeguard-answer-summary-private.h"
+#include "safeguard-told-differences-private.h"
 #include "safeguard-disclosure-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-nearest-private.h"
@@ -163,6 +165,25 @@ compare_policies (SafeguardRequest *request, GError **error)
   return second != NULL ? safeguard_policy_diff_new (first, second) : NULL;
 }
 
+static void
+write_diff_summary (const SafeguardRequest *request,
+                    SafeguardPolicyDiff *diff,
+                    SafeguardJson *builder)
+{
+  SafeguardSummaryParts parts = safeguard_answer_summary_begin ();
+  const char *const *labels = safeguard_policy_diff_peek_labels (diff);
+  g_autoptr (GPtrArray) told
+      = safeguard_differences_tell (safeguard_policy_diff_get_differences (diff));
+  g_autofree char *found
+      = safeguard_headline_count (told->len, "difference was", "differences were");
+
+  parts.headline = g_strdup_printf ("%s found between %s and %s.", found, labels[0], labels[1]);
+  if (safeguard_policy_diff_get_unfinished (diff)[0] != NULL)
+    safeguard_summary_add_notice (
+        &parts, "Some rules could not be compared in full, so there may be other differences.");
+  safeguard_answer_summary_write (request, &parts, builder);
+}
+
 gboolean
 safeguard_door_policy_diff (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
@@ -173,17 +194,17 @@ safeguard_door_policy_diff (SafeguardRequest *request, SafeguardJson *builder, G
                              &note);
   if (diff == NULL || !safeguard_request_check (request, error))
     return FALSE;
-  if (!note)
+  if (note)
     {
-      safeguard_policy_diff_write (diff, builder);
-      return TRUE;
+      g_autofree char *text = safeguard_policy_diff_get_release_note (diff);
+
+      safeguard_door_begin_answer (builder);
+      safeguard_json_add_text (builder, "text", text);
+      safeguard_json_end_object (builder);
     }
-
-  g_autofree char *text = safeguard_policy_diff_get_release_note (diff);
-
-  safeguard_door_begin_answer (builder);
-  safeguard_json_add_text (builder, "text", text);
-  safeguard_json_end_object (builder);
+  else
+    safeguard_policy_diff_write (diff, builder);
+  write_diff_summary (request, diff, builder);
 
   return TRUE;
 }
@@ -431,9 +452,25 @@ compare_texts (gconstpointer a, gconstpointer b)
   return strcmp (a, b);
 }
 
+static void
+write_changed_summary (const SafeguardRequest *request,
+                       gint64 changed,
+                       gint64 all,
+                       SafeguardJson *builder)
+{
+  g_autofree char *cases = safeguard_headline_count (all, "case", "cases");
+
+  if (all == 0)
+    safeguard_answer_summary_printf (request, builder, "There are no cases to compare.");
+  else
+    safeguard_answer_summary_printf (
+        request, builder, "The second policy changes the result in %" G_GINT64_FORMAT " of %s.",
+        changed, cases);
+}
+
 /* {"level 2 to level 3": 1, "unchanged": 12}, and how many change. */
 static void
-write_moves (GHashTable *moves, guint all, SafeguardJson *builder)
+write_moves (const SafeguardRequest *request, GHashTable *moves, guint all, SafeguardJson *builder)
 {
   g_autoptr (GList) names = g_list_sort (g_hash_table_get_keys (moves), compare_texts);
   guint unchanged = GPOINTER_TO_UINT (g_hash_table_lookup (moves, safeguard_phrase ("move-none")));
@@ -446,6 +483,7 @@ write_moves (GHashTable *moves, guint all, SafeguardJson *builder)
     safeguard_json_add_integer (builder, name->data,
                                 GPOINTER_TO_UINT (g_hash_table_lookup (moves, name->data)));
   safeguard_json_end_object (builder);
+  write_changed_summary (request, all - unchanged, all, builder);
 }
 
 gboolean
@@ -472,7 +510,7 @@ safeguard_door_policy_compare (SafeguardRequest *request, SafeguardJson *builder
       n++;
     }
   safeguard_json_end_array (builder);
-  write_moves (moves, n, builder);
+  write_moves (request, moves, n, builder);
   safeguard_json_end_object (builder);
   if (failure != NULL)
     g_propagate_error (error, failure);
@@ -504,6 +542,25 @@ group_of (const SafeguardNode *one, const char *key)
   const char *name = key != NULL ? text_under (one, key) : "all";
 
   return name != NULL && name[strspn (name, " \t\r\n")] != '\0' ? name : "not recorded";
+}
+
+/* Uses only the counts that the table shows, and never gives a small difference between them. */
+static void
+write_impact_summary (const SafeguardRequest *request,
+                      SafeguardPolicyImpact *impact,
+                      gint64 threshold,
+                      SafeguardJson *builder)
+{
+  gint64 all = safeguard_policy_impact_get_count (impact, NULL, NULL);
+  gint64 unchanged
+      = safeguard_policy_impact_get_count (impact, NULL, safeguard_phrase ("move-none"));
+
+  if (all < 0 || unchanged < 0 || (all > unchanged && all - unchanged < threshold))
+    safeguard_answer_summary_printf (
+        request, builder,
+        "The number of cases that change is not given, because it could reveal a small count.");
+  else
+    write_changed_summary (request, all - unchanged, all, builder);
 }
 
 gboolean
@@ -541,6 +598,7 @@ safeguard_door_policy_impact (SafeguardRequest *request, SafeguardJson *builder,
       return FALSE;
     }
   safeguard_policy_impact_write (impact, builder);
+  write_impact_summary (request, impact, threshold, builder);
 
   return TRUE;
 }

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-answer-summary-private.h"
 #include "safeguard-policy-show-private.h"
 #include "safeguard-responsibilities-private.h"
 #include "safeguard-to-check-private.h"
@@ -33,6 +34,14 @@ safeguard_door_policy_list (SafeguardRequest *request, SafeguardJson *builder, G
   for (guint i = 0; i < safeguard_editions_get_n_packs (editions); i++)
     safeguard_edition_write (safeguard_editions_get_pack (editions, i), builder);
   safeguard_json_end_array (builder);
+
+  g_autofree char *packs = safeguard_headline_count (safeguard_editions_get_n_packs (editions),
+                                                     "pack is", "packs are");
+
+  if (to_check)
+    safeguard_answer_summary_write_kept (request, builder);
+  else
+    safeguard_answer_summary_printf (request, builder, "%s available.", packs);
   safeguard_json_end_object (builder);
 
   return TRUE;
@@ -111,6 +120,12 @@ safeguard_door_policy_show (SafeguardRequest *request, SafeguardJson *builder, G
   for (const SafeguardPolicyPart *part = safeguard_policy_parts; part->name != NULL; part++)
     if (of == NULL && (wanted == NULL ? !part->in_another : wanted == part))
       part->write (policy, part->name, builder);
+
+  SafeguardLayers *layers = safeguard_policy_peek_layers (policy);
+  g_autofree char *name = safeguard_layers_make_name (layers);
+  g_autofree char *day = safeguard_day_number_to_text (safeguard_layers_get_on (layers));
+
+  safeguard_answer_summary_printf (request, builder, "The policy used for %s is: %s.", day, name);
   safeguard_json_end_object (builder);
 
   return TRUE;

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-interview-private.h"
+#include "safeguard-answer-summary-private.h"
 #include "safeguard-request-private.h"
 
 /* What to ask somebody who writes a pack, and the pack of what was answered so far. */
@@ -67,6 +68,7 @@ safeguard_door_policy_questions (SafeguardRequest *request, SafeguardJson *build
                              builder);
   if (is_saved)
     write_answers (answers, builder);
+  safeguard_answer_summary_write_kept (request, builder);
   safeguard_json_end_object (builder);
 
   return TRUE;

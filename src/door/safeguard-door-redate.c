@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-answer-summary-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-timescales-private.h"
 
@@ -149,8 +150,15 @@ redate (SafeguardRequest *request,
       safeguard_node_require (request->root, "at", request->log);
       return safeguard_request_check (request, error);
     }
+  if (!write_moves (moves, recorded, builder, error))
+    return FALSE;
 
-  return write_moves (moves, recorded, builder, error);
+  g_autofree char *moved
+      = safeguard_headline_count (g_list_model_get_n_items (moves), "due date", "due dates");
+
+  safeguard_answer_summary_printf (request, builder, "These bank holidays move %s.", moved);
+
+  return TRUE;
 }
 
 gboolean

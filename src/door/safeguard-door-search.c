@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-answer-summary-private.h"
 #include "safeguard-search-private.h"
 #include "safeguard-words-private.h"
 
@@ -45,6 +46,25 @@ check_query (SafeguardRequest *request, const SafeguardNode *node, GError **erro
   return safeguard_request_check (request, error);
 }
 
+/* A query may describe a child, but nobody has confirmed how it was read. */
+static void
+write_summary (const SafeguardRequest *request, SafeguardLeadsTo concern, SafeguardJson *builder)
+{
+  SafeguardSummaryParts parts = safeguard_answer_summary_begin_kept (builder);
+
+  parts.provisional = concern >= SAFEGUARD_LEADS_TO_SIGN;
+  if (parts.provisional && !request->danger.is_named)
+    {
+      g_ptr_array_add (parts.notices, parts.headline);
+      parts.headline
+          = g_strdup ("If you are concerned about a child, tell children's social care today.");
+      parts.brief = g_strdup ("If concerned, tell children's social care today");
+      parts.urgency = SAFEGUARD_URGENCY_TODAY;
+      parts.conditional = TRUE;
+    }
+  safeguard_answer_summary_write (request, &parts, builder);
+}
+
 gboolean
 safeguard_door_search (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
@@ -83,6 +103,7 @@ safeguard_door_search (SafeguardRequest *request, SafeguardJson *builder, GError
   safeguard_door_begin_answer_of (policy, builder);
   safeguard_json_add_boolean (builder, "may_be_a_concern", concern >= SAFEGUARD_LEADS_TO_SIGN);
   safeguard_search_write (&search, builder);
+  write_summary (request, concern, builder);
   safeguard_json_end_object (builder);
 
   return TRUE;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-request-private.h"
 
+#include "safeguard-answer-summary-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-who-page-private.h"
@@ -105,6 +106,12 @@ write_page (Answer *answer, SafeguardJson *builder, GError **error)
   safeguard_json_add_text (builder, "format", "html");
   safeguard_json_add_text (builder, "text", text);
 
+  const SafeguardNode *who = safeguard_node_get (safeguard_document_get_root (document), "who");
+
+  safeguard_answer_summary_printf (answer->request, builder, "The page about %s is ready to print.",
+                                   who != NULL ? safeguard_node_say (who, "name")
+                                               : "the partnership's groups");
+
   return TRUE;
 }
 
@@ -136,6 +143,7 @@ safeguard_door_who (SafeguardRequest *request, SafeguardJson *builder, GError **
       safeguard_door_begin_answer_of (policy, builder);
       if (!write_answer (request, &question, governance, builder, error))
         return FALSE;
+      safeguard_answer_summary_write_kept (request, builder);
     }
   safeguard_json_end_object (builder);
 

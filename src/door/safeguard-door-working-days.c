@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-request-private.h"
+#include "safeguard-answer-summary-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-day-private.h"
 
@@ -16,6 +17,26 @@ write_days (SafeguardCalendar *calendar, const GDate *from, const GDate *to, Saf
 
   if (days != NULL && g_list_model_get_n_items (days) > 0)
     safeguard_json_add_list (builder, "days", days, safeguard_day_write);
+}
+
+static void
+write_summary (const SafeguardRequest *request,
+               SafeguardDayNumber from,
+               gint64 n,
+               const char *result,
+               gboolean is_predicted,
+               SafeguardJson *builder)
+{
+  SafeguardSummaryParts parts = safeguard_answer_summary_begin ();
+  g_autofree char *start = safeguard_day_number_to_text (from);
+
+  parts.headline = g_strdup_printf ("%s is %d working day%s %s %s.", result, (int)ABS (n),
+                                    ABS (n) == 1 ? "" : "s", n < 0 ? "before" : "after", start);
+  parts.brief = g_strdup (result);
+  if (is_predicted)
+    safeguard_summary_add_notice (&parts, "Bank holidays have not been published that far ahead. "
+                                          "An extra holiday would move this date.");
+  safeguard_answer_summary_write (request, &parts, builder);
 }
 
 gboolean
@@ -50,14 +71,15 @@ safeguard_door_working_days (SafeguardRequest *request, SafeguardJson *builder, 
   SafeguardDayNumber number = safeguard_day_number_from_date (result);
   g_autofree char *iso = safeguard_day_number_to_iso (number);
   g_autofree char *text = safeguard_day_number_to_text (number);
+  gboolean is_predicted = horizon != NULL && g_date_compare (result, horizon) > 0;
 
   safeguard_door_begin_answer (builder);
   safeguard_json_add_text (builder, "date", iso);
   safeguard_json_add_text (builder, "text", text);
-  safeguard_json_add_boolean (builder, "rests_on_rules_alone",
-                              horizon != NULL && g_date_compare (result, horizon) > 0);
+  safeguard_json_add_boolean (builder, "rests_on_rules_alone", is_predicted);
   if (request->explain)
     write_days (calendar, date, result, builder);
+  write_summary (request, day, n, text, is_predicted, builder);
   safeguard_json_end_object (builder);
 
   return TRUE;

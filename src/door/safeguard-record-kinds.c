@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-record-kinds-private.h"
 
+#include "safeguard-answer-summary-private.h"
 #include "safeguard-past-private.h"
 
 #include <string.h>
@@ -350,6 +351,61 @@ safeguard_subject_judge (SafeguardSubject *subject, const SafeguardRecordKind *k
   return ruling;
 }
 
+/* What the summary of a risk register needs. */
+typedef struct
+{
+  guint n_open, n_escalated, n_suggested, n_unclear;
+  SafeguardSummary *most_urgent;
+} RiskCounts;
+
+static void
+count_risk (RiskCounts *counts, SafeguardRiskRuling *risk, SafeguardSummary *summary)
+{
+  SafeguardRiskHandling handling = safeguard_risk_ruling_get_handling (risk);
+
+  if (counts->most_urgent == NULL
+      || safeguard_summary_get_urgency (summary)
+             > safeguard_summary_get_urgency (counts->most_urgent))
+    g_set_object (&counts->most_urgent, summary);
+  if (safeguard_risk_ruling_is_closed (risk))
+    return;
+  counts->n_open++;
+  if (handling != SAFEGUARD_RISK_HANDLING_ESCALATED)
+    counts->n_unclear += handling != SAFEGUARD_RISK_HANDLING_KEPT;
+  else if (safeguard_summary_get_basis (summary) == SAFEGUARD_BASIS_MODEL)
+    counts->n_suggested++;
+  else
+    counts->n_escalated++;
+}
+
+static void
+write_register_summary (const SafeguardRequest *request,
+                        const RiskCounts *counts,
+                        SafeguardJson *builder)
+{
+  SafeguardSummaryParts parts = safeguard_answer_summary_begin ();
+  g_autofree char *risks = safeguard_headline_count (counts->n_open, "open risk", "open risks");
+  GString *text = g_string_new (NULL);
+
+  g_string_printf (text, "The register has %s.", risks);
+  if (counts->n_escalated > 0)
+    g_string_append_printf (text, " The rules escalate %u.", counts->n_escalated);
+  if (counts->n_suggested > 0)
+    g_string_append_printf (text, " The model arrangements suggest escalating %u.",
+                            counts->n_suggested);
+  if (counts->n_unclear > 0)
+    g_string_append_printf (text, " It is not clear whether to escalate %u.", counts->n_unclear);
+  parts.headline = g_string_free (text, FALSE);
+  if (counts->most_urgent != NULL)
+    {
+      parts.basis = safeguard_summary_get_basis (counts->most_urgent);
+      parts.urgency = MAX (parts.urgency, safeguard_summary_get_urgency (counts->most_urgent));
+      if (safeguard_summary_is_danger (counts->most_urgent))
+        safeguard_answer_summary_add_danger (&parts);
+    }
+  safeguard_answer_summary_write (request, &parts, builder);
+}
+
 /* A register: each record by itself, with its answer in a line. */
 static gboolean
 judge_register (SafeguardRequest *request,
@@ -358,6 +414,7 @@ judge_register (SafeguardRequest *request,
                 GError **error)
 {
   g_autoptr (GDateTime) at = safeguard_moment_to_clock (&request->at);
+  RiskCounts counts = {0};
 
   safeguard_json_begin_object (builder);
   safeguard_json_begin_list (builder, kind->register_name);
@@ -370,11 +427,13 @@ judge_register (SafeguardRequest *request,
       if (ruling == NULL)
         {
           safeguard_request_place_at (child, error);
+          g_clear_object (&counts.most_urgent);
           return FALSE;
         }
 
       g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (ruling);
 
+      count_risk (&counts, SAFEGUARD_RISK_RULING (ruling), summary);
       safeguard_json_begin_object (builder);
       safeguard_json_add_text (builder, "headline", safeguard_summary_get_headline (summary));
       safeguard_json_set_name (builder, "result");
@@ -382,6 +441,8 @@ judge_register (SafeguardRequest *request,
       safeguard_json_end_object (builder);
     }
   safeguard_json_end_array (builder);
+  write_register_summary (request, &counts, builder);
+  g_clear_object (&counts.most_urgent);
   safeguard_json_end_object (builder);
 
   return TRUE;

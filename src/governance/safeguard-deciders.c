@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-gap-private.h"
+#include "safeguard-headline-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-near-names-private.h"
@@ -324,6 +325,28 @@ refuse (const SafeguardGovernance *self, const char *said, GError **error)
   safeguard_names_refuse (names, said, SAFEGUARD_ERROR_UNKNOWN_MATTER, subject, error);
 }
 
+/* The source of a right to the first of @acts, preferring one that is not the model's. NULL if
+ * there is none. */
+static GListModel *
+cite_answer (const Matter *self, const GPtrArray *acts)
+{
+  GListModel *citations = NULL;
+
+  for (guint i = 0; acts->len > 0 && i < self->rights->len; i++)
+    {
+      const SafeguardRight *right = g_ptr_array_index (self->rights, i);
+
+      if (right->forbidden || strcmp (right->act, acts->pdata[0]) != 0)
+        continue;
+      citations = right->citations;
+      if (safeguard_citations_get_basis (citations, SAFEGUARD_BASIS_GUIDANCE)
+          != SAFEGUARD_BASIS_MODEL)
+        break;
+    }
+
+  return citations;
+}
+
 gboolean
 safeguard_deciders_write (SafeguardGovernance *self,
                           const char *said,
@@ -348,16 +371,18 @@ safeguard_deciders_write (SafeguardGovernance *self,
   name = safeguard_right_matter_in_words (self->assurance, matter);
   says = sum_up (&asked, acts, name);
 
+  g_autofree char *matched
+      = safeguard_rights_is_same_name (matter, said)
+            ? NULL
+            : safeguard_phrase_fill ("who-matched", "name", name, (char *)NULL);
+
+  safeguard_headline_keep (builder, matched, says, cite_answer (&asked, acts));
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "matter", matter);
   safeguard_json_add_text (builder, "name", name);
   safeguard_json_add_text (builder, "says", says);
-  if (!safeguard_rights_is_same_name (matter, said))
-    {
-      g_autofree char *matched = safeguard_phrase_fill ("who-matched", "name", name, (char *)NULL);
-
-      safeguard_json_add_text (builder, "matched", matched);
-    }
+  if (matched != NULL)
+    safeguard_json_add_text (builder, "matched", matched);
   safeguard_json_begin_list (builder, "acts");
   for (guint i = 0; i < acts->len; i++)
     write_act (&asked, g_ptr_array_index (acts, i), builder);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-citation-private.h"
+#include "safeguard-headline-private.h"
 #include "safeguard-names-private.h"
 #include "safeguard-near-names-private.h"
 #include "safeguard-phrase-private.h"
@@ -34,6 +35,7 @@ write_term (const SafeguardRule *rule, gboolean is_near, SafeguardJson *builder)
   g_autofree char *says = g_strconcat (name, ": ", safeguard_node_say (rule->node, "says"), NULL);
   g_autofree char *matched = safeguard_phrase_fill ("who-matched", "name", name, (char *)NULL);
 
+  safeguard_headline_keep (builder, is_near ? matched : NULL, says, citations);
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "id", rule->id);
   safeguard_json_add_text (builder, "name", name);

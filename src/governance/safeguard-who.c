@@ -5,6 +5,7 @@
 
 #include "safeguard-assurance-private.h"
 #include "safeguard-gap-private.h"
+#include "safeguard-headline-private.h"
 #include "safeguard-near-names-private.h"
 #include "safeguard-offices-private.h"
 #include "safeguard-partnership-private.h"
@@ -841,6 +842,7 @@ write_who (const Who *who, SafeguardJson *builder)
                               ? who->seat->citations
                               : safeguard_actors_get_citations (self->actors, who->own);
 
+  safeguard_headline_keep (builder, who->matched, says, citations);
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "id", who->id);
   safeguard_json_add_text (builder, "name", name_of (self, who->id));
@@ -890,6 +892,7 @@ write_meeting (const SafeguardGovernance *self, SafeguardProvision *meeting, Saf
       = safeguard_assurance_rules_list_bodies (self->assurance, (const char *const *)ids->pdata);
   g_autofree char *says = g_strconcat (meeting->name, ": ", names, ", at least", NULL);
 
+  safeguard_headline_keep (builder, NULL, says, meeting->citations);
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "id", meeting->id);
   safeguard_json_add_text (builder, "name", meeting->name);
@@ -946,6 +949,7 @@ write_provided_alone (const SafeguardGovernance *self,
   ids = (const char *const *)by->pdata;
   g_autofree char *says = sum_up_provided (self, provision, ids);
 
+  safeguard_headline_keep (builder, NULL, says, provision->citations);
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "id", provision->id);
   safeguard_json_add_text (builder, "name", provision->name);
@@ -1113,14 +1117,29 @@ safeguard_who_write (SafeguardGovernance *self,
 void
 safeguard_who_write_bodies (SafeguardGovernance *self, SafeguardJson *builder)
 {
+  guint n = 0, n_suggested = 0;
+
   safeguard_json_begin_list (builder, "bodies");
   for (guint i = 0; i < self->bodies->len; i++)
     {
       const SafeguardBody *body = g_ptr_array_index (self->bodies, i);
       Who who = look_up (self, body->id);
 
-      if (safeguard_body_exists (body, safeguard_layers_get_on (self->layers)))
-        write_who (&who, builder);
+      if (!safeguard_body_exists (body, safeguard_layers_get_on (self->layers)))
+        continue;
+      write_who (&who, builder);
+      n++;
+      n_suggested += safeguard_citations_get_basis (body->citations, SAFEGUARD_BASIS_GUIDANCE)
+                     == SAFEGUARD_BASIS_MODEL;
     }
   safeguard_json_end_array (builder);
+
+  g_autofree char *groups = safeguard_headline_count (n, "group is", "groups are");
+  g_autofree char *headline
+      = n_suggested == 0 ? g_strdup_printf ("%s listed.", groups)
+                         : g_strdup_printf ("%s listed, including %u that the model arrangements "
+                                            "only suggest.",
+                                            groups, n_suggested);
+
+  safeguard_headline_keep (builder, NULL, headline, NULL);
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-authorities-private.h"
+#include "safeguard-headline-private.h"
 #include "safeguard-policy-private.h"
 
 #define DAYS_OF_A_YEAR 365
@@ -409,6 +410,13 @@ safeguard_to_check_write (SafeguardCatalogue *catalogue,
   for (guint i = 0; i < documents->len; i++)
     write_document (documents->pdata[i], n_areas, builder);
   safeguard_json_end_array (builder);
+
+  g_autofree char *headline = g_strdup_printf (
+      documents->len == 1 ? "%u document to check." : "%u documents to check, the most used first.",
+      documents->len);
+
+  safeguard_headline_keep (builder, NULL, documents->len > 0 ? headline : "Nothing to check.",
+                           NULL);
 
   return TRUE;
 }

@@ -39,6 +39,7 @@ safeguard_sources += files(
   'safeguard-summary-past.c',
   'safeguard-summary-rule.c',
   'safeguard-summary-text.c',
+  'safeguard-headline.c',
   'safeguard-summary.c',
   'safeguard-telephones.c',
   'safeguard-told-differences.c',

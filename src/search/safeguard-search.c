@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-headline-private.h"
 #include "safeguard-telephones-private.h"
 
 /* A rule without a citation has that of the rule that it is part of. (transfer full) */
@@ -92,6 +93,19 @@ write_result (const SafeguardSearch *search,
   safeguard_json_end_object (json);
 }
 
+static void
+write_total (guint total, const SafeguardSearchEntry *first, SafeguardJson *json)
+{
+  g_autofree char *results = safeguard_headline_count (total, "result", "results");
+  g_autofree char *headline
+      = first == NULL ? g_strdup_printf ("The search found %s.", results)
+                      : g_strdup_printf ("The search found %s. The closest match is '%s'.", results,
+                                         first->title);
+
+  safeguard_headline_keep (json, NULL, headline, NULL);
+  safeguard_json_add_integer (json, "total", total);
+}
+
 /* Returns FALSE, and writes nothing, if the query is not the path of a rule. */
 static gboolean
 write_rule (const SafeguardSearch *search, SafeguardJson *json)
@@ -110,7 +124,7 @@ write_rule (const SafeguardSearch *search, SafeguardJson *json)
       entry->coverage = 1;
       safeguard_json_add_texts (json, "corrected", none);
       safeguard_json_add_texts (json, "not_found", none);
-      safeguard_json_add_integer (json, "total", 1);
+      write_total (1, entry, json);
       safeguard_json_begin_list (json, "results");
       write_result (search, index->entries, entry, TRUE, json);
       safeguard_json_end_array (json);
@@ -131,7 +145,7 @@ safeguard_search_write (const SafeguardSearch *search, SafeguardJson *json)
   g_autoptr (GPtrArray) found
       = safeguard_search_rank (index->entries, query, search->area_was_named);
 
-  safeguard_json_add_integer (json, "total", found->len);
+  write_total (found->len, found->len > 0 ? found->pdata[0] : NULL, json);
   safeguard_json_begin_list (json, "results");
   for (guint i = 0; i < MIN (found->len, search->max_results); i++)
     write_result (search, index->entries, found->pdata[i], FALSE, json);

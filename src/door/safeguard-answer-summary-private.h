@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-headline-private.h"
+#include "safeguard-request-private.h"
+
+/* The "summary" of an answer that is not a ruling. Each function that writes it adds the request's
+ * notices, and puts any danger that the request names first. Call it after the rest of the answer.
+ */
+
+/* Empty parts, with nothing urgent in them. */
+SafeguardSummaryParts safeguard_answer_summary_begin (void);
+/* Uses the basis and rule of @other. */
+void safeguard_answer_summary_set_source (SafeguardSummaryParts *parts, SafeguardSummary *other);
+/* Makes "call 999" the headline and the first steps. Any earlier headline becomes a notice. */
+void safeguard_answer_summary_add_danger (SafeguardSummaryParts *parts);
+/* Takes the contents of @parts, which must have a headline. */
+void safeguard_answer_summary_write (const SafeguardRequest *request,
+                                     SafeguardSummaryParts *parts,
+                                     SafeguardJson *json);
+/* Writes a summary that has only a headline. */
+void safeguard_answer_summary_printf (const SafeguardRequest *request,
+                                      SafeguardJson *json,
+                                      const char *format,
+                                      ...) G_GNUC_PRINTF (3, 4);
+/* Parts with the headline that safeguard_headline_keep() kept with @json. */
+SafeguardSummaryParts safeguard_answer_summary_begin_kept (SafeguardJson *json);
+/* Writes a summary that has only that headline. */
+void safeguard_answer_summary_write_kept (const SafeguardRequest *request, SafeguardJson *json);

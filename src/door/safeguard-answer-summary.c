@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-answer-summary-private.h"
+
+#include "safeguard-json-summary-private.h"
+#include "safeguard-list-private.h"
+
+SafeguardSummaryParts
+safeguard_answer_summary_begin (void)
+{
+  return (SafeguardSummaryParts){.urgency = SAFEGUARD_URGENCY_NEXT,
+                                 .basis = SAFEGUARD_BASIS_GUIDANCE,
+                                 .notices = g_ptr_array_new (),
+                                 .steps = g_ptr_array_new ()};
+}
+
+static void
+add_notice_once (SafeguardSummaryParts *parts, const char *notice)
+{
+  if (notice != NULL
+      && !g_ptr_array_find_with_equal_func (parts->notices, notice, g_str_equal, NULL))
+    safeguard_summary_add_notice (parts, notice);
+}
+
+void
+safeguard_answer_summary_set_source (SafeguardSummaryParts *parts, SafeguardSummary *other)
+{
+  parts->basis = safeguard_summary_get_basis (other);
+  g_free (parts->rule);
+  parts->rule = g_strdup (safeguard_summary_get_rule (other));
+}
+
+static void
+add_request_notices (SafeguardSummaryParts *parts, const SafeguardRequest *request)
+{
+  guint n_unread = (request->left_out != NULL ? request->left_out->len : 0)
+                   + (request->cut != NULL ? request->cut->len : 0);
+
+  add_notice_once (parts, safeguard_catalogue_get_pin_notice (request->catalogue));
+  for (guint i = 0; request->stand_ins != NULL && i < request->stand_ins->len; i++)
+    add_notice_once (parts, safeguard_policy_get_notice (request->stand_ins->pdata[i]));
+  if (n_unread > 0)
+    {
+      g_autofree char *items = safeguard_headline_count (n_unread, "item", "items");
+
+      g_ptr_array_add (
+          parts->notices,
+          g_strdup_printf ("This answer leaves out %s that could not be read.", items));
+    }
+}
+
+void
+safeguard_answer_summary_write (const SafeguardRequest *request,
+                                SafeguardSummaryParts *parts,
+                                SafeguardJson *json)
+{
+  g_autofree char *headline = parts->headline;
+
+  parts->headline = safeguard_summary_make_sentence (headline);
+  if (request->danger.is_named && !parts->danger)
+    safeguard_answer_summary_add_danger (parts);
+  if (parts->brief == NULL)
+    parts->brief = safeguard_summary_shorten (parts->headline);
+  add_request_notices (parts, request);
+
+  g_autoptr (SafeguardSummary) summary
+      = safeguard_summary_new_take (parts, safeguard_list_new_empty (SAFEGUARD_TYPE_QUESTION));
+
+  safeguard_json_set_name (json, "summary");
+  safeguard_summary_write (summary, json);
+}
+
+void
+safeguard_answer_summary_printf (const SafeguardRequest *request,
+                                 SafeguardJson *json,
+                                 const char *format,
+                                 ...)
+{
+  SafeguardSummaryParts parts = safeguard_answer_summary_begin ();
+  va_list arguments;
+
+  va_start (arguments, format);
+  parts.headline = g_strdup_vprintf (format, arguments);
+  va_end (arguments);
+  safeguard_answer_summary_write (request, &parts, json);
+}
+
+SafeguardSummaryParts
+safeguard_answer_summary_begin_kept (SafeguardJson *json)
+{
+  SafeguardSummary *kept = safeguard_json_peek_summary (json);
+  SafeguardSummaryParts parts = safeguard_answer_summary_begin ();
+
+  parts.headline = g_strdup (safeguard_summary_get_headline (kept));
+  parts.basis = safeguard_summary_get_basis (kept);
+
+  return parts;
+}
+
+void
+safeguard_answer_summary_write_kept (const SafeguardRequest *request, SafeguardJson *json)
+{
+  SafeguardSummaryParts parts = safeguard_answer_summary_begin_kept (json);
+
+  safeguard_answer_summary_write (request, &parts, json);
+}
