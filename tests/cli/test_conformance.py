@@ -1,11 +1,15 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Every vector of tests/conformance that a command line can say, asked of the command."""
+"""Every example request that a command line can say: --json gives the expected answer, and the same one as the
+request."""
 import copy
+import datetime
 import json
 import os
 import pathlib
+import re
 import sys
 import unittest
+import zoneinfo
 
 from command import CommandTest
 
@@ -14,29 +18,42 @@ sys.path.insert(0, str(CONFORMANCE))
 from matching import missing  # noqa: E402
 
 OPTIONS = ('policy', 'on', 'at', 'known-on', 'clock', 'from', 'to', 'year', 'format', 'section', 'score',
-           'profile')
+           'profile', 'total', 'of', 'decides', 'since', 'as', 'group', 'threshold')
 AREA_VERBS = ('policy-show', 'policy-new')
-FLAGS = ('model', 'explain', 'readings')
+FLAGS = ('model', 'lapsed', 'explain', 'readings')
+SIDES = ('first', 'second')
 SAID = {'safeguard-request', 'verb', 'events', 'input', 'input-text', 'input-name', 'date', 'days',
         'inputs', 'holidays', 'body', 'act', 'matter', 'checklist', 'mapping', 'entries', 'event', 'meeting',
-        'code', 'scenarios-text', 'scenarios-name',
-        *OPTIONS, *FLAGS}
+        'code', 'scenarios-text', 'scenarios-name', 'who', 'query',
+        *SIDES, *OPTIONS, *FLAGS}
 VERBS = ('assess', 'incident', 'dispute', 'review', 'due', 'working-days', 'policy-list',
          'policy-show', 'policy-check', 'policy-new', 'explain', 'diary', 'redate', 'statistics',
          'fund-statement', 'fund-check',
          'fund-shares', 'fund-export', 'fund-import', 'fund-approve', 'fund-commit', 'meeting', 'vote',
          'partnership', 'risk', 'may', 'decisions', 'check', 'attendance', 'workstream', 'assurance',
-         'information', 'duties')
+         'information', 'duties', 'journey', 'who', 'search', 'policy-diff', 'policy-compare', 'policy-impact',
+         'policy-news')
+PACKS = ('--packs', str(CONFORMANCE / 'packs'))
 OF_A_CASE = ('assess', 'incident', 'dispute', 'review')
 
 
 def can_be_said(request):
-    texts = all(isinstance(request.get(key, ''), (str, int)) for key in OPTIONS)
+    texts = all(isinstance(request.get(key, ''), (str, int)) for key in (*OPTIONS, *SIDES))
     return (texts and request.get('verb') in VERBS and set(request) <= SAID
             and request.get('safeguard-request') == 1
             and (request['verb'] not in OF_A_CASE or 'input' in request)
             and request.get('profile') in (None, 'author', 'release')
             and not (request['verb'] == 'fund-statement' and 'year' not in request))
+
+
+def without_places(answer):
+    """A place in the user's file is not the same as a place in a request."""
+    if isinstance(answer, list):
+        return [without_places(item) for item in answer]
+    if isinstance(answer, dict):
+        places = ('at', 'source') if 'remedy' in answer or 'do' in answer else ()
+        return {key: without_places(value) for key, value in answer.items() if key not in places}
+    return re.sub(r'(?<=^Line 1, )input\.', '', answer) if isinstance(answer, str) else answer
 
 
 class ConformanceTest(CommandTest):
@@ -67,10 +84,16 @@ class ConformanceTest(CommandTest):
                     {'entries': content} if key == 'entries' else content))]
         if 'event' in request:
             words.append(self.file('event.json', json.dumps(request['event'])))
-        for number, record in enumerate(request.get('inputs', ())):
-            words.append(self.file(f'{number}.json', json.dumps(record)))
-        words += [request[key] for key in ('body', 'act', 'matter', 'checklist') if key in request]
-        if 'input' in request:
+        if 'first' in request and 'inputs' in request:
+            words += ['--facts', self.file('cases.json', json.dumps(request['inputs']))]
+        else:
+            words += [self.file(f'{number}.json', json.dumps(record))
+                      for number, record in enumerate(request.get('inputs', ()))]
+        words += [request[key] for key in ('body', 'act', 'matter', 'checklist', 'who', 'query', *SIDES)
+                  if key in request]
+        if 'input' in request and 'first' in request:
+            words += ['--facts', self.file('input.json', json.dumps(request['input']))]
+        elif 'input' in request:
             words.append(self.file('input.json', json.dumps(request['input'])))
         elif 'input-text' in request:
             words.append(self.file(request.get('input-name', 'input'), request['input-text']))
@@ -78,25 +101,29 @@ class ConformanceTest(CommandTest):
             words += [request['date'], str(request['days'])]
         return words
 
+    def serve(self, requests):
+        """The command adds today's date to its request."""
+        today = datetime.datetime.now(zoneinfo.ZoneInfo('Europe/London')).date().isoformat()
+        given = ''.join(json.dumps({'today': today, **request}) + '\n' for request in requests)
+        return [json.loads(line) for line in self.text('serve', *PACKS, given=given.encode()).splitlines()]
+
     def test_all(self):
-        asked = 0
-        for path in sorted((CONFORMANCE / 'vectors').glob('*.json')):
-            for vector in json.loads(path.read_text()):
-                if not can_be_said(vector['request']):
-                    continue
-                asked += 1
-                with self.subTest(path.stem + ': ' + vector['name']):
-                    expected = copy.deepcopy(vector['expect'])
-                    # A place in the user's file is another one than in the request.
-                    for key in ('at', 'source'):
-                        expected.get('error', {}).pop(key, None)
-                        expected.get('danger', {}).pop(key, None)
-                    _status, out, err = self.run_command(*self.arguments(vector['request']),
-                                                         '--packs', str(CONFORMANCE / 'packs'),
-                                                         '--json')
-                    self.assertEqual(err, '')
-                    self.assertIsNone(missing(expected, json.loads(out)))
-        self.assertGreaterEqual(asked, 116)
+        vectors = [(f'{path.stem}: {vector["name"]}', vector) for path in sorted(CONFORMANCE.glob('vectors/*.json'))
+                   for vector in json.loads(path.read_text()) if can_be_said(vector['request'])]
+        answers = self.serve(vector['request'] for _, vector in vectors)
+        for (name, vector), answer in zip(vectors, answers, strict=True):
+            with self.subTest(name):
+                expected = copy.deepcopy(vector['expect'])
+                # A place in the user's file is another one than in the request.
+                for key in ('at', 'source'):
+                    expected.get('error', {}).pop(key, None)
+                    expected.get('danger', {}).pop(key, None)
+                _status, out, err = self.run_command(*self.arguments(vector['request']), *PACKS, '--json')
+                self.assertEqual(err, '')
+                self.assertIsNone(missing(expected, json.loads(out)))
+                self.assertEqual(without_places(json.loads(out)), without_places(answer))
+        self.assertGreaterEqual(len(vectors), 116)
+        self.assertEqual({vector['request']['verb'] for _, vector in vectors}, set(VERBS))
 
 
 if __name__ == '__main__':
