@@ -192,6 +192,7 @@ answer (SafeguardRequest *request,
   g_autoptr (SafeguardPackReport) report = safeguard_severity_profile_weigh (profile, issues);
 
   safeguard_door_begin_answer (builder);
+  safeguard_json_add_text (builder, "file", pack->name);
   safeguard_json_add_text (builder, "profile",
                            profile != NULL ? safeguard_severity_profile_get_name (profile) : NULL);
   write_report (report, builder);

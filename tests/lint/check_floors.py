@@ -21,6 +21,8 @@ FLOORS = {
     'report': 6, 'picture': 6, 'door': 6, 'cli': 7,
 }
 MISSION = {'thresholds', 'governance', 'reviews', 'escalation', 'funding', 'journey'}
+# The command reaches these through a request, as every other program does.
+CLOSED_TO_THE_COMMAND = {'sheet', 'output', 'disclosure', 'notes', 'authoring', 'office', 'year', 'report', 'caseload'}
 _INCLUDE = re.compile(r'^\s*#\s*include\s+["<]([^">]+)[">]', re.M)
 _MEMBER = re.compile(r'^(?:.*/)?(?P<room>[a-z]+)_safeguard-[\w-]+\.c\.o:')
 
@@ -66,6 +68,8 @@ def judge(edges):
         reason = forbidden(user, used)
         if reason:
             yield f'{where}: {reason}'
+        if user == 'cli' and used in CLOSED_TO_THE_COMMAND and where.endswith('-private.h'):
+            yield f'{where}: the command may not use the private headers of {used}. Use safeguard_door_ask()'
     rooms = circle(uses)
     if rooms:
         yield 'a circle of rooms: ' + ' -> '.join(rooms)

@@ -41,6 +41,12 @@ class Floors(unittest.TestCase):
                                 f'{user}/safeguard-b.c': '#include "safeguard-a-private.h"\n'})
             self.assertEqual(bool(list(check_floors.judge(edges))), wrong, (user, used))
 
+    def test_the_command_has_only_the_public_headers_of_some_modules(self):
+        for header, wrong in (('safeguard-a-private.h', True), ('safeguard/safeguard-a.h', False)):
+            edges = self.edges({'office/safeguard-a-private.h': '', 'office/safeguard-a.c': '',
+                                'cli/safeguard-b.c': f'#include "{header}"\n'})
+            self.assertEqual((len(edges), bool(list(check_floors.judge(edges)))), (1, wrong), header)
+
     def test_a_public_header_belongs_to_the_room_of_its_source(self):
         edges = self.edges({'ruling/safeguard-r.c': '',
                             'base/safeguard-b.c': '#include <safeguard/safeguard-r.h>\n'})
