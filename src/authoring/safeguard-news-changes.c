@@ -20,7 +20,7 @@ enum
 };
 
 SafeguardNewsItem *
-safeguard_news_item_new (SafeguardTopic topic, char *about, char *says)
+safeguard_news_item_new (SafeguardNewsTopic topic, char *about, char *says)
 {
   SafeguardNewsItem *self = g_new0 (SafeguardNewsItem, 1);
 
@@ -83,7 +83,7 @@ typedef struct
 
 static void
 add_said (GPtrArray *out,
-          SafeguardTopic topic,
+          SafeguardNewsTopic topic,
           const char *about,
           const Said said[2],
           const char *was,
@@ -126,7 +126,7 @@ compare_routes (SafeguardLayers *const sides[2], GHashTable *told, GPtrArray *ou
           names[side]
               = said[side].node != NULL ? safeguard_node_say (said[side].node, "name") : NULL;
         }
-      add_said (out, SAFEGUARD_TOPIC_CONTACTS, routes[i][1], said, names[0], names[1]);
+      add_said (out, SAFEGUARD_NEWS_TOPIC_CONTACTS, routes[i][1], said, names[0], names[1]);
       if (g_strcmp0 (names[0], names[1]) == 0)
         continue;
       g_hash_table_add (told, g_strdup (routes[i][0]));
@@ -159,7 +159,7 @@ compare_level_names (SafeguardLayers *const sides[2], GHashTable *told, GPtrArra
 
       for (guint side = 0; side < 2; side++)
         names[side] = said[side].node != NULL ? safeguard_node_say (said[side].node, "name") : NULL;
-      add_said (out, SAFEGUARD_TOPIC_LEVELS, about, said, names[0], names[1]);
+      add_said (out, SAFEGUARD_NEWS_TOPIC_LEVELS, about, said, names[0], names[1]);
       if (g_strcmp0 (names[0], names[1]) != 0)
         g_hash_table_add (told, g_strdup ("levels/name"));
     }
@@ -186,7 +186,7 @@ say_first (const SafeguardNode *rule, const char *const *keys, const char *other
 static void
 compare_held (SafeguardLayers *const sides[2],
               const char *section,
-              SafeguardTopic topic,
+              SafeguardNewsTopic topic,
               const char *const *keys,
               GPtrArray *out)
 {
@@ -213,7 +213,8 @@ compare_held (SafeguardLayers *const sides[2],
           said[side] = (Said){rule->node, rule->pack};
           values[side] = say_first (rule->node, keys, "none");
           if (strcmp (values[side], "none") == 0)
-            values[side] = topic == SAFEGUARD_TOPIC_LIMITS ? "without a limit" : "without a number";
+            values[side]
+                = topic == SAFEGUARD_NEWS_TOPIC_LIMITS ? "without a limit" : "without a number";
           add_said (out, topic, say_first (rule->node, name, rule->id), said, values[0], values[1]);
         }
     }
@@ -221,29 +222,31 @@ compare_held (SafeguardLayers *const sides[2],
 
 /* --- what they decide */
 
-static SafeguardTopic
+static SafeguardNewsTopic
 topic_of (SafeguardPolicyDifference *difference, const char *term)
 {
   static const struct
   {
     const char *room;
-    SafeguardTopic topic;
-  } rooms[]
-      = {{"timescales", SAFEGUARD_TOPIC_LIMITS}, {"thresholds", SAFEGUARD_TOPIC_LAW},
-         {"reviews", SAFEGUARD_TOPIC_INCIDENTS}, {"escalation", SAFEGUARD_TOPIC_DISAGREEMENTS},
-         {"governance", SAFEGUARD_TOPIC_SEATS},  {"funding", SAFEGUARD_TOPIC_MONEY}};
+    SafeguardNewsTopic topic;
+  } rooms[] = {{"timescales", SAFEGUARD_NEWS_TOPIC_LIMITS},
+               {"thresholds", SAFEGUARD_NEWS_TOPIC_LAW},
+               {"reviews", SAFEGUARD_NEWS_TOPIC_INCIDENTS},
+               {"escalation", SAFEGUARD_NEWS_TOPIC_DISAGREEMENTS},
+               {"governance", SAFEGUARD_NEWS_TOPIC_SEATS},
+               {"funding", SAFEGUARD_NEWS_TOPIC_MONEY}};
   SafeguardAspect aspect = safeguard_policy_difference_get_aspect (difference);
 
   if (aspect == SAFEGUARD_ASPECT_CONTACT || aspect == SAFEGUARD_ASPECT_ROUTE
       || g_strcmp0 (term, "contact") == 0)
-    return SAFEGUARD_TOPIC_CONTACTS;
+    return SAFEGUARD_NEWS_TOPIC_CONTACTS;
   if (aspect == SAFEGUARD_ASPECT_LEVEL)
-    return SAFEGUARD_TOPIC_LEVELS;
+    return SAFEGUARD_NEWS_TOPIC_LEVELS;
   for (gsize i = 0; aspect != SAFEGUARD_ASPECT_FACT && i < G_N_ELEMENTS (rooms); i++)
     if (strcmp (rooms[i].room, safeguard_policy_difference_get_room (difference)) == 0)
       return rooms[i].topic;
 
-  return SAFEGUARD_TOPIC_OTHER;
+  return SAFEGUARD_NEWS_TOPIC_OTHER;
 }
 
 /* Whether it is told above, with more than a name. */
@@ -523,8 +526,8 @@ safeguard_news_compare_policies (SafeguardPolicy *first, SafeguardPolicy *second
   safeguard_news_steps_compare_takers (steps, told, out);
   compare_routes (sides, told, out);
   compare_level_names (sides, told, out);
-  compare_held (sides, "contacts", SAFEGUARD_TOPIC_CONTACTS, reached, out);
-  compare_held (sides, "timescales", SAFEGUARD_TOPIC_LIMITS, limit, out);
+  compare_held (sides, "contacts", SAFEGUARD_NEWS_TOPIC_CONTACTS, reached, out);
+  compare_held (sides, "timescales", SAFEGUARD_NEWS_TOPIC_LIMITS, limit, out);
 
   return out;
 }

@@ -10,23 +10,23 @@
 /* In the order in which they are told. */
 typedef enum
 {
-  SAFEGUARD_TOPIC_PROBLEMS,
-  SAFEGUARD_TOPIC_CONTACTS,
-  SAFEGUARD_TOPIC_LIMITS,
-  SAFEGUARD_TOPIC_LEVELS,
-  SAFEGUARD_TOPIC_EDITIONS,
-  SAFEGUARD_TOPIC_LAW,
-  SAFEGUARD_TOPIC_INCIDENTS,
-  SAFEGUARD_TOPIC_DISAGREEMENTS,
-  SAFEGUARD_TOPIC_SEATS,
-  SAFEGUARD_TOPIC_MONEY,
-  SAFEGUARD_TOPIC_OTHER,
-} SafeguardTopic;
+  SAFEGUARD_NEWS_TOPIC_PROBLEMS,
+  SAFEGUARD_NEWS_TOPIC_CONTACTS,
+  SAFEGUARD_NEWS_TOPIC_LIMITS,
+  SAFEGUARD_NEWS_TOPIC_LEVELS,
+  SAFEGUARD_NEWS_TOPIC_EDITIONS,
+  SAFEGUARD_NEWS_TOPIC_LAW,
+  SAFEGUARD_NEWS_TOPIC_INCIDENTS,
+  SAFEGUARD_NEWS_TOPIC_DISAGREEMENTS,
+  SAFEGUARD_NEWS_TOPIC_SEATS,
+  SAFEGUARD_NEWS_TOPIC_MONEY,
+  SAFEGUARD_NEWS_TOPIC_OTHER,
+} SafeguardNewsTopic;
 
 /* One thing that changed; it owns all that it has. */
 typedef struct
 {
-  SafeguardTopic topic;
+  SafeguardNewsTopic topic;
   guint rank;               /* in its topic; what people act on has the least */
   char *about;              /* "Rapid review" */
   char *values[2];          /* what it was and what it is; NULL where there is nothing */
@@ -39,7 +39,7 @@ typedef struct
 } SafeguardNewsItem;
 
 /* Takes @about and @says. */
-SafeguardNewsItem *safeguard_news_item_new (SafeguardTopic topic, char *about, char *says);
+SafeguardNewsItem *safeguard_news_item_new (SafeguardNewsTopic topic, char *about, char *says);
 void safeguard_news_item_free (gpointer change);
 /* The edition that it cites, borrowed; NULL if it cites none. */
 const char *safeguard_news_item_get_edition (const SafeguardNewsItem *self);

@@ -137,8 +137,9 @@ add_takers (SafeguardNewsSteps *self,
   const char *ladder = name_of (ladders[1]->node);
   char *about
       = g_strconcat (ladder != NULL ? ladder : "A disagreement", ", who takes a step", NULL);
-  SafeguardNewsItem *change = safeguard_news_item_new (
-      SAFEGUARD_TOPIC_DISAGREEMENTS, about, g_strdup_printf ("%s: now %s, was %s", about, is, was));
+  SafeguardNewsItem *change
+      = safeguard_news_item_new (SAFEGUARD_NEWS_TOPIC_DISAGREEMENTS, about,
+                                 g_strdup_printf ("%s: now %s, was %s", about, is, was));
 
   for (guint side = 0; side < 2; side++)
     {

@@ -152,7 +152,7 @@ safeguard_news_say_item (const SafeguardNewsItem *item,
                          gboolean are_sets,
                          const GPtrArray *risen)
 {
-  gboolean is_level = item->topic == SAFEGUARD_TOPIC_LEVELS;
+  gboolean is_level = item->topic == SAFEGUARD_NEWS_TOPIC_LEVELS;
   const char *first = item->values[0], *second = item->values[1];
   g_autofree char *was = is_level ? brief_level (first, second) : g_strdup (first);
   g_autofree char *is = is_level ? brief_level (second, first) : g_strdup (second);

@@ -8,12 +8,17 @@
 /* The changes in their order, each with whom it concerns. */
 
 static const char *const topics[] = {
-    [SAFEGUARD_TOPIC_PROBLEMS] = "problems",   [SAFEGUARD_TOPIC_CONTACTS] = "contacts",
-    [SAFEGUARD_TOPIC_LIMITS] = "limits",       [SAFEGUARD_TOPIC_LEVELS] = "levels",
-    [SAFEGUARD_TOPIC_EDITIONS] = "editions",   [SAFEGUARD_TOPIC_LAW] = "law",
-    [SAFEGUARD_TOPIC_INCIDENTS] = "incidents", [SAFEGUARD_TOPIC_DISAGREEMENTS] = "disagreements",
-    [SAFEGUARD_TOPIC_SEATS] = "seats",         [SAFEGUARD_TOPIC_MONEY] = "money",
-    [SAFEGUARD_TOPIC_OTHER] = "other",
+    [SAFEGUARD_NEWS_TOPIC_PROBLEMS] = "problems",
+    [SAFEGUARD_NEWS_TOPIC_CONTACTS] = "contacts",
+    [SAFEGUARD_NEWS_TOPIC_LIMITS] = "limits",
+    [SAFEGUARD_NEWS_TOPIC_LEVELS] = "levels",
+    [SAFEGUARD_NEWS_TOPIC_EDITIONS] = "editions",
+    [SAFEGUARD_NEWS_TOPIC_LAW] = "law",
+    [SAFEGUARD_NEWS_TOPIC_INCIDENTS] = "incidents",
+    [SAFEGUARD_NEWS_TOPIC_DISAGREEMENTS] = "disagreements",
+    [SAFEGUARD_NEWS_TOPIC_SEATS] = "seats",
+    [SAFEGUARD_NEWS_TOPIC_MONEY] = "money",
+    [SAFEGUARD_NEWS_TOPIC_OTHER] = "other",
 };
 
 static gboolean
@@ -26,7 +31,7 @@ is_of (const SafeguardNewsItem *change, const char *area)
 static gboolean
 is_of_a_pack (const SafeguardNewsItem *change)
 {
-  return change->topic == SAFEGUARD_TOPIC_EDITIONS || change->past != NULL;
+  return change->topic == SAFEGUARD_NEWS_TOPIC_EDITIONS || change->past != NULL;
 }
 
 static gboolean

@@ -224,8 +224,9 @@ static void
 add_problem (
     Making *self, const char *area, const char *what, const GError *error, const char *past)
 {
-  SafeguardNewsItem *change = safeguard_news_item_new (
-      SAFEGUARD_TOPIC_PROBLEMS, g_strdup (what), g_strdup_printf ("%s: %s", what, error->message));
+  SafeguardNewsItem *change
+      = safeguard_news_item_new (SAFEGUARD_NEWS_TOPIC_PROBLEMS, g_strdup (what),
+                                 g_strdup_printf ("%s: %s", what, error->message));
 
   change->past = g_strdup (past);
   add_change (self, change, area);
@@ -441,7 +442,7 @@ tell_edition (Making *self, const Altered *altered, const char *past)
     }
 
   SafeguardNewsItem *change = safeguard_news_item_new (
-      SAFEGUARD_TOPIC_EDITIONS, g_strdup (safeguard_pack_get_id (pack)),
+      SAFEGUARD_NEWS_TOPIC_EDITIONS, g_strdup (safeguard_pack_get_id (pack)),
       was == NULL  ? g_strdup_printf ("New %s \"%s\", %s", kind, title, is)
       : is == NULL ? g_strdup_printf ("The %s \"%s\" is no longer held", kind, title)
                    : g_strdup_printf ("\"%s\": now %s, was %s", title, is, was));
