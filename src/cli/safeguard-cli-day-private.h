@@ -2,7 +2,7 @@
 #pragma once
 
 #include "safeguard-cli-private.h"
-#include "safeguard-moment-private.h"
+#include "safeguard-relative-date-private.h"
 
 /* The only clock that is read, which is London's, for questions that name no day: "2026-12-18", the
  * same day in so many years, and "2026-12-18T14:30+00:00". (transfer full) */
@@ -13,22 +13,13 @@ char *safeguard_cli_now (void);
 SafeguardMoment safeguard_cli_this_minute (void);
 /* Today as a number; 0 if the clock is set outside the calendar. */
 SafeguardDayNumber safeguard_cli_today_number (void);
-/* Which day a weekday is, or a day without its year. */
-typedef enum
-{
-  SAFEGUARD_CLI_DAY_NEAREST = 0,
-  SAFEGUARD_CLI_DAY_LAST = 1 << 0,  /* of what has happened: today, or before it */
-  SAFEGUARD_CLI_DAY_NEXT = 1 << 1,  /* the end of what has begun: that day, or after it */
-  SAFEGUARD_CLI_DAY_ALONE = 1 << 2, /* "now" has no time */
-} SafeguardCliDay;
 
-/* Fills in what only the clock tells of a day as people type it: "now", "2am today", "yesterday
- * 23:30", "Monday", "21 Dec". It is counted from today, or from @beside, which may be NULL.
- * Anything else stays as it is: the door reads days as people write them. What was guessed is told
- * beside the answer. */
+/* Replaces a relative date in @typed, such as "yesterday", as safeguard_relative_date_resolve()
+ * does at the current time. It is counted from @beside if that is not NULL. A guess is shown with
+ * the answer. */
 void safeguard_command_take_day (SafeguardCommand *self,
                                  char **typed,
-                                 SafeguardCliDay kind,
+                                 SafeguardDateFlags kind,
                                  const char *beside);
 /* The same of every shared option that is a day. */
 void safeguard_command_take_days (SafeguardCommand *self);

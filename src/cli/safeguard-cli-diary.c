@@ -605,9 +605,8 @@ static void
 take_calendar_options (SafeguardCommand *command)
 {
   command->prints_file = options.ics;
-  safeguard_command_take_day (command, &options.from, SAFEGUARD_CLI_DAY_ALONE, NULL);
-  safeguard_command_take_day (command, &options.to,
-                              SAFEGUARD_CLI_DAY_NEXT | SAFEGUARD_CLI_DAY_ALONE,
+  safeguard_command_take_day (command, &options.from, SAFEGUARD_DATE_NO_TIME, NULL);
+  safeguard_command_take_day (command, &options.to, SAFEGUARD_DATE_FUTURE | SAFEGUARD_DATE_NO_TIME,
                               options.from != NULL ? options.from : command->on);
 }
 

@@ -111,7 +111,7 @@ add_events (SafeguardCommand *command, SafeguardJson *request)
         }
 
       g_autofree char *day = g_strdup (sign + 1);
-      safeguard_command_take_day (command, &day, SAFEGUARD_CLI_DAY_LAST, NULL);
+      safeguard_command_take_day (command, &day, SAFEGUARD_DATE_PAST, NULL);
       safeguard_command_add (request, id, day);
     }
   safeguard_json_end_object (request);
@@ -165,7 +165,7 @@ run (SafeguardCommand *command)
   if (!g_utf8_validate (options.clock, -1, NULL) || !g_utf8_validate (options.from, -1, NULL))
     return safeguard_command_misuse (command, "an argument is not valid UTF-8");
 
-  safeguard_command_take_day (command, &options.from, SAFEGUARD_CLI_DAY_LAST, NULL);
+  safeguard_command_take_day (command, &options.from, SAFEGUARD_DATE_PAST, NULL);
   if (began_lately (options.from))
     safeguard_cli_speak_for_now (command);
 

@@ -5,7 +5,7 @@
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-deadline-private.h"
 #include "safeguard-cli-first-private.h"
-#include "safeguard-cli-note-parts-private.h"
+#include "safeguard-cli-note-private.h"
 #include "safeguard-cli-private.h"
 #include "safeguard-cli-response-private.h"
 
@@ -246,7 +246,7 @@ run (SafeguardCommand *command)
                                                                      : SAFEGUARD_EXIT_MISUSED;
   safeguard_cli_speak_for_now (command);
   if (command->rest != NULL && safeguard_cli_is_note (command->rest))
-    return safeguard_cli_ask_journey_note (command, print_note);
+    return safeguard_cli_ask_events_note (command, print_note);
 
   return safeguard_command_ask_record (command, print);
 }

@@ -8,10 +8,12 @@
 gboolean safeguard_cli_is_note (char *const *rest);
 /* Answers a note. At a terminal it first asks about each suggestion. Returns the exit status. */
 int safeguard_cli_ask_note (SafeguardCommand *command, SafeguardCliPrint print);
+/* Answers a note of what happened and when, for `journey` or `dispute`. Returns the exit status. */
+int safeguard_cli_ask_events_note (SafeguardCommand *command, SafeguardCliPrint print);
+/* Lists the parts of such a note that were read as events. */
+void safeguard_cli_print_events (JsonObject *answer, SafeguardPage *page);
 /* Returns FALSE, and reports it, if --confirm or --reject is given without a note. */
 gboolean safeguard_cli_check_answers (SafeguardCommand *command);
-/* Adds a list of fact ids to the record that is being written. @facts may be NULL. */
-void safeguard_cli_add_facts (SafeguardJson *request, const char *name, char *const *facts);
 
 /* Whether the note states or doubts the fact, and nobody has confirmed or rejected it. */
 gboolean safeguard_cli_is_pending (JsonObject *suggestion);

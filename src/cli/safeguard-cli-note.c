@@ -58,8 +58,9 @@ put_facts (SafeguardJson *request, char *const *facts)
     safeguard_json_put_text (request, facts[i]);
 }
 
-void
-safeguard_cli_add_facts (SafeguardJson *request, const char *name, char *const *facts)
+/* @facts may be NULL. */
+static void
+add_facts (SafeguardJson *request, const char *name, char *const *facts)
 {
   if (facts == NULL)
     return;
@@ -81,7 +82,7 @@ answer_note (SafeguardCommand *command)
   safeguard_json_put_text (request, note);
   put_facts (request, command->confirmed);
   safeguard_json_end_array (request);
-  safeguard_cli_add_facts (request, "rejected", command->rejected);
+  add_facts (request, "rejected", command->rejected);
   safeguard_json_end_object (request);
 
   return safeguard_command_answer (command, request, NULL);
@@ -106,7 +107,7 @@ check_confirmed (SafeguardCommand *command)
 
   safeguard_json_set_name (request, "input");
   safeguard_json_begin_object (request);
-  safeguard_cli_add_facts (request, "rejected", command->confirmed);
+  add_facts (request, "rejected", command->confirmed);
   safeguard_json_end_object (request);
 
   g_autoptr (JsonNode) answer = safeguard_command_answer (command, request, NULL);
@@ -243,4 +244,47 @@ safeguard_cli_ask_note (SafeguardCommand *command, SafeguardCliPrint print)
     answer = confirm (command, answer);
 
   return safeguard_command_print (command, answer, print);
+}
+
+/* --- a note of what happened and when */
+
+int
+safeguard_cli_ask_events_note (SafeguardCommand *command, SafeguardCliPrint print)
+{
+  if (!safeguard_command_check_policy (command, 1, G_MAXUINT))
+    return SAFEGUARD_EXIT_MISUSED;
+
+  g_autofree char *typed = g_strjoinv (" ", command->rest);
+  g_autofree char *note = g_utf8_make_valid (typed, -1);
+  g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
+
+  safeguard_json_set_name (request, "input");
+  safeguard_json_begin_object (request);
+  safeguard_json_add_text (request, "note", note);
+  add_facts (request, "confirmed", command->confirmed);
+  add_facts (request, "rejected", command->rejected);
+  safeguard_json_end_object (request);
+
+  return safeguard_command_ask (command, request, NULL, print);
+}
+
+void
+safeguard_cli_print_events (JsonObject *answer, SafeguardPage *page)
+{
+  guint n_events = 0;
+
+  for (guint i = 0; i < safeguard_json_length (answer, "taken"); i++)
+    {
+      JsonObject *taken = safeguard_json_element (answer, "taken", i);
+
+      if (!json_object_has_member (taken, "event"))
+        continue;
+
+      g_autofree char *text = g_strdup_printf ("'%s': %s", safeguard_json_text (taken, "words"),
+                                               safeguard_json_text (taken, "for"));
+
+      if (n_events++ == 0)
+        safeguard_page_heading (page, "Events in the note");
+      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ", text);
+    }
 }

@@ -143,7 +143,7 @@ begin_pack (SafeguardCommand *command)
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
   safeguard_command_add (request, "name", options.name);
-  safeguard_command_take_day (command, &options.from, SAFEGUARD_CLI_DAY_ALONE, NULL);
+  safeguard_command_take_day (command, &options.from, SAFEGUARD_DATE_NO_TIME, NULL);
   safeguard_command_add (request, "from", options.from);
   add_texts (request, "recipes", options.recipes);
   add_answers (request, options.answers);
@@ -424,7 +424,7 @@ run (SafeguardCommand *command)
 {
   gboolean has_recipe = options.recipes != NULL || options.answers != NULL;
 
-  safeguard_command_take_day (command, &options.from, SAFEGUARD_CLI_DAY_ALONE, NULL);
+  safeguard_command_take_day (command, &options.from, SAFEGUARD_DATE_NO_TIME, NULL);
   if (command->rest != NULL && !join_area (command))
     return SAFEGUARD_EXIT_MISUSED;
   if (has_recipe && options.answers_file != NULL)

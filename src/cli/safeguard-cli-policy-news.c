@@ -332,8 +332,8 @@ run (SafeguardCommand *command)
 
   if (area != NULL && command->policy != NULL)
     return safeguard_command_misuse (command, "name the area once, with --policy or without");
-  safeguard_command_take_day (command, &options.since,
-                              SAFEGUARD_CLI_DAY_LAST | SAFEGUARD_CLI_DAY_ALONE, NULL);
+  safeguard_command_take_day (command, &options.since, SAFEGUARD_DATE_PAST | SAFEGUARD_DATE_NO_TIME,
+                              NULL);
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-deadline-private.h"
-#include "safeguard-cli-note-parts-private.h"
+#include "safeguard-cli-note-private.h"
 #include "safeguard-cli-first-private.h"
 
 /* The stage where a matter is has no day of leaving. */
@@ -171,7 +171,7 @@ run_dispute (SafeguardCommand *command)
     return run (command);
   safeguard_cli_speak_for_now (command);
 
-  return safeguard_cli_ask_dispute_note (command, print_note);
+  return safeguard_cli_ask_events_note (command, print_note);
 }
 
 const SafeguardCliVerb safeguard_cli_dispute = {

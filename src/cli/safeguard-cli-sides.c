@@ -64,7 +64,7 @@ safeguard_command_ask_sides (SafeguardCommand *self,
   gboolean two_days = options.to != NULL;
   g_autoptr (GPtrArray) files = g_ptr_array_new ();
 
-  safeguard_command_take_day (self, &options.to, SAFEGUARD_CLI_DAY_NEXT | SAFEGUARD_CLI_DAY_ALONE,
+  safeguard_command_take_day (self, &options.to, SAFEGUARD_DATE_FUTURE | SAFEGUARD_DATE_NO_TIME,
                               self->on);
   safeguard_command_add (request, "as", options.as);
   /* One area on two days, or two policies, both on the day that is given for all. */

@@ -71,10 +71,9 @@ run (SafeguardCommand *command)
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 
   /* Days are counted back from what is still to come. */
-  safeguard_command_take_day (command, &command->rest[0],
-                              SAFEGUARD_CLI_DAY_ALONE
-                                  | (number < 0 ? SAFEGUARD_CLI_DAY_NEXT : SAFEGUARD_CLI_DAY_LAST),
-                              NULL);
+  safeguard_command_take_day (
+      command, &command->rest[0],
+      SAFEGUARD_DATE_NO_TIME | (number < 0 ? SAFEGUARD_DATE_FUTURE : SAFEGUARD_DATE_PAST), NULL);
   safeguard_command_add (request, "date", command->rest[0]);
   safeguard_json_set_name (request, "days");
   safeguard_json_put_integer (request, number);

@@ -51,6 +51,7 @@ safeguard_sources += files(
   'safeguard-report-object.c',
   'safeguard-request.c',
   'safeguard-request-left-out.c',
+  'safeguard-request-note.c',
   'safeguard-request-types.c',
   'safeguard-request-unread.c',
   'safeguard-request-words.c',

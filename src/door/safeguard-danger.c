@@ -188,7 +188,8 @@ is_of_records (const SafeguardVocabulary *words, const char *key)
     if (safeguard_danger_is_word (key, keys[i]))
       return TRUE;
 
-  return safeguard_danger_is_name (words, key);
+  /* With a typo, "note" could be a name. */
+  return strcmp (key, "note") == 0 || safeguard_danger_is_name (words, key);
 }
 
 /* "input.present[0]" */

@@ -43,6 +43,10 @@ describe_place (SafeguardIssue *issue)
 {
   const char *path = safeguard_issue_get_path (issue);
 
+  /* The events that were read from a note are on no line. */
+  if (safeguard_issue_get_line (issue) == 0)
+    return g_strdup ("The note");
+
   return g_strdup_printf ("Line %u%s%s", safeguard_issue_get_line (issue), path != NULL ? ", " : "",
                           path != NULL ? path : "");
 }

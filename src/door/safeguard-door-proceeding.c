@@ -1,8 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-adopts-private.h"
+#include "safeguard-document-write-private.h"
 #include "safeguard-escalation-private.h"
 #include "safeguard-event-private.h"
 #include "safeguard-record-kinds-private.h"
+#include "safeguard-record-private.h"
+#include "safeguard-request-note-private.h"
+
+#include <string.h>
 
 /* What goes on for weeks: the review of an incident, and a dispute. */
 
@@ -43,54 +48,83 @@ safeguard_judge_review (const SafeguardSubject *subject, GError **error)
   return (SafeguardRuling *)safeguard_reviews_follow_at (reviews, review, subject->at, error);
 }
 
-/* Returns the record's note if it suggests danger that no event records; otherwise NULL. */
-static const char *
-find_dangerous_note (const SafeguardSubject *subject)
+/* A note describes the position now, so a risk in it comes after every event that has happened. */
+static SafeguardMoment
+find_note_time (const SafeguardRequest *request, SafeguardDispute *dispute)
 {
-  const SafeguardVocabulary *dangers = safeguard_door_get_danger (subject->request->door);
-  const char *note = safeguard_node_say (subject->record, "note");
+  SafeguardMoment time = safeguard_request_get_note_time (request);
+  gint64 at = request->at.day != 0 ? request->at.instant : G_MAXINT64;
 
-  if (note == NULL)
-    return NULL;
-  SAFEGUARD_NODE_FOREACH (event, safeguard_node_get (subject->record, "events"))
+  for (guint i = 0; i < safeguard_record_get_n_events (SAFEGUARD_RECORD (dispute)); i++)
     {
-      const char *type = safeguard_node_say (event, "type");
+      const SafeguardMoment *event = safeguard_event_peek_moment (
+          safeguard_record_peek_event (SAFEGUARD_RECORD (dispute), i));
 
-      if (type != NULL && safeguard_danger_is_name (dangers, type))
-        return NULL;
+      if (safeguard_progress_has_happened (event, at)
+          && (safeguard_moment_compare (event, &time) > 0
+              || (event->day == time.day && !time.has_time)))
+        time = *event;
     }
 
-  g_autoptr (GPtrArray) taken = safeguard_words_read (note);
+  return time.day != 0
+             ? time
+             : safeguard_moment_from_day (safeguard_layers_get_on (dispute->escalation->layers));
+}
 
-  for (guint i = 0; i < taken->len; i++)
-    {
-      const SafeguardTaken *one = g_ptr_array_index (taken, i);
-
-      if (one->meaning->leads_to == SAFEGUARD_LEADS_TO_DANGER
-          && (one->said == SAFEGUARD_SAID_PRESENT || one->said == SAFEGUARD_SAID_DOUBTED))
-        return note;
-    }
-
-  return NULL;
+static void
+write_suggested_by (gpointer words, SafeguardJson *json)
+{
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "suggested-by", words);
+  safeguard_json_end_object (json);
 }
 
 static gboolean
-add_danger (const SafeguardSubject *subject,
-            SafeguardEscalation *escalation,
-            SafeguardDispute *dispute,
-            GError **error)
+add_suggested (SafeguardDispute *dispute, const SafeguardNoteEvent *suggested, GError **error)
 {
-  SafeguardDayNumber day = subject->request->at.day != 0
-                               ? subject->request->at.day
-                               : safeguard_layers_get_on (escalation->layers);
-  SafeguardEventParts parts = {.type = "immediate-risk", .when = safeguard_moment_from_day (day)};
-  g_autoptr (SafeguardEvent) event = safeguard_event_make_at (&parts, NULL, error);
+  g_autoptr (SafeguardDocument) payload = safeguard_document_write_record (
+      "payload", write_suggested_by, suggested->suggested_by, error);
+  SafeguardEventParts parts = {.type = suggested->type, .when = suggested->at, .read = payload};
+  g_autoptr (SafeguardEvent) event
+      = payload != NULL ? safeguard_event_make_at (&parts, NULL, error) : NULL;
 
   return event != NULL && safeguard_record_append (SAFEGUARD_RECORD (dispute), event, error);
 }
 
+/* Assesses @dispute with any risk or danger in the record's note, unless the events already show it
+ * and it has not ended. @danger gets the words if danger was added. */
+static SafeguardDisputeRuling *
+assess (const SafeguardSubject *subject, SafeguardDispute *dispute, char **danger, GError **error)
+{
+  const char *text = safeguard_node_say (subject->record, "note");
+  g_autoptr (SafeguardDisputeRuling) recorded
+      = safeguard_escalation_assess_at (dispute->escalation, dispute, subject->at, error);
+
+  if (recorded == NULL || text == NULL || SAFEGUARD_PROCEEDING_RULING (recorded)->progress->risk)
+    return g_steal_pointer (&recorded);
+
+  SafeguardMoment now = find_note_time (subject->request, dispute);
+  g_autoptr (GPtrArray) harm = NULL;
+  g_autoptr (SafeguardNote) note = safeguard_note_find_risk (text, &now, &harm);
+  const SafeguardNoteEvent *risk = note->events->len > 0 ? note->events->pdata[0] : NULL;
+
+  if (risk != NULL && strcmp (risk->type, SAFEGUARD_EVENT_AT_RISK) != 0)
+    *danger = g_strdup (risk->suggested_by);
+  else if (SAFEGUARD_PROCEEDING_RULING (recorded)->progress->at_risk)
+    risk = NULL;
+  if (risk != NULL && !add_suggested (dispute, risk, error))
+    return NULL;
+  safeguard_request_report_note (subject->request, note);
+  if (harm->len > 0)
+    safeguard_request_tell_taken (subject->request, harm);
+
+  return risk != NULL
+             ? safeguard_escalation_assess_at (dispute->escalation, dispute, subject->at, error)
+             : g_steal_pointer (&recorded);
+}
+
 /* Makes the result provisional if each "immediate-risk" event has "suggested-by", which gives the
- * words that suggest it. */
+ * words that suggest it. If @note is not NULL, only those words of the record's note do. */
 static void
 assume_danger (const SafeguardSubject *subject, const char *note, SafeguardRuling *ruling)
 {
@@ -105,6 +139,8 @@ assume_danger (const SafeguardSubject *subject, const char *note, SafeguardRulin
       const char *words = safeguard_node_say (event, "suggested-by");
       SafeguardNoteTraits traits;
 
+      if (note != NULL)
+        break;
       if (words == NULL && type != NULL && safeguard_danger_is_name (dangers, type))
         return;
       if (words == NULL || g_strcmp0 (type, "escalated") == 0)
@@ -136,14 +172,10 @@ safeguard_judge_dispute (const SafeguardSubject *subject, GError **error)
 
   if (dispute == NULL)
     return NULL;
+  dispute->events_from_note = subject->record == subject->request->note_record;
 
-  const char *dangerous_note = find_dangerous_note (subject);
-
-  if (dangerous_note != NULL && !add_danger (subject, escalation, dispute, error))
-    return NULL;
-
-  SafeguardRuling *ruling
-      = (SafeguardRuling *)safeguard_escalation_assess_at (escalation, dispute, subject->at, error);
+  g_autofree char *dangerous_note = NULL;
+  SafeguardRuling *ruling = (SafeguardRuling *)assess (subject, dispute, &dangerous_note, error);
 
   if (ruling == NULL)
     return NULL;

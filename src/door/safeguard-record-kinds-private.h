@@ -31,6 +31,10 @@ typedef struct
   const char *const *keys; /* that a record has */
   /* The day whose editions judge it; 0 if the record says none. */
   SafeguardDayNumber (*find_day) (SafeguardRequest *request, const SafeguardNode *record);
+  /* Adds the events that the record's `note` describes; NULL if it cannot have a note. */
+  const SafeguardNode *(*read_note) (SafeguardRequest *request,
+                                     const SafeguardNode *record,
+                                     GError **error);
   SafeguardJudge judge;
   SafeguardError no_rule; /* that of a policy which has no place for such a record */
   gboolean has_facts;     /* as a concern has them */

@@ -9,6 +9,7 @@
 #include "safeguard-level-ruling-private.h"
 #include "safeguard-newest-private.h"
 #include "safeguard-request-keys-private.h"
+#include "safeguard-request-note-private.h"
 
 /* Every kind of record, once. A new kind is one entry and the function that judges it. A RECORD
  * line in safeguard-request-types.def gives it a request type. */
@@ -140,6 +141,7 @@ static const SafeguardRecordKind kinds[] = {
         .is_urgent = TRUE,
         .keys = safeguard_request_dispute_keys,
         .find_day = find_beginning,
+        .read_note = safeguard_request_read_dispute_note,
         .judge = safeguard_judge_dispute,
         .no_rule = SAFEGUARD_ERROR_UNKNOWN_KIND,
         .signs = {"about"},
@@ -159,6 +161,7 @@ static const SafeguardRecordKind kinds[] = {
         .is_urgent = TRUE,
         .keys = safeguard_request_journey_keys,
         .find_day = safeguard_journey_find_day,
+        .read_note = safeguard_request_read_journey_note,
         .judge = safeguard_judge_journey,
         .no_rule = SAFEGUARD_ERROR_SECTION_ABSENT,
         .is_of_child = TRUE,
@@ -318,6 +321,24 @@ judge (SafeguardSubject *subject, const SafeguardRecordKind *kind, GError **erro
   return ruling;
 }
 
+/* Replaces @record with one that has the events of its note, if it has one. */
+static gboolean
+read_note (SafeguardRequest *request,
+           const SafeguardRecordKind *kind,
+           const SafeguardNode **record,
+           GError **error)
+{
+  if (kind->read_note == NULL)
+    return TRUE;
+
+  const SafeguardNode *read = kind->read_note (request, *record, error);
+
+  if (read != NULL)
+    *record = read;
+
+  return read != NULL;
+}
+
 static SafeguardRuling *
 judge_on_its_day (SafeguardSubject *subject, const SafeguardRecordKind *kind, GError **error)
 {
@@ -329,6 +350,8 @@ judge_on_its_day (SafeguardSubject *subject, const SafeguardRecordKind *kind, GE
       /* Those of the input were looked at when it was read. */
       if (subject->record != request->input)
         safeguard_node_check_keys (subject->record, kind->keys, request->log);
+      if (!read_note (request, kind, &subject->record, error))
+        return NULL;
       day = kind->find_day (request, subject->record);
     }
   safeguard_request_check_id (request, subject->record);
@@ -466,6 +489,9 @@ safeguard_door_judge (SafeguardRequest *request,
   if (request->input != NULL && request->input->kind == SAFEGUARD_NODE_LIST)
     return judge_register (request, kind, builder, error)
            && safeguard_request_check_unread (request, &own, error);
+  /* The dates in a note decide whether the request is about the past. */
+  if (!read_note (request, kind, &request->input, error))
+    return FALSE;
   if (kind->is_urgent)
     safeguard_request_move_to_past (request);
 

@@ -74,7 +74,10 @@ typedef struct
   GPtrArray *not_covered;
   SafeguardProgressFunc progress; /* NULL: nobody watches */
   gpointer progress_data;
-  SafeguardNewest *newest; /* what its ruling is held against; borrowed; NULL: nothing */
+  const SafeguardNode *note_record; /* the last record whose events came from a note; or NULL */
+  GPtrArray *note_events;           /* of SafeguardNoteEvent, for `taken`; or NULL */
+  GPtrArray *copies;                /* nodes and strings that replace the request's own; or NULL */
+  SafeguardNewest *newest;          /* what its ruling is held against; borrowed; NULL: nothing */
 } SafeguardRequest;
 
 /* Answers one verb: writes one JSON value into @builder, or returns FALSE with an error, or with a

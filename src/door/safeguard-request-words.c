@@ -9,6 +9,7 @@
 #include "safeguard-document-write-private.h"
 #include "safeguard-encoding-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-note-private.h"
 #include "safeguard-reporter-private.h"
 
 /* What a record says in people's own words, as facts of the policy. */
@@ -276,12 +277,31 @@ write_taken (const SafeguardTaken *taken, SafeguardJson *builder)
   safeguard_json_end_object (builder);
 }
 
+static void
+write_note_event (const SafeguardNoteEvent *event, SafeguardJson *builder)
+{
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_text (builder, "words", event->words);
+  safeguard_json_add_text (builder, "for", event->meaning);
+  safeguard_json_add_text (builder, "fact", NULL);
+  safeguard_json_add_text (builder, "said", "present");
+  safeguard_json_add_text (builder, "event", event->type);
+  safeguard_json_end_object (builder);
+}
+
 void
 safeguard_request_write_taken (const SafeguardRequest *request, SafeguardJson *builder)
 {
-  if (request->taken == NULL || request->taken->len == 0)
+  g_autoptr (GSList) events = NULL;
+
+  for (guint i = request->note_events != NULL ? request->note_events->len : 0; i > 0; i--)
+    if (((SafeguardNoteEvent *)g_ptr_array_index (request->note_events, i - 1))->words != NULL)
+      events = g_slist_prepend (events, g_ptr_array_index (request->note_events, i - 1));
+  if (request->taken == NULL || (request->taken->len == 0 && events == NULL))
     return;
   safeguard_json_begin_list (builder, "taken");
+  for (const GSList *event = events; event != NULL; event = event->next)
+    write_note_event (event->data, builder);
   for (guint i = 0; i < request->taken->len; i++)
     {
       const GPtrArray *texts = g_ptr_array_index (request->taken, i);

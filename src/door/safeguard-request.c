@@ -11,6 +11,7 @@
 #include "safeguard-request-types-private.h"
 #include "safeguard-record-read-private.h"
 #include "safeguard-request-keys-private.h"
+#include "safeguard-request-note-private.h"
 #include "safeguard-words-private.h"
 #include "safeguard-whole-number-private.h"
 
@@ -33,11 +34,17 @@ safeguard_request_check_format (const SafeguardNode *root, SafeguardIssueLog *lo
 static void
 read_times (SafeguardRequest *request)
 {
-  SafeguardMoment known;
+  SafeguardMoment known, now;
+
+  if (safeguard_node_as_moment (safeguard_node_get (request->root, "today"), request->log, &now))
+    {
+      request->today = now.day;
+      safeguard_request_resolve_dates (request, &now);
+    }
+
   const SafeguardNode *root = request->root;
 
   safeguard_node_as_day (safeguard_node_get (root, "on"), request->log, &request->on);
-  safeguard_node_as_day (safeguard_node_get (root, "today"), request->log, &request->today);
   /* A day without a time speaks for its end. */
   if (safeguard_node_as_moment (safeguard_node_get (root, "at"), request->log, &request->at)
       && !request->at.has_time)
@@ -297,6 +304,8 @@ safeguard_request_clear (SafeguardRequest *request)
   g_clear_pointer (&request->taken, g_ptr_array_unref);
   g_clear_pointer (&request->unread, safeguard_issue_log_free);
   g_clear_pointer (&request->picture, g_free);
+  g_clear_pointer (&request->note_events, g_ptr_array_unref);
+  g_clear_pointer (&request->copies, g_ptr_array_unref);
   g_clear_pointer (&request->more, g_ptr_array_unref);
   g_clear_pointer (&request->moments, g_array_unref);
   g_clear_object (&request->catalogue);

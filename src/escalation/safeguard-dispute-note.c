@@ -3,12 +3,12 @@
 #include "safeguard-escalation-private.h"
 
 #include "safeguard-common-names-private.h"
-#include "safeguard-words-dispute-private.h"
-#include "safeguard-words-private.h"
 
 #include <string.h>
 
 #define MAX_NAME_WORDS 6
+/* Looking up a name is slow, and a note says early on who disagrees. */
+#define MAX_PARTY_WORDS 500
 #define PARTNERS "between-partners"
 #define PRACTITIONERS "between-practitioners"
 
@@ -104,7 +104,7 @@ read_parties (Parties *self, const char *note)
   g_autofree const char **all
       = safeguard_words_name_all_partners (note) ? safeguard_actors_list_ids (self->actors) : NULL;
 
-  for (guint i = 0; words[i] != NULL;)
+  for (guint i = 0; i < MAX_PARTY_WORDS && words[i] != NULL;)
     i += take_party (self, words + i);
   for (guint i = 0; all != NULL && all[i] != NULL; i++)
     if (safeguard_actors_is_partner (self->actors, all[i]))
@@ -112,23 +112,6 @@ read_parties (Parties *self, const char *note)
         add_once (self->ids, all[i]);
         add_once (self->names, safeguard_actors_name (self->actors, all[i]));
       }
-}
-
-static gboolean
-names_a_concern (const char *note)
-{
-  g_autoptr (GPtrArray) taken = safeguard_words_read (note);
-
-  for (guint i = 0; i < taken->len; i++)
-    {
-      const SafeguardMeaning *meaning = ((SafeguardTaken *)g_ptr_array_index (taken, i))->meaning;
-
-      if (meaning->leads_to >= SAFEGUARD_LEADS_TO_SIGN && meaning->fact != NULL
-          && strcmp (meaning->id, "signs-of-harm") != 0)
-        return TRUE;
-    }
-
-  return FALSE;
 }
 
 /* Where a record would be asked for its kind, a note gets the likelier one. */
@@ -143,6 +126,10 @@ choose_ladder (SafeguardEscalation *escalation,
   gboolean of_partners
       = subject != NULL ? subject->topic != SAFEGUARD_TOPIC_CHILD : may_be_partners;
 
+  /* Reviewing officers have their own process, even where we do not include it. */
+  if (matter == NULL && subject != NULL
+      && g_strcmp0 (subject->id, SAFEGUARD_MATTER_REVIEWING_OFFICER) == 0)
+    return escalation->no_ladder;
   if (matter != NULL || (subject == NULL && may_be_partners))
     ladder = safeguard_escalation_choose (escalation, matter, matter != NULL, parties, NULL);
   if (ladder == NULL)
@@ -184,14 +171,6 @@ safeguard_dispute_new_from_note (SafeguardEscalation *escalation,
                                  const char *note,
                                  GError **error)
 {
-  if (strlen (note) > SAFEGUARD_WORDS_MAX_LENGTH)
-    {
-      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                           "the note is longer than %d bytes. If a child is in danger, call 999",
-                           SAFEGUARD_WORDS_MAX_LENGTH);
-      return NULL;
-    }
-
   g_autoptr (GPtrArray) ids = g_ptr_array_new ();
   g_autoptr (GPtrArray) unknown = g_ptr_array_new ();
   g_autoptr (GPtrArray) names = g_ptr_array_new ();
@@ -210,7 +189,7 @@ safeguard_dispute_new_from_note (SafeguardEscalation *escalation,
   read_parties (&parties, note);
 
   guint n_parties = MAX (ids->len + unknown->len, safeguard_words_say_many_agencies (note) ? 3 : 0);
-  gboolean is_concern = names_a_concern (note);
+  gboolean is_concern = safeguard_words_name_a_concern (note);
   g_autofree char *reading = describe (subject, &parties, n_parties, is_concern);
 
   g_ptr_array_add (ids, NULL);
@@ -228,6 +207,7 @@ safeguard_dispute_new_from_note (SafeguardEscalation *escalation,
   SAFEGUARD_PROCEEDING (self)->n_other_parties = n_parties - (ids->len - 1);
   SAFEGUARD_PROCEEDING (self)->parties_known = n_parties > 0;
   self->about = g_strdup (matter);
+  self->subject = subject;
   self->was_found = matter != NULL;
   self->reading = g_steal_pointer (&reading);
 

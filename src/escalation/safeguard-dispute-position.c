@@ -95,6 +95,12 @@ name_position (SafeguardProceedingRuling *self, gboolean *has_people)
                         : g_strdup_printf ("%s (%s)", number, get_stage (self, position)->name);
 }
 
+gboolean
+safeguard_dispute_is_guessed (SafeguardDisputeRuling *self)
+{
+  return self->events_from_note || SAFEGUARD_PROCEEDING_RULING (self)->progress->escalation_guessed;
+}
+
 /* (transfer full) */
 static char *
 say_position (SafeguardProceedingRuling *self)
@@ -102,7 +108,11 @@ say_position (SafeguardProceedingRuling *self)
   gboolean has_people;
   g_autofree char *position = name_position (self, &has_people);
 
-  return g_strdup_printf ("The disagreement is %s %s.", has_people ? "with" : "at", position);
+  return g_strdup_printf (
+      "%s disagreement %s %s %s.",
+      safeguard_dispute_is_guessed (SAFEGUARD_DISPUTE_RULING (self)) ? "Your note suggests that the"
+                                                                     : "The",
+      self->progress->stage_failed ? "should now be" : "is", has_people ? "with" : "at", position);
 }
 
 gboolean
@@ -144,7 +154,11 @@ tell_overdue (SafeguardProceedingRuling *self,
   g_autofree char *by = safeguard_summary_say_by (clock);
   const char *verb = !has_people ? "end" : next != NULL ? "agree" : "decide";
 
-  out->headline = g_strdup_printf ("Overdue: %s had to %s by %s%s.", position, verb, day, ago);
+  out->headline = g_strdup_printf ("%s: %s had to %s by %s%s.",
+                                   safeguard_dispute_is_guessed (SAFEGUARD_DISPUTE_RULING (self))
+                                       ? "Your note suggests that this is overdue"
+                                       : "Overdue",
+                                   position, verb, day, ago);
   out->brief
       = g_strdup (next != NULL ? "Overdue: agree today, or escalate" : "Overdue: decide today");
   safeguard_summary_add_step (out, act, who, by, clock->dates.due.day);

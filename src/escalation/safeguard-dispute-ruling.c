@@ -171,6 +171,8 @@ safeguard_dispute_ruling_new (SafeguardEscalation *escalation,
     self->ladder = escalation->no_ladder;
   self->about = g_strdup (dispute->about);
   self->reading = g_strdup (dispute->reading);
+  self->subject = dispute->subject;
+  self->events_from_note = dispute->events_from_note;
   self->was_found = dispute->was_found;
   safeguard_proceeding_ruling_set_up (SAFEGUARD_PROCEEDING_RULING (self), self->ladder->procedure,
                                       SAFEGUARD_PROCEEDING (dispute), at);

@@ -21,6 +21,12 @@
 #define BEGAN_AT "began-at-"
 /* In most processes for practitioners, senior managers come third. */
 #define USUAL_SENIOR_STAGE 2
+#define NO_OFFICERS_PROCESS                                                                        \
+  "Reviewing officers have their own resolution process. libsafeguard does not include your "      \
+  "area's."
+#define CAFCASS                                                                                    \
+  "The reviewing officer can refer the child's case to Cafcass (Children Act 1989, section "       \
+  "25B(3))."
 
 static const SafeguardStageRule *
 find_stage (SafeguardProceedingRuling *self)
@@ -244,12 +250,68 @@ find_elsewhere (SafeguardDisputeRuling *self)
   return better != NULL && better->goes_to != NULL ? better : NULL;
 }
 
+/* Says that the headline depends on a guess, such as "this has been escalated". */
+static void
+qualify_headline (const char *guess, SafeguardSummaryParts *out)
+{
+  g_autofree char *headline = out->headline;
+
+  out->headline = headline != NULL
+                      ? g_strdup_printf ("Your note suggests that %s. %s", guess, headline)
+                      : NULL;
+}
+
+/* For a headline that gives advice without naming the stage. */
+static void
+qualify_advice (SafeguardDisputeRuling *self, SafeguardSummaryParts *out)
+{
+  const SafeguardProgress *progress = SAFEGUARD_PROCEEDING_RULING (self)->progress;
+
+  if (progress->escalation_guessed)
+    qualify_headline (progress->stage_failed ? "a stage has ended without agreement"
+                                             : "this has been escalated",
+                      out);
+}
+
+/* Whether it involves a reviewing officer, and we do not include the area's process for that. */
+static gboolean
+lacks_officers_process (SafeguardDisputeRuling *self)
+{
+  const char *matter = self->about != NULL     ? self->about
+                       : self->subject != NULL ? self->subject->id
+                                               : self->ladder->kind;
+  const SafeguardLadder *ladder = self->ladder;
+
+  if (g_strcmp0 (matter, SAFEGUARD_MATTER_REVIEWING_OFFICER) != 0)
+    return FALSE;
+  if (strcmp (ladder->kind, matter) == 0 && ladder->goes_to != NULL)
+    return safeguard_citations_get_basis (ladder->citations, SAFEGUARD_BASIS_LOCAL)
+           == SAFEGUARD_BASIS_MODEL;
+
+  return ladder->covers == NULL || !g_strv_contains ((const char *const *)ladder->covers, matter);
+}
+
+static void
+send_to_reviewing_officers (SafeguardSummaryParts *out)
+{
+  out->urgency = SAFEGUARD_URGENCY_TODAY;
+  out->headline = g_strdup ("Use the reviewing officers' resolution process.");
+  out->basis = SAFEGUARD_BASIS_LAW;
+  out->rule = g_strdup ("Law: the Children Act 1989 allows the referral to Cafcass. The rest is "
+                        "libsafeguard's advice.");
+  safeguard_summary_add_step (
+      out, "Ask the reviewing officer for its stages and timescales. Keep helping the child.",
+      "those who disagree", safeguard_phrase ("summary-today"), 0);
+}
+
 static void
 send_elsewhere (SafeguardDisputeRuling *self,
                 const SafeguardLadder *ladder,
                 SafeguardSummaryParts *out)
 {
-  if (ladder == self->escalation->no_ladder && self->about != NULL)
+  if (ladder == self->escalation->no_ladder && lacks_officers_process (self))
+    send_to_reviewing_officers (out);
+  else if (ladder == self->escalation->no_ladder && self->about != NULL)
     {
       out->urgency = SAFEGUARD_URGENCY_NEXT;
       out->headline
@@ -310,7 +372,10 @@ tell_position (SafeguardDisputeRuling *self,
 
   /* An area's own advice for an overdue stage is complete. */
   if (is_worded && !is_general && state == SAFEGUARD_CLOCK_STATE_OVERDUE && !uses_stages (screen))
-    return;
+    {
+      qualify_advice (self, out);
+      return;
+    }
   /* The general advice is about the first conversation. */
   if (is_general && (is_late || proceeding->progress->stage > 0))
     safeguard_summary_keep_steps (out, 0);
@@ -327,6 +392,7 @@ tell_position (SafeguardDisputeRuling *self,
       g_free (out->brief);
       out->headline = g_steal_pointer (&headline);
       out->brief = g_steal_pointer (&brief);
+      qualify_advice (self, out);
     }
 }
 
@@ -394,7 +460,7 @@ tell_risk (SafeguardRuling *ruling, SafeguardSummaryParts *out)
   g_free (out->brief);
   out->headline = g_strconcat (self->progress->at_risk_confirmed
                                    ? "The child is at risk. "
-                                   : "On a cautious reading of your note, the child is at risk. ",
+                                   : "Your note suggests that the child is at risk. ",
                                act, NULL);
   out->brief = g_strdup (is_senior ? "Today: agree how to keep the child safe"
                                    : "Today: escalate to senior managers");
@@ -448,8 +514,13 @@ tell_escalated (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
     g_object_unref (g_ptr_array_steal_index (out->steps, 0));
   g_free (out->headline);
   g_free (out->brief);
-  out->headline = g_strdup ("This has already been escalated. Ask today for a decision.");
-  out->brief = g_strdup ("Today: ask for a decision");
+  /* qualify_advice() says what a note suggests. */
+  out->headline = g_strdup (self->progress->stage_failed ? "Escalate to the next stage today."
+                            : self->progress->escalation_guessed
+                                ? "Ask today for a decision."
+                                : "This has already been escalated. Ask today for a decision.");
+  out->brief = g_strdup (self->progress->stage_failed ? "Today: escalate to the next stage"
+                                                      : "Today: ask for a decision");
   out->urgency = SAFEGUARD_URGENCY_UNKNOWN;
   if (find_stage (self) != NULL)
     {
@@ -457,11 +528,33 @@ tell_escalated (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
       add_stage (self, NEXT_STAGE, out);
       return;
     }
-  safeguard_summary_add_step (out,
-                              "Ask those it was escalated to for a decision, and agree a date.",
-                              "those who disagree", safeguard_phrase ("summary-today"), 0);
+  safeguard_summary_add_step (
+      out,
+      self->progress->stage_failed
+          ? "Take it to the next level of management, and agree a date for "
+            "a decision."
+          : "Ask those it was escalated to for a decision, and agree a date.",
+      "those who disagree", safeguard_phrase ("summary-today"), 0);
   safeguard_summary_add_step (out, "If it is still not settled, escalate to the next stage.",
                               "those who disagree", NULL, 0);
+}
+
+/* A pack may say itself how soon; else the stage does, and where none is known it is today. */
+static void
+tell_stage (SafeguardProceedingRuling *self,
+            const SafeguardScreen *screen,
+            SafeguardSummaryParts *out)
+{
+  if (out->urgency == SAFEGUARD_URGENCY_UNKNOWN && screen != NULL)
+    out->urgency = SAFEGUARD_URGENCY_TODAY;
+  else if (screen != NULL)
+    return;
+  if (self->progress->stage == SAFEGUARD_NO_STAGE)
+    return;
+  if (screen == NULL)
+    safeguard_proceeding_ruling_tell_stage (self, safeguard_phrase ("summary-agreed-day"), out);
+  if (!safeguard_proceeding_ruling_tell_day (self, out))
+    tell_move (self, out);
 }
 
 static void
@@ -487,13 +580,23 @@ tell_dispute (SafeguardRuling *ruling, SafeguardSummaryParts *out)
   if (proceeding->progress->outcome != NULL)
     {
       tell_outcome (ruling, out);
+      if (self->events_from_note)
+        qualify_headline ("the disagreement is over", out);
       return;
     }
   safeguard_summary_add_notice (out, safeguard_phrase ("summary-dispute"));
   tell_findings (ruling, "ladder-may-be-for-it", out);
+  if (lacks_officers_process (self))
+    safeguard_summary_add_notice (out, NO_OFFICERS_PROCESS " " CAFCASS);
   if (elsewhere != NULL)
     {
       send_elsewhere (self, elsewhere, out);
+      if (self->reading != NULL && self->subject != NULL)
+        {
+          g_autofree char *guess = g_strconcat ("this is about ", self->subject->name, NULL);
+
+          qualify_headline (guess, out);
+        }
       return;
     }
   /* Whoever is on the wrong ladder has to know first, and whose move it is may be left open. */
@@ -518,39 +621,45 @@ tell_dispute (SafeguardRuling *ruling, SafeguardSummaryParts *out)
       tell_position (self, screen, out);
       return;
     }
-  /* A pack may say itself how soon; else the stage does, and where none is known it is today. */
-  if (out->urgency == SAFEGUARD_URGENCY_UNKNOWN && screen != NULL)
-    out->urgency = SAFEGUARD_URGENCY_TODAY;
-  else if (screen != NULL)
-    return;
-  if (proceeding->progress->stage == SAFEGUARD_NO_STAGE)
-    return;
-  if (screen == NULL)
-    safeguard_proceeding_ruling_tell_stage (proceeding, safeguard_phrase ("summary-agreed-day"),
-                                            out);
-  if (!safeguard_proceeding_ruling_tell_day (proceeding, out))
-    tell_move (proceeding, out);
+  tell_stage (proceeding, screen, out);
+  qualify_advice (self, out);
+}
+
+static const char *
+describe_escalation (SafeguardDisputeRuling *self)
+{
+  const SafeguardProgress *progress = SAFEGUARD_PROCEEDING_RULING (self)->progress;
+
+  if (progress->stage_failed)
+    return "A stage has ended without agreement";
+  if (progress->escalated)
+    return "Already escalated";
+
+  return self->events_from_note ? "No escalation found"
+                                : "To record an escalation, add it to the events";
 }
 
 static void
 tell_reading (SafeguardDisputeRuling *self, SafeguardSummaryParts *out)
 {
-  SafeguardProceedingRuling *proceeding = SAFEGUARD_PROCEEDING_RULING (self);
-  g_autofree char *notice = g_strdup_printf (
-      "Read from your note, and not confirmed. %s %s.", self->reading,
-      proceeding->progress->escalated ? "Already escalated" : "No escalation found");
+  g_autofree char *notice = g_strdup_printf ("Read from your note, and not confirmed. %s %s.",
+                                             self->reading, describe_escalation (self));
 
-  out->provisional = TRUE;
-  if (!out->danger)
-    safeguard_summary_add_notice (out, notice);
+  safeguard_summary_add_notice (out, notice);
 }
 
 void
 safeguard_dispute_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
+  SafeguardDisputeRuling *self = SAFEGUARD_DISPUTE_RULING (ruling);
+  const SafeguardProgress *progress = SAFEGUARD_PROCEEDING_RULING (ruling)->progress;
+
   tell_dispute (ruling, out);
-  if (SAFEGUARD_PROCEEDING_RULING (ruling)->progress->at_risk && !out->danger)
+  if (progress->at_risk && !out->danger)
     tell_risk (ruling, out);
-  if (SAFEGUARD_DISPUTE_RULING (ruling)->reading != NULL)
-    tell_reading (SAFEGUARD_DISPUTE_RULING (ruling), out);
+  if (self->reading != NULL && !out->danger)
+    tell_reading (self, out);
+  if (self->reading != NULL || safeguard_dispute_is_guessed (self)
+      || (progress->at_risk && !progress->at_risk_confirmed))
+    out->provisional = TRUE;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-escalation-private.h"
 
-#include "safeguard-words-dispute-private.h"
+#include <string.h>
 
 /**
  * SafeguardDispute:
@@ -34,6 +34,8 @@ safeguard_dispute_copy_as_known (SafeguardRecord *record, GDateTime *known)
   copy->escalation = g_object_ref (SAFEGUARD_DISPUTE (record)->escalation);
   copy->about = g_strdup (SAFEGUARD_DISPUTE (record)->about);
   copy->reading = g_strdup (SAFEGUARD_DISPUTE (record)->reading);
+  copy->subject = SAFEGUARD_DISPUTE (record)->subject;
+  copy->events_from_note = SAFEGUARD_DISPUTE (record)->events_from_note;
   copy->was_found = SAFEGUARD_DISPUTE (record)->was_found;
   safeguard_proceeding_copy (SAFEGUARD_PROCEEDING (copy), SAFEGUARD_PROCEEDING (record));
 
@@ -104,16 +106,23 @@ safeguard_dispute_new (SafeguardEscalation *escalation,
   return ladder != NULL ? safeguard_dispute_new_on (escalation, ladder, id, parties, error) : NULL;
 }
 
+static const SafeguardDisputeSubject *
+read_subject (const char *name)
+{
+  return strlen (name) <= SAFEGUARD_WORDS_MAX_NAME_LENGTH ? safeguard_words_read_subject (name)
+                                                          : NULL;
+}
+
 /* A reviewing officer or a conference chair may have a process of their own. */
-static const char *
-find_matter_of_parties (SafeguardEscalation *escalation, const char *const *parties)
+static const SafeguardDisputeSubject *
+find_subject_of_parties (const char *const *parties)
 {
   for (guint i = 0; parties != NULL && parties[i] != NULL; i++)
     {
-      const SafeguardDisputeSubject *subject = safeguard_words_read_subject (parties[i]);
+      const SafeguardDisputeSubject *subject = read_subject (parties[i]);
 
       if (subject != NULL && subject->id != NULL && subject->topic == SAFEGUARD_TOPIC_CHILD)
-        return safeguard_escalation_understand_matter (escalation, subject->id);
+        return subject;
     }
 
   return NULL;
@@ -125,6 +134,7 @@ find_ladder (SafeguardEscalation *escalation,
              const char *id,
              const char *about,
              const char *const *parties,
+             const SafeguardDisputeSubject **subject,
              GError **error)
 {
   g_autoptr (SafeguardDispute) draft
@@ -138,8 +148,13 @@ find_ladder (SafeguardEscalation *escalation,
                            safeguard_proceeding_get_parties (SAFEGUARD_PROCEEDING (draft)),
                            SAFEGUARD_PROCEEDING (draft)->parties_known);
 
-  const char *matter = about != NULL ? safeguard_escalation_understand_matter (escalation, about)
-                                     : find_matter_of_parties (escalation, parties);
+  const char *matter
+      = about != NULL ? safeguard_escalation_understand_matter (escalation, about) : NULL;
+
+  if (matter == NULL)
+    *subject = about != NULL ? read_subject (about) : find_subject_of_parties (parties);
+  if (about == NULL && *subject != NULL)
+    matter = safeguard_escalation_understand_matter (escalation, (*subject)->id);
 
   return safeguard_escalation_choose (escalation, matter, about != NULL || matter != NULL, &known,
                                       error);
@@ -178,9 +193,10 @@ safeguard_dispute_new_about (SafeguardEscalation *escalation,
   g_return_val_if_fail (id != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  const SafeguardLadder *ladder = kind != NULL
-                                      ? safeguard_escalation_find (escalation, kind, error)
-                                      : find_ladder (escalation, id, about, parties, error);
+  const SafeguardDisputeSubject *subject = NULL;
+  const SafeguardLadder *ladder
+      = kind != NULL ? safeguard_escalation_find (escalation, kind, error)
+                     : find_ladder (escalation, id, about, parties, &subject, error);
   SafeguardDispute *self
       = ladder != NULL ? safeguard_dispute_new_on (escalation, ladder, id, parties, error) : NULL;
 
@@ -188,6 +204,7 @@ safeguard_dispute_new_about (SafeguardEscalation *escalation,
     return NULL;
   if (about != NULL)
     self->about = g_strdup (safeguard_escalation_understand_matter (escalation, about));
+  self->subject = subject;
   self->was_found = kind == NULL;
 
   return self;

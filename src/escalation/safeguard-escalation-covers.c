@@ -3,7 +3,6 @@
 
 #include "safeguard-phrase-private.h"
 #include "safeguard-stage-private.h"
-#include "safeguard-words-dispute-private.h"
 
 #include <string.h>
 
@@ -216,6 +215,8 @@ safeguard_escalation_understand_matter (SafeguardEscalation *self, const char *a
 
   if (meant != NULL)
     return find_matter (self, meant);
+  if (strlen (about) > SAFEGUARD_WORDS_MAX_NAME_LENGTH)
+    return NULL;
 
   const SafeguardDisputeSubject *subject = safeguard_words_read_subject (about);
 

@@ -6,6 +6,9 @@
 #include "safeguard-policy-difference-private.h"
 #include "safeguard-proceeding-private.h"
 #include "safeguard-screen-private.h"
+#include "safeguard-words-dispute-private.h"
+
+#define SAFEGUARD_MATTER_REVIEWING_OFFICER "reviewing-officer-challenge"
 
 /* What the policy has for one kind of disagreement: a ladder, or the place where it goes instead.
  */
@@ -45,9 +48,11 @@ struct _SafeguardDispute
   SafeguardProceeding parent_instance;
 
   SafeguardEscalation *escalation;
-  char *about;        /* a matter that the policy knows; or NULL */
-  gboolean was_found; /* nobody said the kind */
-  char *reading;      /* what was read from a note; NULL without one */
+  char *about;                            /* a matter that the policy knows; or NULL */
+  gboolean was_found;                     /* nobody said the kind */
+  char *reading;                          /* what was read from a note; NULL without one */
+  const SafeguardDisputeSubject *subject; /* guessed from words; or NULL */
+  gboolean events_from_note;
 };
 
 struct _SafeguardDisputeClass
@@ -64,6 +69,8 @@ struct _SafeguardDisputeRuling
   char *about;
   gboolean was_found;
   char *reading;
+  const SafeguardDisputeSubject *subject;
+  gboolean events_from_note;
   SafeguardDayNumber adopted_from; /* when the area's adopted rules start, if that is later; or 0 */
 };
 
@@ -134,6 +141,8 @@ SafeguardDisputeRuling *safeguard_dispute_ruling_new (SafeguardEscalation *escal
 void safeguard_dispute_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out);
 /* Whether the summary leads with the stage and its date, which is suggested or overdue. */
 gboolean safeguard_dispute_has_position (SafeguardProceedingRuling *self);
+/* Whether the stage depends on the words of a note. */
+gboolean safeguard_dispute_is_guessed (SafeguardDisputeRuling *self);
 /* Sets that headline, and adds the steps that follow from it. */
 void safeguard_dispute_tell_position (SafeguardDisputeRuling *self, SafeguardSummaryParts *out);
 /* "the senior managers", or "stage 3 (Heads of service)" if the stage at @position does not name

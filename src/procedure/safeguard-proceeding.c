@@ -62,8 +62,7 @@ check_payload (SafeguardProceeding *self,
   if (to == NULL || safeguard_procedure_get_n_stages (self->procedure) == 0)
     return TRUE;
 
-  return safeguard_procedure_understand_stage (self->procedure, to, NULL) != SAFEGUARD_NO_STAGE
-         || safeguard_procedure_guess_stage (self->procedure, to) != SAFEGUARD_NO_STAGE
+  return safeguard_procedure_read_stage (self->procedure, to) != SAFEGUARD_NO_STAGE
          || safeguard_procedure_understand_stage (self->procedure, to, error) != SAFEGUARD_NO_STAGE;
 }
 

@@ -71,7 +71,9 @@ typedef struct
   gboolean risk;        /* a child is at immediate risk */
   SafeguardMoment risk_since;
   gboolean at_risk; /* a child is at risk, which needs action today but is not an emergency */
-  gboolean at_risk_confirmed; /* FALSE if only the words of a note suggest it */
+  gboolean at_risk_confirmed;  /* FALSE if only the words of a note suggest it */
+  gboolean escalation_guessed; /* only the words of a note suggest the last escalation */
+  gboolean stage_failed;       /* those words say that a stage ended without agreement */
 } SafeguardProgress;
 
 /* Replays the events that happened by @at (G_MAXINT64: all), in the order in which they happened.
@@ -91,8 +93,13 @@ gboolean safeguard_progress_has_happened (const SafeguardMoment *moment, gint64 
 int safeguard_progress_find_next_stage (const SafeguardProgress *self,
                                         const SafeguardProcedure *procedure,
                                         const SafeguardParties *parties);
-/* The stage that words such as "my manager" or "stage 2" refer to, or NO_STAGE. */
-int safeguard_procedure_guess_stage (const SafeguardProcedure *procedure, const char *words);
+/* The stage that words such as "my manager" or "stage 2" refer to, or NO_STAGE. @has_failed, which
+ * may be NULL, gets whether they say that a stage ended without agreement. */
+int safeguard_procedure_guess_stage (const SafeguardProcedure *procedure,
+                                     const char *words,
+                                     gboolean *has_failed);
+/* The stage that the `to` of an escalation means, by its name or by such words; or NO_STAGE. */
+int safeguard_procedure_read_stage (const SafeguardProcedure *procedure, const char *name);
 /* Whether every act (or one, as the rule says) that comes before has happened; else @missing gets
  * one that has not. */
 gboolean safeguard_progress_is_in_order (const SafeguardProgress *self,

@@ -392,21 +392,39 @@ began_there (const Replay *replay, int to)
                 != NULL;
 }
 
+/* The stage that follows @failed, or @failed itself if it is the last. */
+static int
+find_stage_after (const Replay *replay, int failed)
+{
+  int current = replay->progress->stage, next;
+
+  replay->progress->stage = failed;
+  next = find_next (replay);
+  replay->progress->stage = current;
+
+  return next != SAFEGUARD_NO_STAGE ? next : failed;
+}
+
 /* Where an escalation leads. A guess from the words of a note never leads back down. */
 static int
 find_destination (const Replay *replay, const char *named)
 {
-  const char *words
-      = named != NULL ? named : safeguard_event_peek_particular (replay->event, "suggested-by");
-  int to = named != NULL ? safeguard_procedure_understand_stage (replay->procedure, named, NULL)
-                         : SAFEGUARD_NO_STAGE;
+  SafeguardProgress *progress = replay->progress;
+  const char *words = safeguard_event_peek_particular (replay->event, "suggested-by");
 
-  if (to == SAFEGUARD_NO_STAGE && words != NULL)
-    to = safeguard_procedure_guess_stage (replay->procedure, words);
+  progress->escalation_guessed = words != NULL;
+  progress->stage_failed = FALSE;
   if (named != NULL)
-    return to;
+    return safeguard_procedure_read_stage (replay->procedure, named);
 
-  return to != SAFEGUARD_NO_STAGE ? MAX (to, replay->progress->stage) : find_stage_above (replay);
+  int to = words != NULL
+               ? safeguard_procedure_guess_stage (replay->procedure, words, &progress->stage_failed)
+               : SAFEGUARD_NO_STAGE;
+
+  if (to == SAFEGUARD_NO_STAGE)
+    return find_stage_above (replay);
+
+  return MAX (progress->stage_failed ? find_stage_after (replay, to) : to, progress->stage);
 }
 
 static void

@@ -4,20 +4,35 @@
 
 #include "safeguard-words-dispute-private.h"
 
+#include <string.h>
+
 int
-safeguard_procedure_guess_stage (const SafeguardProcedure *procedure, const char *words)
+safeguard_procedure_guess_stage (const SafeguardProcedure *procedure,
+                                 const char *words,
+                                 gboolean *has_failed)
 {
-  guint number = safeguard_words_read_stage_number (words);
+  SafeguardStageWords read = safeguard_words_read_stage (words);
 
-  if (number > 0 && number <= safeguard_procedure_get_n_stages (procedure))
-    return (int)number - 1;
+  if (has_failed != NULL)
+    *has_failed = read.has_failed;
+  if (read.number > 0 && read.number <= safeguard_procedure_get_n_stages (procedure))
+    return (int)read.number - 1;
 
-  const char *rank = safeguard_words_read_rank (words);
-  g_auto (GStrv) ids = g_strsplit (rank != NULL ? rank : "", "|", -1);
+  g_auto (GStrv) ids = g_strsplit (read.ids != NULL ? read.ids : "", "|", -1);
   int stage = SAFEGUARD_NO_STAGE;
 
   for (guint i = 0; stage == SAFEGUARD_NO_STAGE && ids[i] != NULL; i++)
     stage = safeguard_procedure_find_stage (procedure, ids[i], NULL);
 
   return stage;
+}
+
+int
+safeguard_procedure_read_stage (const SafeguardProcedure *procedure, const char *name)
+{
+  int stage = safeguard_procedure_understand_stage (procedure, name, NULL);
+
+  return stage == SAFEGUARD_NO_STAGE && strlen (name) <= SAFEGUARD_WORDS_MAX_NAME_LENGTH
+             ? safeguard_procedure_guess_stage (procedure, name, NULL)
+             : stage;
 }

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 words_sources = files(
+  'safeguard-pattern.c',
   'safeguard-words-age.c',
   'safeguard-words-dispute.c',
   'safeguard-words-enquiry.c',

@@ -5,6 +5,9 @@
 
 /* Reads a note about a disagreement, using `lists/disputes.def`. Every result is a guess. */
 
+/* A longer `about`, party or `to` is not searched for words. In bytes. */
+#define SAFEGUARD_WORDS_MAX_NAME_LENGTH 1000
+
 typedef enum
 {
   SAFEGUARD_TOPIC_CHILD,
@@ -22,18 +25,34 @@ typedef struct
 
 /* Returns NULL if @text names no subject. */
 const SafeguardDisputeSubject *safeguard_words_read_subject (const char *text);
-/* Whether @text is about the partnership's business and mentions no child, family or harm. */
+/* Whether @text has nothing but the ordinary words of a disagreement, such as agencies' names. */
 gboolean safeguard_words_are_only_business (const char *text);
-/* @text without the ordinary words of that business, such as agencies' names. (transfer full) */
-char *safeguard_words_remove_business (const char *text);
+/* Whether @text names a sign of harm or danger, even to deny it. A hint is not enough. */
+gboolean safeguard_words_name_a_concern (const char *text);
+/* Returns the words that say that a child is at risk, or NULL. (transfer full) */
+char *safeguard_words_find_at_risk (const char *text);
+/* Returns @text with spaces in place of "no" wherever "no response" means that an agency has not
+ * replied. The reader would otherwise take that for an unconscious child. (transfer full) */
+char *safeguard_words_mask_unanswered (const char *text);
 
-/* Whether @text says that the disagreement has already been escalated. */
+/* Whether @text says that a practitioner or an agency has already escalated the disagreement. */
 gboolean safeguard_words_say_escalated (const char *text);
-/* The ids that packs give to the stage of the people that @text names, best first and separated by
- * bars. If @text describes an escalation, only its recipient counts. NULL if it names nobody. */
-const char *safeguard_words_read_rank (const char *text);
-/* Returns the highest stage that @text gives by number, such as 2 for "stage two"; otherwise 0. */
-guint safeguard_words_read_stage_number (const char *text);
+gboolean safeguard_words_say_escalated_twice (const char *text);
+/* Whether @text says that a stage, or a meeting, ended without agreement. */
+gboolean safeguard_words_say_stage_failed (const char *text);
+
+typedef struct
+{
+  guint number; /* 2 for "stage two"; 0 if there is no number */
+  /* The ids that packs give to the stage of the people named, best first and separated by bars.
+   * NULL if nobody is named. */
+  const char *ids;
+  gboolean has_failed; /* the disagreement belongs at the stage after this one */
+} SafeguardStageWords;
+
+/* The stage that @text refers to. If @text describes an escalation, its destination counts before
+ * any stage that has failed, and other people and numbers are ignored. */
+SafeguardStageWords safeguard_words_read_stage (const char *text);
 
 gboolean safeguard_words_name_all_partners (const char *text);
 /* Whether @text says that more than two agencies disagree, with or without their names. */

@@ -3,41 +3,54 @@
 
 #include <string.h>
 
-/* How many bytes before an escalation are searched for a denial. */
-#define MAX_DENIAL_LENGTH 80
+#include "safeguard-pattern-private.h"
+#include "safeguard-words-private.h"
+
+/* How many bytes around an escalation are searched for its subject, its object and a denial. */
+#define MAX_BEFORE 80
+#define MAX_AFTER 30
 
 typedef struct
 {
   SafeguardDisputeSubject subject;
-  const char *pattern;
+  SafeguardPattern pattern;
 } Subject;
 
 typedef struct
 {
   const char *stages;
-  const char *pattern;
+  SafeguardPattern name, recipient, meeting, failure;
 } Rank;
 
-#define SUBJECT(id, name, topic, pattern) {{id, name, SAFEGUARD_TOPIC_##topic}, pattern},
+/* clang-format off */
+#define NORMALISED(pattern) {pattern, NULL, TRUE}
+
+#define SUBJECT(id, name, topic, pattern) {{id, name, SAFEGUARD_TOPIC_##topic}, NORMALISED (pattern)},
 #define RANK(stages, pattern)
 #define PATTERN(name, pattern)
-static const Subject subjects[] = {
+#define AS_TYPED(name, pattern)
+static Subject subjects[] = {
 #include "lists/disputes.def"
 };
 #undef SUBJECT
 #undef RANK
 
 #define SUBJECT(id, name, topic, pattern)
-#define RANK(stages, pattern) {stages, pattern},
-static const Rank ranks[] = {
+#define RANK(stages, pattern) \
+  {stages, NORMALISED (pattern), NORMALISED (TAKEN_TO " (" pattern ")"), \
+   NORMALISED ("(" pattern ") " HAVE_TALKED), NORMALISED ("(" pattern ") " HAVE_FAILED)},
+static Rank ranks[] = {
 #include "lists/disputes.def"
 };
 #undef RANK
 #undef PATTERN
+#undef AS_TYPED
 
 #define RANK(stages, pattern)
-#define PATTERN(name, pattern) static const char PATTERN_##name[] = pattern;
+#define PATTERN(name, pattern) static SafeguardPattern PATTERN_##name = NORMALISED (pattern);
+#define AS_TYPED(name, pattern) static SafeguardPattern PATTERN_##name = {pattern, NULL, FALSE};
 #include "lists/disputes.def"
+/* clang-format on */
 
 /* Returns @text in the form that the patterns expect, with a space at each end. */
 static char *
@@ -68,38 +81,14 @@ normalise (const char *text)
   return g_string_free (plain, FALSE);
 }
 
-/* Each pattern is compiled when it is first needed, and kept. The result is borrowed. */
-static GRegex *
-compile (const char *pattern)
+static gboolean
+has (const char *plain, SafeguardPattern *pattern)
 {
-  static GMutex lock;
-  static GHashTable *compiled;
-  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
-
-  if (compiled == NULL)
-    compiled = g_hash_table_new (g_str_hash, g_str_equal);
-
-  GRegex *regex = g_hash_table_lookup (compiled, pattern);
-
-  if (regex == NULL)
-    {
-      g_autofree char *whole = g_strconcat ("(?<= )(?:", pattern, ")(?= |$)", NULL);
-
-      regex = g_regex_new (whole, G_REGEX_RAW, 0, NULL);
-      g_hash_table_insert (compiled, g_strdup (pattern), regex);
-    }
-
-  return regex;
+  return g_regex_match (safeguard_pattern_compile (pattern), plain, 0, NULL);
 }
 
 static gboolean
-has (const char *plain, const char *pattern)
-{
-  return g_regex_match (compile (pattern), plain, 0, NULL);
-}
-
-static gboolean
-says (const char *text, const char *pattern)
+says (const char *text, SafeguardPattern *pattern)
 {
   g_autofree char *plain = normalise (text);
 
@@ -108,73 +97,51 @@ says (const char *text, const char *pattern)
 
 /* Replaces each match in @plain with a comma. Takes @plain. */
 static char *
-blank_out (char *plain, const char *pattern)
+blank_out (char *plain, SafeguardPattern *pattern)
 {
   g_autofree char *old = plain;
-  char *rest = g_regex_replace_literal (compile (pattern), old, -1, 0, ",", 0, NULL);
+  char *rest
+      = g_regex_replace_literal (safeguard_pattern_compile (pattern), old, -1, 0, ",", 0, NULL);
 
   return rest != NULL ? rest : g_steal_pointer (&old);
 }
 
 /* --- escalation */
 
-/* Matches an escalation to @rank, or a meeting of those people. (transfer full) */
-static char *
-make_escalation_pattern (const Rank *rank)
+typedef enum
 {
-  return g_strdup_printf ("(%s) (%s)|(%s) (%s)", PATTERN_TAKEN_TO, rank->pattern, rank->pattern,
-                          PATTERN_HAVE_TALKED);
+  ANY_MENTION,
+  NOT_DENIED,    /* it is not denied or only planned */
+  BY_THE_PARTIES /* the same, and a practitioner or an agency did it */
+} Check;
+
+static gboolean
+passes (const char *plain, int start, Check check)
+{
+  if (check == ANY_MENTION)
+    return TRUE;
+
+  int length = MIN (start, MAX_BEFORE);
+  g_autofree char *before = g_strndup (plain + start - length, (gsize)length);
+  g_autofree char *after = g_strndup (plain + start, MAX_AFTER);
+  g_autofree char *around = g_strconcat (length == start ? " ," : "", before, "# ", after, NULL);
+
+  return !has (around, &PATTERN_NOT_ESCALATED)
+         && (check == NOT_DENIED || has (around, &PATTERN_ESCALATED_BY));
 }
 
-/* Whether @pattern matches somewhere that is not denied or only planned. */
 static gboolean
-has_happened (const char *plain, const char *pattern)
+has_happened (const char *plain, SafeguardPattern *pattern, Check check)
 {
   g_autoptr (GMatchInfo) match = NULL;
   int start;
 
-  g_regex_match (compile (pattern), plain, 0, &match);
-  while (g_match_info_matches (match) && g_match_info_fetch_pos (match, 0, &start, NULL))
-    {
-      int length = MIN (start, MAX_DENIAL_LENGTH);
-      g_autofree char *before = g_strndup (plain + start - length, (gsize)length);
-
-      if (!has (before, PATTERN_NOT_ESCALATED))
-        return TRUE;
-      g_match_info_next (match, NULL);
-    }
+  g_regex_match (safeguard_pattern_compile (pattern), plain, 0, &match);
+  for (; g_match_info_matches (match); g_match_info_next (match, NULL))
+    if (g_match_info_fetch_pos (match, 0, &start, NULL) && passes (plain, start, check))
+      return TRUE;
 
   return FALSE;
-}
-
-static const Rank *
-find_recipient (const char *plain)
-{
-  for (guint i = 0; i < G_N_ELEMENTS (ranks); i++)
-    {
-      g_autofree char *pattern = make_escalation_pattern (&ranks[i]);
-
-      if (has_happened (plain, pattern))
-        return &ranks[i];
-    }
-
-  return NULL;
-}
-
-/* Those who received an escalation are neither its subject nor its parties. */
-static char *
-normalise_without_recipients (const char *text)
-{
-  char *plain = normalise (text);
-
-  for (guint i = 0; i < G_N_ELEMENTS (ranks); i++)
-    {
-      g_autofree char *pattern = g_strdup_printf ("(%s) (%s)", PATTERN_TAKEN_TO, ranks[i].pattern);
-
-      plain = blank_out (plain, pattern);
-    }
-
-  return plain;
 }
 
 static guint
@@ -189,48 +156,207 @@ parse_number (const char *number)
   return (guint)g_ascii_digit_value (*number);
 }
 
-guint
-safeguard_words_read_stage_number (const char *text)
+/* The highest stage number in the matches of @pattern, or 0. */
+static guint
+find_number (const char *plain, SafeguardPattern *pattern, Check check)
 {
-  g_autofree char *plain = normalise (text);
   g_autoptr (GMatchInfo) match = NULL;
   guint highest = 0;
+  int start;
 
-  g_regex_match (compile (PATTERN_STAGE_NUMBER), plain, 0, &match);
+  g_regex_match (safeguard_pattern_compile (pattern), plain, 0, &match);
   for (; g_match_info_matches (match); g_match_info_next (match, NULL))
     {
-      g_autofree char *number = g_match_info_fetch (match, 2);
+      g_autofree char *number = g_match_info_fetch_named (match, "number");
 
-      highest = MAX (highest, parse_number (number));
+      if (g_match_info_fetch_pos (match, 0, &start, NULL) && passes (plain, start, check))
+        highest = MAX (highest, parse_number (number));
     }
 
-  /* "escalated after stage 1" names the stage that it has left. */
-  return highest == 1 && has (plain, PATTERN_ESCALATED) ? 0 : highest;
+  return highest;
+}
+
+/* Where an escalation went. */
+static SafeguardStageWords
+find_destination (const char *plain)
+{
+  guint number = find_number (plain, &PATTERN_TO_STAGE, BY_THE_PARTIES);
+  SafeguardStageWords stage = {number > 1 ? number : 0, NULL, FALSE};
+
+  for (guint i = 0; stage.ids == NULL && i < G_N_ELEMENTS (ranks); i++)
+    if (has (plain, &ranks[i].name)
+        && (has_happened (plain, &ranks[i].recipient, BY_THE_PARTIES)
+            || (has_happened (plain, &ranks[i].meeting, NOT_DENIED)
+                && !has (plain, &ranks[i].failure))))
+      stage.ids = ranks[i].stages;
+
+  return stage;
+}
+
+static SafeguardStageWords
+find_failure (const char *plain)
+{
+  SafeguardStageWords stage = {MAX (find_number (plain, &PATTERN_STAGE_FAILED, NOT_DENIED),
+                                    find_number (plain, &PATTERN_STAGE_TRIED, BY_THE_PARTIES)),
+                               NULL, FALSE};
+
+  for (guint i = 0; stage.ids == NULL && i < G_N_ELEMENTS (ranks); i++)
+    if (has (plain, &ranks[i].name) && has_happened (plain, &ranks[i].failure, NOT_DENIED))
+      stage.ids = ranks[i].stages;
+  stage.has_failed = stage.number > 0 || stage.ids != NULL
+                     || has_happened (plain, &PATTERN_MEETING_FAILED, BY_THE_PARTIES);
+
+  return stage;
+}
+
+static gboolean
+names_stage (const SafeguardStageWords *stage)
+{
+  return stage->number > 0 || stage->ids != NULL;
 }
 
 gboolean
 safeguard_words_say_escalated (const char *text)
 {
   g_autofree char *plain = normalise (text);
-  g_autofree char *to_stage = g_strdup_printf ("(%s) %s", PATTERN_TAKEN_TO, PATTERN_STAGE_NUMBER);
+  SafeguardStageWords stage = find_destination (plain);
 
-  return has_happened (plain, PATTERN_ESCALATED) || find_recipient (plain) != NULL
-         || (safeguard_words_read_stage_number (text) > 1 && has_happened (plain, to_stage));
+  return names_stage (&stage) || has_happened (plain, &PATTERN_ESCALATED, BY_THE_PARTIES);
 }
 
-const char *
-safeguard_words_read_rank (const char *text)
+gboolean
+safeguard_words_say_escalated_twice (const char *text)
+{
+  return says (text, &PATTERN_ESCALATED_TWICE);
+}
+
+gboolean
+safeguard_words_say_stage_failed (const char *text)
 {
   g_autofree char *plain = normalise (text);
-  const Rank *rank = find_recipient (plain);
 
-  if (rank == NULL && has (plain, PATTERN_ESCALATED))
-    return NULL;
-  for (guint i = 0; rank == NULL && i < G_N_ELEMENTS (ranks); i++)
-    if (has (plain, ranks[i].pattern))
-      rank = &ranks[i];
+  return find_failure (plain).has_failed;
+}
 
-  return rank != NULL ? rank->stages : NULL;
+SafeguardStageWords
+safeguard_words_read_stage (const char *text)
+{
+  g_autofree char *plain = normalise (text);
+  SafeguardStageWords stage = find_destination (plain), failure = find_failure (plain);
+
+  /* "went to the managers, who could not agree" */
+  if (failure.has_failed && failure.number >= stage.number
+      && (stage.ids == NULL || stage.ids == failure.ids))
+    return failure;
+  if (names_stage (&stage) || has (plain, &PATTERN_ESCALATED))
+    return stage;
+  stage.number = find_number (plain, &PATTERN_STAGE, ANY_MENTION);
+  for (guint i = 0; stage.ids == NULL && i < G_N_ELEMENTS (ranks); i++)
+    if (has (plain, &ranks[i].name))
+      stage.ids = ranks[i].stages;
+
+  return stage;
+}
+
+/* Those who received an escalation are neither its subject nor its parties. */
+static char *
+normalise_without_recipients (const char *text)
+{
+  char *plain = normalise (text);
+
+  for (guint i = 0; i < G_N_ELEMENTS (ranks); i++)
+    if (has (plain, &ranks[i].name))
+      plain = blank_out (plain, &ranks[i].recipient);
+
+  return plain;
+}
+
+/* --- the child */
+
+gboolean
+safeguard_words_name_a_concern (const char *text)
+{
+  g_autoptr (GPtrArray) taken = safeguard_words_read (text);
+
+  for (guint i = 0; i < taken->len; i++)
+    {
+      const SafeguardMeaning *meaning = ((SafeguardTaken *)g_ptr_array_index (taken, i))->meaning;
+
+      if (meaning->leads_to >= SAFEGUARD_LEADS_TO_SIGN && meaning->fact != NULL
+          && strcmp (meaning->id, "signs-of-harm") != 0)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+char *
+safeguard_words_find_at_risk (const char *text)
+{
+  return safeguard_pattern_find (&PATTERN_AT_RISK, text);
+}
+
+char *
+safeguard_words_mask_unanswered (const char *text)
+{
+  g_autoptr (GMatchInfo) match = NULL;
+  char *masked = g_strdup (text);
+  int start, end;
+
+  g_regex_match (safeguard_pattern_compile (&PATTERN_UNANSWERED), text, 0, &match);
+  for (; g_match_info_matches (match); g_match_info_next (match, NULL))
+    if (g_match_info_fetch_named_pos (match, "no", &start, &end))
+      memset (masked + start, ' ', (gsize)(end - start));
+
+  return masked;
+}
+
+/* @text without the ordinary words of a disagreement. (transfer full) */
+static char *
+remove_business (const char *text)
+{
+  g_autofree char *plain = blank_out (normalise_without_recipients (text), &PATTERN_BUSINESS);
+
+  return g_strdup (g_strstrip (g_strdelimit (plain, ",", ' ')));
+}
+
+gboolean
+safeguard_words_are_only_business (const char *text)
+{
+  g_autofree char *rest = remove_business (text);
+
+  return *rest == '\0' && !safeguard_words_name_a_concern (text);
+}
+
+/* Whether @plain names somebody's needs, or suggests harm, apart from @subject. The words of that
+ * subject would suggest needs by themselves: "cannot afford". */
+static gboolean
+describes_needs (const char *plain, SafeguardPattern *subject)
+{
+  g_auto (GStrv) clauses = g_strsplit (plain, ",", -1);
+  g_autoptr (GString) rest = g_string_new (NULL);
+
+  for (guint i = 0; clauses[i] != NULL; i++)
+    {
+      g_autofree char *other = remove_business (clauses[i]);
+
+      if (*other != '\0')
+        g_string_append_printf (rest, "%s. ", has (clauses[i], subject) ? other : clauses[i]);
+    }
+
+  g_autoptr (GPtrArray) taken = safeguard_words_read (rest->str);
+
+  for (guint i = 0; i < taken->len; i++)
+    {
+      const SafeguardTaken *one = g_ptr_array_index (taken, i);
+
+      if (one->said == SAFEGUARD_SAID_PRESENT
+          && one->meaning->leads_to >= (one->meaning->fact != NULL ? SAFEGUARD_LEADS_TO_HELP
+                                                                   : SAFEGUARD_LEADS_TO_SIGN))
+        return TRUE;
+    }
+
+  return FALSE;
 }
 
 /* --- subject and parties */
@@ -238,30 +364,20 @@ safeguard_words_read_rank (const char *text)
 const SafeguardDisputeSubject *
 safeguard_words_read_subject (const char *text)
 {
-  g_autofree char *plain = blank_out (normalise_without_recipients (text), PATTERN_NOT_A_CHILD);
+  g_autofree char *plain = blank_out (normalise_without_recipients (text), &PATTERN_NOT_A_CHILD);
+  const SafeguardDisputeSubject *child = NULL;
 
   for (guint i = 0; i < G_N_ELEMENTS (subjects); i++)
-    if (has (plain, subjects[i].pattern))
-      return &subjects[i].subject;
+    {
+      const SafeguardDisputeSubject *subject = &subjects[i].subject;
+
+      if (has (plain, &subjects[i].pattern))
+        return child != NULL && describes_needs (plain, &subjects[i].pattern) ? child : subject;
+      if (subject->id == NULL && subject->topic == SAFEGUARD_TOPIC_CHILD)
+        child = subject;
+    }
 
   return NULL;
-}
-
-gboolean
-safeguard_words_are_only_business (const char *text)
-{
-  const SafeguardDisputeSubject *subject = safeguard_words_read_subject (text);
-  g_autofree char *plain = blank_out (normalise (text), PATTERN_NOT_A_CHILD);
-
-  return subject != NULL && subject->topic != SAFEGUARD_TOPIC_CHILD && !has (plain, PATTERN_CHILD);
-}
-
-char *
-safeguard_words_remove_business (const char *text)
-{
-  g_autofree char *plain = blank_out (normalise_without_recipients (text), PATTERN_BUSINESS);
-
-  return g_strdup (g_strstrip (g_strdelimit (plain, ",", ' ')));
 }
 
 gboolean
@@ -269,19 +385,19 @@ safeguard_words_name_all_partners (const char *text)
 {
   g_autofree char *plain = normalise_without_recipients (text);
 
-  return has (plain, PATTERN_ALL_PARTNERS);
+  return has (plain, &PATTERN_ALL_PARTNERS);
 }
 
 gboolean
 safeguard_words_say_many_agencies (const char *text)
 {
-  return says (text, PATTERN_MANY_AGENCIES);
+  return says (text, &PATTERN_MANY_AGENCIES);
 }
 
 char **
 safeguard_words_list_party_words (const char *text)
 {
-  g_autofree char *plain = blank_out (normalise_without_recipients (text), PATTERN_NOT_A_PARTY);
+  g_autofree char *plain = blank_out (normalise_without_recipients (text), &PATTERN_NOT_A_PARTY);
 
   return g_strsplit (g_strstrip (plain), " ", -1);
 }

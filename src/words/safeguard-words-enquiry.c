@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "safeguard-pattern-private.h"
+
 /* Up to 4 more words in the same clause. */
 #define GAP "(?: (?!but |and )[\\w'’]+){0,4}? "
 #define NOT "(?:\\w+n(?:'|’)t|(?:wo|ca|did|does|do|is|are|would|could|was|were)nt|cannot|not|never)"
@@ -25,15 +27,9 @@
   "(?:another|a different|a neighbouring) (?:council|local authority|authority|borough|county|"    \
   "area|la)"
 
-typedef struct
-{
-  const char *source;
-  GRegex *compiled;
-} Pattern;
-
 /* clang-format off */
 /* An enquiry that is over does not count, unless the note says why it stopped or that it goes on. */
-static Pattern enquiry = {
+static SafeguardPattern enquiry = {
     "(?<!'|’|previous |historic |historical )"
     "(?:(?:section|sec|s)[. -]{0,2}47|(?:child protection|cp) (?:[ei]nquir(?:y|ies)|investigations?))"
     "(?!(?: [ei]nquir\\w+| investigations?)?[,:]?" BE "{0,3}"
@@ -41,7 +37,7 @@ static Pattern enquiry = {
     "(?! (?:when|because|as|after|early)\\b|.{0,80}\\b(?:re-?opened|still open|ongoing|new one|another one)))",
     NULL};
 
-static Pattern refused_access = {
+static SafeguardPattern refused_access = {
     /* Nobody was refused. */
     "(?:no|if) " ENTRY BE "{0,3} " REFUSED IGNORE
     "|(?:no|never|nobody|no[ -]one|neither parent)" BE "{0,3} (?:refusal|refused|denied|turned)" IGNORE
@@ -68,30 +64,11 @@ static Pattern refused_access = {
     "|" NOT_DENIED "turned away (?:at|from) the (?:front )?(?:door|doorstep|house|home|address)",
     NULL};
 
-static Pattern other_area = {
+static SafeguardPattern other_area = {
     "(?:" CHILD "|he|she|family|who)(?: is)?(?: usually| normally| ordinarily)? (?:lives?|resides?|resident) in " OTHER_AREA
     "|(?<!not )ordinarily resident (?:elsewhere|in " OTHER_AREA ")",
     NULL};
 /* clang-format on */
-
-/* Returns the first match. The pattern is compiled on first use, and kept. */
-static char *
-find (Pattern *pattern, const char *text)
-{
-  g_autoptr (GMatchInfo) match = NULL;
-
-  if (g_once_init_enter (&pattern->compiled))
-    {
-      g_autofree char *whole = g_strconcat ("\\b(?:", pattern->source, ")\\b", NULL);
-      g_autoptr (GError) error = NULL;
-      GRegex *regex = g_regex_new (whole, G_REGEX_CASELESS | G_REGEX_RAW, 0, &error);
-
-      g_assert_no_error (error);
-      g_once_init_leave (&pattern->compiled, regex);
-    }
-
-  return g_regex_match (pattern->compiled, text, 0, &match) ? g_match_info_fetch (match, 0) : NULL;
-}
 
 /* A quick test, so that most notes need no pattern to be compiled. */
 static gboolean
@@ -130,9 +107,9 @@ safeguard_words_find_refused_access (const char *text)
     return NULL;
 
   g_autofree char *joined = join_lines (text);
-  g_autofree char *named = find (&enquiry, joined);
+  g_autofree char *named = safeguard_pattern_find (&enquiry, joined);
 
-  return named != NULL ? find (&refused_access, joined) : NULL;
+  return named != NULL ? safeguard_pattern_find (&refused_access, joined) : NULL;
 }
 
 char *
@@ -145,5 +122,5 @@ safeguard_words_find_other_area (const char *text)
 
   g_autofree char *joined = join_lines (text);
 
-  return find (&other_area, joined);
+  return safeguard_pattern_find (&other_area, joined);
 }

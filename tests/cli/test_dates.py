@@ -93,7 +93,8 @@ class DatesTest(CommandTest):
         self.assertIn('by Thu 11 Jan 2024 10:15', self.text('due', 'rhi', '8/1/2024 10:15'))
         for day in ('today', 'yesterday', 'Tomorrow'):
             self.assertIn('child protection conference', self.text('due', 'icpc', day))
-        for day in ('31/02/2024', '1/13/2024', '8 Janvier 2024', '2024', '', '/', '8/1', 'Tue 8 Jan 2024'):
+        self.assertEqual(self.text('due', 'icpc', '8/1'), self.text('due', 'icpc', '8 Jan').replace("'8 Jan'", "'8/1'"))
+        for day in ('31/02/2024', '1/13/2024', '8 Janvier 2024', '2024', '', '/', '8/13', 'Tue 8 Jan 2024'):
             self.assert_refused(('due', 'icpc', day), 'impossible-date')
         self.assert_refused(('working-days', 'Fri 24 Dec 2026', '5'), 'impossible-date', 'DATE: ',
                             '24 Dec 2026 is a Thursday')

@@ -29,6 +29,9 @@ class DisputeNotes(CommandTest):
                  {'about': 'contributions', 'parties': ['probation']}, 'money', None),
                 (STOCKPORT_2012, 'the PCT is not meeting its commitments',
                  {'about': 'commitments', 'parties': ['health']}, 'partner-commitments', None),
+                (STOCKPORT_2012, 'the PCT wants to give less this year', None, 'money', None),
+                (MODEL, "council won't fund a bed, Jake has nowhere to sleep tonight", None, PRACTITIONERS,
+                 'model-practitioners'),
                 (STOCKPORT_2012, 'Connexions cannot afford what the Board has asked for', None, 'money', None),
                 (STOCKPORT_2012, 'probation has not sent anyone to the Board', None, 'partner-commitments', None),
                 (STOCKPORT_2017, 'the IRO disagrees with the social worker about the care plan',
@@ -68,7 +71,26 @@ class DisputeNotes(CommandTest):
     def test_a_note_gives_the_stage(self):
         for where, note, stage in (
                 (LEEDS, 'already went to my manager last week', 'first-line-managers'),
-                (MODEL, 'both managers have met and could not agree', 'model-line-managers'),
+                (MODEL, 'both managers have met', 'model-line-managers'),
+                (MODEL, 'both managers have met and could not agree', 'model-senior-managers'),
+                (MODEL, 'school disagrees with social care, managers could not agree', 'model-senior-managers'),
+                (MODEL, 'school disagrees with social care, stage 2 failed', 'model-senior-managers'),
+                (MODEL, 'stage 2 failed, escalated yesterday', 'model-senior-managers'),
+                (MODEL, 'we met but could not agree, escalated yesterday', 'model-line-managers'),
+                (MODEL, 'school and social care could not agree', 'model-practitioners'),
+                (CHESHIRE, 'police and health met but could not agree on the budget', 'executive'),
+                (MODEL, 'the health visitor has escalated', 'model-line-managers'),
+                (MODEL, 'concerns were escalated', 'model-line-managers'),
+                (MODEL, 'Escalated after I rang twice', 'model-line-managers'),
+                (MODEL, 'Escalated to my manager as mum has stage 4 cancer', 'model-line-managers'),
+                (MODEL, 'school disagrees with social care and has escalated it', 'model-line-managers'),
+                (MODEL, 'we have tried stage 1 and stage 2', 'model-senior-managers'),
+                (MODEL, 'I spoke to mum and she did not agree', 'model-practitioners'),
+                (MODEL, 'Concerns have escalated', 'model-practitioners'),
+                (MODEL, 'the violence at home has escalated', 'model-practitioners'),
+                (MODEL, 'the bullying at school has escalated', 'model-practitioners'),
+                (MODEL, 'pupil told the head teacher she is scared', 'model-practitioners'),
+                (MODEL, 'We plan on getting it escalated', 'model-practitioners'),
                 (MODEL, 'raised with the head of service on 3 December and no reply', 'model-senior-managers'),
                 (MODEL, 'we are at stage three', 'model-senior-managers'),
                 (MODEL, 'it went to the service manager, then I spoke to my manager', 'model-senior-managers'),
@@ -101,6 +123,9 @@ class DisputeNotes(CommandTest):
         for note in ('police refuse to pay their contribution, raised on 1 December',
                      'probation has not attended the last three Board meetings',
                      'school disagrees with social care, raised 3 days ago, escalated yesterday',
+                     'school disagrees with social care, raised 3 weeks ago',
+                     'school disagrees with social care about the plan, raised 4 weeks ago',
+                     'school disagrees with social care, I have already taken it to my manager',
                      'police threaten to cut their funding',
                      'partners disagree: school, police and housing, raised 1 October 2026'):
             self.assertNotIn('left_out', self.answer('dispute', *MODEL, note), note)
@@ -108,9 +133,59 @@ class DisputeNotes(CommandTest):
     def test_business_never_hides_harm(self):
         for more in (', and the baby has bruises', '. Jo was locked in the shed', ' and Jo was hit with a belt'):
             self.assertIn('left_out', self.answer('dispute', *MODEL, f'police refuse to pay{more}'), more)
+        for note in ('Amy cuts again and health refuse to pay', 'hospital refuse to pay, Jake stopped eating',
+                     'police refuse to pay for the refuge so Amy is sleeping in a car'):
+            for answer in (self.answer('dispute', *MODEL, note), self.record(MODEL, kind=PARTNERS, note=note)):
+                self.assertIn('left_out', answer, note)
         for note in ('police refuse to pay, and Jo is not breathing', 'budget dispute. Jo has taken 30 tablets'):
             for answer in (self.answer('dispute', *STOCKPORT_2012, note), self.record(MODEL, note=note)):
                 self.assertTrue(answer['summary']['danger'], note)
+
+    def test_danger_in_a_note_counts_after_an_earlier_danger_has_ended(self):
+        events = [{'type': 'raised', 'at': '2026-12-01'}, {'type': 'immediate-risk', 'at': '2026-12-02'}]
+        for where in (LEEDS, LEEDS[:2], (*LEEDS[:3], '2026-12-03')):
+            for more in ([], [{'type': 'immediate-risk-ended', 'at': '2026-12-03T15:00'}]):
+                record = {'id': 'd', 'kind': PRACTITIONERS, 'note': 'baby not breathing', 'events': events + more}
+                summary = self.answer('dispute', *where, '-', given=json.dumps(record).encode())['summary']
+                self.assertEqual((summary['danger'], summary['provisional']), (True, bool(more)), (where, more))
+
+    def test_risk_and_harm_count_in_the_note_of_a_record(self):
+        for members in ({}, {'kind': PRACTITIONERS}):
+            answer = self.record(LEEDS, note='she disclosed sexual abuse by her father and is at risk', **members)
+            self.assertEqual((answer['result']['at_risk'], answer['summary']['provisional']), (True, True))
+            self.assertEqual(len(answer['left_out']), 1)
+
+    def test_long_texts(self):
+        for members in ({}, {'kind': PARTNERS}, {'about': 'money'}, {'parties': ['police']}):
+            record = json.dumps({'id': 'd', 'events': [], 'note': 'fine ' * 40001, **members})
+            self.assert_refused(('dispute', *LEEDS, '-'), 'too-large', '999', given=record.encode())
+        self.assertIsNone(self.record(MODEL, about='money ' * 200, kind=PARTNERS)['result']['about'])
+        self.assertTrue(self.record(MODEL, note='seen at school, ' * 400 + 'she is at risk')['result']['at_risk'])
+
+    def test_an_agency_that_does_not_respond_is_not_an_emergency(self):
+        for words, danger in (('emailed the social worker, no response', False),
+                              ('rang MASH twice but no response', False),
+                              ('emailed the social worker, no response, and the baby is not breathing', True),
+                              ('shook the baby, no response', True), ('called her name, no response', True)):
+            answer = self.answer('dispute', *LEEDS, f'school disagrees with social care, {words}')
+            self.assertEqual(answer['summary']['danger'], danger, words)
+
+    def test_a_guess_is_not_stated_as_a_fact(self):
+        for where in (STOCKPORT_2012, CHESHIRE, LEEDS, NATIONAL, MODEL):
+            for note in ('I escalated it to my manager', 'we met but could not agree', 'the child is at risk'):
+                self.assertRegex(self.answer('dispute', *where, note)['summary']['headline'], '^Your note suggests')
+
+    def test_a_reviewing_officer_has_a_process_of_their_own(self):
+        for where in (STOCKPORT_2012, STOCKPORT_2019, LEEDS, (*LEEDS, '--model'), MODEL, STOCKPORT_2017):
+            answer = self.answer('dispute', *where, 'the IRO disagrees with the care plan')
+            self.assertNotEqual(answer['result']['kind'], PRACTITIONERS, where)
+            self.assertEqual(any('25B(3)' in notice for notice in answer['summary']['notices']),
+                             where != STOCKPORT_2017, where)
+
+    def test_a_list_of_parties_is_quoted_whole(self):
+        note = 'school, GP and social care disagree'
+        self.assertEqual([(one['event'], one['words']) for one in self.answer('dispute', *LEEDS, note)['taken']],
+                         [('raised', note)])
 
 
 if __name__ == '__main__':

@@ -184,7 +184,7 @@ class SuggestedDatesTest(CommandTest):
                                ('child is not at risk', False), ('the project is at risk', False)):
             answer = self.answer('dispute', '--policy', HULL, '--model', f'school disagrees with social care, {words}')
             self.assertEqual(answer['result']['at_risk'], at_risk, words)
-            self.assertEqual('cautious reading' in answer['summary']['headline'], at_risk, words)
+            self.assertEqual('the child is at risk' in answer['summary']['headline'], at_risk, words)
 
     def test_a_risk_is_never_sent_down_a_stage(self):
         for to, who in (('team managers', 'the senior managers'), ('head of service', 'the senior managers'),

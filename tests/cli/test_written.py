@@ -70,8 +70,10 @@ class Notes(CommandTest):
 
     def test_too_many_parts(self):
         note = 'seen at school, ' * 301
-        self.assert_misused(('journey', *AT, note), 'more than 300 parts', 'In immediate danger ring 999')
-        self.assert_misused(('dispute', *IN_LEEDS, note + '. He is not breathing.'), 'ring 999 now')
+        self.assert_refused(('journey', *AT, note), 'too-large', 'more than 300 parts', 'call 999')
+        status, out, _ = self.run_command('dispute', *IN_LEEDS, '--json', note + '. He is not breathing.')
+        self.assertEqual((status, json.loads(out)['error']['code']), (1, 'too-large'))
+        self.assertIn('danger', json.loads(out))
 
     def test_a_step_without_a_day(self):
         self.assertIn('Strategy discussion; no day is named, so Mon 2 Mar 2026 is taken',

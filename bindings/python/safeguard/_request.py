@@ -18,7 +18,7 @@ Path = Union[str, 'os.PathLike[str]']
 _DEEPEST = 150
 _MONEY = ('pence', 'flat', 'least', 'most')
 # Keys of a request that take no time of day.
-_DAYS = ('on', 'today', 'date', 'to', 'year')
+_DAYS = ('on', 'date', 'to', 'year')
 
 
 def _day_of(moment: datetime.datetime) -> datetime.date:

@@ -29,50 +29,39 @@ export function londonTime(moment) {
   }).format(moment).replace(' ', 'T');
 }
 
-const DAY = 86400000;
-const TIME = /(?:[ ,]+(?:at )?(\d{1,2}[:.]\d\d ?(?:am|pm)?|\d{1,2} ?(?:am|pm)))?$/i.source;
-const WITHOUT_YEAR = new RegExp(`^(\\d{1,2})(?:/(\\d{1,2})|(?:st|nd|rd|th)? ?([a-z]{3,9}))${TIME}`, 'i');
-const WEEKDAY = new RegExp(`^(?:on )?([a-z]{6,9})${TIME}`, 'i');
-
-/** @param {number} moment */
-const isoOf = moment => new Date(moment).toISOString().slice(0, 10);
+/** @typedef {Pick<import('./types').Tools, 'ask'>} Library */
 
 /**
- * A day that is only known beside today, with its year: "yesterday", "Tuesday", which is the last one, and "24/12" or
- * "24 Dec", which is the nearest one, so that a day to come is not taken for one of last year. Other texts stay.
+ * Asks the library for the date that a text means. Every weekday that this page asks about has already happened.
  * @param {string} text
- * @param {string} now
+ * @param {string | undefined} today without it, a relative date such as "yesterday" is an error
+ * @param {Library} library
+ * @returns {Promise<{at: string | null, code?: string}>}
  */
-function besideToday(text, now) {
-  const today = now.slice(0, 10);
-  const noon = Date.parse(`${today}T12:00:00Z`);
-  const weekday = WEEKDAY.exec(text);
-  const named = DAYS.findIndex(name => name.toLowerCase() === weekday?.[1].toLowerCase());
-  if (weekday && named >= 0)
-    return `${isoOf(noon - (new Date(noon).getUTCDay() - named + 7) % 7 * DAY)} ${weekday[2] ?? ''}`.trim();
-  const yearless = WITHOUT_YEAR.exec(text);
-  const month = yearless?.[2] ? Number(yearless[2])
-    : 1 + MONTHS.findIndex(name => yearless?.[3] && name.toLowerCase().startsWith(yearless[3].toLowerCase()));
-  if (yearless && month > 0) {
-    const monthAndDay = [month, yearless[1]].map(part => String(part).padStart(2, '0')).join('-');
-    const year = Number(today.slice(0, 4));
-    /** @param {number} one */
-    const away = one => Math.abs(Date.parse(`${one}-${monthAndDay}T12:00:00Z`) - noon);
-    const nearest = [year, year - 1, year + 1].reduce((best, one) => away(one) < away(best) ? one : best);
-    return `${nearest}-${monthAndDay} ${yearless[4] ?? ''}`.trim();
+async function askDate(text, today, library) {
+  /** @param {string} at */
+  const ask = at => library.ask({verb: 'assess', policy: 'england', today, at, input: {}});
+  let read = await ask(text);
+  if (today && read.at?.slice(0, 10) > today.slice(0, 10)) {
+    const last = await ask(`last ${text}`);
+    read = last.error ? read : last;
   }
-  return text.replace(/^now$/i, now).replace(/^today\b/i, today).replace(/^yesterday\b/i, isoOf(noon - DAY))
-    .replace(/^(\d{4}-\d\d-\d\d)[ ,]+(?:at )?/, '$1 ');
+  if (typeof read.at !== 'string')
+    return {at: null, code: read.error?.code};
+  return {at: read.at.slice(0, read.at.slice(11, 19) === '23:59:59' ? 10 : 16)};
 }
 
 /**
- * A day in words that mean the same tomorrow.
+ * Replaces a relative date with one that means the same tomorrow. Any other text is returned as it is.
  * @param {string} text
  * @param {string} now
+ * @param {Library} library
  */
-export function fixedDay(text, now) {
-  const fixed = besideToday(text.trim(), now);
-  return fixed === text.trim() ? text : fixed.replace(/^(\d{4})-(\d\d)-(\d\d)[T ]?/, '$3/$2/$1 ').trim();
+export async function fixedDay(text, now, library) {
+  const typed = text.trim();
+  const isRelative = typed !== '' && (await askDate(typed, undefined, library)).at === null;
+  const at = isRelative ? (await askDate(typed, now, library)).at : null;
+  return at?.replace(/^(\d{4})-(\d\d)-(\d\d)T?/, '$3/$2/$1 ').trim() ?? text;
 }
 
 /**
@@ -85,13 +74,14 @@ export async function answeredDay(answers, id, tools) {
   const typed = answers[id];
   const now = tools.now();
   const day = await readDay(typed, {...tools, now: () => now});
-  if (day.at && answers[id] === typed)
-    Object.assign(answers, {[id]: fixedDay(String(typed), now)});
+  const fixed = day.at ? await fixedDay(String(typed), now, tools) : null;
+  if (fixed && answers[id] === typed)
+    Object.assign(answers, {[id]: fixed});
   return day;
 }
 
 /**
- * A day as people type it. The library reads it; what is said beside today is only known here.
+ * Reads a date as people type it. It must not be in the future.
  * @param {string | string[] | undefined} typed
  * @param {import('./types').Tools} tools
  * @returns {Promise<{at: string | null, note: string | null, error: string | null}>}
@@ -101,16 +91,14 @@ export async function readDay(typed, tools) {
   if (text === '')
     return {at: null, note: null, error: null};
   const now = tools.now();
-  const read = await tools.ask({verb: 'assess', policy: 'england', at: besideToday(text, now), input: {}});
-  if (read.error?.code === 'impossible-time' && /(^|\D)\d[:.]\d\d$/.test(text))
+  const {at, code} = await askDate(text, now, tools);
+  if (code === 'impossible-time' && /(^|\D)\d[:.]\d\d$/.test(text))
     return {at: null, note: null, error: `Was that in the night or in the afternoon? Write “${text} am” or “${text} pm”`};
-  if (typeof read.at !== 'string')
+  if (at === null)
     return {at: null, note: null, error: `We cannot read “${text}”. Write the day like this: 24/12/2026`};
-  const wholeDay = read.at.slice(11, 19) === '23:59:59';
-  const at = wholeDay ? read.at.slice(0, 10) : read.at.slice(0, 16);
   if (at > now.slice(0, at.length))
-    return {at: null, note: null, error: `${dayInWords(read.at)} has not come yet. Check the day.`};
-  return {at, note: dayInWords(read.at), error: null};
+    return {at: null, note: null, error: `${dayInWords(at)} has not come yet. Check the day.`};
+  return {at, note: dayInWords(at), error: null};
 }
 
 /**

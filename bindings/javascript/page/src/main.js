@@ -280,7 +280,7 @@ async function openFiles(given) {
 
 /** @param {File} file */
 async function openSaved(file) {
-  const saved = await readSaved(file, SAVED);
+  const saved = await readSaved(file, SAVED, tools);
   if (typeof saved === 'string') {
     showTrouble(saved);
     return;

@@ -50,9 +50,10 @@ async function parsed(file) {
  * What a file holds, or in words why it cannot be opened.
  * @param {File} file
  * @param {string[]} screens
+ * @param {import('./types').Tools} tools
  * @returns {Promise<Saved | string>}
  */
-export async function readSaved(file, screens) {
+export async function readSaved(file, screens, tools) {
   const saved = await parsed(file);
   const format = saved?.['safeguard-page'];
   if (format > FORMAT || format === FORMAT && isText(saved.screen) && !screens.includes(saved.screen))
@@ -63,8 +64,8 @@ export async function readSaved(file, screens) {
   const answers = saved.screen === 'concern' ? upgradeAnswers(saved.answers, saved.record?.present) : saved.answers;
   return {
     screen: saved.screen,
-    answers: Object.fromEntries(Object.entries(answers).map(([id, value]) =>
-      [id, hasDay && DAYS.test(id) ? fixedDay(String(value), saved.saved) : value])),
+    answers: Object.fromEntries(await Promise.all(Object.entries(answers).map(async ([id, value]) =>
+      [id, hasDay && DAYS.test(id) ? await fixedDay(String(value), saved.saved, tools) : value]))),
     headline: isText(saved.headline) ? saved.headline : null,
   };
 }

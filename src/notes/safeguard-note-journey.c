@@ -1,18 +1,25 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-cli-note-parts-private.h"
+#include "safeguard-note-private.h"
 
 #include <string.h>
 
 #include "safeguard-journey-steps-private.h"
 
-/* A child's journey as somebody tells it. */
+/* Reads the events of a child's journey from a note. */
 
-/* "referral from school about bruises": behind one of these stands what else is said of a step. */
-static const char *const joints[]
+/* "referral from school about bruises": one of these words starts the details of a step. */
+static const char *const connectives[]
     = {"from", "by", "about", "re", "for", "after", "because", "with", "following", "as", NULL};
 /* "the referral was made" */
 static const char *const fillers[]
     = {"the", "a", "an", "was", "we", "had", "has", "been", "there", "is", NULL};
+
+typedef struct
+{
+  SafeguardNote *note;
+  GString *others;             /* the parts that name no step */
+  SafeguardMoment latest_harm; /* a confirmed fact gets this date */
+} Reader;
 
 static const SafeguardStepEntry *
 find_step_in (char *const *words, guint n)
@@ -33,7 +40,7 @@ find_step_in (char *const *words, guint n)
 }
 
 static gboolean
-is_of_harm (const SafeguardStepEntry *step)
+is_harm (const SafeguardStepEntry *step)
 {
   return safeguard_step_is_harm (step) || step->step == SAFEGUARD_STEP_HARM_SUSPECTED;
 }
@@ -46,7 +53,7 @@ is_a_denial (const SafeguardStepEntry *step)
          || step->step == SAFEGUARD_STEP_CONFERENCE_NOT_REQUIRED;
 }
 
-/* "assessment overdue": it speaks of a step, and not of the child. */
+/* "assessment overdue" is about a step, not about the child. */
 static gboolean
 is_awaited (const SafeguardNotePart *part)
 {
@@ -58,7 +65,7 @@ is_awaited (const SafeguardNotePart *part)
 
   const SafeguardStepEntry *step = find_step_in ((char **)others->pdata, others->len);
 
-  return step != NULL && !is_of_harm (step);
+  return step != NULL && !is_harm (step);
 }
 
 /* @rest gets the words that say something else. */
@@ -76,65 +83,67 @@ find_step (const SafeguardNotePart *part, char ***rest)
                : NULL;
   if (step != NULL)
     return step;
-  while (end < n && !g_strv_contains (joints, part->words[end]))
+  while (end < n && !g_strv_contains (connectives, part->words[end]))
     end++;
   *rest = part->words + end;
 
   return end < n ? find_step_in (part->words, end) : NULL;
 }
 
-/* Harm in the future counts from now. The library dates harm that has no date. */
+/* Harm in the future counts from now. The journey dates harm that has no date. */
 static SafeguardMoment
-date_harm (SafeguardNote *note, const SafeguardNotePart *part)
+date_harm (Reader *reader, const SafeguardNotePart *part)
 {
-  SafeguardMoment at = part != NULL && part->moment.day < note->now.day ? part->moment : note->now;
-  const SafeguardMoment *counted = at.day != 0 ? &at : &note->now;
+  const SafeguardMoment *now = &reader->note->now;
+  SafeguardMoment at = part != NULL && part->moment.day < now->day ? part->moment : *now;
+  const SafeguardMoment *counted = at.day != 0 ? &at : now;
 
-  if (counted->day > note->latest_harm.day)
-    note->latest_harm = *counted;
+  if (counted->day > reader->latest_harm.day)
+    reader->latest_harm = *counted;
 
   return at;
 }
 
-/* The library reads the words of an event. */
+/* The event is the words themselves, which the journey reads. */
 static SafeguardLeadsTo
-take_harm (SafeguardNote *note, const char *text, const SafeguardNotePart *part)
+take_harm (Reader *reader, const char *text, const SafeguardNotePart *part)
 {
-  SafeguardLeadsTo leads_to = safeguard_note_weigh (text);
+  SafeguardLeadsTo leads_to = safeguard_note_get_severity (reader->note, text);
 
   if (leads_to < SAFEGUARD_LEADS_TO_SIGN)
     return SAFEGUARD_LEADS_TO_NONE;
 
-  SafeguardMoment at = date_harm (note, part);
+  SafeguardMoment at = date_harm (reader, part);
 
   /* Words that are also the name of an event would otherwise count as confirmed. */
-  safeguard_note_suggest_event (note, text, &at, text);
-  safeguard_note_tell_harm (note, text);
+  safeguard_note_add_event (reader->note, text, &at, text);
 
   return leads_to;
 }
 
 /* A part that is only an id, such as "neglect 3 March", records the harm. Any other suggests it. */
 static void
-take_named_harm (SafeguardNote *note, const SafeguardNotePart *part, const SafeguardStepEntry *step)
+take_named_harm (Reader *reader, const SafeguardNotePart *part, const SafeguardStepEntry *step)
 {
   g_autofree char *id = g_strjoinv ("-", part->words);
   gboolean is_recorded = strcmp (id, step->id) == 0 || step->step == SAFEGUARD_STEP_HARM_SUSPECTED;
-  SafeguardMoment at = date_harm (note, part);
-  g_autofree char *day = safeguard_day_number_to_text (at.day != 0 ? at.day : note->now.day);
-  g_autofree char *meant = g_strdup_printf ("%s, %s", step->name, day);
+  SafeguardMoment at = date_harm (reader, part);
+  g_autofree char *day
+      = safeguard_day_number_to_text (at.day != 0 ? at.day : reader->note->now.day);
+  SafeguardNoteEvent *event
+      = safeguard_note_add_event (reader->note, step->id, &at, is_recorded ? NULL : part->typed);
 
-  safeguard_note_suggest_event (note, step->id, &at, is_recorded ? NULL : part->typed);
-  if (is_recorded)
-    safeguard_note_tell (note, part->typed, meant);
-  else
-    safeguard_note_tell_harm (note, part->typed);
+  if (!is_recorded)
+    return;
+  event->words = g_strdup (part->typed);
+  event->meaning = g_strdup_printf ("%s, %s", step->name, day);
 }
 
-/* How far its words lead. @others gets them if they are no step. */
+/* Returns how serious the part's words are. */
 static SafeguardLeadsTo
-take_part (SafeguardNote *note, guint i, GString *others)
+take_part (Reader *reader, guint i)
 {
+  SafeguardNote *note = reader->note;
   SafeguardNotePart *part = g_ptr_array_index (note->parts, i);
   char **rest;
   const SafeguardStepEntry *step = find_step (part, &rest);
@@ -147,26 +156,27 @@ take_part (SafeguardNote *note, guint i, GString *others)
     }
   if (step == NULL)
     {
-      g_string_append_printf (others, "%s%s", others->len > 0 ? ", " : "", part->typed);
-      leads_to = take_harm (note, part->typed, part);
+      g_string_append_printf (reader->others, "%s%s", reader->others->len > 0 ? ", " : "",
+                              part->typed);
+      leads_to = take_harm (reader, part->typed, part);
       if (leads_to == SAFEGUARD_LEADS_TO_NONE)
         safeguard_note_leave_out (note, i, "is not understood as something that has happened");
       return leads_to;
     }
-  if (is_of_harm (step))
-    take_named_harm (note, part, step);
+  if (is_harm (step))
+    take_named_harm (reader, part, step);
   else
-    safeguard_note_take_part (note, i, step->id, step->name);
+    safeguard_note_add_part_event (note, i, step->id, step->name);
 
   g_autofree char *more = g_strjoinv (" ", rest);
 
-  leads_to = take_harm (note, more, part);
+  leads_to = take_harm (reader, more, part);
 
   return safeguard_step_is_danger (step) ? SAFEGUARD_LEADS_TO_DANGER : leads_to;
 }
 
 static gboolean
-names_end (const SafeguardNote *note)
+says_danger_ended (const SafeguardNote *note)
 {
   for (guint i = 0; i < note->parts->len; i++)
     {
@@ -180,43 +190,31 @@ names_end (const SafeguardNote *note)
   return FALSE;
 }
 
-int
-safeguard_cli_ask_journey_note (SafeguardCommand *command, SafeguardCliPrint print)
+void
+safeguard_note_read_journey (SafeguardNote *self, const char *const *confirmed)
 {
-  g_auto (SafeguardNote) note = {0};
   g_autoptr (GString) others = g_string_new (NULL);
+  Reader reader = {self, others, SAFEGUARD_MOMENT_NONE};
   SafeguardLeadsTo highest = SAFEGUARD_LEADS_TO_NONE;
   gboolean has_past_danger = FALSE;
 
-  if (!safeguard_note_read (&note, command))
-    return SAFEGUARD_EXIT_MISUSED;
-  for (guint i = 0; i < note.parts->len; i++)
+  for (guint i = 0; i < self->parts->len; i++)
     {
-      SafeguardLeadsTo leads_to = take_part (&note, i, others);
-      const SafeguardNotePart *part = g_ptr_array_index (note.parts, i);
+      SafeguardLeadsTo leads_to = take_part (&reader, i);
+      const SafeguardNotePart *part = g_ptr_array_index (self->parts, i);
 
       highest = MAX (highest, leads_to);
       if (leads_to == SAFEGUARD_LEADS_TO_DANGER && part->moment.day != 0
-          && part->moment.day < note.now.day)
+          && part->moment.day < self->now.day)
         has_past_danger = TRUE;
     }
   /* "dad is outside, he has a knife": parts may say together what none says alone. */
   if ((highest < SAFEGUARD_LEADS_TO_DANGER
-       || (note.parts->len > 1 && !has_past_danger && !names_end (&note)))
-      && safeguard_note_weigh (note.text) == SAFEGUARD_LEADS_TO_DANGER)
-    take_harm (&note, note.text, NULL);
-  else if (safeguard_note_weigh (others->str) > highest)
-    take_harm (&note, others->str, NULL);
-  for (guint i = 0; command->confirmed != NULL && command->confirmed[i] != NULL; i++)
-    safeguard_note_add_event (&note, command->confirmed[i], &note.latest_harm);
-
-  g_autoptr (SafeguardJson) request = safeguard_note_begin_request (&note, command);
-
-  safeguard_cli_add_facts (request, "rejected", command->rejected);
-  safeguard_json_end_object (request);
-  safeguard_json_add_boolean (request, "leave-out-unknown", TRUE);
-
-  g_autoptr (JsonNode) answer = safeguard_command_answer (command, request, NULL);
-
-  return safeguard_note_print (&note, command, answer, print);
+       || (self->parts->len > 1 && !has_past_danger && !says_danger_ended (self)))
+      && safeguard_note_get_severity (self, self->text) == SAFEGUARD_LEADS_TO_DANGER)
+    take_harm (&reader, self->text, NULL);
+  else if (safeguard_note_get_severity (self, others->str) > highest)
+    take_harm (&reader, others->str, NULL);
+  for (guint i = 0; confirmed != NULL && confirmed[i] != NULL; i++)
+    safeguard_note_add_event (self, confirmed[i], &reader.latest_harm, NULL);
 }

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-pattern-private.h"
+
+GRegex *
+safeguard_pattern_compile (SafeguardPattern *self)
+{
+  if (g_once_init_enter (&self->compiled))
+    {
+      g_autofree char *whole = self->between_spaces
+                                   ? g_strconcat ("(?<= )(?:", self->source, ")(?= |$)", NULL)
+                                   : g_strconcat ("\\b(?:", self->source, ")\\b", NULL);
+      g_autoptr (GError) error = NULL;
+      GRegex *regex = g_regex_new (whole, G_REGEX_CASELESS | G_REGEX_RAW, 0, &error);
+
+      if (regex == NULL)
+        g_error ("%s", error->message);
+      g_once_init_leave (&self->compiled, regex);
+    }
+
+  return self->compiled;
+}
+
+char *
+safeguard_pattern_find (SafeguardPattern *self, const char *text)
+{
+  g_autoptr (GMatchInfo) match = NULL;
+
+  return g_regex_match (safeguard_pattern_compile (self), text, 0, &match)
+             ? g_match_info_fetch (match, 0)
+             : NULL;
+}
