@@ -8,7 +8,7 @@
 #include "safeguard-request-types-private.h"
 
 /* A document cannot be changed, so this file changes shallow copies of its nodes. A copy keeps its
- * line, column and path for error messages. */
+ * line and column for error messages. */
 
 /* Frees @memory with the request, and returns it. */
 static gpointer
@@ -39,8 +39,15 @@ copy_node (SafeguardRequest *request, const SafeguardNode *node, const Safeguard
         copy[++n] = *child;
   copy->n_children = n;
   copy->first = n > 0 ? &copy[1] : NULL;
+  /* The path of a list item is found by looking for that very node among its parent's children. */
+  if (node->key == NULL)
+    copy->parent = NULL;
   for (guint i = 1; i <= n; i++)
-    copy[i].next = i < n ? &copy[i + 1] : NULL;
+    {
+      copy[i].next = i < n ? &copy[i + 1] : NULL;
+      if (copy[i].key == NULL)
+        copy[i].parent = copy;
+    }
 
   return copy;
 }

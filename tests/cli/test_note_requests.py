@@ -32,6 +32,13 @@ class NoteRequests(CommandTest):
                           input={'id': 'c', 'events': [referral, {'type': 'strategy', 'at': '2026-03-05'}]})
         self.assertEqual(both['result'], record['result'])
 
+    def test_a_problem_in_a_record_with_a_note_has_a_place(self):
+        for events in ([], [{'type': 'neglect'}]):
+            answer = self.ask('journey', at=AT, input={'id': 'c', 'events': events, 'note': 'dad hits him'})
+            self.assertIn('sign-without-date', [finding['code'] for finding in answer['findings']])
+        record = {'kind': 'between-partners', 'id': '', 'note': 'raised yesterday'}
+        self.assertEqual(self.ask('diary', at=AT, inputs=[record])['error']['at']['line'], 1)
+
     def test_a_note_needs_a_date_and_danger_still_comes_first(self):
         for verb in ('journey', 'dispute'):
             answer = self.ask(verb, input={'note': 'the baby is not breathing'})
