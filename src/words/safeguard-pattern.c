@@ -15,6 +15,7 @@ safeguard_pattern_compile (SafeguardPattern *self)
       if (regex == NULL)
         g_error ("%s", error->message);
       g_once_init_leave (&self->compiled, regex);
+      /* cppcheck-suppress memleak ; the pattern keeps it */
     }
 
   return self->compiled;

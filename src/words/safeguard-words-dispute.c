@@ -99,11 +99,14 @@ says (const char *text, SafeguardPattern *pattern)
 static char *
 blank_out (char *plain, SafeguardPattern *pattern)
 {
-  g_autofree char *old = plain;
   char *rest
-      = g_regex_replace_literal (safeguard_pattern_compile (pattern), old, -1, 0, ",", 0, NULL);
+      = g_regex_replace_literal (safeguard_pattern_compile (pattern), plain, -1, 0, ",", 0, NULL);
 
-  return rest != NULL ? rest : g_steal_pointer (&old);
+  if (rest == NULL)
+    return plain;
+  g_free (plain);
+
+  return rest;
 }
 
 /* --- escalation */
