@@ -383,7 +383,7 @@ test_write (void)
                                   "\"notification-sent\"]"));
   g_assert_nonnull (strstr (full, "{\"date\":\"2019-10-10\",\"kind\":\"working\",\"counted\":true,"
                                   "\"number\":1,\"name\":null,\"published\":null,\"text\":"
-                                  "\"Thu 10 Oct 2019  1\"}"));
+                                  "\"Thu 10 Oct 2019  1\",\"description\":"));
 }
 
 static void

@@ -34,10 +34,13 @@ class ScreensTest(test_conformance.ConformanceTest):
                     answer = json.loads(out) if out.startswith('{') else {}
                     if 'summary' not in answer:
                         continue
+                    self.assertLess(len(answer['summary']['short']), 50)
+                    # The other commands print a list, a table or a file.
+                    if 'safeguard-ruling' not in answer and request['verb'] not in ('due', 'fund-shares'):
+                        continue
                     if 'policy' in request and not request.get('model'):
                         asked.append('--no-model')
                     self.assertTrue(words(self.text(*asked)).startswith(words(draw(answer))), draw(answer))
-                    self.assertLess(len(answer['summary']['short']), 50)
                     drawn[request['verb']] = drawn.get(request['verb'], 0) + 1
         self.assertGreaterEqual(sum(drawn.values()), 150)
         self.assertLessEqual({'assess', 'incident', 'dispute', 'review', 'due', 'may', 'vote', 'meeting', 'check',

@@ -23,6 +23,8 @@ FLOORS = {
 MISSION = {'thresholds', 'governance', 'reviews', 'escalation', 'funding', 'journey'}
 # The command reaches these through a request, as every other program does.
 CLOSED_TO_THE_COMMAND = {'sheet', 'output', 'disclosure', 'notes', 'authoring', 'office', 'year', 'report', 'caseload'}
+# The command resolves "yesterday" in its options itself, so that it can say what it guessed.
+OPEN_TO_THE_COMMAND = 'safeguard-relative-date-private.h'
 _INCLUDE = re.compile(r'^\s*#\s*include\s+["<]([^">]+)[">]', re.M)
 _MEMBER = re.compile(r'^(?:.*/)?(?P<room>[a-z]+)_safeguard-[\w-]+\.c\.o:')
 
@@ -68,7 +70,8 @@ def judge(edges):
         reason = forbidden(user, used)
         if reason:
             yield f'{where}: {reason}'
-        if user == 'cli' and used in CLOSED_TO_THE_COMMAND and where.endswith('-private.h'):
+        is_private = where.endswith('-private.h') and not where.endswith(OPEN_TO_THE_COMMAND)
+        if user == 'cli' and used in CLOSED_TO_THE_COMMAND and is_private:
             yield f'{where}: the command may not use the private headers of {used}. Use safeguard_door_ask()'
     rooms = circle(uses)
     if rooms:

@@ -39,7 +39,8 @@ function section(answers, changed, current) {
     /** @param {PackScreen} screen */
     show(screen) {
       node.hidden = screen.id !== current();
-      keepInPlace(node, fields, screen.questions, ({key, ask, help, choices}) => JSON.stringify([key, ask, help, choices]),
+      keepInPlace(node, fields, screen.questions,
+        ({key, ask, help, choices}) => JSON.stringify([key, ask, help, choices.map(({value, label}) => [value, label])]),
         question => packField(question, answers[question.key]?.toString(), value => changed(question.key, value)));
     },
   };
