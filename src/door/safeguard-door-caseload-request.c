@@ -29,6 +29,24 @@ read_flag (const SafeguardNode *root, const char *key, SafeguardIssueLog *log)
   return value;
 }
 
+/* Replaces the usual message, which only gives a range, with @expected. */
+static gboolean
+read_number (const SafeguardNode *node,
+             gint64 min,
+             const char *expected,
+             SafeguardIssueLog *log,
+             gint64 *number)
+{
+  g_autoptr (SafeguardIssueLog) trial = safeguard_issue_log_new (TRUE);
+  g_autoptr (GError) error = NULL;
+  gboolean is_read = safeguard_node_as_integer (node, min, G_MAXINT, trial, number);
+
+  if (!safeguard_issue_log_check (trial, &error))
+    safeguard_node_complain (node, log, error->code, NULL, "expected %s", expected);
+
+  return is_read;
+}
+
 /* --- what to count */
 
 /* Part of an id is enough if no other id has it. */
@@ -111,8 +129,8 @@ read_counting (SafeguardCaseloadRequest *self, const SafeguardNode *root, Safegu
   self->future = read_flag (root, "future", log);
   read_periods (self, safeguard_node_get (root, "period"), log);
   self->said.rolling = read_flag (root, "rolling", log);
-  safeguard_node_as_integer (safeguard_node_get (root, "population"), 1, G_MAXINT, log,
-                             &population);
+  read_number (safeguard_node_get (root, "population"), 1,
+               "the number of children who live in the area, such as 62500", log, &population);
   self->said.population = (guint)population;
 }
 
@@ -124,8 +142,11 @@ read_threshold (const SafeguardNode *root, SafeguardIssueLog *log)
   gboolean publish = read_flag (root, "publish", log);
   gint64 threshold = SAFEGUARD_DEFAULT_THRESHOLD;
 
-  if (safeguard_node_as_integer (node, 2, G_MAXINT, log, &threshold) && !publish)
-    reject (node, log, "a threshold needs the publish option too");
+  if (read_number (node, 2, "the smallest number to publish, which must be 2 or more", log,
+                   &threshold)
+      && !publish)
+    reject (node, log,
+            "this only applies to published figures. Add --publish (in JSON, 'publish')");
 
   return publish ? (guint)threshold : 0;
 }
@@ -138,7 +159,8 @@ safeguard_caseload_request_check_picture (const SafeguardCaseloadRequest *self)
   if (self->tables.threshold > 0)
     return "the picture shows small numbers, so it cannot be published";
   if (self->periods != NULL || self->said.rolling)
-    return "the picture compares years to 31 March, so it cannot show a period or a rolling year";
+    return "the picture compares years to 31 March. Leave out --period and --rolling (in JSON, "
+           "'period' and 'rolling')";
 
   return NULL;
 }

@@ -238,11 +238,18 @@ class Periods(unittest.TestCase):
                     self.assertFalse([n for n in said.values() if 0 < n < 6])
 
     def test_what_is_refused(self):
+        def reason(*arguments):
+            return ' '.join(self.ask(path, *arguments, status=2).split())
         path = self.referrals(1001)
         for form in ('--ics', '--children'):
-            self.assertIn(f'{form}: ', self.ask(path, form, *options(QUARTERS), status=2))
+            self.assertRegex(reason(form, *options(QUARTERS)), f'{form}: .* only one period')
         for wrong in ('2023-24 Q5', 'Q3 rolling', 'rolling rolling', ''):
-            self.assertIn('--period: ', self.ask(path, *options(['2023-24', wrong]), status=2))
+            self.assertIn('--period: expected a quarter', reason(*options(['2023-24', wrong])))
+        for wrong in ('0', 'many'):
+            self.assertRegex(reason('--population', wrong), '--population: .* children who live in the area')
+        self.assertRegex(reason('--publish', '--threshold', '1'), '--threshold: .* 2 or more')
+        self.assertRegex(reason('--threshold', '6'), '--threshold: .* Add --publish')
+        self.assertRegex(reason('--rolling', '--svg', f'{path}.svg'), '--svg: .* Leave out --period and --rolling')
         self.assertIn('40 at most', self.ask(path, *options(['2023-24'] * 41), status=1))
         self.assertIn('1000 at most', self.ask(path, '--publish', '--by', 'Child ID', *options(QUARTERS), status=1))
 
