@@ -253,8 +253,8 @@ save_documents (SafeguardCommand *command, SafeguardResponse *response, GError *
 {
   g_autoptr (SafeguardCliFiles) files = safeguard_cli_files_new (command, NULL);
 
-  command->picture_is_public
-      = command->svg != NULL && !safeguard_response_is_document_private (response, PICTURE);
+  /* Colleagues may read a picture that names nobody. The names of groups could be people's. */
+  command->picture_is_public = options.by == NULL;
 
   return (command->svg == NULL || add_picture (files, response, error))
          && (options.output == NULL || add_workbook (files, response, error))

@@ -236,10 +236,8 @@ list_parts (gpointer content, SafeguardResponse *response)
   if (safeguard_caseload_request_check_picture (request) == NULL)
     {
       safeguard_response_add_table (response, PICTURE_NOTES);
-      /* The names of groups come from the files, and could be people's. */
-      safeguard_response_add_document (response, PICTURE,
-                                       request->said.by == NULL ? SAFEGUARD_DOCUMENT_PUBLIC
-                                                                : SAFEGUARD_DOCUMENT_PRIVATE);
+      /* It shows small numbers. */
+      safeguard_response_add_document (response, PICTURE, SAFEGUARD_DOCUMENT_PRIVATE);
     }
   if (safeguard_caseload_request_check_list (request) == NULL)
     {

@@ -137,7 +137,7 @@ test_every_part_can_be_made (void)
               = g_str_has_suffix (*name, ".xlsx") ? NULL : read_document (response, *name);
           gboolean is_private = safeguard_response_is_document_private (response, *name);
 
-          g_assert_false (is_published && is_private);
+          g_assert_cmpint (is_private, ==, !is_published);
           g_assert_true (is_private || text == NULL || strstr (text, "A-2") == NULL);
         }
     }
