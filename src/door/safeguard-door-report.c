@@ -320,7 +320,11 @@ make_table (gpointer content, const char *id, GError **error)
       if (self->public_tables == NULL)
         self->public_tables = safeguard_report_list_public (self->report);
 
-      return copy_table (self->public_tables, id + strlen (PUBLIC));
+      SafeguardListing *table = copy_table (self->public_tables, id + strlen (PUBLIC));
+
+      table->id = g_string_chunk_insert (table->texts, id);
+
+      return table;
     }
 
   g_autoptr (GPtrArray) listings = safeguard_report_select_tables (self->report, TRUE);

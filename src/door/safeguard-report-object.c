@@ -9,7 +9,8 @@
  * The draft of a partnership's yearly (annual) report, made from the business unit's records. It
  * gives the same answer as the `report` request of [method@Door.ask].
  *
- * Only the page is for the public. A report may be shared between threads.
+ * Only the page and the tables whose ids start with `public/` are for the public. A report may be
+ * shared between threads.
  *
  * Since: 1.3
  */
@@ -294,7 +295,8 @@ safeguard_report_get_table_ids (SafeguardReport *self)
  * @id: one of the ids from [method@Report.get_table_ids]
  * @error: return location for an error
  *
- * Makes a table for the business unit. Small numbers are not suppressed, so do not publish it.
+ * Makes a table. If @id starts with `public/`, small numbers are suppressed. Every other table is
+ * for the business unit, so do not publish it.
  *
  * Returns: (transfer full): the table, or %NULL with %SAFEGUARD_ERROR_UNKNOWN_KEY
  *

@@ -45,9 +45,6 @@ void safeguard_response_add_document (SafeguardResponse *self,
                                       SafeguardDocumentFlags flags);
 /* Keeps @data until the content has been freed. */
 void safeguard_response_keep (SafeguardResponse *self, gpointer data, GDestroyNotify destroy);
-/* The content, if the response was made with @funcs, and otherwise NULL. (transfer none) */
-gpointer safeguard_response_peek_content (SafeguardResponse *self,
-                                          const SafeguardResponseFuncs *funcs);
 
 /* Takes @text. (transfer full) */
 GBytes *safeguard_response_take_text (char *text);

@@ -126,12 +126,6 @@ safeguard_response_keep (SafeguardResponse *self, gpointer data, GDestroyNotify 
   g_array_append_val (self->kept, kept);
 }
 
-gpointer
-safeguard_response_peek_content (SafeguardResponse *self, const SafeguardResponseFuncs *funcs)
-{
-  return self->funcs == funcs ? self->content : NULL;
-}
-
 GBytes *
 safeguard_response_take_text (char *text)
 {
@@ -230,7 +224,8 @@ safeguard_response_get_summary (SafeguardResponse *self)
  * @self: a response
  *
  * Gets the ids of the tables that [method@Response.make_table] can make. Tables are for internal
- * use, and may identify children, unless the request had `"publish": true`.
+ * use, and may identify children. The exceptions are the tables of a caseload request with
+ * `"publish": true`, and the tables of a report whose ids start with `public/`.
  *
  * Returns: (transfer none) (array zero-terminated=1): the ids, which may be none
  *
