@@ -118,6 +118,15 @@ class AskTest(unittest.TestCase):
         caseload = wait(lambda callback: Safeguard.Caseload.read_async([file(CENSUS)], callback=callback))
         self.assertEqual(Safeguard.Caseload.read_finish(caseload).n_children, 10)
 
+    def test_paths(self):
+        for given in ([str(CENSUS)], [CENSUS], str(CENSUS), CENSUS):
+            self.assertEqual(json.loads(DOOR.ask(CASELOAD, given).to_json())['children'], 10)
+            result = wait(lambda callback, given=given: Safeguard.Caseload.read_async(given, callback=callback))
+            self.assertEqual(Safeguard.Caseload.read_finish(result).n_children, 10)
+        for given in (str(OFFICE), OFFICE):
+            report = Safeguard.Report.read(given, year='2025-26', on='2026-06-01')
+            self.assertEqual(json.loads(report.to_json())['due'], '2026-09-30')
+
     def test_the_report(self):
         report = Safeguard.Report.read([OFFICE], year='2025-26', on='2026-06-01')
         answer = json.loads(report.to_json())
@@ -126,6 +135,7 @@ class AskTest(unittest.TestCase):
                          answer['tables'])
         self.assertEqual([name for name in report.table_ids if not name.startswith('public/')],
                          [*answer['tables'], 'about', 'contents', 'published', 'withheld'])
+        self.assertEqual([report.make_table(name).id for name in report.table_ids], list(report.table_ids))
         self.assertIn('2025-26', report.to_html())
         self.assertEqual(report.to_workbook()[:2], b'PK')
         result = wait(lambda callback: Safeguard.Report.read_async(

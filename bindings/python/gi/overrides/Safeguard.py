@@ -403,6 +403,7 @@ def _adapt_namespace():
 
 
 _adapt_namespace()
+_raw.Report.read = staticmethod(values.with_one_path(_raw.Report.read))
 
 
 # --- what is asked by the thousand

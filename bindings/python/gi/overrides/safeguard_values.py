@@ -7,6 +7,7 @@ decimal places, an empty cell of a table.
 import collections.abc
 import datetime
 import decimal
+import functools
 import operator
 import os
 import re
@@ -221,14 +222,49 @@ def content(_name: str, value: Any) -> Any:
     return to_glib(value.encode() if isinstance(value, str) else value)
 
 
-def contents(name: str, value: Any) -> list:
+def is_path(value: Any) -> bool:
+    return isinstance(value, (str, os.PathLike))
+
+
+def _items(name: str, value: Any) -> list:
     if isinstance(value, (str, bytes)) or not hasattr(value, '__iter__'):
         raise TypeError(f'{name} is a list, not {type(value).__name__}')
-    given = [content(name, one) for one in value]
+    given = list(value)
     if any(one is None for one in given):
         # To C it is the end of the list, and what follows would be lost.
         raise TypeError(f'{name} is a list, and must not contain None')
     return given
+
+
+def contents(name: str, value: Any) -> list:
+    return [content(name, one) for one in _items(name, value)]
+
+
+def _objects_for_paths(name: str, value: Any, make: Callable[[Any], Any]) -> list:
+    given = [value] if is_path(value) else _items(name, value)
+    return [make(os.fspath(one)) if is_path(one) else one for one in given]
+
+
+def files(name: str, value: Any) -> list:
+    """One path, or a list of paths and Gio.File objects."""
+    return _objects_for_paths(name, value, Gio.File.new_for_path)
+
+
+def inputs(name: str, value: Any) -> list:
+    """One path, or a list of paths and Safeguard.Input objects."""
+    from gi.repository import Safeguard  # which imports this module
+    return _objects_for_paths(name, value, Safeguard.Input.new_for_path)
+
+
+def with_one_path(read: Callable[..., Any]) -> Callable[..., Any]:
+    """Lets `read` take one path in place of a list, for `paths` and for `return_files`."""
+    def listed(value: Any) -> Any:
+        return [value] if is_path(value) else value
+
+    @functools.wraps(read)
+    def call(paths: Any, return_files: Any = None, *arguments: Any, **named: Any) -> Any:
+        return read(listed(paths), listed(return_files), *arguments, **named)
+    return call
 
 
 def member_of(enumeration: Any) -> Callable[[str, Any], Any]:
@@ -259,6 +295,9 @@ CONVERTERS = {'utf8': text, 'filename': text, 'gboolean': yes_or_no, 'array': te
               'Date': day, 'DateTime': moment, 'Bytes': content,
               **{tag: whole_number for tag in WHOLE_NUMBERS}}
 
+# For an array of objects, by their type.
+ARRAY_CONVERTERS = {'Bytes': contents, 'File': files, 'Input': inputs}
+
 # What each of them gives back as it is.
 UNCHANGED: Dict[Any, type] = {text: str, whole_number: int, yes_or_no: bool}
 
@@ -266,7 +305,7 @@ UNCHANGED: Dict[Any, type] = {text: str, whole_number: int, yes_or_no: bool}
 def _converter(kind: Any) -> Callable[[str, Any], Any]:
     tag = kind.get_tag_as_string()
     if tag == 'array' and kind.get_param_type(0).get_tag_as_string() == 'interface':
-        return contents
+        return ARRAY_CONVERTERS.get(kind.get_param_type(0).get_interface().get_name(), _items)
     if tag == 'interface':
         interface = kind.get_interface()
         if hasattr(interface, 'get_values'):
