@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """count_private_symbols.py SOURCE-ROOT BUILD-ROOT: prints the library's private symbols that the command uses.
 
-A symbol is private if src/libsafeguard.map does not export it."""
+A symbol is private if src/libsafeguard.map does not export it. Fails if there are more than MAX_PRIVATE."""
 import collections
 import pathlib
 import re
@@ -9,6 +9,9 @@ import subprocess
 import sys
 
 import house
+
+# Lower this when the command uses fewer.
+MAX_PRIVATE = 82
 
 
 def find_objects(source: pathlib.Path, build: pathlib.Path) -> list[pathlib.Path]:
@@ -41,6 +44,8 @@ def main(source_root: str, build_root: str) -> None:
     for symbol in private:
         print(f'{symbol}: {" ".join(users[symbol])}')
     print(f'The command uses {len(private)} private symbols and {len(users) - len(private)} public symbols.')
+    if len(private) > MAX_PRIVATE:
+        sys.exit(f'The limit is {MAX_PRIVATE} private symbols. Use the public API or the JSON answer instead.')
 
 
 if __name__ == '__main__':
