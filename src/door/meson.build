@@ -50,6 +50,7 @@ safeguard_sources += files(
   'safeguard-refusal.c',
   'safeguard-report-object.c',
   'safeguard-request.c',
+  'safeguard-request-inputs.c',
   'safeguard-request-left-out.c',
   'safeguard-request-note.c',
   'safeguard-request-types.c',

@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-request-types-private.h"
 
+#include <string.h>
+
 #include "safeguard-fund-text-private.h"
 #include "safeguard-job-private.h"
 #include "safeguard-json-summary-private.h"
+#include "safeguard-request-inputs-private.h"
 
 /* The one route through the library: a request and its files go in, and a response comes out. */
 
@@ -28,6 +31,88 @@ report_records (guint done, guint total, gpointer data)
   monitor->progress (done, total, monitor->progress_data);
 }
 
+/* NULL if @request is NULL, or names no known type. */
+static const SafeguardRequestType *
+find_type (SafeguardDocument *request)
+{
+  const SafeguardNode *verb
+      = request != NULL ? safeguard_node_get (safeguard_document_get_root (request), "verb") : NULL;
+
+  return verb != NULL && verb->kind == SAFEGUARD_NODE_SCALAR
+             ? safeguard_request_type_find (verb->text)
+             : NULL;
+}
+
+/* No record is larger than a fund, and all inputs share that limit. Each reader has its own limit
+ * too. (transfer full) */
+static GBytes *
+load_record (SafeguardInput *input, gsize *n_loaded, GError **error)
+{
+  g_autoptr (GError) failure = NULL;
+  g_autoptr (GPtrArray) files = safeguard_inputs_load (
+      (SafeguardInput *[]){input, NULL}, SAFEGUARD_FUND_MAX_BYTES - *n_loaded, &failure);
+
+  if (files != NULL)
+    {
+      *n_loaded = MIN (*n_loaded + g_bytes_get_size (files->pdata[0]), SAFEGUARD_FUND_MAX_BYTES);
+      return g_bytes_ref (files->pdata[0]);
+    }
+  if (*n_loaded > 0 && g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_TOO_LARGE))
+    safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE,
+                         &(SafeguardPlace){.source = safeguard_input_get_source (input)}, NULL,
+                         "the files are larger than %" G_GSIZE_FORMAT " MiB in total",
+                         (gsize)SAFEGUARD_FUND_MAX_BYTES >> 20);
+  else
+    g_propagate_error (error, g_steal_pointer (&failure));
+
+  return NULL;
+}
+
+static void
+clear_record (gpointer record)
+{
+  g_bytes_unref (((SafeguardBeside *)record)->bytes);
+}
+
+/* Returns the inputs that could be read, as SafeguardBeside, because they may name danger.
+ * @first_failure is set if any could not. (transfer full) */
+static GArray *
+load_records (SafeguardInput *const *inputs, GError **first_failure)
+{
+  GArray *records = g_array_new (FALSE, FALSE, sizeof (SafeguardBeside));
+  gsize n_loaded = 0;
+
+  g_array_set_clear_func (records, clear_record);
+  for (; *inputs != NULL; inputs++)
+    {
+      SafeguardBeside record
+          = {safeguard_input_get_source (*inputs), safeguard_input_get_path (*inputs),
+             load_record (*inputs, &n_loaded, *first_failure == NULL ? first_failure : NULL)};
+
+      if (record.bytes != NULL)
+        g_array_append_val (records, record);
+    }
+
+  return records;
+}
+
+typedef struct
+{
+  SafeguardDoor *door;
+  const char *request;
+  const SafeguardAside *aside;
+} Rejected;
+
+static void
+write_rejection (gpointer item, SafeguardJson *json)
+{
+  const Rejected *self = item;
+
+  safeguard_door_write_refusal (self->door, safeguard_door_peek_catalogue (self->door),
+                                *self->aside->refusal, self->request, strlen (self->request),
+                                self->aside, json);
+}
+
 /* The types that read no files take the inputs as their records. @document is NULL if @request is
  * malformed. */
 static SafeguardResponse *
@@ -39,31 +124,30 @@ ask_about_records (SafeguardDoor *self,
                    GError **error)
 {
   static const SafeguardAnswerFormat format = {make_response, g_object_unref};
-  g_autoptr (GPtrArray) inputs = safeguard_monitor_begin (monitor, given, NULL);
-  /* No record is larger than a fund. Each reader has its own limit too. */
-  g_autoptr (GPtrArray) files = safeguard_inputs_load ((SafeguardInput *const *)inputs->pdata,
-                                                       SAFEGUARD_FUND_MAX_BYTES, error);
-
-  if (files == NULL)
-    return NULL;
-
-  guint n = inputs->len - 1;
-  g_autofree SafeguardBeside *records = g_new (SafeguardBeside, n);
+  const SafeguardRequestType *type = find_type (document);
   g_autoptr (GError) refusal = NULL;
-  const SafeguardAside aside = {.beside = records,
-                                .n_beside = n,
+  g_autoptr (GPtrArray) inputs = safeguard_monitor_begin (monitor, given, NULL);
+  g_autoptr (GArray) records = load_records ((SafeguardInput *const *)inputs->pdata, &refusal);
+  g_autoptr (SafeguardResponse) response = NULL;
+  const SafeguardAside aside = {.beside = records->len > 0 ? (gpointer)records->data : NULL,
+                                .n_beside = records->len,
                                 .progress = monitor->progress != NULL ? report_records : NULL,
                                 .progress_data = monitor,
                                 .request = document,
                                 .refusal = &refusal};
 
-  for (guint i = 0; i < n; i++)
-    records[i] = (SafeguardBeside){safeguard_input_get_source (inputs->pdata[i]),
-                                   safeguard_input_get_path (inputs->pdata[i]), files->pdata[i]};
+  if (g_cancellable_is_cancelled (monitor->cancellable))
+    return NULL;
+  if (refusal == NULL
+      && (type == NULL
+          || safeguard_request_check_inputs (type, safeguard_document_get_root (document),
+                                             records->len, &refusal)))
+    response = safeguard_door_answer_as (self, request, &aside, &format, NULL);
+  /* Packs, and the cases that compare them, are not about a child who needs help now. */
+  else if (type == NULL || !g_str_has_prefix (type->name, "policy-"))
+    response = make_response (write_rejection, &(Rejected){self, request, &aside}, NULL);
 
-  g_autoptr (SafeguardResponse) response
-      = safeguard_door_answer_as (self, request, &aside, &format, NULL);
-  SafeguardSummary *summary = safeguard_response_get_summary (response);
+  SafeguardSummary *summary = response != NULL ? safeguard_response_get_summary (response) : NULL;
 
   /* A program may only log an error, so danger is never reported as one. */
   if (refusal == NULL || (summary != NULL && safeguard_summary_is_danger (summary)))
@@ -71,17 +155,6 @@ ask_about_records (SafeguardDoor *self,
   g_propagate_error (error, g_steal_pointer (&refusal));
 
   return NULL;
-}
-
-static gboolean
-reads_files (SafeguardDocument *request)
-{
-  const SafeguardNode *verb = safeguard_node_get (safeguard_document_get_root (request), "verb");
-  const SafeguardRequestType *type = verb != NULL && verb->kind == SAFEGUARD_NODE_SCALAR
-                                         ? safeguard_request_type_find (verb->text)
-                                         : NULL;
-
-  return type != NULL && type->answer_files != NULL;
 }
 
 static SafeguardResponse *
@@ -100,8 +173,9 @@ ask (SafeguardDoor *self,
 
   /* A malformed request is reported below, with any danger that it names. */
   g_autoptr (SafeguardDocument) document = safeguard_document_read_request (request, NULL);
+  const SafeguardRequestType *type = find_type (document);
   SafeguardResponse *response
-      = document != NULL && reads_files (document)
+      = type != NULL && type->answer_files != NULL
             ? safeguard_door_ask_files (self, document, inputs, monitor, error)
             : ask_about_records (self, request, document, inputs, monitor, error);
 
@@ -121,10 +195,13 @@ ask (SafeguardDoor *self,
  *
  * Answers a request of any type. Types such as `caseload`, `year` and `report` read @inputs as
  * their files. For the types that evaluate records, @inputs take the place of `input` or `inputs`
- * in the request.
+ * in the request. A request is rejected if it would not read one of @inputs, or if an input takes
+ * the place of a key that the request also has.
  *
- * A request that is rejected but names immediate danger still gets a response. Its summary says to
- * call 999, and its JSON has `error` and `danger`.
+ * A rejected request still gets a response if immediate danger is named in the request, or in any
+ * input that could be read. Its summary says to call 999, and its JSON has `error` and `danger`.
+ * This applies to every type except `caseload`, `year`, `report`, `report-check` and the types that
+ * start with `policy-`, which only give the error.
  *
  * Returns: (transfer full): the response, or %NULL with the reason that the request was rejected,
  *   or with %G_IO_ERROR_CANCELLED

@@ -39,10 +39,8 @@ read_text (SafeguardRequest *request, guint beside, const char *what)
   g_autofree char *name_key = g_strconcat (what, "-name", NULL);
   const SafeguardNode *root = request->root;
 
-  if (request->beside != NULL)
+  if (beside < request->n_beside)
     {
-      if (beside >= request->n_beside)
-        return text;
       text.name = g_strdup (request->beside[beside].name);
       text.path = request->beside[beside].path;
       text.bytes = g_bytes_ref (request->beside[beside].bytes);

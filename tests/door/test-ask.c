@@ -207,6 +207,114 @@ test_danger_in_a_rejected_request (void)
                    SAFEGUARD_ACTION_EMERGENCY);
 }
 
+#define ON(verb, members)                                                                          \
+  REQUEST ("\"verb\": \"" verb "\", \"policy\": \"england\", \"on\": \"2026-06-01\"" members)
+#define HARM "{\"present\": [\"significant-harm\"]}"
+#define DANGER "{\"present\": [\"immediate-danger\"]}"
+#define MISSING "no-such-file"
+#define COMPARE(members)                                                                           \
+  REQUEST ("\"verb\": \"policy-compare\", \"first\": \"stockport-2017\", \"second\": "             \
+           "\"stockport-2019\"" members)
+
+/* Each of @texts is the content of an input, or MISSING. */
+static SafeguardResponse *
+try_with_texts (const char *request, const char *const *texts, GError **error)
+{
+  SafeguardInput *inputs[4] = {NULL};
+
+  for (guint i = 0; texts[i] != NULL; i++)
+    inputs[i] = g_str_equal (texts[i], MISSING) ? safeguard_input_new_for_path (MISSING)
+                                                : input_for_text (texts[i]);
+
+  SafeguardResponse *response = safeguard_door_ask (door, request, inputs, NULL, NULL, NULL, error);
+
+  for (guint i = 0; inputs[i] != NULL; i++)
+    g_object_unref (inputs[i]);
+
+  return response;
+}
+
+static void
+test_unused_inputs (void)
+{
+  static const struct
+  {
+    const char *request, *texts[4];
+  } cases[] = {
+      {ASSESS, {HARM, HARM}},
+      {ON ("assess", ", \"input\": " HARM), {HARM}},
+      {ON ("assess", ", \"input-text\": \"{}\""), {HARM}},
+      {ON ("who", ""), {HARM}},
+      {ON ("risk", ", \"score\": 4"), {HARM}},
+      {ON ("diary", ", \"inputs\": []"), {HARM}},
+      {ON ("redate", ", \"holidays\": []"), {HARM}},
+      {ON ("fund-import", ", \"input-text\": \"a\""), {HARM, HARM}},
+      {COMPARE (""), {HARM, DANGER}},
+      {COMPARE (", \"input\": " HARM), {HARM}},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (GError) error = NULL;
+
+      g_assert_null (try_with_texts (cases[i].request, cases[i].texts, &error));
+      g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_WRONG_VALUE);
+    }
+}
+
+static void
+test_inputs_with_keys (void)
+{
+  static const struct
+  {
+    const char *request, *texts[3];
+  } cases[] = {
+      {ON ("diary", ""), {"[]", "[]"}},
+      {COMPARE (""), {HARM}},
+      {REQUEST ("\"verb\": \"policy-check\", \"scenarios-text\": \"[]\""), {"{}"}},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (GError) error = NULL;
+      g_autoptr (SafeguardResponse) response
+          = try_with_texts (cases[i].request, cases[i].texts, &error);
+
+      g_assert_no_error (error);
+      g_assert_nonnull (response);
+    }
+}
+
+static void
+test_danger_with_rejected_inputs (void)
+{
+  static const struct
+  {
+    const char *request, *texts[3], *code;
+  } cases[] = {
+      {ASSESS, {HARM, DANGER}, "wrong-value"},
+      {ON ("assess", ", \"input\": " DANGER), {HARM}, "wrong-value"},
+      {ON ("who", ""), {DANGER}, "wrong-value"},
+      {ON ("assess", ", \"input\": " DANGER), {MISSING}, "file-unreadable"},
+      {ON ("diary", ""), {DANGER, MISSING}, "file-unreadable"},
+      {ON ("diary", ""), {MISSING, DANGER}, "file-unreadable"},
+      {"{", {MISSING, DANGER}, "file-unreadable"},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (SafeguardResponse) response
+          = try_with_texts (cases[i].request, cases[i].texts, NULL);
+      g_autoptr (JsonObject) answer = parse (safeguard_response_to_json (response, NULL));
+
+      g_assert_cmpstr (
+          json_object_get_string_member (json_object_get_object_member (answer, "error"), "code"),
+          ==, cases[i].code);
+      g_assert_cmpint (safeguard_summary_get_action (safeguard_response_get_summary (response)), ==,
+                       SAFEGUARD_ACTION_EMERGENCY);
+    }
+}
+
 static void
 test_table (void)
 {
@@ -527,6 +635,9 @@ main (int argc, char **argv)
   g_test_add_func ("/door/ask/rejected", test_rejected);
   g_test_add_func ("/door/ask/without-files", test_without_files);
   g_test_add_func ("/door/ask/danger-in-a-rejected-request", test_danger_in_a_rejected_request);
+  g_test_add_func ("/door/ask/unused-inputs", test_unused_inputs);
+  g_test_add_func ("/door/ask/inputs-with-keys", test_inputs_with_keys);
+  g_test_add_func ("/door/ask/danger-with-rejected-inputs", test_danger_with_rejected_inputs);
   g_test_add_func ("/door/ask/table", test_table);
   g_test_add_func ("/door/ask/streams", test_streams);
   g_test_add_func ("/door/ask/progress", test_progress);
