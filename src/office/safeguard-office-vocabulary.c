@@ -106,8 +106,11 @@ find_lists (char **words, guint n)
   g_autoptr (GString) term = g_string_new (NULL);
 
   for (guint i = 0; i < n; i++)
-    g_string_append_printf (term, "%s%s", i > 0 ? " " : "",
-                            is_number (words[i], 1, 3) ? "0" : words[i]);
+    {
+      if (i > 0)
+        g_string_append_c (term, ' ');
+      g_string_append (term, is_number (words[i], 1, 3) ? "0" : words[i]);
+    }
 
   g_autofree char *council = g_strdelimit (g_strdup (term->str), " ", '-');
   guint lists = GPOINTER_TO_UINT (g_hash_table_lookup (get_terms (), term->str));

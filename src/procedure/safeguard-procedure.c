@@ -280,6 +280,9 @@ safeguard_procedure_find_act (const SafeguardProcedure *self, const char *id, GE
 
   if (position != SAFEGUARD_NOWHERE)
     return position;
+  /* Looking for a near name is slow. */
+  if (error == NULL)
+    return SAFEGUARD_NO_ACT;
 
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, NULL,
                        safeguard_nearest (id, (const char *const *)self->act_ids->pdata),
