@@ -11,6 +11,7 @@ import pathlib
 import pickle
 import re
 import shutil
+import signal
 import sys
 import tempfile
 import threading
@@ -278,6 +279,8 @@ class CaseloadTest(Case):
                 time.sleep(0.001)
             _thread.interrupt_main()
 
+        # A job in the background of a script starts with Ctrl-C ignored.
+        self.addCleanup(signal.signal, signal.SIGINT, signal.signal(signal.SIGINT, signal.default_int_handler))
         for thread in readers():
             thread.join()
         with self.assertRaises(KeyboardInterrupt):
