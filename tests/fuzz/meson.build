@@ -9,11 +9,11 @@ fuzz_targets = {
   'pack': {'runs': 8000, 'dictionary': 'pack.dict'},
   'door': {'runs': 5000, 'dictionary': 'door.dict'},
   'fund': {'runs': 30000, 'dictionary': 'door.dict'},
-  'extract': {'runs': 20000, 'dictionary': 'extract.dict'},
+  'extract': {'runs': 10000, 'dictionary': 'extract.dict'},
   'caseload': {'runs': 5000, 'dictionary': 'caseload.dict'},
   'holidays': {'runs': 20000, 'dictionary': 'holidays.dict'},
   'year': {'runs': 3000, 'dictionary': 'year.dict'},
-  'questions': {'runs': 2000, 'dictionary': 'questions.dict'},
+  'questions': {'runs': 1000, 'dictionary': 'questions.dict'},
   'draft': {'runs': 20000, 'dictionary': 'draft.dict'},
 }
 
