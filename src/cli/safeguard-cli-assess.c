@@ -101,7 +101,12 @@ run (SafeguardCommand *command)
   if (file == NULL && safeguard_cli_can_interview ())
     return safeguard_cli_interview (command, print);
   if (file != NULL && safeguard_cli_is_note (command->rest))
-    return safeguard_cli_ask_note (command, print);
+    {
+      /* Confirming at a terminal needs all the questions. */
+      command->first_screen
+          = !command->json && !command->explain && !safeguard_cli_can_interview ();
+      return safeguard_cli_ask_note (command, print);
+    }
   if (file != NULL && command->rest[1] == NULL && safeguard_cli_holds_cases (file))
     return safeguard_cli_judge_cases (command, file);
 
