@@ -10,7 +10,13 @@
 
 /* The records of a partnership's office: what is late and what is due, and then any table. */
 
-#define N_TABLE_OPTIONS 17
+enum
+{
+#define TABLE(name, id, ...) TABLE_##id,
+#define TABLE_OF_GROUP(...)
+#include "safeguard-year-tables.def"
+  N_TABLE_OPTIONS
+};
 
 static struct
 {
@@ -40,38 +46,11 @@ static const GOptionEntry option_entries[] = {
 };
 
 /* Each has the id of its table as its name. */
-static const GOptionEntry table_entries[N_TABLE_OPTIONS + 1] = {
-    {"late", 0, 0, G_OPTION_ARG_NONE, &options.tables[0], "what is late, or due within four weeks"},
-    {"actions", 0, 0, G_OPTION_ARG_NONE, &options.tables[1], "the open actions"},
-    {"figures", 0, 0, G_OPTION_ARG_NONE, &options.tables[2],
-     "the figures of the last quarter, and how they changed"},
-    {"risks", 0, 0, G_OPTION_ARG_NONE, &options.tables[3],
-     "the open risks, beside the limit of their group"},
-    {"attendance", 0, 0, G_OPTION_ARG_NONE, &options.tables[4],
-     "who came to which group since 1 April"},
-    {"training", 0, 0, G_OPTION_ARG_NONE, &options.tables[5],
-     "the courses since 1 April, and who came"},
-    {"audits", 0, 0, G_OPTION_ARG_NONE, &options.tables[6], "the audits, and how far each is"},
-    {"incidents", 0, 0, G_OPTION_ARG_NONE, &options.tables[7],
-     "serious incidents: notification, rapid review and local review"},
-    {"disputes", 0, 0, G_OPTION_ARG_NONE, &options.tables[8],
-     "the disputes, and their time limits"},
-    {"meetings", 0, 0, G_OPTION_ARG_NONE, &options.tables[9],
-     "the meetings that were held, and whether they were quorate"},
-    {"decisions", 0, 0, G_OPTION_ARG_NONE, &options.tables[10],
-     "the decisions: whose they were, and whether votes were carried"},
-    {"fund", 0, 0, G_OPTION_ARG_NONE, &options.tables[11],
-     "contributions, spending and the balance"},
-    {"statement", 0, 0, G_OPTION_ARG_NONE, &options.tables[12],
-     "the fund under the headings of the area's documents"},
-    {"limits", 0, 0, G_OPTION_ARG_NONE, &options.tables[13],
-     "each group's limit of risks, beside the area's"},
-    {"expected-attendance", 0, 0, G_OPTION_ARG_NONE, &options.tables[14],
-     "attendance beside what the area's documents expect"},
-    {"duties", 0, 0, G_OPTION_ARG_NONE, &options.tables[15],
-     "the duties of the year, and when each is next due"},
-    {"faults", 0, 0, G_OPTION_ARG_NONE, &options.tables[16],
-     "what is wrong or unclear in the files, and where"},
+static const GOptionEntry table_entries[] = {
+#define TABLE(name, id, description, ...)                                                          \
+  {name, 0, 0, G_OPTION_ARG_NONE, &options.tables[TABLE_##id], description},
+#define TABLE_OF_GROUP(...)
+#include "safeguard-year-tables.def"
     {NULL},
 };
 

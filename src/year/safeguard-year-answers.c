@@ -7,36 +7,11 @@
 #include "safeguard-nearest-private.h"
 #include "safeguard-summary-lines-private.h"
 
-/* In the order of the first screen and of the page. */
 static const SafeguardYearSubject subjects[] = {
-    {"late", safeguard_year_list_late, NULL, safeguard_year_tell_late, "kind group", FALSE},
-    {"agenda", safeguard_year_list_agenda, safeguard_year_write_agenda,
-     safeguard_year_tell_next_meeting, NULL, TRUE},
-    {"actions", safeguard_year_list_actions, safeguard_year_write_actions, NULL,
-     "group source priority raised", TRUE},
-    {"figures", safeguard_year_list_figures, safeguard_year_write_figures,
-     safeguard_year_tell_figures, "agency quarter kind last_quarter last_year", TRUE},
-    {"risks", safeguard_year_list_risks, safeguard_year_write_risks, safeguard_year_tell_risks,
-     "owner likelihood impact typed_score score_before mitigation reviewed", TRUE},
-    {"attendance", safeguard_year_list_attendance, safeguard_year_write_attendance, NULL,
-     "deputies apologies", TRUE},
-    {"training", safeguard_year_list_training, NULL, NULL,
-     "booked learners confidence_before confidence_after asked_later answered changed", FALSE},
-    {"audits", safeguard_year_list_audits, NULL, NULL, "kind group done report_due reported asked",
-     TRUE},
-    {"incidents", safeguard_year_list_incidents, NULL, NULL,
-     "known notified rapid_review_finished published note", TRUE},
-    {"disputes", safeguard_year_list_disputes, NULL, NULL, "stage settled note", TRUE},
-    {"meetings", safeguard_year_list_meetings, NULL, NULL, "ref present expected", FALSE},
-    {"decisions", safeguard_year_list_decisions, NULL, NULL, "group again", FALSE},
-    {"fund", safeguard_year_list_fund, NULL, NULL, NULL, TRUE},
-    {"statement", safeguard_year_list_statement, NULL, NULL, "note", FALSE},
-    {"limits", safeguard_year_list_limits, NULL, safeguard_year_tell_limits, NULL, FALSE},
-    {"expected-attendance", safeguard_year_list_expected_attendance, NULL,
-     safeguard_year_tell_expected_attendance, NULL, TRUE},
-    {"duties", safeguard_year_list_duties, NULL, NULL, NULL, FALSE},
-    {"faults", safeguard_year_list_faults, safeguard_year_write_faults, safeguard_year_tell_faults,
-     NULL, FALSE},
+#define TABLE(name, id, description, write, tell, details, is_on_page)                             \
+  {name, safeguard_year_list_##id, write, tell, details, is_on_page},
+#define TABLE_OF_GROUP TABLE
+#include "safeguard-year-tables.def"
     {NULL},
 };
 

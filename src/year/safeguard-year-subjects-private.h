@@ -4,7 +4,7 @@
 #include "safeguard-year-answers-private.h"
 #include "safeguard-year-standing-private.h"
 
-/* What the year is asked about. Each subject is one line of the table in safeguard-year-answers.c,
+/* What the year is asked about. Each subject is one entry in safeguard-year-tables.def,
  * from which follow its table in JSON, its sheet and its part of the page. */
 
 /* What is due within so many days is told beside what is late. */
