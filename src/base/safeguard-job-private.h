@@ -16,16 +16,27 @@ typedef struct
   gpointer user_data;
 } SafeguardJobCallbacks;
 
+/* What the work needs. The job takes @inputs and @data, and adds a reference to @catalogue. */
+typedef struct
+{
+  GPtrArray *inputs;             /* of SafeguardInput, followed by NULL */
+  SafeguardCatalogue *catalogue; /* may be NULL */
+  gpointer data;                 /* may be NULL */
+  GDestroyNotify free_data;
+} SafeguardJobArguments;
+
 /* Returns a GObject, or NULL with an error. (transfer full) */
-typedef gpointer (*SafeguardJobFunc) (gpointer data, SafeguardMonitor *monitor, GError **error);
+typedef gpointer (*SafeguardJobFunc) (gpointer source,
+                                      const SafeguardJobArguments *arguments,
+                                      SafeguardMonitor *monitor,
+                                      GError **error);
 
 /* Only @run is called in the other thread. Everything else is called in the thread-default main
  * context of the caller, because GJS accepts calls from no other thread. The callback gets a GTask
  * with @source, which may be NULL, and with @run as its source tag. */
 void safeguard_job_start (gpointer source,
                           SafeguardJobFunc run,
-                          gpointer data,
-                          GDestroyNotify free_data,
+                          const SafeguardJobArguments *arguments,
                           const SafeguardJobCallbacks *callbacks);
 /* Whether @result is that of a job with this @source and function. */
 gboolean safeguard_job_is_result (GAsyncResult *result, gpointer source, SafeguardJobFunc run);

@@ -5,8 +5,7 @@ typedef struct
 {
   GTask *task; /* the caller's */
   SafeguardJobFunc run;
-  gpointer data;
-  GDestroyNotify free_data;
+  SafeguardJobArguments arguments;
   SafeguardProgressCallback progress;
   gpointer progress_data;
   GDestroyNotify progress_destroy;
@@ -23,7 +22,10 @@ job_clear (gpointer data)
 
   if (self->progress_destroy != NULL)
     self->progress_destroy (self->progress_data);
-  self->free_data (self->data);
+  if (self->arguments.data != NULL)
+    self->arguments.free_data (self->arguments.data);
+  g_ptr_array_unref (self->arguments.inputs);
+  g_clear_object (&self->arguments.catalogue);
   g_mutex_clear (&self->lock);
   g_object_unref (self->task);
 }
@@ -83,7 +85,8 @@ run_in_thread (GTask *worker, gpointer source, gpointer data, GCancellable *unus
                               .progress = self->progress != NULL ? queue_progress : NULL,
                               .progress_data = self};
   GError *error = NULL;
-  gpointer object = self->run (self->data, &monitor, &error);
+  gpointer object
+      = self->run (g_task_get_source_object (self->task), &self->arguments, &monitor, &error);
 
   if (object != NULL)
     g_task_return_pointer (worker, object, g_object_unref);
@@ -110,8 +113,7 @@ finish (GObject *source, GAsyncResult *worker, gpointer data)
 void
 safeguard_job_start (gpointer source,
                      SafeguardJobFunc run,
-                     gpointer data,
-                     GDestroyNotify free_data,
+                     const SafeguardJobArguments *arguments,
                      const SafeguardJobCallbacks *callbacks)
 {
   Job *self = g_atomic_rc_box_new0 (Job);
@@ -121,8 +123,9 @@ safeguard_job_start (gpointer source,
   self->task
       = g_task_new (source, callbacks->cancellable, callbacks->callback, callbacks->user_data);
   self->run = run;
-  self->data = data;
-  self->free_data = free_data;
+  self->arguments = *arguments;
+  if (arguments->catalogue != NULL)
+    g_object_ref (arguments->catalogue);
   self->progress = callbacks->progress;
   self->progress_data = callbacks->progress_data;
   self->progress_destroy = callbacks->progress_destroy;

@@ -721,31 +721,31 @@ safeguard_caseload_read_bytes (GBytes *const *files,
 
 typedef struct
 {
-  GPtrArray *inputs;
   char *year, *by, *area;
-  SafeguardCatalogue *catalogue;
-} Arguments;
+} Options;
 
 static void
-arguments_free (gpointer data)
+options_free (gpointer data)
 {
-  Arguments *self = data;
+  Options *self = data;
 
-  g_ptr_array_unref (self->inputs);
   g_free (self->year);
   g_free (self->by);
   g_free (self->area);
-  g_clear_object (&self->catalogue);
   g_free (self);
 }
 
 static gpointer
-read_in_thread (gpointer data, SafeguardMonitor *monitor, GError **error)
+read_in_thread (gpointer source,
+                const SafeguardJobArguments *arguments,
+                SafeguardMonitor *monitor,
+                GError **error)
 {
-  const Arguments *self = data;
-  const SafeguardCaseSaid said = {self->year, self->by, self->area, self->catalogue, 0};
+  const Options *options = arguments->data;
+  const SafeguardCaseSaid said
+      = {options->year, options->by, options->area, arguments->catalogue, 0};
   g_autoptr (GPtrArray) inputs
-      = safeguard_monitor_begin (monitor, (SafeguardInput *const *)self->inputs->pdata, NULL);
+      = safeguard_monitor_begin (monitor, (SafeguardInput *const *)arguments->inputs->pdata, NULL);
 
   return safeguard_caseload_read_inputs ((SafeguardInput *const *)inputs->pdata, &said,
                                          safeguard_monitor_advance, monitor, error);
@@ -787,11 +787,12 @@ safeguard_caseload_read_async (GFile *const *files,
   g_return_if_fail (catalogue == NULL || SAFEGUARD_IS_CATALOGUE (catalogue));
   g_return_if_fail (cancellable == NULL || G_IS_CANCELLABLE (cancellable));
 
-  Arguments *arguments = g_new (Arguments, 1);
+  Options *options = g_new (Options, 1);
 
-  *arguments = (Arguments){safeguard_inputs_new_for_files (files), g_strdup (year), g_strdup (by),
-                           g_strdup (area), catalogue != NULL ? g_object_ref (catalogue) : NULL};
-  safeguard_job_start (NULL, read_in_thread, arguments, arguments_free,
+  *options = (Options){g_strdup (year), g_strdup (by), g_strdup (area)};
+  safeguard_job_start (NULL, read_in_thread,
+                       &(SafeguardJobArguments){safeguard_inputs_new_for_files (files), catalogue,
+                                                options, options_free},
                        &(SafeguardJobCallbacks){cancellable, progress, progress_data,
                                                 progress_destroy, callback, user_data});
 }

@@ -226,29 +226,13 @@ safeguard_door_ask (SafeguardDoor *self,
   return ask (self, request, inputs, &(SafeguardMonitor){cancellable, progress, user_data}, error);
 }
 
-typedef struct
-{
-  SafeguardDoor *door; /* the task has a reference */
-  char *request;
-  GPtrArray *inputs;
-} Arguments;
-
-static void
-arguments_free (gpointer data)
-{
-  Arguments *self = data;
-
-  g_free (self->request);
-  g_ptr_array_unref (self->inputs);
-  g_free (self);
-}
-
 static gpointer
-ask_in_thread (gpointer data, SafeguardMonitor *monitor, GError **error)
+ask_in_thread (gpointer source,
+               const SafeguardJobArguments *arguments,
+               SafeguardMonitor *monitor,
+               GError **error)
 {
-  const Arguments *self = data;
-
-  return ask (self->door, self->request, (SafeguardInput *const *)self->inputs->pdata, monitor,
+  return ask (source, arguments->data, (SafeguardInput *const *)arguments->inputs->pdata, monitor,
               error);
 }
 
@@ -285,13 +269,13 @@ safeguard_door_ask_async (SafeguardDoor *self,
   g_return_if_fail (request != NULL);
   g_return_if_fail (cancellable == NULL || G_IS_CANCELLABLE (cancellable));
 
-  Arguments *arguments = g_new (Arguments, 1);
+  GPtrArray *copy = safeguard_inputs_new ();
 
-  *arguments = (Arguments){self, g_strdup (request), safeguard_inputs_new ()};
   for (; inputs != NULL && *inputs != NULL; inputs++)
-    g_ptr_array_add (arguments->inputs, g_object_ref (*inputs));
-  g_ptr_array_add (arguments->inputs, NULL);
-  safeguard_job_start (self, ask_in_thread, arguments, arguments_free,
+    g_ptr_array_add (copy, g_object_ref (*inputs));
+  g_ptr_array_add (copy, NULL);
+  safeguard_job_start (self, ask_in_thread,
+                       &(SafeguardJobArguments){copy, NULL, g_strdup (request), g_free},
                        &(SafeguardJobCallbacks){cancellable, progress, progress_data,
                                                 progress_destroy, callback, user_data});
 }

@@ -44,26 +44,6 @@ safeguard_report_init (SafeguardReport *self)
 {
 }
 
-typedef struct
-{
-  char *request;
-  GPtrArray *inputs;
-  SafeguardCatalogue *catalogue;
-} Arguments;
-
-static void
-arguments_free (gpointer data)
-{
-  Arguments *self = data;
-
-  g_free (self->request);
-  g_ptr_array_unref (self->inputs);
-  g_clear_object (&self->catalogue);
-  g_free (self);
-}
-
-G_DEFINE_AUTOPTR_CLEANUP_FUNC (Arguments, arguments_free)
-
 static char *
 format_date (const GDate *on)
 {
@@ -76,16 +56,15 @@ format_date (const GDate *on)
   return g_date_time_format (now, "%F");
 }
 
-/* Takes both arrays, which have inputs followed by NULL. */
-static Arguments *
-arguments_new (GPtrArray *records,
-               GPtrArray *returns,
-               const char *year,
-               const char *area,
-               const GDate *on,
-               SafeguardCatalogue *catalogue)
+/* Takes both arrays, which have inputs followed by NULL. The data of the result is the request. */
+static SafeguardJobArguments
+make_arguments (GPtrArray *records,
+                GPtrArray *returns,
+                const char *year,
+                const char *area,
+                const GDate *on,
+                SafeguardCatalogue *catalogue)
 {
-  Arguments *self = g_new0 (Arguments, 1);
   g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
   g_autofree char *date = format_date (on);
 
@@ -99,19 +78,18 @@ arguments_new (GPtrArray *records,
   for (guint i = 0; returns->pdata[i] != NULL; i++)
     safeguard_json_put_text (json, safeguard_input_get_name (returns->pdata[i]));
   safeguard_json_end_array (json);
-  self->request = safeguard_json_to_text (json);
   g_ptr_array_remove_index (records, records->len - 1);
   g_ptr_array_extend_and_steal (records, returns);
-  self->inputs = records;
-  g_set_object (&self->catalogue, catalogue);
 
-  return self;
+  return (SafeguardJobArguments){records, catalogue, safeguard_json_to_text (json), g_free};
 }
 
 static gpointer
-read_report (gpointer data, SafeguardMonitor *monitor, GError **error)
+read_report (gpointer source,
+             const SafeguardJobArguments *arguments,
+             SafeguardMonitor *monitor,
+             GError **error)
 {
-  Arguments *arguments = data;
   g_autoptr (SafeguardCatalogue) catalogue = arguments->catalogue != NULL
                                                  ? g_object_ref (arguments->catalogue)
                                                  : safeguard_catalogue_new (NULL, error);
@@ -123,7 +101,7 @@ read_report (gpointer data, SafeguardMonitor *monitor, GError **error)
   g_autoptr (SafeguardReport) self = g_object_new (SAFEGUARD_TYPE_REPORT, NULL);
 
   self->response = safeguard_door_ask (
-      door, arguments->request, (SafeguardInput *const *)arguments->inputs->pdata,
+      door, arguments->data, (SafeguardInput *const *)arguments->inputs->pdata,
       monitor->cancellable, monitor->progress, monitor->progress_data, error);
 
   return self->response != NULL ? g_steal_pointer (&self) : NULL;
@@ -171,11 +149,14 @@ safeguard_report_read (const char *const *paths,
   g_return_val_if_fail (cancellable == NULL || G_IS_CANCELLABLE (cancellable), NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  g_autoptr (Arguments) arguments
-      = arguments_new (safeguard_inputs_new_for_paths (paths),
-                       safeguard_inputs_new_for_paths (return_files), year, area, on, catalogue);
+  const SafeguardJobArguments arguments
+      = make_arguments (safeguard_inputs_new_for_paths (paths),
+                        safeguard_inputs_new_for_paths (return_files), year, area, on, catalogue);
+  G_GNUC_UNUSED g_autoptr (GPtrArray) inputs = arguments.inputs;
+  G_GNUC_UNUSED g_autofree char *request = arguments.data;
 
-  return read_report (arguments, &(SafeguardMonitor){cancellable, progress, user_data}, error);
+  return read_report (NULL, &arguments, &(SafeguardMonitor){cancellable, progress, user_data},
+                      error);
 }
 
 /**
@@ -217,11 +198,11 @@ safeguard_report_read_async (GFile *const *files,
   g_return_if_fail (catalogue == NULL || SAFEGUARD_IS_CATALOGUE (catalogue));
   g_return_if_fail (cancellable == NULL || G_IS_CANCELLABLE (cancellable));
 
-  Arguments *arguments
-      = arguments_new (safeguard_inputs_new_for_files (files),
-                       safeguard_inputs_new_for_files (return_files), year, area, on, catalogue);
+  const SafeguardJobArguments arguments
+      = make_arguments (safeguard_inputs_new_for_files (files),
+                        safeguard_inputs_new_for_files (return_files), year, area, on, catalogue);
 
-  safeguard_job_start (NULL, read_report, arguments, arguments_free,
+  safeguard_job_start (NULL, read_report, &arguments,
                        &(SafeguardJobCallbacks){cancellable, progress, progress_data,
                                                 progress_destroy, callback, user_data});
 }

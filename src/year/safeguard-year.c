@@ -132,32 +132,18 @@ safeguard_year_read (const char *const *paths, SafeguardCatalogue *catalogue, GE
                         catalogue, error);
 }
 
-typedef struct
-{
-  GPtrArray *inputs;
-  SafeguardCatalogue *catalogue;
-} Arguments;
-
-static void
-arguments_free (gpointer data)
-{
-  Arguments *self = data;
-
-  g_ptr_array_unref (self->inputs);
-  g_clear_object (&self->catalogue);
-  g_free (self);
-}
-
 static gpointer
-read_in_thread (gpointer data, SafeguardMonitor *monitor, GError **error)
+read_in_thread (gpointer source,
+                const SafeguardJobArguments *arguments,
+                SafeguardMonitor *monitor,
+                GError **error)
 {
-  const Arguments *self = data;
   g_autoptr (GPtrArray) inputs
-      = safeguard_monitor_begin (monitor, (SafeguardInput *const *)self->inputs->pdata, NULL);
+      = safeguard_monitor_begin (monitor, (SafeguardInput *const *)arguments->inputs->pdata, NULL);
 
   return year_new_take (
       safeguard_year_records_read_inputs ((SafeguardInput *const *)inputs->pdata, monitor, error),
-      self->catalogue, error);
+      arguments->catalogue, error);
 }
 
 /**
@@ -190,11 +176,8 @@ safeguard_year_read_async (GFile *const *files,
   g_return_if_fail (catalogue == NULL || SAFEGUARD_IS_CATALOGUE (catalogue));
   g_return_if_fail (cancellable == NULL || G_IS_CANCELLABLE (cancellable));
 
-  Arguments *arguments = g_new (Arguments, 1);
-
-  *arguments = (Arguments){safeguard_inputs_new_for_files (files),
-                           catalogue != NULL ? g_object_ref (catalogue) : NULL};
-  safeguard_job_start (NULL, read_in_thread, arguments, arguments_free,
+  safeguard_job_start (NULL, read_in_thread,
+                       &(SafeguardJobArguments){safeguard_inputs_new_for_files (files), catalogue},
                        &(SafeguardJobCallbacks){cancellable, progress, progress_data,
                                                 progress_destroy, callback, user_data});
 }
