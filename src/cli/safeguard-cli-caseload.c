@@ -292,6 +292,7 @@ run_caseload (SafeguardCommand *command)
   if (options.publish && !command->json)
     safeguard_cli_caseload_print_warning (response, view.n_periods > 1 ? "notes_1" : "notes",
                                           "unnamed-groups");
+  safeguard_cli_print_place (response);
   /* The answer is printed first, so that a file that cannot be written does not hide it. */
   if (save_documents (command, response, &error))
     return status;

@@ -334,6 +334,7 @@ run_report (SafeguardCommand *command)
   fflush (stdout);
   if (command->guesses != NULL)
     safeguard_cli_print_line (stderr, "%s.", command->guesses->str);
+  safeguard_cli_print_place (response);
 
   return options.output == NULL || save (command, response) == SAFEGUARD_EXIT_ANSWERED
              ? status

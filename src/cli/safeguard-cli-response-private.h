@@ -15,6 +15,9 @@ SafeguardResponse *safeguard_command_ask_about (SafeguardCommand *self,
                                                 char **paths,
                                                 GError **error);
 
+/* Says on standard error which council was used, if --policy named a district or a code. */
+void safeguard_cli_print_place (SafeguardResponse *response);
+
 /* These print to standard output, report any error, and return the exit status. */
 int safeguard_cli_print_response_json (SafeguardResponse *response);
 int safeguard_cli_print_document (SafeguardResponse *response, const char *name);

@@ -84,6 +84,20 @@ safeguard_cli_stdout_init (SafeguardCliStdout *self)
 
 /* --- printing */
 
+void
+safeguard_cli_print_place (SafeguardResponse *response)
+{
+  if (!g_strv_contains (safeguard_response_get_table_ids (response), "place"))
+    return;
+
+  g_autoptr (SafeguardTable) place = safeguard_response_make_table (response, "place", NULL);
+
+  fflush (stdout);
+  safeguard_cli_print_line (
+      stderr, "%s",
+      safeguard_table_get_text (place, 0, (guint)safeguard_table_find_column (place, "says")));
+}
+
 /* @error may be NULL. */
 static int
 finish (const GError *error)

@@ -260,6 +260,9 @@ print_aside (const SafeguardCommand *command, SafeguardResponse *response)
   fflush (stdout);
   if (command->guesses != NULL)
     safeguard_cli_print_line (stderr, "%s.", command->guesses->str);
+  /* The text for people already names the council. */
+  if (command->json || options.csv)
+    safeguard_cli_print_place (response);
   if (command->json || (asks_for ("faults") && !options.csv) || safeguard_cli_can_interview ())
     return;
   safeguard_page_open (&page, stderr);

@@ -132,25 +132,6 @@ asks_for_help (const char *word)
   return strcmp (word, "--help") == 0 || strcmp (word, "-h") == 0;
 }
 
-/* Says which council a district or a code was taken for, where the answer itself does not. */
-static void
-print_place (const SafeguardCommand *command)
-{
-  const char *name = command->verb->name;
-  SafeguardCatalogue *catalogue = safeguard_cli_peek_packs ();
-  gboolean is_unsaid = g_str_equal (name, "caseload") || g_str_equal (name, "report")
-                       || (g_str_equal (name, "year") && (command->json || command->prints_file));
-  g_autoptr (SafeguardPlaceNote) place
-      = is_unsaid && catalogue != NULL && command->policy != NULL
-            ? safeguard_catalogue_find_place (catalogue, command->policy, 0)
-            : NULL;
-
-  if (place == NULL)
-    return;
-  fflush (stdout);
-  safeguard_cli_print_line (stderr, "%s", place->says);
-}
-
 static int
 run (char **words, int n_words)
 {
@@ -174,8 +155,6 @@ run (char **words, int n_words)
   g_auto (GStrv) argv = g_strdupv (words + length - 1);
   if (safeguard_command_parse (command, verbs, &argv))
     status = command->verb->run (command);
-  if (status == SAFEGUARD_EXIT_ANSWERED)
-    print_place (command);
   if (status != SAFEGUARD_EXIT_MISUSED)
     safeguard_command_print_packs (command);
   safeguard_command_clear (command);

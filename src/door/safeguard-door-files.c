@@ -2,6 +2,7 @@
 #include "safeguard-request-types-private.h"
 
 #include "safeguard-json-private.h"
+#include "safeguard-place-names-private.h"
 
 /* What all the request types that read files have in common. */
 
@@ -102,6 +103,26 @@ call_handler (SafeguardFileHandler handler,
   return response;
 }
 
+/* Says which council was used, if the area was given as a district, an old council or a code. */
+static void
+add_place (SafeguardResponse *response, const SafeguardFileRequest *request)
+{
+  static const SafeguardListingColumn columns[]
+      = {{"council", "Council"}, {"says", "Note"}, {NULL}};
+  const char *area = safeguard_node_say (request->root, "policy");
+  g_autoptr (SafeguardPlaceNote) place
+      = area != NULL ? safeguard_catalogue_find_place (request->catalogue, area, 0) : NULL;
+
+  if (place == NULL)
+    return;
+
+  SafeguardListing *listing = safeguard_listing_new ("place", "The council for the area", columns);
+
+  safeguard_listing_put_text (listing, place->council);
+  safeguard_listing_put_text (listing, place->says);
+  safeguard_response_add_common_table (response, listing);
+}
+
 SafeguardResponse *
 safeguard_door_ask_files (SafeguardDoor *door,
                           SafeguardDocument *document,
@@ -131,6 +152,7 @@ safeguard_door_ask_files (SafeguardDoor *door,
 
   if (response != NULL)
     {
+      add_place (response, &request);
       safeguard_response_keep (response, g_object_ref (door), g_object_unref);
       safeguard_response_keep (response, safeguard_document_ref (document),
                                (GDestroyNotify)safeguard_document_unref);

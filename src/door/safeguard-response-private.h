@@ -43,6 +43,9 @@ void safeguard_response_add_table (SafeguardResponse *self, const char *id);
 void safeguard_response_add_document (SafeguardResponse *self,
                                       const char *name,
                                       SafeguardDocumentFlags flags);
+/* Adds @listing after the tables of the request type, and takes it. Call it before the response is
+ * returned. */
+void safeguard_response_add_common_table (SafeguardResponse *self, SafeguardListing *listing);
 /* Keeps @data until the content has been freed. */
 void safeguard_response_keep (SafeguardResponse *self, gpointer data, GDestroyNotify destroy);
 

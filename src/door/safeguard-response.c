@@ -38,6 +38,7 @@ struct _SafeguardResponse
   gboolean is_listed;
   GPtrArray *table_ids, *document_names; /* end in NULL once they are listed */
   GArray *document_flags;
+  GPtrArray *common_tables; /* of SafeguardTable */
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardResponse, safeguard_response, G_TYPE_OBJECT)
@@ -57,6 +58,7 @@ safeguard_response_finalize (GObject *object)
   g_ptr_array_unref (self->table_ids);
   g_ptr_array_unref (self->document_names);
   g_array_unref (self->document_flags);
+  g_ptr_array_unref (self->common_tables);
   g_rec_mutex_clear (&self->lock);
 
   G_OBJECT_CLASS (safeguard_response_parent_class)->finalize (object);
@@ -76,6 +78,7 @@ safeguard_response_init (SafeguardResponse *self)
   self->table_ids = g_ptr_array_new_with_free_func (g_free);
   self->document_names = g_ptr_array_new_with_free_func (g_free);
   self->document_flags = g_array_new (FALSE, FALSE, sizeof (SafeguardDocumentFlags));
+  self->common_tables = g_ptr_array_new_with_free_func (g_object_unref);
 }
 
 /* --- for request types */
@@ -119,6 +122,12 @@ safeguard_response_add_document (SafeguardResponse *self,
 }
 
 void
+safeguard_response_add_common_table (SafeguardResponse *self, SafeguardListing *listing)
+{
+  g_ptr_array_add (self->common_tables, safeguard_listing_into_table (listing));
+}
+
+void
 safeguard_response_keep (SafeguardResponse *self, gpointer data, GDestroyNotify destroy)
 {
   Kept kept = {data, destroy};
@@ -152,6 +161,8 @@ list_parts (SafeguardResponse *self)
     return;
   if (self->funcs->list_parts != NULL)
     self->funcs->list_parts (self->content, self);
+  for (guint i = 0; i < self->common_tables->len; i++)
+    safeguard_response_add_table (self, safeguard_table_get_id (self->common_tables->pdata[i]));
   g_ptr_array_add (self->table_ids, NULL);
   g_ptr_array_add (self->document_names, NULL);
   self->is_listed = TRUE;
@@ -265,6 +276,9 @@ safeguard_response_make_table (SafeguardResponse *self, const char *id, GError *
 
   if (find_part (self, self->table_ids, "table", id, error) < 0)
     return NULL;
+  for (guint i = 0; i < self->common_tables->len; i++)
+    if (strcmp (safeguard_table_get_id (self->common_tables->pdata[i]), id) == 0)
+      return g_object_ref (self->common_tables->pdata[i]);
 
   SafeguardListing *listing = self->funcs->make_table (self->content, id, error);
 
