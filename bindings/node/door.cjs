@@ -386,7 +386,7 @@ function filesRequest(verb, files, options) {
   const taken = Object.keys(checkObject(options)).find(name => Object.keys(own).includes(name));
   if (taken)
     refuse('unknown-key', `there is no option '${taken}'`);
-  return write({...own, on: today(), ...options});
+  return write({...own, today: today(), ...options});
 }
 
 /** @param {readonly {data: Uint8Array}[]} files */

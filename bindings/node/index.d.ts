@@ -307,6 +307,8 @@ export interface CaseFile {
 }
 
 export interface CaseloadOptions {
+  /** The date from which "yesterday" is counted, and the default for `on`; today in England if left out. */
+  today?: string;
   /** "2022-23", or a day in the year; that of the files if left out. */
   year?: string;
   /** The column or element by which the measures are told apart too. */
@@ -498,6 +500,8 @@ export interface Measure {
 }
 
 export interface YearOptions {
+  /** The date from which "yesterday" is counted, and the default for `on`; today in England if left out. */
+  today?: string;
   /** The day at whose end things are looked at; today in England if left out. */
   on?: string;
   /** The area whose arrangements add their rules. */
@@ -538,6 +542,8 @@ export interface Year {
 }
 
 export interface ReportOptions {
+  /** The date from which "yesterday" is counted, and the default for `on`; today in England if left out. */
+  today?: string;
   /** Today in England if left out. */
   on?: string;
   /** "2025-26"; that of the records if left out. */

@@ -3,6 +3,7 @@
 
 #include "safeguard-json-private.h"
 #include "safeguard-place-names-private.h"
+#include "safeguard-request-note-private.h"
 
 /* What all the request types that read files have in common. */
 
@@ -136,6 +137,7 @@ safeguard_door_ask_files (SafeguardDoor *door,
       = {.catalogue = safeguard_door_peek_catalogue (door), .root = root, .monitor = monitor};
   const SafeguardRequestType *type = find_type (safeguard_node_get (root, "verb"), log);
   g_autofree const char **renamed = NULL;
+  g_autoptr (GPtrArray) copies = NULL;
 
   while (inputs[request.n_inputs] != NULL)
     request.n_inputs++;
@@ -144,6 +146,7 @@ safeguard_door_ask_files (SafeguardDoor *door,
       safeguard_request_check_format (root, log);
       safeguard_node_require (root, "verb", log);
       renamed = read_names (root, request.n_inputs, log);
+      request.root = safeguard_request_resolve_file_dates (root, log, &copies);
     }
   if (!safeguard_issue_log_check (log, error) || type == NULL)
     return NULL;
@@ -156,6 +159,9 @@ safeguard_door_ask_files (SafeguardDoor *door,
       safeguard_response_keep (response, g_object_ref (door), g_object_unref);
       safeguard_response_keep (response, safeguard_document_ref (document),
                                (GDestroyNotify)safeguard_document_unref);
+      if (copies != NULL)
+        safeguard_response_keep (response, g_steal_pointer (&copies),
+                                 (GDestroyNotify)g_ptr_array_unref);
     }
 
   /* cppcheck-suppress returnDanglingLifetime ; a handler does not keep the request itself */

@@ -8,6 +8,11 @@
 
 /* Replaces relative dates in the request's own keys with full dates, counted from @now. */
 void safeguard_request_resolve_dates (SafeguardRequest *request, const SafeguardMoment *now);
+/* The same for a request that reads files, whose `on` defaults to its `today`. Returns @root, or a
+ * copy of it. @copies gets the memory of that copy, or NULL. */
+const SafeguardNode *safeguard_request_resolve_file_dates (const SafeguardNode *root,
+                                                           SafeguardIssueLog *log,
+                                                           GPtrArray **copies);
 
 /* Each of these returns @record with the events that its note describes, or @record itself if there
  * is no note to read. The result is borrowed. It is NULL, with an error, if the note is too large

@@ -150,6 +150,32 @@ safeguard_request_resolve_dates (SafeguardRequest *request, const SafeguardMomen
     resolve_events (request, now);
 }
 
+const SafeguardNode *
+safeguard_request_resolve_file_dates (const SafeguardNode *root,
+                                      SafeguardIssueLog *log,
+                                      GPtrArray **copies)
+{
+  const SafeguardNode *today = safeguard_node_get (root, "today");
+  SafeguardRequest request = {.root = root};
+  SafeguardMoment now;
+
+  if (safeguard_node_as_moment (today, log, &now))
+    {
+      SafeguardNode on = *today;
+
+      on.key = "on";
+      on.text = "today";
+      on.next = NULL;
+      request.root
+          = copy_node (&request, root,
+                       &(SafeguardNode){.kind = SAFEGUARD_NODE_MAP, .first = &on, .n_children = 1});
+      safeguard_request_resolve_dates (&request, &now);
+    }
+  *copies = request.copies;
+
+  return request.root;
+}
+
 /* --- notes */
 
 SafeguardMoment

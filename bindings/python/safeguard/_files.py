@@ -64,7 +64,7 @@ class Subject:
         self._data = b''.join(content for _name, content in read)
         self._sizes = [len(content) for _name, content in read]
         self._request = {'safeguard-request': 1, 'verb': self._VERB, 'files': [name for name, _content in read],
-                         'on': today(), **members(keys)}
+                         'today': today(), **members(keys)}
         read.clear()
         self.answer: Answer = self._ask()
 

@@ -60,7 +60,7 @@ class Year(OfficeSubject):
 
     def __repr__(self) -> str:
         says = self.answer['summary']['headline'] if 'summary' in self.answer else 'the empty workbook'
-        return f'<safeguard.Year on {self._request["on"]}: {says}>'
+        return f'<safeguard.Year on {self._request.get("on", self._request["today"])}: {says}>'
 
     def _answer(self, keys: Mapping[str, Any]) -> Answer:
         return self._ask(**keys) if keys else self.answer
