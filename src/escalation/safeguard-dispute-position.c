@@ -8,6 +8,7 @@
 
 #include <string.h>
 
+#define THE_AGENCIES "the agencies that disagree"
 #define IF_AT_RISK "If the child is at risk, escalate now. Keep helping the child."
 
 static const SafeguardStageRule *
@@ -52,9 +53,8 @@ name_people (SafeguardProceedingRuling *self, int position)
   if (position > 0)
     return NULL;
 
-  return g_strdup (strcmp (self->kind, "between-practitioners") == 0
-                       ? "the practitioners"
-                       : "the agencies that disagree");
+  return g_strdup (strcmp (self->kind, "between-practitioners") == 0 ? "the practitioners"
+                                                                     : THE_AGENCIES);
 }
 
 /* Who acts now, for the `who` of a step. (transfer full) */
@@ -76,18 +76,26 @@ safeguard_dispute_name_stage (SafeguardProceedingRuling *self, int position)
              : g_strdup_printf ("stage %d (%s)", position + 1, get_stage (self, position)->name);
 }
 
-/* "the line managers (stage 2 of 4)", or "stage 2 of 4 (Team managers)" if @has_people is FALSE. We
- * do not know how many stages a partly included process has. (transfer full) */
+/* "stage 2 of 4". We do not know how many stages a partly included process has. (transfer full) */
+static char *
+number_position (SafeguardProceedingRuling *self)
+{
+  int number = self->progress->stage + 1;
+
+  return is_partly_included (self->procedure)
+             ? g_strdup_printf ("stage %d", number)
+             : g_strdup_printf ("stage %d of %u", number,
+                                safeguard_procedure_get_n_stages (self->procedure));
+}
+
+/* "the line managers (stage 2 of 4)", or "stage 2 of 4 (Team managers)" if @has_people is FALSE.
+ * (transfer full) */
 static char *
 name_position (SafeguardProceedingRuling *self, gboolean *has_people)
 {
   int position = self->progress->stage;
   g_autofree char *people = name_people (self, position);
-  g_autofree char *number
-      = is_partly_included (self->procedure)
-            ? g_strdup_printf ("stage %d", position + 1)
-            : g_strdup_printf ("stage %d of %u", position + 1,
-                               safeguard_procedure_get_n_stages (self->procedure));
+  g_autofree char *number = number_position (self);
 
   *has_people = people != NULL;
 
@@ -105,14 +113,26 @@ safeguard_dispute_is_guessed (SafeguardDisputeRuling *self)
 static char *
 say_position (SafeguardProceedingRuling *self)
 {
+  const char *start = safeguard_dispute_is_guessed (SAFEGUARD_DISPUTE_RULING (self))
+                          ? "Your note suggests that the"
+                          : "The";
+  const char *verb = self->progress->stage_failed ? "should now be" : "is";
+  g_autofree char *people = name_people (self, self->progress->stage);
+
+  /* To say that it is with those who disagree would tell the reader nothing. */
+  if (g_strcmp0 (people, THE_AGENCIES) == 0)
+    {
+      g_autofree char *number = number_position (self);
+
+      return g_strdup_printf ("%s disagreement %s at %s, for the agencies to resolve.", start, verb,
+                              number);
+    }
+
   gboolean has_people;
   g_autofree char *position = name_position (self, &has_people);
 
-  return g_strdup_printf (
-      "%s disagreement %s %s %s.",
-      safeguard_dispute_is_guessed (SAFEGUARD_DISPUTE_RULING (self)) ? "Your note suggests that the"
-                                                                     : "The",
-      self->progress->stage_failed ? "should now be" : "is", has_people ? "with" : "at", position);
+  return g_strdup_printf ("%s disagreement %s %s %s.", start, verb, has_people ? "with" : "at",
+                          position);
 }
 
 gboolean

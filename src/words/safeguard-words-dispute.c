@@ -362,6 +362,14 @@ describes_needs (const char *plain, SafeguardPattern *subject)
   return FALSE;
 }
 
+/* The reader of concerns does not know every need, so these patterns add to it. */
+static gboolean
+is_about_a_person (const char *text, const char *plain)
+{
+  return has (plain, &PATTERN_PERSONAL_NEED) || has (plain, &PATTERN_PERSON_LACKS)
+         || has (text, &PATTERN_PAYS_FOR_PERSON);
+}
+
 /* --- subject and parties */
 
 const SafeguardDisputeSubject *
@@ -375,7 +383,11 @@ safeguard_words_read_subject (const char *text)
       const SafeguardDisputeSubject *subject = &subjects[i].subject;
 
       if (has (plain, &subjects[i].pattern))
-        return child != NULL && describes_needs (plain, &subjects[i].pattern) ? child : subject;
+        return child != NULL
+                       && (is_about_a_person (text, plain)
+                           || describes_needs (plain, &subjects[i].pattern))
+                   ? child
+                   : subject;
       if (subject->id == NULL && subject->topic == SAFEGUARD_TOPIC_CHILD)
         child = subject;
     }

@@ -68,6 +68,23 @@ class DisputeNotes(CommandTest):
                 for member in ('kind', 'stage', 'parties'):
                     self.assertEqual(told['result'][member], record['result'][member])
 
+    def test_paying_for_a_person_is_about_a_child(self):
+        for kind, notes in (
+                (PRACTITIONERS, ("council won't pay, Jake has no coat or shoes", 'health will not fund the wheelchair',
+                                 "council won't pay so jake can't get to lessons", 'the council refuses to pay for Amy',
+                                 'council will not fund Amy’s swimming', 'no funding agreed and Sam needs a mentor')),
+                (PARTNERS, ('police refuse to pay, health has no budget', 'Connexions needs more money',
+                            "police will not pay Stockport's share", 'police refuse to pay Connexions',
+                            'health will not pay for Training', 'police refuse to pay, this needs a decision',
+                            'police refuse to pay and the business unit has no manager'))):
+            for note in notes:
+                self.assertEqual(self.answer('dispute', *MODEL, note)['result']['kind'], kind, note)
+
+    def test_the_headline_of_the_first_stage_is_not_circular(self):
+        for answer in (self.record(MODEL, kind=PARTNERS), self.answer('dispute', *MODEL, 'police refuse to pay')):
+            self.assertIn('stage 1 of 3', answer['summary']['headline'])
+            self.assertEqual(answer['summary']['headline'].count('disagree'), 1)
+
     def test_a_note_gives_the_stage(self):
         for where, note, stage in (
                 (LEEDS, 'already went to my manager last week', 'first-line-managers'),
