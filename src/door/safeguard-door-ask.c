@@ -138,6 +138,9 @@ ask_about_records (SafeguardDoor *self,
 
   if (g_cancellable_is_cancelled (monitor->cancellable))
     return NULL;
+  /* A mistake in the request comes first, because the type decides how an input is read. */
+  if (type == NULL)
+    g_clear_error (&refusal);
   if (refusal == NULL
       && (type == NULL
           || safeguard_request_check_inputs (type, safeguard_document_get_root (document),

@@ -174,6 +174,17 @@ test_rejected (void)
 }
 
 static void
+test_misspelt_type_with_a_folder (void)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardResponse) response
+      = try_asking (REQUEST ("\"verb\": \"yeer\""), safeguard_input_new_for_path (office), &error);
+
+  g_assert_null (response);
+  g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_VERB);
+}
+
+static void
 test_without_files (void)
 {
   const char *request
@@ -298,7 +309,7 @@ test_danger_with_rejected_inputs (void)
       {ON ("assess", ", \"input\": " DANGER), {MISSING}, "file-unreadable"},
       {ON ("diary", ""), {DANGER, MISSING}, "file-unreadable"},
       {ON ("diary", ""), {MISSING, DANGER}, "file-unreadable"},
-      {"{", {MISSING, DANGER}, "file-unreadable"},
+      {"{", {MISSING, DANGER}, "malformed-text"},
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
@@ -633,6 +644,7 @@ main (int argc, char **argv)
   census_path = census;
   g_test_add_func ("/door/ask/inputs", test_inputs);
   g_test_add_func ("/door/ask/rejected", test_rejected);
+  g_test_add_func ("/door/ask/misspelt-type-with-a-folder", test_misspelt_type_with_a_folder);
   g_test_add_func ("/door/ask/without-files", test_without_files);
   g_test_add_func ("/door/ask/danger-in-a-rejected-request", test_danger_in_a_rejected_request);
   g_test_add_func ("/door/ask/unused-inputs", test_unused_inputs);
