@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-file-private.h"
 
-#include "safeguard-error-private.h"
+#include "safeguard-issue-private.h"
 
 static void (*input_watch) (const char *path);
 
@@ -23,8 +23,17 @@ safeguard_file_fail (const char *name, const GError *cause, GError **error)
 {
   SafeguardPlace place = {name, 0, 0, NULL};
 
-  safeguard_error_set (error, SAFEGUARD_ERROR_FILE_UNREADABLE, &place, NULL,
-                       "it cannot be read: %s", cause->message);
+  if (g_error_matches (cause, G_IO_ERROR, G_IO_ERROR_IS_DIRECTORY))
+    {
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_FILE_UNREADABLE, &place, "it cannot be read, because it is a folder",
+          "Name a file instead.");
+
+      safeguard_error_set_issue (error, issue);
+    }
+  else
+    safeguard_error_set (error, SAFEGUARD_ERROR_FILE_UNREADABLE, &place, NULL,
+                         "it cannot be read: %s", cause->message);
 
   return NULL;
 }

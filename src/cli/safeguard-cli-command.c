@@ -222,9 +222,9 @@ safeguard_command_check_arguments (SafeguardCommand *self, guint least, guint mo
     return TRUE;
   if (n < least)
     {
-      /* "[FILE]" may be left out only at a terminal. */
+      /* Leave out what is optional, unless that is all: "[FILE]" is only optional at a terminal. */
       g_auto (GStrv) parts = g_strsplit_set (self->verb->arguments, "[]", -1);
-      g_autofree char *arguments = g_strjoinv ("", parts);
+      const char *arguments = g_strchomp (parts[self->verb->arguments[0] == '[' ? 1 : 0]);
 
       safeguard_command_misuse (self, "%s is missing%s", arguments,
                                 strcmp (arguments, "FILE") == 0 ? "; - reads standard input" : "");

@@ -10,11 +10,15 @@
 gboolean
 safeguard_file_request_require_input (const SafeguardFileRequest *self, GError **error)
 {
-  if (self->n_inputs == 0)
-    safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                         "there is no file to read");
+  if (self->n_inputs > 0)
+    return TRUE;
 
-  return self->n_inputs > 0;
+  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+      SAFEGUARD_ERROR_WRONG_VALUE, NULL, "there is no file to read", "Give at least one file.");
+
+  safeguard_error_set_issue (error, issue);
+
+  return FALSE;
 }
 
 gboolean

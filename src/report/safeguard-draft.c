@@ -374,8 +374,14 @@ read_file (SafeguardDraft *draft, const char *name, GBytes *bytes, gboolean is_l
   if (!is_last)
     draft->n_tables = n_tables;
   if (n_tables == 0)
-    safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, &place, NULL,
-                         "it has no table with figures; sentences and pictures are not read");
+    {
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_WRONG_VALUE, &place,
+          "it has no table with figures; sentences and pictures are not read",
+          "Give a Word, Excel, CSV or HTML file that has the report's tables.");
+
+      safeguard_error_set_issue (error, issue);
+    }
 
   return n_tables > 0;
 }
