@@ -7,7 +7,6 @@
 #include "safeguard-cli-save-private.h"
 #include "safeguard-cli-system-private.h"
 #include "safeguard-nearest-private.h"
-#include "safeguard-place-names-private.h"
 
 #define HEADING(text)
 #define COMMAND(name) extern const SafeguardCliVerb safeguard_cli_##name;

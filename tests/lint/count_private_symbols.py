@@ -11,7 +11,7 @@ import sys
 import house
 
 # Lower this when the command uses fewer.
-MAX_PRIVATE = 82
+MAX_PRIVATE = 80
 
 
 def find_objects(source: pathlib.Path, build: pathlib.Path) -> list[pathlib.Path]:
