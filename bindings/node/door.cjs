@@ -326,6 +326,11 @@ class Door {
     return this.#answerFilesLater('report', files, options);
   }
 
+  /** @param {readonly {name: string, data: Uint8Array}[]} files */
+  reportCheck(files) {
+    return this.#answerFiles('report-check', files, {});
+  }
+
   /**
    * @param {string} verb
    * @param {readonly {name: string, data: Uint8Array}[]} files
@@ -386,7 +391,9 @@ function filesRequest(verb, files, options) {
   const taken = Object.keys(checkObject(options)).find(name => Object.keys(own).includes(name));
   if (taken)
     refuse('unknown-key', `there is no option '${taken}'`);
-  return write({...own, today: today(), ...options});
+  // `on: null` asks for an answer without a date.
+  const dated = Reflect.get(options, 'on') === null ? {} : {today: today()};
+  return write({...own, ...dated, ...options});
 }
 
 /** @param {readonly {data: Uint8Array}[]} files */

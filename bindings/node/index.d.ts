@@ -595,6 +595,16 @@ export interface Report {
   [member: string]: unknown;
 }
 
+/** The figures that disagree in a draft report. */
+export interface ReportCheck {
+  summary: {headline: string; lines: string[]};
+  /** How many tables and figures were checked. */
+  tables: number;
+  figures: number;
+  faults: {place: string; says: string; [member: string]: unknown}[];
+  [member: string]: unknown;
+}
+
 /** Who is overdue for what, and the published measures. */
 export interface Caseload {
   'safeguard-caseload': 1;
@@ -708,6 +718,8 @@ export class Door {
   /** The yearly report, from those files and what people wrote. */
   report(files: readonly CaseFile[], options?: ReportOptions): Report;
   reportAsync(files: readonly CaseFile[], options?: ReportOptions & {signal?: Signal}): Promise<Report>;
+  /** Finds the figures that disagree in a draft. An optional second file is last year's report. */
+  reportCheck(files: readonly CaseFile[]): ReportCheck;
   /** The day so many working days later in England, or earlier if below nothing. */
   workingDays(date: string, days: number): string;
   close(): void;

@@ -37,3 +37,12 @@ if host_machine.system() == 'linux' and get_option('b_sanitize') == 'none'
   test('cli-failed_writes', python, args: [files('test_failed_writes.py')], depends: [safeguard_cli, libsafeguard, failing_disk],
     env: failing_env, suite: 'cli', timeout: 300)
 endif
+
+# This compares the command with the Python package, which loads the shared library.
+if get_option('default_library') != 'static' and get_option('b_sanitize') == 'none'
+  requests_env = cli_env
+  requests_env.set('PYTHONPATH', meson.project_source_root() / 'bindings' / 'python')
+  requests_env.set('SAFEGUARD_LIBRARY', libsafeguard.full_path())
+  test('cli-file_requests', python, args: [files('test_file_requests.py')], depends: [safeguard_cli, libsafeguard],
+    env: requests_env, suite: 'cli', timeout: 300)
+endif

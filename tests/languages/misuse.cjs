@@ -105,6 +105,10 @@ assert.deepEqual(door.caseload([census, list]).files.map(({name}) => name), ['ce
 assert.ok(door.caseload([census], {deadlines: true, rows: 0}).deadlines.child.categories.includes('C-07'));
 assert.throws(() => door.caseload([census], {signal: AbortSignal.abort()}), {code: 'unknown-key'});
 const actions = {name: 'Actions.csv', data: Buffer.from('Ref,Action,Owner,Raised,Due\nA1,Plan,Police,01/09/2025,31/10/2025\n')};
+const draft = {name: 'draft.csv', data: Buffer.from('Plans,2025-26\nNeglect,80\nAbuse,20\nTotal,101\n')};
+assert.deepEqual(door.reportCheck([draft]).faults.map(({row}) => row), [4]);
+assert.throws(() => door.reportCheck([]), {code: 'wrong-value'});
+assert.equal(door.year([actions], {today: '2026-01-01', on: 'yesterday'}).on, '2025-12-31');
 assert.match(door.report([actions], {year: '2025-26', html: true}).html, /<h1>Yearly report 2025-26/);
 // The type of a column, not its name, says whether it has amounts.
 const ledger = {name: 'ledger.csv', data: Buffer.from('Date,Purpose,Paid in,Paid out\n01/05/2025,Grant,"76,741.11",\n')};

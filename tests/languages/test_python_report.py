@@ -36,6 +36,15 @@ class ReportTest(unittest.TestCase):
         self.list = self.home / 'list.csv'
         self.list.write_bytes(LIST)
 
+    def test_check_a_draft(self):
+        draft = ROOT / 'examples' / 'files' / 'draft-report.html'
+        for given in (draft, draft.read_bytes()):
+            faults = safeguard.check_report(given)['faults']
+            self.assertEqual([(fault['row'], fault['column']) for fault in faults], [(3, 4), (5, 3)])
+        with self.assertRaises(safeguard.Error) as caught:
+            safeguard.check_report(draft, b'')
+        self.assertEqual(caught.exception.code, 'wrong-value')
+
     def assert_as_command(self, report, *words):
         page = self.home / 'report.html'
         done = subprocess.run([os.environ['SAFEGUARD'], 'report', *words, '--on', ON, '--json', '--output', page],

@@ -11,7 +11,7 @@ from ._caseload import Caseload
 from ._door import SHARED as _SHARED, Door
 from ._error import Error
 from ._library import version
-from ._report import Report
+from ._report import Report, check_report
 from ._table import Table
 from ._year import Year
 
@@ -23,5 +23,5 @@ form = _SHARED.form
 incident = _SHARED.incident
 working_days = _SHARED.working_days
 
-__all__ = ['Caseload', 'Door', 'Error', 'Report', 'Table', 'Year', 'answer', 'ask', 'assess', 'due', 'form',
-           'incident', 'version', 'working_days']
+__all__ = ['Caseload', 'Door', 'Error', 'Report', 'Table', 'Year', 'answer', 'ask', 'assess', 'check_report', 'due',
+           'form', 'incident', 'version', 'working_days']

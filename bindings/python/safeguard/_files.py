@@ -63,8 +63,10 @@ class Subject:
         self._inputs = inputs
         self._data = b''.join(content for _name, content in read)
         self._sizes = [len(content) for _name, content in read]
+        # on=None asks for an answer without a date.
+        dated = {} if 'on' in keys and keys['on'] is None else {'today': today()}
         self._request = {'safeguard-request': 1, 'verb': self._VERB, 'files': [name for name, _content in read],
-                         'today': today(), **members(keys)}
+                         **dated, **members(keys)}
         read.clear()
         self.answer: Answer = self._ask()
 

@@ -2,9 +2,9 @@
 """A partnership's yearly report."""
 from typing import Any, Dict, Iterable, List, Mapping, Optional, Union
 
-from ._door import Door
+from ._door import SHARED, Answer, Door
 from ._error import refusal
-from ._files import File
+from ._files import File, _read
 from ._office import OfficeSubject, find_files, name_each, name_files
 from ._year import Listing
 
@@ -71,3 +71,11 @@ class Report(OfficeSubject):
     def to_csv(self) -> Dict[str, str]:
         """Each table of that page, by its name."""
         return {table['id']: table['text'] for table in self._ask(csv=True)['csv']}
+
+
+def check_report(draft: File, last_year: Optional[File] = None, *, door: Optional[Door] = None) -> Answer:
+    """Finds the figures that disagree in the tables of a draft. They are in the answer's `faults`."""
+    files = [_read(draft, 1)] + ([] if last_year is None else [_read(last_year, 2)])
+    request = {'safeguard-request': 1, 'verb': 'report-check', 'files': [name for name, _content in files]}
+    return (door or SHARED)._answer_of_files(request, b''.join(content for _name, content in files),
+                                             [len(content) for _name, content in files])
