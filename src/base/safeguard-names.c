@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-name-words-private.h"
 #include "safeguard-nearest-private.h"
 
 /* Initials shorter than this could be anybody's. */
@@ -118,7 +119,7 @@ safeguard_names_add (SafeguardNames *self, const char *id, const char *said)
 
 /* --- words */
 
-/* Words that tell no two things apart. */
+/* Words that tell no two things apart. The list is in alphabetical order. */
 static gboolean
 is_small (const char *word)
 {
@@ -126,7 +127,11 @@ is_small (const char *word)
       = {"a",  "an", "and", "are", "at", "be", "been", "by", "for", "from", "had",  "has", "have",
          "in", "is", "it",  "of",  "on", "or", "the",  "to", "was", "were", "with", NULL};
 
-  return g_strv_contains (small, word);
+  for (guint i = 0; small[i] != NULL && *small[i] <= *word; i++)
+    if (*small[i] == *word && strcmp (small[i], word) == 0)
+      return TRUE;
+
+  return FALSE;
 }
 
 /* "reviews" as "review"; "process", "s" and "his" as they are */
@@ -182,7 +187,7 @@ split (const char *text, gboolean to_the_letter)
 
   for (const char *c = text;; c++)
     {
-      if (g_str_has_prefix (c, curly))
+      if (*c == *curly && g_str_has_prefix (c, curly))
         c += strlen (curly) - 1;
       else if (is_of_word (*c))
         g_string_append_c (word, *c);
@@ -278,29 +283,66 @@ weigh_words (GPtrArray *words, GPtrArray *others)
   return 10 + 45 * common / MAX (words->len, others->len);
 }
 
+struct _SafeguardNameWords
+{
+  GPtrArray *words; /* none if the name is too long */
+  char *joined;
+};
+
+SafeguardNameWords *
+safeguard_name_words_new (const char *name)
+{
+  SafeguardNameWords *self = g_new (SafeguardNameWords, 1);
+
+  self->words = words_of (strlen (name) <= MOST_LENGTH ? name : "");
+  self->joined = join (self->words);
+
+  return self;
+}
+
+void
+safeguard_name_words_free (SafeguardNameWords *self)
+{
+  g_ptr_array_unref (self->words);
+  g_free (self->joined);
+  g_free (self);
+}
+
+static guint
+rate_likeness (const SafeguardNameWords *said, const SafeguardNameWords *name)
+{
+  if (said->words->len == 0 || name->words->len == 0)
+    return 0;
+  if (strcmp (said->joined, name->joined) == 0)
+    return SAFEGUARD_LIKENESS_SAME;
+  if (are_initials (said->words, name->words))
+    return SAFEGUARD_LIKENESS_SAME - 1;
+  if (have_same_digits (said->joined, name->joined)
+      && safeguard_nearly_spelt (said->joined, name->joined))
+    return SAFEGUARD_LIKENESS_SAME - 5;
+
+  return weigh_words (said->words, name->words);
+}
+
 guint
 safeguard_likeness (const char *word, const char *name)
 {
-  if (strlen (word) > MOST_LENGTH || strlen (name) > MOST_LENGTH)
-    return 0;
+  g_autoptr (SafeguardNameWords) one = safeguard_name_words_new (word);
+  g_autoptr (SafeguardNameWords) other = safeguard_name_words_new (name);
 
-  g_autoptr (GPtrArray) words = words_of (word);
-  g_autoptr (GPtrArray) others = words_of (name);
+  return rate_likeness (one, other);
+}
 
-  if (words->len == 0 || others->len == 0)
-    return 0;
+gboolean
+safeguard_name_words_are_same (const SafeguardNameWords *said, const SafeguardNameWords *name)
+{
+  /* Comparing spellings is slow, so rule out most pairs first. Different letters can only score
+   * as the same if @said has the words of @name and repeats some of them. */
+  gboolean is_possible = strcmp (said->joined, name->joined) == 0
+                         || (said->words->len > name->words->len
+                             && count_common (said->words, name->words) == said->words->len);
 
-  g_autofree char *joined = join (words);
-  g_autofree char *other = join (others);
-
-  if (strcmp (joined, other) == 0)
-    return SAFEGUARD_LIKENESS_SAME;
-  if (are_initials (words, others))
-    return SAFEGUARD_LIKENESS_SAME - 1;
-  if (have_same_digits (joined, other) && safeguard_nearly_spelt (joined, other))
-    return SAFEGUARD_LIKENESS_SAME - 5;
-
-  return weigh_words (words, others);
+  return is_possible && rate_likeness (said, name) == SAFEGUARD_LIKENESS_SAME;
 }
 
 /* --- what is meant */

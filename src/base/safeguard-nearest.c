@@ -14,18 +14,22 @@ static guint
 distance (const char *a, gsize a_length, const char *b, gsize b_length)
 {
   guint rows[3][MAX_LENGTH + 2];
+  char lower_b[MAX_LENGTH];
 
   for (gsize j = 0; j <= b_length; j++)
     rows[0][j] = (guint)j;
+  for (gsize j = 0; j < b_length; j++)
+    lower_b[j] = g_ascii_tolower (b[j]);
 
   for (gsize i = 1; i <= a_length; i++)
     {
       guint *before = rows[(i + 1) % 3], *last = rows[(i - 1) % 3], *row = rows[i % 3];
+      char lower_a = g_ascii_tolower (a[i - 1]);
 
       row[0] = (guint)i;
       for (gsize j = 1; j <= b_length; j++)
         {
-          gboolean same = g_ascii_tolower (a[i - 1]) == g_ascii_tolower (b[j - 1]);
+          gboolean same = lower_a == lower_b[j - 1];
           guint best = last[j - 1] + (same ? 0 : 1);
 
           best = MIN (best, last[j] + 1);
@@ -156,10 +160,12 @@ safeguard_nearly_alike (const char *a, const char *b)
 {
   gsize a_length = strlen (a), b_length = strlen (b);
   gsize longer = MAX (a_length, b_length), shorter = MIN (a_length, b_length);
-  guint32 differ = letters_of (a) ^ letters_of (b);
 
   if (longer > MAX_LENGTH || longer - shorter > 2 || differ_in_digits_alone (a, b))
     return FALSE;
+
+  guint32 differ = letters_of (a) ^ letters_of (b);
+
   for (guint i = 0; i < 4; i++)
     differ &= differ - 1;
   if (differ != 0)

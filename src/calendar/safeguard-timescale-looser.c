@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-timescales-private.h"
 
-#include "safeguard-names-private.h"
+#include "safeguard-name-words-private.h"
 #include "safeguard-short-mark-private.h"
 
 /* A duty may be due sooner here than in the layer below, and should not be due later. */
@@ -161,26 +161,44 @@ shares_event (const SafeguardTimescaleRule *self, const SafeguardTimescaleRule *
   return FALSE;
 }
 
-static gboolean
-is_called (const SafeguardTimescaleRule *below, const char *said)
+/* @split maps each name to its SafeguardNameWords, because every name is compared many times. */
+static const SafeguardNameWords *
+get_words (GHashTable *split, const char *name)
 {
-  gboolean called = safeguard_likeness (said, below->name) == SAFEGUARD_LIKENESS_SAME;
+  SafeguardNameWords *words = g_hash_table_lookup (split, name);
+
+  if (words == NULL)
+    {
+      words = safeguard_name_words_new (name);
+      g_hash_table_insert (split, (gpointer)name, words);
+    }
+
+  return words;
+}
+
+static gboolean
+is_called (const SafeguardTimescaleRule *below, const char *said, GHashTable *split)
+{
+  const SafeguardNameWords *words = get_words (split, said);
+  gboolean called = safeguard_name_words_are_same (words, get_words (split, below->name));
 
   for (guint i = 0; below->also[i] != NULL && !called; i++)
-    called = safeguard_likeness (said, below->also[i]) == SAFEGUARD_LIKENESS_SAME;
+    called = safeguard_name_words_are_same (words, get_words (split, below->also[i]));
 
   return called;
 }
 
 /* What ends with the same event and starts alike is one duty, and so is what goes by its name. */
 static gboolean
-is_same_duty (const SafeguardTimescaleRule *self, const SafeguardTimescaleRule *below)
+is_same_duty (const SafeguardTimescaleRule *self,
+              const SafeguardTimescaleRule *below,
+              GHashTable *split)
 {
   return below->layer < self->layer && below->kind == SAFEGUARD_TIMESCALE_KIND_DUTY
          && !below->before && below->repeats.kind == self->repeats.kind
          && below->limit.unit != SAFEGUARD_UNIT_PERIOD && below->limit.unit != SAFEGUARD_UNIT_DAY
          && ((shares_event (self, below) && same_start (&self->start, &below->start))
-             || is_called (below, self->name) || is_called (below, self->id));
+             || is_called (below, self->name, split) || is_called (below, self->id, split));
 }
 
 void
@@ -189,6 +207,8 @@ safeguard_timescales_check_looser (SafeguardTimescales *self,
                                    SafeguardIssueLog *log)
 {
   g_autoptr (GArray) rules = safeguard_layers_collect (layers, "timescales", log);
+  g_autoptr (GHashTable) split
+      = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify)safeguard_name_words_free);
 
   for (guint i = 0; i < rules->len; i++)
     {
@@ -201,7 +221,7 @@ safeguard_timescales_check_looser (SafeguardTimescales *self,
         {
           const SafeguardTimescaleRule *below = safeguard_timescales_peek_nth (self, j);
 
-          if (!is_same_duty (rule, below))
+          if (!is_same_duty (rule, below, split))
             continue;
 
           g_autofree char *whose
