@@ -39,9 +39,9 @@ flag_tables_add (SafeguardFlagTables *tables, const SafeguardEngine *engine, gui
   gsize first = ((gsize)word * (64 / engine->step) + group) << engine->step;
 
   tables->relevant[word] |= G_GUINT64_CONSTANT (1) << (slot % 64);
-  for (guint state = 0; state < 1u << engine->step; state++)
-    if (state & (1u << bit))
-      set_bit (tables->terms + (first + state) * engine->n_words, term);
+  /* Each state that has the bit. */
+  for (guint state = 1u << bit; state < 1u << engine->step; state = (state + 1) | 1u << bit)
+    set_bit (tables->terms + (first + state) * engine->n_words, term);
 }
 
 static void
@@ -274,7 +274,6 @@ void
 safeguard_engine_build (SafeguardTable *table)
 {
   SafeguardEngine *engine = &table->engine;
-  guint next = 0;
 
   engine->n_flag_words = safeguard_vocabulary_get_n_flag_words (table->vocabulary);
   engine->n_known_words = safeguard_vocabulary_get_n_values_known_words (table->vocabulary);
@@ -283,6 +282,14 @@ safeguard_engine_build (SafeguardTable *table)
   count_terms (table);
   /* Twice as many flags a step are faster while the tables stay small enough to be near. */
   engine->step = engine->n_words <= SAFEGUARD_ENGINE_DIRECT_WORDS ? 8 : 4;
+}
+
+static void
+fill (SafeguardTable *table)
+{
+  SafeguardEngine *engine = &table->engine;
+  guint next = 0;
+
   engine->real = g_new0 (guint64, engine->n_words + 1);
   engine->row_of = g_new0 (guint32, engine->n_terms + 1);
   engine->end_of = g_new0 (guint32, engine->n_terms + 1);
@@ -302,6 +309,17 @@ safeguard_engine_build (SafeguardTable *table)
   for (guint i = 0; i < table->n_rows; i++)
     if (table->rows[i].gap != NULL)
       next = lay_out (table, i, table->terms[i].sure, next);
+}
+
+void
+safeguard_engine_fill (const SafeguardTable *table)
+{
+  SafeguardTable *writable = (SafeguardTable *)table;
+
+  if (!g_once_init_enter (&writable->engine.is_filled))
+    return;
+  fill (writable);
+  g_once_init_leave (&writable->engine.is_filled, TRUE);
 }
 
 void

@@ -29,7 +29,8 @@ struct _SafeguardVocabulary
   GHashTable *by_id; /* id -> index + 1 */
   gpointer uncut;    /* see safeguard_vocabulary_peek_uncut() */
   guint n_atoms;
-  SafeguardAtom *atoms; /* their texts are owned */
+  SafeguardAtom *atoms;
+  GStringChunk *texts; /* the single strings of the facts and the atoms */
 };
 
 static SafeguardFactRange
@@ -42,6 +43,12 @@ range_of (const SafeguardFactDeclaration *declaration)
                               (guint64)declaration->most - (guint64)declaration->least};
 }
 
+static char *
+keep_text (SafeguardVocabulary *self, const char *text)
+{
+  return text != NULL ? g_string_chunk_insert (self->texts, text) : NULL;
+}
+
 static void
 declare (SafeguardVocabulary *self, const SafeguardFactDeclaration *from)
 {
@@ -49,11 +56,11 @@ declare (SafeguardVocabulary *self, const SafeguardFactDeclaration *from)
   SafeguardFactDeclaration *to = &self->facts[fact];
 
   *to = *from;
-  to->id = self->ids[fact] = g_strdup (from->id);
-  to->ask = g_strdup (from->ask);
-  to->help = g_strdup (from->help);
-  to->name = g_strdup (from->name);
-  to->group = g_strdup (from->group);
+  to->id = self->ids[fact] = keep_text (self, from->id);
+  to->ask = keep_text (self, from->ask);
+  to->help = keep_text (self, from->help);
+  to->name = keep_text (self, from->name);
+  to->group = keep_text (self, from->group);
   to->values = (const char *const *)g_strdupv ((char **)from->values);
   to->also = (const char *const *)g_strdupv ((char **)from->also);
   if (from->type != SAFEGUARD_FACT_FLAG)
@@ -86,6 +93,7 @@ safeguard_vocabulary_new (const SafeguardFactDeclaration *facts, guint n_facts)
   self->others = g_new0 (guint, n_facts + 1);
   self->ranges = g_new0 (SafeguardFactRange, n_facts + 1);
   self->ids = g_new0 (char *, n_facts + 1);
+  self->texts = g_string_chunk_new (2048);
   self->by_id = g_hash_table_new (g_str_hash, g_str_equal);
   for (guint i = 0; i < n_facts; i++)
     declare (self, &facts[i]);
@@ -107,8 +115,8 @@ safeguard_vocabulary_new_with_families (const SafeguardFactDeclaration *facts,
   self->atoms = g_memdup2 (atoms, n_atoms * sizeof (SafeguardAtom));
   for (guint i = 0; i < n_atoms; i++)
     {
-      self->atoms[i].word = g_strdup (atoms[i].word);
-      self->atoms[i].member = g_strdup (atoms[i].member);
+      self->atoms[i].word = keep_text (self, atoms[i].word);
+      self->atoms[i].member = keep_text (self, atoms[i].member);
     }
 
   return self;
@@ -171,22 +179,14 @@ safeguard_vocabulary_unref (SafeguardVocabulary *self)
 
   for (guint i = 0; i < self->n_facts; i++)
     {
-      g_free ((char *)self->facts[i].ask);
-      g_free ((char *)self->facts[i].help);
-      g_free ((char *)self->facts[i].name);
-      g_free ((char *)self->facts[i].group);
       g_strfreev ((char **)self->facts[i].values);
       g_strfreev ((char **)self->facts[i].also);
     }
-  for (guint i = 0; i < self->n_atoms; i++)
-    {
-      g_free ((char *)self->atoms[i].word);
-      g_free ((char *)self->atoms[i].member);
-    }
+  g_string_chunk_free (self->texts);
   g_free (self->atoms);
   g_free (self->uncut);
   g_hash_table_unref (self->by_id);
-  g_strfreev (self->ids);
+  g_free (self->ids);
   g_free (self->slots);
   g_free (self->flags);
   g_free (self->others);

@@ -363,11 +363,19 @@ match_general (const SafeguardTable *self, const guint64 *words, SafeguardMatch 
   conclude (self, match, self->n_row_words);
 }
 
+static inline void
+ensure_filled (const SafeguardTable *self)
+{
+  if (G_UNLIKELY (!g_atomic_pointer_get ((gsize *)&self->engine.is_filled)))
+    safeguard_engine_fill (self);
+}
+
 void
 safeguard_table_match_words (const SafeguardTable *self,
                              const guint64 *words,
                              SafeguardMatch *match)
 {
+  ensure_filled (self);
   if (self->engine.direct && self->engine.n_words == 1)
     match_direct (self, words, match, 1);
   else if (self->engine.direct && self->engine.n_words == 2)
@@ -397,6 +405,7 @@ safeguard_table_is_met (const SafeguardTable *self, const SafeguardFacts *facts)
 
   g_return_val_if_fail (safeguard_facts_get_vocabulary (facts) == self->vocabulary, FALSE);
 
+  ensure_filled (self);
   /* One small condition holds if one of its terms does. */
   if (engine->few != NULL && engine->counted->len == 0)
     {

@@ -89,6 +89,7 @@ typedef struct
   SafeguardFlagTables unknown;
   guint n_values;
   SafeguardValueTables *values;
+  gsize is_filled;
 } SafeguardEngine;
 
 struct _SafeguardDecisionTable
@@ -106,7 +107,11 @@ struct _SafeguardDecisionTable
   gsize alike; /* worked out when somebody first asks: see safeguard-alike.c */
 };
 
+/* Counts the terms. Their sets of bits are left until the table is first matched, because loading
+ * a policy compiles many tables that it never uses. */
 void safeguard_engine_build (SafeguardTable *table);
+/* Fills in the sets of bits, unless that has been done. Any thread may call it. */
+void safeguard_engine_fill (const SafeguardTable *table);
 void safeguard_engine_clear (SafeguardEngine *engine);
 
 /* The terms of every row, cut by @partition, which may be finer than the table's own. NULL with

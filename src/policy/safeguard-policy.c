@@ -242,6 +242,13 @@ compile_room (SafeguardPolicy *self, Room room, SafeguardIssueLog *log)
              : NULL;
 }
 
+/* A module without a section of its own has no errors to report, so it is made on first use. */
+static gboolean
+is_always_deferred (Room room)
+{
+  return rooms[room].section == NULL;
+}
+
 static void
 compile_rooms (SafeguardPolicy *self, SafeguardIssueLog *log)
 {
@@ -249,6 +256,8 @@ compile_rooms (SafeguardPolicy *self, SafeguardIssueLog *log)
 
   for (Room room = 0; room < N_ROOMS; room++)
     {
+      if (is_always_deferred (room))
+        continue;
       self->rooms[room] = compile_room (self, room, log);
       /* Each ladder knows itself whether it has an error. */
       if (failed (log, &errors) && room != ESCALATION)
@@ -358,7 +367,7 @@ get_room (SafeguardPolicy *self, Room room)
 {
   GObject *made = g_atomic_pointer_get (&self->rooms[room]);
 
-  if (made != NULL || !self->waits)
+  if (made != NULL || (!self->waits && !is_always_deferred (room)))
     return made;
 
   g_mutex_lock (&self->lock);

@@ -107,14 +107,23 @@ safeguard_procedure_is_step_of (const SafeguardTimescaleRule *rule, const char *
 void
 safeguard_procedure_name_events (SafeguardProcedure *self, const char *section, GArray *stages)
 {
+  g_autoptr (GPtrArray) steps = g_ptr_array_new (); /* the few timescales that belong to a stage */
+
+  for (guint i = 0; stages->len > 0 && i < safeguard_timescales_get_n (self->timescales); i++)
+    {
+      const SafeguardTimescaleRule *rule = safeguard_timescales_peek_nth (self->timescales, i);
+
+      if (safeguard_timescale_rule_find_told (rule, "stage") != NULL)
+        g_ptr_array_add (steps, (gpointer)rule);
+    }
   for (guint i = 0; i < stages->len; i++)
     {
       const SafeguardNode *clocks
           = safeguard_node_get (g_array_index (stages, SafeguardRule, i).node, "clocks");
 
-      for (guint j = 0; j < safeguard_timescales_get_n (self->timescales); j++)
+      for (guint j = 0; j < steps->len; j++)
         {
-          const SafeguardTimescaleRule *rule = safeguard_timescales_peek_nth (self->timescales, j);
+          const SafeguardTimescaleRule *rule = g_ptr_array_index (steps, j);
 
           if (safeguard_procedure_is_step_of (rule, g_array_index (stages, SafeguardRule, i).id))
             take_events_of (self, section, rule->id);
