@@ -15,7 +15,7 @@
 typedef struct
 {
   SafeguardLayers *layers;
-  GPtrArray *amendments; /* one a layer */
+  GPtrArray *amendments; /* for each layer; NULL until the layer has to change */
   GPtrArray *replaced;   /* of SafeguardReplaced */
   SafeguardIssueLog *log;
 } Deciding;
@@ -23,7 +23,20 @@ typedef struct
 static SafeguardAmendment *
 amendment_of (const Deciding *d, guint layer)
 {
-  return g_ptr_array_index (d->amendments, layer);
+  if (d->amendments->pdata[layer] == NULL)
+    d->amendments->pdata[layer]
+        = safeguard_amendment_new (safeguard_layers_get_pack (d->layers, layer));
+
+  return d->amendments->pdata[layer];
+}
+
+/* The layer with its changes so far, for reading. An amendment would copy the whole pack. */
+static const SafeguardNode *
+peek_root (const Deciding *d, guint layer)
+{
+  return d->amendments->pdata[layer] != NULL
+             ? safeguard_amendment_get_root (d->amendments->pdata[layer])
+             : safeguard_pack_get_root (safeguard_layers_get_pack (d->layers, layer));
 }
 
 static void
@@ -42,7 +55,7 @@ cites_of (const Deciding *d, const SafeguardDecided *decided)
 {
   GPtrArray *cites = g_ptr_array_new ();
   const SafeguardNode *cite = safeguard_node_get (decided->entry, "cite");
-  SafeguardAmendment *any = amendment_of (d, 0);
+  SafeguardAmendment *any = amendment_of (d, d->amendments->len - 1);
 
   if (cite != NULL && cite->kind == SAFEGUARD_NODE_MAP)
     add_mark (any, cite, decided, cites);
@@ -166,9 +179,16 @@ amend_named (const Deciding *d,
              GHashTable *used)
 {
   g_autoptr (GPtrArray) places = g_ptr_array_new ();
+
+  safeguard_decides_add_places (peek_root (d, layer), decided->id, places);
+  if (places->len == 0)
+    return FALSE;
+
   SafeguardAmendment *amendment = amendment_of (d, layer);
   const SafeguardNode *root = safeguard_amendment_get_root (amendment);
 
+  /* Find the same places in the copy. */
+  g_ptr_array_set_size (places, 0);
   safeguard_decides_add_places (root, decided->id, places);
   for (guint i = 0; i < places->len; i++)
     {
@@ -177,7 +197,7 @@ amend_named (const Deciding *d,
       amend_place (amendment, place, decided, means_at (decided, root, place, used), cites);
     }
 
-  return places->len > 0;
+  return TRUE;
 }
 
 /* What stands at @where in the highest layer that has it. */
@@ -190,12 +210,14 @@ amend_where (const Deciding *d,
 {
   for (guint i = d->amendments->len; i > 0; i--)
     {
-      SafeguardAmendment *amendment = amendment_of (d, i - 1);
-      const SafeguardNode *place
-          = safeguard_decides_find_place (safeguard_amendment_get_root (amendment), where);
+      const SafeguardNode *place = safeguard_decides_find_place (peek_root (d, i - 1), where);
 
       if (place == NULL || place->kind != SAFEGUARD_NODE_MAP)
         continue;
+
+      SafeguardAmendment *amendment = amendment_of (d, i - 1);
+
+      place = safeguard_decides_find_place (safeguard_amendment_get_root (amendment), where);
       amend_place (amendment, writable (place), decided, means, cites);
       return TRUE;
     }
@@ -248,8 +270,7 @@ closes (const Deciding *d, const SafeguardDecided *decided)
   g_autoptr (GPtrArray) places = g_ptr_array_new ();
 
   for (guint i = 0; i < d->amendments->len; i++)
-    safeguard_decides_add_places (safeguard_amendment_get_root (amendment_of (d, i)), decided->id,
-                                  places);
+    safeguard_decides_add_places (peek_root (d, i), decided->id, places);
 
   return places->len == 0
          && !safeguard_decides_is_word (decided->means, SAFEGUARD_MEANS_NEEDS_RULES);
@@ -413,7 +434,7 @@ safeguard_layers_decide (SafeguardLayers *self, SafeguardIssueLog *log)
       SafeguardPack *pack = safeguard_layers_get_pack (self, i);
 
       g_ptr_array_add (kin, safeguard_pack_ref (pack));
-      g_ptr_array_add (amendments, safeguard_amendment_new (pack));
+      g_ptr_array_add (amendments, NULL);
     }
   g_autoptr (GPtrArray) decisions = safeguard_decides_read (self, log);
   amend_layers (&d, decisions);
@@ -421,7 +442,8 @@ safeguard_layers_decide (SafeguardLayers *self, SafeguardIssueLog *log)
   for (guint i = 0; i < decisions->len; i++)
     g_ptr_array_add (published, publish (&d, g_ptr_array_index (decisions, i)));
   for (guint i = 0; i < kin->len; i++)
-    safeguard_layers_replace_pack (self, i, safeguard_amendment_end (amendment_of (&d, i), kin));
+    if (amendments->pdata[i] != NULL)
+      safeguard_layers_replace_pack (self, i, safeguard_amendment_end (amendment_of (&d, i), kin));
   safeguard_layers_take_replaced (self, d.replaced);
   safeguard_layers_take_decisions (
       self, safeguard_list_new_take (SAFEGUARD_TYPE_LOCAL_DECISION, published));

@@ -402,7 +402,7 @@ override (GArray *rules, SafeguardIndex *ids, const SafeguardRule *rule, Safegua
     }
   else if (index == SAFEGUARD_NOWHERE)
     {
-      safeguard_index_add (ids, rule->id, rules->len);
+      safeguard_index_put (ids, rule->id, rules->len);
       g_array_append_val (rules, *rule);
     }
   else if (g_array_index (rules, SafeguardRule, index).layer == rule->layer)
@@ -422,7 +422,7 @@ GArray *
 safeguard_layers_collect (const SafeguardLayers *self, const char *section, SafeguardIssueLog *log)
 {
   GArray *rules = g_array_new (FALSE, FALSE, sizeof (SafeguardRule));
-  g_autoptr (SafeguardIndex) ids = safeguard_index_new ();
+  g_autoptr (SafeguardIndex) ids = NULL; /* made only if a layer has the section */
 
   g_array_set_clear_func (rules, clear_rule);
   for (guint layer = 0; layer < self->packs->len; layer++)
@@ -437,6 +437,8 @@ safeguard_layers_collect (const SafeguardLayers *self, const char *section, Safe
           safeguard_node_is_map (node, log);
           continue;
         }
+      if (ids == NULL)
+        ids = safeguard_index_new ();
       SAFEGUARD_NODE_FOREACH (child, node)
         {
           SafeguardRule rule = {child->key, child, pack, layer, NULL};

@@ -16,8 +16,8 @@ gboolean
 safeguard_node_is_nothing (const SafeguardNode *node)
 {
   return node->kind == SAFEGUARD_NODE_SCALAR && !node->quoted
-         && (*node->text == '\0' || strcmp (node->text, "null") == 0
-             || strcmp (node->text, "~") == 0);
+         && (*node->text == '\0' || (*node->text == 'n' && strcmp (node->text, "null") == 0)
+             || (*node->text == '~' && node->text[1] == '\0'));
 }
 
 static gboolean

@@ -160,15 +160,21 @@ safeguard_node_kind_text (const SafeguardNode *node)
   return *node->text == '\0' && !node->quoted ? "nothing" : "a single value";
 }
 
+/* Most keys differ in their first or second letter, which saves calling strcmp(). */
+static inline gboolean
+is_same_key (const char *a, const char *b)
+{
+  return a[0] == b[0] && (a[0] == '\0' || (a[1] == b[1] && strcmp (a, b) == 0));
+}
+
 const SafeguardNode *
 safeguard_node_get (const SafeguardNode *map, const char *key)
 {
   if (map == NULL || map->kind != SAFEGUARD_NODE_MAP)
     return NULL;
 
-  /* Nearly every key that is another begins otherwise. */
   SAFEGUARD_NODE_FOREACH (child, map)
-    if (*child->key == *key && strcmp (child->key, key) == 0)
+    if (is_same_key (child->key, key))
       return child;
 
   return NULL;
