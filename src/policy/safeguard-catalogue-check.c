@@ -174,16 +174,30 @@ check_below (SafeguardCatalogue *self, const SafeguardLayers *layers)
   return complaints;
 }
 
-static gboolean
-stands_on (const SafeguardLayers *layers, const SafeguardPack *other)
+/* The editions, and then the overlays, of the areas below the top layer. (transfer container) */
+static GPtrArray *
+list_packs_below (const SafeguardEditions *editions, const SafeguardLayers *layers)
 {
-  for (guint i = 0; i + 1 < safeguard_layers_get_n_packs (layers); i++)
-    if (g_strcmp0 (safeguard_pack_get_area (safeguard_layers_get_pack (layers, i)),
-                   safeguard_pack_get_area (other))
-        == 0)
-      return TRUE;
+  g_autoptr (GPtrArray) areas = g_ptr_array_new ();
+  GPtrArray *packs = g_ptr_array_new ();
 
-  return FALSE;
+  for (guint i = 0; i + 1 < safeguard_layers_get_n_packs (layers); i++)
+    {
+      const char *area = safeguard_pack_get_area (safeguard_layers_get_pack (layers, i));
+
+      if (!g_ptr_array_find_with_equal_func (areas, area, g_str_equal, NULL))
+        g_ptr_array_add (areas, (gpointer)area);
+    }
+  g_ptr_array_sort (areas, safeguard_catalogue_compare_names);
+  for (guint i = 0; i < areas->len; i++)
+    g_ptr_array_extend (packs, (GPtrArray *)safeguard_editions_get_of (editions, areas->pdata[i]),
+                        NULL, NULL);
+  for (guint i = 0; i < areas->len; i++)
+    g_ptr_array_extend (packs,
+                        (GPtrArray *)safeguard_editions_get_overlays (editions, areas->pdata[i]),
+                        NULL, NULL);
+
+  return packs;
 }
 
 /* What is said of the limits on a later day, where nothing was said of the same place before. */
@@ -220,12 +234,14 @@ check_later_days (const SafeguardEditions *editions,
 
   if (safeguard_node_get (safeguard_pack_get_root (pack), "timescales") == NULL)
     return;
-  for (guint i = 0; i < safeguard_editions_get_n_packs (editions); i++)
+
+  g_autoptr (GPtrArray) below = list_packs_below (editions, first);
+
+  for (guint i = 0; i < below->len; i++)
     {
-      const SafeguardPack *other = safeguard_editions_get_pack (editions, i);
-      SafeguardDayNumber day = safeguard_pack_get_from (other);
+      SafeguardDayNumber day = safeguard_pack_get_from (below->pdata[i]);
       SafeguardLayers *layers = day > safeguard_layers_get_on (first) && (to == 0 || day <= to)
-                                        && stands_on (first, other)
+
                                     ? safeguard_editions_resolve_pack (editions, pack, day, NULL)
                                     : NULL;
 

@@ -13,6 +13,7 @@ typedef struct
 {
   const char *name;
   const SafeguardNode *node; /* NULL: declared or used again, and right as it is */
+  gsize length;
 } Use;
 
 typedef struct
@@ -25,13 +26,14 @@ typedef struct
 static void
 use (const Kind *self, const char *name, const SafeguardNode *node)
 {
-  Use one = {name, node};
+  Use one = {name, node, strlen (name)};
 
   for (guint i = 0; i < self->uses->len; i++)
     {
       Use *before = &g_array_index (self->uses, Use, i);
 
-      if (*before->name == *name && strcmp (before->name, name) == 0)
+      if (before->length == one.length && *before->name == *name
+          && strcmp (before->name, name) == 0)
         {
           before->node = NULL;
           return;
@@ -70,8 +72,11 @@ compare (const Kind *self)
       for (guint j = 0; j < self->uses->len; j++)
         {
           const char *other = g_array_index (self->uses, Use, j).name;
+          gsize length = g_array_index (self->uses, Use, j).length;
 
-          if (i == j || !safeguard_nearly_alike (one->name, other))
+          /* The lengths rule out most pairs quickly. */
+          if (i == j || length > one->length + 2 || one->length > length + 2
+              || !safeguard_nearly_alike (one->name, other))
             continue;
           safeguard_node_complain (one->node, self->log, SAFEGUARD_ERROR_NEARLY_ALIKE, other,
                                    "'%.60s' stands here alone, and '%.60s' elsewhere", one->name,

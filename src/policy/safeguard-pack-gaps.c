@@ -343,8 +343,9 @@ check_told (const Gaps *self, const SafeguardNode *gap)
 
   if (id == NULL || (where != NULL && where->text != NULL && is_asked_for (where->text)))
     return;
-  for (guint i = 0; i < safeguard_layers_get_n_packs (self->layers); i++)
-    if (is_named_in (safeguard_pack_get_root (safeguard_layers_get_pack (self->layers, i)), id))
+  /* From the top, because a pack usually names its own gaps. */
+  for (guint i = safeguard_layers_get_n_packs (self->layers); i > 0; i--)
+    if (is_named_in (safeguard_pack_get_root (safeguard_layers_get_pack (self->layers, i - 1)), id))
       return;
   safeguard_node_complain (gap, self->log, SAFEGUARD_ERROR_GAP_NOT_TOLD, NULL,
                            "no rule names the gap '%.60s', so that no ruling tells of it", id);
