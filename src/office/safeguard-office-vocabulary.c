@@ -11,6 +11,8 @@
 #define MAX_LABEL_BYTES 160
 #define MAX_LABEL_WORDS 20
 #define MAX_TERM_WORDS 6
+/* Folding turns "&" into " and". */
+#define MAX_FOLDED_BYTES (4 * MAX_LABEL_BYTES)
 
 enum
 {
@@ -82,9 +84,12 @@ get_terms (void)
 static gboolean
 is_number (const char *word, gsize min_digits, gsize max_digits)
 {
-  gsize length = strlen (word);
+  gsize length = 0;
 
-  return length >= min_digits && length <= max_digits && strspn (word, "0123456789") == length;
+  while (g_ascii_isdigit (word[length]))
+    length++;
+
+  return word[length] == '\0' && length >= min_digits && length <= max_digits;
 }
 
 /* "2025", "2025 26" or "2025 2026", but not the reference "2025 03". */
@@ -99,30 +104,55 @@ is_year (char **words, guint n)
                  && g_ascii_strtoull (words[1], NULL, 10) % 2000 == (year + 1) % 2000));
 }
 
-/* The lists that have the term made of the first @n @words. */
+/* Which of the @wanted lists have the term made of the first @n @words. */
 static guint
-find_lists (char **words, guint n)
+find_lists (char **words, guint n, guint wanted)
 {
-  g_autoptr (GString) term = g_string_new (NULL);
+  char term[MAX_FOLDED_BYTES + 1];
+  char *end = term;
 
   for (guint i = 0; i < n; i++)
     {
       if (i > 0)
-        g_string_append_c (term, ' ');
-      g_string_append (term, is_number (words[i], 1, 3) ? "0" : words[i]);
+        *end++ = ' ';
+      end = g_stpcpy (end, is_number (words[i], 1, 3) ? "0" : words[i]);
     }
 
-  g_autofree char *council = g_strdelimit (g_strdup (term->str), " ", '-');
-  guint lists = GPOINTER_TO_UINT (g_hash_table_lookup (get_terms (), term->str));
+  guint lists = GPOINTER_TO_UINT (g_hash_table_lookup (get_terms (), term));
 
   /* A plural. Joining words and places have none. */
-  if (g_str_has_suffix (term->str, "s"))
-    lists |= ~(guint)(JOINING | PLACE)
-             & GPOINTER_TO_UINT (
-                 g_hash_table_lookup (get_terms (), g_string_truncate (term, term->len - 1)->str));
+  if (end[-1] == 's')
+    {
+      end[-1] = '\0';
+      lists |= ~(guint)(JOINING | PLACE)
+               & GPOINTER_TO_UINT (g_hash_table_lookup (get_terms (), term));
+      end[-1] = 's';
+    }
+  if ((wanted & PLACE) != 0 && safeguard_authorities_has (g_strdelimit (term, " ", '-')))
+    lists |= PLACE;
+  if ((wanted & YEAR) != 0 && is_year (words, n))
+    lists |= YEAR;
 
-  return lists | (safeguard_authorities_has (council) ? PLACE : 0)
-         | (is_year (words, n) ? YEAR : 0);
+  return lists & wanted;
+}
+
+/* Splits @folded in place. Returns the number of words, or 0 if there are too many. */
+static guint
+split_words (char *folded, char *words[MAX_LABEL_WORDS])
+{
+  guint n = 0;
+
+  for (char *at = *folded != '\0' ? folded : NULL; at != NULL;)
+    {
+      if (n == MAX_LABEL_WORDS)
+        return 0;
+      words[n++] = at;
+      at = strchr (at, ' ');
+      if (at != NULL)
+        *at++ = '\0';
+    }
+
+  return n;
 }
 
 /* Folding drops symbols, and a name can be spelt with those. */
@@ -150,28 +180,30 @@ safeguard_vocabulary_covers (SafeguardLabelKind kind, const char *text)
     WITH_MAIN_TERM
   };
 
-  if (strlen (text) > MAX_LABEL_BYTES || !has_plain_characters (text))
+  guint main_lists = lists_of_kind[kind].main, extra_lists = lists_of_kind[kind].extra;
+
+  if (main_lists == 0 || strlen (text) > MAX_LABEL_BYTES || !has_plain_characters (text))
     return FALSE;
 
   g_autofree char *folded = safeguard_office_fold (text);
-  g_auto (GStrv) words = g_strsplit (folded, " ", -1);
-  guint n = g_strv_length (words);
+  char *words[MAX_LABEL_WORDS];
+  guint n = split_words (folded, words);
   /* Whether the words before each position can be divided into terms. */
   guint reached[MAX_LABEL_WORDS + 1] = {WITHOUT_MAIN_TERM};
 
-  if (n == 0 || n > MAX_LABEL_WORDS)
+  if (n == 0)
     return FALSE;
   if (kind == SAFEGUARD_LABEL_OWN)
-    return (find_lists (words, n) & OWN) != 0;
+    return find_lists (words, n, OWN) != 0;
   for (guint start = 0; start < n; start++)
     for (guint end = start + 1;
          reached[start] != UNREACHED && end <= MIN (n, start + MAX_TERM_WORDS); end++)
       {
-        guint lists = find_lists (words + start, end - start);
+        guint lists = find_lists (words + start, end - start, main_lists | extra_lists);
 
-        if ((lists & lists_of_kind[kind].main) != 0)
+        if ((lists & main_lists) != 0)
           reached[end] = WITH_MAIN_TERM;
-        else if ((lists & lists_of_kind[kind].extra) != 0)
+        else if (lists != 0)
           reached[end] = MAX (reached[end], reached[start]);
       }
 

@@ -84,9 +84,12 @@ safeguard_label_kind_of_column (const char *id)
 static const SafeguardYearApproval *
 find_approval (const SafeguardYearlyReport *self, const char *text)
 {
+  if (self->records == NULL || g_hash_table_size (self->records->approvals) == 0)
+    return NULL;
+
   g_autofree char *key = safeguard_office_fold (text);
 
-  return self->records != NULL ? g_hash_table_lookup (self->records->approvals, key) : NULL;
+  return g_hash_table_lookup (self->records->approvals, key);
 }
 
 static gboolean
