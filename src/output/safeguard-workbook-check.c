@@ -43,28 +43,40 @@ end_tag (Scanner *self)
   return TRUE;
 }
 
-static gboolean
-scan (Scanner *self, const char *text, gsize length)
+static void
+extend_tag (Scanner *self, const char *text, gsize length)
 {
-  for (const char *c = text; c < text + length; c++)
+  for (gsize i = 0; i < length && self->length + i < sizeof self->start; i++)
+    self->start[self->length + i] = text[i];
+  self->length += length;
+  self->last = text[length - 1];
+}
+
+/* Adds a NUL after the @length bytes of @text. */
+static gboolean
+scan (Scanner *self, char *text, gsize length)
+{
+  const char *c = text;
+
+  text[length] = '\0';
+  while (*c != '\0')
     if (*c == '<' || *c == '>')
       {
-        if (self->in_tag != (*c == '>') || (self->in_tag && !end_tag (self)))
+        if (self->in_tag != (*c++ == '>') || (self->in_tag && !end_tag (self)))
           return FALSE;
         self->in_tag = !self->in_tag;
         self->length = 0;
       }
-    else if (*c == '\0')
-      return FALSE;
-    else if (self->in_tag)
+    else
       {
-        if (self->length < sizeof self->start)
-          self->start[self->length] = *c;
-        self->length++;
-        self->last = *c;
+        gsize n = strcspn (c, "<>");
+
+        if (self->in_tag)
+          extend_tag (self, c, n);
+        c += n;
       }
 
-  return TRUE;
+  return c == text + length;
 }
 
 /* libzip checks the CRC when it reaches the end of the part. */
@@ -79,7 +91,7 @@ read_part (zip_t *zip, zip_uint64_t index, guint64 *n_values)
   if (part == NULL)
     return FALSE;
   do
-    n = zip_fread (part, buffer, sizeof buffer);
+    n = zip_fread (part, buffer, sizeof buffer - 1);
   while (n > 0 && scan (&scanner, buffer, (gsize)n));
   zip_fclose (part);
   *n_values += scanner.n_values;

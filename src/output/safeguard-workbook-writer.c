@@ -85,6 +85,16 @@ make_storable (const char *text)
   return g_string_free (stored, FALSE);
 }
 
+/* Whether make_storable() is certain to leave @text as it is. */
+static gboolean
+is_plain (const char *text)
+{
+  while (g_ascii_isprint (*text) && *text != '_')
+    text++;
+
+  return *text == '\0';
+}
+
 static gboolean
 fits_in_cell (const char *text)
 {
@@ -117,8 +127,11 @@ name_cell (const SafeguardWorkbookWriter *self)
 static void
 put_string (SafeguardWorkbookWriter *self, const char *text, lxw_format *format)
 {
-  g_autofree char *stored = text != NULL && self->sheet != NULL ? make_storable (text) : NULL;
+  const char *stored = self->sheet != NULL ? text : NULL;
+  g_autofree char *changed = NULL;
 
+  if (stored != NULL && !is_plain (stored))
+    stored = changed = make_storable (stored);
   if (stored != NULL && !fits_in_cell (stored))
     {
       self->long_cell = name_cell (self);
