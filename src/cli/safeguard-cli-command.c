@@ -167,20 +167,26 @@ safeguard_command_parse (SafeguardCommand *self,
   return check_shared_options (self);
 }
 
+static void
+clear_option (const GOptionEntry *entry)
+{
+  if (entry->arg == G_OPTION_ARG_STRING || entry->arg == G_OPTION_ARG_FILENAME)
+    g_clear_pointer ((char **)entry->arg_data, g_free);
+  else if (entry->arg == G_OPTION_ARG_STRING_ARRAY || entry->arg == G_OPTION_ARG_FILENAME_ARRAY)
+    g_clear_pointer ((char ***)entry->arg_data, g_strfreev);
+}
+
+/* This allocates nothing. After a large answer has been freed, the next allocation would make the C
+ * library tidy the whole heap. */
 void
 safeguard_command_clear (SafeguardCommand *self)
 {
-  g_autoptr (GArray) entries = list_options (self->verb);
+  const SafeguardCliVerb *verb = self->verb;
 
-  for (guint i = 0; i < entries->len; i++)
-    {
-      const GOptionEntry *entry = &g_array_index (entries, GOptionEntry, i);
-
-      if (entry->arg == G_OPTION_ARG_STRING || entry->arg == G_OPTION_ARG_FILENAME)
-        g_clear_pointer ((char **)entry->arg_data, g_free);
-      else if (entry->arg == G_OPTION_ARG_STRING_ARRAY || entry->arg == G_OPTION_ARG_FILENAME_ARRAY)
-        g_clear_pointer ((char ***)entry->arg_data, g_strfreev);
-    }
+  for (guint i = 0; i < G_N_ELEMENTS (verb->options) && verb->options[i] != NULL; i++)
+    for (const GOptionEntry *entry = verb->options[i]; entry->long_name != NULL; entry++)
+      clear_option (entry);
+  clear_option (&argument_entry);
   /* A command may set these without having the option. */
   g_clear_pointer (&self->policy, g_free);
   g_clear_pointer (&self->on, g_free);

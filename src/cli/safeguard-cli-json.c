@@ -65,7 +65,12 @@ end_node (gpointer data)
 static char *
 mend (const char *text)
 {
-  return g_utf8_validate (text, -1, NULL) ? NULL : g_utf8_make_valid (text, -1);
+  const char *rest = text;
+
+  while ((signed char)*rest > 0)
+    rest++;
+
+  return *rest == '\0' || g_utf8_validate (rest, -1, NULL) ? NULL : g_utf8_make_valid (text, -1);
 }
 
 static void

@@ -84,6 +84,17 @@ read_last_weekday (const char *text, SafeguardWrittenDay *out)
          && out->by == SAFEGUARD_WRITTEN_WEEKDAY;
 }
 
+/* YYYY-MM-DD, alone or with an ISO time, which is what nearly every request has. */
+static gboolean
+looks_like_iso_date (const char *text)
+{
+  for (const char *form = "0000-00-00"; *form != '\0'; form++, text++)
+    if (*form == '0' ? !g_ascii_isdigit (*text) : *text != *form)
+      return FALSE;
+
+  return *text == '\0' || *text == 'T';
+}
+
 char *
 safeguard_relative_date_resolve (const char *text,
                                  const SafeguardMoment *now,
@@ -93,7 +104,7 @@ safeguard_relative_date_resolve (const char *text,
 {
   SafeguardWrittenDay written;
 
-  if (now->day == 0)
+  if (now->day == 0 || looks_like_iso_date (text))
     return NULL;
   if (read_last_weekday (text, &written))
     {
