@@ -54,40 +54,55 @@ def one_question(safeguard, folder):
         tell(job, 1, measure(command, 15), gio, 'gio version' if gio else 'gio is not installed')
 
 
+def write_disputes(folder, size):
+    """Two files: disputes that are spread over a year, and as many on one day."""
+    days = [datetime.date(2021, 1, 1) + datetime.timedelta(days=i % 365) for i in range(size)]
+    return [write_json(folder / f'{name}.json', [
+        {'id': f'd-{i}', 'kind': 'between-partners', 'parties': ['police', 'health'],
+         'events': [{'type': 'raised', 'at': day.isoformat(), 'by': 'police'}]} for i, day in enumerate(of)])
+        for name, of in (('year', days), ('day', days[:1] * size))]
+
+
 def disputes(safeguard, folder):
     """Each under the policy of its own day, beside all under that of one."""
     for size in SIZES:
-        days = [datetime.date(2021, 1, 1) + datetime.timedelta(days=i % 365) for i in range(size)]
-        files = [write_json(folder / f'{name}.json', [
-            {'id': f'd-{i}', 'kind': 'between-partners', 'parties': ['police', 'health'],
-             'events': [{'type': 'raised', 'at': day.isoformat(), 'by': 'police'}]} for i, day in enumerate(of)])
-            for name, of in (('year', days), ('day', days[:1] * size))]
+        files = write_disputes(folder, size)
         year, day = (measure((safeguard, 'diary', '-p', 'stockport', '--at', '2022-01-10', file)) for file in files)
         tell('diary, disputes of one year', size, year, day, 'those of one day')
 
 
-def concerns(safeguard, folder):
+def write_concerns(file, size):
     draw = random.Random(1)
     facts = ('domestic-abuse', 'additional-need', 'needs-unclear')
+    file.write_text(''.join(json.dumps({'id': f'c-{i}', 'present': draw.sample(facts, 1 + i % 2)}) + '\n'
+                            for i in range(size)), encoding='utf-8')
+    return file
+
+
+def concerns(safeguard, folder):
     read = 'import json, sys; [json.dumps(json.loads(line)) for line in open(sys.argv[1])]'
     for size in SIZES:
-        file = folder / 'concerns.jsonl'
-        file.write_text(''.join(json.dumps({'id': f'c-{i}', 'present': draw.sample(facts, 1 + i % 2)}) + '\n'
-                                for i in range(size)), encoding='utf-8')
+        file = write_concerns(folder / 'concerns.jsonl', size)
         ours = measure((safeguard, 'assess', '-p', 'stockport', '--on', '2019-10-01', file))
         tell('concerns, JSON Lines', size, ours, measure((sys.executable, '-c', read, file)), "Python's json")
 
 
+def write_packs(pack, folder, size):
+    """A folder with copies of the pack, each for a different area."""
+    text, area = pathlib.Path(pack).read_text(encoding='utf-8'), pathlib.Path(pack).name.rpartition('-')[0]
+    place = folder / f'packs-{size}'
+    place.mkdir()
+    for i in range(size):
+        (place / f'{area}-{i}.yaml').write_text(text.replace(area, f'{area}-{i}'), encoding='utf-8')
+    return place
+
+
 def packs(safeguard, pack, folder):
     """Folders of packs: held, beside Python's reader of the same files, and checked."""
-    text, area = pathlib.Path(pack).read_text(encoding='utf-8'), pathlib.Path(pack).name.rpartition('-')[0]
     read = ('import pathlib, sys, yaml; [yaml.load(path.read_text(), Loader=yaml.CSafeLoader)'
             ' for path in pathlib.Path(sys.argv[1]).glob("*.yaml")]')
     for size in (1, 30, 300, 3_000):
-        place = folder / f'packs-{size}'
-        place.mkdir()
-        for i in range(size):
-            (place / f'{area}-{i}.yaml').write_text(text.replace(area, f'{area}-{i}'), encoding='utf-8')
+        place = write_packs(pack, folder, size)
         listed = measure((safeguard, 'policy', 'list', '--packs', place))
         tell('policy list --packs', size, listed, measure((sys.executable, '-c', read, place)), "PyYAML's C reader")
         tell('policy check', size, measure((safeguard, 'policy', 'check', place), 1))
@@ -96,12 +111,18 @@ def packs(safeguard, pack, folder):
         news_of_altered(safeguard, place, size, listed)
 
 
-def news_of_altered(safeguard, place, size, listed):
-    """The same packs are installed, and each is given with another level."""
+def install_and_alter(place):
+    """Installs the packs in a new data folder, which it returns, and then changes a level in each original."""
     home = place.with_name(f'{place.name}-installed')
     shutil.copytree(place, home / 'safeguard' / 'packs')
     for path in place.iterdir():
         path.write_text(path.read_text(encoding='utf-8').replace('level: 2', 'level: 1'), encoding='utf-8')
+    return home
+
+
+def news_of_altered(safeguard, place, size, listed):
+    """The same packs are installed, and each is given with another level."""
+    home = install_and_alter(place)
     tell('policy news, altered areas', size,
          measure(('env', f'XDG_DATA_HOME={home}', safeguard, 'policy', 'news', '--packs', place), 1),
          listed, 'listing them')
@@ -134,13 +155,18 @@ def indicators(safeguard, folder):
              'gio version' if gio else 'gio is not installed')
 
 
+def write_fund(file, size):
+    draw = random.Random(3)
+    file.write_text(''.join(json.dumps({
+        'type': 'spent', 'at': f'2017-{draw.randint(4, 12):02}-{draw.randint(1, 28):02}', 'heading': 'staffing',
+        'pence': draw.randint(1, 5_000_000)}) + '\n' for _ in range(size)), encoding='utf-8')
+    return file
+
+
 def fund(safeguard, folder):
-    draw, asked = random.Random(3), ('-p', 'stockport', '--on', '2017-04-01')
+    asked = ('-p', 'stockport', '--on', '2017-04-01')
     for size in (380, 3_800, 38_000):
-        file, journal = folder / 'fund.jsonl', folder / 'fund.ledger'
-        file.write_text(''.join(json.dumps({
-            'type': 'spent', 'at': f'2017-{draw.randint(4, 12):02}-{draw.randint(1, 28):02}', 'heading': 'staffing',
-            'pence': draw.randint(1, 5_000_000)}) + '\n' for _ in range(size)), encoding='utf-8')
+        file, journal = write_fund(folder / 'fund.jsonl', size), folder / 'fund.ledger'
         with open(journal, 'wb') as out:
             subprocess.run((safeguard, 'fund', 'export', *asked, '--format', 'ledger', file), stdout=out, check=True)
         ledger = measure(('ledger', '-f', journal, 'balance')) if shutil.which('ledger') else None
