@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-issue-private.h"
 
+#include "safeguard-issue-trial-private.h"
 #include "safeguard-list-private.h"
 
 /* A hostile text can have a complaint on every line; nobody reads more than this. */
@@ -9,6 +10,7 @@
 struct _SafeguardIssueLog
 {
   gboolean strict;
+  gboolean is_trial;
   guint n_errors;
   GPtrArray *issues; /* NULL: none, as nearly always */
   SafeguardIssue *first_error;
@@ -25,6 +27,22 @@ safeguard_issue_log_new (gboolean strict)
   log->work = SAFEGUARD_TERMS_BUDGET;
 
   return log;
+}
+
+SafeguardIssueLog *
+safeguard_issue_log_new_trial (gboolean strict)
+{
+  SafeguardIssueLog *log = safeguard_issue_log_new (strict);
+
+  log->is_trial = TRUE;
+
+  return log;
+}
+
+gboolean
+safeguard_issue_log_is_trial (const SafeguardIssueLog *log)
+{
+  return log->is_trial;
 }
 
 void

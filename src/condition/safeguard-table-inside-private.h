@@ -107,10 +107,11 @@ struct _SafeguardDecisionTable
   gsize alike; /* worked out when somebody first asks: see safeguard-alike.c */
 };
 
-/* Counts the terms. Their sets of bits are left until the table is first matched, because loading
- * a policy compiles many tables that it never uses. */
+/* Counts the terms. */
 void safeguard_engine_build (SafeguardTable *table);
-/* Fills in the sets of bits, unless that has been done. Any thread may call it. */
+/* Fills in the sets of bits, unless that has been done. A table is filled when it is made, so that
+ * matching allocates nothing. Only the tables of a trial, which are rarely matched, wait until
+ * then. */
 void safeguard_engine_fill (const SafeguardTable *table);
 void safeguard_engine_clear (SafeguardEngine *engine);
 

@@ -2,6 +2,7 @@
 #include "safeguard-table-inside-private.h"
 
 #include "safeguard-counted-private.h"
+#include "safeguard-issue-trial-private.h"
 
 #include <string.h>
 
@@ -284,14 +285,14 @@ safeguard_table_new (SafeguardVocabulary *vocabulary,
                                      &work, error);
 }
 
-SafeguardTable *
-safeguard_table_new_within (SafeguardVocabulary *vocabulary,
-                            SafeguardPick pick,
-                            const SafeguardTableRow *rows,
-                            guint n_rows,
-                            gint64 spread,
-                            gint64 *work,
-                            GError **error)
+static SafeguardTable *
+new_unfilled (SafeguardVocabulary *vocabulary,
+              SafeguardPick pick,
+              const SafeguardTableRow *rows,
+              guint n_rows,
+              gint64 spread,
+              gint64 *work,
+              GError **error)
 {
   g_autoptr (SafeguardTable) self = g_new0 (SafeguardTable, 1);
   g_autofree SafeguardTableRow *ordered = order_rows (pick, rows, n_rows);
@@ -316,6 +317,23 @@ safeguard_table_new_within (SafeguardVocabulary *vocabulary,
 }
 
 SafeguardTable *
+safeguard_table_new_within (SafeguardVocabulary *vocabulary,
+                            SafeguardPick pick,
+                            const SafeguardTableRow *rows,
+                            guint n_rows,
+                            gint64 spread,
+                            gint64 *work,
+                            GError **error)
+{
+  SafeguardTable *self = new_unfilled (vocabulary, pick, rows, n_rows, spread, work, error);
+
+  if (self != NULL)
+    safeguard_engine_fill (self);
+
+  return self;
+}
+
+SafeguardTable *
 safeguard_table_compile (SafeguardVocabulary *vocabulary,
                          SafeguardPick pick,
                          const SafeguardTableRow *rows,
@@ -324,11 +342,13 @@ safeguard_table_compile (SafeguardVocabulary *vocabulary,
 {
   GError *error = NULL;
   SafeguardTable *self
-      = safeguard_table_new_within (vocabulary, pick, rows, n_rows, SAFEGUARD_TERMS_SPREAD_BUDGET,
-                                    safeguard_issue_log_get_work (log), &error);
+      = new_unfilled (vocabulary, pick, rows, n_rows, SAFEGUARD_TERMS_SPREAD_BUDGET,
+                      safeguard_issue_log_get_work (log), &error);
 
   if (error != NULL)
     safeguard_issue_log_take_error (log, error);
+  if (self != NULL && !safeguard_issue_log_is_trial (log))
+    safeguard_engine_fill (self);
 
   return self;
 }

@@ -9,6 +9,7 @@
 #include "safeguard-authorities-private.h"
 #include "safeguard-bundled-model-private.h"
 #include "safeguard-decides-private.h"
+#include "safeguard-issue-trial-private.h"
 #include "safeguard-pack-check-private.h"
 
 /* The editions of the catalogue with one pack put in, in the place of the one with its id. */
@@ -159,7 +160,7 @@ leave_out_others (GListModel *found, GListModel *below, const char *name)
 static GListModel *
 check_below (SafeguardCatalogue *self, const SafeguardLayers *layers)
 {
-  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new_trial (TRUE);
   g_autoptr (SafeguardLayers) below = layers_below (layers);
   GListModel *complaints = below != NULL ? safeguard_catalogue_find_checked (self, below) : NULL;
 
@@ -277,8 +278,8 @@ check_with_model (const SafeguardEditions *editions, SafeguardPack *pack, Safegu
   SafeguardDayNumber day
       = MAX (first_day (pack),
              safeguard_pack_get_from (safeguard_bundled_model_get (SAFEGUARD_MODEL_YEAR)));
-  g_autoptr (SafeguardIssueLog) with = safeguard_issue_log_new (FALSE);
-  g_autoptr (SafeguardIssueLog) without = safeguard_issue_log_new (FALSE);
+  g_autoptr (SafeguardIssueLog) with = safeguard_issue_log_new_trial (FALSE);
+  g_autoptr (SafeguardIssueLog) without = safeguard_issue_log_new_trial (FALSE);
 
   if (day > safeguard_last_day_of (pack) || compiles (editions, pack, day, TRUE, with)
       || !compiles (editions, pack, day, FALSE, without))
@@ -336,7 +337,7 @@ check_pack (SafeguardCatalogue *self, SafeguardPack *pack, SafeguardIssueLog *lo
 GListModel *
 safeguard_catalogue_check_text (SafeguardCatalogue *self, const SafeguardPackText *text)
 {
-  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new_trial (TRUE);
   g_autoptr (SafeguardPack) pack = safeguard_catalogue_read_pack (self, text, log);
   g_autoptr (GListModel) below = pack != NULL ? check_pack (self, pack, log) : NULL;
   g_autoptr (GListModel) found = safeguard_issue_log_to_list (log);
