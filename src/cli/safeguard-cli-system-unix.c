@@ -49,8 +49,8 @@ safeguard_cli_begin (int *argc, char **argv)
   static const char *const names[] = {"C.UTF-8", "C.utf8", "en_GB.UTF-8", "en_US.UTF-8", "UTF-8"};
   const char *found = setlocale (LC_CTYPE, "");
 
-  /* An option such as --version needs hardly any memory. */
-  if (*argc > 1 && argv[1][0] != '-')
+  /* --version and the quick `policy` commands would leave most of that memory unused. */
+  if (*argc > 1 && argv[1][0] != '-' && strcmp (argv[1], "policy") != 0)
     prepare_heap ();
   set_up_output ();
   if (found != NULL && strcmp (found, "C") != 0 && strcmp (found, "POSIX") != 0)
