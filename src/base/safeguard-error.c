@@ -108,6 +108,9 @@ safeguard_error_set (GError **error,
 {
   va_list args;
 
+  if (error == NULL)
+    return;
+
   va_start (args, format);
   g_autofree char *message = g_strdup_vprintf (format, args);
   va_end (args);
