@@ -9,6 +9,7 @@
 /* One year inside GDateTime's range at either end, so that an offset or a next day stays inside. */
 #define MIN_YEAR 2
 #define MAX_YEAR 9998
+#define LAST_DAY_OF_9999 3652059
 
 gboolean
 safeguard_day_number_from_ymd (guint year, guint month, guint day, SafeguardDayNumber *out)
@@ -31,13 +32,17 @@ safeguard_day_number_from_ymd (guint year, guint month, guint day, SafeguardDayN
 void
 safeguard_day_number_to_ymd (SafeguardDayNumber number, guint *year, guint *month, guint *day)
 {
-  GDate date;
+  /* Years are counted from 1 March, so that a leap day comes last. Day 1 is 306 days after 1 March
+   * of the year 0. There are 146,097 days in four centuries, and 1,461 in four years. */
+  guint64 quarters = 4 * ((guint64)number + 305) + 3;
+  guint century = (guint)(quarters / 146097);
+  guint in_century = (guint)(quarters % 146097) | 3;
+  guint in_year = in_century % 1461 / 4;
+  guint from_march = (5 * in_year + 2) / 153;
 
-  g_date_clear (&date, 1);
-  g_date_set_julian (&date, number);
-  *year = g_date_get_year (&date);
-  *month = g_date_get_month (&date);
-  *day = g_date_get_day (&date);
+  *year = 100 * century + in_century / 1461 + (from_march >= 10);
+  *month = (from_march + 2) % 12 + 1;
+  *day = in_year - (153 * from_march + 2) / 5 + 1;
 }
 
 guint
@@ -373,11 +378,12 @@ SafeguardMoment
 safeguard_moment_from_instant (gint64 instant)
 {
   SafeguardMoment moment = SAFEGUARD_MOMENT_NONE;
-  g_autoptr (GDateTime) local = safeguard_london_clock (instant / G_USEC_PER_SEC);
-  int year, month, day;
+  gint64 seconds = instant / G_USEC_PER_SEC;
+  gint64 since_day_0 = seconds + (gint64)SAFEGUARD_FIRST_DAY_OF_1970 * SAFEGUARD_SECONDS_A_DAY;
+  gint64 day = (since_day_0 + safeguard_london_offset (seconds)) / SAFEGUARD_SECONDS_A_DAY;
 
-  g_date_time_get_ymd (local, &year, &month, &day);
-  safeguard_day_number_from_ymd ((guint)year, (guint)month, (guint)day, &moment.day);
+  if (day >= 1 && day <= LAST_DAY_OF_9999)
+    moment.day = (SafeguardDayNumber)day;
   moment.has_time = TRUE;
   moment.instant = instant;
 

@@ -109,6 +109,24 @@ test_days_begin (void)
     }
 }
 
+static void
+test_every_date (void)
+{
+  GDate date;
+
+  g_date_clear (&date, 1);
+  for (g_date_set_dmy (&date, 1, 1, 1); g_date_get_year (&date) <= 10000;
+       g_date_add_days (&date, 1))
+    {
+      guint year, month, day;
+
+      safeguard_day_number_to_ymd (g_date_get_julian (&date), &year, &month, &day);
+      g_assert_cmpuint (year, ==, g_date_get_year (&date));
+      g_assert_cmpuint (month, ==, g_date_get_month (&date));
+      g_assert_cmpuint (day, ==, g_date_get_day (&date));
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -117,6 +135,7 @@ main (int argc, char **argv)
   g_test_add_func ("/london/wall-time", test_wall_time);
   g_test_add_func ("/london/as-the-history", test_as_the_history);
   g_test_add_func ("/london/days-begin", test_days_begin);
+  g_test_add_func ("/london/every-date", test_every_date);
 
   return g_test_run ();
 }
