@@ -94,6 +94,26 @@ safeguard_list_new_take (GType item_type, GPtrArray *items)
 GListModel *
 safeguard_list_new_empty (GType item_type)
 {
+  /* A list never changes, so each item type needs only one empty list. */
+  static SafeguardList *shared[32];
+
+  for (guint i = 0; i < G_N_ELEMENTS (shared); i++)
+    {
+      SafeguardList *list = g_atomic_pointer_get (&shared[i]);
+
+      if (list == NULL)
+        {
+          GListModel *made = safeguard_list_new_take (item_type, g_ptr_array_new ());
+
+          /* If another thread took this place first, the caller gets a list of its own. */
+          return g_atomic_pointer_compare_and_exchange (&shared[i], NULL, SAFEGUARD_LIST (made))
+                     ? g_object_ref (made)
+                     : made;
+        }
+      if (list->item_type == item_type)
+        return G_LIST_MODEL (g_object_ref (list));
+    }
+
   return safeguard_list_new_take (item_type, g_ptr_array_new ());
 }
 

@@ -56,6 +56,7 @@ list_arguments (const char *name, va_list rest, const char **arguments)
   *arguments = NULL;
 }
 
+/* The result is one block. Free it with g_free(), not g_strfreev(). */
 char **
 safeguard_template_arguments (const char *name, va_list rest)
 {
@@ -63,7 +64,23 @@ safeguard_template_arguments (const char *name, va_list rest)
 
   list_arguments (name, rest, arguments);
 
-  return g_strdupv ((char **)arguments);
+  gsize n = 0, length = 0;
+
+  for (; arguments[n] != NULL; n++)
+    length += strlen (arguments[n]) + 1;
+
+  /* The strings follow the pointers in the same block. */
+  char **copy = g_malloc ((n + 1) * sizeof *copy + length);
+  char *at = (char *)(copy + n + 1);
+
+  for (gsize i = 0; i < n; i++)
+    {
+      copy[i] = at;
+      at = g_stpcpy (at, arguments[i]) + 1;
+    }
+  copy[n] = NULL;
+
+  return copy;
 }
 
 static const char *

@@ -46,6 +46,21 @@ add_restricted (const SafeguardPartition *partition,
   for (guint i = 0; i < terms->len; i++)
     {
       const SafeguardTerm *term = g_ptr_array_index (terms, i);
+
+      /* Most terms are either ruled out by the cell or unchanged, and need no copy. */
+      if (safeguard_term_is_plain (term))
+        {
+          guint64 cells = safeguard_term_get_cells (term, fact, G_MAXUINT64);
+
+          if (!safeguard_term_asks (term, fact))
+            {
+              g_ptr_array_add (avoid, (gpointer)term);
+              continue;
+            }
+          if ((cells & cell) == 0)
+            continue;
+        }
+
       SafeguardTerm *rest = safeguard_term_restrict (partition, term, fact, cell);
 
       g_ptr_array_add (fixed, rest);
@@ -87,8 +102,6 @@ hinges_on (Asker *asker,
            gboolean maybe)
 {
   const SafeguardTable *table = asker->table;
-  g_autoptr (GPtrArray) avoid = g_ptr_array_new ();
-  g_autoptr (GPtrArray) fixed = g_ptr_array_new_with_free_func (g_free);
   gboolean plain = safeguard_term_is_plain (term);
   g_autofree guint64 *domains
       = plain
@@ -97,6 +110,10 @@ hinges_on (Asker *asker,
 
   if (domains == NULL)
     return FALSE;
+
+  g_autoptr (GPtrArray) avoid = g_ptr_array_sized_new (64);
+  g_autoptr (GPtrArray) fixed = g_ptr_array_new_with_free_func (g_free);
+
   if (!plain)
     {
       /* A case in which the term does not hold is none. */

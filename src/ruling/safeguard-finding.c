@@ -26,7 +26,7 @@ struct _SafeguardFinding
 
   const SafeguardFindingEntry *entry;
   char *message;
-  char **arguments; /* names and texts by turns */
+  char **arguments; /* names and texts by turns, in one block */
   char **facts;
   GListModel *citations;
   gboolean is_provisional;
@@ -53,7 +53,7 @@ safeguard_finding_finalize (GObject *object)
   SafeguardFinding *self = SAFEGUARD_FINDING (object);
 
   g_free (self->message);
-  g_strfreev (self->arguments);
+  g_free (self->arguments);
   g_strfreev (self->facts);
   g_clear_object (&self->citations);
 

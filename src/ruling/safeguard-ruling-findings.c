@@ -173,9 +173,13 @@ add_unverified (GListModel *citations, GHashTable *said, GPtrArray *findings)
   for (guint i = 0; i < g_list_model_get_n_items (citations); i++)
     {
       SafeguardCitation *citation = safeguard_list_peek (citations, i);
+
+      if (safeguard_citation_is_verified (citation))
+        continue;
+
       g_autofree char *text = safeguard_citation_to_text (citation);
 
-      if (safeguard_citation_is_verified (citation) || g_hash_table_contains (said, text))
+      if (g_hash_table_contains (said, text))
         continue;
       g_ptr_array_add (findings,
                        safeguard_finding_new ("rests-on-unverified", NULL, NULL, "document",
