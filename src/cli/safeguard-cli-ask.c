@@ -577,7 +577,12 @@ safeguard_command_ask_files (SafeguardCommand *self,
                              const char *const *files,
                              SafeguardCliPrint print)
 {
-  g_autoptr (JsonNode) answer = safeguard_command_answer_files (self, request, files);
+  /* The process is about to end, and freeing a long answer takes a twentieth of its time. */
+  static JsonNode *last_answer;
+  JsonNode *answer = safeguard_command_answer_files (self, request, files);
+
+  g_clear_pointer (&last_answer, json_node_unref);
+  last_answer = answer;
 
   return safeguard_command_print (self, answer, print);
 }
