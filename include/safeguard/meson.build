@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_headers = files(
+  'safeguard-area.h',
   'safeguard-assurance.h',
   'safeguard-attendance.h',
   'safeguard-calendar.h',
@@ -17,6 +18,7 @@ safeguard_headers = files(
   'safeguard-diary.h',
   'safeguard-door.h',
   'safeguard-duty.h',
+  'safeguard-enum.h',
   'safeguard-error.h',
   'safeguard-escalation.h',
   'safeguard-event.h',
@@ -49,6 +51,7 @@ safeguard_headers = files(
   'safeguard-record.h',
   'safeguard-report.h',
   'safeguard-response.h',
+  'safeguard-result.h',
   'safeguard-review.h',
   'safeguard-reviews.h',
   'safeguard-right.h',

@@ -175,4 +175,10 @@ SafeguardClock *safeguard_clock_redate (SafeguardClock *self,
                                         SafeguardCalendar *calendar,
                                         GError **error) G_GNUC_WARN_UNUSED_RESULT;
 
+SAFEGUARD_AVAILABLE_IN_1_3
+gboolean safeguard_clock_is_overdue (SafeguardClock *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+const char *safeguard_clock_get_holder_name (SafeguardClock *self);
+
 G_END_DECLS

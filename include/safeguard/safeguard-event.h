@@ -52,4 +52,7 @@ const char *safeguard_event_get_by (SafeguardEvent *self);
 SAFEGUARD_AVAILABLE_IN_1_0
 const char *safeguard_event_get_payload (SafeguardEvent *self);
 
+SAFEGUARD_AVAILABLE_IN_1_3
+char *safeguard_event_to_json (SafeguardEvent *self) G_GNUC_WARN_UNUSED_RESULT;
+
 G_END_DECLS

@@ -6,6 +6,7 @@
 #endif
 
 #include <gio/gio.h>
+#include <safeguard/safeguard-clock.h>
 #include <safeguard/safeguard-version-macros.h>
 
 G_BEGIN_DECLS
@@ -86,5 +87,11 @@ SafeguardStepAnswer safeguard_next_step_get_answer (SafeguardNextStep *self);
 
 SAFEGUARD_AVAILABLE_IN_1_0
 GListModel *safeguard_next_step_get_citations (SafeguardNextStep *self) G_GNUC_WARN_UNUSED_RESULT;
+
+SAFEGUARD_AVAILABLE_IN_1_3
+const char *safeguard_next_step_get_schema (SafeguardNextStep *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardClock *safeguard_next_step_get_clock (SafeguardNextStep *self);
 
 G_END_DECLS

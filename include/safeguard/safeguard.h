@@ -115,5 +115,8 @@
 #include <safeguard/safeguard-version-macros.h>
 #include <safeguard/safeguard-version.h>
 #include <safeguard/safeguard-workstream.h>
+#include <safeguard/safeguard-area.h>
+#include <safeguard/safeguard-enum.h>
+#include <safeguard/safeguard-result.h>
 
 #undef SAFEGUARD_INSIDE

@@ -109,7 +109,7 @@ struct _SafeguardClock
   SafeguardClockState state;
   char **assumed;
   /* Once somebody asked for them. */
-  char *started_text, *due_text, *opens_text, *met_text;
+  char *started_text, *due_text, *opens_text, *met_text, *holder_name;
   char *left;
   int slack;
   const char *slack_unit;

@@ -56,6 +56,7 @@ safeguard_clock_finalize (GObject *object)
   g_strfreev (self->assumed);
   g_free (self->name);
   g_free (self->holder);
+  g_free (self->holder_name);
   g_free (self->started_text);
   g_free (self->due_text);
   g_free (self->opens_text);
@@ -609,4 +610,23 @@ safeguard_clock_give_holder (SafeguardClock *self, const char *holder)
 {
   g_free (self->holder);
   self->holder = g_strdup (holder);
+}
+
+/**
+ * safeguard_clock_is_overdue:
+ * @self: a clock
+ *
+ * Checks whether the due date has passed without the duty being met. A date that the model
+ * arrangements only suggest is never overdue: see %SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED.
+ *
+ * Returns: %TRUE if the state is %SAFEGUARD_CLOCK_STATE_OVERDUE
+ *
+ * Since: 1.3
+ */
+gboolean
+safeguard_clock_is_overdue (SafeguardClock *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_CLOCK (self), FALSE);
+
+  return self->state == SAFEGUARD_CLOCK_STATE_OVERDUE;
 }

@@ -2,6 +2,7 @@
 #include "safeguard-record-read-private.h"
 
 #include "safeguard-escalation-private.h"
+#include "safeguard-event-fields-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-record-private.h"
 #include "safeguard-request-keys-private.h"
@@ -115,37 +116,6 @@ make_event (SafeguardRequest *request, const SafeguardNode *node, GError **error
   return safeguard_event_make_at (&parts, is_read ? NULL : when, error);
 }
 
-/* Where in the event the error is: at the actor, the stage, the time, or what it is. */
-static const SafeguardNode *
-place_of (const SafeguardNode *event, const GError *error)
-{
-  static const struct
-  {
-    SafeguardError code;
-    const char *key;
-  } keys[] = {
-      {SAFEGUARD_ERROR_UNKNOWN_ACTOR, "by"},          {SAFEGUARD_ERROR_UNKNOWN_STAGE, "to"},
-      {SAFEGUARD_ERROR_UNKNOWN_PERSON, "by"},         {SAFEGUARD_ERROR_DUPLICATE_EVENT, "id"},
-      {SAFEGUARD_ERROR_UNKNOWN_EVENT, "type"},        {SAFEGUARD_ERROR_IMPOSSIBLE_DATE, "at"},
-      {SAFEGUARD_ERROR_IMPOSSIBLE_TIME, "at"},        {SAFEGUARD_ERROR_OUTSIDE_CALENDAR, "at"},
-      {SAFEGUARD_ERROR_UNKNOWN_BODY, "by"},           {SAFEGUARD_ERROR_UNKNOWN_MATTER, "matter"},
-      {SAFEGUARD_ERROR_UNKNOWN_SEAT, "present"},      {SAFEGUARD_ERROR_PERIOD_LOCKED, "at"},
-      {SAFEGUARD_ERROR_UNBALANCED_ENTRY, "postings"},
-  };
-  SafeguardIssue *issue = safeguard_error_peek_issue (error);
-  const char *path = issue != NULL ? safeguard_issue_get_path (issue) : NULL;
-
-  /* A payload was made out of the event, so that what is wrong in it has a place in the event. */
-  if (path != NULL && safeguard_node_get (event, path) != NULL)
-    return safeguard_node_get (event, path);
-  for (guint i = 0; issue != NULL && i < G_N_ELEMENTS (keys); i++)
-    if (keys[i].code == safeguard_issue_get_code (issue)
-        && safeguard_node_get (event, keys[i].key) != NULL)
-      return safeguard_node_get (event, keys[i].key);
-
-  return event;
-}
-
 void
 safeguard_record_place_error (const SafeguardNode *node, GError *failure, GError **error)
 {
@@ -154,7 +124,7 @@ safeguard_record_place_error (const SafeguardNode *node, GError *failure, GError
   if (issue != NULL
       && (safeguard_issue_get_source (issue) == NULL
           || strcmp (safeguard_issue_get_source (issue), "payload") == 0))
-    safeguard_request_locate (place_of (node, failure), &failure);
+    safeguard_request_locate (safeguard_event_find_cause (node, failure), &failure);
   g_propagate_error (error, failure);
 }
 
@@ -180,7 +150,7 @@ safeguard_record_read_event (SafeguardRequest *request, const SafeguardNode *nod
 static const char *
 name_of (const SafeguardNode *event, const GError *error)
 {
-  const SafeguardNode *place = place_of (event, error);
+  const SafeguardNode *place = safeguard_event_find_cause (event, error);
 
   return place->kind == SAFEGUARD_NODE_SCALAR ? place->text
                                               : safeguard_node_get (event, "type")->text;

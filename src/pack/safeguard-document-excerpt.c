@@ -17,6 +17,7 @@ typedef struct
 {
   SafeguardNode *node;
   char *text;
+  gboolean is_exact;
 } Room;
 
 static gboolean
@@ -66,7 +67,8 @@ copy_node (const SafeguardNode *node, SafeguardNode *parent, SafeguardNode *last
   if (node->key != NULL)
     copy->key = copy_text (node->key, room);
   if (node->kind == SAFEGUARD_NODE_SCALAR)
-    copy->text = copy_text (safeguard_node_spell (node, &copy->quoted), room);
+    copy->text = copy_text (
+        room->is_exact ? node->text : safeguard_node_spell (node, &copy->quoted), room);
   if (last != NULL)
     last->next = copy;
   else
@@ -77,8 +79,8 @@ copy_node (const SafeguardNode *node, SafeguardNode *parent, SafeguardNode *last
   return copy;
 }
 
-SafeguardDocument *
-safeguard_document_excerpt (const char *name, const SafeguardNode *map, const char *const *without)
+static SafeguardDocument *
+excerpt (const char *name, const SafeguardNode *map, const char *const *without, gboolean is_exact)
 {
   const SafeguardNode *first = map != NULL ? map->first : NULL;
   Size size = {1, 0};
@@ -90,7 +92,7 @@ safeguard_document_excerpt (const char *name, const SafeguardNode *map, const ch
   SafeguardDocument *self = g_malloc0 (sizeof (SafeguardDocument)
                                        + size.n_nodes * sizeof (SafeguardNode) + size.n_bytes);
   SafeguardNode *root = self->nodes, *last = NULL;
-  Room room = {root + 1, (char *)(root + size.n_nodes)};
+  Room room = {root + 1, (char *)(root + size.n_nodes), is_exact};
 
   g_atomic_ref_count_init (&self->ref_count);
   self->name = name;
@@ -106,4 +108,18 @@ safeguard_document_excerpt (const char *name, const SafeguardNode *map, const ch
       }
 
   return self;
+}
+
+SafeguardDocument *
+safeguard_document_excerpt (const char *name, const SafeguardNode *map, const char *const *without)
+{
+  return excerpt (name, map, without, FALSE);
+}
+
+SafeguardDocument *
+safeguard_document_copy_except (const char *name,
+                                const SafeguardNode *map,
+                                const char *const *without)
+{
+  return excerpt (name, map, without, TRUE);
 }

@@ -58,6 +58,10 @@ SafeguardDocument *safeguard_document_read_request (const char *text, GError **e
  * @name has to outlive it. (transfer full) */
 SafeguardDocument *
 safeguard_document_excerpt (const char *name, const SafeguardNode *map, const char *const *without);
+/* The same, but each value stays as it was written, so a number with a fraction stays a number. */
+SafeguardDocument *safeguard_document_copy_except (const char *name,
+                                                   const SafeguardNode *map,
+                                                   const char *const *without);
 SafeguardDocument *safeguard_document_ref (SafeguardDocument *self);
 void safeguard_document_unref (SafeguardDocument *self);
 const SafeguardNode *safeguard_document_get_root (const SafeguardDocument *self);

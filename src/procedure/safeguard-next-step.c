@@ -2,7 +2,11 @@
 #include "safeguard-stage-private.h"
 
 #include "safeguard-json-private.h"
+#include "safeguard-timescales-private.h"
+
+#include <string.h>
 #include "safeguard-list-private.h"
+#include "safeguard-next-step-private.h"
 
 /**
  * SafeguardNextStep:
@@ -27,6 +31,8 @@ struct _SafeguardNextStep
   char *by_name;
   SafeguardStepAnswer answer;
   GListModel *citations;
+  char *schema;          /* or NULL */
+  SafeguardClock *clock; /* or NULL */
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardNextStep, safeguard_next_step, G_TYPE_OBJECT)
@@ -52,6 +58,8 @@ safeguard_next_step_finalize (GObject *object)
   g_free (self->holder_name);
   g_free (self->by_name);
   g_clear_object (&self->citations);
+  g_free (self->schema);
+  g_clear_object (&self->clock);
 
   G_OBJECT_CLASS (safeguard_next_step_parent_class)->finalize (object);
 }
@@ -101,6 +109,78 @@ safeguard_next_step_new (const SafeguardProcedure *procedure,
     g_set_object (&self->citations, citations);
 
   return self;
+}
+
+SafeguardNextStep *
+safeguard_next_step_new_form (
+    SafeguardNextStep *step, const char *act, const char *name, char *schema, SafeguardClock *clock)
+{
+  SafeguardNextStep *self = g_object_new (SAFEGUARD_TYPE_NEXT_STEP, NULL);
+
+  self->act = g_strdup (act);
+  self->name = g_strdup (name);
+  self->schema = schema;
+  g_set_object (&self->clock, clock);
+  self->holder_name = g_strdup (step != NULL ? step->holder_name : "");
+  self->by_name = g_strdup (step != NULL ? step->by_name : "");
+  self->answer = step != NULL ? step->answer : SAFEGUARD_STEP_ANSWER_OPEN;
+  if (step == NULL)
+    {
+      if (clock != NULL)
+        {
+          g_object_unref (self->citations);
+          self->citations = safeguard_clock_get_citations (clock);
+        }
+      return self;
+    }
+  self->to = g_strdup (step->to);
+  self->to_label = g_strdup (step->to_label);
+  g_strfreev (self->by);
+  self->by = g_strdupv (step->by);
+  g_strfreev (self->holders);
+  self->holders = g_strdupv (step->holders);
+  g_set_object (&self->citations, step->citations);
+
+  return self;
+}
+
+/**
+ * safeguard_next_step_get_schema:
+ * @self: a step
+ *
+ * Gets the fields of the step as flat JSON Schema (draft 7), from which a program can draw a form.
+ * Pass the form's values to [method@AreaRecord.add], with [method@NextStep.get_act] as the type.
+ *
+ * Returns: (transfer none) (nullable): the schema, or %NULL if the step does not come from
+ *   [method@Result.get_next_steps]
+ *
+ * Since: 1.3
+ */
+const char *
+safeguard_next_step_get_schema (SafeguardNextStep *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_NEXT_STEP (self), NULL);
+
+  return self->schema;
+}
+
+/**
+ * safeguard_next_step_get_clock:
+ * @self: a step
+ *
+ * Gets the earliest due date that this step meets.
+ *
+ * Returns: (transfer none) (nullable): one of [method@Result.get_due], or %NULL if the step meets
+ *   none or does not come from [method@Result.get_next_steps]
+ *
+ * Since: 1.3
+ */
+SafeguardClock *
+safeguard_next_step_get_clock (SafeguardNextStep *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_NEXT_STEP (self), NULL);
+
+  return self->clock;
 }
 
 /**
@@ -268,5 +348,19 @@ safeguard_next_step_write (gpointer step, SafeguardJson *builder)
   safeguard_json_add_text (builder, "holder_name", self->holder_name);
   safeguard_json_add_nick (builder, "answer", SAFEGUARD_TYPE_STEP_ANSWER, (int)self->answer);
   safeguard_json_add_list (builder, "citations", self->citations, safeguard_citation_write);
+  if (self->schema != NULL)
+    {
+      g_autoptr (SafeguardDocument) schema
+          = safeguard_document_read ("schema", self->schema, strlen (self->schema), NULL);
+
+      g_assert (schema != NULL);
+      safeguard_json_set_name (builder, "schema");
+      safeguard_node_append_json (safeguard_document_get_root (schema), builder);
+      safeguard_json_set_name (builder, "clock");
+      if (self->clock != NULL)
+        safeguard_clock_write (self->clock, builder, FALSE);
+      else
+        safeguard_json_put_null (builder);
+    }
   safeguard_json_end_object (builder);
 }

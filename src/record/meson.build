@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
   'safeguard-chronology.c',
+  'safeguard-event-fields.c',
   'safeguard-event.c',
   'safeguard-record-order.c',
   'safeguard-record.c',

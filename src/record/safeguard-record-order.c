@@ -34,7 +34,7 @@ compare_instants (gconstpointer a, gconstpointer b)
 /* Sorts those of one day whose time is known; the others keep the place in which they were
  * appended, for nothing tells them apart. A place is looked at before it is overwritten. */
 static void
-order_day (SafeguardRecord *self, GArray *places, guint from, guint to, GArray *timed)
+order_day (const GPtrArray *events, GArray *places, guint from, guint to, GArray *timed)
 {
   guint next = 0;
 
@@ -43,8 +43,7 @@ order_day (SafeguardRecord *self, GArray *places, guint from, guint to, GArray *
     {
       const Place *place = &g_array_index (places, Place, i);
 
-      if (safeguard_event_peek_moment (safeguard_record_peek_event (self, place->position))
-              ->has_time)
+      if (safeguard_event_peek_moment (events->pdata[place->position])->has_time)
         g_array_append_vals (timed, place, 1);
     }
   g_array_sort (timed, compare_instants);
@@ -52,14 +51,13 @@ order_day (SafeguardRecord *self, GArray *places, guint from, guint to, GArray *
     {
       Place *place = &g_array_index (places, Place, i);
 
-      if (safeguard_event_peek_moment (safeguard_record_peek_event (self, place->position))
-              ->has_time)
+      if (safeguard_event_peek_moment (events->pdata[place->position])->has_time)
         *place = g_array_index (timed, Place, next++);
     }
 }
 
 static void
-order_days (SafeguardRecord *self, GArray *places)
+order_days (const GPtrArray *events, GArray *places)
 {
   g_autoptr (GArray) timed = g_array_new (FALSE, FALSE, sizeof (Place));
   guint from = 0;
@@ -68,30 +66,35 @@ order_days (SafeguardRecord *self, GArray *places)
     if (i == places->len
         || g_array_index (places, Place, i).day != g_array_index (places, Place, from).day)
       {
-        order_day (self, places, from, i, timed);
+        order_day (events, places, from, i, timed);
         from = i;
       }
 }
 
 guint *
-safeguard_record_order (SafeguardRecord *self)
+safeguard_events_order (const GPtrArray *events)
 {
-  guint n = safeguard_record_get_n_events (self);
+  guint n = events->len;
   g_autoptr (GArray) places = g_array_sized_new (FALSE, FALSE, sizeof (Place), n);
   guint *order = g_new (guint, MAX (n, 1));
 
   for (guint i = 0; i < n; i++)
     {
-      const SafeguardMoment *moment
-          = safeguard_event_peek_moment (safeguard_record_peek_event (self, i));
+      const SafeguardMoment *moment = safeguard_event_peek_moment (events->pdata[i]);
       Place place = {moment->day, i, moment->has_time ? moment->instant : 0};
 
       g_array_append_val (places, place);
     }
   g_array_sort (places, compare_days);
-  order_days (self, places);
+  order_days (events, places);
   for (guint i = 0; i < n; i++)
     order[i] = g_array_index (places, Place, i).position;
 
   return order;
+}
+
+guint *
+safeguard_record_order (SafeguardRecord *self)
+{
+  return safeguard_events_order (self->events);
 }

@@ -30,8 +30,12 @@ struct _SafeguardRecordClass
    * appended.
    */
   gboolean (*accepts_event) (SafeguardRecord *self, SafeguardEvent *event, GError **error);
+  /* Replaces all of safeguard_record_append(), and is called without the lock. May be NULL. */
+  gboolean (*append) (SafeguardRecord *self, SafeguardEvent *event, GError **error);
 };
 
+/* Appends @event without any check. The caller has the lock. */
+void safeguard_record_store (SafeguardRecord *self, SafeguardEvent *event);
 /* Takes over the events of a record of the same kind, which accepted them. @self is new: no other
  * thread has it yet, and no lock is taken. */
 void safeguard_record_take_events (SafeguardRecord *self, SafeguardRecord *from);
@@ -53,3 +57,5 @@ SafeguardEvent *safeguard_record_peek_event (SafeguardRecord *self, guint positi
  * where it is known; an event of which only the day is known keeps the place in which it was
  * appended. (transfer full) */
 guint *safeguard_record_order (SafeguardRecord *self);
+/* The same for any array of events. */
+guint *safeguard_events_order (const GPtrArray *events);

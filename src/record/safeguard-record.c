@@ -86,10 +86,14 @@ safeguard_record_append (SafeguardRecord *self, SafeguardEvent *event, GError **
   /* A binding can make an object of the type that no constructor of ours has seen. */
   g_return_val_if_fail (safeguard_event_get_event_type (event) != NULL, FALSE);
 
-  SAFEGUARD_HOLD_RECORD (self);
-  const char *id = safeguard_event_get_id (event);
   SafeguardRecordClass *klass
       = G_TYPE_INSTANCE_GET_CLASS (self, SAFEGUARD_TYPE_RECORD, SafeguardRecordClass);
+
+  if (klass->append != NULL)
+    return klass->append (self, event, error);
+
+  SAFEGUARD_HOLD_RECORD (self);
+  const char *id = safeguard_event_get_id (event);
 
   if (id != NULL && safeguard_record_has_id (self, id))
     {
@@ -205,6 +209,12 @@ safeguard_record_as_known (SafeguardRecord *self, GDateTime *known)
     }
 
   return view;
+}
+
+void
+safeguard_record_store (SafeguardRecord *self, SafeguardEvent *event)
+{
+  add_event (self, event);
 }
 
 void

@@ -27,6 +27,7 @@ safeguard_sources += files(
   'safeguard-ruling-events.c',
   'safeguard-ruling-findings.c',
   'safeguard-ruling-notes.c',
+  'safeguard-ruling-parts.c',
   'safeguard-ruling-summary.c',
   'safeguard-ruling.c',
   'safeguard-screen-read.c',

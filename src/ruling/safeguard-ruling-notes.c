@@ -25,6 +25,9 @@ safeguard_ruling_get_suggestions (SafeguardRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_RULING (self) && self->layers != NULL, NULL);
 
+  if (self->lead != NULL)
+    return safeguard_ruling_get_suggestions (self->lead);
+
   return self->notes == NULL
              ? safeguard_list_new_empty (SAFEGUARD_TYPE_SUGGESTION)
              : safeguard_list_new_take (
@@ -35,7 +38,9 @@ safeguard_ruling_get_suggestions (SafeguardRuling *self)
 void
 safeguard_ruling_write_suggestions (SafeguardRuling *self, SafeguardJson *builder)
 {
-  if (self->notes != NULL)
+  if (self->lead != NULL)
+    safeguard_ruling_write_suggestions (self->lead, builder);
+  else if (self->notes != NULL)
     safeguard_json_add_items (builder, "suggested", self->notes->suggestions,
                               safeguard_suggestion_write);
 }

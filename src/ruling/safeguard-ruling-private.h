@@ -26,6 +26,10 @@ struct _SafeguardRuling
   SafeguardFacts *confirmed; /* the facts before safeguard_ruling_assume_notes() added to them */
   SafeguardRuling *baseline; /* the result of those facts alone; NULL if there is none */
 
+  /* A result that combines others has their findings, questions and gaps as its own. */
+  GPtrArray *parts;      /* of SafeguardRuling; NULL if it combines none */
+  SafeguardRuling *lead; /* the part whose summary and notes it uses; borrowed; or NULL */
+
   /* What it says, of which each is NULL until somebody asks. Threads that ask at once may each work
    * it out, alike; the first list stays, so there is no lock. */
   GListModel *clocks;

@@ -443,6 +443,28 @@ first_questions (SafeguardRuling *self, gboolean danger)
   return safeguard_list_new_take (SAFEGUARD_TYPE_QUESTION, first);
 }
 
+static void
+fill_all (SafeguardRuling *self, SafeguardSummaryParts *parts)
+{
+  add_pinned (self, parts);
+  safeguard_summary_add_notice (parts, safeguard_layers_get_notice (self->layers));
+  add_age (self, parts);
+  if (SAFEGUARD_RULING_GET_CLASS (self)->summarise != NULL)
+    SAFEGUARD_RULING_GET_CLASS (self)->summarise (self, parts);
+  fill (self, parts);
+  if (parts->rule == NULL)
+    fill_rule (self, parts);
+  if (self->notes != NULL && safeguard_notes_has_pending (self->notes))
+    parts->provisional = TRUE;
+  if (self->assumes)
+    safeguard_ruling_summarise_assumed (self, parts);
+  add_sooner (self, parts);
+  add_own_limit (self, parts);
+  add_edition (parts, self->layers);
+  g_clear_object (&parts->limits);
+  add_matched (self, parts);
+}
+
 /**
  * safeguard_ruling_get_summary:
  * @self: a ruling
@@ -463,23 +485,14 @@ safeguard_ruling_get_summary (SafeguardRuling *self)
   SafeguardSummaryParts parts
       = {.is_past = self->is_past, .notices = g_ptr_array_new (), .steps = g_ptr_array_new ()};
 
-  add_pinned (self, &parts);
-  safeguard_summary_add_notice (&parts, safeguard_layers_get_notice (self->layers));
-  add_age (self, &parts);
-  if (SAFEGUARD_RULING_GET_CLASS (self)->summarise != NULL)
-    SAFEGUARD_RULING_GET_CLASS (self)->summarise (self, &parts);
-  fill (self, &parts);
-  if (parts.rule == NULL)
-    fill_rule (self, &parts);
-  if (self->notes != NULL && safeguard_notes_has_pending (self->notes))
-    parts.provisional = TRUE;
-  if (self->assumes)
-    safeguard_ruling_summarise_assumed (self, &parts);
-  add_sooner (self, &parts);
-  add_own_limit (self, &parts);
-  add_edition (&parts, self->layers);
-  g_clear_object (&parts.limits);
-  add_matched (self, &parts);
+  fill_all (self->lead != NULL ? self->lead : self, &parts);
+  if (self->lead != NULL)
+    {
+      safeguard_summary_add_notice (&parts, self->by_newest);
+      SAFEGUARD_RULING_GET_CLASS (self)->summarise (self, &parts);
+      g_clear_object (&parts.limits);
+      settle_headline (&parts);
+    }
   if (safeguard_layers_are_outside_england (self->layers))
     {
       safeguard_summary_reword_outside_england (&parts, self->layers);

@@ -8,6 +8,7 @@
 #include "safeguard-old-text-private.h"
 #include "safeguard-question-private.h"
 #include "safeguard-ruling-findings-private.h"
+#include "safeguard-ruling-parts-private.h"
 #include "safeguard-timescales-private.h"
 
 /* The version of the JSON that rulings are written in. */
@@ -42,6 +43,7 @@ safeguard_ruling_finalize (GObject *object)
   g_clear_pointer (&self->notes, safeguard_notes_free);
   g_clear_pointer (&self->confirmed, safeguard_facts_free);
   g_clear_object (&self->baseline);
+  g_clear_pointer (&self->parts, g_ptr_array_unref);
   g_clear_object (&self->clocks);
   g_clear_object (&self->own_findings);
   g_clear_object (&self->findings);
@@ -307,6 +309,9 @@ collect (SafeguardRuling *self, void (*add) (SafeguardRuling *, GPtrArray *))
 static GPtrArray *
 make_clocks (SafeguardRuling *self)
 {
+  if (self->parts != NULL)
+    return safeguard_ruling_combine_clocks (self);
+
   return collect (self, SAFEGUARD_RULING_GET_CLASS (self)->add_clocks);
 }
 
@@ -365,6 +370,9 @@ sections_of (SafeguardRuling *self)
 static GPtrArray *
 make_decided (SafeguardRuling *self)
 {
+  if (self->parts != NULL)
+    return safeguard_ruling_combine_decided (self);
+
   GListModel *decisions = safeguard_layers_get_decisions (self->layers);
 
   /* Most policies have no overlay: then what is left open need not be worked out for its sake. */
@@ -385,6 +393,9 @@ peek_decided (SafeguardRuling *self)
 static GPtrArray *
 make_findings (SafeguardRuling *self)
 {
+  if (self->parts != NULL)
+    return safeguard_ruling_combine_findings (self);
+
   static const char *const escalation[] = {"escalation", NULL};
   gboolean is_dispute = g_strcmp0 (SAFEGUARD_RULING_GET_CLASS (self)->kind, "dispute") == 0;
   GPtrArray *findings = g_ptr_array_copy (safeguard_ruling_peek_own_findings (self),
@@ -402,12 +413,18 @@ make_findings (SafeguardRuling *self)
 static GPtrArray *
 make_questions (SafeguardRuling *self)
 {
+  if (self->parts != NULL)
+    return safeguard_ruling_combine_questions (self);
+
   return collect (self, SAFEGUARD_RULING_GET_CLASS (self)->add_questions);
 }
 
 static GPtrArray *
 make_undecided (SafeguardRuling *self)
 {
+  if (self->parts != NULL)
+    return safeguard_ruling_combine_undecided (self);
+
   GPtrArray *gaps = peek_gaps (self), *undecided = g_ptr_array_new ();
 
   for (guint i = 0; i < gaps->len; i++)

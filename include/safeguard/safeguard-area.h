@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#if !defined(SAFEGUARD_INSIDE) && !defined(SAFEGUARD_COMPILATION)
+#error "Only <safeguard/safeguard.h> can be included directly."
+#endif
+
+#include <safeguard/safeguard-catalogue.h>
+#include <safeguard/safeguard-record.h>
+#include <safeguard/safeguard-result.h>
+
+G_BEGIN_DECLS
+
+#define SAFEGUARD_TYPE_AREA (safeguard_area_get_type ())
+
+SAFEGUARD_AVAILABLE_IN_1_3
+G_DECLARE_FINAL_TYPE (SafeguardArea, safeguard_area, SAFEGUARD, AREA, GObject)
+
+#define SAFEGUARD_TYPE_AREA_RECORD (safeguard_area_record_get_type ())
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SAFEGUARD_DECLARE_SEALED_TYPE (SafeguardAreaRecord, safeguard_area_record, AREA_RECORD)
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardArea *safeguard_area_open (const char *name, GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardArea *safeguard_area_open_full (const char *name,
+                                         SafeguardCatalogue *catalogue,
+                                         GDateTime *now,
+                                         GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
+SAFEGUARD_AVAILABLE_IN_1_3
+const char *safeguard_area_get_id (SafeguardArea *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+const char *safeguard_area_get_name (SafeguardArea *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardPolicy *safeguard_area_find_policy (SafeguardArea *self,
+                                             const GDate *on,
+                                             GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardAreaRecord *safeguard_area_create (SafeguardArea *self,
+                                            const char *kind,
+                                            const char *id,
+                                            GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardAreaRecord *safeguard_area_load (SafeguardArea *self,
+                                          const char *json,
+                                          const char *kind,
+                                          GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardArea *safeguard_area_record_get_area (SafeguardAreaRecord *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+const char *safeguard_area_record_get_id (SafeguardAreaRecord *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+const char *safeguard_area_record_get_kind (SafeguardAreaRecord *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+guint safeguard_area_record_get_revision (SafeguardAreaRecord *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+GListModel *
+safeguard_area_record_dup_current_events (SafeguardAreaRecord *self) G_GNUC_WARN_UNUSED_RESULT;
+
+SAFEGUARD_AVAILABLE_IN_1_3
+char *safeguard_area_record_describe (SafeguardAreaRecord *self,
+                                      const char *type,
+                                      GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
+SAFEGUARD_AVAILABLE_IN_1_3
+const char *safeguard_area_record_add (SafeguardAreaRecord *self,
+                                       const char *type,
+                                       GVariant *fields,
+                                       GError **error);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+gboolean safeguard_area_record_correct (SafeguardAreaRecord *self,
+                                        const char *id,
+                                        const char *reason,
+                                        GVariant *fields,
+                                        GError **error);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+gboolean safeguard_area_record_retract (SafeguardAreaRecord *self,
+                                        const char *id,
+                                        const char *reason,
+                                        GVariant *fields,
+                                        GError **error);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardResult *safeguard_area_record_evaluate (SafeguardAreaRecord *self,
+                                                 GDateTime *at,
+                                                 GDateTime *known,
+                                                 GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
+SAFEGUARD_AVAILABLE_IN_1_3
+char *safeguard_area_record_to_json (SafeguardAreaRecord *self) G_GNUC_WARN_UNUSED_RESULT;
+
+G_END_DECLS

@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#if !defined(SAFEGUARD_INSIDE) && !defined(SAFEGUARD_COMPILATION)
+#error "Only <safeguard/safeguard.h> can be included directly."
+#endif
+
+#include <safeguard/safeguard-escalation.h>
+#include <safeguard/safeguard-funding.h>
+#include <safeguard/safeguard-level-ruling.h>
+#include <safeguard/safeguard-meeting.h>
+#include <safeguard/safeguard-review.h>
+#include <safeguard/safeguard-reviews.h>
+#include <safeguard/safeguard-vote.h>
+
+G_BEGIN_DECLS
+
+#define SAFEGUARD_TYPE_RESULT (safeguard_result_get_type ())
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SAFEGUARD_DECLARE_SEALED_TYPE (SafeguardResult, safeguard_result, RESULT)
+
+SAFEGUARD_AVAILABLE_IN_1_3
+GListModel *safeguard_result_get_due (SafeguardResult *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+GListModel *safeguard_result_get_next_steps (SafeguardResult *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+gboolean safeguard_result_is_provisional (SafeguardResult *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardLevelRuling *safeguard_result_get_concern (SafeguardResult *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardIncidentRuling *safeguard_result_get_incident (SafeguardResult *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardReviewRuling *safeguard_result_get_review (SafeguardResult *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardDisputeRuling *safeguard_result_get_dispute (SafeguardResult *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardMeetingRuling *safeguard_result_get_meeting (SafeguardResult *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardFundRuling *safeguard_result_get_fund (SafeguardResult *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+GListModel *safeguard_result_get_votes (SafeguardResult *self);
+
+G_END_DECLS

@@ -1,0 +1,393 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Adding, correcting and retracting events. */
+#include "safeguard-area-record-private.h"
+
+#include <string.h>
+
+#include "safeguard-document-write-private.h"
+#include "safeguard-event-draft-private.h"
+#include "safeguard-event-fields-private.h"
+#include "safeguard-variant-fields-private.h"
+
+#define IS_USABLE(self) (SAFEGUARD_IS_AREA_RECORD (self) && (self)->kind != NULL)
+
+/* The policy that checks an event on @day, which replaces @replaced. A mistyped date must not stop
+ * its own correction, so today's policy is used if the record's date has none. (transfer full) */
+static SafeguardPolicy *
+find_policy (SafeguardAreaRecord *self,
+             SafeguardEvent *replaced,
+             SafeguardDayNumber day,
+             SafeguardDayNumber today,
+             GError **error)
+{
+  SafeguardPolicy *policy = NULL;
+
+  if (self->kind->find_day != NULL)
+    {
+      const GPtrArray *events
+          = safeguard_history_get_events (safeguard_area_record_peek_history (self));
+      g_autoptr (GPtrArray) others = g_ptr_array_sized_new (events->len);
+
+      for (guint i = 0; i < events->len; i++)
+        if (events->pdata[i] != replaced)
+          g_ptr_array_add (others, events->pdata[i]);
+      policy = safeguard_area_get_policy (self->area, self->kind->find_day (others, day), NULL);
+    }
+
+  return policy != NULL ? policy : safeguard_area_get_policy (self->area, today, error);
+}
+
+static SafeguardContext
+make_context (SafeguardAreaRecord *self, SafeguardPolicy *policy, SafeguardMoment now)
+{
+  return (SafeguardContext){self->area,
+                            self->id,
+                            policy,
+                            now,
+                            safeguard_area_record_peek_history (self),
+                            SAFEGUARD_RECORD (self)->events,
+                            &self->state};
+}
+
+static SafeguardFields *
+describe (SafeguardAreaRecord *self,
+          const SafeguardContext *context,
+          const char *type,
+          GError **error)
+{
+  g_autofree char *id = safeguard_name_to_id (type);
+
+  if (!g_utf8_validate (type, -1, NULL))
+    safeguard_field_error (error, SAFEGUARD_ERROR_NOT_UTF8, "type", NULL,
+                           "the type is not valid UTF-8");
+  else if (strcmp (id, SAFEGUARD_EVENT_RETRACTED) == 0)
+    safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, "type", NULL,
+                           "to retract an event, use retract()");
+  else
+    return self->kind->describe (context, id, error);
+
+  return NULL;
+}
+
+/* Finds the event to correct or retract. */
+static SafeguardEvent *
+find_replaced (SafeguardAreaRecord *self, const SafeguardEventChange *change, GError **error)
+{
+  SafeguardEvent *event
+      = safeguard_history_find (safeguard_area_record_peek_history (self), change->corrects);
+
+  if (event == NULL)
+    safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY, "id", NULL, "%s",
+                           safeguard_record_has_id (SAFEGUARD_RECORD (self), change->corrects)
+                               ? "the event has been retracted, so add a new one instead"
+                               : "the record has no event with this id");
+  else if (change->reason == NULL || change->reason[strspn (change->reason, " \t\r\n")] == '\0')
+    safeguard_field_error (error, SAFEGUARD_ERROR_MISSING_KEY, "reason", NULL,
+                           "a correction needs a reason");
+  else if (!g_utf8_validate (change->reason, -1, NULL))
+    safeguard_field_error (error, SAFEGUARD_ERROR_NOT_UTF8, "reason", NULL,
+                           "the reason is not valid UTF-8");
+  else
+    return event;
+
+  return NULL;
+}
+
+/* The caller may choose the id. In a correction, the id of the event itself means nothing new, so
+ * that a program can send back the fields that it read. (transfer full) */
+static char *
+choose_id (SafeguardAreaRecord *self, const SafeguardEventChange *change, GError **error)
+{
+  const SafeguardNode *id = safeguard_node_get (change->fields, "id");
+
+  if (id != NULL && id->kind != SAFEGUARD_NODE_SCALAR)
+    safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, "id", NULL,
+                           "the id must be a string");
+  else if (id == NULL || safeguard_value_is_empty (id)
+           || g_strcmp0 (id->text, change->corrects) == 0)
+    return safeguard_area_record_make_event_id (self);
+  else if (safeguard_record_has_id (SAFEGUARD_RECORD (self), id->text))
+    safeguard_field_error (error, SAFEGUARD_ERROR_DUPLICATE_EVENT, "id", NULL,
+                           "the record already has an event with this id");
+  else if (safeguard_area_check_id (id->text, error))
+    return g_strdup (id->text);
+
+  return NULL;
+}
+
+/* The kind sees a correction as the event that the history will have. */
+static gboolean
+check (SafeguardAreaRecord *self,
+       const SafeguardContext *context,
+       SafeguardEvent *stored,
+       SafeguardEvent *replaced,
+       GError **error)
+{
+  if (self->kind->check == NULL)
+    return TRUE;
+
+  g_autoptr (SafeguardEvent) event
+      = replaced != NULL ? safeguard_event_correct (replaced, stored) : g_object_ref (stored);
+
+  return self->kind->check (context, event, replaced, error)
+         || safeguard_error_explain_event (error, event != NULL ? event : replaced,
+                                           replaced != NULL ? safeguard_event_get_id (replaced)
+                                                            : NULL);
+}
+
+static SafeguardEvent *
+make_change (SafeguardAreaRecord *self, SafeguardEventChange *change, GError **error)
+{
+  SAFEGUARD_HOLD_RECORD (self);
+  SafeguardEvent *replaced = NULL;
+  gboolean retracts
+      = change->corrects != NULL && g_strcmp0 (change->type, SAFEGUARD_EVENT_RETRACTED) == 0;
+  const char *type = change->type;
+  SafeguardMoment at;
+  g_autoptr (SafeguardPolicy) policy = NULL;
+  g_autoptr (SafeguardFields) fields = NULL;
+  g_autoptr (SafeguardEvent) event = NULL;
+  g_autofree char *id = NULL;
+
+  /* Read under the lock, so that entries are recorded in order. */
+  if (change->now.day == 0)
+    change->now = safeguard_area_get_now (self->area);
+  if (change->corrects != NULL)
+    {
+      if ((replaced = find_replaced (self, change, error)) == NULL)
+        {
+          safeguard_error_name_event (error, NULL, change->corrects);
+          return NULL;
+        }
+      change->corrects = safeguard_event_get_id (replaced);
+      type = safeguard_event_get_event_type (replaced);
+    }
+  if (safeguard_area_record_check_room (self, error)
+      && (id = choose_id (self, change, error)) != NULL
+      && safeguard_event_change_get_time (change, retracts ? NULL : replaced, &at, error))
+    policy = find_policy (self, replaced, at.day, change->now.day, error);
+
+  SafeguardContext context = make_context (self, policy, change->now);
+
+  if (policy != NULL)
+    fields = retracts ? safeguard_fields_new (SAFEGUARD_EVENT_RETRACTED, NULL)
+                      : describe (self, &context, type, error);
+  if (fields != NULL)
+    event = safeguard_event_draft (retracts ? NULL : self->kind, &context, fields, change,
+                                   retracts ? NULL : replaced, id, error);
+  if (event == NULL)
+    safeguard_error_name_event (error, type, change->corrects);
+  if (event == NULL || !check (self, &context, event, replaced, error))
+    return NULL;
+  safeguard_record_store (SAFEGUARD_RECORD (self), event);
+
+  return event;
+}
+
+SafeguardEvent *
+safeguard_area_record_change (SafeguardAreaRecord *self,
+                              const SafeguardEventChange *change,
+                              GError **error)
+{
+  SafeguardEventChange copy = *change;
+  SafeguardEvent *event = make_change (self, &copy, error);
+
+  if (event != NULL)
+    safeguard_area_record_notify (self);
+
+  return event;
+}
+
+static SafeguardEvent *
+change_with (SafeguardAreaRecord *self,
+             SafeguardEventChange change,
+             GVariant *fields,
+             GError **error)
+{
+  g_autoptr (SafeguardDocument) read = safeguard_fields_read_variant (fields, error);
+
+  if (read == NULL)
+    {
+      safeguard_error_name_event (error, change.corrects == NULL ? change.type : NULL,
+                                  change.corrects);
+      return NULL;
+    }
+  change.fields = safeguard_document_get_root (read);
+
+  return safeguard_area_record_change (self, &change, error);
+}
+
+gboolean
+safeguard_area_record_append (SafeguardRecord *record, SafeguardEvent *event, GError **error)
+{
+  static const char *const not_fields[]
+      = {"type", "recorded", SAFEGUARD_FIELD_CORRECTS, SAFEGUARD_FIELD_REASON, NULL};
+  SafeguardAreaRecord *self = SAFEGUARD_AREA_RECORD (record);
+
+  g_return_val_if_fail (IS_USABLE (self), FALSE);
+
+  g_autoptr (SafeguardDocument) all
+      = safeguard_document_write ("event", safeguard_event_write, event, error);
+
+  if (all == NULL)
+    return FALSE;
+
+  const SafeguardNode *root = safeguard_document_get_root (all);
+  g_autoptr (SafeguardDocument) fields
+      = safeguard_document_copy_except ("fields", root, not_fields);
+  SafeguardEventChange change = {.type = safeguard_event_get_event_type (event),
+                                 .corrects = safeguard_node_say (root, SAFEGUARD_FIELD_CORRECTS),
+                                 .reason = safeguard_node_say (root, SAFEGUARD_FIELD_REASON),
+                                 .fields = safeguard_document_get_root (fields),
+                                 .recorded = safeguard_event_get_recorded (event),
+                                 .is_whole = TRUE};
+
+  return safeguard_area_record_change (self, &change, error) != NULL;
+}
+
+/**
+ * safeguard_area_record_add:
+ * @self: a record
+ * @type: the type of event, such as "authority-aware"
+ * @fields: (nullable): its fields, as an `a{sv}`. A floating reference is consumed
+ * @error: return location for an error
+ *
+ * Adds an event. [method@AreaRecord.describe] lists its fields. Any event can also have:
+ *
+ * - `at`: the date, or the date and time, when it happened. The default is now.
+ * - `by`: who acted.
+ * - `recorded-by`: who entered it.
+ * - `id`: your own id for it. The default is "e1", "e2" and so on.
+ * - fields of your own, with names that start with `x-`.
+ *
+ * A number can be given as a string, and an empty string means that the field is not given. This
+ * lets you pass the values of a form as they are.
+ *
+ * An event that is out of order or breaks a rule is accepted, and the result reports it. An unknown
+ * type, field or value is rejected, and the record stays as it was. The error names the event and
+ * the field.
+ *
+ * Returns: (transfer none): the id of the event, which lasts as long as the record
+ *
+ * Since: 1.3
+ */
+const char *
+safeguard_area_record_add (SafeguardAreaRecord *self,
+                           const char *type,
+                           GVariant *fields,
+                           GError **error)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+  g_return_val_if_fail (type != NULL, NULL);
+  g_return_val_if_fail (error == NULL || *error == NULL, NULL);
+
+  SafeguardEvent *event = change_with (self, (SafeguardEventChange){.type = type}, fields, error);
+
+  return event != NULL ? safeguard_event_get_id (event) : NULL;
+}
+
+/**
+ * safeguard_area_record_correct:
+ * @self: a record
+ * @id: the id of the event
+ * @reason: why it is corrected
+ * @fields: the fields that change, as an `a{sv}`. A floating reference is consumed
+ * @error: return location for an error
+ *
+ * Corrects an event, by storing a full replacement after the other events. The event keeps its id,
+ * its type and its position. An empty string removes a field.
+ *
+ * Errors: %SAFEGUARD_ERROR_UNKNOWN_ENTRY if there is no such event or it was retracted;
+ * %SAFEGUARD_ERROR_PERIOD_LOCKED for a fund's event in a locked period, which needs the fund's own
+ * event `corrected`; those of [method@AreaRecord.add].
+ *
+ * Returns: %TRUE if the event was corrected
+ *
+ * Since: 1.3
+ */
+gboolean
+safeguard_area_record_correct (
+    SafeguardAreaRecord *self, const char *id, const char *reason, GVariant *fields, GError **error)
+{
+  g_return_val_if_fail (IS_USABLE (self), FALSE);
+  g_return_val_if_fail (id != NULL && reason != NULL, FALSE);
+  g_return_val_if_fail (error == NULL || *error == NULL, FALSE);
+
+  return change_with (self, (SafeguardEventChange){.corrects = id, .reason = reason}, fields, error)
+         != NULL;
+}
+
+/**
+ * safeguard_area_record_retract:
+ * @self: a record
+ * @id: the id of the event
+ * @reason: why it is retracted
+ * @fields: (nullable): `recorded-by` and any fields of your own, as an `a{sv}`. A floating
+ * reference is consumed
+ * @error: return location for an error
+ *
+ * Retracts an event that was entered by mistake, by storing an event of the type `retracted`.
+ * Results no longer count the event.
+ *
+ * Errors: those of [method@AreaRecord.correct].
+ *
+ * Returns: %TRUE if the event was retracted
+ *
+ * Since: 1.3
+ */
+gboolean
+safeguard_area_record_retract (
+    SafeguardAreaRecord *self, const char *id, const char *reason, GVariant *fields, GError **error)
+{
+  g_return_val_if_fail (IS_USABLE (self), FALSE);
+  g_return_val_if_fail (id != NULL && reason != NULL, FALSE);
+  g_return_val_if_fail (error == NULL || *error == NULL, FALSE);
+
+  return change_with (self,
+                      (SafeguardEventChange){
+                          .type = SAFEGUARD_EVENT_RETRACTED, .corrects = id, .reason = reason},
+                      fields, error)
+         != NULL;
+}
+
+SafeguardFields *
+safeguard_area_record_get_fields (SafeguardAreaRecord *self, const char *type, GError **error)
+{
+  SAFEGUARD_HOLD_RECORD (self);
+  SafeguardMoment now = safeguard_area_get_now (self->area);
+  g_autoptr (SafeguardPolicy) policy = find_policy (self, NULL, now.day, now.day, error);
+  SafeguardContext context = make_context (self, policy, now);
+  SafeguardFields *fields = policy != NULL ? describe (self, &context, type, error) : NULL;
+
+  if (fields == NULL)
+    safeguard_error_name_event (error, type, NULL);
+
+  return fields;
+}
+
+/**
+ * safeguard_area_record_describe:
+ * @self: a record
+ * @type: a type of event
+ * @error: return location for an error
+ *
+ * Describes the fields of a type of event as flat JSON Schema (draft 7). Use it to draw a form for
+ * a correction, or for an event that is not one of [method@Result.get_next_steps].
+ *
+ * Errors: %SAFEGUARD_ERROR_UNKNOWN_EVENT, with the nearest type.
+ *
+ * Returns: (transfer full): the schema
+ *
+ * Since: 1.3
+ */
+char *
+safeguard_area_record_describe (SafeguardAreaRecord *self, const char *type, GError **error)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+  g_return_val_if_fail (type != NULL, NULL);
+  g_return_val_if_fail (error == NULL || *error == NULL, NULL);
+
+  g_autoptr (SafeguardFields) fields = safeguard_area_record_get_fields (self, type, error);
+
+  return fields != NULL ? safeguard_fields_to_schema (fields) : NULL;
+}

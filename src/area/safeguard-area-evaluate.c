@@ -1,0 +1,183 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Evaluating a record. */
+#include "safeguard-area-record-private.h"
+
+#include "safeguard-phrase-private.h"
+#include "safeguard-result-private.h"
+
+/* The events that had happened by @at, as they were known. @later gets the others. */
+static SafeguardHistory *
+take_snapshot (SafeguardAreaRecord *self,
+               const SafeguardMoment *at,
+               gint64 known,
+               guint *revision,
+               GPtrArray *later)
+{
+  SAFEGUARD_HOLD_RECORD (self);
+  const GPtrArray *stored = SAFEGUARD_RECORD (self)->events;
+
+  *revision = stored->len;
+  if (known == G_MAXINT64)
+    return safeguard_history_until (safeguard_area_record_peek_history (self), at, later);
+
+  g_autoptr (SafeguardHistory) history = safeguard_history_new ();
+
+  for (guint i = 0; i < stored->len; i++)
+    if (safeguard_event_peek_recorded (stored->pdata[i]) <= known)
+      safeguard_history_apply (history, stored->pdata[i]);
+    else
+      --*revision;
+
+  return safeguard_history_until (history, at, later);
+}
+
+/* A date in the future is often a typo, and it would hide the event's due dates. */
+static void
+warn_of_future (SafeguardResult *result, const GPtrArray *later)
+{
+  for (guint i = 0; i < later->len; i++)
+    {
+      SafeguardEvent *event = later->pdata[i];
+      const SafeguardMoment *at = safeguard_event_peek_moment (event);
+      gint64 start = at->has_time ? at->instant : safeguard_day_number_to_instant (at->day);
+
+      if (start <= safeguard_event_peek_recorded (event))
+        continue;
+
+      g_autofree char *date = safeguard_moment_to_text (at);
+
+      safeguard_result_take_warning (
+          result, g_strdup_printf ("The event '%s' is dated %s, so this result does not count it. "
+                                   "If it has already happened, correct its date.",
+                                   safeguard_event_get_event_type (event), date));
+    }
+}
+
+static SafeguardResult *
+evaluate (SafeguardAreaRecord *self,
+          SafeguardArea *area,
+          SafeguardMoment at,
+          gint64 known,
+          GError **error)
+{
+  g_autoptr (GPtrArray) later = g_ptr_array_new_with_free_func (g_object_unref);
+  guint revision;
+  g_autoptr (SafeguardHistory) history = take_snapshot (self, &at, known, &revision, later);
+  SafeguardDayNumber day
+      = self->kind->find_day != NULL
+            ? self->kind->find_day (safeguard_history_get_events (history), at.day)
+            : at.day;
+  g_autoptr (GError) failure = NULL;
+  g_autoptr (SafeguardPolicy) policy = safeguard_area_get_policy (area, day, &failure);
+  gboolean is_too_early
+      = day != at.day && g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_NO_EDITION);
+
+  if (is_too_early)
+    policy = safeguard_area_get_policy (area, at.day, error);
+  else if (policy == NULL)
+    g_propagate_error (error, g_steal_pointer (&failure));
+  if (policy == NULL)
+    return NULL;
+
+  g_autoptr (SafeguardResult) result
+      = safeguard_result_new (self->kind, area, self->id, policy, at, g_steal_pointer (&history));
+
+  result->revision = revision;
+  if (is_too_early)
+    {
+      g_autofree char *date = safeguard_day_number_to_text (day);
+
+      safeguard_result_take_warning (
+          result, g_strdup_printf ("The record starts on %s, and libsafeguard has no rules for "
+                                   "that date. Check the date. This result uses later rules.",
+                                   date));
+    }
+  warn_of_future (result, later);
+
+  return self->kind->evaluate (&result->context, result, error) ? g_steal_pointer (&result) : NULL;
+}
+
+/* Pinned packs must not hide danger, or a more urgent response. If the newest packs cannot evaluate
+ * the record, the pinned result stays, with its notice of the pin. Takes @result. */
+static SafeguardResult *
+compare_with_newest (SafeguardAreaRecord *self, SafeguardResult *result, gint64 known)
+{
+  SafeguardCatalogue *pinned = safeguard_area_peek_catalogue (self->area);
+  SafeguardCatalogue *packs = safeguard_catalogue_peek_newest (pinned);
+  SafeguardMoment at = result->context.at;
+  g_autoptr (SafeguardArea) area
+      = packs != NULL
+            ? safeguard_area_new (safeguard_area_get_opened_name (self->area), packs, at, NULL)
+            : NULL;
+  g_autoptr (SafeguardResult) newest = area != NULL ? evaluate (self, area, at, known, NULL) : NULL;
+
+  if (newest == NULL)
+    return result;
+
+  g_autoptr (SafeguardSummary) old = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+  g_autoptr (SafeguardSummary) new = safeguard_ruling_get_summary (SAFEGUARD_RULING (newest));
+
+  if (safeguard_summary_is_danger (new) && !safeguard_summary_is_danger (old))
+    {
+      SAFEGUARD_RULING (newest)->by_newest
+          = safeguard_phrase_fill ("summary-pin-set-aside", "version",
+                                   safeguard_catalogue_get_packs_version (pinned), (char *)NULL);
+      g_object_unref (result);
+      return g_steal_pointer (&newest);
+    }
+  if (safeguard_summary_get_urgency (new)
+          > MAX (safeguard_summary_get_urgency (old), SAFEGUARD_URGENCY_NEXT)
+      || safeguard_summary_get_emergency_service (new)
+             != safeguard_summary_get_emergency_service (old))
+    SAFEGUARD_RULING (result)->by_newest = safeguard_phrase_fill (
+        "summary-by-newest", "headline", safeguard_summary_get_headline (new), (char *)NULL);
+
+  return result;
+}
+
+SafeguardResult *
+safeguard_area_record_evaluate_at (SafeguardAreaRecord *self,
+                                   SafeguardMoment at,
+                                   gint64 known,
+                                   GError **error)
+{
+  SafeguardResult *result = safeguard_day_number_check (at.day, error)
+                                ? evaluate (self, self->area, at, known, error)
+                                : NULL;
+
+  return result != NULL ? compare_with_newest (self, result, known) : NULL;
+}
+
+/**
+ * safeguard_area_record_evaluate:
+ * @self: a record
+ * @at: (nullable): the time of the result, or %NULL for now. Later events are not counted
+ * @known: (nullable): ignore entries that were recorded after this time, or %NULL to use all
+ * @error: return location for an error
+ *
+ * Applies the area's rules to the record. To reproduce an earlier result, pass its time as both @at
+ * and @known, and use the same versions of the library and the packs.
+ *
+ * A concern or a fund uses the rules in force at @at. An incident, a dispute or a meeting uses the
+ * rules in force when it began.
+ *
+ * If the rules no longer know an event of a concern, an incident or a dispute, the result leaves it
+ * out and the summary says so. For a meeting or a fund, that is an error that names the event.
+ *
+ * Returns: (transfer full): the result
+ *
+ * Since: 1.3
+ */
+SafeguardResult *
+safeguard_area_record_evaluate (SafeguardAreaRecord *self,
+                                GDateTime *at,
+                                GDateTime *known,
+                                GError **error)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_AREA_RECORD (self) && self->kind != NULL, NULL);
+  g_return_val_if_fail (error == NULL || *error == NULL, NULL);
+
+  return safeguard_area_record_evaluate_at (
+      self, at != NULL ? safeguard_moment_from_date_time (at) : safeguard_area_get_now (self->area),
+      known != NULL ? safeguard_moment_from_date_time (known).instant : G_MAXINT64, error);
+}

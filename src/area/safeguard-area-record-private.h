@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-kind-private.h"
+#include "safeguard-record-private.h"
+
+struct _SafeguardAreaRecord
+{
+  SafeguardRecord parent_instance;
+
+  SafeguardArea *area;
+  const SafeguardKind *kind;
+  char *id;
+  SafeguardDocument *extras; /* the application's own "x-" members of the record; or NULL */
+  SafeguardHistory *history; /* see safeguard_area_record_peek_history() */
+  guint n_applied;           /* how many stored events @history has seen */
+  gpointer state;            /* the kind's own */
+};
+
+/* The lock must be held for every function here, except safeguard_area_record_change(), or else the
+ * record must not have been shared yet. */
+
+SafeguardHistory *safeguard_area_record_peek_history (SafeguardAreaRecord *self);
+/* An id that no event of the record has. (transfer full) */
+char *safeguard_area_record_make_event_id (SafeguardAreaRecord *self);
+/* Fails if the record has as many events as its kind allows. */
+gboolean safeguard_area_record_check_room (SafeguardAreaRecord *self, GError **error);
+void safeguard_area_record_notify (SafeguardAreaRecord *self);
+
+/* A request to add, correct or retract an event. */
+typedef struct
+{
+  const char *type;            /* of a new event, or SAFEGUARD_EVENT_RETRACTED; NULL to correct */
+  const char *corrects;        /* the id of the event to correct or retract; or NULL */
+  const char *reason;          /* for that */
+  const SafeguardNode *fields; /* a map, or NULL */
+  SafeguardMoment now;         /* no day: the area's */
+  GDateTime *recorded;         /* NULL: now */
+  gboolean is_whole;           /* a correction keeps none of the old fields */
+} SafeguardEventChange;
+
+/* Checks the change and makes it. Returns the event that it stored, borrowed from the record. */
+SafeguardEvent *safeguard_area_record_change (SafeguardAreaRecord *self,
+                                              const SafeguardEventChange *change,
+                                              GError **error);
+/* The implementation of safeguard_record_append(). */
+gboolean
+safeguard_area_record_append (SafeguardRecord *record, SafeguardEvent *event, GError **error);
+/* The fields of the events of @type. It takes the lock. (transfer full) */
+SafeguardFields *
+safeguard_area_record_get_fields (SafeguardAreaRecord *self, const char *type, GError **error);
+/* As safeguard_area_record_evaluate(). @at has a time. @known is G_MAXINT64 to use every entry. */
+SafeguardResult *safeguard_area_record_evaluate_at (SafeguardAreaRecord *self,
+                                                    SafeguardMoment at,
+                                                    gint64 known,
+                                                    GError **error);
+
+/* --- the stored format */
+
+#define SAFEGUARD_RECORD_FORMAT_KEY "safeguard-record"
+
+/* As safeguard_area_load(), for a stored record that has been parsed. */
+SafeguardAreaRecord *
+safeguard_area_load_node (SafeguardArea *area, const SafeguardNode *root, GError **error);
+/* Writes the record as one JSON object. */
+void safeguard_area_record_write (SafeguardAreaRecord *self, SafeguardJson *json);
+/* Stores an event in the stored format, and checks only its structure. It gets an id if it has
+ * none. */
+gboolean safeguard_area_record_import (SafeguardAreaRecord *self,
+                                       const SafeguardNode *event,
+                                       GError **error);
+/* The same for the object that @write writes. */
+gboolean safeguard_area_record_import_written (SafeguardAreaRecord *self,
+                                               SafeguardWriteItem write,
+                                               gpointer item,
+                                               GError **error);
+/* Sets the id of a record that is being converted, unless @id is NULL. */
+gboolean safeguard_area_record_set_id (SafeguardAreaRecord *self, const char *id, GError **error);
+/* Checks the id of a record or an event. */
+gboolean safeguard_area_check_id (const char *id, GError **error);

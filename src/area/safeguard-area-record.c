@@ -1,0 +1,379 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-area-record-private.h"
+
+#include <string.h>
+
+#include "safeguard-list-private.h"
+
+#define MAX_ID_BYTES 200
+
+/**
+ * SafeguardAreaRecord:
+ *
+ * The events of one concern, incident, dispute, meeting or fund.
+ *
+ * Get a record from [method@Area.create] or [method@Area.load]. Nothing in it is ever changed or
+ * removed: a correction is a further event, so you can reproduce any earlier result.
+ *
+ * ```c
+ * const char *id = safeguard_area_record_add (record, "authority-aware",
+ *                                             g_variant_new_parsed ("{'at': <'2026-12-12'>}"),
+ * &error);
+ *
+ * safeguard_area_record_correct (record, id, "Wrong date entered",
+ *                                g_variant_new_parsed ("{'at': <'2026-12-21'>}"), &error);
+ * ```
+ *
+ * Any number of threads can use a record at once.
+ *
+ * Since: 1.3
+ */
+struct _SafeguardAreaRecordClass
+{
+  SafeguardRecordClass parent_class;
+};
+
+G_DEFINE_FINAL_TYPE (SafeguardAreaRecord, safeguard_area_record, SAFEGUARD_TYPE_RECORD)
+
+enum
+{
+  PROP_AREA = 1,
+  PROP_ID,
+  PROP_KIND,
+  PROP_REVISION,
+  PROP_CURRENT_EVENTS,
+  N_PROPS
+};
+
+static GParamSpec *properties[N_PROPS];
+
+static SafeguardAreaRecord *
+make (SafeguardArea *area, const SafeguardKind *kind, const char *id)
+{
+  SafeguardAreaRecord *self = g_object_new (SAFEGUARD_TYPE_AREA_RECORD, NULL);
+
+  self->area = g_object_ref (area);
+  self->kind = kind;
+  self->id = g_strdup (id);
+
+  return self;
+}
+
+static SafeguardRecord *
+copy_as_known (SafeguardRecord *record, GDateTime *known)
+{
+  SafeguardAreaRecord *self = SAFEGUARD_AREA_RECORD (record);
+
+  if (self->kind == NULL)
+    return g_object_new (SAFEGUARD_TYPE_AREA_RECORD, NULL);
+
+  SafeguardAreaRecord *copy = make (self->area, self->kind, self->id);
+
+  copy->extras = self->extras != NULL ? safeguard_document_ref (self->extras) : NULL;
+
+  return SAFEGUARD_RECORD (copy);
+}
+
+static void
+safeguard_area_record_finalize (GObject *object)
+{
+  SafeguardAreaRecord *self = SAFEGUARD_AREA_RECORD (object);
+
+  if (self->state != NULL)
+    self->kind->free_state (self->state);
+  g_clear_pointer (&self->history, safeguard_history_free);
+  g_clear_pointer (&self->extras, safeguard_document_unref);
+  g_clear_object (&self->area);
+  g_free (self->id);
+
+  G_OBJECT_CLASS (safeguard_area_record_parent_class)->finalize (object);
+}
+
+static void
+safeguard_area_record_get_property (GObject *object, guint id, GValue *value, GParamSpec *spec)
+{
+  SafeguardAreaRecord *self = SAFEGUARD_AREA_RECORD (object);
+
+  switch (id)
+    {
+    case PROP_AREA:
+      g_value_set_object (value, self->area);
+      break;
+    case PROP_ID:
+      g_value_set_string (value, self->id);
+      break;
+    case PROP_KIND:
+      g_value_set_string (value, safeguard_area_record_get_kind (self));
+      break;
+    case PROP_REVISION:
+      g_value_set_uint (value, safeguard_area_record_get_revision (self));
+      break;
+    case PROP_CURRENT_EVENTS:
+      g_value_take_object (value, safeguard_area_record_dup_current_events (self));
+      break;
+    default:
+      G_OBJECT_WARN_INVALID_PROPERTY_ID (object, id, spec);
+    }
+}
+
+static void
+safeguard_area_record_class_init (SafeguardAreaRecordClass *klass)
+{
+  GObjectClass *object_class = G_OBJECT_CLASS (klass);
+  GParamFlags flags = G_PARAM_READABLE | G_PARAM_STATIC_STRINGS;
+
+  object_class->finalize = safeguard_area_record_finalize;
+  object_class->get_property = safeguard_area_record_get_property;
+  klass->parent_class.copy_as_known = copy_as_known;
+  klass->parent_class.append = safeguard_area_record_append;
+
+  /**
+   * SafeguardAreaRecord:area:
+   *
+   * The area whose rules apply.
+   *
+   * Since: 1.3
+   */
+  properties[PROP_AREA] = g_param_spec_object ("area", NULL, NULL, SAFEGUARD_TYPE_AREA, flags);
+  /**
+   * SafeguardAreaRecord:id:
+   *
+   * The id of the record.
+   *
+   * Since: 1.3
+   */
+  properties[PROP_ID] = g_param_spec_string ("id", NULL, NULL, NULL, flags);
+  /**
+   * SafeguardAreaRecord:kind:
+   *
+   * The kind of record, such as "incident".
+   *
+   * Since: 1.3
+   */
+  properties[PROP_KIND] = g_param_spec_string ("kind", NULL, NULL, NULL, flags);
+  /**
+   * SafeguardAreaRecord:revision:
+   *
+   * The number of stored events. It notifies after each change.
+   *
+   * Since: 1.3
+   */
+  properties[PROP_REVISION] = g_param_spec_uint ("revision", NULL, NULL, 0, G_MAXUINT, 0, flags);
+  /**
+   * SafeguardAreaRecord:current-events:
+   *
+   * The events with corrections applied. It notifies after each change.
+   *
+   * Since: 1.3
+   */
+  properties[PROP_CURRENT_EVENTS]
+      = g_param_spec_object ("current-events", NULL, NULL, G_TYPE_LIST_MODEL, flags);
+  g_object_class_install_properties (object_class, N_PROPS, properties);
+}
+
+static void
+safeguard_area_record_init (SafeguardAreaRecord *self)
+{
+}
+
+/**
+ * safeguard_area_create:
+ * @self: an area
+ * @kind: "concern", "incident", "dispute", "meeting" or "fund"
+ * @id: (nullable): your reference for the record, or %NULL for a random one
+ * @error: return location for an error
+ *
+ * Creates a record with no events. The id is shown in diaries, so do not use a child's name.
+ *
+ * Errors: %SAFEGUARD_ERROR_UNKNOWN_KIND; %SAFEGUARD_ERROR_WRONG_VALUE if @id is empty or longer
+ * than 200 bytes.
+ *
+ * Returns: (transfer full): the record
+ *
+ * Since: 1.3
+ */
+SafeguardAreaRecord *
+safeguard_area_create (SafeguardArea *self, const char *kind, const char *id, GError **error)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_AREA (self) && safeguard_area_peek_catalogue (self) != NULL,
+                        NULL);
+  g_return_val_if_fail (kind != NULL, NULL);
+  g_return_val_if_fail (error == NULL || *error == NULL, NULL);
+
+  const SafeguardKind *found = safeguard_kind_find (kind, error);
+  g_autofree char *random = id == NULL ? g_uuid_string_random () : NULL;
+
+  if (found == NULL || (id != NULL && !safeguard_area_check_id (id, error)))
+    return NULL;
+
+  return make (self, found, id != NULL ? id : random);
+}
+
+gboolean
+safeguard_area_check_id (const char *id, GError **error)
+{
+  if (!g_utf8_validate (id, -1, NULL))
+    return safeguard_field_error (error, SAFEGUARD_ERROR_NOT_UTF8, "id", NULL,
+                                  "the id is not valid UTF-8");
+
+  return (*id != '\0' && strlen (id) <= MAX_ID_BYTES)
+         || safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_VALUE, "id", NULL,
+                                   "an id must have from 1 to %d bytes", MAX_ID_BYTES);
+}
+
+gboolean
+safeguard_area_record_set_id (SafeguardAreaRecord *self, const char *id, GError **error)
+{
+  if (id == NULL)
+    return TRUE;
+  if (!safeguard_area_check_id (id, error))
+    return FALSE;
+  g_free (self->id);
+  self->id = g_strdup (id);
+
+  return TRUE;
+}
+
+SafeguardHistory *
+safeguard_area_record_peek_history (SafeguardAreaRecord *self)
+{
+  const GPtrArray *stored = SAFEGUARD_RECORD (self)->events;
+
+  if (self->history == NULL)
+    self->history = safeguard_history_new ();
+  while (self->n_applied < stored->len)
+    safeguard_history_apply (self->history, stored->pdata[self->n_applied++]);
+
+  return self->history;
+}
+
+char *
+safeguard_area_record_make_event_id (SafeguardAreaRecord *self)
+{
+  for (guint number = SAFEGUARD_RECORD (self)->events->len + 1;; number++)
+    {
+      char *id = g_strdup_printf ("e%u", number);
+
+      if (!safeguard_record_has_id (SAFEGUARD_RECORD (self), id))
+        return id;
+      g_free (id);
+    }
+}
+
+gboolean
+safeguard_area_record_check_room (SafeguardAreaRecord *self, GError **error)
+{
+  return SAFEGUARD_RECORD (self)->events->len < self->kind->max_events
+         || safeguard_field_error (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
+                                   "a record of the kind '%s' can have at most %u events",
+                                   self->kind->name, self->kind->max_events);
+}
+
+void
+safeguard_area_record_notify (SafeguardAreaRecord *self)
+{
+  g_object_notify_by_pspec (G_OBJECT (self), properties[PROP_REVISION]);
+  g_object_notify_by_pspec (G_OBJECT (self), properties[PROP_CURRENT_EVENTS]);
+}
+
+/**
+ * safeguard_area_record_get_area: (get-property area)
+ * @self: a record
+ *
+ * Gets the area that created or loaded the record.
+ *
+ * Returns: (transfer none): the area
+ *
+ * Since: 1.3
+ */
+SafeguardArea *
+safeguard_area_record_get_area (SafeguardAreaRecord *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_AREA_RECORD (self), NULL);
+
+  return self->area;
+}
+
+/**
+ * safeguard_area_record_get_id: (get-property id)
+ * @self: a record
+ *
+ * Gets the id that the record was created with.
+ *
+ * Returns: (transfer none): the id
+ *
+ * Since: 1.3
+ */
+const char *
+safeguard_area_record_get_id (SafeguardAreaRecord *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_AREA_RECORD (self), NULL);
+
+  return self->id;
+}
+
+/**
+ * safeguard_area_record_get_kind: (get-property kind)
+ * @self: a record
+ *
+ * Gets the kind of record.
+ *
+ * Returns: (transfer none): "concern", "incident", "dispute", "meeting" or "fund"
+ *
+ * Since: 1.3
+ */
+const char *
+safeguard_area_record_get_kind (SafeguardAreaRecord *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_AREA_RECORD (self), NULL);
+
+  return self->kind != NULL ? self->kind->name : NULL;
+}
+
+/**
+ * safeguard_area_record_get_revision: (get-property revision)
+ * @self: a record
+ *
+ * Gets the number of stored events, including corrections. Save it with the record. If the saved
+ * revision has changed since you loaded the record, someone else has saved it.
+ *
+ * Returns: the revision
+ *
+ * Since: 1.3
+ */
+guint
+safeguard_area_record_get_revision (SafeguardAreaRecord *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_AREA_RECORD (self), 0);
+
+  SAFEGUARD_HOLD_RECORD (self);
+
+  return SAFEGUARD_RECORD (self)->events->len;
+}
+
+/**
+ * safeguard_area_record_dup_current_events: (get-property current-events)
+ * @self: a record
+ *
+ * Gets the events with corrections applied, and without those that were retracted. A corrected
+ * event keeps its id and its position. [method@Record.get_events] gets everything that is stored.
+ *
+ * Returns: (transfer full): a list of [class@Event], which does not change
+ *
+ * Since: 1.3
+ */
+GListModel *
+safeguard_area_record_dup_current_events (SafeguardAreaRecord *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_AREA_RECORD (self), NULL);
+
+  SAFEGUARD_HOLD_RECORD (self);
+  const GPtrArray *events
+      = safeguard_history_get_events (safeguard_area_record_peek_history (self));
+  GPtrArray *copy = g_ptr_array_sized_new (events->len);
+
+  for (guint i = 0; i < events->len; i++)
+    g_ptr_array_add (copy, g_object_ref (events->pdata[i]));
+
+  return safeguard_list_new_take (SAFEGUARD_TYPE_EVENT, copy);
+}

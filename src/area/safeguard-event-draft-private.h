@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-area-record-private.h"
+
+/* Makes the event that @change asks for, with the id @id. It checks the fields against @fields, but
+ * does not call the kind's check(). @replaced is the event to correct, or NULL. @kind is NULL for a
+ * retraction. (transfer full) */
+SafeguardEvent *safeguard_event_draft (const SafeguardKind *kind,
+                                       const SafeguardContext *context,
+                                       const SafeguardFields *fields,
+                                       const SafeguardEventChange *change,
+                                       SafeguardEvent *replaced,
+                                       const char *id,
+                                       GError **error);
+/* The date and time of that event. */
+gboolean safeguard_event_change_get_time (const SafeguardEventChange *change,
+                                          SafeguardEvent *replaced,
+                                          SafeguardMoment *out,
+                                          GError **error);
+/* Makes a timestamp for the field "recorded". (transfer full) */
+GDateTime *safeguard_recorded_new (gint64 instant);

@@ -1,0 +1,291 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Turns the fields that a caller gave into the event that is stored. */
+#include "safeguard-event-draft-private.h"
+
+#include <string.h>
+
+#include "safeguard-document-write-private.h"
+#include "safeguard-event-fields-private.h"
+#include "safeguard-nearest-private.h"
+
+/* These keep an event, once escaped, within what the reader takes. */
+#define MAX_EVENT_BYTES (1024 * 1024)
+#define MAX_EVENT_VALUES 10000
+#define MAX_EVENT_DEPTH 16
+
+/* Any event can have these, whether or not its form asks for them. */
+static const SafeguardField by_field = {.name = (char *)"by", .type = SAFEGUARD_FIELD_TEXT};
+static const SafeguardField recorded_by_field
+    = {.name = (char *)SAFEGUARD_FIELD_RECORDED_BY, .type = SAFEGUARD_FIELD_TEXT};
+
+typedef struct
+{
+  const SafeguardKind *kind;
+  const SafeguardContext *context;
+  const SafeguardFields *fields;
+  const SafeguardEventChange *change;
+  SafeguardEvent *replaced;
+  const SafeguardNode *checked; /* what write_checked() wrote */
+  GError *error;
+} Draft;
+
+static gboolean
+is_own (const char *name)
+{
+  return g_str_has_prefix (name, "x-");
+}
+
+static const SafeguardField *
+find_field (const SafeguardFields *fields, const char *name)
+{
+  const SafeguardField *field = safeguard_fields_find (fields, name);
+  g_autofree char *id = field == NULL ? safeguard_name_to_id (name) : NULL;
+
+  return field != NULL                              ? field
+         : strcmp (id, by_field.name) == 0          ? &by_field
+         : strcmp (id, recorded_by_field.name) == 0 ? &recorded_by_field
+                                                    : NULL;
+}
+
+static gboolean
+reject_field (const SafeguardFields *fields, const char *name, GError **error)
+{
+  g_autoptr (GPtrArray) names = g_ptr_array_new ();
+  g_autofree char *id = safeguard_name_to_id (name);
+
+  for (guint i = 0; i < fields->fields->len; i++)
+    g_ptr_array_add (names, ((SafeguardField *)fields->fields->pdata[i])->name);
+  g_ptr_array_add (names, recorded_by_field.name);
+  g_ptr_array_add (names, NULL);
+
+  return safeguard_field_error (
+      error, fields->unknown_field, safeguard_field_name_safely (name),
+      safeguard_nearest (id, (const char *const *)names->pdata),
+      "this type of event has no such field (start the name of a field of your own with 'x-')");
+}
+
+/* @seen has the names of the fields that were given, even if they were empty. */
+static gboolean
+write_given (Draft *self, const SafeguardNode *value, GHashTable *seen, SafeguardJson *json)
+{
+  const SafeguardField *field = is_own (value->key) ? NULL : find_field (self->fields, value->key);
+  const char *name = field != NULL ? field->name : value->key;
+
+  if (strcmp (value->key, "id") == 0 || strcmp (value->key, "at") == 0)
+    return TRUE;
+  if (field == NULL && !is_own (name))
+    return reject_field (self->fields, name, &self->error);
+  if (strcmp (name, "at") == 0)
+    return safeguard_field_error (&self->error, SAFEGUARD_ERROR_UNKNOWN_KEY, NULL, name,
+                                  "the date must be in the field 'at', in lower case");
+  if (!g_hash_table_add (seen, (gpointer)name))
+    return safeguard_field_error (&self->error, SAFEGUARD_ERROR_DUPLICATE_KEY, name, NULL,
+                                  "the field is given twice, under two names");
+  if (safeguard_value_is_empty (value) || (field != NULL && field->is_derived))
+    return TRUE;
+  safeguard_json_set_name (json, name);
+  if (field == NULL)
+    safeguard_field_write_value (value, json);
+  else if (!safeguard_field_store (field, value, json, &self->error))
+    return FALSE;
+
+  return TRUE;
+}
+
+/* A correction keeps the fields that it does not mention. Who recorded it is not one of them. */
+static void
+write_unchanged (Draft *self, GHashTable *seen, SafeguardJson *json)
+{
+  const char *by = safeguard_event_get_by (self->replaced);
+
+  if (by != NULL && !g_hash_table_contains (seen, "by"))
+    safeguard_json_add_text (json, "by", by);
+  SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (self->replaced, NULL))
+    {
+      if (g_hash_table_contains (seen, value->key)
+          || strcmp (value->key, SAFEGUARD_FIELD_RECORDED_BY) == 0)
+        continue;
+
+      const SafeguardField *field = safeguard_fields_find (self->fields, value->key);
+
+      if (field != NULL && (field->is_derived || g_hash_table_contains (seen, field->name)))
+        continue;
+      safeguard_json_set_name (json, value->key);
+      safeguard_field_write_value (value, json);
+    }
+}
+
+static void
+write_checked (gpointer draft, SafeguardJson *json)
+{
+  Draft *self = draft;
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+
+  safeguard_json_begin_object (json);
+  if (self->change->fields != NULL)
+    SAFEGUARD_NODE_FOREACH (value, self->change->fields)
+      if (!write_given (self, value, seen, json))
+        return;
+  if (self->replaced != NULL && !self->change->is_whole)
+    write_unchanged (self, seen, json);
+  safeguard_json_end_object (json);
+}
+
+static void
+write_completed (gpointer draft, SafeguardJson *json)
+{
+  Draft *self = draft;
+
+  safeguard_json_begin_object (json);
+  SAFEGUARD_NODE_FOREACH (value, self->checked)
+    {
+      safeguard_json_set_name (json, value->key);
+      safeguard_field_write_value (value, json);
+    }
+  if (self->kind != NULL && self->kind->complete != NULL
+      && !self->kind->complete (self->context, self->fields, self->checked, json, &self->error))
+    return;
+  if (self->change->corrects != NULL)
+    {
+      safeguard_json_add_text (json, SAFEGUARD_FIELD_CORRECTS, self->change->corrects);
+      safeguard_json_add_text (json, SAFEGUARD_FIELD_REASON, self->change->reason);
+    }
+  safeguard_json_end_object (json);
+}
+
+static SafeguardDocument *
+write_draft (Draft *self, SafeguardWriteItem write, GError **error)
+{
+  g_autoptr (GError) failure = NULL;
+  g_autoptr (SafeguardDocument) document
+      = safeguard_document_write ("event", write, self, &failure);
+
+  if (self->error == NULL && document != NULL)
+    return g_steal_pointer (&document);
+  g_propagate_error (error, self->error != NULL ? g_steal_pointer (&self->error)
+                                                : g_steal_pointer (&failure));
+
+  return NULL;
+}
+
+/* Sets @needs_more if the table has a derived field. */
+static gboolean
+check_required (const SafeguardFields *fields,
+                const SafeguardNode *checked,
+                gboolean *needs_more,
+                GError **error)
+{
+  for (guint i = 1; i < fields->fields->len; i++)
+    {
+      const SafeguardField *field = fields->fields->pdata[i];
+
+      *needs_more |= field->is_derived;
+      if (field->is_required && safeguard_node_get (checked, field->name) == NULL)
+        return safeguard_field_error (error, SAFEGUARD_ERROR_MISSING_KEY, field->name, NULL,
+                                      "the field is required");
+    }
+
+  return TRUE;
+}
+
+static gboolean
+fits (const SafeguardNode *node, guint depth, gsize *bytes, gsize *values)
+{
+  *bytes += (node->key != NULL ? strlen (node->key) : 0)
+            + (node->kind == SAFEGUARD_NODE_SCALAR ? strlen (node->text) : 0);
+  if (*bytes > MAX_EVENT_BYTES || ++*values > MAX_EVENT_VALUES || depth > MAX_EVENT_DEPTH)
+    return FALSE;
+  SAFEGUARD_NODE_FOREACH (child, node)
+    if (!fits (child, depth + 1, bytes, values))
+      return FALSE;
+
+  return TRUE;
+}
+
+static gboolean
+check_size (const SafeguardNode *event, GError **error)
+{
+  gsize bytes = 0, values = 0;
+
+  return fits (event, 0, &bytes, &values)
+         || safeguard_field_error (
+             error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
+             "an event can have at most 1 MiB of text and %d values, nested at most %d deep",
+             MAX_EVENT_VALUES, MAX_EVENT_DEPTH);
+}
+
+gboolean
+safeguard_event_change_get_time (const SafeguardEventChange *change,
+                                 SafeguardEvent *replaced,
+                                 SafeguardMoment *out,
+                                 GError **error)
+{
+  const SafeguardNode *at = safeguard_node_get (change->fields, "at");
+
+  if (at != NULL && at->kind != SAFEGUARD_NODE_SCALAR)
+    return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, "at", NULL,
+                                  "the value must be a date");
+  if (at == NULL || safeguard_value_is_empty (at))
+    {
+      if (at != NULL && replaced != NULL)
+        return safeguard_field_error (error, SAFEGUARD_ERROR_MISSING_KEY, "at", NULL,
+                                      "the date cannot be removed");
+      *out = replaced != NULL ? *safeguard_event_peek_moment (replaced) : change->now;
+    }
+  else if (!safeguard_field_read_date ("at", at->text, out, error))
+    return FALSE;
+  /* A time is stored to the second, with its offset. */
+  out->instant -= out->instant % G_USEC_PER_SEC;
+  out->doubled = FALSE;
+
+  return TRUE;
+}
+
+GDateTime *
+safeguard_recorded_new (gint64 instant)
+{
+  g_autoptr (GDateTime) whole = g_date_time_new_from_unix_utc (instant / G_USEC_PER_SEC);
+
+  return g_date_time_add (whole, instant % G_USEC_PER_SEC);
+}
+
+SafeguardEvent *
+safeguard_event_draft (const SafeguardKind *kind,
+                       const SafeguardContext *context,
+                       const SafeguardFields *fields,
+                       const SafeguardEventChange *change,
+                       SafeguardEvent *replaced,
+                       const char *id,
+                       GError **error)
+{
+  static const char *const not_in_payload[] = {"by", NULL};
+  Draft self = {kind, context, fields, change, replaced, NULL, NULL};
+  SafeguardEventParts parts = {.type = fields->type, .id = id};
+  gboolean needs_more = change->corrects != NULL;
+  g_autoptr (SafeguardDocument) checked = NULL, completed = NULL;
+
+  if (!safeguard_event_change_get_time (change, replaced, &parts.when, error)
+      || (checked = write_draft (&self, write_checked, error)) == NULL)
+    return NULL;
+  self.checked = safeguard_document_get_root (checked);
+  if (!check_required (fields, self.checked, &needs_more, error)
+      || (needs_more && (completed = write_draft (&self, write_completed, error)) == NULL))
+    return NULL;
+
+  const SafeguardNode *all = safeguard_document_get_root (completed != NULL ? completed : checked);
+
+  if (!check_size (all, error))
+    return NULL;
+
+  g_autoptr (SafeguardDocument) payload
+      = safeguard_document_copy_except ("payload", all, not_in_payload);
+  g_autoptr (GDateTime) recorded = change->recorded != NULL
+                                       ? g_date_time_ref (change->recorded)
+                                       : safeguard_recorded_new (change->now.instant);
+
+  parts.by = safeguard_node_say (all, "by");
+  parts.recorded = recorded;
+  parts.read = payload;
+
+  return safeguard_event_make (&parts, error);
+}

@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-event-private.h"
+
+/* Errors that name the event and the field. They never repeat a value that may be personal. */
+
+/* Sets an error whose path is @field. @field and @nearest may be NULL. Returns FALSE. */
+gboolean safeguard_field_error (GError **error,
+                                SafeguardError code,
+                                const char *field,
+                                const char *nearest,
+                                const char *format,
+                                ...) G_GNUC_PRINTF (5, 6);
+/* @name if an error may repeat it, or NULL if it could be the name of a person. */
+const char *safeguard_field_name_safely (const char *name);
+/* Reads a date, or a date and time, that is the value of @field. */
+gboolean safeguard_field_read_date (const char *field,
+                                    const char *text,
+                                    SafeguardMoment *out,
+                                    GError **error);
+/* Puts the type and the id of an event into @error. @type and @id may be NULL. Returns FALSE. */
+gboolean safeguard_error_name_event (GError **error, const char *type, const char *id);
+/* The same for an error that the rules gave for @event. It also finds the field, and removes the
+ * event's values from the message. */
+gboolean safeguard_error_explain_event (GError **error, SafeguardEvent *event, const char *id);
+/* Puts "events[@position]" at the start of the path of @error. Returns FALSE. */
+gboolean safeguard_error_place_event (GError **error, guint position);

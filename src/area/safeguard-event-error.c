@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-event-error-private.h"
+
+#include <string.h>
+
+#include "safeguard-discretion-private.h"
+#include "safeguard-document-write-private.h"
+#include "safeguard-event-fields-private.h"
+
+#define MAX_NAME_BYTES 80
+
+gboolean
+safeguard_field_error (GError **error,
+                       SafeguardError code,
+                       const char *field,
+                       const char *nearest,
+                       const char *format,
+                       ...)
+{
+  SafeguardPlace place = {.path = field};
+  va_list args;
+
+  va_start (args, format);
+  g_autofree char *message = g_strdup_vprintf (format, args);
+  va_end (args);
+
+  safeguard_error_set (error, code, &place, nearest, "%s", message);
+
+  return FALSE;
+}
+
+const char *
+safeguard_field_name_safely (const char *name)
+{
+  return name != NULL && strlen (name) <= MAX_NAME_BYTES && g_utf8_validate (name, -1, NULL)
+                 && safeguard_is_plain_key (name)
+             ? name
+             : NULL;
+}
+
+gboolean
+safeguard_field_read_date (const char *field,
+                           const char *text,
+                           SafeguardMoment *out,
+                           GError **error)
+{
+  g_autoptr (GError) failure = NULL;
+
+  if (safeguard_moment_parse (text, NULL, out, &failure))
+    return TRUE;
+
+  return safeguard_field_error (error, (SafeguardError)failure->code, field, NULL, "%s",
+                                failure->code == SAFEGUARD_ERROR_OUTSIDE_CALENDAR
+                                    ? "the date is outside the years that libsafeguard covers"
+                                : failure->code == SAFEGUARD_ERROR_IMPOSSIBLE_TIME
+                                    ? "the value is not a valid time in London"
+                                    : "the value is not a valid date, such as 2026-12-21");
+}
+
+/* Replaces the path and the message of @error, and keeps the rest. */
+static void
+reword (GError **error, const char *path, const char *message)
+{
+  SafeguardIssue *issue = safeguard_error_peek_issue (*error);
+  SafeguardError code = safeguard_issue_get_code (issue);
+  const char *remedy = safeguard_issue_get_remedy (issue);
+  const char *nearest = safeguard_issue_get_nearest (issue);
+  SafeguardPlace place = {.path = path};
+  g_autoptr (SafeguardIssue) reworded
+      = nearest == NULL && g_strcmp0 (remedy, safeguard_error_lookup (code)->remedy) != 0
+            ? safeguard_issue_new_advised (code, &place, message, remedy)
+            : safeguard_issue_new (code, SAFEGUARD_ISSUE_SEVERITY_ERROR, &place, nearest, message);
+
+  g_clear_error (error);
+  safeguard_error_set_issue (error, reworded);
+}
+
+static SafeguardIssue *
+peek_issue (GError **error)
+{
+  return error != NULL ? safeguard_error_peek_issue (*error) : NULL;
+}
+
+gboolean
+safeguard_error_name_event (GError **error, const char *type, const char *id)
+{
+  SafeguardIssue *issue = peek_issue (error);
+
+  if (issue == NULL)
+    return FALSE;
+
+  const char *field = safeguard_issue_get_path (issue);
+  g_autoptr (GString) message = g_string_new ("in the event");
+
+  if (safeguard_field_name_safely (type) != NULL)
+    g_string_append_printf (message, " '%s'", type);
+  if (safeguard_field_name_safely (id) != NULL
+      || (id != NULL && *id == 'e' && id[1 + strspn (id + 1, "0123456789")] == '\0'))
+    g_string_append_printf (message, " (%s)", id);
+  if (field != NULL)
+    g_string_append_printf (message, ", field '%s'", field);
+  g_string_append_printf (message, ": %s", safeguard_issue_get_message (issue));
+  reword (error, field, message->str);
+
+  return FALSE;
+}
+
+gboolean
+safeguard_error_explain_event (GError **error, SafeguardEvent *event, const char *id)
+{
+  SafeguardIssue *issue = peek_issue (error);
+  g_autoptr (SafeguardDocument) fields
+      = issue != NULL
+            ? safeguard_document_write_record ("event", safeguard_event_write, event, NULL)
+            : NULL;
+
+  if (fields != NULL)
+    {
+      const SafeguardNode *cause
+          = safeguard_event_find_cause (safeguard_document_get_root (fields), *error);
+      const char *path = safeguard_issue_get_path (issue);
+      g_autofree char *message = safeguard_discreet_message (
+          cause, safeguard_issue_get_code (issue), safeguard_issue_get_nearest (issue),
+          safeguard_issue_get_message (issue), SAFEGUARD_TELLS_SLIPS, NULL);
+
+      reword (error, cause->key != NULL ? cause->key : path, message);
+    }
+
+  return safeguard_error_name_event (error, safeguard_event_get_event_type (event), id);
+}
+
+gboolean
+safeguard_error_place_event (GError **error, guint position)
+{
+  SafeguardIssue *issue = peek_issue (error);
+
+  if (issue == NULL)
+    return FALSE;
+
+  const char *field = safeguard_issue_get_path (issue);
+  g_autofree char *path = g_strdup_printf ("events[%u]%s%s", position, field != NULL ? "." : "",
+                                           field != NULL ? field : "");
+
+  reword (error, path, safeguard_issue_get_message (issue));
+
+  return FALSE;
+}

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-node-private.h"
+
+/* The fields of one type of event. The same table checks an event and describes its form. */
+
+typedef enum
+{
+  SAFEGUARD_FIELD_TEXT,
+  SAFEGUARD_FIELD_TEXTS, /* a list of strings */
+  SAFEGUARD_FIELD_DATE,  /* with or without a time */
+  SAFEGUARD_FIELD_INTEGER,
+  SAFEGUARD_FIELD_CHOICE,
+  SAFEGUARD_FIELD_CHOICES, /* any number of the choices */
+  SAFEGUARD_FIELD_ANSWER,  /* stored as "yes", "no" or "unknown" */
+  SAFEGUARD_FIELD_BOOLEAN, /* stored as true or false. A form offers "yes" and "no" */
+  SAFEGUARD_FIELD_ANY,     /* stored as it was given, and left out of the form */
+} SafeguardFieldType;
+
+typedef struct
+{
+  char *name;
+  char *title;
+  char *description; /* or NULL */
+  SafeguardFieldType type;
+  gboolean is_required;
+  gboolean is_hidden;  /* accepted, but left out of the form */
+  gboolean is_derived; /* written by the library. A value from the caller is ignored */
+  gboolean is_open;    /* a value that is not one of the choices is kept, for the kind to check */
+  SafeguardError unknown_choice;      /* the code of the error for such a value otherwise */
+  char *preset;                       /* the value that a form starts with, or NULL */
+  gint64 min, max;                    /* of an integer */
+  GPtrArray *choices, *choice_titles; /* of char *; NULL until a choice is added */
+} SafeguardField;
+
+typedef struct
+{
+  char *type; /* the id of the type of event */
+  char *title;
+  GPtrArray *fields;            /* of SafeguardField. The first is "at" */
+  GHashTable *names;            /* from a name or an alias to its field */
+  SafeguardError unknown_field; /* the code of the error for any other name */
+} SafeguardFields;
+
+/* A table with the field "at", which a form requires and which defaults to now. Do not change a
+ * table after it has been shared. */
+SafeguardFields *safeguard_fields_new (const char *type, const char *title);
+SafeguardFields *safeguard_fields_ref (SafeguardFields *self);
+void safeguard_fields_unref (SafeguardFields *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardFields, safeguard_fields_unref)
+
+/* Adds an optional field, and returns it so that the caller can set the rest. If there is one with
+ * that name, returns it unchanged. */
+SafeguardField *safeguard_fields_add (SafeguardFields *self,
+                                      const char *name,
+                                      const char *title,
+                                      SafeguardFieldType type);
+/* Accepts @alias as another name of @field, unless it already names a field. */
+void safeguard_fields_add_alias (SafeguardFields *self, const char *alias, SafeguardField *field);
+/* Ignores letter case, and takes a space or an underscore for a hyphen. Returns NULL if there is no
+ * such field. */
+SafeguardField *safeguard_fields_find (const SafeguardFields *self, const char *name);
+void safeguard_field_add_choice (SafeguardField *self, const char *id, const char *title);
+/* (transfer full) */
+char *safeguard_fields_to_schema (const SafeguardFields *self);
+/* Writes the fields as a JSON Schema. */
+void safeguard_fields_write_schema (const SafeguardFields *self, SafeguardJson *json);
+
+/* A table that depends only on the policy is built once. @key names the kind and the type. The
+ * first function returns a new reference or NULL. The second returns @fields. */
+SafeguardFields *safeguard_fields_find_kept (SafeguardPolicy *policy, const char *key);
+SafeguardFields *
+safeguard_fields_keep (SafeguardPolicy *policy, const char *key, SafeguardFields *fields);
+
+/* Checks @value and writes it in its stored form. An error has the field's name as its path. */
+gboolean safeguard_field_store (const SafeguardField *self,
+                                const SafeguardNode *value,
+                                SafeguardJson *json,
+                                GError **error);
+/* Whether @value is what a form sends for a field that was left empty. */
+gboolean safeguard_value_is_empty (const SafeguardNode *value);
+/* "In_Area" as "in-area". (transfer full) */
+char *safeguard_name_to_id (const char *name);

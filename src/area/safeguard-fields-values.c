@@ -1,0 +1,165 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Checks the value of a field, and writes it in the form in which it is stored. */
+#include "safeguard-fields-private.h"
+
+#include <string.h>
+
+#include "safeguard-event-error-private.h"
+#include "safeguard-event-fields-private.h"
+#include "safeguard-names-private.h"
+#include "safeguard-whole-number-private.h"
+
+/* An error lists the choices if there are no more than this. */
+#define MAX_CHOICES_LISTED 12
+
+gboolean
+safeguard_value_is_empty (const SafeguardNode *value)
+{
+  return value->kind == SAFEGUARD_NODE_SCALAR
+             ? value->text[strspn (value->text, " \t\r\n")] == '\0'
+             : value->kind == SAFEGUARD_NODE_LIST && value->first == NULL;
+}
+
+static gboolean
+reject_choice (const SafeguardField *self, const char *nearest, GError **error)
+{
+  g_autoptr (GString) list = g_string_new (NULL);
+
+  if (self->choices->len > MAX_CHOICES_LISTED)
+    return safeguard_field_error (error, self->unknown_choice, self->name, nearest,
+                                  "the value is not one of the choices in the event's schema");
+  for (guint i = 0; i < self->choices->len; i++)
+    g_string_append_printf (list, "%s%s",
+                            i == 0                       ? ""
+                            : i + 1 < self->choices->len ? ", "
+                                                         : " or ",
+                            (const char *)self->choices->pdata[i]);
+
+  return safeguard_field_error (error, self->unknown_choice, self->name, nearest,
+                                "the value must be %s", list->str);
+}
+
+/* A choice may be given by its id or its title. Anything less exact would be a guess. */
+static gboolean
+store_choice (const SafeguardField *self, const char *text, SafeguardJson *json, GError **error)
+{
+  if (self->choices == NULL
+      || g_ptr_array_find_with_equal_func (self->choices, text, g_str_equal, NULL))
+    {
+      safeguard_json_put_text (json, text);
+      return TRUE;
+    }
+
+  g_autoptr (SafeguardNames) names = safeguard_names_new ();
+
+  for (guint i = 0; i < self->choices->len; i++)
+    safeguard_names_add (names, self->choices->pdata[i], self->choice_titles->pdata[i]);
+
+  const char *id = safeguard_names_find_called (names, text, FALSE);
+
+  if (id == NULL && !self->is_open)
+    return reject_choice (self, safeguard_names_nearest (names, text), error);
+  safeguard_json_put_text (json, id != NULL ? id : text);
+
+  return TRUE;
+}
+
+static gboolean
+store_answer (const SafeguardField *self, const char *text, SafeguardJson *json, GError **error)
+{
+  int answer = strcmp (text, "1") == 0   ? 1
+               : strcmp (text, "0") == 0 ? 0
+                                         : safeguard_word_to_answer (text);
+
+  if (answer < 0)
+    return self->type == SAFEGUARD_FIELD_ANSWER ? store_choice (self, text, json, error)
+                                                : reject_choice (self, NULL, error);
+  if (self->type == SAFEGUARD_FIELD_ANSWER)
+    safeguard_json_put_text (json, answer ? "yes" : "no");
+  else
+    safeguard_json_put_boolean (json, answer);
+
+  return TRUE;
+}
+
+static gboolean
+store_date (const SafeguardField *self, const char *text, SafeguardJson *json, GError **error)
+{
+  SafeguardMoment moment;
+
+  if (!safeguard_field_read_date (self->name, text, &moment, error))
+    return FALSE;
+
+  g_autofree char *iso = safeguard_moment_to_iso (&moment);
+
+  safeguard_json_put_text (json, iso);
+
+  return TRUE;
+}
+
+static gboolean
+store_integer (const SafeguardField *self, const char *text, SafeguardJson *json, GError **error)
+{
+  g_autofree char *digits = g_strstrip (g_strdup (text));
+  gint64 number;
+
+  if (!safeguard_whole_number_parse (digits, G_MININT64, G_MAXINT64, &number))
+    return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, self->name, NULL,
+                                  "the value must be a whole number");
+  if (number < self->min || number > self->max)
+    return safeguard_field_error (error, SAFEGUARD_ERROR_OUT_OF_RANGE, self->name, NULL,
+                                  "the number must be at %s %" G_GINT64_FORMAT,
+                                  number < self->min ? "least" : "most",
+                                  number < self->min ? self->min : self->max);
+  safeguard_json_put_integer (json, number);
+
+  return TRUE;
+}
+
+static gboolean
+store_one (const SafeguardField *self,
+           const SafeguardNode *value,
+           SafeguardJson *json,
+           GError **error)
+{
+  if (value->kind != SAFEGUARD_NODE_SCALAR)
+    return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, self->name, NULL,
+                                  "expected a single value, but found %s",
+                                  value->kind == SAFEGUARD_NODE_LIST ? "a list" : "an object");
+  if (self->type == SAFEGUARD_FIELD_DATE)
+    return store_date (self, value->text, json, error);
+  if (self->type == SAFEGUARD_FIELD_INTEGER)
+    return store_integer (self, value->text, json, error);
+  if (self->type == SAFEGUARD_FIELD_ANSWER || self->type == SAFEGUARD_FIELD_BOOLEAN)
+    return store_answer (self, value->text, json, error);
+
+  return store_choice (self, value->text, json, error);
+}
+
+gboolean
+safeguard_field_store (const SafeguardField *self,
+                       const SafeguardNode *value,
+                       SafeguardJson *json,
+                       GError **error)
+{
+  gboolean ok = TRUE;
+
+  if (self->type == SAFEGUARD_FIELD_ANY)
+    {
+      safeguard_field_write_value (value, json);
+      return TRUE;
+    }
+  if (self->type != SAFEGUARD_FIELD_CHOICES && self->type != SAFEGUARD_FIELD_TEXTS)
+    return store_one (self, value, json, error);
+
+  /* A form sends one value when one box is ticked. */
+  safeguard_json_begin_array (json);
+  if (value->kind != SAFEGUARD_NODE_LIST)
+    ok = store_one (self, value, json, error);
+  else
+    SAFEGUARD_NODE_FOREACH (item, value)
+      ok = ok && (safeguard_value_is_empty (item) || store_one (self, item, json, error));
+  safeguard_json_end_array (json);
+
+  return ok;
+}

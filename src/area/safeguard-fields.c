@@ -1,0 +1,165 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-fields-private.h"
+
+#include <string.h>
+
+static void
+free_field (gpointer data)
+{
+  SafeguardField *self = data;
+
+  g_free (self->name);
+  g_free (self->title);
+  g_free (self->description);
+  g_free (self->preset);
+  g_clear_pointer (&self->choices, g_ptr_array_unref);
+  g_clear_pointer (&self->choice_titles, g_ptr_array_unref);
+  g_free (self);
+}
+
+SafeguardFields *
+safeguard_fields_new (const char *type, const char *title)
+{
+  SafeguardFields *self = g_atomic_rc_box_new0 (SafeguardFields);
+
+  self->type = g_strdup (type);
+  self->title = g_strdup (title);
+  self->fields = g_ptr_array_new_with_free_func (free_field);
+  self->names = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->unknown_field = SAFEGUARD_ERROR_UNKNOWN_KEY;
+  safeguard_fields_add (self, "at", "When?", SAFEGUARD_FIELD_DATE)->is_required = TRUE;
+
+  return self;
+}
+
+SafeguardFields *
+safeguard_fields_ref (SafeguardFields *self)
+{
+  return g_atomic_rc_box_acquire (self);
+}
+
+static void
+clear_fields (gpointer data)
+{
+  SafeguardFields *self = data;
+
+  g_free (self->type);
+  g_free (self->title);
+  g_hash_table_unref (self->names);
+  g_ptr_array_unref (self->fields);
+}
+
+void
+safeguard_fields_unref (SafeguardFields *self)
+{
+  g_atomic_rc_box_release_full (self, clear_fields);
+}
+
+SafeguardField *
+safeguard_fields_add (SafeguardFields *self,
+                      const char *name,
+                      const char *title,
+                      SafeguardFieldType type)
+{
+  SafeguardField *field = g_hash_table_lookup (self->names, name);
+
+  if (field != NULL && strcmp (field->name, name) == 0)
+    return field;
+  field = g_new0 (SafeguardField, 1);
+  field->name = g_strdup (name);
+  field->title = g_strdup (title);
+  field->type = type;
+  field->unknown_choice = SAFEGUARD_ERROR_WRONG_VALUE;
+  field->min = G_MININT64;
+  field->max = G_MAXINT64;
+  if (type == SAFEGUARD_FIELD_ANSWER || type == SAFEGUARD_FIELD_BOOLEAN)
+    {
+      safeguard_field_add_choice (field, "yes", "Yes");
+      safeguard_field_add_choice (field, "no", "No");
+    }
+  if (type == SAFEGUARD_FIELD_ANSWER)
+    safeguard_field_add_choice (field, "unknown", "Not known");
+  g_ptr_array_add (self->fields, field);
+  g_hash_table_insert (self->names, g_strdup (name), field);
+
+  return field;
+}
+
+char *
+safeguard_name_to_id (const char *name)
+{
+  return g_strdelimit (g_strstrip (g_ascii_strdown (name, -1)), " _", '-');
+}
+
+void
+safeguard_fields_add_alias (SafeguardFields *self, const char *alias, SafeguardField *field)
+{
+  if (safeguard_fields_find (self, alias) == NULL)
+    g_hash_table_insert (self->names, safeguard_name_to_id (alias), field);
+}
+
+SafeguardField *
+safeguard_fields_find (const SafeguardFields *self, const char *name)
+{
+  SafeguardField *field = g_hash_table_lookup (self->names, name);
+  g_autofree char *id = field == NULL ? safeguard_name_to_id (name) : NULL;
+
+  return field != NULL ? field : g_hash_table_lookup (self->names, id);
+}
+
+void
+safeguard_field_add_choice (SafeguardField *self, const char *id, const char *title)
+{
+  if (self->choices == NULL)
+    {
+      self->choices = g_ptr_array_new_with_free_func (g_free);
+      self->choice_titles = g_ptr_array_new_with_free_func (g_free);
+    }
+  if (g_ptr_array_find_with_equal_func (self->choices, id, g_str_equal, NULL))
+    return;
+  g_ptr_array_add (self->choices, g_strdup (id));
+  g_ptr_array_add (self->choice_titles, g_strdup (title != NULL ? title : id));
+}
+
+/* --- tables that are kept with a policy */
+
+G_LOCK_DEFINE_STATIC (kept);
+
+static GQuark
+kept_fields_quark (void)
+{
+  return g_quark_from_static_string ("safeguard-kept-fields");
+}
+
+SafeguardFields *
+safeguard_fields_find_kept (SafeguardPolicy *policy, const char *key)
+{
+  G_LOCK (kept);
+  GHashTable *kept = g_object_get_qdata (G_OBJECT (policy), kept_fields_quark ());
+  SafeguardFields *fields = kept != NULL ? g_hash_table_lookup (kept, key) : NULL;
+
+  if (fields != NULL)
+    safeguard_fields_ref (fields);
+  G_UNLOCK (kept);
+
+  return fields;
+}
+
+SafeguardFields *
+safeguard_fields_keep (SafeguardPolicy *policy, const char *key, SafeguardFields *fields)
+{
+  G_LOCK (kept);
+  GHashTable *kept = g_object_get_qdata (G_OBJECT (policy), kept_fields_quark ());
+
+  if (kept == NULL)
+    {
+      kept = g_hash_table_new_full (g_str_hash, g_str_equal, g_free,
+                                    (GDestroyNotify)safeguard_fields_unref);
+      g_object_set_qdata_full (G_OBJECT (policy), kept_fields_quark (), kept,
+                               (GDestroyNotify)g_hash_table_unref);
+    }
+  g_hash_table_insert (kept, g_strdup (key), safeguard_fields_ref (fields));
+  G_UNLOCK (kept);
+
+  return fields;
+}

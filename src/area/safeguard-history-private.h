@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-event-private.h"
+
+/* The events of a record with its corrections applied. A corrected event keeps its id and its
+ * position. */
+typedef struct _SafeguardHistory SafeguardHistory;
+
+#define SAFEGUARD_EVENT_RETRACTED "retracted"
+#define SAFEGUARD_FIELD_CORRECTS "corrects"
+#define SAFEGUARD_FIELD_REASON "correction-reason"
+#define SAFEGUARD_FIELD_RECORDED_BY "recorded-by"
+
+SafeguardHistory *safeguard_history_new (void);
+void safeguard_history_free (SafeguardHistory *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardHistory, safeguard_history_free)
+
+/* Applies a stored event. A correction of an event that is not in the history changes nothing. */
+void safeguard_history_apply (SafeguardHistory *self, SafeguardEvent *stored);
+/* The events that had happened by @at, as a history that threads can share and nobody changes. The
+ * others are added to @later, which gets a reference. */
+SafeguardHistory *
+safeguard_history_until (SafeguardHistory *self, const SafeguardMoment *at, GPtrArray *later);
+/* The events in the order in which they were first added. Borrowed until the next change. */
+const GPtrArray *safeguard_history_get_events (SafeguardHistory *self);
+/* The same in the order in which they happened. (transfer container) */
+GPtrArray *safeguard_history_sort_events (SafeguardHistory *self);
+/* Finds an event by its id or the id of one of its corrections. Returns NULL if there is none, or
+ * if it was retracted. Borrowed. */
+SafeguardEvent *safeguard_history_find (SafeguardHistory *self, const char *id);
+
+/* The event that takes the place of @old once @correction is applied. Returns NULL if that is a
+ * retraction. (transfer full) */
+SafeguardEvent *safeguard_event_correct (SafeguardEvent *old, SafeguardEvent *correction);
+/* A copy of @event without the fields in @without, which ends in NULL. (transfer full) */
+SafeguardEvent *safeguard_event_without (SafeguardEvent *event, const char *const *without);
+/* @event without "recorded-by", for the records that the rules take. (transfer full) */
+SafeguardEvent *safeguard_event_for_rules (SafeguardEvent *event);

@@ -1,0 +1,176 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-history-private.h"
+
+#include <string.h>
+
+#include "safeguard-record-private.h"
+
+struct _SafeguardHistory
+{
+  GPtrArray *slots;      /* of SafeguardEvent; NULL where one was retracted */
+  GHashTable *positions; /* from an id to its slot + 1; NULL in a history that is shared */
+  gboolean has_gaps;
+  GPtrArray *events; /* the slots without the gaps, borrowed; NULL until it is needed */
+};
+
+static void
+free_slot (gpointer event)
+{
+  if (event != NULL)
+    g_object_unref (event);
+}
+
+SafeguardHistory *
+safeguard_history_new (void)
+{
+  SafeguardHistory *self = g_new0 (SafeguardHistory, 1);
+
+  self->slots = g_ptr_array_new_with_free_func (free_slot);
+  self->positions = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  return self;
+}
+
+void
+safeguard_history_free (SafeguardHistory *self)
+{
+  g_clear_pointer (&self->events, g_ptr_array_unref);
+  g_clear_pointer (&self->positions, g_hash_table_unref);
+  g_ptr_array_unref (self->slots);
+  g_free (self);
+}
+
+static SafeguardEvent *
+copy_event (SafeguardEvent *event, const char *id, const char *const *without)
+{
+  g_autoptr (SafeguardDocument) payload = safeguard_document_copy_except (
+      "payload", safeguard_event_peek_payload (event, NULL), without);
+  SafeguardEventParts parts = {.type = safeguard_event_get_event_type (event),
+                               .when = *safeguard_event_peek_moment (event),
+                               .id = id,
+                               .recorded = safeguard_event_get_recorded (event),
+                               .by = safeguard_event_get_by (event),
+                               .read = payload};
+
+  return safeguard_event_make (&parts, NULL);
+}
+
+SafeguardEvent *
+safeguard_event_without (SafeguardEvent *event, const char *const *without)
+{
+  return copy_event (event, safeguard_event_get_id (event), without);
+}
+
+SafeguardEvent *
+safeguard_event_for_rules (SafeguardEvent *event)
+{
+  static const char *const without[] = {SAFEGUARD_FIELD_RECORDED_BY, NULL};
+
+  return safeguard_event_peek_particular (event, without[0]) != NULL
+             ? safeguard_event_without (event, without)
+             : g_object_ref (event);
+}
+
+SafeguardEvent *
+safeguard_event_correct (SafeguardEvent *old, SafeguardEvent *correction)
+{
+  static const char *const without[] = {SAFEGUARD_FIELD_CORRECTS, SAFEGUARD_FIELD_REASON, NULL};
+
+  if (strcmp (safeguard_event_get_event_type (correction), SAFEGUARD_EVENT_RETRACTED) == 0)
+    return NULL;
+
+  return copy_event (correction, safeguard_event_get_id (old), without);
+}
+
+void
+safeguard_history_apply (SafeguardHistory *self, SafeguardEvent *stored)
+{
+  const char *corrects = safeguard_event_peek_particular (stored, SAFEGUARD_FIELD_CORRECTS);
+  guint position = corrects != NULL
+                       ? GPOINTER_TO_UINT (g_hash_table_lookup (self->positions, corrects))
+                       : self->slots->len + 1;
+
+  if (position == 0)
+    return;
+  g_hash_table_insert (self->positions, g_strdup (safeguard_event_get_id (stored)),
+                       GUINT_TO_POINTER (position));
+  if (corrects == NULL)
+    {
+      g_ptr_array_add (self->slots, g_object_ref (stored));
+      if (self->events != NULL)
+        g_ptr_array_add (self->events, stored);
+      return;
+    }
+
+  g_autoptr (SafeguardEvent) old = g_steal_pointer (&self->slots->pdata[position - 1]);
+
+  g_clear_pointer (&self->events, g_ptr_array_unref);
+  self->slots->pdata[position - 1] = old != NULL ? safeguard_event_correct (old, stored) : NULL;
+  self->has_gaps |= self->slots->pdata[position - 1] == NULL;
+}
+
+SafeguardHistory *
+safeguard_history_until (SafeguardHistory *self, const SafeguardMoment *at, GPtrArray *later)
+{
+  SafeguardHistory *until = g_new0 (SafeguardHistory, 1);
+
+  until->slots = g_ptr_array_new_full (self->slots->len, g_object_unref);
+  for (guint i = 0; i < self->slots->len; i++)
+    {
+      SafeguardEvent *event = self->slots->pdata[i];
+
+      if (event == NULL)
+        continue;
+      if (safeguard_moment_compare (safeguard_event_peek_moment (event), at) <= 0)
+        g_ptr_array_add (until->slots, g_object_ref (event));
+      else
+        g_ptr_array_add (later, g_object_ref (event));
+    }
+
+  return until;
+}
+
+const GPtrArray *
+safeguard_history_get_events (SafeguardHistory *self)
+{
+  if (!self->has_gaps)
+    return self->slots;
+  if (self->events == NULL)
+    {
+      self->events = g_ptr_array_sized_new (self->slots->len);
+      for (guint i = 0; i < self->slots->len; i++)
+        if (self->slots->pdata[i] != NULL)
+          g_ptr_array_add (self->events, self->slots->pdata[i]);
+    }
+
+  return self->events;
+}
+
+GPtrArray *
+safeguard_history_sort_events (SafeguardHistory *self)
+{
+  const GPtrArray *events = safeguard_history_get_events (self);
+  g_autofree guint *order = safeguard_events_order (events);
+  GPtrArray *sorted = g_ptr_array_sized_new (events->len);
+
+  for (guint i = 0; i < events->len; i++)
+    g_ptr_array_add (sorted, events->pdata[order[i]]);
+
+  return sorted;
+}
+
+SafeguardEvent *
+safeguard_history_find (SafeguardHistory *self, const char *id)
+{
+  if (self->positions != NULL)
+    {
+      guint position = GPOINTER_TO_UINT (g_hash_table_lookup (self->positions, id));
+
+      return position > 0 ? self->slots->pdata[position - 1] : NULL;
+    }
+  for (guint i = 0; i < self->slots->len; i++)
+    if (strcmp (safeguard_event_get_id (self->slots->pdata[i]), id) == 0)
+      return self->slots->pdata[i];
+
+  return NULL;
+}

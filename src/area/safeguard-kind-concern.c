@@ -1,0 +1,5 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-kind-private.h"
+
+const SafeguardKind safeguard_kind_concern
+    = {.name = "concern", .max_events = SAFEGUARD_CASE_MAX_EVENTS};

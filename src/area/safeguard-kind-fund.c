@@ -1,0 +1,4 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-kind-private.h"
+
+const SafeguardKind safeguard_kind_fund = {.name = "fund", .max_events = SAFEGUARD_CASE_MAX_EVENTS};

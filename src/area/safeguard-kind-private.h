@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-area-private.h"
+#include "safeguard-event-error-private.h"
+#include "safeguard-fields-private.h"
+#include "safeguard-history-private.h"
+#include "safeguard-summary-private.h"
+
+/* A kind of record: concern, incident, dispute, meeting or fund. It describes its events, and turns
+ * them into the records that the rules of its domain module take. */
+
+/* What a kind is given to work with. Everything is borrowed. */
+typedef struct
+{
+  SafeguardArea *area;
+  const char *id; /* of the record; never NULL */
+  SafeguardPolicy *policy;
+  SafeguardMoment at;        /* of the evaluation, or now. It has a time */
+  SafeguardHistory *history; /* in an evaluation, only the events up to @at */
+  /* Only in describe(), complete() and check(), while the record is locked. Otherwise NULL. */
+  const GPtrArray *stored; /* every stored event, including corrections */
+  gpointer *state;         /* for anything that the kind keeps between checks */
+} SafeguardContext;
+
+typedef struct
+{
+  const char *name;
+  guint max_events;
+  /* The date whose policy applies to @events, or @otherwise if they give none. If this is NULL, the
+   * policy is that of the evaluation, or of today. */
+  SafeguardDayNumber (*find_day) (const GPtrArray *events, SafeguardDayNumber otherwise);
+  /* The fields of the events of @type, which is an id. Fails with UNKNOWN_EVENT. (transfer full) */
+  SafeguardFields *(*describe) (const SafeguardContext *context, const char *type, GError **error);
+  /* Writes the derived fields of an event whose other fields are @given. May be NULL. */
+  gboolean (*complete) (const SafeguardContext *context,
+                        const SafeguardFields *fields,
+                        const SafeguardNode *given,
+                        SafeguardJson *json,
+                        GError **error);
+  /* Checks what the table of fields cannot. @event is NULL for a retraction, and @replaced is NULL
+   * for a new event. It must not evaluate the record. May be NULL. */
+  gboolean (*check) (const SafeguardContext *context,
+                     SafeguardEvent *event,
+                     SafeguardEvent *replaced,
+                     GError **error);
+  GDestroyNotify free_state;
+  /* Adds the parts of @result. A record with no events has a result too. */
+  gboolean (*evaluate) (const SafeguardContext *context, SafeguardResult *result, GError **error);
+  /* Changes the summary of the first part, or writes one if there is no part. May be NULL. */
+  void (*summarise) (const SafeguardContext *context,
+                     SafeguardResult *result,
+                     SafeguardSummaryParts *parts);
+  /* Adds the steps to @out with safeguard_result_add_step(). */
+  void (*add_steps) (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out);
+  /* Reads one of the command's older files into @record, with safeguard_area_record_import(). */
+  gboolean (*convert) (SafeguardAreaRecord *record, const char *text, GError **error);
+} SafeguardKind;
+
+/* The most events in a record that is not a fund. */
+#define SAFEGUARD_CASE_MAX_EVENTS 10000
+
+extern const SafeguardKind safeguard_kind_concern;
+extern const SafeguardKind safeguard_kind_incident;
+extern const SafeguardKind safeguard_kind_dispute;
+extern const SafeguardKind safeguard_kind_meeting;
+extern const SafeguardKind safeguard_kind_fund;
+
+/* Fails with UNKNOWN_KIND. */
+const SafeguardKind *safeguard_kind_find (const char *name, GError **error);

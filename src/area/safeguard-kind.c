@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-kind-private.h"
+
+#include "safeguard-nearest-private.h"
+
+static const SafeguardKind *const kinds[] = {
+    &safeguard_kind_concern, &safeguard_kind_incident, &safeguard_kind_dispute,
+    &safeguard_kind_meeting, &safeguard_kind_fund,
+};
+
+const SafeguardKind *
+safeguard_kind_find (const char *name, GError **error)
+{
+  const char *names[G_N_ELEMENTS (kinds) + 1] = {NULL};
+
+  for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
+    {
+      if (g_ascii_strcasecmp (kinds[i]->name, name) == 0)
+        return kinds[i];
+      names[i] = kinds[i]->name;
+    }
+
+  g_autofree char *valid = g_utf8_make_valid (name, -1);
+  g_autofree char *list = g_strjoinv (", ", (char **)names);
+
+  safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_KIND, "kind",
+                         safeguard_nearest (valid, names), "the kind of record must be one of %s",
+                         list);
+
+  return NULL;
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-node-private.h"
+
+/* The text of a stored record. A long one is read an event at a time, because the reader limits the
+ * size of one document. */
+typedef struct
+{
+  SafeguardDocument *head; /* the record; its list of events is empty if @next is set */
+  const char *next;        /* the first event that has not been read, or NULL */
+} SafeguardRecordText;
+
+/* @text ends in NUL, and must outlive @self. */
+gboolean safeguard_record_text_open (SafeguardRecordText *self, const char *text, GError **error);
+/* Reads the event at @next, and moves on. (transfer full) */
+SafeguardDocument *safeguard_record_text_read_event (SafeguardRecordText *self, GError **error);
+void safeguard_record_text_clear (SafeguardRecordText *self);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardRecordText, safeguard_record_text_clear)
+
+/* Whether @text has the member "safeguard-record", even if the rest of it is damaged. */
+gboolean safeguard_text_is_stored_record (const char *text);

@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-kind-private.h"
+#include "safeguard-ruling-private.h"
+
+struct _SafeguardResult
+{
+  SafeguardRuling parent_instance;
+
+  const SafeguardKind *kind;
+  SafeguardContext context; /* the result owns everything in it */
+  guint revision;           /* how many stored events were known */
+  GPtrArray *warnings;      /* of char *, about events that were not counted; or NULL */
+
+  /* Each is NULL until it is asked for. */
+  GListModel *due;
+  GListModel *next_steps;
+  GListModel *votes;
+};
+
+/* A result with no parts. It takes @history. */
+SafeguardResult *safeguard_result_new (const SafeguardKind *kind,
+                                       SafeguardArea *area,
+                                       const char *id,
+                                       SafeguardPolicy *policy,
+                                       SafeguardMoment at,
+                                       SafeguardHistory *history);
+
+/* --- for the kinds */
+
+/* Takes @ruling. The first part gives the summary and the suggestions. */
+void safeguard_result_take_part (SafeguardResult *self, gpointer ruling);
+/* The first part of @type, or NULL. Borrowed. */
+gpointer safeguard_result_find_part (SafeguardResult *self, GType type);
+/* Says in the summary and in a finding that @event was not counted, because of @error. Use it where
+ * failing would hide the advice about a child. It clears @error. */
+void safeguard_result_skip_event (SafeguardResult *self, SafeguardEvent *event, GError **error);
+/* Takes @warning, a sentence, and shows it in the same way. */
+void safeguard_result_take_warning (SafeguardResult *self, char *warning);
+/* Adds a step that records an event with @fields. @step is the step that the rules give, or NULL.
+ */
+void safeguard_result_add_step (SafeguardResult *self,
+                                GPtrArray *out,
+                                const SafeguardFields *fields,
+                                SafeguardNextStep *step);
+/* Adds a step for each event that would meet a due date, unless @out has one. */
+void safeguard_result_add_due_steps (SafeguardResult *self, GPtrArray *out);
+
+/* --- lists that are made when they are first needed; (transfer full) */
+
+GPtrArray *safeguard_result_list_due (SafeguardResult *self);
+GPtrArray *safeguard_result_list_steps (SafeguardResult *self);

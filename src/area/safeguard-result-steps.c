@@ -1,0 +1,138 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The due dates and the next steps of a result. */
+#include "safeguard-result-private.h"
+
+#include <string.h>
+
+#include "safeguard-clock-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-next-step-private.h"
+
+static gboolean
+is_unmet (SafeguardClock *clock)
+{
+  switch (clock->state)
+    {
+    case SAFEGUARD_CLOCK_STATE_RUNNING:
+    case SAFEGUARD_CLOCK_STATE_OVERDUE:
+    case SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED:
+    case SAFEGUARD_CLOCK_STATE_PAUSED:
+      break;
+    case SAFEGUARD_CLOCK_STATE_UNDECIDED:
+      if (clock->dates.met.day != 0)
+        return FALSE;
+      break;
+    default:
+      return FALSE;
+    }
+
+  return safeguard_clock_get_kind (clock) != SAFEGUARD_TIMESCALE_KIND_NOT_BEFORE;
+}
+
+static gint64
+get_deadline (const SafeguardClock *clock)
+{
+  if (clock == NULL || clock->dates.due.day == 0)
+    return G_MAXINT64;
+
+  return clock->dates.due.has_time ? clock->dates.due.instant
+                                   : safeguard_day_number_to_instant (clock->dates.due.day + 1) - 1;
+}
+
+static int
+compare_clocks (const SafeguardClock *a, const SafeguardClock *b)
+{
+  gint64 first = get_deadline (a), second = get_deadline (b);
+
+  return (first > second) - (first < second);
+}
+
+static int
+compare_due (gconstpointer a, gconstpointer b)
+{
+  return compare_clocks (*(SafeguardClock *const *)a, *(SafeguardClock *const *)b);
+}
+
+GPtrArray *
+safeguard_result_list_due (SafeguardResult *self)
+{
+  g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (SAFEGUARD_RULING (self));
+  GPtrArray *due = g_ptr_array_new ();
+
+  for (guint i = 0, n = g_list_model_get_n_items (clocks); i < n; i++)
+    if (is_unmet (safeguard_list_peek (clocks, i)))
+      g_ptr_array_add (due, g_object_ref (safeguard_list_peek (clocks, i)));
+  g_ptr_array_sort (due, compare_due);
+
+  return due;
+}
+
+void
+safeguard_result_add_step (SafeguardResult *self,
+                           GPtrArray *out,
+                           const SafeguardFields *fields,
+                           SafeguardNextStep *step)
+{
+  const GPtrArray *due = safeguard_list_peek_all (safeguard_result_get_due (self));
+  SafeguardClock *met = NULL;
+
+  for (guint i = 0; met == NULL && i < due->len; i++)
+    if (g_strv_contains ((const char *const *)SAFEGUARD_CLOCK (due->pdata[i])->rule->met_by,
+                         fields->type))
+      met = due->pdata[i];
+  g_ptr_array_add (out, safeguard_next_step_new_form (step, fields->type, fields->title,
+                                                      safeguard_fields_to_schema (fields), met));
+}
+
+static gboolean
+has_act (gconstpointer step, gconstpointer act)
+{
+  return strcmp (safeguard_next_step_get_act ((SafeguardNextStep *)step), act) == 0;
+}
+
+void
+safeguard_result_add_due_steps (SafeguardResult *self, GPtrArray *out)
+{
+  const GPtrArray *due = safeguard_list_peek_all (safeguard_result_get_due (self));
+
+  for (guint i = 0; i < due->len; i++)
+    for (char **type = SAFEGUARD_CLOCK (due->pdata[i])->rule->met_by; *type != NULL; type++)
+      {
+        if (g_ptr_array_find_with_equal_func (out, *type, has_act, NULL))
+          continue;
+
+        /* An event of another kind of record is not a step of this one. */
+        g_autoptr (SafeguardFields) fields = self->kind->describe (&self->context, *type, NULL);
+
+        if (fields != NULL)
+          safeguard_result_add_step (self, out, fields, NULL);
+      }
+}
+
+static int
+rank (SafeguardNextStep *step)
+{
+  return has_act (step, "note-reviewed") ? 0 : safeguard_next_step_get_clock (step) != NULL ? 1 : 2;
+}
+
+static int
+compare_steps (gconstpointer a, gconstpointer b)
+{
+  SafeguardNextStep *first = *(SafeguardNextStep *const *)a,
+                    *second = *(SafeguardNextStep *const *)b;
+
+  return rank (first) != rank (second) ? rank (first) - rank (second)
+                                       : compare_clocks (safeguard_next_step_get_clock (first),
+                                                         safeguard_next_step_get_clock (second));
+}
+
+GPtrArray *
+safeguard_result_list_steps (SafeguardResult *self)
+{
+  GPtrArray *steps = g_ptr_array_new_with_free_func (g_object_unref);
+
+  self->kind->add_steps (&self->context, self, steps);
+  g_ptr_array_sort (steps, compare_steps);
+
+  return steps;
+}

@@ -1,0 +1,558 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-result-private.h"
+
+#include "safeguard-list-private.h"
+#include "safeguard-stage-private.h"
+#include "safeguard-timescales-private.h"
+
+/* The findings list any further warnings. */
+#define MAX_WARNINGS_SHOWN 3
+
+/**
+ * SafeguardResult:
+ *
+ * The result of evaluating a record: its summary, due dates and next steps.
+ *
+ * ```c
+ * g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+ * GListModel *due = safeguard_result_get_due (result);
+ *
+ * g_print ("%s\n%u due\n", safeguard_summary_get_headline (summary), g_list_model_get_n_items
+ * (due));
+ * ```
+ *
+ * The details for each kind of record are in its parts, such as [method@Result.get_review]. The
+ * findings, clocks and questions of the result are those of all its parts.
+ *
+ * A result never changes, and any number of threads can use it at once. Each list is made when you
+ * first ask for it.
+ *
+ * Since: 1.3
+ */
+struct _SafeguardResultClass
+{
+  SafeguardRulingClass parent_class;
+};
+
+G_DEFINE_FINAL_TYPE (SafeguardResult, safeguard_result, SAFEGUARD_TYPE_RULING)
+
+#define IS_USABLE(self) (SAFEGUARD_IS_RESULT (self) && (self)->kind != NULL)
+
+enum
+{
+  PROP_DUE = 1,
+  PROP_NEXT_STEPS,
+  PROP_PROVISIONAL,
+  PROP_VOTES,
+  PROP_CONCERN,
+  PROP_INCIDENT,
+  PROP_REVIEW,
+  PROP_DISPUTE,
+  PROP_MEETING,
+  PROP_FUND,
+};
+
+static void
+safeguard_result_finalize (GObject *object)
+{
+  SafeguardResult *self = SAFEGUARD_RESULT (object);
+
+  g_clear_object (&self->due);
+  g_clear_object (&self->next_steps);
+  g_clear_object (&self->votes);
+  g_clear_pointer (&self->warnings, g_ptr_array_unref);
+  g_clear_pointer (&self->context.history, safeguard_history_free);
+  g_clear_object (&self->context.policy);
+  g_clear_object (&self->context.area);
+  g_free ((char *)self->context.id);
+
+  G_OBJECT_CLASS (safeguard_result_parent_class)->finalize (object);
+}
+
+static void
+safeguard_result_get_property (GObject *object, guint id, GValue *value, GParamSpec *spec)
+{
+  SafeguardResult *self = SAFEGUARD_RESULT (object);
+
+  if (self->kind == NULL)
+    return;
+  if (id == PROP_DUE)
+    g_value_set_object (value, safeguard_result_get_due (self));
+  else if (id == PROP_NEXT_STEPS)
+    g_value_set_object (value, safeguard_result_get_next_steps (self));
+  else if (id == PROP_PROVISIONAL)
+    g_value_set_boolean (value, safeguard_result_is_provisional (self));
+  else if (id == PROP_VOTES)
+    g_value_set_object (value, safeguard_result_get_votes (self));
+  else
+    g_value_set_object (value, safeguard_result_find_part (self, spec->value_type));
+}
+
+static void
+add_findings (SafeguardRuling *ruling, GPtrArray *out)
+{
+  const GPtrArray *warnings = SAFEGUARD_RESULT (ruling)->warnings;
+
+  for (guint i = 0; warnings != NULL && i < warnings->len; i++)
+    g_ptr_array_add (out, safeguard_finding_new ("event-not-counted", NULL, NULL, "says",
+                                                 warnings->pdata[i], NULL));
+}
+
+static void
+summarise (SafeguardRuling *ruling, SafeguardSummaryParts *parts)
+{
+  SafeguardResult *self = SAFEGUARD_RESULT (ruling);
+  guint n = self->warnings != NULL ? self->warnings->len : 0;
+
+  if (self->kind->summarise != NULL)
+    self->kind->summarise (&self->context, self, parts);
+  for (guint i = 0; i < MIN (n, MAX_WARNINGS_SHOWN); i++)
+    safeguard_summary_add_notice (parts, self->warnings->pdata[i]);
+  if (n > MAX_WARNINGS_SHOWN)
+    g_ptr_array_add (
+        parts->notices,
+        g_strdup_printf ("There are %u such warnings in all. The findings list them.", n));
+}
+
+static void
+write_ruling (gpointer ruling, SafeguardJson *json)
+{
+  if (ruling != NULL)
+    safeguard_ruling_write (ruling, json, FALSE);
+  else
+    safeguard_json_put_null (json);
+}
+
+static void
+write_result (SafeguardRuling *ruling, SafeguardJson *json)
+{
+  SafeguardResult *self = SAFEGUARD_RESULT (ruling);
+  const struct
+  {
+    const char *name;
+    GType type;
+  } parts[] = {
+      {"concern", SAFEGUARD_TYPE_LEVEL_RULING},   {"incident", SAFEGUARD_TYPE_INCIDENT_RULING},
+      {"review", SAFEGUARD_TYPE_REVIEW_RULING},   {"dispute", SAFEGUARD_TYPE_DISPUTE_RULING},
+      {"meeting", SAFEGUARD_TYPE_MEETING_RULING}, {"fund", SAFEGUARD_TYPE_FUND_RULING},
+  };
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "kind", self->kind->name);
+  safeguard_json_add_text (json, "id", self->context.id);
+  safeguard_json_add_integer (json, "revision", self->revision);
+  safeguard_json_add_boolean (json, "provisional", safeguard_result_is_provisional (self));
+  safeguard_json_set_name (json, "due");
+  safeguard_clocks_write (safeguard_result_get_due (self), json, FALSE);
+  safeguard_json_add_list (json, "next_steps", safeguard_result_get_next_steps (self),
+                           safeguard_next_step_write);
+  for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
+    {
+      safeguard_json_set_name (json, parts[i].name);
+      write_ruling (safeguard_result_find_part (self, parts[i].type), json);
+    }
+  safeguard_json_add_list (json, "votes", safeguard_result_get_votes (self), write_ruling);
+  safeguard_json_end_object (json);
+}
+
+static void
+safeguard_result_class_init (SafeguardResultClass *klass)
+{
+  GObjectClass *object_class = G_OBJECT_CLASS (klass);
+  GParamFlags flags = G_PARAM_READABLE | G_PARAM_STATIC_STRINGS;
+
+  object_class->finalize = safeguard_result_finalize;
+  object_class->get_property = safeguard_result_get_property;
+  klass->parent_class.add_findings = add_findings;
+  klass->parent_class.summarise = summarise;
+  klass->parent_class.write_result = write_result;
+
+  /**
+   * SafeguardResult:due:
+   *
+   * The due dates that have not been met.
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (
+      object_class, PROP_DUE, g_param_spec_object ("due", NULL, NULL, G_TYPE_LIST_MODEL, flags));
+  /**
+   * SafeguardResult:next-steps:
+   *
+   * The steps that can be recorded next.
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (
+      object_class, PROP_NEXT_STEPS,
+      g_param_spec_object ("next-steps", NULL, NULL, G_TYPE_LIST_MODEL, flags));
+  /**
+   * SafeguardResult:provisional:
+   *
+   * Whether the result depends on a note that nobody has reviewed.
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (object_class, PROP_PROVISIONAL,
+                                   g_param_spec_boolean ("provisional", NULL, NULL, FALSE, flags));
+  /**
+   * SafeguardResult:votes:
+   *
+   * The results of the record's votes.
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (
+      object_class, PROP_VOTES,
+      g_param_spec_object ("votes", NULL, NULL, G_TYPE_LIST_MODEL, flags));
+  /**
+   * SafeguardResult:concern:
+   *
+   * See [method@Result.get_concern].
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (
+      object_class, PROP_CONCERN,
+      g_param_spec_object ("concern", NULL, NULL, SAFEGUARD_TYPE_LEVEL_RULING, flags));
+  /**
+   * SafeguardResult:incident:
+   *
+   * See [method@Result.get_incident].
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (
+      object_class, PROP_INCIDENT,
+      g_param_spec_object ("incident", NULL, NULL, SAFEGUARD_TYPE_INCIDENT_RULING, flags));
+  /**
+   * SafeguardResult:review:
+   *
+   * See [method@Result.get_review].
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (
+      object_class, PROP_REVIEW,
+      g_param_spec_object ("review", NULL, NULL, SAFEGUARD_TYPE_REVIEW_RULING, flags));
+  /**
+   * SafeguardResult:dispute:
+   *
+   * See [method@Result.get_dispute].
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (
+      object_class, PROP_DISPUTE,
+      g_param_spec_object ("dispute", NULL, NULL, SAFEGUARD_TYPE_DISPUTE_RULING, flags));
+  /**
+   * SafeguardResult:meeting:
+   *
+   * See [method@Result.get_meeting].
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (
+      object_class, PROP_MEETING,
+      g_param_spec_object ("meeting", NULL, NULL, SAFEGUARD_TYPE_MEETING_RULING, flags));
+  /**
+   * SafeguardResult:fund:
+   *
+   * See [method@Result.get_fund].
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (
+      object_class, PROP_FUND,
+      g_param_spec_object ("fund", NULL, NULL, SAFEGUARD_TYPE_FUND_RULING, flags));
+}
+
+static void
+safeguard_result_init (SafeguardResult *self)
+{
+}
+
+SafeguardResult *
+safeguard_result_new (const SafeguardKind *kind,
+                      SafeguardArea *area,
+                      const char *id,
+                      SafeguardPolicy *policy,
+                      SafeguardMoment at,
+                      SafeguardHistory *history)
+{
+  SafeguardResult *self = g_object_new (SAFEGUARD_TYPE_RESULT, NULL);
+
+  safeguard_ruling_set_up (SAFEGUARD_RULING (self), safeguard_policy_peek_layers (policy), at);
+  SAFEGUARD_RULING (self)->parts = g_ptr_array_new_with_free_func (g_object_unref);
+  self->kind = kind;
+  self->context = (SafeguardContext){.area = g_object_ref (area),
+                                     .id = g_strdup (id),
+                                     .policy = g_object_ref (policy),
+                                     .at = at,
+                                     .history = history};
+
+  return self;
+}
+
+void
+safeguard_result_take_part (SafeguardResult *self, gpointer ruling)
+{
+  SafeguardRuling *base = SAFEGUARD_RULING (self);
+
+  g_ptr_array_add (base->parts, ruling);
+  base->lead = base->parts->pdata[0];
+}
+
+gpointer
+safeguard_result_find_part (SafeguardResult *self, GType type)
+{
+  const GPtrArray *parts = SAFEGUARD_RULING (self)->parts;
+
+  for (guint i = 0; i < parts->len; i++)
+    if (G_OBJECT_TYPE (parts->pdata[i]) == type)
+      return parts->pdata[i];
+
+  return NULL;
+}
+
+void
+safeguard_result_take_warning (SafeguardResult *self, char *warning)
+{
+  if (self->warnings == NULL)
+    self->warnings = g_ptr_array_new_with_free_func (g_free);
+  g_ptr_array_add (self->warnings, warning);
+}
+
+void
+safeguard_result_skip_event (SafeguardResult *self, SafeguardEvent *event, GError **error)
+{
+  safeguard_error_explain_event (error, event, safeguard_event_get_id (event));
+
+  SafeguardIssue *issue = safeguard_error_peek_issue (*error);
+
+  safeguard_result_take_warning (
+      self,
+      g_strdup_printf ("This result leaves out an entry that needs correcting. The problem is %s.",
+                       issue != NULL ? safeguard_issue_get_message (issue) : (*error)->message));
+  g_clear_error (error);
+}
+
+/* Threads that ask at once each make the list, and the first one is kept. */
+static GListModel *
+peek_list (SafeguardResult *self,
+           GListModel **place,
+           GType type,
+           GPtrArray *(*make) (SafeguardResult *))
+{
+  if (g_atomic_pointer_get (place) == NULL)
+    {
+      GListModel *list = safeguard_list_new_take (type, make (self));
+
+      if (!g_atomic_pointer_compare_and_exchange (place, NULL, list))
+        g_object_unref (list);
+    }
+
+  return g_atomic_pointer_get (place);
+}
+
+/**
+ * safeguard_result_get_due: (get-property due)
+ * @self: a result
+ *
+ * Gets the timescales that have started and have not been met. The earliest due date comes first,
+ * and those with no date come last. [method@Ruling.get_clocks] gets all the timescales.
+ *
+ * Returns: (transfer none): a list of [class@Clock]
+ *
+ * Since: 1.3
+ */
+GListModel *
+safeguard_result_get_due (SafeguardResult *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+
+  return peek_list (self, &self->due, SAFEGUARD_TYPE_CLOCK, safeguard_result_list_due);
+}
+
+/**
+ * safeguard_result_get_next_steps: (get-property next-steps)
+ * @self: a result
+ *
+ * Gets the events that are expected next, each with the schema of its form. The review of a note
+ * comes first, followed by the steps that have a due date. You can also add an event that is not
+ * listed.
+ *
+ * Returns: (transfer none): a list of [class@NextStep]
+ *
+ * Since: 1.3
+ */
+GListModel *
+safeguard_result_get_next_steps (SafeguardResult *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+
+  return peek_list (self, &self->next_steps, SAFEGUARD_TYPE_NEXT_STEP, safeguard_result_list_steps);
+}
+
+/**
+ * safeguard_result_is_provisional: (get-property provisional)
+ * @self: a result
+ *
+ * Checks whether a note suggests facts that nobody has reviewed. They count towards the advice
+ * until an event `note-reviewed` confirms or rejects them.
+ *
+ * Returns: %TRUE if the result is provisional
+ *
+ * Since: 1.3
+ */
+gboolean
+safeguard_result_is_provisional (SafeguardResult *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), FALSE);
+
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (self));
+
+  return safeguard_summary_is_provisional (summary);
+}
+
+static GPtrArray *
+list_votes (SafeguardResult *self)
+{
+  const GPtrArray *parts = SAFEGUARD_RULING (self)->parts;
+  GPtrArray *votes = g_ptr_array_new ();
+
+  for (guint i = 0; i < parts->len; i++)
+    if (SAFEGUARD_IS_VOTE_RULING (parts->pdata[i]))
+      g_ptr_array_add (votes, g_object_ref (parts->pdata[i]));
+
+  return votes;
+}
+
+/**
+ * safeguard_result_get_votes: (get-property votes)
+ * @self: a result
+ *
+ * Gets the result of each `vote` event of a meeting or an incident, in the order in which the votes
+ * were held.
+ *
+ * Returns: (transfer none): a list of [class@VoteRuling]
+ *
+ * Since: 1.3
+ */
+GListModel *
+safeguard_result_get_votes (SafeguardResult *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+
+  return peek_list (self, &self->votes, SAFEGUARD_TYPE_VOTE_RULING, list_votes);
+}
+
+/**
+ * safeguard_result_get_concern: (get-property concern)
+ * @self: a result
+ *
+ * Gets the level of need and the duties towards the child.
+ *
+ * Returns: (transfer none) (nullable): the details, or %NULL if the record is not a concern
+ *
+ * Since: 1.3
+ */
+SafeguardLevelRuling *
+safeguard_result_get_concern (SafeguardResult *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+
+  return safeguard_result_find_part (self, SAFEGUARD_TYPE_LEVEL_RULING);
+}
+
+/**
+ * safeguard_result_get_incident: (get-property incident)
+ * @self: a result
+ *
+ * Gets whether the incident must be notified, and to whom.
+ *
+ * Returns: (transfer none) (nullable): the details, or %NULL if the record is not an incident
+ *
+ * Since: 1.3
+ */
+SafeguardIncidentRuling *
+safeguard_result_get_incident (SafeguardResult *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+
+  return safeguard_result_find_part (self, SAFEGUARD_TYPE_INCIDENT_RULING);
+}
+
+/**
+ * safeguard_result_get_review: (get-property review)
+ * @self: a result
+ *
+ * Gets the position of the incident's rapid review and any practice review.
+ *
+ * Returns: (transfer none) (nullable): the details, or %NULL if the record is not an incident
+ *
+ * Since: 1.3
+ */
+SafeguardReviewRuling *
+safeguard_result_get_review (SafeguardResult *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+
+  return safeguard_result_find_part (self, SAFEGUARD_TYPE_REVIEW_RULING);
+}
+
+/**
+ * safeguard_result_get_dispute: (get-property dispute)
+ * @self: a result
+ *
+ * Gets the stage of the dispute and who needs to act next.
+ *
+ * Returns: (transfer none) (nullable): the details, or %NULL if the record is not a dispute or has
+ * no event `raised`
+ *
+ * Since: 1.3
+ */
+SafeguardDisputeRuling *
+safeguard_result_get_dispute (SafeguardResult *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+
+  return safeguard_result_find_part (self, SAFEGUARD_TYPE_DISPUTE_RULING);
+}
+
+/**
+ * safeguard_result_get_meeting: (get-property meeting)
+ * @self: a result
+ *
+ * Gets whether the meeting was quorate.
+ *
+ * Returns: (transfer none) (nullable): the details, or %NULL if the record is not a meeting or has
+ * no event `opened`
+ *
+ * Since: 1.3
+ */
+SafeguardMeetingRuling *
+safeguard_result_get_meeting (SafeguardResult *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+
+  return safeguard_result_find_part (self, SAFEGUARD_TYPE_MEETING_RULING);
+}
+
+/**
+ * safeguard_result_get_fund: (get-property fund)
+ * @self: a result
+ *
+ * Gets the statement for the financial year that contains the date of the evaluation.
+ *
+ * Returns: (transfer none) (nullable): the details, or %NULL if the record is not a fund
+ *
+ * Since: 1.3
+ */
+SafeguardFundRuling *
+safeguard_result_get_fund (SafeguardResult *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+
+  return safeguard_result_find_part (self, SAFEGUARD_TYPE_FUND_RULING);
+}

@@ -1,0 +1,135 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-variant-fields-private.h"
+
+#include <math.h>
+
+#include "safeguard-document-write-private.h"
+#include "safeguard-event-error-private.h"
+
+/* Above this, a double may already have been rounded. */
+#define MAX_EXACT_DOUBLE 9007199254740991.0
+
+typedef struct
+{
+  GVariant *fields;
+  const char *problem; /* with the first value that cannot be stored; or NULL */
+  char *field;         /* that has that value */
+} Reading;
+
+static void
+write_double (Reading *self, double number, SafeguardJson *json)
+{
+  char text[G_ASCII_DTOSTR_BUF_SIZE];
+
+  if (!isfinite (number) || number > MAX_EXACT_DOUBLE || number < -MAX_EXACT_DOUBLE)
+    {
+      self->problem = "the number is not finite, or is too large to be exact";
+      safeguard_json_put_null (json);
+      return;
+    }
+  g_ascii_formatd (text, sizeof text, "%.15g", number);
+  if (g_ascii_strtod (text, NULL) < number || g_ascii_strtod (text, NULL) > number)
+    g_ascii_dtostr (text, sizeof text, number);
+  safeguard_json_put_plain (json, text);
+}
+
+static void write_value (Reading *self, GVariant *value, SafeguardJson *json);
+
+static void
+write_container (Reading *self, GVariant *value, SafeguardJson *json)
+{
+  gboolean is_map = g_variant_is_of_type (value, G_VARIANT_TYPE ("a{s*}"));
+
+  (is_map ? safeguard_json_begin_object : safeguard_json_begin_array) (json);
+  for (gsize i = 0, n = g_variant_n_children (value); i < n && self->problem == NULL; i++)
+    {
+      g_autoptr (GVariant) child = g_variant_get_child_value (value, i);
+      g_autoptr (GVariant) key = is_map ? g_variant_get_child_value (child, 0) : NULL;
+      g_autoptr (GVariant) member = is_map ? g_variant_get_child_value (child, 1) : NULL;
+
+      if (is_map)
+        safeguard_json_set_name (json, g_variant_get_string (key, NULL));
+      write_value (self, is_map ? member : child, json);
+      if (self->problem != NULL && value == self->fields)
+        self->field = g_variant_dup_string (key, NULL);
+    }
+  (is_map ? safeguard_json_end_object : safeguard_json_end_array) (json);
+}
+
+static void
+write_value (Reading *self, GVariant *value, SafeguardJson *json)
+{
+  g_autoptr (GVariant) inner = NULL;
+  g_autofree char *digits = NULL;
+
+  switch (*g_variant_get_type_string (value))
+    {
+    case 's':
+      safeguard_json_put_text (json, g_variant_get_string (value, NULL));
+      break;
+    case 'b':
+      safeguard_json_put_boolean (json, g_variant_get_boolean (value));
+      break;
+    case 'd':
+      write_double (self, g_variant_get_double (value), json);
+      break;
+    case 'n':
+    case 'q':
+    case 'i':
+    case 'u':
+    case 'x':
+    case 't':
+      digits = g_variant_print (value, FALSE);
+      safeguard_json_put_plain (json, digits);
+      break;
+    case 'v':
+    case 'm':
+      inner = g_variant_n_children (value) > 0 ? g_variant_get_child_value (value, 0) : NULL;
+      if (inner != NULL)
+        write_value (self, inner, json);
+      else
+        safeguard_json_put_text (json, "");
+      break;
+    case 'a':
+    case '(':
+      write_container (self, value, json);
+      break;
+    default:
+      self->problem = "the value must be a string, a boolean, a number, a list or a dictionary";
+      safeguard_json_put_null (json);
+    }
+}
+
+static void
+write_fields (gpointer reading, SafeguardJson *json)
+{
+  write_container (reading, ((Reading *)reading)->fields, json);
+}
+
+SafeguardDocument *
+safeguard_fields_read_variant (GVariant *fields, GError **error)
+{
+  if (fields == NULL)
+    return safeguard_document_copy_except ("fields", NULL, NULL);
+
+  g_autoptr (GVariant) owned = g_variant_ref_sink (fields);
+  Reading reading = {.fields = owned};
+
+  if (!g_variant_is_of_type (owned, G_VARIANT_TYPE ("a{s*}")))
+    {
+      safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, NULL, NULL,
+                             "the fields must be a dictionary of type a{sv}");
+      return NULL;
+    }
+
+  g_autoptr (SafeguardDocument) document
+      = safeguard_document_write ("fields", write_fields, &reading, error);
+  g_autofree char *field = reading.field;
+
+  if (document == NULL || reading.problem == NULL)
+    return g_steal_pointer (&document);
+  safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, safeguard_field_name_safely (field),
+                         NULL, "%s", reading.problem);
+
+  return NULL;
+}

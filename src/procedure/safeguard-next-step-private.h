@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include <safeguard/safeguard.h>
+
+/* A step with a form. It takes @schema, and copies the stage, people and citations from @step.
+ * @step and @clock may be NULL. */
+SafeguardNextStep *safeguard_next_step_new_form (SafeguardNextStep *step,
+                                                 const char *act,
+                                                 const char *name,
+                                                 char *schema,
+                                                 SafeguardClock *clock);

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-event-private.h"
+
+/* An event as one flat set of fields, which is how a record stores it. */
+
+/* Writes @event as a JSON object. */
+void safeguard_event_write (gpointer event, SafeguardJson *json);
+/* As safeguard_node_append_json(), but a number with a fraction stays a number. */
+void safeguard_field_write_value (const SafeguardNode *value, SafeguardJson *json);
+/* Reads a date and time, with any fraction of a second. A date means its end. */
+gboolean safeguard_instant_parse (const char *text, gint64 *out, GError **error);
+/* The field of @event, an object as safeguard_event_write() writes it, that caused @error. Returns
+ * @event if no field did. */
+const SafeguardNode *safeguard_event_find_cause (const SafeguardNode *event, const GError *error);
