@@ -21,8 +21,10 @@ struct _SafeguardVote
   const SafeguardVoteRule *rule;
   char *unlisted; /* the name of the decision if the policy does not list it; or NULL */
   SafeguardNaming naming;
-  SafeguardDayNumber day; /* of the vote; 0 if it is not known */
-  GPtrArray *entries;     /* of SafeguardVoterEntry, in the order of their recording */
+  SafeguardDayNumber day;   /* of the vote; 0 if it is not known */
+  GPtrArray *entries;       /* of SafeguardVoterEntry, in the order of their recording */
+  SafeguardQuorate quorate; /* of its meeting, at the time of the vote; 0 outside a meeting */
+  gboolean is_quorum_suggested;
 };
 
 struct _SafeguardVoteClass
@@ -34,6 +36,10 @@ SafeguardVote *safeguard_vote_copy (SafeguardVote *self);
 const char *safeguard_vote_name (SafeguardVote *self, const SafeguardVoterEntry *entry);
 /* Whether it voted, is not counted, and the documents leave open that it has a vote. */
 gboolean safeguard_vote_is_right_open (SafeguardVote *self, const SafeguardVoterEntry *entry);
+/* Why the quorum of its meeting leaves the vote in doubt, as a clause. NULL if it does not. */
+const char *safeguard_vote_get_quorum_doubt (SafeguardVote *self);
+/* Whether its meeting missed a quorum that is not only a suggestion. */
+gboolean safeguard_vote_is_inquorate (SafeguardVote *self);
 /* What happens when what is carried is signed off. */
 #define SAFEGUARD_VOTE_SIGNED_OFF "signed-off"
 
@@ -44,6 +50,7 @@ struct _SafeguardVoteRuling
   SafeguardVote *vote; /* a copy: nothing is added to it */
   SafeguardFacts *facts;
   SafeguardVoteOutcome outcome;
+  SafeguardVoteOutcome counted; /* the outcome of the ballots alone, whatever the quorum */
   int row;
 };
 

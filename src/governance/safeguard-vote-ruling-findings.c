@@ -30,6 +30,19 @@ add_outcome (SafeguardVoteRuling *self, GPtrArray *out)
 }
 
 static void
+add_quorum (SafeguardVoteRuling *self, GPtrArray *out)
+{
+  const char *doubt = safeguard_vote_get_quorum_doubt (self->vote);
+
+  if (doubt != NULL)
+    g_ptr_array_add (out, safeguard_finding_new (safeguard_vote_is_inquorate (self->vote)
+                                                     ? "vote-not-quorate"
+                                                     : "vote-quorum-unconfirmed",
+                                                 NULL, NULL, "decision", self->vote->rule->name,
+                                                 "reason", doubt, NULL));
+}
+
+static void
 add_names (SafeguardVoteRuling *self, const char *code, char **ids, GPtrArray *out)
 {
   g_autofree char *who
@@ -162,7 +175,9 @@ safeguard_vote_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
 {
   SafeguardVoteRuling *self = SAFEGUARD_VOTE_RULING (ruling);
 
-  add_outcome (self, out);
+  if (self->outcome == self->counted)
+    add_outcome (self, out);
+  add_quorum (self, out);
   if (self->vote->unlisted != NULL)
     g_ptr_array_add (out, safeguard_finding_new ("decision-not-listed", NULL, NULL, "decision",
                                                  self->vote->unlisted, NULL));

@@ -234,7 +234,10 @@ safeguard_vote_ruling_new (SafeguardVote *vote)
         safeguard_facts_set_choice (self->facts, (guint)entry->place, (guint)entry->ballot - 1,
                                     NULL);
     }
-  self->outcome = outcome_of (decision, self->facts, &self->row);
+  self->outcome = self->counted = outcome_of (decision, self->facts, &self->row);
+  if (self->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED
+      && safeguard_vote_get_quorum_doubt (vote) != NULL)
+    self->outcome = SAFEGUARD_VOTE_OUTCOME_UNDETERMINED;
 
   return self;
 }
@@ -245,7 +248,9 @@ safeguard_vote_ruling_new (SafeguardVote *vote)
  * safeguard_vote_ruling_get_outcome:
  * @self: a ruling
  *
- * Gets what follows from the vote.
+ * Gets what follows from the vote. A vote on the record of a meeting is only carried if the meeting
+ * is known to have been quorate for it. Otherwise it is %SAFEGUARD_VOTE_OUTCOME_UNDETERMINED, and
+ * the first finding says why.
  *
  * Returns: the outcome
  *
@@ -268,7 +273,7 @@ would_differ (SafeguardVoteRuling *self, guint place, SafeguardBallot ballot)
   safeguard_facts_clear (facts, place);
   safeguard_facts_set_choice (facts, place, (guint)ballot - 1, NULL);
 
-  return outcome_of (self->vote->rule->decision, facts, NULL) != self->outcome;
+  return outcome_of (self->vote->rule->decision, facts, NULL) != self->counted;
 }
 
 static gboolean
@@ -317,7 +322,7 @@ static SafeguardBallot
 find_dissenting_ballot (SafeguardVoteRuling *self)
 {
   if (self->outcome != SAFEGUARD_VOTE_OUTCOME_REFERRED)
-    return self->outcome == SAFEGUARD_VOTE_OUTCOME_CARRIED ? SAFEGUARD_BALLOT_NO
+    return self->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED ? SAFEGUARD_BALLOT_NO
                                                            : SAFEGUARD_BALLOT_YES;
 
   g_auto (GStrv) yes = safeguard_vote_ruling_list_voters (self, SAFEGUARD_BALLOT_YES);

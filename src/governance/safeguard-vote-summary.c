@@ -124,7 +124,7 @@ add_notify_step (SafeguardVoteRuling *self,
 {
   g_auto (GStrv) in_favour = safeguard_vote_ruling_list_voters (self, SAFEGUARD_BALLOT_YES);
 
-  if (self->outcome == SAFEGUARD_VOTE_OUTCOME_CARRIED
+  if (self->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED
       || did_council_vote (self, SAFEGUARD_BALLOT_YES))
     safeguard_summary_add_step (out, "Notify the national panel.", "the council", by, due);
   else if (!did_council_vote (self, SAFEGUARD_BALLOT_NO))
@@ -200,9 +200,14 @@ set_headline (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
   g_autoptr (GPtrArray) clauses = list_clauses (self, ballots, SAFEGUARD_BALLOT_YES);
   g_autoptr (GString) votes = g_string_new (NULL);
   GString *text = g_string_new (NULL);
-  g_autofree char *outcome = g_strconcat (
-      self->vote->rule->about,
-      self->outcome == SAFEGUARD_VOTE_OUTCOME_CARRIED ? " is agreed" : " is not agreed", NULL);
+  g_autofree char *outcome
+      = self->outcome != self->counted
+            ? g_strconcat (self->vote->rule->about, " is not confirmed, because ",
+                           safeguard_vote_get_quorum_doubt (self->vote), NULL)
+            : g_strconcat (self->vote->rule->about,
+                           self->outcome == SAFEGUARD_VOTE_OUTCOME_CARRIED ? " is agreed"
+                                                                           : " is not agreed",
+                           NULL);
 
   append_sentence (text, outcome);
   out->brief = safeguard_summary_shorten (text->str);
@@ -250,6 +255,28 @@ set_rule (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
         out, "This decision is not listed, so the rule for any other decision is used.");
 }
 
+/* The headline already gives the doubt if it has changed the outcome of an ordinary vote. */
+static void
+add_quorum (SafeguardVoteRuling *self, gboolean is_notifying, SafeguardSummaryParts *out)
+{
+  gboolean is_inquorate = safeguard_vote_is_inquorate (self->vote);
+
+  if (safeguard_vote_get_quorum_doubt (self->vote) == NULL)
+    return;
+  if (is_notifying || self->outcome == self->counted)
+    safeguard_governance_add_notice (SAFEGUARD_RULING (self),
+                                     is_inquorate ? "vote-not-quorate" : "vote-quorum-unconfirmed",
+                                     out);
+  if (is_notifying)
+    safeguard_summary_add_notice (
+        out, "Do not wait for a quorate meeting before notifying. The due date does not change.");
+  else if (self->outcome != self->counted)
+    safeguard_summary_add_step (out,
+                                is_inquorate ? "Confirm the decision at a quorate meeting."
+                                             : "Check the quorum before you act on the vote.",
+                                NULL, NULL, 0);
+}
+
 void
 safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
@@ -279,6 +306,7 @@ safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
   set_rule (self, out);
   if (is_notifying)
     summarise_notifying (self, timescale, out);
+  add_quorum (self, is_notifying, out);
   if (referee != NULL && !(is_notifying && follows_law (rule)))
     add_step_for (self, "Refer it to ", referee, ".", out);
   if (is_notifying || rule->about == NULL || self->row == SAFEGUARD_NO_ROW)

@@ -56,6 +56,8 @@ safeguard_vote_copy_as_known (SafeguardRecord *record, GDateTime *known)
   copy->unlisted = g_strdup (self->unlisted);
   copy->naming = self->naming;
   copy->day = self->day;
+  copy->quorate = self->quorate;
+  copy->is_quorum_suggested = self->is_quorum_suggested;
   for (guint i = 0; i < self->entries->len; i++)
     {
       SafeguardVoterEntry *entry
@@ -96,6 +98,26 @@ safeguard_vote_is_right_open (SafeguardVote *self, const SafeguardVoterEntry *en
 
   return self->rule->voters_gap != NULL
          || (seat != NULL && seat->class_open && body != NULL && safeguard_seat_is_of (seat, body));
+}
+
+gboolean
+safeguard_vote_is_inquorate (SafeguardVote *self)
+{
+  return self->quorate == SAFEGUARD_QUORATE_NO && !self->is_quorum_suggested;
+}
+
+const char *
+safeguard_vote_get_quorum_doubt (SafeguardVote *self)
+{
+  if (self->quorate == 0 || self->quorate == SAFEGUARD_QUORATE_YES)
+    return NULL;
+  if (self->quorate == SAFEGUARD_QUORATE_CHAIR_DECIDES)
+    return "the meeting was not quorate and the chair decides whether it can go ahead";
+  if (self->quorate != SAFEGUARD_QUORATE_NO)
+    return "it is not known whether the meeting was quorate for the vote";
+
+  return self->is_quorum_suggested ? "the meeting was not quorate under the suggested quorum"
+                                   : "the meeting was not quorate for the vote";
 }
 
 static gboolean
