@@ -21,4 +21,5 @@ safeguard_sources += files(
   'safeguard-result-steps.c',
   'safeguard-result.c',
   'safeguard-variant-fields.c',
+  'safeguard-vote-event.c',
 )

@@ -1,0 +1,267 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-vote-event-private.h"
+
+#include <string.h>
+
+#include "safeguard-area-record-private.h"
+#include "safeguard-event-fields-private.h"
+#include "safeguard-request-keys-private.h"
+#include "safeguard-vote-private.h"
+
+/* The date that conversion gave to a vote that had none. Correcting `at` makes it irrelevant. */
+#define ASSUMED_DATE "assumed-date"
+
+/* In the order of SafeguardBallot. */
+static const char *const ballots[] = {"yes", "no", "abstain", "absent", NULL};
+static const char *const ballot_titles[] = {"For", "Against", "Abstained", "Absent"};
+
+gboolean
+safeguard_error_blame_field (GError **error, const char *field)
+{
+  SafeguardIssue *issue = error != NULL ? safeguard_error_peek_issue (*error) : NULL;
+  g_autoptr (SafeguardIssue) placed
+      = issue != NULL ? safeguard_issue_new_at (issue, &(SafeguardPlace){.path = field}) : NULL;
+
+  if (placed != NULL)
+    {
+      g_clear_error (error);
+      safeguard_error_set_issue (error, placed);
+    }
+
+  return FALSE;
+}
+
+/* --- the fields */
+
+/* The form shows only those who have a vote. Anyone else's is accepted, and the result reports it.
+ */
+static void
+add_voter (SafeguardFields *fields, const char *id, const char *name, gboolean is_hidden)
+{
+  if (g_hash_table_contains (fields->names, id))
+    return;
+
+  g_autofree char *title = g_strdup_printf ("How did %s vote?", name);
+  SafeguardField *field = safeguard_fields_add (fields, id, title, SAFEGUARD_FIELD_ANSWER);
+
+  g_ptr_array_set_size (field->choices, 0);
+  g_ptr_array_set_size (field->choice_titles, 0);
+  for (guint i = 0; ballots[i] != NULL; i++)
+    safeguard_field_add_choice (field, ballots[i], ballot_titles[i]);
+  field->is_hidden = is_hidden;
+  safeguard_fields_add_alias (fields, g_str_has_prefix (name, "the ") ? name + 4 : name, field);
+}
+
+static SafeguardFields *
+make_fields (SafeguardGovernance *governance)
+{
+  SafeguardFields *fields = safeguard_fields_new (SAFEGUARD_EVENT_VOTE, "A vote is taken");
+  SafeguardField *decision
+      = safeguard_fields_add (fields, "decision", "What was the vote on?", SAFEGUARD_FIELD_CHOICE);
+  const SafeguardActors *actors = governance->actors;
+
+  decision->is_required = decision->is_open = TRUE;
+  for (guint i = 0; i < governance->votes->len; i++)
+    {
+      const SafeguardVoteRule *rule = governance->votes->pdata[i];
+
+      safeguard_field_add_choice (decision, rule->id, rule->name);
+      for (char **voter = rule->voters; *voter != NULL; voter++)
+        add_voter (fields, *voter, safeguard_actors_name (actors, *voter), FALSE);
+    }
+
+  guint n_voters = fields->fields->len;
+  SafeguardField *conflicts = safeguard_fields_add (
+      fields, "conflicts", "Who declared a conflict of interest?", SAFEGUARD_FIELD_CHOICES);
+
+  conflicts->is_open = TRUE;
+  for (guint i = 2; i < n_voters; i++)
+    {
+      const char *id = ((SafeguardField *)fields->fields->pdata[i])->name;
+
+      safeguard_field_add_choice (conflicts, id, safeguard_actors_name (actors, id));
+    }
+  safeguard_fields_add (fields, ASSUMED_DATE, NULL, SAFEGUARD_FIELD_ANY);
+  for (const char *const *id = safeguard_actors_get_ids (actors); *id != NULL; id++)
+    add_voter (fields, *id, *id, TRUE);
+  for (char **id = governance->seat_ids; *id != NULL; id++)
+    add_voter (fields, *id, *id, TRUE);
+
+  SafeguardField *council = safeguard_fields_find (fields, "local-authority");
+
+  if (council != NULL)
+    safeguard_fields_add_alias (fields, "council", council);
+
+  return fields;
+}
+
+SafeguardFields *
+safeguard_vote_event_describe (const SafeguardContext *context, GError **error)
+{
+  SafeguardFields *fields = safeguard_fields_find_kept (context->policy, SAFEGUARD_EVENT_VOTE);
+  SafeguardGovernance *governance
+      = fields == NULL ? safeguard_policy_get_governance (context->policy, error) : NULL;
+
+  return governance != NULL ? safeguard_fields_keep (context->policy, SAFEGUARD_EVENT_VOTE,
+                                                     make_fields (governance))
+                            : fields;
+}
+
+/* --- reading */
+
+static gboolean
+is_voter (const char *key)
+{
+  static const char *const others[]
+      = {"decision", "conflicts", ASSUMED_DATE, SAFEGUARD_FIELD_RECORDED_BY, NULL};
+
+  return !g_strv_contains (others, key) && !g_str_has_prefix (key, "x-");
+}
+
+static gboolean
+cast (SafeguardVote *vote, const SafeguardNode *value, GError **error)
+{
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+  int ballot = safeguard_node_as_choice (value, ballots, log);
+  const char *field = safeguard_field_name_safely (value->key);
+
+  if (ballot < 0)
+    return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_VALUE, field, NULL,
+                                  "the value must be yes, no, abstain or absent");
+
+  return safeguard_vote_cast (vote, value->key, (SafeguardBallot)(ballot + 1), error)
+         || safeguard_error_blame_field (error, field);
+}
+
+static gboolean
+declare_conflicts (SafeguardVote *vote, const SafeguardNode *list, GError **error)
+{
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+  g_autofree const char **voters = list != NULL ? safeguard_node_as_texts (list, log) : NULL;
+
+  if (!safeguard_issue_log_check (log, error))
+    return FALSE;
+  for (guint i = 0; voters != NULL && voters[i] != NULL; i++)
+    if (!safeguard_vote_declare_conflict (vote, voters[i], error))
+      return FALSE;
+
+  return TRUE;
+}
+
+SafeguardVote *
+safeguard_vote_event_read (SafeguardPolicy *policy, SafeguardEvent *event, GError **error)
+{
+  SafeguardGovernance *governance = safeguard_policy_get_governance (policy, error);
+  const SafeguardNode *payload = safeguard_event_peek_payload (event, NULL);
+  const char *decision = safeguard_node_say (payload, "decision");
+  g_autoptr (SafeguardVote) vote = NULL;
+
+  if (governance == NULL)
+    return NULL;
+  if (decision == NULL)
+    safeguard_field_error (error, SAFEGUARD_ERROR_MISSING_KEY, NULL, NULL, "the field is required");
+  else
+    vote = safeguard_vote_new (governance, decision, error);
+  if (vote == NULL)
+    {
+      safeguard_error_blame_field (error, "decision");
+      return NULL;
+    }
+  SAFEGUARD_NODE_FOREACH (value, payload)
+    if (is_voter (value->key) && !cast (vote, value, error))
+      return NULL;
+  if (!declare_conflicts (vote, safeguard_node_get (payload, "conflicts"), error))
+    {
+      safeguard_error_blame_field (error, "conflicts");
+      return NULL;
+    }
+  if (g_strcmp0 (safeguard_node_say (payload, ASSUMED_DATE), safeguard_event_get_when_text (event))
+      != 0)
+    vote->day = safeguard_event_peek_moment (event)->day;
+
+  return g_steal_pointer (&vote);
+}
+
+gboolean
+safeguard_vote_event_check (SafeguardPolicy *policy, SafeguardEvent *event, GError **error)
+{
+  g_autoptr (SafeguardVote) vote = safeguard_vote_event_read (policy, event, error);
+
+  return vote != NULL;
+}
+
+SafeguardVoteRuling *
+safeguard_vote_event_assess (SafeguardPolicy *policy, SafeguardEvent *event, GError **error)
+{
+  g_autoptr (SafeguardVote) vote = safeguard_vote_event_read (policy, event, error);
+
+  return vote != NULL ? safeguard_vote_ruling_new (vote) : NULL;
+}
+
+/* --- converting */
+
+typedef struct
+{
+  const SafeguardNode *vote;
+  const char *otherwise;
+  SafeguardIssueLog *log;
+} OldVote;
+
+static void
+write_old_vote (gpointer item, SafeguardJson *json)
+{
+  const OldVote *self = item;
+  const char *at = safeguard_node_say (self->vote, "at");
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "type", SAFEGUARD_EVENT_VOTE);
+  safeguard_json_add_text (json, "at", at != NULL ? at : self->otherwise);
+  if (at == NULL)
+    safeguard_json_add_text (json, ASSUMED_DATE, self->otherwise);
+  SAFEGUARD_NODE_FOREACH (value, self->vote)
+    if (!is_voter (value->key) && strcmp (value->key, ASSUMED_DATE) != 0)
+      {
+        safeguard_json_set_name (json, value->key);
+        safeguard_field_write_value (value, json);
+      }
+  SAFEGUARD_NODE_FOREACH (value, safeguard_node_get (self->vote, "votes"))
+    safeguard_json_add_text (json, value->key,
+                             ballots[safeguard_node_as_choice (value, ballots, self->log)]);
+  safeguard_json_end_object (json);
+}
+
+static void
+check_old_vote (const SafeguardNode *vote, SafeguardIssueLog *log)
+{
+  if (!safeguard_node_check_keys (vote, safeguard_request_vote_keys, log))
+    return;
+
+  const SafeguardNode *votes = safeguard_node_require (vote, "votes", log);
+
+  safeguard_node_require_text (vote, "decision", log);
+  safeguard_node_as_text (safeguard_node_get (vote, "at"), log);
+  if (!safeguard_node_is_map (votes, log))
+    return;
+  SAFEGUARD_NODE_FOREACH (value, votes)
+    if (!is_voter (value->key) || g_strv_contains (safeguard_request_event_keys, value->key))
+      safeguard_node_complain (value, log, SAFEGUARD_ERROR_UNKNOWN_ACTOR, NULL,
+                               "this is not the name of a voter");
+    else
+      safeguard_node_as_choice (value, ballots, log);
+}
+
+gboolean
+safeguard_vote_event_import (SafeguardAreaRecord *record,
+                             const SafeguardNode *vote,
+                             SafeguardMoment otherwise,
+                             GError **error)
+{
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+  g_autofree char *date = safeguard_day_number_to_iso (otherwise.day);
+
+  check_old_vote (vote, log);
+
+  return safeguard_issue_log_check (log, error)
+         && safeguard_area_record_import_written (record, write_old_vote,
+                                                  &(OldVote){vote, date, log}, error);
+}
