@@ -97,12 +97,18 @@ store_date (const SafeguardField *self, const char *text, SafeguardJson *json, G
   return TRUE;
 }
 
+/* An open field also takes "unknown". */
 static gboolean
 store_integer (const SafeguardField *self, const char *text, SafeguardJson *json, GError **error)
 {
   g_autofree char *digits = g_strstrip (g_strdup (text));
   gint64 number;
 
+  if (self->is_open && g_ascii_strcasecmp (digits, "unknown") == 0)
+    {
+      safeguard_json_put_text (json, "unknown");
+      return TRUE;
+    }
   if (!safeguard_whole_number_parse (digits, G_MININT64, G_MAXINT64, &number))
     return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, self->name, NULL,
                                   "the value must be a whole number");

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-result-private.h"
 
+#include "safeguard-case-events-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-stage-private.h"
 #include "safeguard-timescales-private.h"
@@ -410,9 +411,7 @@ safeguard_result_is_provisional (SafeguardResult *self)
 {
   g_return_val_if_fail (IS_USABLE (self), FALSE);
 
-  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (self));
-
-  return safeguard_summary_is_provisional (summary);
+  return safeguard_case_events_need_review (self);
 }
 
 static GPtrArray *

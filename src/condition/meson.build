@@ -16,6 +16,7 @@ safeguard_sources += files(
   'safeguard-escape.c',
   'safeguard-fact-group.c',
   'safeguard-facts.c',
+  'safeguard-flag-words.c',
   'safeguard-joined-vocabulary.c',
   'safeguard-judge.c',
   'safeguard-match.c',

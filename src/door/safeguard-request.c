@@ -7,6 +7,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "safeguard-flag-words-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-request-types-private.h"
 #include "safeguard-record-read-private.h"
@@ -586,36 +587,10 @@ fill_flags (SafeguardRequest *request,
   return TRUE;
 }
 
-/* What people write for a fact that is there or not there. */
-static const struct
-{
-  const char *text;
-  int answer; /* -1: it stays unknown */
-} flag_words[] = {
-    {"present", 1},    {"absent", 0},     {"1", 1},
-    {"0", 0},          {"suspected", 1},  {"unknown", -1},
-    {"not known", -1}, {"not-known", -1}, {"not recorded", -1},
-    {"null", -1},      {"", -1},          {"x", 1},
-    {"ticked", 1},     {"checked", 1},    {"✓", 1},
-    {"✔", 1},          {"possible", 1},   {"possibly", 1},
-    {"probable", 1},   {"likely", 1},     {"maybe", 1},
-    {"y?", 1},         {"yes?", 1},       {"?", -1},
-    {"☑", 1},          {"none", 0},       {"nil", 0},
-    {"☒", 1},          {"☐", -1},         {"not ticked", -1},
-};
-
 gboolean
 safeguard_request_read_flag (const char *text, int *answer)
 {
-  *answer = safeguard_word_to_answer (text);
-  for (guint i = 0; *answer < 0 && i < G_N_ELEMENTS (flag_words); i++)
-    if (g_ascii_strcasecmp (text, flag_words[i].text) == 0)
-      {
-        *answer = flag_words[i].answer;
-        return TRUE;
-      }
-
-  return *answer >= 0;
+  return safeguard_flag_read (text, answer);
 }
 
 /* "disabled": "AUT": more than whether it is so. */

@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-case-private.h"
+#include "safeguard-kind-private.h"
+
+/* The events that concerns and incidents share. They fill in any SafeguardCase. */
+
+#define SAFEGUARD_EVENT_FACTS "facts"
+#define SAFEGUARD_EVENT_NOTE "note"
+#define SAFEGUARD_EVENT_NOTE_REVIEWED "note-reviewed"
+
+/* Whether @type is one of those three. */
+gboolean safeguard_is_case_event (const char *type);
+/* The fields of @type, which must be one of them. (transfer full) */
+SafeguardFields *safeguard_case_events_describe (const SafeguardContext *context, const char *type);
+/* A kind's complete() and check(). They do nothing for other types, or for a retraction. */
+gboolean safeguard_case_events_complete (const SafeguardContext *context,
+                                         const SafeguardFields *fields,
+                                         const SafeguardNode *given,
+                                         SafeguardJson *json,
+                                         GError **error);
+gboolean safeguard_case_events_check (const SafeguardContext *context,
+                                      SafeguardEvent *event,
+                                      SafeguardEvent *replaced,
+                                      GError **error);
+/* Puts the facts and notes of the result's history into @record, which is new. What the policy does
+ * not know becomes a warning. @sources may be NULL. Otherwise it has a NULL for each fact, and gets
+ * the last event that gave or stated the fact. */
+void safeguard_case_events_fill (SafeguardResult *result,
+                                 SafeguardCase *record,
+                                 SafeguardEvent **sources);
+/* Whether a note of the result needs a review. */
+gboolean safeguard_case_events_need_review (SafeguardResult *result);
+/* Adds `note-reviewed` for each such note, `facts` with the result's questions, and `note`. */
+void safeguard_case_events_add_steps (SafeguardResult *result, GPtrArray *out);
+/* Imports `present`, `absent`, `facts`, `reporter` and `rejected` from @file, one of the command's
+ * older files, as events at @at. It leaves out the facts in @except, which may be NULL. */
+gboolean safeguard_case_events_convert (SafeguardAreaRecord *record,
+                                        const SafeguardNode *file,
+                                        SafeguardMoment at,
+                                        const char *const *except,
+                                        GError **error);

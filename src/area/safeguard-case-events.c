@@ -1,0 +1,143 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-case-events-private.h"
+
+#include <string.h>
+
+#include "safeguard-case-notes-private.h"
+#include "safeguard-note-review-private.h"
+#include "safeguard-policy-private.h"
+#include "safeguard-result-private.h"
+#include "safeguard-stored-note-private.h"
+
+/* A result keeps the fields of the reviews that its notes need. */
+static GQuark
+reviews_quark (void)
+{
+  return g_quark_from_static_string ("safeguard-note-reviews");
+}
+
+gboolean
+safeguard_is_case_event (const char *type)
+{
+  return strcmp (type, SAFEGUARD_EVENT_FACTS) == 0 || strcmp (type, SAFEGUARD_EVENT_NOTE) == 0
+         || strcmp (type, SAFEGUARD_EVENT_NOTE_REVIEWED) == 0;
+}
+
+static SafeguardFields *
+describe_note (void)
+{
+  SafeguardFields *fields = safeguard_fields_new (SAFEGUARD_EVENT_NOTE, "Add a note");
+
+  safeguard_fields_add (fields, SAFEGUARD_FIELD_NOTE_TEXT, "What have you seen or been told?",
+                        SAFEGUARD_FIELD_TEXT)
+      ->is_required
+      = TRUE;
+  safeguard_fields_add (fields, SAFEGUARD_FIELD_SUGGESTED, "Suggested facts", SAFEGUARD_FIELD_ANY)
+      ->is_derived
+      = TRUE;
+  safeguard_fields_add (fields, SAFEGUARD_FIELD_READING, "Other findings", SAFEGUARD_FIELD_ANY)
+      ->is_derived
+      = TRUE;
+
+  return fields;
+}
+
+SafeguardFields *
+safeguard_case_events_describe (const SafeguardContext *context, const char *type)
+{
+  if (strcmp (type, SAFEGUARD_EVENT_FACTS) == 0)
+    return safeguard_facts_event_describe (context->policy);
+
+  return strcmp (type, SAFEGUARD_EVENT_NOTE) == 0 ? describe_note ()
+                                                  : safeguard_note_review_describe (context);
+}
+
+gboolean
+safeguard_case_events_complete (const SafeguardContext *context,
+                                const SafeguardFields *fields,
+                                const SafeguardNode *given,
+                                SafeguardJson *json,
+                                GError **error)
+{
+  if (strcmp (fields->type, SAFEGUARD_EVENT_NOTE_REVIEWED) == 0)
+    return safeguard_note_review_complete (context, given, json, error);
+  if (strcmp (fields->type, SAFEGUARD_EVENT_NOTE) != 0)
+    return TRUE;
+
+  const char *text = safeguard_node_say (given, SAFEGUARD_FIELD_NOTE_TEXT);
+
+  if (!safeguard_stored_note_check (SAFEGUARD_FIELD_NOTE_TEXT, text, error))
+    return FALSE;
+  safeguard_stored_note_write (safeguard_policy_peek_vocabulary (context->policy), text, json);
+
+  return TRUE;
+}
+
+gboolean
+safeguard_case_events_check (const SafeguardContext *context,
+                             SafeguardEvent *event,
+                             SafeguardEvent *replaced,
+                             GError **error)
+{
+  const char *type = event != NULL ? safeguard_event_get_event_type (event) : "";
+
+  if (strcmp (type, SAFEGUARD_EVENT_FACTS) == 0)
+    return safeguard_facts_event_check (context->policy, event, error);
+
+  return strcmp (type, SAFEGUARD_EVENT_NOTE_REVIEWED) != 0
+         || safeguard_note_review_check (context, event, error);
+}
+
+static gboolean
+has_notes (const GPtrArray *events)
+{
+  for (guint i = 0; i < events->len; i++)
+    if (g_str_has_prefix (safeguard_event_get_event_type (events->pdata[i]), SAFEGUARD_EVENT_NOTE))
+      return TRUE;
+
+  return FALSE;
+}
+
+void
+safeguard_case_events_fill (SafeguardResult *result,
+                            SafeguardCase *record,
+                            SafeguardEvent **sources)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+  g_autoptr (GPtrArray) sorted
+      = events->len > 1 ? safeguard_history_sort_events (result->context.history) : NULL;
+  guint n_facts = safeguard_vocabulary_get_n_facts (safeguard_facts_get_vocabulary (record->facts));
+  g_autofree SafeguardEvent **own = sources == NULL ? g_new0 (SafeguardEvent *, n_facts) : NULL;
+  SafeguardFactsFill fill = {result, record, sources != NULL ? sources : own};
+
+  if (sorted != NULL)
+    events = sorted;
+  if (has_notes (events))
+    g_object_set_qdata_full (G_OBJECT (result), reviews_quark (),
+                             safeguard_case_notes_fill (&fill, events),
+                             (GDestroyNotify)g_ptr_array_unref);
+  else
+    for (guint i = 0; i < events->len; i++)
+      safeguard_facts_fill_event (&fill, events->pdata[i]);
+}
+
+gboolean
+safeguard_case_events_need_review (SafeguardResult *result)
+{
+  const GPtrArray *reviews = g_object_get_qdata (G_OBJECT (result), reviews_quark ());
+
+  return reviews != NULL && reviews->len > 0;
+}
+
+void
+safeguard_case_events_add_steps (SafeguardResult *result, GPtrArray *out)
+{
+  const GPtrArray *reviews = g_object_get_qdata (G_OBJECT (result), reviews_quark ());
+  g_autoptr (SafeguardFields) facts = safeguard_facts_event_describe_step (result);
+  g_autoptr (SafeguardFields) note = describe_note ();
+
+  for (guint i = 0; reviews != NULL && i < reviews->len; i++)
+    safeguard_result_add_step (result, out, reviews->pdata[i], NULL);
+  safeguard_result_add_step (result, out, facts, NULL);
+  safeguard_result_add_step (result, out, note, NULL);
+}

@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-case-events-private.h"
+
+/* The event `facts`. */
+
+/* A table with every fact of @policy. (transfer full) */
+SafeguardFields *safeguard_facts_event_describe (SafeguardPolicy *policy);
+gboolean
+safeguard_facts_event_check (SafeguardPolicy *policy, SafeguardEvent *event, GError **error);
+/* A table with the open questions of @result. (transfer full) */
+SafeguardFields *safeguard_facts_event_describe_step (SafeguardResult *result);
+/* The question that asks for @fact, or its name if it has none. (transfer full) */
+char *safeguard_fact_make_title (const SafeguardVocabulary *vocabulary, guint fact);
+
+/* Fills in a case from events, which it must be given in the order in which they happened. */
+typedef struct
+{
+  SafeguardResult *result;
+  SafeguardCase *record;
+  SafeguardEvent **sources; /* for each fact, the event that gave its value; borrowed */
+} SafeguardFactsFill;
+
+/* Applies a `facts` event, or a concern's event that is named after a sign of harm. Ignores any
+ * other event. */
+void safeguard_facts_fill_event (SafeguardFactsFill *self, SafeguardEvent *event);
+/* Applies one value that @event gives. */
+void safeguard_facts_fill_value (SafeguardFactsFill *self,
+                                 SafeguardEvent *event,
+                                 const char *name,
+                                 const char *value);

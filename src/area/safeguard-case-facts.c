@@ -1,0 +1,338 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-case-facts-private.h"
+
+#include <string.h>
+
+#include "safeguard-concern-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-policy-private.h"
+#include "safeguard-reporter-private.h"
+#include "safeguard-result-private.h"
+#include "safeguard-whole-number-private.h"
+
+#define TITLE "Record what is known"
+#define KEPT_AS "case/facts"
+#define UNKNOWN "unknown"
+
+/* --- fields */
+
+char *
+safeguard_fact_make_title (const SafeguardVocabulary *vocabulary, guint fact)
+{
+  const char *ask = safeguard_vocabulary_get_fact (vocabulary, fact)->ask;
+  g_autofree char *name = ask == NULL ? safeguard_vocabulary_name_fact (vocabulary, fact) : NULL;
+
+  return ask != NULL ? g_strdup (ask) : safeguard_summary_make_sentence (name);
+}
+
+static SafeguardField *
+add_field (SafeguardFields *fields, const SafeguardVocabulary *vocabulary, guint fact)
+{
+  static const SafeguardFieldType types[] = {[SAFEGUARD_FACT_FLAG] = SAFEGUARD_FIELD_ANSWER,
+                                             [SAFEGUARD_FACT_NUMBER] = SAFEGUARD_FIELD_INTEGER,
+                                             [SAFEGUARD_FACT_CHOICE] = SAFEGUARD_FIELD_CHOICE};
+  const SafeguardFactDeclaration *declared = safeguard_vocabulary_get_fact (vocabulary, fact);
+  g_autofree char *title = safeguard_fact_make_title (vocabulary, fact);
+  guint n = fields->fields->len;
+  SafeguardField *field = safeguard_fields_add (fields, declared->id, title, types[declared->type]);
+
+  if (fields->fields->len == n)
+    return field;
+  field->description = g_strdup (declared->help);
+  field->is_open = declared->type == SAFEGUARD_FACT_NUMBER
+                   || strcmp (declared->id, SAFEGUARD_FACT_REPORTER) == 0;
+  if (declared->type == SAFEGUARD_FACT_NUMBER)
+    {
+      field->min = declared->least;
+      field->max = declared->most;
+    }
+  if (declared->type != SAFEGUARD_FACT_CHOICE)
+    return field;
+  for (const char *const *value = declared->values; *value != NULL; value++)
+    {
+      g_autofree char *words = safeguard_summary_make_sentence (*value);
+
+      safeguard_field_add_choice (
+          field, *value, g_ascii_isdigit (*words) ? words : g_strdelimit (words, "-", ' '));
+    }
+  safeguard_field_add_choice (field, UNKNOWN, "Not known");
+
+  return field;
+}
+
+SafeguardFields *
+safeguard_facts_event_describe (SafeguardPolicy *policy)
+{
+  SafeguardFields *fields = safeguard_fields_find_kept (policy, KEPT_AS);
+
+  if (fields != NULL)
+    return fields;
+
+  const SafeguardVocabulary *vocabulary = safeguard_policy_peek_vocabulary (policy);
+
+  fields = safeguard_fields_new (SAFEGUARD_EVENT_FACTS, TITLE);
+  fields->unknown_field = SAFEGUARD_ERROR_UNKNOWN_FACT;
+  for (guint i = 0; i < safeguard_vocabulary_get_n_facts (vocabulary); i++)
+    add_field (fields, vocabulary, i);
+  safeguard_fields_add (fields, SAFEGUARD_FACT_REPORTER, "Who reports the concern?",
+                        SAFEGUARD_FIELD_TEXT);
+  for (guint i = 0; i < safeguard_vocabulary_get_n_facts (vocabulary); i++)
+    {
+      const SafeguardFactDeclaration *declared = safeguard_vocabulary_get_fact (vocabulary, i);
+
+      for (const char *const *also = declared->also; also != NULL && *also != NULL; also++)
+        if (safeguard_vocabulary_find (vocabulary, *also) == (int)i)
+          safeguard_fields_add_alias (fields, *also, safeguard_fields_find (fields, declared->id));
+    }
+
+  return safeguard_fields_keep (policy, KEPT_AS, fields);
+}
+
+SafeguardFields *
+safeguard_facts_event_describe_step (SafeguardResult *result)
+{
+  const SafeguardVocabulary *vocabulary = safeguard_policy_peek_vocabulary (result->context.policy);
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+  g_autoptr (GListModel) questions = safeguard_ruling_get_questions (SAFEGUARD_RULING (result));
+  SafeguardFields *fields = safeguard_fields_new (SAFEGUARD_EVENT_FACTS, TITLE);
+  int fact;
+
+  for (guint i = 0; i < g_list_model_get_n_items (questions); i++)
+    {
+      const char *id = safeguard_question_get_fact (safeguard_list_peek (questions, i));
+
+      if (id != NULL && (fact = safeguard_vocabulary_find (vocabulary, id)) != SAFEGUARD_NO_FACT)
+        add_field (fields, vocabulary, (guint)fact);
+    }
+  if (fields->fields->len > 1)
+    return fields;
+
+  /* With nothing left to ask, the form is for new danger and for facts that have changed. */
+  if ((fact = safeguard_vocabulary_find (vocabulary, SAFEGUARD_FACT_DANGER)) != SAFEGUARD_NO_FACT)
+    add_field (fields, vocabulary, (guint)fact);
+  for (guint i = 0; i < events->len; i++)
+    if (strcmp (safeguard_event_get_event_type (events->pdata[i]), SAFEGUARD_EVENT_FACTS) == 0)
+      SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (events->pdata[i], NULL))
+        if ((fact = safeguard_vocabulary_find (vocabulary, value->key)) != SAFEGUARD_NO_FACT)
+          add_field (fields, vocabulary, (guint)fact);
+
+  return fields;
+}
+
+/* The policy's value for @role, or -1. A pack's own value comes before our names for a role. */
+static int
+find_role (const SafeguardVocabulary *vocabulary, int fact, const char *role)
+{
+  if (fact == SAFEGUARD_NO_FACT
+      || safeguard_vocabulary_get_fact (vocabulary, (guint)fact)->type != SAFEGUARD_FACT_CHOICE)
+    return -1;
+
+  int value = safeguard_vocabulary_find_value (vocabulary, (guint)fact, role);
+
+  return value >= 0 ? value
+                    : safeguard_vocabulary_find_value (vocabulary, (guint)fact,
+                                                       safeguard_reporter_understand (role));
+}
+
+gboolean
+safeguard_facts_event_check (SafeguardPolicy *policy, SafeguardEvent *event, GError **error)
+{
+  const char *role = safeguard_event_peek_particular (event, SAFEGUARD_FACT_REPORTER);
+  const SafeguardVocabulary *vocabulary = safeguard_policy_peek_vocabulary (policy);
+
+  return role == NULL || strcmp (role, UNKNOWN) == 0 || safeguard_reporter_is_known (role)
+         || find_role (vocabulary, safeguard_vocabulary_find (vocabulary, SAFEGUARD_FACT_REPORTER),
+                       role)
+                >= 0
+         || safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_VALUE, SAFEGUARD_FACT_REPORTER,
+                                   NULL,
+                                   "the role is not known. Use one from the event's schema, such "
+                                   "as teacher, professional or public");
+}
+
+/* --- filling in a case */
+
+/* NULL if the case is not a concern. */
+static SafeguardThresholds *
+get_thresholds (const SafeguardFactsFill *self)
+{
+  return SAFEGUARD_IS_CONCERN (self->record) ? SAFEGUARD_CONCERN (self->record)->thresholds : NULL;
+}
+
+/* Whether "yes" is the cautious answer to @fact. */
+static gboolean
+is_serious (const SafeguardFactsFill *self, guint fact)
+{
+  SafeguardThresholds *thresholds = get_thresholds (self);
+
+  if (thresholds == NULL || safeguard_duties_is_grave (thresholds->duties, fact))
+    return TRUE;
+
+  return thresholds->danger != NULL && safeguard_table_uses (thresholds->danger, fact);
+}
+
+/* Entries made on the day are in the order in which things happened. Entries made later need times
+ * to show it. */
+static gboolean
+is_order_unknown (SafeguardEvent *first, SafeguardEvent *second)
+{
+  const SafeguardMoment *a = safeguard_event_peek_moment (first);
+  const SafeguardMoment *b = safeguard_event_peek_moment (second);
+  gint64 recorded = safeguard_event_peek_recorded (second);
+
+  return first == second
+         || (a->day == b->day && !(a->has_time && b->has_time)
+             && (recorded == G_MININT64 || safeguard_moment_from_instant (recorded).day != b->day));
+}
+
+static void
+warn_of_disagreement (SafeguardFactsFill *self, SafeguardEvent *event, guint fact)
+{
+  g_autofree char *date = safeguard_day_number_to_text (safeguard_event_peek_moment (event)->day);
+  g_autofree char *name
+      = safeguard_vocabulary_name_fact (safeguard_facts_get_vocabulary (self->record->facts), fact);
+
+  safeguard_result_take_warning (
+      self->result, g_strdup_printf ("Entries for %s disagree about '%s'. This result takes the "
+                                     "answer as yes. Give both entries a time, or correct one.",
+                                     date, name));
+}
+
+/* Harm that was ruled out on an earlier date has to be considered again after a new sign. */
+static void
+reopen_harm (SafeguardFactsFill *self, SafeguardEvent *event, guint fact)
+{
+  SafeguardThresholds *thresholds = get_thresholds (self);
+  const SafeguardSigns *signs
+      = thresholds != NULL ? safeguard_duties_peek_signs (thresholds->duties) : NULL;
+
+  if (signs == NULL || !safeguard_signs_has (signs, fact))
+    return;
+
+  const GArray *asks = safeguard_signs_get_asks (signs);
+
+  for (guint i = 0; i < asks->len; i++)
+    {
+      guint harm = g_array_index (asks, guint, i);
+
+      if (safeguard_facts_get_flag (self->record->facts, harm) == SAFEGUARD_TRUTH_ABSENT
+          && safeguard_event_peek_moment (self->sources[harm])->day
+                 < safeguard_event_peek_moment (event)->day)
+        safeguard_facts_clear (self->record->facts, harm);
+    }
+}
+
+static gboolean
+set_flag (SafeguardFactsFill *self, SafeguardEvent *event, guint fact, const char *value)
+{
+  SafeguardFacts *facts = self->record->facts;
+  gboolean was_present = safeguard_facts_get_flag (facts, fact) == SAFEGUARD_TRUTH_PRESENT;
+  int answer = safeguard_word_to_answer (value);
+
+  if (answer < 0 && strcmp (value, UNKNOWN) != 0)
+    return FALSE;
+  if (answer != 1 && was_present && is_order_unknown (self->sources[fact], event)
+      && is_serious (self, fact))
+    {
+      warn_of_disagreement (self, event, fact);
+      return TRUE;
+    }
+  if (answer == 1 && !was_present)
+    reopen_harm (self, event, fact);
+  safeguard_facts_clear (facts, fact);
+  self->sources[fact] = event;
+
+  return answer < 0 || safeguard_facts_set_flag (facts, fact, answer, NULL);
+}
+
+/* Older packs do not have every role, so a concern can keep one apart from its facts. */
+static gboolean
+set_reporter (SafeguardCase *record, int fact, const char *role)
+{
+  int value = find_role (safeguard_facts_get_vocabulary (record->facts), fact, role);
+  gboolean is_known = safeguard_reporter_is_known (role);
+
+  if (fact != SAFEGUARD_NO_FACT)
+    safeguard_facts_clear (record->facts, (guint)fact);
+  if (SAFEGUARD_IS_CONCERN (record))
+    SAFEGUARD_CONCERN (record)->reporter
+        = value < 0 && is_known ? safeguard_reporter_understand (role) : NULL;
+
+  return value >= 0 ? safeguard_facts_set_choice (record->facts, (guint)fact, (guint)value, NULL)
+                    : is_known || strcmp (role, UNKNOWN) == 0;
+}
+
+static gboolean
+set_value (SafeguardFactsFill *self, SafeguardEvent *event, const char *name, const char *value)
+{
+  SafeguardFacts *facts = self->record->facts;
+  const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (facts);
+  int fact = safeguard_vocabulary_understand (vocabulary, name);
+  gint64 number;
+
+  if (strcmp (name, SAFEGUARD_FACT_REPORTER) == 0)
+    return set_reporter (self->record, fact, value);
+  if (fact == SAFEGUARD_NO_FACT)
+    return strcmp (value, UNKNOWN) == 0;
+
+  SafeguardFactType type = safeguard_vocabulary_get_fact (vocabulary, (guint)fact)->type;
+
+  if (type == SAFEGUARD_FACT_FLAG)
+    return set_flag (self, event, (guint)fact, value);
+  safeguard_facts_clear (facts, (guint)fact);
+  self->sources[fact] = event;
+
+  /* A choice may have its own value called "unknown". */
+  return (type == SAFEGUARD_FACT_CHOICE
+              ? safeguard_facts_set_named (facts, (guint)fact, value, NULL)
+              : safeguard_whole_number_parse (value, G_MININT64, G_MAXINT64, &number)
+                    && safeguard_facts_set_number (facts, (guint)fact, number, NULL))
+         || strcmp (value, UNKNOWN) == 0;
+}
+
+void
+safeguard_facts_fill_value (SafeguardFactsFill *self,
+                            SafeguardEvent *event,
+                            const char *name,
+                            const char *value)
+{
+  if (value != NULL && set_value (self, event, name, value))
+    return;
+
+  const char *shown = safeguard_field_name_safely (name);
+  g_autofree char *field = shown != NULL ? g_strdup_printf ("'%s'", shown) : g_strdup ("a field");
+  g_autofree char *date = safeguard_day_number_to_text (safeguard_event_peek_moment (event)->day);
+
+  safeguard_result_take_warning (
+      self->result, g_strdup_printf ("This result leaves out %s in the event '%s' of %s. The rules "
+                                     "in use do not have this fact or value. Correct the entry.",
+                                     field, safeguard_event_get_event_type (event), date));
+  /* It may be a sign of harm under a name that these rules do not know. */
+  if (SAFEGUARD_IS_CONCERN (self->record)
+      && (value == NULL || safeguard_word_to_answer (value) != 0))
+    {
+      safeguard_concern_add_not_understood (SAFEGUARD_CONCERN (self->record), field);
+      safeguard_concern_hear_sign (SAFEGUARD_CONCERN (self->record), name);
+    }
+}
+
+void
+safeguard_facts_fill_event (SafeguardFactsFill *self, SafeguardEvent *event)
+{
+  const char *type = safeguard_event_get_event_type (event);
+
+  if (strcmp (type, SAFEGUARD_EVENT_FACTS) != 0)
+    {
+      SafeguardThresholds *thresholds = get_thresholds (self);
+
+      if (thresholds != NULL && safeguard_thresholds_is_sign (thresholds, type))
+        safeguard_facts_fill_value (self, event, type, "yes");
+      return;
+    }
+  SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (event, NULL))
+    if (!g_str_has_prefix (value->key, "x-")
+        && strcmp (value->key, SAFEGUARD_FIELD_RECORDED_BY) != 0
+        && !safeguard_value_is_empty (value))
+      safeguard_facts_fill_value (self, event, value->key,
+                                  value->kind == SAFEGUARD_NODE_SCALAR ? value->text : NULL);
+}

@@ -1,0 +1,8 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-case-facts-private.h"
+
+/* Applies @events, which are in order and include notes or their reviews. Returns the fields of
+ * each review that is still needed. (transfer full) */
+GPtrArray *safeguard_case_notes_fill (SafeguardFactsFill *fill, const GPtrArray *events);

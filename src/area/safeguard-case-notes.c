@@ -1,0 +1,302 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Combines the notes of a record with their reviews. A rejection applies only to the note that was
+ * reviewed, so it can never hide what another note says. */
+#include "safeguard-case-notes-private.h"
+
+#include <string.h>
+
+#include "safeguard-note-review-private.h"
+#include "safeguard-result-private.h"
+#include "safeguard-stored-note-private.h"
+
+typedef struct
+{
+  SafeguardEvent *event;
+  char *checksum;
+  SafeguardNotes *read;
+  SafeguardNotes *settled; /* on its own */
+  GHashTable *answers;     /* from a fact to its value in the last review that has one */
+} Note;
+
+typedef struct
+{
+  SafeguardFactsFill *fill;
+  const SafeguardVocabulary *vocabulary;
+  GPtrArray *notes;
+  GHashTable *by_id;
+} Notes;
+
+static void
+free_note (gpointer data)
+{
+  Note *note = data;
+
+  g_free (note->checksum);
+  safeguard_notes_free (note->read);
+  g_clear_pointer (&note->settled, safeguard_notes_free);
+  g_hash_table_unref (note->answers);
+  g_free (note);
+}
+
+static gboolean
+is_type (SafeguardEvent *event, const char *type)
+{
+  return strcmp (safeguard_event_get_event_type (event), type) == 0;
+}
+
+static gboolean
+is_present (const Notes *self, const char *id)
+{
+  int fact = safeguard_vocabulary_find (self->vocabulary, id);
+
+  return fact != SAFEGUARD_NO_FACT
+         && safeguard_vocabulary_get_fact (self->vocabulary, (guint)fact)->type
+                == SAFEGUARD_FACT_FLAG
+         && safeguard_facts_get_flag (self->fill->record->facts, (guint)fact)
+                == SAFEGUARD_TRUTH_PRESENT;
+}
+
+static void
+add_note (Notes *self, SafeguardEvent *event)
+{
+  Note *note = g_new0 (Note, 1);
+
+  note->event = event;
+  note->checksum = safeguard_note_get_checksum (event);
+  note->read
+      = safeguard_stored_note_load (self->vocabulary, safeguard_event_peek_payload (event, NULL));
+  note->answers = g_hash_table_new (g_str_hash, g_str_equal);
+  g_ptr_array_add (self->notes, note);
+  g_hash_table_insert (self->by_id, (gpointer)safeguard_event_get_id (event), note);
+}
+
+/* --- reviews */
+
+static Note *
+find_reviewed (const Notes *self, SafeguardEvent *review)
+{
+  const char *id = safeguard_event_peek_particular (review, SAFEGUARD_FIELD_NOTE);
+
+  return id != NULL ? g_hash_table_lookup (self->by_id, id) : NULL;
+}
+
+static gboolean
+says (const SafeguardNode *value, const char *answer)
+{
+  return value->kind == SAFEGUARD_NODE_SCALAR && strcmp (value->text, answer) == 0
+         && !g_str_has_prefix (value->key, "x-") && strcmp (value->key, SAFEGUARD_FIELD_NOTE) != 0
+         && strcmp (value->key, SAFEGUARD_FIELD_RECORDED_BY) != 0;
+}
+
+static void
+collect_answers (Notes *self, SafeguardEvent *review)
+{
+  Note *note = find_reviewed (self, review);
+  const char *checksum = safeguard_event_peek_particular (review, SAFEGUARD_FIELD_NOTE_CHECKSUM);
+
+  if (note == NULL)
+    return;
+  SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (review, NULL))
+    if (says (value, SAFEGUARD_REVIEW_CONFIRMED)
+        || (says (value, SAFEGUARD_REVIEW_REJECTED)
+            && (checksum == NULL || strcmp (checksum, note->checksum) == 0)))
+      g_hash_table_insert (note->answers, (gpointer)value->key, (gpointer)value);
+}
+
+/* What a person confirmed still counts after its note has been retracted. */
+static void
+confirm (Notes *self, SafeguardEvent *review)
+{
+  Note *note = find_reviewed (self, review);
+  gboolean confirms = FALSE;
+
+  SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (review, NULL))
+    if (says (value, SAFEGUARD_REVIEW_CONFIRMED)
+        && (note == NULL || g_hash_table_lookup (note->answers, value->key) == value))
+      {
+        safeguard_facts_fill_value (self->fill, review, value->key, "yes");
+        confirms = TRUE;
+      }
+  if (note != NULL || !confirms)
+    return;
+
+  g_autofree char *date = safeguard_day_number_to_text (safeguard_event_peek_moment (review)->day);
+
+  safeguard_result_take_warning (
+      self->fill->result,
+      g_strdup_printf ("The review of %s confirms facts from a note that was retracted or has a "
+                       "later date. They still count. If they are wrong, retract the review.",
+                       date));
+}
+
+/* A confirmed fact that has changed since is not assumed again from the same note. */
+static void
+settle (Notes *self, Note *note)
+{
+  const char *hinted = safeguard_hint_get_fact (note->read->hint);
+  GHashTableIter iter;
+  gpointer fact;
+
+  g_hash_table_iter_init (&iter, note->answers);
+  while (g_hash_table_iter_next (&iter, &fact, NULL))
+    if (safeguard_note_can_review (note->read, fact) && !is_present (self, fact))
+      safeguard_notes_reject (note->read, fact);
+  if (hinted != NULL && note->read->hint < SAFEGUARD_LEADS_TO_SIGN
+      && safeguard_notes_is_rejected (note->read, hinted))
+    note->read->hint = SAFEGUARD_LEADS_TO_NONE;
+  note->settled = safeguard_notes_settle (note->read, self->fill->record->facts);
+}
+
+/* A note that repeats a fact is the latest source of it. */
+static void
+date_facts (Notes *self, const Note *note)
+{
+  SafeguardEvent **sources = self->fill->sources;
+
+  for (guint i = 0; i < note->settled->suggestions->len; i++)
+    {
+      const SafeguardSuggestion *one = note->settled->suggestions->pdata[i];
+      int fact = safeguard_vocabulary_find (self->vocabulary, one->fact);
+
+      if (one->said == SAFEGUARD_MENTION_STATED
+          && one->state == SAFEGUARD_SUGGESTION_STATE_CONFIRMED
+          && !g_hash_table_contains (note->answers, one->fact)
+          && safeguard_moment_compare (safeguard_event_peek_moment (note->event),
+                                       safeguard_event_peek_moment (sources[fact]))
+                 > 0)
+        sources[fact] = note->event;
+    }
+}
+
+static void
+ask_about (const Notes *self, const Note *note, const char *fact, GPtrArray *open)
+{
+  if (fact != NULL && safeguard_vocabulary_find (self->vocabulary, fact) != SAFEGUARD_NO_FACT
+      && !is_present (self, fact) && !g_hash_table_contains (note->answers, fact))
+    g_ptr_array_add (open, (gpointer)fact);
+}
+
+/* The facts that a person still has to confirm or reject. A hint is asked about only if no
+ * suggestion accounts for it. (transfer container) */
+static GPtrArray *
+list_open (const Notes *self, const Note *note)
+{
+  const SafeguardNotes *settled = note->settled;
+  GPtrArray *open = g_ptr_array_new ();
+  SafeguardLeadsTo named = SAFEGUARD_LEADS_TO_NONE;
+
+  if (settled->hint == SAFEGUARD_LEADS_TO_DANGER)
+    ask_about (self, note, SAFEGUARD_FACT_DANGER, open);
+  for (guint i = 0; i < settled->suggestions->len; i++)
+    {
+      const SafeguardSuggestion *one = settled->suggestions->pdata[i];
+
+      if (safeguard_suggestion_is_pending (one))
+        g_ptr_array_add (open, one->fact);
+      if (safeguard_suggestion_is_assumed (one)
+          || one->state == SAFEGUARD_SUGGESTION_STATE_CONFIRMED)
+        named = MAX (named, one->leads_to);
+    }
+  if (named >= SAFEGUARD_LEADS_TO_SIGN)
+    return open;
+  if (settled->doubts_harm || settled->hint >= SAFEGUARD_LEADS_TO_SIGN)
+    ask_about (self, note, SAFEGUARD_FACT_ANY_SIGN, open);
+  if (settled->hint > named && settled->hint < SAFEGUARD_LEADS_TO_SIGN)
+    ask_about (self, note, safeguard_hint_get_fact (settled->hint), open);
+
+  return open;
+}
+
+/* --- several notes */
+
+/* Removes the rejected suggestions. Unless @only_in is NULL, it removes only those that it has. */
+static void
+remove_rejected (SafeguardNotes *note, const SafeguardNotes *only_in)
+{
+  for (guint i = note->suggestions->len; i > 0; i--)
+    {
+      const SafeguardSuggestion *one = note->suggestions->pdata[i - 1];
+
+      if (one->state == SAFEGUARD_SUGGESTION_STATE_REJECTED
+          && (only_in == NULL || safeguard_notes_find (only_in, one->fact) != NULL))
+        g_ptr_array_remove_index (note->suggestions, i - 1);
+    }
+}
+
+/* The rules apply a rejection to all the notes at once. So the notes are first combined without the
+ * rejected suggestions, which are added only if that changes nothing else. (transfer full) */
+static SafeguardNotes *
+combine (Notes *self)
+{
+  g_autoptr (SafeguardNotes) live = safeguard_notes_new ();
+
+  for (guint i = 0; i < self->notes->len; i++)
+    {
+      const Note *note = self->notes->pdata[i];
+      g_autoptr (SafeguardNotes) rest = safeguard_notes_copy (note->settled);
+
+      remove_rejected (rest, NULL);
+      if (safeguard_notes_is_rejected (rest, SAFEGUARD_FACT_DANGER))
+        rest->traits = (SafeguardNoteTraits){.implicates_family = rest->traits.implicates_family};
+      safeguard_stored_note_merge (live, self->vocabulary, rest, rest);
+    }
+
+  g_autoptr (SafeguardNotes) all = safeguard_notes_copy (live);
+
+  for (guint i = 0; i < self->notes->len; i++)
+    {
+      const Note *note = self->notes->pdata[i];
+      g_autoptr (SafeguardNotes) rest = safeguard_notes_copy (note->settled);
+
+      remove_rejected (rest, live);
+      safeguard_stored_note_merge (all, self->vocabulary, rest, live);
+      for (guint j = 0; j < rest->rejected->len; j++)
+        if (safeguard_notes_find (live, rest->rejected->pdata[j]) == NULL)
+          safeguard_notes_reject (all, rest->rejected->pdata[j]);
+    }
+
+  g_autoptr (SafeguardNotes) settled = safeguard_notes_settle (all, self->fill->record->facts);
+
+  return settled->hint == live->hint && settled->doubts_harm == live->doubts_harm
+             ? g_steal_pointer (&all)
+             : g_steal_pointer (&live);
+}
+
+GPtrArray *
+safeguard_case_notes_fill (SafeguardFactsFill *fill, const GPtrArray *events)
+{
+  g_autoptr (GPtrArray) notes = g_ptr_array_new_with_free_func (free_note);
+  g_autoptr (GHashTable) by_id = g_hash_table_new (g_str_hash, g_str_equal);
+  Notes self = {fill, safeguard_facts_get_vocabulary (fill->record->facts), notes, by_id};
+  GPtrArray *reviews = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_fields_unref);
+
+  for (guint i = 0; i < events->len; i++)
+    if (is_type (events->pdata[i], SAFEGUARD_EVENT_NOTE))
+      add_note (&self, events->pdata[i]);
+  for (guint i = 0; i < events->len; i++)
+    if (is_type (events->pdata[i], SAFEGUARD_EVENT_NOTE_REVIEWED))
+      collect_answers (&self, events->pdata[i]);
+  for (guint i = 0; i < events->len; i++)
+    if (is_type (events->pdata[i], SAFEGUARD_EVENT_NOTE_REVIEWED))
+      confirm (&self, events->pdata[i]);
+    else
+      safeguard_facts_fill_event (fill, events->pdata[i]);
+  for (guint i = 0; i < notes->len; i++)
+    {
+      Note *note = notes->pdata[i];
+
+      settle (&self, note);
+      date_facts (&self, note);
+
+      g_autoptr (GPtrArray) open = list_open (&self, note);
+
+      if (open->len > 0)
+        g_ptr_array_add (reviews,
+                         safeguard_note_review_describe_step (self.vocabulary, note->event, open));
+    }
+  if (notes->len > 0)
+    fill->record->notes = notes->len == 1 ? safeguard_notes_copy (((Note *)notes->pdata[0])->read)
+                                          : combine (&self);
+
+  return reviews;
+}

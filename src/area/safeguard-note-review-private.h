@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-case-events-private.h"
+
+/* The event `note-reviewed`. */
+
+#define SAFEGUARD_FIELD_NOTE "note"
+#define SAFEGUARD_FIELD_NOTE_CHECKSUM "note-checksum"
+#define SAFEGUARD_REVIEW_CONFIRMED "confirmed"
+#define SAFEGUARD_REVIEW_REJECTED "rejected"
+
+/* A table for any note of the record. (transfer full) */
+SafeguardFields *safeguard_note_review_describe (const SafeguardContext *context);
+/* A table for @note, with a field for each id in @facts. (transfer full) */
+SafeguardFields *safeguard_note_review_describe_step (const SafeguardVocabulary *vocabulary,
+                                                      SafeguardEvent *note,
+                                                      const GPtrArray *facts);
+gboolean safeguard_note_review_complete (const SafeguardContext *context,
+                                         const SafeguardNode *given,
+                                         SafeguardJson *json,
+                                         GError **error);
+gboolean safeguard_note_review_check (const SafeguardContext *context,
+                                      SafeguardEvent *event,
+                                      GError **error);
+/* Identifies the text of @note. A review stores it, so that a rejection does not apply to words
+ * that a correction has added. (transfer full) */
+char *safeguard_note_get_checksum (SafeguardEvent *note);
+/* The fact that confirms or rejects a hint of this severity, or NULL. */
+const char *safeguard_hint_get_fact (SafeguardLeadsTo hint);
+/* Whether a review of @note can confirm or reject @fact. */
+gboolean safeguard_note_can_review (const SafeguardNotes *note, const char *fact);

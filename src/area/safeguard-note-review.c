@@ -1,0 +1,205 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-note-review-private.h"
+
+#include <string.h>
+
+#include "safeguard-case-facts-private.h"
+#include "safeguard-policy-private.h"
+#include "safeguard-stored-note-private.h"
+
+#define CHECKSUM_LENGTH 16
+
+char *
+safeguard_note_get_checksum (SafeguardEvent *note)
+{
+  const char *text = safeguard_event_peek_particular (note, SAFEGUARD_FIELD_NOTE_TEXT);
+  char *checksum = g_compute_checksum_for_string (G_CHECKSUM_SHA256, text != NULL ? text : "", -1);
+
+  checksum[CHECKSUM_LENGTH] = '\0';
+
+  return checksum;
+}
+
+const char *
+safeguard_hint_get_fact (SafeguardLeadsTo hint)
+{
+  static const char *const facts[] = {
+      [SAFEGUARD_LEADS_TO_HELP] = "additional-need",
+      [SAFEGUARD_LEADS_TO_NEED] = "significant-welfare-concern",
+      [SAFEGUARD_LEADS_TO_SIGN] = SAFEGUARD_FACT_ANY_SIGN,
+      [SAFEGUARD_LEADS_TO_ENQUIRIES] = SAFEGUARD_FACT_ANY_SIGN,
+      [SAFEGUARD_LEADS_TO_DANGER] = SAFEGUARD_FACT_DANGER,
+  };
+
+  return facts[hint];
+}
+
+gboolean
+safeguard_note_can_review (const SafeguardNotes *note, const char *fact)
+{
+  return safeguard_notes_find (note, fact) != NULL
+         || g_strcmp0 (safeguard_hint_get_fact (note->hint), fact) == 0
+         || (strcmp (fact, SAFEGUARD_FACT_ANY_SIGN) == 0
+             && (note->doubts_harm || note->hint == SAFEGUARD_LEADS_TO_DANGER));
+}
+
+/* --- fields */
+
+static SafeguardFields *
+begin_fields (void)
+{
+  SafeguardFields *fields
+      = safeguard_fields_new (SAFEGUARD_EVENT_NOTE_REVIEWED, "Check what the note suggests");
+
+  fields->unknown_field = SAFEGUARD_ERROR_UNKNOWN_FACT;
+  safeguard_fields_add (fields, SAFEGUARD_FIELD_NOTE, "Which note?", SAFEGUARD_FIELD_TEXT)
+      ->is_required
+      = TRUE;
+  safeguard_fields_add (fields, SAFEGUARD_FIELD_NOTE_CHECKSUM, "Checksum", SAFEGUARD_FIELD_TEXT)
+      ->is_derived
+      = TRUE;
+
+  return fields;
+}
+
+static SafeguardField *
+add_fact (SafeguardFields *fields, const SafeguardVocabulary *vocabulary, guint fact)
+{
+  g_autofree char *title = safeguard_fact_make_title (vocabulary, fact);
+  SafeguardField *field = safeguard_fields_add (
+      fields, safeguard_vocabulary_get_ids (vocabulary)[fact], title, SAFEGUARD_FIELD_CHOICE);
+
+  safeguard_field_add_choice (field, SAFEGUARD_REVIEW_CONFIRMED, "Yes, confirm this");
+  safeguard_field_add_choice (field, SAFEGUARD_REVIEW_REJECTED, "Reject this suggestion");
+
+  return field;
+}
+
+static void
+show (SafeguardFields *fields, const char *fact)
+{
+  SafeguardField *field = fact != NULL ? safeguard_fields_find (fields, fact) : NULL;
+
+  if (field != NULL)
+    field->is_hidden = FALSE;
+}
+
+static gboolean
+is_note (SafeguardEvent *event)
+{
+  return strcmp (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_NOTE) == 0;
+}
+
+/* The form shows only what the notes suggest. The other facts are in the table so that check() can
+ * say why they are wrong, and so that a correction can remove them. */
+SafeguardFields *
+safeguard_note_review_describe (const SafeguardContext *context)
+{
+  const SafeguardVocabulary *vocabulary = safeguard_policy_peek_vocabulary (context->policy);
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+  SafeguardFields *fields = begin_fields ();
+
+  for (guint i = 0; i < safeguard_vocabulary_get_n_facts (vocabulary); i++)
+    {
+      const SafeguardFactDeclaration *declared = safeguard_vocabulary_get_fact (vocabulary, i);
+
+      if (declared->type != SAFEGUARD_FACT_FLAG)
+        continue;
+
+      SafeguardField *field = add_fact (fields, vocabulary, i);
+
+      field->is_hidden = TRUE;
+      for (const char *const *also = declared->also; also != NULL && *also != NULL; also++)
+        if (safeguard_vocabulary_find (vocabulary, *also) == (int)i)
+          safeguard_fields_add_alias (fields, *also, field);
+    }
+  for (guint i = 0; i < events->len; i++)
+    {
+      const SafeguardNode *stored = is_note (events->pdata[i])
+                                        ? safeguard_event_peek_payload (events->pdata[i], NULL)
+                                        : NULL;
+      const SafeguardNode *suggested = safeguard_node_get (stored, SAFEGUARD_FIELD_SUGGESTED);
+
+      if (stored == NULL)
+        continue;
+      show (fields, SAFEGUARD_FACT_ANY_SIGN);
+      if (suggested != NULL)
+        SAFEGUARD_NODE_FOREACH (one, suggested)
+          show (fields, safeguard_node_say (one, "fact"));
+      show (fields, safeguard_hint_get_fact (safeguard_stored_note_get_hint (stored)));
+    }
+
+  return fields;
+}
+
+SafeguardFields *
+safeguard_note_review_describe_step (const SafeguardVocabulary *vocabulary,
+                                     SafeguardEvent *note,
+                                     const GPtrArray *facts)
+{
+  SafeguardFields *fields = begin_fields ();
+  SafeguardField *which = safeguard_fields_find (fields, SAFEGUARD_FIELD_NOTE);
+  g_autofree char *date = safeguard_moment_to_text (safeguard_event_peek_moment (note));
+  g_autofree char *title = g_strdup_printf ("The note of %s", date);
+
+  which->preset = g_strdup (safeguard_event_get_id (note));
+  safeguard_field_add_choice (which, which->preset, title);
+  for (guint i = 0; i < facts->len; i++)
+    add_fact (fields, vocabulary, (guint)safeguard_vocabulary_find (vocabulary, facts->pdata[i]));
+
+  return fields;
+}
+
+/* --- checks */
+
+static SafeguardEvent *
+find_note (const SafeguardContext *context, const char *id, GError **error)
+{
+  SafeguardEvent *note = id != NULL ? safeguard_history_find (context->history, id) : NULL;
+
+  if (note != NULL && is_note (note) && strcmp (safeguard_event_get_id (note), id) == 0)
+    return note;
+  safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY, SAFEGUARD_FIELD_NOTE, NULL,
+                         "the record has no note with this id, or the note was retracted");
+
+  return NULL;
+}
+
+gboolean
+safeguard_note_review_complete (const SafeguardContext *context,
+                                const SafeguardNode *given,
+                                SafeguardJson *json,
+                                GError **error)
+{
+  SafeguardEvent *note
+      = find_note (context, safeguard_node_say (given, SAFEGUARD_FIELD_NOTE), error);
+  g_autofree char *checksum = note != NULL ? safeguard_note_get_checksum (note) : NULL;
+
+  if (note != NULL)
+    safeguard_json_add_text (json, SAFEGUARD_FIELD_NOTE_CHECKSUM, checksum);
+
+  return note != NULL;
+}
+
+gboolean
+safeguard_note_review_check (const SafeguardContext *context, SafeguardEvent *event, GError **error)
+{
+  const SafeguardVocabulary *vocabulary = safeguard_policy_peek_vocabulary (context->policy);
+  SafeguardEvent *stored
+      = find_note (context, safeguard_event_peek_particular (event, SAFEGUARD_FIELD_NOTE), error);
+
+  if (stored == NULL)
+    return FALSE;
+
+  g_autoptr (SafeguardNotes) note
+      = safeguard_stored_note_load (vocabulary, safeguard_event_peek_payload (stored, NULL));
+
+  SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (event, NULL))
+    if (safeguard_vocabulary_find (vocabulary, value->key) != SAFEGUARD_NO_FACT
+        && !safeguard_note_can_review (note, value->key))
+      return safeguard_field_error (
+          error, SAFEGUARD_ERROR_UNKNOWN_FACT, value->key, NULL,
+          "the note does not suggest this fact. Record it in a facts event instead");
+
+  return TRUE;
+}

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-notes-private.h"
+
+/* A note is read once, when it is added. Its event stores everything that the reader found, so that
+ * a later reader cannot change an old result. */
+
+#define SAFEGUARD_FIELD_NOTE_TEXT "text"
+#define SAFEGUARD_FIELD_SUGGESTED "suggested"
+#define SAFEGUARD_FIELD_READING "reading"
+
+/* Fails if @text is too long to read. @field is named in the error. */
+gboolean safeguard_stored_note_check (const char *field, const char *text, GError **error);
+/* Reads @text, and writes the members `suggested` and `reading`. */
+void safeguard_stored_note_write (const SafeguardVocabulary *vocabulary,
+                                  const char *text,
+                                  SafeguardJson *json);
+/* What the fields of a note's event suggest. If another program wrote the event without `reading`,
+ * its text is read now. (transfer full) */
+SafeguardNotes *safeguard_stored_note_load (const SafeguardVocabulary *vocabulary,
+                                            const SafeguardNode *fields);
+/* The severity of the hint in those fields. */
+SafeguardLeadsTo safeguard_stored_note_get_hint (const SafeguardNode *fields);
+/* Adds the suggestions of @note to @all, and everything else from @hints. */
+void safeguard_stored_note_merge (SafeguardNotes *all,
+                                  const SafeguardVocabulary *vocabulary,
+                                  const SafeguardNotes *note,
+                                  const SafeguardNotes *hints);

@@ -1,0 +1,285 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-stored-note-private.h"
+
+#include <string.h>
+
+#include "safeguard-event-error-private.h"
+#include "safeguard-nick-private.h"
+#include "safeguard-phrase-private.h"
+
+/* An older age is probably a parent's. */
+#define MAX_AGE 17
+
+/* The stored names of SafeguardLeadsTo. */
+static const char *const severities[] = {"none", "help", "need", "sign", "enquiries", "danger"};
+
+static void
+add_one (SafeguardNotes *notes,
+         const SafeguardVocabulary *vocabulary,
+         SafeguardMeaning meaning,
+         SafeguardMention said,
+         const char *words)
+{
+  static const SafeguardNoteTraits no_traits = {FALSE, SAFEGUARD_EMERGENCY_SERVICE_NONE, FALSE};
+  SafeguardTaken one = {.meaning = &meaning,
+                        .said = said == SAFEGUARD_MENTION_STATED   ? SAFEGUARD_SAID_PRESENT
+                                : said == SAFEGUARD_MENTION_DENIED ? SAFEGUARD_SAID_DENIED
+                                                                   : SAFEGUARD_SAID_DOUBTED,
+                        .words = (char *)words};
+  gpointer items[] = {&one};
+
+  safeguard_notes_add (notes, vocabulary, &(GPtrArray){items, 1}, &no_traits);
+}
+
+/* Adds what a note says apart from its suggestions. */
+static void
+add_hints (SafeguardNotes *notes, const SafeguardVocabulary *vocabulary, const SafeguardNotes *from)
+{
+  gboolean is_understood = notes->is_understood || from->is_understood;
+
+  safeguard_notes_add (notes, vocabulary, &(GPtrArray){NULL, 0}, &from->traits);
+  add_one (notes, vocabulary,
+           (SafeguardMeaning){
+               .name = from->hint_name, .leads_to = from->hint, .is_abuse = from->hints_at_abuse},
+           SAFEGUARD_MENTION_STATED, NULL);
+  notes->doubts_harm |= from->doubts_harm;
+  notes->is_understood = is_understood;
+  if (notes->age < 0)
+    notes->age = from->age;
+}
+
+void
+safeguard_stored_note_merge (SafeguardNotes *all,
+                             const SafeguardVocabulary *vocabulary,
+                             const SafeguardNotes *note,
+                             const SafeguardNotes *hints)
+{
+  for (guint i = 0; i < note->suggestions->len; i++)
+    {
+      const SafeguardSuggestion *one = note->suggestions->pdata[i];
+
+      add_one (all, vocabulary,
+               (SafeguardMeaning){one->fact, one->name, one->leads_to, one->fact, one->is_abuse},
+               one->said, one->words);
+    }
+  add_hints (all, vocabulary, hints);
+}
+
+/* --- reading the text */
+
+static int
+find_flag (const SafeguardVocabulary *vocabulary, const char *name)
+{
+  int fact = safeguard_vocabulary_understand (vocabulary, name);
+
+  return fact != SAFEGUARD_NO_FACT
+                 && safeguard_vocabulary_get_fact (vocabulary, (guint)fact)->type
+                        == SAFEGUARD_FACT_FLAG
+             ? fact
+             : SAFEGUARD_NO_FACT;
+}
+
+/* A text that is the name of a fact states that fact. */
+static void
+read_part (SafeguardNotes *notes, const SafeguardVocabulary *vocabulary, const char *text)
+{
+  SafeguardNoteTraits traits;
+  g_autoptr (GPtrArray) taken = safeguard_words_read_note (text, &traits);
+  int fact = find_flag (vocabulary, text);
+  int age = notes->age < 0 ? safeguard_words_read_age (text) : -1;
+
+  if (fact != SAFEGUARD_NO_FACT)
+    {
+      g_autofree char *name = safeguard_vocabulary_name_fact (vocabulary, (guint)fact);
+
+      g_ptr_array_unref (taken);
+      taken = safeguard_words_take_as_name (text, safeguard_vocabulary_get_ids (vocabulary)[fact],
+                                            name);
+      traits.is_plain_danger
+          = ((SafeguardTaken *)taken->pdata[0])->meaning->leads_to == SAFEGUARD_LEADS_TO_DANGER;
+    }
+  safeguard_notes_add (notes, vocabulary, taken, &traits);
+  if (age >= 0 && age <= MAX_AGE)
+    notes->age = age;
+}
+
+/* A list that starts with a fact, such as "neglect, overdose", is also read item by item. */
+static void
+read_text (SafeguardNotes *notes, const SafeguardVocabulary *vocabulary, const char *text)
+{
+  g_autofree char *whole = g_strstrip (g_strdup (text));
+  g_auto (GStrv) items = g_strsplit_set (whole, ",;\n", -1);
+
+  read_part (notes, vocabulary, whole);
+  if (items[0] == NULL || items[1] == NULL
+      || find_flag (vocabulary, g_strstrip (items[0])) == SAFEGUARD_NO_FACT)
+    return;
+  for (char **item = items; *item != NULL; item++)
+    if (*g_strstrip (*item) != '\0')
+      read_part (notes, vocabulary, *item);
+}
+
+gboolean
+safeguard_stored_note_check (const char *field, const char *text, GError **error)
+{
+  return strlen (text) <= SAFEGUARD_WORDS_MAX_LENGTH
+         || safeguard_field_error (error, SAFEGUARD_ERROR_TOO_LARGE, field, NULL,
+                                   "the note is longer than %d bytes, so it was not read. Split it "
+                                   "into shorter notes. If a child is in danger, call 999",
+                                   SAFEGUARD_WORDS_MAX_LENGTH);
+}
+
+/* --- the stored form. A member is left out if it is false or has no value. */
+
+static void
+write_flag (SafeguardJson *json, const char *name, gboolean value)
+{
+  if (value)
+    safeguard_json_add_boolean (json, name, TRUE);
+}
+
+static void
+write_suggestion (gpointer suggestion, SafeguardJson *json)
+{
+  const SafeguardSuggestion *one = suggestion;
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "fact", one->fact);
+  safeguard_json_add_text (json, "name", one->name);
+  safeguard_json_add_text (json, "words", one->words);
+  safeguard_json_add_nick (json, "said", SAFEGUARD_TYPE_MENTION, (int)one->said);
+  safeguard_json_add_text (json, "leads-to", severities[one->leads_to]);
+  write_flag (json, "abuse", one->is_abuse);
+  safeguard_json_end_object (json);
+}
+
+void
+safeguard_stored_note_write (const SafeguardVocabulary *vocabulary,
+                             const char *text,
+                             SafeguardJson *json)
+{
+  g_autoptr (SafeguardNotes) note = safeguard_notes_new ();
+
+  read_text (note, vocabulary, text);
+  safeguard_json_add_items (json, SAFEGUARD_FIELD_SUGGESTED, note->suggestions, write_suggestion);
+  safeguard_json_set_name (json, SAFEGUARD_FIELD_READING);
+  safeguard_json_begin_object (json);
+  safeguard_json_add_boolean (json, "understood", note->is_understood);
+  if (note->hint != SAFEGUARD_LEADS_TO_NONE)
+    {
+      safeguard_json_add_text (json, "leads-to", severities[note->hint]);
+      safeguard_json_add_text (json, "name", note->hint_name);
+    }
+  write_flag (json, "abuse", note->hints_at_abuse);
+  write_flag (json, "doubts-harm", note->doubts_harm);
+  write_flag (json, "plain-danger", note->traits.is_plain_danger);
+  write_flag (json, "implicates-family", note->traits.implicates_family);
+  if (note->traits.service != SAFEGUARD_EMERGENCY_SERVICE_NONE)
+    safeguard_json_add_nick (json, "emergency-service", SAFEGUARD_TYPE_EMERGENCY_SERVICE,
+                             (int)note->traits.service);
+  if (note->age >= 0)
+    safeguard_json_add_integer (json, "age", note->age);
+  safeguard_json_end_object (json);
+}
+
+static const char *
+get_text (const SafeguardNode *map, const char *name, const char *otherwise)
+{
+  const char *text = safeguard_node_say (map, name);
+
+  return text != NULL ? text : otherwise;
+}
+
+static gboolean
+get_flag (const SafeguardNode *map, const char *name)
+{
+  return safeguard_word_to_answer (get_text (map, name, "no")) == 1;
+}
+
+/* A name that this version does not know counts as a sign of harm. */
+static SafeguardLeadsTo
+get_severity (const SafeguardNode *map)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (severities); i++)
+    if (strcmp (severities[i], get_text (map, "leads-to", severities[0])) == 0)
+      return (SafeguardLeadsTo)i;
+
+  return SAFEGUARD_LEADS_TO_SIGN;
+}
+
+SafeguardLeadsTo
+safeguard_stored_note_get_hint (const SafeguardNode *fields)
+{
+  return get_severity (safeguard_node_get (fields, SAFEGUARD_FIELD_READING));
+}
+
+static int
+get_enum (const SafeguardNode *map, const char *name, GType type, int otherwise)
+{
+  const char *nick;
+
+  for (int value = 0; (nick = safeguard_nick (type, value)) != NULL; value++)
+    if (g_strcmp0 (nick, safeguard_node_say (map, name)) == 0)
+      return value;
+
+  return otherwise;
+}
+
+static void
+load_suggestion (SafeguardNotes *note,
+                 const SafeguardVocabulary *vocabulary,
+                 const SafeguardNode *stored)
+{
+  const char *fact = safeguard_node_say (stored, "fact");
+
+  if (stored->kind == SAFEGUARD_NODE_SCALAR && find_flag (vocabulary, stored->text) >= 0)
+    read_part (note, vocabulary, stored->text);
+  else if (fact != NULL)
+    add_one (note, vocabulary,
+             (SafeguardMeaning){fact, get_text (stored, "name", fact), get_severity (stored), fact,
+                                get_flag (stored, "abuse")},
+             get_enum (stored, "said", SAFEGUARD_TYPE_MENTION, SAFEGUARD_MENTION_STATED),
+             get_text (stored, "words", ""));
+}
+
+static void
+load_reading (SafeguardNotes *note,
+              const SafeguardVocabulary *vocabulary,
+              const SafeguardNode *reading)
+{
+  gint64 age = -1;
+  SafeguardNotes hints = {
+      .is_understood = get_flag (reading, "understood"),
+      .hint = get_severity (reading),
+      .hint_name = (char *)get_text (reading, "name", safeguard_phrase ("note-possible-harm")),
+      .hints_at_abuse = get_flag (reading, "abuse"),
+      .doubts_harm = get_flag (reading, "doubts-harm"),
+      .traits = {get_flag (reading, "plain-danger"),
+                 get_enum (reading, "emergency-service", SAFEGUARD_TYPE_EMERGENCY_SERVICE,
+                           SAFEGUARD_EMERGENCY_SERVICE_NONE),
+                 get_flag (reading, "implicates-family")},
+  };
+
+  g_ascii_string_to_signed (get_text (reading, "age", ""), 10, 0, MAX_AGE, &age, NULL);
+  hints.age = (int)age;
+  add_hints (note, vocabulary, &hints);
+}
+
+SafeguardNotes *
+safeguard_stored_note_load (const SafeguardVocabulary *vocabulary, const SafeguardNode *fields)
+{
+  const SafeguardNode *suggested = safeguard_node_get (fields, SAFEGUARD_FIELD_SUGGESTED);
+  const SafeguardNode *reading = safeguard_node_get (fields, SAFEGUARD_FIELD_READING);
+  gboolean has_list = suggested != NULL && suggested->kind == SAFEGUARD_NODE_LIST;
+  SafeguardNotes *note = safeguard_notes_new ();
+
+  if (has_list && reading != NULL && reading->kind == SAFEGUARD_NODE_MAP)
+    load_reading (note, vocabulary, reading);
+  else
+    read_text (note, vocabulary, get_text (fields, SAFEGUARD_FIELD_NOTE_TEXT, ""));
+  if (has_list)
+    SAFEGUARD_NODE_FOREACH (stored, suggested)
+      load_suggestion (note, vocabulary, stored);
+
+  return note;
+}
