@@ -5,9 +5,13 @@
 
 #include <string.h>
 
+#include "safeguard-concern-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-stored-note-private.h"
+
+/* A shorter note that suggests nothing may be a code or a misspelt sign of harm. */
+#define MIN_WORDS 3
 
 typedef struct
 {
@@ -56,6 +60,19 @@ is_present (const Notes *self, const char *id)
                 == SAFEGUARD_TRUTH_PRESENT;
 }
 
+static gboolean
+is_unclear (const Note *note)
+{
+  const char *text = safeguard_event_peek_particular (note->event, SAFEGUARD_FIELD_NOTE_TEXT);
+  guint n_words = 0;
+
+  for (const char *c = text; c != NULL && *c != '\0' && n_words < MIN_WORDS; c++)
+    n_words += !g_ascii_isspace (*c) && (c == text || g_ascii_isspace (c[-1]));
+
+  return n_words < MIN_WORDS && note->read->suggestions->len == 0
+         && note->read->hint == SAFEGUARD_LEADS_TO_NONE;
+}
+
 static void
 add_note (Notes *self, SafeguardEvent *event)
 {
@@ -68,6 +85,13 @@ add_note (Notes *self, SafeguardEvent *event)
   note->answers = g_hash_table_new (g_str_hash, g_str_equal);
   g_ptr_array_add (self->notes, note);
   g_hash_table_insert (self->by_id, (gpointer)safeguard_event_get_id (event), note);
+  if (SAFEGUARD_IS_CONCERN (self->fill->record) && is_unclear (note))
+    {
+      g_autofree char *date = safeguard_moment_to_text (safeguard_event_peek_moment (event));
+      g_autofree char *told = g_strdup_printf ("the note of %s", date);
+
+      safeguard_concern_add_not_understood (SAFEGUARD_CONCERN (self->fill->record), told);
+    }
 }
 
 /* --- reviews */

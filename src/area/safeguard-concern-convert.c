@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Converts the file that the command `assess` reads. */
+#include "safeguard-concern-events-private.h"
+
+#include <string.h>
+
+#include "safeguard-area-record-private.h"
+#include "safeguard-event-fields-private.h"
+
+static void
+write_event (gpointer member, SafeguardJson *json)
+{
+  const SafeguardNode *event = member;
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "type", event->key);
+  safeguard_json_set_name (json, "at");
+  safeguard_field_write_value (event, json);
+  safeguard_json_end_object (json);
+}
+
+static void
+write_judgement (gpointer item, SafeguardJson *json)
+{
+  const SafeguardNode *judgement = item;
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "type", SAFEGUARD_EVENT_JUDGEMENT);
+  SAFEGUARD_NODE_FOREACH (value, judgement)
+    {
+      safeguard_json_set_name (json, strcmp (value->key, "when") == 0 ? "at" : value->key);
+      safeguard_field_write_value (value, json);
+    }
+  safeguard_json_end_object (json);
+}
+
+/* Sets @date if the file has one. */
+static gboolean
+check_file (const SafeguardNode *file, SafeguardMoment *date, GError **error)
+{
+  static const char *const keys[] = {"id",       "date",  "present", "absent",     "rejected",
+                                     "reporter", "facts", "events",  "judgements", NULL};
+  static const char *const judgement_keys[]
+      = {"level", "duty", "signs", "by", "when", "reason", NULL};
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+  const SafeguardNode *judgements = safeguard_node_get (file, "judgements");
+
+  safeguard_node_check_keys (file, keys, log);
+  safeguard_node_as_text (safeguard_node_get (file, "id"), log);
+  safeguard_node_as_moment (safeguard_node_get (file, "date"), log, date);
+  safeguard_node_is_map (safeguard_node_get (file, "events"), log);
+  if (safeguard_node_is_list (judgements, log))
+    SAFEGUARD_NODE_FOREACH (judgement, judgements)
+      if (safeguard_node_check_keys (judgement, judgement_keys, log))
+        safeguard_node_require (judgement, "when", log);
+
+  return safeguard_issue_log_check (log, error);
+}
+
+/* The signs of harm that have their own event. Giving them the file's date as well would make them
+ * newer than a decision about them. (transfer container) */
+static const char **
+list_dated_signs (SafeguardAreaRecord *record, const SafeguardNode *events)
+{
+  g_autoptr (SafeguardPolicy) policy = safeguard_area_find_policy (record->area, NULL, NULL);
+  SafeguardThresholds *thresholds
+      = policy != NULL ? safeguard_policy_get_thresholds (policy, NULL) : NULL;
+  GPtrArray *signs = g_ptr_array_new ();
+
+  if (events != NULL && thresholds != NULL)
+    SAFEGUARD_NODE_FOREACH (event, events)
+      if (safeguard_thresholds_is_sign (thresholds, event->key))
+        g_ptr_array_add (signs, (gpointer)event->key);
+  g_ptr_array_add (signs, NULL);
+
+  return (const char **)g_ptr_array_free (signs, FALSE);
+}
+
+gboolean
+safeguard_concern_convert (SafeguardAreaRecord *record, const char *text, GError **error)
+{
+  g_autoptr (SafeguardDocument) document
+      = safeguard_document_read_record ("record", text, strlen (text), error);
+  const SafeguardNode *file = document != NULL ? safeguard_document_get_root (document) : NULL;
+  SafeguardMoment date = safeguard_moment_from_day (safeguard_area_get_now (record->area).day);
+
+  if (file == NULL || !check_file (file, &date, error))
+    return FALSE;
+
+  const SafeguardNode *events = safeguard_node_get (file, "events");
+  const SafeguardNode *judgements = safeguard_node_get (file, "judgements");
+  g_autofree const char **dated = list_dated_signs (record, events);
+
+  if (!safeguard_area_record_set_id (record, safeguard_node_say (file, "id"), error)
+      || !safeguard_case_events_convert (record, file, date, dated, error))
+    return FALSE;
+  if (events != NULL)
+    SAFEGUARD_NODE_FOREACH (event, events)
+      if (!safeguard_area_record_import_written (record, write_event, (gpointer)event, error))
+        return FALSE;
+  if (judgements != NULL)
+    SAFEGUARD_NODE_FOREACH (judgement, judgements)
+      if (!safeguard_area_record_import_written (record, write_judgement, (gpointer)judgement,
+                                                 error))
+        return FALSE;
+
+  return TRUE;
+}

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-case-events-private.h"
+#include "safeguard-level-ruling-private.h"
+
+/* The events that only a concern has. */
+
+/* --- safeguard-concern-judgement.c */
+
+#define SAFEGUARD_EVENT_JUDGEMENT "judgement"
+
+/* (transfer full) */
+SafeguardFields *safeguard_judgement_event_describe (SafeguardThresholds *thresholds);
+gboolean
+safeguard_judgement_event_apply (SafeguardEvent *event, SafeguardConcern *concern, GError **error);
+void safeguard_judgement_event_add_steps (SafeguardResult *result,
+                                          SafeguardLevelRuling *ruling,
+                                          GPtrArray *out);
+
+/* --- safeguard-concern-timescales.c */
+
+/* An event that starts or meets a timescale, or that dates a sign of harm. Fails with
+ * UNKNOWN_EVENT. (transfer full) */
+SafeguardFields *safeguard_timescale_event_describe (SafeguardThresholds *thresholds,
+                                                     const char *type,
+                                                     GError **error);
+/* Adds the events that would meet a due date, then those that would start a timescale. */
+void safeguard_timescale_event_add_steps (SafeguardResult *result,
+                                          SafeguardLevelRuling *ruling,
+                                          GPtrArray *out);
+
+/* --- safeguard-concern-convert.c */
+
+gboolean safeguard_concern_convert (SafeguardAreaRecord *record, const char *text, GError **error);

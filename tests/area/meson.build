@@ -1,0 +1,4 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+test('area-concern',
+  executable('test-area-concern', 'test-concern.c', dependencies: [safeguard_dep, json_dep]),
+  env: {'G_TEST_SRCDIR': meson.current_source_dir()}, suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
