@@ -22,9 +22,21 @@ if has_node
     c_args: ['-isystem', node_headers],
     gnu_symbol_visibility: 'hidden',
     dependencies: safeguard_dep,
+    build_rpath: '$ORIGIN',
+    install_rpath: '$ORIGIN',
     install: true,
     install_dir: node_folder)
   node_addon_files = [node_addon]
+  # The package has its own copy of the library, because npm does not pack symbolic links. Static linking would register
+  # each GType twice in a process that also loads the SQLite extension.
+  if get_option('default_library') != 'static'
+    node_addon_files += custom_target('node-library',
+      input: libsafeguard,
+      output: fs.name(libsafeguard.full_path()),
+      command: [python, '-c', 'import shutil, sys; shutil.copy(*sys.argv[1:])', '@INPUT@', '@OUTPUT@'],
+      install: true,
+      install_dir: node_folder)
+  endif
   configure_file(input: 'package.json.in', output: 'package.json',
     configuration: {'version': meson.project_version(), 'os': about_node[1], 'cpu': about_node[2]},
     install_dir: node_folder)

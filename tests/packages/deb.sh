@@ -30,6 +30,17 @@ lib=$root/usr/lib/$(dpkg-architecture -qDEB_HOST_MULTIARCH)
 # The prefix of this package alone: --define-variable would move GLib too.
 sed -i "s|^prefix=.*|prefix=$root/usr|" "$lib/pkgconfig/safeguard-1.pc"
 export LD_LIBRARY_PATH="$lib" PKG_CONFIG_PATH="$lib/pkgconfig"
+
+# The CMake project that the manual prints.
+mkdir "$root/cmake"
+cd "$root/cmake"
+awk '/^```/ { inside = $0 == "```cmake"; next } inside' "$source/doc/installing.md" >CMakeLists.txt
+cp "$source/examples/c/concern.c" case-system.c
+cmake -G Ninja -B build
+cmake --build build
+build/case-system >said.txt
+grep -q "^Tell children's social care today" said.txt
+
 cd "$source/tests/languages"
 SAFEGUARD_PAGES='dotnet.md java.md node.md' SAFEGUARD_PLAIN='' SAFEGUARD_DOORS='{}' \
   SAFEGUARD_LIBRARY=$lib/libsafeguard-1.so.0 SAFEGUARD_SQLITE=$lib/safeguard-1/safeguard.so \

@@ -4,3 +4,7 @@ if find_program('dpkg-deb', required: false).found() and find_program('openssl',
   test('packages-packs', python, args: [files('test_packs.py')], depends: safeguard_cli, env: cli_env,
     suite: 'packages')
 endif
+if has_node
+  test('packages-npm', python, args: [files('test_npm.py')],
+    env: {'NODE': node.full_path(), 'SAFEGUARD_VERSION': meson.project_version()}, suite: 'packages')
+endif
