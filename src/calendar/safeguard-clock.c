@@ -67,10 +67,98 @@ safeguard_clock_finalize (GObject *object)
   G_OBJECT_CLASS (safeguard_clock_parent_class)->finalize (object);
 }
 
+enum
+{
+  PROP_ID = 1,
+  PROP_NAME,
+  PROP_DUE_TEXT,
+  PROP_STATE,
+  PROP_OVERDUE,
+};
+
+static void
+safeguard_clock_get_property (GObject *object, guint id, GValue *value, GParamSpec *spec)
+{
+  SafeguardClock *self = SAFEGUARD_CLOCK (object);
+
+  switch (id)
+    {
+    case PROP_ID:
+      g_value_set_string (value, safeguard_clock_get_id (self));
+      break;
+    case PROP_NAME:
+      g_value_set_string (value, safeguard_clock_get_name (self));
+      break;
+    case PROP_DUE_TEXT:
+      g_value_set_string (value, safeguard_clock_get_due_text (self));
+      break;
+    case PROP_STATE:
+      g_value_set_enum (value, (int)safeguard_clock_get_state (self));
+      break;
+    case PROP_OVERDUE:
+      g_value_set_boolean (value, safeguard_clock_is_overdue (self));
+      break;
+    default:
+      G_OBJECT_WARN_INVALID_PROPERTY_ID (object, id, spec);
+    }
+}
+
 static void
 safeguard_clock_class_init (SafeguardClockClass *klass)
 {
-  G_OBJECT_CLASS (klass)->finalize = safeguard_clock_finalize;
+  GObjectClass *object_class = G_OBJECT_CLASS (klass);
+  GParamFlags flags = G_PARAM_READABLE | G_PARAM_STATIC_STRINGS;
+
+  object_class->finalize = safeguard_clock_finalize;
+  object_class->get_property = safeguard_clock_get_property;
+
+  /**
+   * SafeguardClock:id:
+   *
+   * The id of the timescale, such as "rapid-review".
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (object_class, PROP_ID,
+                                   g_param_spec_string ("id", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardClock:name:
+   *
+   * The name to show to people.
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (object_class, PROP_NAME,
+                                   g_param_spec_string ("name", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardClock:due-text:
+   *
+   * The due date or time in ISO 8601, or %NULL if there is none.
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (object_class, PROP_DUE_TEXT,
+                                   g_param_spec_string ("due-text", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardClock:state:
+   *
+   * The state at the time of the result.
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (object_class, PROP_STATE,
+                                   g_param_spec_enum ("state", NULL, NULL,
+                                                      SAFEGUARD_TYPE_CLOCK_STATE,
+                                                      SAFEGUARD_CLOCK_STATE_NOT_ASKED, flags));
+  /**
+   * SafeguardClock:overdue:
+   *
+   * Whether the due date has passed without being met.
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (object_class, PROP_OVERDUE,
+                                   g_param_spec_boolean ("overdue", NULL, NULL, FALSE, flags));
 }
 
 static void

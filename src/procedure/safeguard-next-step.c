@@ -64,10 +64,84 @@ safeguard_next_step_finalize (GObject *object)
   G_OBJECT_CLASS (safeguard_next_step_parent_class)->finalize (object);
 }
 
+enum
+{
+  PROP_ACT = 1,
+  PROP_NAME,
+  PROP_SCHEMA,
+  PROP_CLOCK,
+};
+
+static void
+safeguard_next_step_get_property (GObject *object, guint id, GValue *value, GParamSpec *spec)
+{
+  SafeguardNextStep *self = SAFEGUARD_NEXT_STEP (object);
+
+  switch (id)
+    {
+    case PROP_ACT:
+      g_value_set_string (value, safeguard_next_step_get_act (self));
+      break;
+    case PROP_NAME:
+      g_value_set_string (value, safeguard_next_step_get_name (self));
+      break;
+    case PROP_SCHEMA:
+      g_value_set_string (value, safeguard_next_step_get_schema (self));
+      break;
+    case PROP_CLOCK:
+      g_value_set_object (value, safeguard_next_step_get_clock (self));
+      break;
+    default:
+      G_OBJECT_WARN_INVALID_PROPERTY_ID (object, id, spec);
+    }
+}
+
 static void
 safeguard_next_step_class_init (SafeguardNextStepClass *klass)
 {
-  G_OBJECT_CLASS (klass)->finalize = safeguard_next_step_finalize;
+  GObjectClass *object_class = G_OBJECT_CLASS (klass);
+  GParamFlags flags = G_PARAM_READABLE | G_PARAM_STATIC_STRINGS;
+
+  object_class->finalize = safeguard_next_step_finalize;
+  object_class->get_property = safeguard_next_step_get_property;
+
+  /**
+   * SafeguardNextStep:act:
+   *
+   * The type of the event that records the step.
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (object_class, PROP_ACT,
+                                   g_param_spec_string ("act", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardNextStep:name:
+   *
+   * The name to show to people.
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (object_class, PROP_NAME,
+                                   g_param_spec_string ("name", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardNextStep:schema:
+   *
+   * The fields of the step as JSON Schema, or %NULL.
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (object_class, PROP_SCHEMA,
+                                   g_param_spec_string ("schema", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardNextStep:clock:
+   *
+   * The earliest due date that the step meets, or %NULL.
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (
+      object_class, PROP_CLOCK,
+      g_param_spec_object ("clock", NULL, NULL, SAFEGUARD_TYPE_CLOCK, flags));
 }
 
 static void

@@ -50,10 +50,83 @@ safeguard_event_finalize (GObject *object)
   G_OBJECT_CLASS (safeguard_event_parent_class)->finalize (object);
 }
 
+enum
+{
+  PROP_ID = 1,
+  PROP_TYPE,
+  PROP_AT,
+  PROP_BY,
+};
+
+static void
+safeguard_event_get_property (GObject *object, guint id, GValue *value, GParamSpec *spec)
+{
+  SafeguardEvent *self = SAFEGUARD_EVENT (object);
+
+  switch (id)
+    {
+    case PROP_ID:
+      g_value_set_string (value, safeguard_event_get_id (self));
+      break;
+    case PROP_TYPE:
+      g_value_set_string (value, safeguard_event_get_event_type (self));
+      break;
+    case PROP_AT:
+      g_value_set_string (value, safeguard_event_get_when_text (self));
+      break;
+    case PROP_BY:
+      g_value_set_string (value, safeguard_event_get_by (self));
+      break;
+    default:
+      G_OBJECT_WARN_INVALID_PROPERTY_ID (object, id, spec);
+    }
+}
+
 static void
 safeguard_event_class_init (SafeguardEventClass *klass)
 {
-  G_OBJECT_CLASS (klass)->finalize = safeguard_event_finalize;
+  GObjectClass *object_class = G_OBJECT_CLASS (klass);
+  GParamFlags flags = G_PARAM_READABLE | G_PARAM_STATIC_STRINGS;
+
+  object_class->finalize = safeguard_event_finalize;
+  object_class->get_property = safeguard_event_get_property;
+
+  /**
+   * SafeguardEvent:id:
+   *
+   * The id of the event, or %NULL.
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (object_class, PROP_ID,
+                                   g_param_spec_string ("id", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardEvent:type: (getter get_event_type)
+   *
+   * The type of the event, such as "authority-aware".
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (object_class, PROP_TYPE,
+                                   g_param_spec_string ("type", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardEvent:at: (getter get_when_text)
+   *
+   * The date or time when it happened, in ISO 8601.
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (object_class, PROP_AT,
+                                   g_param_spec_string ("at", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardEvent:by:
+   *
+   * Who acted, or %NULL.
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (object_class, PROP_BY,
+                                   g_param_spec_string ("by", NULL, NULL, NULL, flags));
 }
 
 static void

@@ -310,10 +310,58 @@ safeguard_summary_finalize (GObject *object)
   G_OBJECT_CLASS (safeguard_summary_parent_class)->finalize (object);
 }
 
+enum
+{
+  PROP_HEADLINE = 1,
+  PROP_URGENCY,
+};
+
+static void
+safeguard_summary_get_property (GObject *object, guint id, GValue *value, GParamSpec *spec)
+{
+  SafeguardSummary *self = SAFEGUARD_SUMMARY (object);
+
+  switch (id)
+    {
+    case PROP_HEADLINE:
+      g_value_set_string (value, safeguard_summary_get_headline (self));
+      break;
+    case PROP_URGENCY:
+      g_value_set_enum (value, (int)safeguard_summary_get_urgency (self));
+      break;
+    default:
+      G_OBJECT_WARN_INVALID_PROPERTY_ID (object, id, spec);
+    }
+}
+
 static void
 safeguard_summary_class_init (SafeguardSummaryClass *klass)
 {
-  G_OBJECT_CLASS (klass)->finalize = safeguard_summary_finalize;
+  GObjectClass *object_class = G_OBJECT_CLASS (klass);
+  GParamFlags flags = G_PARAM_READABLE | G_PARAM_STATIC_STRINGS;
+
+  object_class->finalize = safeguard_summary_finalize;
+  object_class->get_property = safeguard_summary_get_property;
+
+  /**
+   * SafeguardSummary:headline:
+   *
+   * The first line of the summary.
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (object_class, PROP_HEADLINE,
+                                   g_param_spec_string ("headline", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardSummary:urgency:
+   *
+   * How soon someone needs to act.
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (object_class, PROP_URGENCY,
+                                   g_param_spec_enum ("urgency", NULL, NULL, SAFEGUARD_TYPE_URGENCY,
+                                                      SAFEGUARD_URGENCY_UNKNOWN, flags));
 }
 
 static void
