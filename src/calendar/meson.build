@@ -16,6 +16,7 @@ safeguard_sources += files(
   'safeguard-counting.c',
   'safeguard-day.c',
   'safeguard-example.c',
+  'safeguard-holder-names.c',
   'safeguard-holiday-columns.c',
   'safeguard-holiday-day.c',
   'safeguard-holiday-heading.c',

@@ -113,6 +113,7 @@ safeguard_clock_write (SafeguardClock *clock, SafeguardJson *builder, gboolean w
   safeguard_json_add_text (builder, "id", rule->id);
   safeguard_json_add_text (builder, "name", safeguard_clock_get_name (clock));
   safeguard_json_add_text (builder, "holder", safeguard_clock_get_holder (clock));
+  safeguard_json_add_text (builder, "holder_name", safeguard_clock_get_holder_name (clock));
   write_limit (rule, builder);
   safeguard_json_add_text (builder, "starts", rule->starts_text);
   safeguard_json_add_text (builder, "started", safeguard_clock_get_started_text (clock));
@@ -123,6 +124,7 @@ safeguard_clock_write (SafeguardClock *clock, SafeguardJson *builder, gboolean w
                            clock->state != SAFEGUARD_CLOCK_STATE_NOT_ASKED
                                ? safeguard_nick (SAFEGUARD_TYPE_CLOCK_STATE, (int)clock->state)
                                : NULL);
+  safeguard_json_add_boolean (builder, "overdue", safeguard_clock_is_overdue (clock));
   safeguard_json_add_text (builder, "left", clock->left);
   write_slack (clock, builder);
   safeguard_json_add_text (builder, "met", safeguard_clock_get_met_text (clock));

@@ -698,6 +698,7 @@ safeguard_clock_give_holder (SafeguardClock *self, const char *holder)
 {
   g_free (self->holder);
   self->holder = g_strdup (holder);
+  g_clear_pointer (&self->holder_name, g_free);
 }
 
 /**

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-clock-private.h"
+#include "safeguard-holder-names-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-milestones-private.h"
 #include "safeguard-names-private.h"
@@ -17,6 +18,7 @@ struct _SafeguardTimescales
   GPtrArray *ids;   /* borrowed, ends in NULL */
   GPtrArray *off;   /* SafeguardOffTimescale; likewise shared */
   SafeguardPlanner *planner;
+  GHashTable *holder_names; /* shared in the same way */
 };
 
 static void
@@ -26,7 +28,10 @@ add_id (GPtrArray *ids, const char *id)
 }
 
 static SafeguardTimescales *
-timescales_new (GPtrArray *rules, GPtrArray *off, SafeguardCalendar *calendar)
+timescales_new (GPtrArray *rules,
+                GPtrArray *off,
+                GHashTable *holder_names,
+                SafeguardCalendar *calendar)
 {
   SafeguardTimescales *self = g_new0 (SafeguardTimescales, 1);
 
@@ -34,6 +39,7 @@ timescales_new (GPtrArray *rules, GPtrArray *off, SafeguardCalendar *calendar)
   self->calendar = calendar != NULL ? g_object_ref (calendar) : NULL;
   self->rules = rules;
   self->off = off;
+  self->holder_names = holder_names;
   self->ids = g_ptr_array_new ();
   for (guint i = 0; i < rules->len; i++)
     add_id (self->ids, ((SafeguardTimescaleRule *)g_ptr_array_index (rules, i))->id);
@@ -93,7 +99,8 @@ safeguard_timescales_compile (SafeguardLayers *layers,
     }
 
   SafeguardTimescales *self
-      = timescales_new (safeguard_milestones_check (sections, rules, off, log), off, calendar);
+      = timescales_new (safeguard_milestones_check (sections, rules, off, log), off,
+                        safeguard_holder_names_read (layers), calendar);
   read_planner (self, layers, log);
 
   return self;
@@ -117,6 +124,7 @@ safeguard_timescales_unref (SafeguardTimescales *self)
   g_ptr_array_unref (self->rules);
   g_ptr_array_unref (self->ids);
   g_ptr_array_unref (self->off);
+  g_hash_table_unref (self->holder_names);
   safeguard_planner_free (self->planner);
   g_free (self);
 }
@@ -125,7 +133,8 @@ SafeguardTimescales *
 safeguard_timescales_with_calendar (SafeguardTimescales *self, SafeguardCalendar *calendar)
 {
   SafeguardTimescales *copy
-      = timescales_new (g_ptr_array_ref (self->rules), g_ptr_array_ref (self->off), calendar);
+      = timescales_new (g_ptr_array_ref (self->rules), g_ptr_array_ref (self->off),
+                        g_hash_table_ref (self->holder_names), calendar);
 
   safeguard_planner_free (copy->planner);
   copy->planner = safeguard_planner_dup (self->planner);
@@ -136,7 +145,8 @@ safeguard_timescales_with_calendar (SafeguardTimescales *self, SafeguardCalendar
 SafeguardTimescales *
 safeguard_timescales_with_rules (SafeguardTimescales *self, GPtrArray *rules)
 {
-  return timescales_new (rules, g_ptr_array_ref (self->off), self->calendar);
+  return timescales_new (rules, g_ptr_array_ref (self->off), g_hash_table_ref (self->holder_names),
+                         self->calendar);
 }
 
 SafeguardPlanner *
@@ -412,4 +422,10 @@ safeguard_timescales_start_from (SafeguardTimescales *self,
       = safeguard_circumstances_new (self, others, rule, start, at);
 
   return safeguard_clock_new (circumstances, rule, rule, error);
+}
+
+GHashTable *
+safeguard_timescales_peek_holder_names (SafeguardTimescales *self)
+{
+  return self->holder_names;
 }
