@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-adopts-private.h"
+#include "safeguard-dispute-extras-private.h"
 #include "safeguard-document-write-private.h"
-#include "safeguard-escalation-private.h"
 #include "safeguard-event-private.h"
 #include "safeguard-record-kinds-private.h"
 #include "safeguard-record-private.h"
@@ -130,35 +129,23 @@ assume_danger (const SafeguardSubject *subject, const char *note, SafeguardRulin
 {
   SafeguardVocabulary *dangers
       = (SafeguardVocabulary *)safeguard_door_get_danger (subject->request->door);
-  g_autoptr (SafeguardNotes) notes = safeguard_notes_new ();
-  g_autoptr (SafeguardFacts) confirmed = safeguard_facts_new (dangers);
+  g_autoptr (GPtrArray) texts = g_ptr_array_new ();
 
   SAFEGUARD_NODE_FOREACH (event, safeguard_node_get (subject->record, "events"))
     {
       const char *type = safeguard_node_say (event, "type");
       const char *words = safeguard_node_say (event, "suggested-by");
-      SafeguardNoteTraits traits;
 
       if (note != NULL)
         break;
       if (words == NULL && type != NULL && safeguard_danger_is_name (dangers, type))
         return;
-      if (words == NULL || g_strcmp0 (type, "escalated") == 0)
-        continue;
-
-      g_autoptr (GPtrArray) taken = safeguard_words_read_note (words, &traits);
-
-      safeguard_notes_add (notes, dangers, taken, &traits);
+      if (words != NULL && g_strcmp0 (type, "escalated") != 0)
+        g_ptr_array_add (texts, (gpointer)words);
     }
   if (note != NULL)
-    {
-      SafeguardNoteTraits traits;
-      g_autoptr (GPtrArray) taken = safeguard_words_read_note (note, &traits);
-
-      safeguard_notes_add (notes, dangers, taken, &traits);
-    }
-  ruling->notes = safeguard_notes_settle (notes, confirmed);
-  ruling->assumes = ruling->notes != NULL;
+    g_ptr_array_add (texts, (gpointer)note);
+  safeguard_dispute_ruling_assume_danger (SAFEGUARD_DISPUTE_RULING (ruling), dangers, texts);
 }
 
 SafeguardRuling *
@@ -179,13 +166,8 @@ safeguard_judge_dispute (const SafeguardSubject *subject, GError **error)
 
   if (ruling == NULL)
     return NULL;
-
-  const char *asked = safeguard_layers_get_asked (ruling->layers);
-
-  SAFEGUARD_DISPUTE_RULING (ruling)->adopted_from = safeguard_adopts_find_start (
-      safeguard_catalogue_peek_editions (subject->request->catalogue),
-      asked != NULL ? asked : safeguard_layers_get_area (ruling->layers),
-      safeguard_layers_get_on (ruling->layers));
+  safeguard_dispute_ruling_find_adoption (SAFEGUARD_DISPUTE_RULING (ruling),
+                                          subject->request->catalogue);
   if (SAFEGUARD_PROCEEDING_RULING (ruling)->progress->risk)
     assume_danger (subject, dangerous_note, ruling);
 

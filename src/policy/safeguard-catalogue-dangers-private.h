@@ -1,0 +1,8 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-catalogue-private.h"
+#include "safeguard-vocabulary-private.h"
+
+/* The facts that mean immediate danger in any pack of @catalogue. (transfer full) */
+SafeguardVocabulary *safeguard_catalogue_list_dangers (SafeguardCatalogue *catalogue);
