@@ -8,6 +8,8 @@ safeguard_sources += files(
   'safeguard-incident-summary.c',
   'safeguard-incident.c',
   'safeguard-review-counted-back.c',
+  'safeguard-review-facts.c',
+  'safeguard-review-joint-summary.c',
   'safeguard-review-ruling.c',
   'safeguard-review-steps.c',
   'safeguard-review-summary.c',

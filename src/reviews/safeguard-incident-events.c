@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The events that an incident can have, and the other names that people give them. */
-#include "safeguard-reviews-private.h"
+#include "safeguard-incident-review-private.h"
 
 #include "safeguard-names-private.h"
 #include "safeguard-nearest-private.h"
@@ -19,9 +19,8 @@ add_ids (GPtrArray *ids, const char *const *more)
       g_ptr_array_add (ids, (gpointer)more[i]);
 }
 
-/* The events that can change the result for an incident. (transfer container) */
-static const char **
-list_events (SafeguardReviews *self)
+const char **
+safeguard_reviews_list_incident_events (SafeguardReviews *self)
 {
   GPtrArray *ids = g_ptr_array_new ();
 
@@ -83,7 +82,7 @@ safeguard_reviews_understand_event (SafeguardReviews *self, const char *said, GE
       || safeguard_timescales_check_event (self->timescales, said, NULL, NULL))
     return g_strdup (said);
 
-  g_autofree const char **ids = list_events (self);
+  g_autofree const char **ids = safeguard_reviews_list_incident_events (self);
   g_autoptr (SafeguardNames) names = list_names (self, ids);
   const char *id = safeguard_names_find_called (names, said, FALSE);
 
@@ -91,7 +90,7 @@ safeguard_reviews_understand_event (SafeguardReviews *self, const char *said, GE
   if (id == NULL && self->procedure != NULL
       && !safeguard_procedure_lists_act (self->procedure, said))
     id = safeguard_procedure_match_act (self->procedure, said, ids);
-  if (id != NULL)
+  if (id != NULL || error == NULL)
     return g_strdup (id);
 
   g_autofree char *all = g_strjoinv (", ", (char **)ids);

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-reviews-private.h"
+
+/* An incident and its review, taken together. */
+
+/* The ids of the events that can change the result for an incident. (transfer container) */
+const char **safeguard_reviews_list_incident_events (SafeguardReviews *self);
+/* Whether the confirmed facts rule out every reason for the timescale @id. A fact that is unknown,
+ * or only suggested, rules nothing out. */
+gboolean safeguard_incident_ruling_rules_out (SafeguardIncidentRuling *self, const char *id);
+/* Call this before @self is shared. If the facts of @incident rule out a rapid review, and nobody
+ * has decided otherwise, the timescales that lead to one do not apply. */
+void safeguard_review_ruling_apply_facts (SafeguardReviewRuling *self,
+                                          SafeguardIncidentRuling *incident);
+/* Adds the summary of @self to @parts, which has that of @incident. The more urgent one gives the
+ * headline. */
+void safeguard_review_ruling_join_summary (SafeguardReviewRuling *self,
+                                           SafeguardIncidentRuling *incident,
+                                           SafeguardSummaryParts *parts);
+/* Whether the facts rule out a rapid review, and nobody has decided otherwise. */
+gboolean safeguard_review_ruling_is_not_needed (SafeguardReviewRuling *self,
+                                                SafeguardIncidentRuling *incident);
+/* How often the act @id has happened. */
+guint safeguard_review_ruling_count (SafeguardReviewRuling *self, const char *id);

@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What the facts of an incident mean for its review. */
+#include "safeguard-incident-review-private.h"
+
+#include <string.h>
+
+#include "safeguard-clock-private.h"
+
+#define NOTIFIED "notification-sent"
+#define CRITERIA_NOT_MET "criteria-not-met"
+
+static gboolean
+has_id (char **ids, const char *id)
+{
+  return ids != NULL && g_strv_contains ((const char *const *)ids, id);
+}
+
+/* With an @id of NULL, this asks about the rapid review. */
+static gboolean
+rules_out (SafeguardIncidentRuling *self, const char *id)
+{
+  gboolean has_reason = FALSE;
+
+  for (guint i = 0; i < self->reviews->criteria->len; i++)
+    {
+      const SafeguardCriterion *criterion = self->reviews->criteria->pdata[i];
+
+      if (id != NULL ? !has_id (criterion->clocks, id) : !criterion->rapid_review)
+        continue;
+      if (self->states[i] != SAFEGUARD_ROW_STATE_NO)
+        return FALSE;
+      has_reason = TRUE;
+    }
+
+  return has_reason;
+}
+
+gboolean
+safeguard_incident_ruling_rules_out (SafeguardIncidentRuling *self, const char *id)
+{
+  SafeguardRuling *ruling = SAFEGUARD_RULING (self);
+
+  return rules_out (self, id)
+         && (!ruling->assumes
+             || (ruling->baseline != NULL
+                 && rules_out (SAFEGUARD_INCIDENT_RULING (ruling->baseline), id)));
+}
+
+guint
+safeguard_review_ruling_count (SafeguardReviewRuling *self, const char *id)
+{
+  SafeguardProceedingRuling *ruling = SAFEGUARD_PROCEEDING_RULING (self);
+  int act = safeguard_procedure_find_act (ruling->procedure, id, NULL);
+
+  return act != SAFEGUARD_NO_ACT ? ruling->progress->counts[act] : 0;
+}
+
+/* People can notify an incident whatever its recorded facts are, and then a review follows. */
+static gboolean
+is_going_ahead (SafeguardReviewRuling *self)
+{
+  SafeguardProceedingRuling *ruling = SAFEGUARD_PROCEEDING_RULING (self);
+  int notified = safeguard_procedure_find_act (ruling->procedure, NOTIFIED, NULL);
+
+  if (safeguard_review_ruling_count (self, "criteria-met") > 0
+      || safeguard_review_ruling_count (self, NOTIFIED) > 0
+      || (self->view != NULL && safeguard_ruling_get_answer (self->view) == SAFEGUARD_ANSWER_YES))
+    return TRUE;
+  for (guint i = 0; notified != SAFEGUARD_NO_ACT && i < ruling->progress->n_acts; i++)
+    if (ruling->progress->counts[i] > 0
+        && safeguard_positions_contain (safeguard_procedure_get_act (ruling->procedure, i)->after,
+                                        (guint)notified))
+      return TRUE;
+
+  return FALSE;
+}
+
+gboolean
+safeguard_review_ruling_is_not_needed (SafeguardReviewRuling *self,
+                                       SafeguardIncidentRuling *incident)
+{
+  return safeguard_incident_ruling_rules_out (incident, NULL) && !is_going_ahead (self);
+}
+
+void
+safeguard_review_ruling_apply_facts (SafeguardReviewRuling *self, SafeguardIncidentRuling *incident)
+{
+  SafeguardProceedingRuling *ruling = SAFEGUARD_PROCEEDING_RULING (self);
+  int not_met = safeguard_procedure_find_act (ruling->procedure, CRITERIA_NOT_MET, NULL);
+
+  if (!safeguard_review_ruling_is_not_needed (self, incident))
+    return;
+  for (guint i = 0; i < ruling->clocks.clocks->len; i++)
+    {
+      SafeguardClock *clock = ruling->clocks.clocks->pdata[i];
+
+      if (clock->state == SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE
+          || safeguard_started_clocks_has (&incident->clocks, clock->rule->id)
+          || !(has_id (clock->rule->falls_away, CRITERIA_NOT_MET)
+               || safeguard_incident_ruling_rules_out (incident, clock->rule->id)))
+        continue;
+      ruling->clocks.clocks->pdata[i]
+          = safeguard_clock_new_not_applicable (clock->circumstances, clock->rule);
+      g_object_unref (clock);
+    }
+  if (ruling->progress->stage == 0 && ruling->progress->task == NULL && not_met != SAFEGUARD_NO_ACT)
+    ruling->progress->task = safeguard_procedure_get_act (ruling->procedure, (guint)not_met)->task;
+}
