@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-acts.c',
   'safeguard-area-change.c',
   'safeguard-area-evaluate.c',
   'safeguard-area-format.c',

@@ -260,7 +260,10 @@ safeguard_event_draft (const SafeguardKind *kind,
 {
   static const char *const not_in_payload[] = {"by", NULL};
   Draft self = {kind, context, fields, change, replaced, NULL, NULL};
-  SafeguardEventParts parts = {.type = fields->type, .id = id};
+  /* A converted event may have another name of its type, which a correction must keep. */
+  SafeguardEventParts parts
+      = {.type = replaced != NULL ? safeguard_event_get_event_type (replaced) : fields->type,
+         .id = id};
   gboolean needs_more = change->corrects != NULL;
   g_autoptr (SafeguardDocument) checked = NULL, completed = NULL;
 

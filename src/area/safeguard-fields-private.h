@@ -25,6 +25,7 @@ typedef struct
   char *description; /* or NULL */
   SafeguardFieldType type;
   gboolean is_required;
+  gboolean is_asked;   /* a form requires it, but the kind can sometimes do without it */
   gboolean is_hidden;  /* accepted, but left out of the form */
   gboolean is_derived; /* written by the library. A value from the caller is ignored */
   gboolean is_open;    /* a value that is not one of the choices is kept, for the kind to check */

@@ -72,7 +72,7 @@ safeguard_fields_write_schema (const SafeguardFields *self, SafeguardJson *json)
     {
       const SafeguardField *field = self->fields->pdata[i];
 
-      if (field->is_required && is_shown (field))
+      if ((field->is_required || field->is_asked) && is_shown (field))
         safeguard_json_put_text (json, field->name);
     }
   safeguard_json_end_array (json);

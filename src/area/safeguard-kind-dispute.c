@@ -1,5 +1,488 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-kind-private.h"
+/* The kind of record "dispute": a disagreement and its escalation. */
+#include "safeguard-acts-private.h"
 
-const SafeguardKind safeguard_kind_dispute
-    = {.name = "dispute", .max_events = SAFEGUARD_CASE_MAX_EVENTS};
+#include <string.h>
+
+#include "safeguard-catalogue-dangers-private.h"
+#include "safeguard-dispute-extras-private.h"
+#include "safeguard-document-write-private.h"
+#include "safeguard-event-fields-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-note-private.h"
+#include "safeguard-phrase-private.h"
+
+#define RAISED "raised"
+#define USUAL_PROCESS "between-practitioners"
+
+/* These fields of "raised" decide the process. Only a converted file has a note. */
+static const char *const head_fields[] = {"kind", "about", "parties", "note", NULL};
+
+/* --- which process applies */
+
+static gboolean
+is_raised (SafeguardEvent *event)
+{
+  return strcmp (safeguard_event_get_event_type (event), RAISED) == 0;
+}
+
+static gboolean
+has_head_field (SafeguardEvent *event)
+{
+  for (const char *const *name = head_fields; *name != NULL; name++)
+    if (safeguard_node_get (safeguard_event_peek_payload (event, NULL), *name) != NULL)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* The event that describes the dispute, or NULL. A converted file may have no "raised". */
+static SafeguardEvent *
+find_head (const SafeguardContext *context)
+{
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+  SafeguardEvent *found = NULL;
+
+  for (guint i = 0; i < events->len; i++)
+    if (is_raised (events->pdata[i]) && has_head_field (events->pdata[i]))
+      return events->pdata[i];
+  for (guint i = 0; found == NULL && i < events->len; i++)
+    if (is_raised (events->pdata[i])
+        || safeguard_event_peek_particular (events->pdata[i], "converted") != NULL)
+      found = events->pdata[i];
+
+  return found;
+}
+
+/* The process to follow until the record says which one applies. */
+static const SafeguardLadder *
+find_usual (SafeguardEscalation *escalation)
+{
+  const SafeguardLadder *ladder = safeguard_escalation_find (escalation, USUAL_PROCESS, NULL);
+
+  return ladder != NULL ? ladder : escalation->no_ladder;
+}
+
+static void
+name_head_field (const GError *failure,
+                 gboolean has_kind,
+                 SafeguardEscalation *escalation,
+                 GError **error)
+{
+  SafeguardIssue *issue = safeguard_error_peek_issue (failure);
+  SafeguardError code = safeguard_issue_get_code (issue);
+  const char *nearest = safeguard_issue_get_nearest (issue);
+  g_autofree char *kinds = g_strjoinv (", ", (char **)escalation->kinds->pdata);
+
+  if (code == SAFEGUARD_ERROR_UNKNOWN_KIND)
+    safeguard_field_error (error, code, "kind", nearest, "%s, so give one of these: %s",
+                           has_kind ? "the area has no such escalation process"
+                                    : "more than one escalation process fits",
+                           kinds);
+  else
+    safeguard_field_error (error, code, "parties", nearest, "%s",
+                           code == SAFEGUARD_ERROR_UNKNOWN_ACTOR
+                               ? "a party is not one of the area's agencies or roles"
+                               : "a party is named twice");
+}
+
+/* An empty dispute in the process that @head describes. */
+static SafeguardDispute *
+new_described (SafeguardEscalation *escalation,
+               const char *id,
+               SafeguardEvent *head,
+               GError **error)
+{
+  const char *kind = safeguard_event_peek_particular (head, "kind");
+  const char *about = safeguard_event_peek_particular (head, "about");
+  const char *note = safeguard_event_peek_particular (head, "note");
+  g_autofree const char **parties = safeguard_event_list_parties (head);
+  g_autoptr (GError) failure = NULL;
+  SafeguardDispute *dispute
+      = note != NULL && kind == NULL && about == NULL && parties == NULL
+            ? safeguard_dispute_new_from_note (escalation, id, note, &failure)
+            : safeguard_dispute_new_about (escalation, id, kind, about, parties, &failure);
+
+  if (dispute == NULL)
+    name_head_field (failure, kind != NULL, escalation, error);
+  else
+    dispute->events_from_note
+        = g_strcmp0 (safeguard_event_peek_particular (head, "converted"), "note") == 0;
+
+  return dispute;
+}
+
+/* An empty dispute for the record. If it does not say which process applies, the dispute follows
+ * the usual one, and @result, unless it is NULL, gets a warning. */
+static SafeguardDispute *
+new_dispute (const SafeguardContext *context, SafeguardResult *result, GError **error)
+{
+  SafeguardEscalation *escalation = safeguard_policy_get_escalation (context->policy, error);
+  SafeguardEvent *head = find_head (context);
+  g_autoptr (GError) failure = NULL;
+
+  if (escalation == NULL)
+    return NULL;
+
+  SafeguardDispute *dispute
+      = head != NULL ? new_described (escalation, context->id, head, &failure) : NULL;
+
+  if (dispute != NULL)
+    return dispute;
+  if (result != NULL)
+    {
+      if (head != NULL)
+        safeguard_error_explain_event (&failure, head, safeguard_event_get_id (head));
+      safeguard_result_take_warning (
+          result,
+          g_strdup_printf (
+              "This result assumes a disagreement between practitioners. %s%s.",
+              head != NULL ? "The problem is " : "Record who raised it, when, and who disagrees",
+              head != NULL ? safeguard_issue_get_message (safeguard_error_peek_issue (failure))
+                           : ""));
+    }
+
+  return safeguard_dispute_new_on (escalation, find_usual (escalation), context->id, NULL, error);
+}
+
+/* --- fields */
+
+static void
+add_head_fields (SafeguardFields *fields, SafeguardEscalation *escalation)
+{
+  SafeguardField *parties
+      = safeguard_fields_add (fields, "parties", "Who disagrees?", SAFEGUARD_FIELD_CHOICES);
+  SafeguardField *about
+      = safeguard_fields_add (fields, "about", "What is it about?", SAFEGUARD_FIELD_TEXT);
+  SafeguardField *kind = safeguard_fields_add (fields, "kind", "What kind of disagreement is it?",
+                                               SAFEGUARD_FIELD_CHOICE);
+  g_autoptr (SafeguardDispute) undescribed
+      = safeguard_dispute_new_about (escalation, RAISED, NULL, NULL, NULL, NULL);
+
+  safeguard_field_add_actors (parties, escalation->no_ladder->procedure, NULL);
+  about->description = g_strdup ("For example, a threshold decision or money.");
+  kind->is_open = TRUE;
+  /* A form cannot know whether its other answers will settle this. */
+  kind->is_asked = undescribed == NULL;
+  for (guint i = 0; i < escalation->ladders->len; i++)
+    {
+      const SafeguardLadder *ladder = escalation->ladders->pdata[i];
+
+      safeguard_field_add_choice (kind, ladder->kind,
+                                  safeguard_procedure_get_name (ladder->procedure));
+    }
+}
+
+static SafeguardFields *
+describe_act (SafeguardDispute *dispute, const SafeguardActRule *act)
+{
+  SafeguardFields *fields
+      = safeguard_acts_describe (SAFEGUARD_PROCEEDING (dispute)->procedure, act);
+
+  if (act->role == SAFEGUARD_ACT_BEGINS)
+    add_head_fields (fields, dispute->escalation);
+  if (act->role == SAFEGUARD_ACT_RISK || act->role == SAFEGUARD_ACT_ESCALATES
+      || strcmp (act->id, SAFEGUARD_EVENT_AT_RISK) == 0)
+    safeguard_fields_add (fields, SAFEGUARD_FIELD_SUGGESTED_BY, "The words that suggest it",
+                          SAFEGUARD_FIELD_TEXT)
+        ->is_hidden
+        = TRUE;
+
+  return fields;
+}
+
+static SafeguardFields *
+describe (const SafeguardContext *context, const char *type, GError **error)
+{
+  g_autoptr (SafeguardDispute) dispute = new_dispute (context, NULL, error);
+
+  if (dispute == NULL)
+    return NULL;
+
+  SafeguardProceeding *proceeding = SAFEGUARD_PROCEEDING (dispute);
+  const SafeguardActRule *act = safeguard_acts_find (proceeding->procedure, type);
+
+  if (act == NULL)
+    {
+      safeguard_acts_reject (proceeding->procedure, type, error);
+      return NULL;
+    }
+
+  g_autofree char *key = g_strjoin ("/", "dispute", proceeding->kind, act->id, NULL);
+  SafeguardFields *fields = safeguard_fields_find_kept (context->policy, key);
+
+  return fields != NULL ? fields
+                        : safeguard_fields_keep (context->policy, key, describe_act (dispute, act));
+}
+
+/* If a correction changes the process, the result warns of any event that no longer fits. */
+static gboolean
+check (const SafeguardContext *context,
+       SafeguardEvent *event,
+       SafeguardEvent *replaced,
+       GError **error)
+{
+  if (event == NULL)
+    return TRUE;
+
+  g_autoptr (SafeguardDispute) dispute = new_dispute (context, NULL, error);
+  SafeguardEvent *head = find_head (context);
+
+  if (dispute == NULL)
+    return FALSE;
+  if (!is_raised (event))
+    return safeguard_acts_append (dispute, event, error);
+  if (head != NULL && head != replaced && is_raised (head) && has_head_field (head))
+    return has_head_field (event) ? safeguard_field_error (
+               error, SAFEGUARD_ERROR_DUPLICATE_EVENT, "type", NULL,
+               "the dispute has already been raised, so correct that event")
+                                  : safeguard_acts_append (dispute, event, error);
+
+  g_autoptr (SafeguardDispute) described
+      = new_described (dispute->escalation, context->id, event, error);
+
+  return described != NULL && safeguard_acts_append (described, event, error);
+}
+
+/* --- the result */
+
+/* Danger is provisional if only words suggest it. */
+static void
+assume_danger (const SafeguardContext *context, SafeguardDisputeRuling *ruling)
+{
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+  const SafeguardProcedure *procedure = SAFEGUARD_PROCEEDING_RULING (ruling)->procedure;
+  g_autoptr (GPtrArray) texts = g_ptr_array_new ();
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const char *words
+          = safeguard_event_peek_particular (events->pdata[i], SAFEGUARD_FIELD_SUGGESTED_BY);
+      int act = safeguard_procedure_understand_act (
+          procedure, safeguard_event_get_event_type (events->pdata[i]), NULL);
+      SafeguardActRole role = act != SAFEGUARD_NO_ACT
+                                  ? safeguard_procedure_get_act (procedure, (guint)act)->role
+                                  : SAFEGUARD_ACT_PLAIN;
+
+      if (words == NULL && role == SAFEGUARD_ACT_RISK)
+        return;
+      if (words != NULL && role != SAFEGUARD_ACT_ESCALATES)
+        g_ptr_array_add (texts, (gpointer)words);
+    }
+
+  SafeguardCatalogue *catalogue = safeguard_area_peek_catalogue (context->area);
+  SafeguardCatalogue *newest = safeguard_catalogue_peek_newest (catalogue);
+  g_autoptr (SafeguardVocabulary) dangers
+      = safeguard_catalogue_list_dangers (newest != NULL ? newest : catalogue);
+
+  safeguard_dispute_ruling_assume_danger (ruling, dangers, texts);
+}
+
+static gboolean
+evaluate (const SafeguardContext *context, SafeguardResult *result, GError **error)
+{
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+
+  if (events->len == 0)
+    return TRUE;
+
+  g_autoptr (SafeguardDispute) dispute = new_dispute (context, result, error);
+
+  if (dispute == NULL)
+    return FALSE;
+  for (guint i = 0; i < events->len; i++)
+    safeguard_acts_count (result, dispute, events->pdata[i]);
+
+  SafeguardDisputeRuling *ruling
+      = safeguard_dispute_ruling_new (dispute->escalation, dispute, context->at);
+
+  safeguard_dispute_ruling_find_adoption (ruling, safeguard_area_peek_catalogue (context->area));
+  if (SAFEGUARD_PROCEEDING_RULING (ruling)->progress->risk)
+    assume_danger (context, ruling);
+  safeguard_result_take_part (result, ruling);
+
+  return TRUE;
+}
+
+static void
+summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSummaryParts *parts)
+{
+  if (safeguard_result_get_dispute (result) != NULL)
+    return;
+  parts->urgency = SAFEGUARD_URGENCY_NEXT;
+  parts->headline = g_strdup ("Record when the disagreement was raised, and who disagrees.");
+  parts->brief = g_strdup ("Record the disagreement");
+  safeguard_summary_add_notice (parts, safeguard_phrase ("summary-danger"));
+}
+
+/* --- steps */
+
+/* An event "escalated" goes to the next stage unless it names another, so the form must name it. */
+static void
+add_escalation (SafeguardResult *result,
+                SafeguardProceedingRuling *ruling,
+                SafeguardNextStep *step,
+                GPtrArray *out)
+{
+  const SafeguardProcedure *procedure = ruling->procedure;
+  const SafeguardActRule *act = safeguard_acts_find (procedure, safeguard_next_step_get_act (step));
+  int to = safeguard_procedure_find_stage (procedure, safeguard_next_step_get_to (step), NULL);
+  const SafeguardStageRule *stage = safeguard_procedure_get_stage (procedure, (guint)to);
+  g_autoptr (SafeguardFields) fields = safeguard_acts_describe (procedure, act);
+
+  if (to != safeguard_progress_find_next_stage (ruling->progress, procedure, &ruling->parties))
+    {
+      SafeguardField *field = safeguard_fields_find (fields, "to");
+
+      g_free (fields->title);
+      fields->title = g_strdup_printf ("%s: %s", act->name, stage->name);
+      g_clear_pointer (&field->description, g_free);
+      g_ptr_array_set_size (field->choices, 0);
+      g_ptr_array_set_size (field->choice_titles, 0);
+      safeguard_field_add_choice (field, stage->id, stage->name);
+      field->preset = g_strdup (stage->id);
+      field->is_required = TRUE;
+    }
+  safeguard_result_add_step (result, out, fields, step);
+}
+
+static void
+add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
+{
+  SafeguardProceedingRuling *ruling
+      = safeguard_result_find_part (result, SAFEGUARD_TYPE_DISPUTE_RULING);
+  g_autoptr (GListModel) next
+      = ruling != NULL ? safeguard_proceeding_ruling_get_next (ruling) : NULL;
+
+  for (guint i = 0; next != NULL && i < g_list_model_get_n_items (next); i++)
+    {
+      SafeguardNextStep *step = safeguard_list_peek (next, i);
+      const char *type = safeguard_next_step_get_act (step);
+
+      if (safeguard_acts_find (ruling->procedure, type)->role == SAFEGUARD_ACT_ESCALATES)
+        add_escalation (result, ruling, step, out);
+      else
+        safeguard_acts_add_step (result, out, type, step);
+    }
+  if (find_head (context) == NULL)
+    safeguard_acts_add_step (result, out, RAISED, NULL);
+  /* Danger can outlast the dispute. */
+  if (ruling != NULL && ruling->progress->risk)
+    safeguard_acts_add_step (result, out, "immediate-risk-ended", NULL);
+  if (ruling != NULL && ruling->progress->outcome != NULL)
+    return;
+  if (ruling != NULL && ruling->progress->at_risk)
+    safeguard_acts_add_step (result, out, SAFEGUARD_EVENT_AT_RISK_ENDED, NULL);
+  /* If the packs do not include the stages, the rules offer no stage to go to. */
+  if (ruling != NULL && safeguard_procedure_get_n_stages (ruling->procedure) == 0)
+    safeguard_acts_add_step (result, out, "escalated", NULL);
+  safeguard_acts_add_step (result, out, SAFEGUARD_EVENT_IMMEDIATE_RISK, NULL);
+}
+
+/* --- the command's older files */
+
+static void
+write_note_event (gpointer item, SafeguardJson *json)
+{
+  const SafeguardNoteEvent *event = item;
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "type", event->type);
+  safeguard_json_add_moment (json, "at", &event->at);
+  safeguard_json_add_text (json, SAFEGUARD_FIELD_SUGGESTED_BY, event->suggested_by);
+  safeguard_json_end_object (json);
+}
+
+typedef struct
+{
+  const SafeguardNode *file;
+  SafeguardNote *note; /* which gives the events, if the file has none; otherwise NULL */
+} OlderFile;
+
+/* Writes the file with its list of events. Unless the file has a "raised", the field "converted"
+ * marks the event that describes the dispute, and says where the events came from. */
+static void
+write_file (gpointer item, SafeguardJson *json)
+{
+  const OlderFile *self = item;
+  const SafeguardNode *events = safeguard_node_get (self->file, "events");
+  gboolean has_raised = FALSE;
+
+  safeguard_json_begin_object (json);
+  SAFEGUARD_NODE_FOREACH (value, self->file)
+    {
+      safeguard_json_set_name (json, value->key);
+      safeguard_field_write_value (value, json);
+    }
+  if (self->note != NULL)
+    safeguard_json_add_items (json, "events", self->note->events, write_note_event);
+  if (events != NULL)
+    SAFEGUARD_NODE_FOREACH (event, events)
+      has_raised |= g_strcmp0 (safeguard_node_say (event, "type"), RAISED) == 0;
+  if (!has_raised)
+    safeguard_json_add_text (json, "converted", self->note != NULL ? "note" : "events");
+  safeguard_json_end_object (json);
+}
+
+/* A note describes the latest position, so a risk in it comes after every event. */
+static gboolean
+convert_risk (SafeguardAreaRecord *record, const char *text, SafeguardMoment now, GError **error)
+{
+  g_autoptr (GPtrArray) events
+      = safeguard_history_sort_events (safeguard_area_record_peek_history (record));
+  SafeguardMoment at = safeguard_moment_from_day (now.day);
+  g_autoptr (GPtrArray) harm = NULL;
+
+  for (guint i = 0; i < events->len; i++)
+    if (safeguard_progress_has_happened (safeguard_event_peek_moment (events->pdata[i]),
+                                         now.instant))
+      at = *safeguard_event_peek_moment (events->pdata[i]);
+
+  g_autoptr (SafeguardNote) note = safeguard_note_find_risk (text, &at, &harm);
+
+  return note->events->len == 0
+         || safeguard_area_record_import_written (record, write_note_event, note->events->pdata[0],
+                                                  error);
+}
+
+static gboolean
+convert (SafeguardAreaRecord *record, const char *text, GError **error)
+{
+  static const char *const keys[] = {"id", "kind", "about", "parties", "note", "events", NULL};
+  static const char *const head[] = {"kind", "about", "parties", "note", "converted", NULL};
+  g_autoptr (SafeguardDocument) read = safeguard_acts_read_file (record, text, keys, error);
+
+  if (read == NULL)
+    return FALSE;
+
+  const SafeguardNode *root = safeguard_document_get_root (read);
+  const char *words = safeguard_node_say (root, "note");
+  SafeguardMoment now = safeguard_area_get_now (record->area);
+  g_autoptr (SafeguardNote) note = words != NULL && safeguard_node_get (root, "events") == NULL
+                                       ? safeguard_note_new (words, &now, now.day)
+                                       : NULL;
+
+  if (note != NULL)
+    safeguard_note_read_dispute (note);
+
+  g_autoptr (SafeguardDocument) written
+      = safeguard_document_write ("record", write_file, &(OlderFile){root, note}, error);
+  const SafeguardNode *file = written != NULL ? safeguard_document_get_root (written) : NULL;
+
+  return file != NULL
+         && safeguard_acts_convert (record, file, safeguard_node_get (file, "events"), head, RAISED,
+                                    error)
+         && (words == NULL || convert_risk (record, words, now, error));
+}
+
+const SafeguardKind safeguard_kind_dispute = {
+    .name = "dispute",
+    .max_events = SAFEGUARD_CASE_MAX_EVENTS,
+    .find_day = safeguard_events_find_first_day,
+    .describe = describe,
+    .check = check,
+    .evaluate = evaluate,
+    .summarise = summarise,
+    .add_steps = add_steps,
+    .convert = convert,
+};

@@ -8,6 +8,38 @@
 #include "safeguard-list-private.h"
 #include "safeguard-next-step-private.h"
 
+/* A notification is still due if nobody has recorded when the council found out. */
+static gboolean
+awaits_awareness (SafeguardClock *clock)
+{
+  const char *const *starts = (const char *const *)clock->rule->start.events;
+  SafeguardMoment aware;
+
+  return starts != NULL && g_strv_contains (starts, "authority-aware")
+         && !safeguard_circumstances_find_recorded (clock->circumstances, "authority-aware", FALSE,
+                                                    &aware);
+}
+
+/* Once a dispute or a review is closed, nobody waits for something that has no time limit. */
+static gboolean
+has_lapsed (SafeguardResult *self, SafeguardClock *clock)
+{
+  const GPtrArray *parts = SAFEGUARD_RULING (self)->parts;
+
+  if (clock->state != SAFEGUARD_CLOCK_STATE_RUNNING || clock->dates.due.day != 0)
+    return FALSE;
+  for (guint i = 0; i < parts->len; i++)
+    if (SAFEGUARD_IS_PROCEEDING_RULING (parts->pdata[i])
+        && safeguard_proceeding_ruling_is_closed (parts->pdata[i]))
+      {
+        g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (parts->pdata[i]);
+
+        return g_ptr_array_find ((GPtrArray *)safeguard_list_peek_all (clocks), clock, NULL);
+      }
+
+  return FALSE;
+}
+
 static gboolean
 is_unmet (SafeguardClock *clock)
 {
@@ -22,6 +54,8 @@ is_unmet (SafeguardClock *clock)
       if (clock->dates.met.day != 0)
         return FALSE;
       break;
+    case SAFEGUARD_CLOCK_STATE_NOT_STARTED:
+      return awaits_awareness (clock);
     default:
       return FALSE;
     }
@@ -60,11 +94,25 @@ safeguard_result_list_due (SafeguardResult *self)
   GPtrArray *due = g_ptr_array_new ();
 
   for (guint i = 0, n = g_list_model_get_n_items (clocks); i < n; i++)
-    if (is_unmet (safeguard_list_peek (clocks, i)))
+    if (is_unmet (safeguard_list_peek (clocks, i))
+        && !has_lapsed (self, safeguard_list_peek (clocks, i)))
       g_ptr_array_add (due, g_object_ref (safeguard_list_peek (clocks, i)));
   g_ptr_array_sort (due, compare_due);
 
   return due;
+}
+
+/* A step that leads to another stage also meets whatever ends when the stage is left. */
+static gboolean
+meets (SafeguardClock *clock, const char *type, const char *to)
+{
+  for (char **event = clock->rule->met_by; *event != NULL; event++)
+    if (strcmp (*event, type) == 0 || (to != NULL && g_str_has_prefix (*event, "left-"))
+        || (g_str_has_prefix (*event, "entered-")
+            && g_strcmp0 (*event + strlen ("entered-"), to) == 0))
+      return TRUE;
+
+  return FALSE;
 }
 
 void
@@ -77,8 +125,8 @@ safeguard_result_add_step (SafeguardResult *self,
   SafeguardClock *met = NULL;
 
   for (guint i = 0; met == NULL && i < due->len; i++)
-    if (g_strv_contains ((const char *const *)SAFEGUARD_CLOCK (due->pdata[i])->rule->met_by,
-                         fields->type))
+    if (meets (due->pdata[i], fields->type,
+               step != NULL ? safeguard_next_step_get_to (step) : NULL))
       met = due->pdata[i];
   g_ptr_array_add (out, safeguard_next_step_new_form (step, fields->type, fields->title,
                                                       safeguard_fields_to_schema (fields), met));

@@ -361,7 +361,8 @@ peek_list (SafeguardResult *self,
  * @self: a result
  *
  * Gets the timescales that have started and have not been met. The earliest due date comes first,
- * and those with no date come last. [method@Ruling.get_clocks] gets all the timescales.
+ * and those with no date come last. An incident's notifications are listed without a date until
+ * `authority-aware` is recorded. [method@Ruling.get_clocks] gets all the timescales.
  *
  * Returns: (transfer none): a list of [class@Clock]
  *
@@ -507,7 +508,7 @@ safeguard_result_get_review (SafeguardResult *self)
  * Gets the stage of the dispute and who needs to act next.
  *
  * Returns: (transfer none) (nullable): the details, or %NULL if the record is not a dispute or has
- * no event `raised`
+ * no events
  *
  * Since: 1.3
  */

@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-area-record-private.h"
+#include "safeguard-proceeding-private.h"
+#include "safeguard-result-private.h"
+
+/* The events that disputes and incidents share: the acts of a procedure. */
+
+#define SAFEGUARD_EVENT_IMMEDIATE_RISK "immediate-risk"
+#define SAFEGUARD_FIELD_SUGGESTED_BY "suggested-by"
+
+/* The act with the id or listed name @type, or NULL. A near name would be a guess. */
+const SafeguardActRule *safeguard_acts_find (const SafeguardProcedure *procedure, const char *type);
+/* Sets the error for a @type that is not an act. */
+void safeguard_acts_reject (const SafeguardProcedure *procedure, const char *type, GError **error);
+/* A new table of the fields of @act, which the caller can add to. (transfer full) */
+SafeguardFields *safeguard_acts_describe (const SafeguardProcedure *procedure,
+                                          const SafeguardActRule *act);
+/* Adds the actors @ids to the choices of @field, or every actor if @ids is NULL. */
+void safeguard_field_add_actors (SafeguardField *field,
+                                 const SafeguardProcedure *procedure,
+                                 const char *const *ids);
+/* The earliest date of @events, or @latest if that is earlier. */
+SafeguardDayNumber safeguard_events_find_first_day (const GPtrArray *events,
+                                                    SafeguardDayNumber latest);
+/* The field `parties` of @event, or NULL if it has none. (transfer container) */
+const char **safeguard_event_list_parties (SafeguardEvent *event);
+
+/* Appends @event to @proceeding, with the checks that the rules make. */
+gboolean safeguard_acts_append (gpointer proceeding, SafeguardEvent *event, GError **error);
+/* The same in an evaluation, where an event that the rules reject becomes a warning. */
+void safeguard_acts_count (SafeguardResult *result, gpointer proceeding, SafeguardEvent *event);
+
+/* Adds a step that records @type, unless @out has one or the kind has no such event. @step is the
+ * step that the rules give, or NULL. */
+void safeguard_acts_add_step (SafeguardResult *result,
+                              GPtrArray *out,
+                              const char *type,
+                              SafeguardNextStep *step);
+
+/* --- the command's older files */
+
+/* Reads @text as an object with no keys but @keys, and gives its `id` to @record. (transfer full)
+ */
+SafeguardDocument *safeguard_acts_read_file (SafeguardAreaRecord *record,
+                                             const char *text,
+                                             const char *const *keys,
+                                             GError **error);
+/* Imports the list @events of @file. The members @head of the file become fields of the first event
+ * of the type @first, or otherwise of the first event. */
+gboolean safeguard_acts_convert (SafeguardAreaRecord *record,
+                                 const SafeguardNode *file,
+                                 const SafeguardNode *events,
+                                 const char *const *head,
+                                 const char *first,
+                                 GError **error);

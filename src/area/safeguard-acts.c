@@ -1,0 +1,258 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-acts-private.h"
+
+#include <string.h>
+
+#include "safeguard-event-fields-private.h"
+#include "safeguard-stage-private.h"
+
+/* --- fields */
+
+const SafeguardActRule *
+safeguard_acts_find (const SafeguardProcedure *procedure, const char *type)
+{
+  int act = safeguard_procedure_lists_act (procedure, type)
+                ? safeguard_procedure_understand_act (procedure, type, NULL)
+                : SAFEGUARD_NO_ACT;
+
+  return act != SAFEGUARD_NO_ACT ? safeguard_procedure_get_act (procedure, (guint)act) : NULL;
+}
+
+void
+safeguard_acts_reject (const SafeguardProcedure *procedure, const char *type, GError **error)
+{
+  const char *nearest = NULL;
+
+  if (procedure != NULL && safeguard_field_name_safely (type) != NULL)
+    {
+      nearest = safeguard_procedure_match_act (procedure, type, NULL);
+      if (nearest == NULL)
+        nearest = safeguard_procedure_suggest_act (procedure, type, NULL, NULL);
+    }
+  safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, "type", nearest,
+                         "this kind of record has no such type of event");
+}
+
+void
+safeguard_field_add_actors (SafeguardField *field,
+                            const SafeguardProcedure *procedure,
+                            const char *const *ids)
+{
+  const SafeguardActors *actors = safeguard_procedure_peek_actors (procedure);
+  g_autofree const char **all = ids == NULL ? safeguard_actors_list_ids (actors) : NULL;
+
+  for (const char *const *id = ids != NULL ? ids : all; *id != NULL; id++)
+    safeguard_field_add_choice (field, *id, safeguard_actors_name (actors, *id));
+  /* The rules also understand posts and initials, and they report an act by the wrong actor. */
+  field->is_open = TRUE;
+}
+
+static void
+add_by (SafeguardFields *fields, const SafeguardProcedure *procedure, const SafeguardActRule *act)
+{
+  const char *const *by = (const char *const *)act->by;
+
+  /* A return must name its sender as the request did, and any agency can be asked for one. */
+  if (by[0] == NULL && strcmp (act->id, SAFEGUARD_EVENT_INFORMATION_RECEIVED) == 0)
+    safeguard_fields_add (fields, "by", "Which agency sent it?", SAFEGUARD_FIELD_TEXT);
+  else
+    safeguard_field_add_actors (
+        safeguard_fields_add (fields, "by", "Who did this?", SAFEGUARD_FIELD_CHOICE), procedure,
+        by[0] == NULL || g_strv_contains (by, SAFEGUARD_ACTOR_PARTIES) ? NULL : by);
+}
+
+static void
+add_to (SafeguardFields *fields, const SafeguardProcedure *procedure)
+{
+  guint n = safeguard_procedure_get_n_stages (procedure);
+  SafeguardField *to = safeguard_fields_add (fields, "to", "To which stage?",
+                                             n > 0 ? SAFEGUARD_FIELD_CHOICE : SAFEGUARD_FIELD_TEXT);
+
+  to->description = g_strdup ("Leave this empty for the next stage.");
+  to->is_open = TRUE;
+  for (guint i = 0; i < n; i++)
+    {
+      const SafeguardStageRule *stage = safeguard_procedure_get_stage (procedure, i);
+
+      safeguard_field_add_choice (to, stage->id, stage->name);
+    }
+}
+
+SafeguardFields *
+safeguard_acts_describe (const SafeguardProcedure *procedure, const SafeguardActRule *act)
+{
+  SafeguardFields *fields = safeguard_fields_new (act->id, act->name);
+
+  add_by (fields, procedure, act);
+  if (act->role == SAFEGUARD_ACT_ESCALATES)
+    add_to (fields, procedure);
+  if (strcmp (act->id, SAFEGUARD_EVENT_INFORMATION_REQUESTED) == 0)
+    safeguard_fields_add (fields, "agencies", "Which agencies were asked?", SAFEGUARD_FIELD_TEXTS);
+  for (char **name = act->particulars; *name != NULL; name++)
+    {
+      g_autofree char *title = g_strdelimit (safeguard_summary_make_sentence (*name), "-", ' ');
+
+      safeguard_fields_add (fields, *name, title, SAFEGUARD_FIELD_TEXT)->is_required = TRUE;
+    }
+  safeguard_fields_add (fields, "reason", "Reason", SAFEGUARD_FIELD_TEXT);
+
+  return fields;
+}
+
+/* --- events */
+
+SafeguardDayNumber
+safeguard_events_find_first_day (const GPtrArray *events, SafeguardDayNumber latest)
+{
+  for (guint i = 0; i < events->len; i++)
+    latest = MIN (latest, safeguard_event_peek_moment (events->pdata[i])->day);
+
+  return latest;
+}
+
+const char **
+safeguard_event_list_parties (SafeguardEvent *event)
+{
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
+
+  return safeguard_node_as_texts (
+      safeguard_node_get (safeguard_event_peek_payload (event, NULL), "parties"), log);
+}
+
+gboolean
+safeguard_acts_append (gpointer proceeding, SafeguardEvent *event, GError **error)
+{
+  g_autoptr (SafeguardEvent) plain = safeguard_event_for_rules (event);
+
+  return safeguard_record_append (proceeding, plain, error);
+}
+
+/* A correction or newer packs can make an actor or a stage unknown. The event still happened, and
+ * it may be the one that says that a child is in danger. */
+void
+safeguard_acts_count (SafeguardResult *result, gpointer proceeding, SafeguardEvent *event)
+{
+  g_autoptr (GError) error = NULL;
+
+  if (safeguard_acts_append (proceeding, event, &error))
+    return;
+  if (!safeguard_record_append_at (proceeding, safeguard_event_get_event_type (event),
+                                   safeguard_event_peek_moment (event), NULL))
+    {
+      safeguard_result_skip_event (result, event, &error);
+      return;
+    }
+  safeguard_error_explain_event (&error, event, safeguard_event_get_id (event));
+  safeguard_result_take_warning (
+      result,
+      g_strdup_printf (
+          "This result uses only the date of an entry that needs correcting. The problem is %s.",
+          safeguard_issue_get_message (safeguard_error_peek_issue (error))));
+}
+
+/* --- steps */
+
+void
+safeguard_acts_add_step (SafeguardResult *result,
+                         GPtrArray *out,
+                         const char *type,
+                         SafeguardNextStep *step)
+{
+  for (guint i = 0; i < out->len; i++)
+    if (strcmp (safeguard_next_step_get_act (out->pdata[i]), type) == 0)
+      return;
+
+  g_autoptr (SafeguardFields) fields = result->kind->describe (&result->context, type, NULL);
+
+  if (fields != NULL)
+    safeguard_result_add_step (result, out, fields, step);
+}
+
+/* --- the command's older files */
+
+SafeguardDocument *
+safeguard_acts_read_file (SafeguardAreaRecord *record,
+                          const char *text,
+                          const char *const *keys,
+                          GError **error)
+{
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+  g_autoptr (SafeguardDocument) file
+      = safeguard_document_read_record ("record", text, strlen (text), error);
+
+  if (file == NULL)
+    return NULL;
+
+  const SafeguardNode *root = safeguard_document_get_root (file);
+
+  if (safeguard_node_is_map (root, log))
+    safeguard_node_check_keys (root, keys, log);
+
+  const char *id = safeguard_node_as_text (safeguard_node_get (root, "id"), log);
+
+  return safeguard_issue_log_check (log, error) && safeguard_area_record_set_id (record, id, error)
+             ? g_steal_pointer (&file)
+             : NULL;
+}
+
+typedef struct
+{
+  const SafeguardNode *event, *file;
+  const char *const *head;
+} EventWithHead;
+
+static void
+write_with_head (gpointer item, SafeguardJson *json)
+{
+  const EventWithHead *self = item;
+
+  safeguard_json_begin_object (json);
+  SAFEGUARD_NODE_FOREACH (value, self->event)
+    if (!g_strv_contains (self->head, value->key)
+        || safeguard_node_get (self->file, value->key) == NULL)
+      {
+        safeguard_json_set_name (json, value->key);
+        safeguard_field_write_value (value, json);
+      }
+  SAFEGUARD_NODE_FOREACH (value, self->file)
+    if (g_strv_contains (self->head, value->key))
+      {
+        safeguard_json_set_name (json, value->key);
+        safeguard_field_write_value (value, json);
+      }
+  safeguard_json_end_object (json);
+}
+
+static const SafeguardNode *
+find_first (const SafeguardNode *events, const char *type)
+{
+  SAFEGUARD_NODE_FOREACH (event, events)
+    if (g_strcmp0 (safeguard_node_say (event, "type"), type) == 0)
+      return event;
+
+  return events->first;
+}
+
+gboolean
+safeguard_acts_convert (SafeguardAreaRecord *record,
+                        const SafeguardNode *file,
+                        const SafeguardNode *events,
+                        const char *const *head,
+                        const char *first,
+                        GError **error)
+{
+  if (events == NULL || events->kind != SAFEGUARD_NODE_LIST)
+    return safeguard_field_error (
+        error, events == NULL ? SAFEGUARD_ERROR_MISSING_KEY : SAFEGUARD_ERROR_WRONG_TYPE, "events",
+        NULL, "the file must have a list called 'events'");
+
+  EventWithHead leading = {find_first (events, first), file, head};
+
+  SAFEGUARD_NODE_FOREACH (event, events)
+    if (event == leading.event && event->kind == SAFEGUARD_NODE_MAP
+            ? !safeguard_area_record_import_written (record, write_with_head, &leading, error)
+            : !safeguard_area_record_import (record, event, error))
+      return FALSE;
+
+  return TRUE;
+}
