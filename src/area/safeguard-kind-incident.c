@@ -1,5 +1,464 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-kind-private.h"
+/* The kind of record "incident": a serious incident and its review. */
+#include "safeguard-acts-private.h"
 
-const SafeguardKind safeguard_kind_incident
-    = {.name = "incident", .max_events = SAFEGUARD_CASE_MAX_EVENTS};
+#include <string.h>
+
+#include "safeguard-case-events-private.h"
+#include "safeguard-clock-private.h"
+#include "safeguard-incident-review-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-vote-event-private.h"
+
+#define AWARE "authority-aware"
+#define NOTIFYING "notify-serious-incident"
+
+static gboolean
+is_type (SafeguardEvent *event, const char *type)
+{
+  return strcmp (safeguard_event_get_event_type (event), type) == 0;
+}
+
+static gboolean
+is_act (SafeguardEvent *event)
+{
+  return !safeguard_is_case_event (safeguard_event_get_event_type (event))
+         && !is_type (event, SAFEGUARD_EVENT_VOTE);
+}
+
+/* The duties run from when the council found out, however long ago the incident was. */
+static SafeguardDayNumber
+find_day (const GPtrArray *events, SafeguardDayNumber otherwise)
+{
+  SafeguardDayNumber aware = 0, act = 0;
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardDayNumber day = safeguard_event_peek_moment (events->pdata[i])->day;
+
+      if (is_type (events->pdata[i], AWARE) && (aware == 0 || day < aware))
+        aware = day;
+      if (is_act (events->pdata[i]) && (act == 0 || day < act))
+        act = day;
+    }
+
+  return aware != 0 ? aware : act != 0 ? act : safeguard_events_find_first_day (events, otherwise);
+}
+
+/* --- fields */
+
+/* The act of the review called @type, or NULL. */
+static const SafeguardActRule *
+find_act (SafeguardReviews *reviews, const char *type)
+{
+  return reviews->procedure != NULL ? safeguard_acts_find (reviews->procedure, type) : NULL;
+}
+
+/* A timescale of an incident can wait for an event that is not an act of the review. */
+static gboolean
+is_only_of_incident (SafeguardReviews *reviews, const char *type)
+{
+  if (find_act (reviews, type) != NULL)
+    return FALSE;
+
+  g_autofree const char **ids = safeguard_reviews_list_incident_events (reviews);
+
+  return g_strv_contains (ids, type);
+}
+
+static SafeguardFields *
+describe_act (SafeguardReviews *reviews, const char *type, GError **error)
+{
+  const SafeguardActRule *act = find_act (reviews, type);
+
+  if (act != NULL)
+    return safeguard_acts_describe (reviews->procedure, act);
+  if (!is_only_of_incident (reviews, type))
+    {
+      safeguard_acts_reject (reviews->procedure, type, error);
+      return NULL;
+    }
+
+  g_autofree char *title = g_strdelimit (safeguard_summary_make_sentence (type), "-", ' ');
+  SafeguardFields *fields = safeguard_fields_new (type, title);
+
+  safeguard_fields_add (fields, "reason", "Reason", SAFEGUARD_FIELD_TEXT);
+
+  return fields;
+}
+
+static SafeguardFields *
+describe (const SafeguardContext *context, const char *type, GError **error)
+{
+  SafeguardReviews *reviews = safeguard_policy_get_reviews (context->policy, error);
+
+  if (reviews == NULL)
+    return NULL;
+  if (safeguard_is_case_event (type))
+    return safeguard_case_events_describe (context, type);
+  if (strcmp (type, SAFEGUARD_EVENT_VOTE) == 0)
+    return safeguard_vote_event_describe (context, error);
+
+  g_autofree char *key = g_strconcat ("incident/", type, NULL);
+  SafeguardFields *fields = safeguard_fields_find_kept (context->policy, key);
+
+  if (fields != NULL)
+    return fields;
+  fields = describe_act (reviews, type, error);
+
+  return fields != NULL ? safeguard_fields_keep (context->policy, key, fields) : NULL;
+}
+
+static gboolean
+check (const SafeguardContext *context,
+       SafeguardEvent *event,
+       SafeguardEvent *replaced,
+       GError **error)
+{
+  if (event == NULL)
+    return TRUE;
+  if (is_type (event, SAFEGUARD_EVENT_VOTE))
+    return safeguard_vote_event_check (context->policy, event, error);
+  if (!is_act (event))
+    return safeguard_case_events_check (context, event, replaced, error);
+
+  /* describe() has already failed if there are no such rules. */
+  SafeguardReviews *reviews = safeguard_policy_get_reviews (context->policy, NULL);
+
+  if (is_only_of_incident (reviews, safeguard_event_get_event_type (event)))
+    return TRUE;
+
+  g_autoptr (SafeguardReview) review = safeguard_review_new (reviews, context->id, NULL, error);
+
+  return review != NULL && safeguard_acts_append (review, event, error);
+}
+
+/* --- the result */
+
+/* Only a converted file names the agencies that take part. */
+static SafeguardReview *
+new_review (SafeguardResult *result, SafeguardReviews *reviews, const GPtrArray *events)
+{
+  for (guint i = 0; i < events->len; i++)
+    {
+      g_autofree const char **parties = safeguard_event_list_parties (events->pdata[i]);
+      g_autoptr (GError) error = NULL;
+
+      if (parties == NULL)
+        continue;
+
+      SafeguardReview *review = safeguard_review_new (reviews, result->context.id, parties, &error);
+
+      if (review != NULL)
+        return review;
+      safeguard_error_blame_field (&error, "parties");
+      safeguard_result_skip_event (result, events->pdata[i], &error);
+      break;
+    }
+
+  return safeguard_review_new (reviews, result->context.id, NULL, NULL);
+}
+
+/* Gives @event to the review, which may be NULL, and to the incident under the id of its act. */
+static void
+count_act (SafeguardResult *result,
+           SafeguardIncident *incident,
+           SafeguardReview *review,
+           SafeguardEvent *event)
+{
+  SafeguardReviews *reviews = incident->reviews;
+  const char *type = safeguard_event_get_event_type (event);
+  int act = review != NULL ? safeguard_procedure_understand_act (reviews->procedure, type, NULL)
+                           : SAFEGUARD_NO_ACT;
+  g_autoptr (GError) error = NULL;
+
+  if (act == SAFEGUARD_NO_ACT)
+    {
+      if (!safeguard_acts_append (incident, event, &error))
+        safeguard_result_skip_event (result, event, &error);
+      return;
+    }
+
+  SafeguardEventParts parts
+      = {.type = safeguard_procedure_get_act (reviews->procedure, (guint)act)->id,
+         .when = *safeguard_event_peek_moment (event)};
+  g_autoptr (SafeguardEvent) plain = safeguard_event_make (&parts, NULL);
+
+  safeguard_acts_count (result, review, event);
+  /* A later step can imply an earlier one, so the incident gets those that it would not accept. */
+  safeguard_record_store (SAFEGUARD_RECORD (incident), plain);
+}
+
+/* Adds the result of each vote to @votes. Returns the last one about notifying, or NULL. */
+static SafeguardRuling *
+assess_votes (SafeguardResult *result, GPtrArray *votes)
+{
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
+  SafeguardRuling *view = NULL;
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      g_autoptr (GError) error = NULL;
+      SafeguardConclusion conclusion;
+
+      if (!is_type (events->pdata[i], SAFEGUARD_EVENT_VOTE))
+        continue;
+
+      SafeguardRuling *vote = (SafeguardRuling *)safeguard_vote_event_assess (
+          result->context.policy, events->pdata[i], &error);
+
+      if (vote == NULL)
+        {
+          safeguard_result_skip_event (result, events->pdata[i], &error);
+          continue;
+        }
+      g_ptr_array_add (votes, vote);
+      if (safeguard_ruling_conclude (vote, &conclusion)
+          && strcmp (conclusion.subject, NOTIFYING) == 0)
+        view = vote;
+    }
+
+  return view;
+}
+
+static gboolean
+evaluate (const SafeguardContext *context, SafeguardResult *result, GError **error)
+{
+  SafeguardReviews *reviews = safeguard_policy_get_reviews (context->policy, error);
+
+  if (reviews == NULL)
+    return FALSE;
+
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+  g_autoptr (SafeguardIncident) incident = safeguard_incident_new (reviews);
+  g_autoptr (SafeguardReview) review
+      = reviews->procedure != NULL ? new_review (result, reviews, events) : NULL;
+  g_autoptr (GPtrArray) votes = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoptr (GDateTime) at = safeguard_moment_to_clock (&context->at);
+
+  safeguard_case_events_fill (result, SAFEGUARD_CASE (incident), NULL);
+  for (guint i = 0; i < events->len; i++)
+    if (is_act (events->pdata[i]))
+      count_act (result, incident, review, events->pdata[i]);
+
+  SafeguardRuling *view = assess_votes (result, votes);
+  SafeguardIncidentRuling *facts = safeguard_reviews_assess_at (reviews, incident, at, error);
+
+  if (facts == NULL)
+    return FALSE;
+  safeguard_result_take_part (result, facts);
+  if (review != NULL)
+    {
+      SafeguardReviewRuling *position
+          = view != NULL ? safeguard_reviews_follow_with_view (reviews, review, view, at, error)
+                         : safeguard_reviews_follow_at (reviews, review, at, error);
+
+      if (position == NULL)
+        return FALSE;
+      safeguard_review_ruling_apply_facts (position, facts);
+      safeguard_result_take_part (result, position);
+    }
+  for (guint i = 0; i < votes->len; i++)
+    safeguard_result_take_part (result, g_object_ref (votes->pdata[i]));
+
+  return TRUE;
+}
+
+static gboolean
+has_event (const SafeguardContext *context, const char *type)
+{
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+
+  for (guint i = 0; i < events->len; i++)
+    if (is_type (events->pdata[i], type))
+      return TRUE;
+
+  return FALSE;
+}
+
+static void
+summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSummaryParts *parts)
+{
+  SafeguardReviewRuling *review = safeguard_result_get_review (result);
+
+  if (review != NULL)
+    safeguard_review_ruling_join_summary (review, safeguard_result_get_incident (result), parts);
+  if (safeguard_history_get_events (context->history)->len == 0)
+    safeguard_summary_add_notice (
+        parts, "Record when the local authority became aware of the incident, and what is known.");
+}
+
+/* --- steps */
+
+/* Whether the step is only for a duty that the facts rule out, such as the report of a death. */
+static gboolean
+is_ruled_out (SafeguardIncidentRuling *incident, const char *type)
+{
+  const GPtrArray *criteria = incident->reviews->criteria;
+  gboolean meets_any = FALSE;
+
+  for (guint i = 0; i < criteria->len; i++)
+    {
+      const SafeguardCriterion *criterion = criteria->pdata[i];
+
+      for (char **id = criterion->clocks; id != NULL && *id != NULL; id++)
+        {
+          const SafeguardTimescaleRule *rule
+              = safeguard_timescales_find (incident->reviews->timescales, *id, NULL);
+
+          if (rule == NULL || !g_strv_contains ((const char *const *)rule->met_by, type))
+            continue;
+          /* People can choose to notify the Panel whatever the facts are. */
+          if (criterion->rapid_review || !safeguard_incident_ruling_rules_out (incident, *id))
+            return FALSE;
+          meets_any = TRUE;
+        }
+    }
+
+  return meets_any;
+}
+
+static gboolean
+meets_due_date (SafeguardClock *clock, const GPtrArray *steps)
+{
+  for (guint i = 0; i < steps->len; i++)
+    if (g_strv_contains ((const char *const *)clock->rule->met_by,
+                         safeguard_next_step_get_act (steps->pdata[i])))
+      return TRUE;
+
+  return FALSE;
+}
+
+static void
+add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
+{
+  SafeguardProceedingRuling *review
+      = safeguard_result_find_part (result, SAFEGUARD_TYPE_REVIEW_RULING);
+  g_autoptr (GListModel) next
+      = review != NULL ? safeguard_proceeding_ruling_get_next (review) : NULL;
+  const GPtrArray *due = safeguard_list_peek_all (safeguard_result_get_due (result));
+  gboolean is_open = review == NULL || review->progress->outcome == NULL;
+
+  if (is_open && !has_event (context, AWARE))
+    safeguard_acts_add_step (result, out, AWARE, NULL);
+  if (is_open || safeguard_case_events_need_review (result))
+    safeguard_case_events_add_steps (result, out);
+  for (guint i = 0; next != NULL && i < g_list_model_get_n_items (next); i++)
+    {
+      SafeguardNextStep *step = safeguard_list_peek (next, i);
+      const char *type = safeguard_next_step_get_act (step);
+
+      if (!is_ruled_out (safeguard_result_get_incident (result), type))
+        safeguard_acts_add_step (result, out, type, step);
+    }
+  /* A duty can outlast the stage in which the review expects it. */
+  for (guint i = 0; i < due->len; i++)
+    for (char **type = SAFEGUARD_CLOCK (due->pdata[i])->rule->met_by;
+         *type != NULL && !meets_due_date (due->pdata[i], out); type++)
+      safeguard_acts_add_step (result, out, *type, NULL);
+  if (review != NULL && review->progress->risk)
+    safeguard_acts_add_step (result, out, "immediate-risk-ended", NULL);
+  if (is_open)
+    safeguard_acts_add_step (result, out, SAFEGUARD_EVENT_IMMEDIATE_RISK, NULL);
+}
+
+/* --- the command's older files */
+
+static void
+write_dated (gpointer item, SafeguardJson *json)
+{
+  const char *const *parts = item;
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "type", parts[0]);
+  safeguard_json_add_text (json, "at", parts[1]);
+  safeguard_json_end_object (json);
+}
+
+/* @date may be NULL. */
+static gboolean
+import_dated (SafeguardAreaRecord *record,
+              const char *type,
+              const SafeguardNode *date,
+              GError **error)
+{
+  if (date == NULL)
+    return TRUE;
+  if (date->kind != SAFEGUARD_NODE_SCALAR)
+    return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE,
+                                  safeguard_field_name_safely (date->key), NULL,
+                                  "the value must be a date");
+
+  return safeguard_area_record_import_written (record, write_dated,
+                                               (const char *[]){type, date->text}, error);
+}
+
+static gboolean
+convert_dates (SafeguardAreaRecord *record, const SafeguardNode *file, GError **error)
+{
+  static const char *const aware_keys[] = {"local-authority", "partners", NULL};
+  const SafeguardNode *aware = safeguard_node_get (file, "aware");
+  const SafeguardNode *events = safeguard_node_get (file, "events");
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+  gboolean is_one_date = aware != NULL && aware->kind == SAFEGUARD_NODE_SCALAR;
+
+  if (aware != NULL && !is_one_date && safeguard_node_is_map (aware, log))
+    safeguard_node_check_keys (aware, aware_keys, log);
+  if (!safeguard_issue_log_check (log, error)
+      || !import_dated (record, AWARE,
+                        is_one_date ? aware : safeguard_node_get (aware, aware_keys[0]), error)
+      || !import_dated (record, "partners-aware", safeguard_node_get (aware, aware_keys[1]), error)
+      || !import_dated (record, "notification-sent", safeguard_node_get (file, "notified"), error))
+    return FALSE;
+  if (events == NULL)
+    return TRUE;
+  if (events->kind != SAFEGUARD_NODE_MAP)
+    return safeguard_acts_convert (record, file, events, (const char *const[]){"parties", NULL},
+                                   AWARE, error);
+  SAFEGUARD_NODE_FOREACH (event, events)
+    if (!import_dated (record, event->key, event, error))
+      return FALSE;
+
+  return TRUE;
+}
+
+/* Reads the file of an incident or of a review. Its facts have no dates, so they count from the
+ * start. */
+static gboolean
+convert (SafeguardAreaRecord *record, const char *text, GError **error)
+{
+  static const char *const keys[]
+      = {"id",    "date",   "aware", "notified", "present", "absent", "rejected",
+         "facts", "events", "kind",  "parties",  "vote",    NULL};
+  g_autoptr (SafeguardDocument) read = safeguard_acts_read_file (record, text, keys, error);
+  const SafeguardNode *file = read != NULL ? safeguard_document_get_root (read) : NULL;
+
+  if (file == NULL || !convert_dates (record, file, error))
+    return FALSE;
+
+  const GPtrArray *events
+      = safeguard_history_get_events (safeguard_area_record_peek_history (record));
+  const SafeguardNode *vote = safeguard_node_get (file, "vote");
+  const char *date = safeguard_node_say (file, "date");
+  SafeguardMoment start = safeguard_area_get_now (record->area);
+
+  if (date != NULL && !safeguard_field_read_date ("date", date, &start, error))
+    return FALSE;
+  start = safeguard_moment_from_day (safeguard_events_find_first_day (events, start.day));
+
+  return safeguard_case_events_convert (record, file, start, NULL, error)
+         && (vote == NULL || safeguard_vote_event_import (record, vote, start, error));
+}
+
+const SafeguardKind safeguard_kind_incident = {
+    .name = "incident",
+    .max_events = SAFEGUARD_CASE_MAX_EVENTS,
+    .find_day = find_day,
+    .describe = describe,
+    .complete = safeguard_case_events_complete,
+    .check = check,
+    .evaluate = evaluate,
+    .summarise = summarise,
+    .add_steps = add_steps,
+    .convert = convert,
+};
