@@ -568,6 +568,8 @@ compare_vector (SafeguardDoor *door, JsonObject *vector, const char *verb)
   compare_member (expected, part, "result", name);
   compare_member (expected, part, "clocks", name);
   compare_member (expected, part, "summary", name);
+  if (is_dispute && json_object_has_member (expected, "suggested"))
+    compare_member (expected, part, "suggested", name);
 
   return TRUE;
 }
@@ -598,6 +600,58 @@ test_converted (gconstpointer verb)
   g_assert_cmpuint (n, >=, 5);
 }
 
+/* Takes @input. */
+static void
+compare_file (const char *verb, const char *policy, const char *name, char *input)
+{
+  g_autofree char *text = g_strdup_printf (
+      "{\"name\": \"%s\", \"request\": {\"safeguard-request\": 1, \"verb\": \"%s\", "
+      "\"policy\": \"%s\", \"input\": %s}}",
+      name, verb, policy, input);
+  g_autoptr (JsonNode) vector = json_from_string (text, NULL);
+  g_autoptr (SafeguardDoor) door = safeguard_door_new (catalogue);
+
+  g_assert_true (compare_vector (door, json_node_get_object (vector), verb));
+  g_free (input);
+}
+
+static void
+test_examples (void)
+{
+  static const char *const files[][2] = {{"dispute", "dispute.json"},
+                                         {"dispute", "disputes/mediation-in-2020.json"},
+                                         {"dispute", "disputes/partners-split.json"},
+                                         {"incident", "incident.json"},
+                                         {"review", "review.json"},
+                                         {"review", "reviews/notified-before-the-funeral.json"}};
+
+  for (guint i = 0; i < G_N_ELEMENTS (files); i++)
+    {
+      char *text;
+
+      g_assert_true (g_file_get_contents (
+          g_test_get_filename (G_TEST_DIST, "..", "..", "examples", "files", files[i][1], NULL),
+          &text, NULL, NULL));
+      compare_file (files[i][0], "stockport", files[i][1], text);
+    }
+}
+
+static void
+test_dispute_notes (void)
+{
+  static const char *const files[] = {
+      "{'id': 'a', 'note': 'disagree with social worker, baby not breathing'}",
+      "{'id': 'a', 'kind': 'between-practitioners', 'note': 'child has taken an overdose', "
+      "'events': [{'type': 'raised', 'at': '2026-12-14'}]}",
+      "{'id': 'a', 'kind': 'between-partners', 'events': [{'type': 'escalated', 'at': "
+      "'2026-12-14'}, "
+      "{'type': 'immediate-risk', 'at': '2026-12-15', 'suggested-by': 'not breathing'}]}",
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (files); i++)
+    compare_file ("dispute", "leeds", "a note", g_strdelimit (g_strdup (files[i]), "'", '"'));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -617,6 +671,8 @@ main (int argc, char **argv)
   g_test_add_func ("/both/danger", test_danger);
   g_test_add_func ("/both/errors", test_errors);
   g_test_add_func ("/both/steps", test_steps);
+  g_test_add_func ("/converted/examples", test_examples);
+  g_test_add_func ("/converted/dispute-notes", test_dispute_notes);
   g_test_add_data_func ("/converted/dispute", "dispute", test_converted);
   g_test_add_data_func ("/converted/incident", "incident", test_converted);
   g_test_add_data_func ("/converted/review", "review", test_converted);
