@@ -5,6 +5,18 @@
 #include "safeguard-phrase-private.h"
 #include "safeguard-result-private.h"
 
+static SafeguardHistory *
+cut (const SafeguardKind *kind,
+     SafeguardHistory *history,
+     const SafeguardMoment *at,
+     GPtrArray *later)
+{
+  g_autoptr (SafeguardHistory) until = safeguard_history_until (history, at, later);
+
+  return kind->planned_type != NULL ? safeguard_history_until (history, NULL, NULL)
+                                    : g_steal_pointer (&until);
+}
+
 /* The events that had happened by @at, as they were known. @later gets the others. */
 static SafeguardHistory *
 take_snapshot (SafeguardAreaRecord *self,
@@ -18,7 +30,7 @@ take_snapshot (SafeguardAreaRecord *self,
 
   *revision = stored->len;
   if (known == G_MAXINT64)
-    return safeguard_history_until (safeguard_area_record_peek_history (self), at, later);
+    return cut (self->kind, safeguard_area_record_peek_history (self), at, later);
 
   g_autoptr (SafeguardHistory) history = safeguard_history_new ();
 
@@ -28,7 +40,7 @@ take_snapshot (SafeguardAreaRecord *self,
     else
       --*revision;
 
-  return safeguard_history_until (history, at, later);
+  return cut (self->kind, history, at, later);
 }
 
 /* A date in the future is often a typo, and it would hide the event's due dates. */
@@ -41,7 +53,8 @@ warn_of_future (SafeguardResult *result, const GPtrArray *later)
       const SafeguardMoment *at = safeguard_event_peek_moment (event);
       gint64 start = at->has_time ? at->instant : safeguard_day_number_to_instant (at->day);
 
-      if (start <= safeguard_event_peek_recorded (event))
+      if (start <= safeguard_event_peek_recorded (event)
+          || g_strcmp0 (safeguard_event_get_event_type (event), result->kind->planned_type) == 0)
         continue;
 
       g_autofree char *date = safeguard_moment_to_text (at);

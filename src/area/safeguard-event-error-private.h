@@ -24,5 +24,9 @@ gboolean safeguard_error_name_event (GError **error, const char *type, const cha
 /* The same for an error that the rules gave for @event. It also finds the field, and removes the
  * event's values from the message. */
 gboolean safeguard_error_explain_event (GError **error, SafeguardEvent *event, const char *id);
+/* Gives @field as the path of an error that the rules gave. Returns FALSE. */
+gboolean safeguard_error_blame_field (GError **error, const char *field);
+/* Rewords an error for @other, an event that a change would make invalid. Returns FALSE. */
+gboolean safeguard_error_blame_other_event (GError **error, SafeguardEvent *other);
 /* Puts "events[@position]" at the start of the path of @error. Returns FALSE. */
 gboolean safeguard_error_place_event (GError **error, guint position);

@@ -81,6 +81,16 @@ peek_issue (GError **error)
   return error != NULL ? safeguard_error_peek_issue (*error) : NULL;
 }
 
+static void
+append_name (GString *message, const char *type, const char *id)
+{
+  if (safeguard_field_name_safely (type) != NULL)
+    g_string_append_printf (message, " '%s'", type);
+  if (safeguard_field_name_safely (id) != NULL
+      || (id != NULL && *id == 'e' && id[1 + strspn (id + 1, "0123456789")] == '\0'))
+    g_string_append_printf (message, " (%s)", id);
+}
+
 gboolean
 safeguard_error_name_event (GError **error, const char *type, const char *id)
 {
@@ -92,11 +102,7 @@ safeguard_error_name_event (GError **error, const char *type, const char *id)
   const char *field = safeguard_issue_get_path (issue);
   g_autoptr (GString) message = g_string_new ("in the event");
 
-  if (safeguard_field_name_safely (type) != NULL)
-    g_string_append_printf (message, " '%s'", type);
-  if (safeguard_field_name_safely (id) != NULL
-      || (id != NULL && *id == 'e' && id[1 + strspn (id + 1, "0123456789")] == '\0'))
-    g_string_append_printf (message, " (%s)", id);
+  append_name (message, type, id);
   if (field != NULL)
     g_string_append_printf (message, ", field '%s'", field);
   g_string_append_printf (message, ": %s", safeguard_issue_get_message (issue));
@@ -127,6 +133,30 @@ safeguard_error_explain_event (GError **error, SafeguardEvent *event, const char
     }
 
   return safeguard_error_name_event (error, safeguard_event_get_event_type (event), id);
+}
+
+gboolean
+safeguard_error_blame_field (GError **error, const char *field)
+{
+  if (peek_issue (error) != NULL)
+    reword (error, field, safeguard_issue_get_message (peek_issue (error)));
+
+  return FALSE;
+}
+
+gboolean
+safeguard_error_blame_other_event (GError **error, SafeguardEvent *other)
+{
+  if (peek_issue (error) == NULL)
+    return FALSE;
+
+  g_autoptr (GString) message = g_string_new ("the event");
+
+  append_name (message, safeguard_event_get_event_type (other), safeguard_event_get_id (other));
+  g_string_append (message, " would no longer be valid, so correct or retract it first");
+  reword (error, NULL, message->str);
+
+  return FALSE;
 }
 
 gboolean

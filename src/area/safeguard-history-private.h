@@ -19,7 +19,7 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardHistory, safeguard_history_free)
 /* Applies a stored event. A correction of an event that is not in the history changes nothing. */
 void safeguard_history_apply (SafeguardHistory *self, SafeguardEvent *stored);
 /* The events that had happened by @at, as a history that threads can share and nobody changes. The
- * others are added to @later, which gets a reference. */
+ * others are added to @later, which gets a reference. If @at is NULL, it has all the events. */
 SafeguardHistory *
 safeguard_history_until (SafeguardHistory *self, const SafeguardMoment *at, GPtrArray *later);
 /* The events in the order in which they were first added. Borrowed until the next change. */

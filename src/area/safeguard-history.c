@@ -121,7 +121,7 @@ safeguard_history_until (SafeguardHistory *self, const SafeguardMoment *at, GPtr
 
       if (event == NULL)
         continue;
-      if (safeguard_moment_compare (safeguard_event_peek_moment (event), at) <= 0)
+      if (at == NULL || safeguard_moment_compare (safeguard_event_peek_moment (event), at) <= 0)
         g_ptr_array_add (until->slots, g_object_ref (event));
       else
         g_ptr_array_add (later, g_object_ref (event));

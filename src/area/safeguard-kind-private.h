@@ -55,6 +55,9 @@ typedef struct
   void (*add_steps) (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out);
   /* Reads one of the command's older files into @record, with safeguard_area_record_import(). */
   gboolean (*convert) (SafeguardAreaRecord *record, const char *text, GError **error);
+  /* The type of event that is normally dated in the future, or NULL. If there is one, evaluate() is
+   * given the later events too, and leaves them out itself. */
+  const char *planned_type;
 } SafeguardKind;
 
 /* The most events in a record that is not a fund. */

@@ -26,6 +26,3 @@ gboolean safeguard_vote_event_import (SafeguardAreaRecord *record,
                                       const SafeguardNode *vote,
                                       SafeguardMoment otherwise,
                                       GError **error);
-
-/* Gives @field as the path of an error that the rules gave. Returns FALSE. */
-gboolean safeguard_error_blame_field (GError **error, const char *field);

@@ -15,22 +15,6 @@
 static const char *const ballots[] = {"yes", "no", "abstain", "absent", NULL};
 static const char *const ballot_titles[] = {"For", "Against", "Abstained", "Absent"};
 
-gboolean
-safeguard_error_blame_field (GError **error, const char *field)
-{
-  SafeguardIssue *issue = error != NULL ? safeguard_error_peek_issue (*error) : NULL;
-  g_autoptr (SafeguardIssue) placed
-      = issue != NULL ? safeguard_issue_new_at (issue, &(SafeguardPlace){.path = field}) : NULL;
-
-  if (placed != NULL)
-    {
-      g_clear_error (error);
-      safeguard_error_set_issue (error, placed);
-    }
-
-  return FALSE;
-}
-
 /* --- the fields */
 
 /* The form shows only those who have a vote. Anyone else's is accepted, and the result reports it.
