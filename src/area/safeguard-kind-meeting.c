@@ -1,5 +1,137 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-kind-private.h"
+/* The kind of record "meeting": who attended, whether it was quorate, and its votes. */
+#include "safeguard-kind-meeting-private.h"
 
-const SafeguardKind safeguard_kind_meeting
-    = {.name = "meeting", .max_events = SAFEGUARD_CASE_MAX_EVENTS};
+#include "safeguard-list-private.h"
+#include "safeguard-meeting-private.h"
+#include "safeguard-vote-private.h"
+
+typedef struct
+{
+  SafeguardResult *result;
+  GError *error;
+} Evaluation;
+
+/* A person's attendance can be dated after the evaluation, when their departure is not. */
+static void
+reject (SafeguardEvent *event, GError *failure, gpointer evaluation)
+{
+  Evaluation *self = evaluation;
+
+  if (g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_PERSON))
+    safeguard_result_skip_event (self->result, event, &failure);
+  else if (self->error != NULL)
+    g_error_free (failure);
+  else
+    {
+      self->error = failure;
+      safeguard_error_explain_event (&self->error, event, safeguard_event_get_id (event));
+    }
+}
+
+static gboolean
+evaluate (const SafeguardContext *context, SafeguardResult *result, GError **error)
+{
+  Evaluation evaluation = {result, NULL};
+  g_autoptr (SafeguardMeeting) meeting = safeguard_meeting_events_read (
+      context->policy, safeguard_history_get_events (context->history), reject, &evaluation);
+
+  if (evaluation.error != NULL)
+    {
+      g_propagate_error (error, evaluation.error);
+      return FALSE;
+    }
+  if (meeting != NULL && !safeguard_meeting_check_size (meeting, error))
+    return FALSE;
+  if (meeting != NULL)
+    safeguard_result_take_part (result, safeguard_meeting_ruling_new (meeting, meeting->moment));
+
+  return safeguard_meeting_add_votes (context, meeting, result, error);
+}
+
+/* --- next steps */
+
+/* A step's form offers the people who attended. */
+static SafeguardFields *
+offer_people (const SafeguardFields *general, SafeguardMeeting *meeting)
+{
+  SafeguardFields *fields = safeguard_fields_new (general->type, general->title);
+  SafeguardField *by = safeguard_fields_add (
+      fields, "by", safeguard_fields_find (general, "by")->title, SAFEGUARD_FIELD_CHOICE);
+  g_auto (GStrv) people = safeguard_meeting_get_people (meeting);
+
+  by->is_required = TRUE;
+  for (guint i = 0; people[i] != NULL; i++)
+    safeguard_field_add_choice (by, people[i], NULL);
+
+  return fields;
+}
+
+static void
+add_step (const SafeguardContext *context,
+          SafeguardResult *result,
+          SafeguardMeetingEventType type,
+          GPtrArray *out)
+{
+  g_autoptr (SafeguardFields) fields
+      = safeguard_meeting_describe (context, safeguard_meeting_event_types[type], NULL);
+  g_autoptr (SafeguardFields) own
+      = fields != NULL && (type == SAFEGUARD_MEETING_ARRIVED || type == SAFEGUARD_MEETING_LEFT)
+            ? offer_people (fields, safeguard_result_get_meeting (result)->meeting)
+            : NULL;
+
+  if (fields != NULL)
+    safeguard_result_add_step (result, out, own != NULL ? own : fields, NULL);
+}
+
+static gboolean
+needs_sign_off (SafeguardResult *result)
+{
+  const GPtrArray *votes = safeguard_list_peek_all (safeguard_result_get_votes (result));
+
+  for (guint i = 0; i < votes->len; i++)
+    {
+      g_autoptr (GListModel) findings = safeguard_ruling_get_findings (votes->pdata[i]);
+
+      for (guint j = 0; j < g_list_model_get_n_items (findings); j++)
+        if (g_str_equal (safeguard_finding_get_code (safeguard_list_peek (findings, j)),
+                         "sign-off-needed"))
+          return TRUE;
+    }
+
+  return FALSE;
+}
+
+static void
+add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
+{
+  SafeguardMeetingRuling *ruling = safeguard_result_get_meeting (result);
+  SafeguardGovernance *governance = safeguard_policy_get_governance (context->policy, NULL);
+
+  if (governance == NULL)
+    return;
+  if (needs_sign_off (result))
+    add_step (context, result, SAFEGUARD_MEETING_SIGNED_OFF, out);
+  if (ruling != NULL || governance->bodies->len > 0)
+    add_step (context, result,
+              ruling != NULL ? SAFEGUARD_MEETING_ATTENDED : SAFEGUARD_MEETING_OPENED, out);
+  if (governance->votes->len > 0)
+    add_step (context, result, SAFEGUARD_MEETING_VOTE, out);
+  if (ruling == NULL || ruling->meeting->attendees->len == 0)
+    return;
+  add_step (context, result, SAFEGUARD_MEETING_ITEM, out);
+  add_step (context, result, SAFEGUARD_MEETING_ARRIVED, out);
+  add_step (context, result, SAFEGUARD_MEETING_LEFT, out);
+}
+
+const SafeguardKind safeguard_kind_meeting = {
+    .name = "meeting",
+    .max_events = SAFEGUARD_CASE_MAX_EVENTS,
+    .find_day = safeguard_meeting_events_find_day,
+    .describe = safeguard_meeting_describe,
+    .check = safeguard_meeting_check,
+    .evaluate = evaluate,
+    .summarise = safeguard_meeting_summarise,
+    .add_steps = add_steps,
+    .convert = safeguard_meeting_convert,
+};

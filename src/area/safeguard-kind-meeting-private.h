@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-result-private.h"
+#include "safeguard-vote-event-private.h"
+
+/* The parts of the kind "meeting". */
+
+/* The most attendances in a meeting. The same limit applies to items, and to arrivals and
+ * departures together. */
+#define SAFEGUARD_MEETING_MAX_ENTRIES 1000
+
+typedef enum
+{
+  SAFEGUARD_MEETING_OPENED,
+  SAFEGUARD_MEETING_ATTENDED,
+  SAFEGUARD_MEETING_ARRIVED,
+  SAFEGUARD_MEETING_LEFT,
+  SAFEGUARD_MEETING_ITEM,
+  SAFEGUARD_MEETING_VOTE,
+  SAFEGUARD_MEETING_SIGNED_OFF,
+  SAFEGUARD_MEETING_UNKNOWN,
+} SafeguardMeetingEventType;
+
+/* The ids of those types. Ends in NULL. */
+extern const char *const safeguard_meeting_event_types[];
+/* The values of the field `as`, in the order of SafeguardPresence. Ends in NULL. */
+extern const char *const safeguard_meeting_presences[];
+
+SafeguardMeetingEventType safeguard_meeting_event_get_type_of (SafeguardEvent *event);
+/* Whether it is an arrival or a departure. */
+gboolean safeguard_meeting_event_is_movement (SafeguardEvent *event);
+/* The first of @events that has @type, or NULL. Borrowed. */
+SafeguardEvent *safeguard_meeting_events_find (const GPtrArray *events,
+                                               SafeguardMeetingEventType type);
+SafeguardDayNumber safeguard_meeting_events_find_day (const GPtrArray *events,
+                                                      SafeguardDayNumber otherwise);
+/* Fails with UNKNOWN_EVENT and the nearest type. */
+gboolean safeguard_meeting_reject_type (const char *type, GError **error);
+
+/* Called for an event that the rules reject. It takes @failure. */
+typedef void (*SafeguardRejectFunc) (SafeguardEvent *event, GError *failure, gpointer data);
+
+/* Gives @events to the rules, and calls @reject for each one that they reject. Votes are checked
+ * but not added. Returns NULL if no meeting was opened. (transfer full) */
+SafeguardMeeting *safeguard_meeting_events_read (SafeguardPolicy *policy,
+                                                 const GPtrArray *events,
+                                                 SafeguardRejectFunc reject,
+                                                 gpointer data);
+
+SafeguardFields *
+safeguard_meeting_describe (const SafeguardContext *context, const char *type, GError **error);
+gboolean safeguard_meeting_check (const SafeguardContext *context,
+                                  SafeguardEvent *event,
+                                  SafeguardEvent *replaced,
+                                  GError **error);
+/* Adds a part for each vote, with its quorum and its sign-offs. @meeting may be NULL. */
+gboolean safeguard_meeting_add_votes (const SafeguardContext *context,
+                                      SafeguardMeeting *meeting,
+                                      SafeguardResult *result,
+                                      GError **error);
+void safeguard_meeting_summarise (const SafeguardContext *context,
+                                  SafeguardResult *result,
+                                  SafeguardSummaryParts *parts);
+gboolean safeguard_meeting_convert (SafeguardAreaRecord *record, const char *text, GError **error);

@@ -1,0 +1,236 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Gives the events of a meeting's record to the rules. */
+#include "safeguard-kind-meeting-private.h"
+
+#include <string.h>
+
+#include "safeguard-meeting-private.h"
+#include "safeguard-nearest-private.h"
+
+const char *const safeguard_meeting_event_types[]
+    = {"opened", "attended", "arrived", "left", "item", SAFEGUARD_EVENT_VOTE, "signed-off", NULL};
+const char *const safeguard_meeting_presences[]
+    = {"member", "substitute", "observer", "adviser", NULL};
+
+SafeguardMeetingEventType
+safeguard_meeting_event_get_type_of (SafeguardEvent *event)
+{
+  const char *name = safeguard_event_get_event_type (event);
+  SafeguardMeetingEventType type = 0;
+
+  while (type < SAFEGUARD_MEETING_UNKNOWN
+         && strcmp (name, safeguard_meeting_event_types[type]) != 0)
+    type++;
+
+  return type;
+}
+
+gboolean
+safeguard_meeting_event_is_movement (SafeguardEvent *event)
+{
+  SafeguardMeetingEventType type = safeguard_meeting_event_get_type_of (event);
+
+  return type == SAFEGUARD_MEETING_ARRIVED || type == SAFEGUARD_MEETING_LEFT;
+}
+
+SafeguardEvent *
+safeguard_meeting_events_find (const GPtrArray *events, SafeguardMeetingEventType type)
+{
+  for (guint i = 0; i < events->len; i++)
+    if (strcmp (safeguard_event_get_event_type (events->pdata[i]),
+                safeguard_meeting_event_types[type])
+        == 0)
+      return events->pdata[i];
+
+  return NULL;
+}
+
+SafeguardDayNumber
+safeguard_meeting_events_find_day (const GPtrArray *events, SafeguardDayNumber otherwise)
+{
+  SafeguardEvent *first = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_OPENED);
+
+  if (first == NULL)
+    first = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_VOTE);
+
+  return first != NULL ? safeguard_event_peek_moment (first)->day : otherwise;
+}
+
+gboolean
+safeguard_meeting_reject_type (const char *type, GError **error)
+{
+  g_autofree char *types = g_strjoinv (", ", (char **)safeguard_meeting_event_types);
+
+  return safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, "type",
+                                safeguard_nearest (type, safeguard_meeting_event_types),
+                                "the type of a meeting's event must be one of %s", types);
+}
+
+/* --- reading */
+
+static const char *
+require (SafeguardEvent *event, const char *field, GError **error)
+{
+  const char *text = strcmp (field, "by") == 0 ? safeguard_event_get_by (event)
+                                               : safeguard_event_peek_particular (event, field);
+
+  if (text == NULL)
+    safeguard_field_error (error, SAFEGUARD_ERROR_MISSING_KEY, field, NULL,
+                           "the field is required");
+
+  return text;
+}
+
+static SafeguardMeeting *
+open_meeting (SafeguardPolicy *policy, SafeguardEvent *event, GError **error)
+{
+  SafeguardGovernance *governance = safeguard_policy_get_governance (policy, error);
+  const char *body = governance != NULL ? require (event, "body", error) : NULL;
+  SafeguardMeeting *meeting
+      = body != NULL
+            ? safeguard_meeting_new (governance, body, safeguard_event_get_when_text (event), error)
+            : NULL;
+
+  if (meeting == NULL && body != NULL)
+    safeguard_error_blame_field (error, "body");
+
+  return meeting;
+}
+
+static gboolean
+add_attendee (SafeguardMeeting *meeting, SafeguardEvent *event, GError **error)
+{
+  const SafeguardNode *fields = safeguard_event_peek_payload (event, NULL);
+  const char *person = require (event, "person", error);
+
+  if (person == NULL)
+    return FALSE;
+
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+  const SafeguardNode *as = safeguard_node_get (fields, "as");
+  const char *agency = safeguard_node_as_text (safeguard_node_get (fields, "agency"), log);
+  const char *role = safeguard_node_as_text (safeguard_node_get (fields, "role"), log);
+  const char *seat = safeguard_node_as_text (safeguard_node_get (fields, "for"), log);
+  int presence = as != NULL ? safeguard_node_as_choice (as, safeguard_meeting_presences, log) : 0;
+  gboolean authority, nominated;
+  gboolean has_authority
+      = safeguard_node_as_boolean (safeguard_node_get (fields, "authority"), log, &authority);
+  gboolean has_nominated
+      = safeguard_node_as_boolean (safeguard_node_get (fields, "nominated"), log, &nominated);
+
+  if (!safeguard_issue_log_check (log, error))
+    return FALSE;
+  if (!safeguard_meeting_add_attendee (meeting, person, (SafeguardPresence)(presence + 1), agency,
+                                       role, error))
+    return safeguard_error_blame_field (
+        error, g_error_matches (*error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_ACTOR) ? "agency"
+                                                                                        : "person");
+  if (seat != NULL && !safeguard_meeting_set_stands_in_for (meeting, person, seat, error))
+    return safeguard_error_blame_field (error, "for");
+
+  return (!has_authority || safeguard_meeting_set_authority (meeting, person, authority, error))
+         && (!has_nominated || safeguard_meeting_set_nominated (meeting, person, nominated, error));
+}
+
+static gboolean
+add_item (SafeguardMeeting *meeting, SafeguardEvent *event, GError **error)
+{
+  const char *item = require (event, "item", error);
+
+  return item != NULL
+         && (safeguard_meeting_add_item (meeting, item, safeguard_event_get_when_text (event),
+                                         error)
+             || safeguard_error_blame_field (error, "item"));
+}
+
+/* The rules would suggest the nearest person, which an error must not name. */
+static gboolean
+add_movement (SafeguardMeeting *meeting, SafeguardEvent *event, GError **error)
+{
+  const char *person = require (event, "by", error);
+
+  if (person != NULL && safeguard_index_find (meeting->people, person) == SAFEGUARD_NOWHERE)
+    return safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_PERSON, "by", NULL,
+                                  "the person needs an event 'attended' first");
+
+  return person != NULL && safeguard_record_append (SAFEGUARD_RECORD (meeting), event, error);
+}
+
+static gboolean
+check_sign_off (SafeguardPolicy *policy, SafeguardEvent *event, GError **error)
+{
+  SafeguardGovernance *governance = safeguard_policy_get_governance (policy, error);
+  const char *by = governance != NULL ? require (event, "by", error) : NULL;
+
+  return by != NULL && safeguard_actors_find_called (governance->actors, by, error) != NULL;
+}
+
+/* @meeting is NULL if the policy has no group to check the attendance against. */
+static gboolean
+read_event (SafeguardPolicy *policy,
+            SafeguardMeeting *meeting,
+            SafeguardEvent *event,
+            GError **error)
+{
+  switch (safeguard_meeting_event_get_type_of (event))
+    {
+    case SAFEGUARD_MEETING_OPENED:
+      return safeguard_field_error (error, SAFEGUARD_ERROR_DUPLICATE_EVENT, "type", NULL,
+                                    "the meeting has already been opened. Correct that event, or "
+                                    "create another record for another meeting");
+    case SAFEGUARD_MEETING_ATTENDED:
+      return meeting == NULL || add_attendee (meeting, event, error);
+    case SAFEGUARD_MEETING_ARRIVED:
+    case SAFEGUARD_MEETING_LEFT:
+      return meeting == NULL || add_movement (meeting, event, error);
+    case SAFEGUARD_MEETING_ITEM:
+      return meeting == NULL || add_item (meeting, event, error);
+    case SAFEGUARD_MEETING_VOTE:
+      return safeguard_vote_event_check (policy, event, error);
+    case SAFEGUARD_MEETING_SIGNED_OFF:
+      return check_sign_off (policy, event, error);
+    default:
+      return safeguard_meeting_reject_type (safeguard_event_get_event_type (event), error);
+    }
+}
+
+/* Until a meeting is opened, any group serves to check the other events. (transfer full) */
+static SafeguardMeeting *
+make_stand_in (SafeguardPolicy *policy)
+{
+  SafeguardGovernance *governance = safeguard_policy_get_governance (policy, NULL);
+
+  if (governance == NULL || governance->body_ids[0] == NULL)
+    return NULL;
+
+  return safeguard_meeting_make (
+      governance, governance->body_ids[0],
+      safeguard_moment_from_day (safeguard_layers_get_on (governance->layers)), NULL);
+}
+
+SafeguardMeeting *
+safeguard_meeting_events_read (SafeguardPolicy *policy,
+                               const GPtrArray *events,
+                               SafeguardRejectFunc reject,
+                               gpointer data)
+{
+  SafeguardEvent *opened = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_OPENED);
+  GError *failure = NULL;
+  SafeguardMeeting *meeting = opened != NULL ? open_meeting (policy, opened, &failure) : NULL;
+  g_autoptr (SafeguardMeeting) stand_in = meeting == NULL ? make_stand_in (policy) : NULL;
+
+  if (failure != NULL)
+    reject (opened, g_steal_pointer (&failure), data);
+  /* Arrivals and departures refer to people, so they are read last. */
+  for (int movements = FALSE; movements <= TRUE; movements++)
+    for (guint i = 0; i < events->len; i++)
+      {
+        SafeguardEvent *event = events->pdata[i];
+
+        if (event != opened && safeguard_meeting_event_is_movement (event) == movements
+            && !read_event (policy, meeting != NULL ? meeting : stand_in, event, &failure))
+          reject (event, g_steal_pointer (&failure), data);
+      }
+
+  return meeting;
+}

@@ -1,0 +1,185 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The fields of a meeting's events. */
+#include "safeguard-kind-meeting-private.h"
+
+#include <string.h>
+
+#include "safeguard-governance-private.h"
+
+/* The rules understand more names than a form offers. */
+static SafeguardField *
+add_open_choice (SafeguardFields *fields, const char *name, const char *title)
+{
+  SafeguardField *field = safeguard_fields_add (fields, name, title, SAFEGUARD_FIELD_CHOICE);
+
+  field->is_open = TRUE;
+
+  return field;
+}
+
+static void
+add_actors (SafeguardField *field, const SafeguardActors *actors)
+{
+  g_autofree const char **ids = safeguard_actors_list_ids (actors);
+
+  for (guint i = 0; ids[i] != NULL; i++)
+    if (strcmp (ids[i], SAFEGUARD_ACTOR_PARTIES) != 0)
+      safeguard_field_add_choice (field, ids[i], safeguard_actors_name (actors, ids[i]));
+}
+
+static SafeguardFields *
+describe_opened (SafeguardGovernance *governance)
+{
+  SafeguardFields *fields = safeguard_fields_new ("opened", "The meeting starts");
+  SafeguardField *field = add_open_choice (fields, "body", "Which group met?");
+
+  field->is_required = TRUE;
+  for (guint i = 0; i < governance->bodies->len; i++)
+    {
+      const SafeguardBody *body = governance->bodies->pdata[i];
+
+      if (!body->no_meeting)
+        safeguard_field_add_choice (field, body->id, body->name);
+    }
+
+  return fields;
+}
+
+static SafeguardFields *
+describe_attended (SafeguardGovernance *governance, const char *body)
+{
+  static const char *const presences[] = {"A member", "A substitute", "An observer", "An adviser"};
+  SafeguardFields *fields = safeguard_fields_new ("attended", "Someone attends");
+  SafeguardField *person
+      = safeguard_fields_add (fields, "person", "Who attended?", SAFEGUARD_FIELD_TEXT);
+
+  person->is_required = TRUE;
+  person->description = g_strdup ("Your own reference for the person. Results never show it.");
+  add_actors (add_open_choice (fields, "agency", "Which agency did they represent?"),
+              governance->actors);
+
+  SafeguardField *role = add_open_choice (fields, "role", "What is their role?");
+  SafeguardField *as
+      = safeguard_fields_add (fields, "as", "What did they attend as?", SAFEGUARD_FIELD_CHOICE);
+  SafeguardField *member = add_open_choice (fields, "for", "Who did the substitute stand in for?");
+
+  for (guint i = 0; safeguard_meeting_presences[i] != NULL; i++)
+    safeguard_field_add_choice (as, safeguard_meeting_presences[i], presences[i]);
+  for (guint i = 0; i < governance->seats->len; i++)
+    {
+      const SafeguardSeat *seat = governance->seats->pdata[i];
+
+      if (body != NULL && !safeguard_seat_is_of (seat, body))
+        continue;
+      safeguard_field_add_choice (role, seat->id, seat->name);
+      safeguard_field_add_choice (member, seat->id, seat->name);
+      for (guint j = 0; seat->deputies != NULL && seat->deputies[j] != NULL; j++)
+        {
+          const char *id = seat->deputies[j];
+          const SafeguardSeat *own = safeguard_governance_find_seat (governance, id, NULL);
+          g_autofree char *words = g_strdelimit (g_strdup (id), "-", ' ');
+
+          safeguard_field_add_choice (role, id, own != NULL ? own->name : words);
+        }
+    }
+  member->is_hidden = member->choices == NULL;
+  safeguard_fields_add (fields, "authority", "Does the substitute have the member's authority?",
+                        SAFEGUARD_FIELD_BOOLEAN);
+  safeguard_fields_add (fields, "nominated", "Did their agency nominate them?",
+                        SAFEGUARD_FIELD_BOOLEAN);
+
+  return fields;
+}
+
+/* `by` is text, because a choice would match a reference to a similar one. */
+static SafeguardFields *
+describe_movement (const char *type)
+{
+  gboolean arrives = strcmp (type, "arrived") == 0;
+  SafeguardFields *fields
+      = safeguard_fields_new (type, arrives ? "Someone arrives late" : "Someone leaves early");
+  SafeguardField *by = safeguard_fields_add (fields, "by", arrives ? "Who arrived?" : "Who left?",
+                                             SAFEGUARD_FIELD_TEXT);
+
+  by->is_required = TRUE;
+  by->description = g_strdup ("The reference that you gave when you recorded their attendance.");
+
+  return fields;
+}
+
+static SafeguardFields *
+describe_item (void)
+{
+  SafeguardFields *fields = safeguard_fields_new ("item", "An agenda item starts");
+
+  safeguard_fields_add (fields, "item", "Which item?", SAFEGUARD_FIELD_TEXT)->is_required = TRUE;
+
+  return fields;
+}
+
+static SafeguardFields *
+describe_sign_off (SafeguardGovernance *governance)
+{
+  SafeguardFields *fields = safeguard_fields_new ("signed-off", "A decision is signed off");
+  SafeguardField *by = add_open_choice (fields, "by", "Who signed it off?");
+  SafeguardField *vote = safeguard_fields_add (fields, "vote", "Which vote?", SAFEGUARD_FIELD_TEXT);
+
+  by->is_required = TRUE;
+  add_actors (by, governance->actors);
+  vote->is_hidden = TRUE;
+
+  return fields;
+}
+
+/* The id of the listed group that met, or NULL. */
+static const char *
+find_body (const SafeguardContext *context, SafeguardGovernance *governance)
+{
+  SafeguardEvent *opened = safeguard_meeting_events_find (
+      safeguard_history_get_events (context->history), SAFEGUARD_MEETING_OPENED);
+  const SafeguardBody *body = NULL;
+
+  if (opened != NULL && safeguard_event_peek_particular (opened, "body") != NULL)
+    body = safeguard_governance_find_body (governance,
+                                           safeguard_event_peek_particular (opened, "body"), NULL);
+
+  return body != NULL ? body->id : NULL;
+}
+
+static SafeguardFields *
+make_fields (SafeguardGovernance *governance, const char *type, const char *body)
+{
+  if (strcmp (type, "opened") == 0)
+    return describe_opened (governance);
+  if (strcmp (type, "attended") == 0)
+    return describe_attended (governance, body);
+  if (strcmp (type, "signed-off") == 0)
+    return describe_sign_off (governance);
+
+  return strcmp (type, "item") == 0 ? describe_item () : describe_movement (type);
+}
+
+SafeguardFields *
+safeguard_meeting_describe (const SafeguardContext *context, const char *type, GError **error)
+{
+  if (!g_strv_contains (safeguard_meeting_event_types, type))
+    {
+      safeguard_meeting_reject_type (type, error);
+      return NULL;
+    }
+  if (strcmp (type, SAFEGUARD_EVENT_VOTE) == 0)
+    return safeguard_vote_event_describe (context, error);
+
+  SafeguardGovernance *governance = safeguard_policy_get_governance (context->policy, error);
+
+  if (governance == NULL)
+    return NULL;
+
+  const char *body = strcmp (type, "attended") == 0 ? find_body (context, governance) : NULL;
+  g_autofree char *key = g_strjoin ("/", "meeting", type, body, NULL);
+  SafeguardFields *kept = safeguard_fields_find_kept (context->policy, key);
+
+  return kept != NULL
+             ? kept
+             : safeguard_fields_keep (context->policy, key, make_fields (governance, type, body));
+}

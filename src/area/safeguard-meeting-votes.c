@@ -1,0 +1,182 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Links each vote of a record to the meeting's quorum at that time, and to its sign-offs. */
+#include "safeguard-kind-meeting-private.h"
+
+#include "safeguard-meeting-private.h"
+#include "safeguard-vote-private.h"
+
+/* The quorum at the start of the meeting, and after each arrival or departure. */
+typedef struct
+{
+  GPtrArray *movements; /* borrowed, in order */
+  GArray *answers;      /* of SafeguardQuorate; one more than @movements */
+  gboolean varies;
+} Timeline;
+
+static SafeguardMoment
+get_tick (const SafeguardMeeting *meeting, guint n)
+{
+  return safeguard_moment_from_instant (safeguard_day_number_to_instant (meeting->moment.day)
+                                        + (gint64)n * G_USEC_PER_SEC);
+}
+
+/* Events at the same time count in the order of the record, so the copy has a second for each. */
+static void
+judge_timeline (Timeline *self, SafeguardMeeting *meeting)
+{
+  g_autoptr (SafeguardMeeting) copy = SAFEGUARD_MEETING (
+      G_TYPE_INSTANCE_GET_CLASS (meeting, SAFEGUARD_TYPE_RECORD, SafeguardRecordClass)
+          ->copy_as_known (SAFEGUARD_RECORD (meeting), NULL));
+
+  for (guint i = 0; i < self->movements->len; i++)
+    {
+      SafeguardEventParts parts
+          = {.type = safeguard_event_get_event_type (self->movements->pdata[i]),
+             .when = get_tick (meeting, i + 1),
+             .by = safeguard_event_get_by (self->movements->pdata[i])};
+      g_autoptr (SafeguardEvent) event = safeguard_event_make (&parts, NULL);
+
+      safeguard_record_store (SAFEGUARD_RECORD (copy), event);
+    }
+  for (guint i = 0; i <= self->movements->len; i++)
+    {
+      SafeguardMoment tick = get_tick (meeting, i);
+      SafeguardQuorumAnswer judged;
+
+      safeguard_quorum_judge (copy, &tick, &judged);
+      safeguard_quorum_answer_clear (&judged);
+      g_array_append_val (self->answers, judged.answer);
+      self->varies |= judged.answer != g_array_index (self->answers, SafeguardQuorate, 0);
+    }
+}
+
+/* The quorum after @n_before movements. A vote that has no time, or that was entered on another
+ * day, could have been taken at any point. */
+static SafeguardQuorate
+find_quorum (const Timeline *self, SafeguardEvent *vote, guint n_before)
+{
+  const SafeguardMoment *at = safeguard_event_peek_moment (vote);
+
+  if (self->answers->len == 0)
+    return SAFEGUARD_QUORATE_UNDETERMINED;
+  for (guint i = 0; self->varies && i < self->movements->len; i++)
+    {
+      const SafeguardMoment *moved = safeguard_event_peek_moment (self->movements->pdata[i]);
+
+      if (!at->has_time || !moved->has_time || moved->day != at->day)
+        return SAFEGUARD_QUORATE_UNDETERMINED;
+    }
+
+  return g_array_index (self->answers, SafeguardQuorate, n_before);
+}
+
+/* @by_id has the votes by the ids of their events. A sign-off that names no vote is for the
+ * earliest one that is waiting for it, or otherwise for the last. */
+static SafeguardVote *
+find_signed (const GPtrArray *votes, GHashTable *by_id, GQueue *waiting, SafeguardEvent *sign_off)
+{
+  const char *id = safeguard_event_peek_particular (sign_off, "vote");
+
+  if (id != NULL)
+    return g_hash_table_lookup (by_id, id);
+  if (waiting->head != NULL)
+    return waiting->head->data;
+
+  return votes->len > 0 ? votes->pdata[votes->len - 1] : NULL;
+}
+
+static void
+add_sign_offs (const GPtrArray *events,
+               const GPtrArray *votes,
+               GHashTable *by_id,
+               SafeguardResult *result)
+{
+  g_autoptr (GQueue) waiting = g_queue_new ();
+
+  for (guint i = 0; i < votes->len; i++)
+    if (SAFEGUARD_VOTE (votes->pdata[i])->rule->sign_off != NULL)
+      {
+        g_autoptr (SafeguardVoteRuling) ruling = safeguard_vote_ruling_new (votes->pdata[i]);
+
+        if (ruling->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED)
+          g_queue_push_tail (waiting, votes->pdata[i]);
+      }
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[i];
+      g_autoptr (GError) failure = NULL;
+
+      if (safeguard_meeting_event_get_type_of (event) != SAFEGUARD_MEETING_SIGNED_OFF)
+        continue;
+
+      SafeguardVote *vote = find_signed (votes, by_id, waiting, event);
+
+      if (vote == NULL)
+        safeguard_field_error (&failure, SAFEGUARD_ERROR_UNKNOWN_ENTRY, NULL, NULL,
+                               "the record does not have the vote that was signed off");
+      if (vote == NULL || !safeguard_record_append (SAFEGUARD_RECORD (vote), event, &failure))
+        safeguard_result_skip_event (result, event, &failure);
+      else if (g_strcmp0 (safeguard_actors_find_called (vote->governance->actors,
+                                                        safeguard_event_get_by (event), NULL),
+                          vote->rule->sign_off)
+               == 0)
+        g_queue_remove (waiting, vote);
+    }
+}
+
+static gboolean
+is_counted_movement (SafeguardMeeting *meeting, SafeguardEvent *event)
+{
+  return meeting != NULL
+         && safeguard_record_has_id (SAFEGUARD_RECORD (meeting), safeguard_event_get_id (event));
+}
+
+gboolean
+safeguard_meeting_add_votes (const SafeguardContext *context,
+                             SafeguardMeeting *meeting,
+                             SafeguardResult *result,
+                             GError **error)
+{
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (context->history);
+  g_autoptr (GPtrArray) movements = g_ptr_array_new ();
+  g_autoptr (GArray) answers = g_array_new (FALSE, FALSE, sizeof (SafeguardQuorate));
+  g_autoptr (GPtrArray) votes = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoptr (GHashTable) by_id = g_hash_table_new (g_str_hash, g_str_equal);
+  Timeline timeline = {movements, answers, FALSE};
+  gboolean has_attendance
+      = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_ATTENDED) != NULL;
+
+  for (guint i = 0; i < events->len; i++)
+    if (is_counted_movement (meeting, events->pdata[i]))
+      g_ptr_array_add (movements, events->pdata[i]);
+  if (meeting != NULL && has_attendance && movements->len <= SAFEGUARD_MEETING_MAX_ENTRIES
+      && safeguard_meeting_events_find (events, SAFEGUARD_MEETING_VOTE) != NULL)
+    judge_timeline (&timeline, meeting);
+  for (guint i = 0, n_before = 0; i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[i];
+
+      n_before += is_counted_movement (meeting, event);
+      if (safeguard_meeting_event_get_type_of (event) != SAFEGUARD_MEETING_VOTE)
+        continue;
+
+      SafeguardVote *vote = safeguard_vote_event_read (context->policy, event, error);
+
+      if (vote == NULL)
+        return safeguard_error_explain_event (error, event, safeguard_event_get_id (event));
+      g_ptr_array_add (votes, vote);
+      g_hash_table_insert (by_id, (gpointer)safeguard_event_get_id (event), vote);
+      if (meeting != NULL || has_attendance)
+        vote->quorate = find_quorum (&timeline, event, n_before);
+      if (meeting == NULL)
+        continue;
+      vote->is_quorum_suggested = safeguard_meeting_is_suggested (meeting);
+      /* A vote that is entered later must not move the due date for notifying. */
+      vote->day = MIN (safeguard_event_peek_moment (event)->day, meeting->moment.day);
+    }
+  add_sign_offs (events, votes, by_id, result);
+  for (guint i = 0; i < votes->len; i++)
+    safeguard_result_take_part (result, safeguard_vote_ruling_new (votes->pdata[i]));
+
+  return TRUE;
+}
