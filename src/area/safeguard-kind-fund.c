@@ -1,4 +1,128 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-kind-private.h"
+/* The kind of record "fund": a partnership's money, and its statement for a financial year. */
+#include "safeguard-kind-fund-private.h"
 
-const SafeguardKind safeguard_kind_fund = {.name = "fund", .max_events = SAFEGUARD_CASE_MAX_EVENTS};
+#include "safeguard-clock-private.h"
+#include "safeguard-fund-ruling-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-next-step-private.h"
+
+/* The forms offer the headings and contributors that the record has added, so a table lasts only
+ * until it adds another. */
+static SafeguardFields *
+describe (const SafeguardContext *context, const char *name, GError **error)
+{
+  SafeguardFundType type;
+
+  if (!safeguard_fund_type_find (name, &type, error))
+    {
+      safeguard_error_blame_field (error, "type");
+      return NULL;
+    }
+  if (context->state == NULL)
+    {
+      SafeguardFunding *funding = safeguard_policy_get_funding (context->policy, error);
+
+      return funding != NULL ? safeguard_fund_fields_new (funding, type, context->at.day) : NULL;
+    }
+
+  SafeguardPosted *posted = safeguard_fund_peek_posted (context, error);
+
+  if (posted == NULL)
+    return NULL;
+  if (g_set_object (&posted->described, posted->fund->funding))
+    for (guint i = 0; i < G_N_ELEMENTS (posted->fields); i++)
+      g_clear_pointer (&posted->fields[i], safeguard_fields_unref);
+  if (posted->fields[type] == NULL)
+    posted->fields[type] = safeguard_fund_fields_new (posted->described, type, context->at.day);
+
+  return safeguard_fields_ref (posted->fields[type]);
+}
+
+static gboolean
+evaluate (const SafeguardContext *context, SafeguardResult *result, GError **error)
+{
+  gint year = safeguard_day_number_get_financial_year (context->at.day);
+  g_autoptr (SafeguardPosted) posted
+      = safeguard_financial_year_check (year, error) ? safeguard_posted_new (
+            context, safeguard_history_get_events (context->history), NULL, &context->at, error)
+                                                     : NULL;
+
+  if (posted == NULL)
+    return FALSE;
+  if (posted->cause != NULL)
+    {
+      g_propagate_error (error, g_steal_pointer (&posted->error));
+      return safeguard_error_explain_event (error, posted->cause,
+                                            safeguard_event_get_id (posted->cause));
+    }
+  if (posted->uses_first_rules)
+    safeguard_result_take_warning (
+        result, g_strdup ("The entries do not fit the rules for this financial year, so this "
+                          "result uses the rules in force when the fund began."));
+  safeguard_result_take_part (
+      result, safeguard_fund_ruling_new (safeguard_policy_get_funding (posted->policy, NULL),
+                                         posted->fund, year, context->at));
+
+  return TRUE;
+}
+
+static void
+summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSummaryParts *parts)
+{
+  if (safeguard_history_get_events (context->history)->len == 0)
+    safeguard_summary_add_step (parts, "Record the contributions that were promised or received.",
+                                NULL, NULL, 0);
+}
+
+/* The earliest contribution that is unpaid, or NULL. Borrowed. */
+static SafeguardClock *
+find_unpaid (SafeguardResult *result)
+{
+  const GPtrArray *due = safeguard_list_peek_all (safeguard_result_get_due (result));
+
+  for (guint i = 0; i < due->len; i++)
+    if (g_strv_contains ((const char *const *)SAFEGUARD_CLOCK (due->pdata[i])->rule->met_by,
+                         SAFEGUARD_EVENT_CONTRIBUTION_RECEIVED))
+      return due->pdata[i];
+
+  return NULL;
+}
+
+static void
+add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
+{
+  static const SafeguardFundType usual[] = {SAFEGUARD_FUND_RECEIVED, SAFEGUARD_FUND_SPENT,
+                                            SAFEGUARD_FUND_PLEDGED, SAFEGUARD_FUND_BUDGETED};
+  const SafeguardFunding *funding = safeguard_result_get_fund (result)->funding;
+
+  for (guint i = 0; i < G_N_ELEMENTS (usual); i++)
+    {
+      g_autoptr (SafeguardFields) fields
+          = safeguard_fund_fields_new (funding, usual[i], context->at.day);
+      gboolean is_income = usual[i] == SAFEGUARD_FUND_RECEIVED;
+
+      /* A flat form cannot ask for either a contributor or a heading. */
+      if (is_income)
+        safeguard_fields_find (fields, funding->contributors->len > 0 ? "from" : "heading")
+            ->is_required
+            = TRUE;
+      g_ptr_array_add (out, safeguard_next_step_new_form (NULL, fields->type, fields->title,
+                                                          safeguard_fields_to_schema (fields),
+                                                          is_income ? find_unpaid (result) : NULL));
+    }
+  safeguard_result_add_due_steps (result, out);
+}
+
+const SafeguardKind safeguard_kind_fund = {
+    .name = "fund",
+    .max_events = SAFEGUARD_FUND_MAX_EVENTS,
+    .planned_type = "due",
+    .describe = describe,
+    .check = safeguard_fund_check_change,
+    .free_state = (GDestroyNotify)safeguard_posted_free,
+    .evaluate = evaluate,
+    .summarise = summarise,
+    .add_steps = add_steps,
+    .convert = safeguard_fund_convert,
+};

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-fund-private.h"
+#include "safeguard-fund-keys-private.h"
 
 #include "safeguard-nearest-private.h"
 #include "safeguard-request-keys-private.h"
@@ -86,6 +86,58 @@ const char *
 safeguard_fund_type_text (SafeguardFundType type)
 {
   return types[type].type;
+}
+
+GArray *
+safeguard_fund_type_list_keys (SafeguardFundType type)
+{
+  GArray *keys = g_array_new (FALSE, FALSE, sizeof (SafeguardFundKey));
+  guint needs = types[type].needs, all = needs | types[type].takes;
+
+  if ((all & TARGET) != 0)
+    g_array_append_vals (keys, &(SafeguardFundKey){types[type].target, (needs & TARGET) != 0, TRUE},
+                         1);
+  if ((needs & BY) != 0)
+    g_array_append_vals (keys, &(SafeguardFundKey){"by", TRUE, FALSE}, 1);
+  for (guint i = 0; i < G_N_ELEMENTS (names); i++)
+    if ((all & names[i].key) != 0)
+      g_array_append_vals (
+          keys, &(SafeguardFundKey){names[i].name, (needs & names[i].key) != 0, FALSE}, 1);
+
+  return keys;
+}
+
+static gint64
+get_min_pence (SafeguardFundType type)
+{
+  return type == SAFEGUARD_FUND_CARRIED_FORWARD ? G_MININT64
+         : type == SAFEGUARD_FUND_CORRECTED     ? 0
+                                                : 1;
+}
+
+gboolean
+safeguard_fund_key_get_range (SafeguardFundType type, const char *key, gint64 *min, gint64 *max)
+{
+  const struct
+  {
+    const char *key;
+    gint64 min, max;
+  } ranges[] = {
+      {"pence", get_min_pence (type), G_MAXINT64},
+      {"index", 1, G_MAXINT32},
+      {"basis-points", -10000, 1000000},
+      {"years", 1, 10},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (ranges); i++)
+    if (strcmp (ranges[i].key, key) == 0)
+      {
+        *min = ranges[i].min;
+        *max = ranges[i].max;
+        return TRUE;
+      }
+
+  return FALSE;
 }
 
 SafeguardFundAct *
@@ -384,6 +436,15 @@ read_currency (Reading *reading)
                              "expected GBP: nothing is converted");
 }
 
+static void
+read_integer (Reading *reading, const char *key, gint64 *out)
+{
+  gint64 min, max;
+
+  if (safeguard_fund_key_get_range (reading->act->type, key, &min, &max))
+    safeguard_node_as_integer (get (reading, key), min, max, reading->log, out);
+}
+
 /* What the event may have: of everything else it has none, or would be refused. */
 static void
 read_values (Reading *reading)
@@ -397,11 +458,7 @@ read_values (Reading *reading)
     act->reserve = read_id (reading, "reserve", find_reserve);
   if ((takes & HEADING) != 0)
     read_heading (reading);
-  if (!read_pence (reading, get (reading, "pence"),
-                   act->type == SAFEGUARD_FUND_CARRIED_FORWARD ? G_MININT64
-                   : act->type == SAFEGUARD_FUND_CORRECTED     ? 0
-                                                               : 1,
-                   &act->pence))
+  if (!read_pence (reading, get (reading, "pence"), get_min_pence (act->type), &act->pence))
     act->pence = -1;
   if ((takes & YEAR) != 0)
     read_year (reading);
@@ -421,13 +478,12 @@ read_values (Reading *reading)
   if ((takes & CLAUSE) != 0)
     act->clause = read_text (reading, "clause");
   if ((takes & INDEX) != 0)
-    safeguard_node_as_integer (get (reading, "index"), 1, G_MAXINT32, reading->log, &act->index);
+    read_integer (reading, "index", &act->index);
   if ((takes & UPLIFT) != 0)
-    safeguard_node_as_integer (get (reading, "basis-points"), -10000, 1000000, reading->log,
-                               &act->index);
+    read_integer (reading, "basis-points", &act->index);
   act->years = 1;
   if ((takes & YEARS) != 0)
-    safeguard_node_as_integer (get (reading, "years"), 1, 10, reading->log, &act->years);
+    read_integer (reading, "years", &act->years);
   safeguard_node_as_boolean (get (reading, "generated"), reading->log, &act->generated);
   if ((takes & POSTINGS) != 0)
     read_postings (reading);
@@ -497,8 +553,8 @@ refuse_type (const char *text, GError **error)
   return FALSE;
 }
 
-static gboolean
-find_type (const char *text, SafeguardFundType *type, GError **error)
+gboolean
+safeguard_fund_type_find (const char *text, SafeguardFundType *type, GError **error)
 {
   for (guint i = 0; i < SAFEGUARD_FUND_N_TYPES; i++)
     if (*text == *types[i].type && strcmp (text, types[i].type) == 0)
@@ -525,7 +581,7 @@ safeguard_fund_act_read (SafeguardFunding **funding, SafeguardEvent *event, GErr
   act->recorded = safeguard_event_peek_recorded (event);
   act->id = g_strdup (safeguard_event_get_id (event));
   act->by = g_strdup (safeguard_event_get_by (event));
-  if (!find_type (safeguard_event_get_event_type (event), &act->type, error))
+  if (!safeguard_fund_type_find (safeguard_event_get_event_type (event), &act->type, error))
     return NULL;
   document = safeguard_event_read_payload (event, error);
   if (document == NULL)

@@ -29,6 +29,8 @@ benchmark('diary', run_workload,
 benchmark('counted', executable('bench-counted', 'bench-counted.c', dependencies: internal_dep))
 benchmark('duties', executable('bench-duties', 'bench-duties.c', dependencies: safeguard_dep))
 benchmark('ruling', executable('bench-ruling', 'bench-ruling.c', dependencies: [safeguard_dep, json_dep]))
+benchmark('fund-record', executable('bench-fund-record', 'bench-fund-record.c', dependencies: safeguard_dep),
+  timeout: 300)
 benchmark('import', executable('bench-import', 'bench-import.c', dependencies: safeguard_dep), timeout: 300)
 bench_ledger = executable('bench-ledger', 'bench-ledger.c', dependencies: internal_dep)
 benchmark('ledger', run_workload, args: [bench_ledger, workload], timeout: 300)
