@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
   'safeguard-answer-summary.c',
+  'safeguard-attributes.c',
   'safeguard-compared-record.c',
   'safeguard-danger-words.c',
   'safeguard-danger.c',
@@ -31,6 +32,7 @@ safeguard_sources += files(
   'safeguard-door-policy.c',
   'safeguard-door-proceeding.c',
   'safeguard-door-questions.c',
+  'safeguard-door-record.c',
   'safeguard-door-redate.c',
   'safeguard-door-report-check.c',
   'safeguard-door-report.c',
@@ -41,6 +43,7 @@ safeguard_sources += files(
   'safeguard-door.c',
   'safeguard-fund-read.c',
   'safeguard-expectation.c',
+  'safeguard-held-records.c',
   'safeguard-kept-records.c',
   'safeguard-record-kinds.c',
   'safeguard-newest.c',

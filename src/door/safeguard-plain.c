@@ -174,12 +174,39 @@ borrow_files (const char *data, const int64_t *sizes, int32_t n_files)
   return files;
 }
 
+static gboolean
+is_record_request (SafeguardDocument *document)
+{
+  const char *verb = document != NULL
+                         ? safeguard_node_say (safeguard_document_get_root (document), "verb")
+                         : NULL;
+
+  return verb != NULL && g_str_has_prefix (verb, "record-");
+}
+
+/* The file is a record, which may be larger than a request can be. */
+static char *
+answer_record (SafeguardDoor *door,
+               const char *request,
+               SafeguardDocument *document,
+               const void *data,
+               gsize size)
+{
+  g_autoptr (GBytes) bytes = g_bytes_new_static (size > 0 ? data : "", size);
+  const SafeguardBeside record = {"record", NULL, bytes};
+
+  return safeguard_door_answer_in_a_line (
+      door, request, &(SafeguardAside){.beside = &record, .n_beside = 1, .request = document});
+}
+
 /* Returns NULL with an error if the request is rejected or stopped. */
 static char *
-answer_files (
-    SafeguardDoor *door, const char *request, GPtrArray *inputs, Watcher *watcher, GError **error)
+answer_files (SafeguardDoor *door,
+              SafeguardDocument *document,
+              GPtrArray *inputs,
+              Watcher *watcher,
+              GError **error)
 {
-  g_autoptr (SafeguardDocument) document = safeguard_document_read_request (request, error);
   SafeguardMonitor monitor
       = {watcher->cancellable, watcher->watch != NULL ? call_watcher : NULL, watcher};
   g_autoptr (SafeguardResponse) response
@@ -208,9 +235,15 @@ safeguard_plain_answer_files (int64_t number,
   if (!add_up (data, sizes, n_files, &all, &error))
     return safeguard_door_error_to_line (safeguard_door_peek_catalogue (door), error);
 
+  g_autoptr (SafeguardDocument) document = safeguard_document_read_request (request, &error);
+
+  if (n_files == 1 && is_record_request (document))
+    return answer_record (door, request, document, data, (gsize)all);
+
   g_autoptr (GPtrArray) inputs = borrow_files (data, sizes, n_files);
   g_autoptr (GCancellable) cancellable = watch != NULL ? g_cancellable_new () : NULL;
-  char *answer = answer_files (door, request, inputs, &(Watcher){watch, user, cancellable}, &error);
+  char *answer
+      = answer_files (door, document, inputs, &(Watcher){watch, user, cancellable}, &error);
 
   if (answer != NULL)
     return answer;

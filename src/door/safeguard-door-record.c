@@ -1,0 +1,408 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The requests record-open, record-add, record-describe and record-evaluate. */
+#include "safeguard-answer-summary-private.h"
+
+#include <string.h>
+
+#include "safeguard-area-record-private.h"
+#include "safeguard-attributes-private.h"
+#include "safeguard-event-fields-private.h"
+#include "safeguard-held-records-private.h"
+#include "safeguard-newest-private.h"
+#include "safeguard-result-private.h"
+
+/* What the four requests have in common. */
+typedef struct
+{
+  SafeguardRequest *request;
+  SafeguardArea *area;
+  SafeguardHeldRecord *held; /* NULL if the request has no record */
+  gboolean keeps;
+  gboolean is_compact;
+} Opened;
+
+/* A rejected request leaves a kept record under its token. */
+static void
+close_opened (Opened *self)
+{
+  if (self->held != NULL && self->held->token != NULL)
+    safeguard_door_hold (self->request->door, g_steal_pointer (&self->held));
+  g_clear_pointer (&self->held, safeguard_held_record_free);
+  g_clear_object (&self->area);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Opened, close_opened)
+
+static const char *
+get_text (SafeguardRequest *request, const char *key)
+{
+  return safeguard_node_as_text (safeguard_node_get (request->root, key), request->log);
+}
+
+static gboolean
+get_flag (SafeguardRequest *request, const char *key)
+{
+  gboolean flag = FALSE;
+
+  safeguard_node_as_boolean (safeguard_node_get (request->root, key), request->log, &flag);
+
+  return flag;
+}
+
+/* Keeps any fraction of a second, which orders entries. */
+static gint64
+get_instant (SafeguardRequest *request, const char *key, gint64 otherwise)
+{
+  const char *text = get_text (request, key);
+  SafeguardMoment moment;
+  gint64 instant;
+
+  if (text == NULL)
+    return otherwise;
+  if (safeguard_instant_parse (text, &instant, NULL))
+    return instant;
+
+  return safeguard_node_as_moment (safeguard_node_get (request->root, key), request->log, &moment)
+             ? safeguard_moment_end (&moment)
+             : otherwise;
+}
+
+static gboolean
+open_area (Opened *self, GError **error)
+{
+  SafeguardRequest *request = self->request;
+  const char *name = safeguard_node_require_text (request->root, "policy", request->log);
+  gint64 now = safeguard_node_require (request->root, "now", request->log) != NULL
+                   ? get_instant (request, "now", 0)
+                   : 0;
+
+  self->keeps = get_flag (request, "keep");
+  self->is_compact = get_flag (request, "compact");
+  if (!safeguard_request_check (request, error))
+    return FALSE;
+  self->area
+      = safeguard_area_new (name, request->catalogue, safeguard_moment_from_instant (now), error);
+  if (self->area == NULL)
+    safeguard_request_place (request, "policy", error);
+
+  return self->area != NULL;
+}
+
+static gboolean
+set_record (Opened *self, SafeguardAreaRecord *record)
+{
+  if (record == NULL)
+    return FALSE;
+  self->held = g_new0 (SafeguardHeldRecord, 1);
+  self->held->record = record;
+
+  return TRUE;
+}
+
+static gboolean
+take_kept (Opened *self, const char *token, GError **error)
+{
+  self->keeps = TRUE;
+  self->held = safeguard_door_take_held (self->request->door, token);
+  if (self->held == NULL)
+    return safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY, "kept", NULL,
+                                  "the record is no longer kept, so send it again");
+
+  SafeguardArea *before = self->held->record->area;
+
+  if (strcmp (safeguard_area_get_opened_name (before), safeguard_area_get_opened_name (self->area))
+      != 0)
+    return safeguard_field_error (error, SAFEGUARD_ERROR_OTHER_POLICY, "policy", NULL,
+                                  "the record was kept for another area");
+  if (safeguard_area_peek_catalogue (before) != self->request->catalogue)
+    g_clear_object (&self->held->result);
+  /* The area has this request's time. */
+  g_set_object (&self->held->record->area, self->area);
+
+  return TRUE;
+}
+
+static SafeguardAreaRecord *
+load_bytes (SafeguardArea *area, GBytes *bytes, const char *kind, GError **error)
+{
+  gsize size;
+  const char *data = g_bytes_get_data (bytes, &size);
+  g_autofree char *text = g_strndup (size > 0 ? data : "", size);
+
+  if (strlen (text) == size)
+    return safeguard_area_load (area, text, kind, error);
+  safeguard_field_error (error, SAFEGUARD_ERROR_CONTAINS_NUL, NULL, NULL,
+                         "the record contains a NUL character");
+
+  return NULL;
+}
+
+static SafeguardAreaRecord *
+load_input (SafeguardArea *area, const SafeguardNode *input, const char *kind, GError **error)
+{
+  if (kind == NULL)
+    return safeguard_area_load_node (area, input, error);
+
+  g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
+
+  safeguard_field_write_value (input, json);
+
+  g_autofree char *text = safeguard_json_to_text (json);
+
+  return safeguard_area_load (area, text, kind, error);
+}
+
+/* Opens the area, and the record if the request has one. */
+static gboolean
+open_given (Opened *self, const char *kind, GError **error)
+{
+  SafeguardRequest *request = self->request;
+  const SafeguardNode *input = safeguard_node_get (request->root, "input");
+  const char *text = get_text (request, "input-text");
+  const char *token = get_text (request, "kept");
+
+  safeguard_node_is_map (input, request->log);
+  if (!open_area (self, error))
+    return FALSE;
+  if ((input != NULL || text != NULL) + (token != NULL) + request->n_beside > 1)
+    return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
+                                  "give the record only once: as 'input', as 'kept' or as a file");
+  if (token != NULL)
+    return take_kept (self, token, error);
+  if (request->n_beside > 0)
+    return set_record (self, load_bytes (self->area, request->beside[0].bytes, kind, error));
+  if (text != NULL)
+    return set_record (self, safeguard_area_load (self->area, text, kind, error));
+
+  return input == NULL || set_record (self, load_input (self->area, input, kind, error));
+}
+
+static gboolean
+open_required (Opened *self, GError **error)
+{
+  if (!open_given (self, NULL, error))
+    return FALSE;
+  if (self->held == NULL)
+    safeguard_node_require (self->request->root, "input", self->request->log);
+
+  return safeguard_request_check (self->request, error);
+}
+
+/* Writes the record for the next request: its token if it is kept, and otherwise all of it. */
+static void
+write_record (Opened *self, SafeguardJson *json)
+{
+  SafeguardHeldRecord *held = self->held;
+
+  safeguard_json_add_integer (json, "revision", safeguard_area_record_get_revision (held->record));
+  if (self->keeps && held->token == NULL)
+    held->token = g_uuid_string_random ();
+  if (self->keeps)
+    safeguard_json_add_text (json, "kept", held->token);
+  if (!self->is_compact && safeguard_node_get (self->request->root, "kept") == NULL)
+    {
+      safeguard_json_set_name (json, "record");
+      safeguard_area_record_write (held->record, json);
+    }
+}
+
+static void
+write_opened (Opened *self, gboolean with_current, SafeguardJson *json)
+{
+  SafeguardAreaRecord *record = self->held->record;
+  g_autofree char *text = self->is_compact ? safeguard_area_record_to_json (record) : NULL;
+  g_autoptr (GListModel) current
+      = with_current ? safeguard_area_record_dup_current_events (record) : NULL;
+
+  safeguard_json_add_text (json, "kind", record->kind->name);
+  safeguard_json_add_text (json, "id", record->id);
+  write_record (self, json);
+  if (text != NULL)
+    safeguard_json_add_text (json, "record_text", text);
+  if (current != NULL)
+    safeguard_json_add_list (json, "current_events", current, safeguard_event_write);
+}
+
+gboolean
+safeguard_door_record_open (SafeguardRequest *request, SafeguardJson *builder, GError **error)
+{
+  g_auto (Opened) self = {.request = request};
+  const char *kind = get_text (request, "kind");
+  const char *id = get_text (request, "id");
+  gboolean with_current = get_flag (request, "current");
+
+  if (!open_given (&self, kind, error))
+    return FALSE;
+  if (id != NULL && (kind == NULL || self.held != NULL))
+    return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_VALUE, "id", NULL,
+                                  "an id is only for a new record, which needs a kind");
+  if (self.held == NULL && kind != NULL
+      && !set_record (&self, safeguard_area_create (self.area, kind, id, error)))
+    return FALSE;
+
+  safeguard_door_begin_answer (builder);
+  safeguard_json_add_text (builder, "area", safeguard_area_get_id (self.area));
+  safeguard_json_add_text (builder, "name", safeguard_area_get_name (self.area));
+  if (self.held != NULL)
+    write_opened (&self, with_current, builder);
+  if (!self.is_compact)
+    safeguard_answer_summary_printf (request, builder, "%s",
+                                     self.held != NULL
+                                         ? "The record is open. Evaluate it to see what to do."
+                                         : "The area is open. Give a kind to create a record.");
+  safeguard_json_end_object (builder);
+
+  return TRUE;
+}
+
+static gboolean
+read_change (SafeguardRequest *request, SafeguardEventChange *change, GError **error)
+{
+  *change = (SafeguardEventChange){.type = get_text (request, "type"),
+                                   .corrects = get_text (request, "corrects"),
+                                   .reason = get_text (request, "reason"),
+                                   .fields = safeguard_node_get (request->root, "fields")};
+  safeguard_node_is_map (change->fields, request->log);
+  if (change->corrects == NULL)
+    safeguard_node_require (request->root, "type", request->log);
+  if (!safeguard_request_check (request, error))
+    return FALSE;
+  if (change->corrects == NULL)
+    return change->reason == NULL
+           || safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_VALUE, "reason", NULL,
+                                     "put the reason for a new event in 'fields'");
+
+  return change->type == NULL || strcmp (change->type, SAFEGUARD_EVENT_RETRACTED) == 0
+         || safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_VALUE, "type", NULL,
+                                   "a correction keeps the type of its event, so leave it out");
+}
+
+gboolean
+safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GError **error)
+{
+  g_auto (Opened) self = {.request = request};
+  SafeguardEventChange change;
+  SafeguardEvent *event;
+
+  if (!read_change (request, &change, error) || !open_required (&self, error)
+      || (event = safeguard_area_record_change (self.held->record, &change, error)) == NULL)
+    return FALSE;
+  /* Both belong to the revision before. */
+  g_clear_pointer (&self.held->token, g_free);
+  g_clear_object (&self.held->result);
+
+  safeguard_door_begin_answer (builder);
+  safeguard_json_add_text (builder, "event_id", safeguard_event_get_id (event));
+  write_record (&self, builder);
+  if (self.is_compact)
+    {
+      g_autofree char *text = safeguard_event_to_json (event);
+
+      safeguard_json_add_text (builder, "event_text", text);
+    }
+  else
+    {
+      safeguard_json_set_name (builder, "event");
+      safeguard_event_write (event, builder);
+      if (change.fields != NULL)
+        safeguard_request_hear (request, change.fields);
+      safeguard_answer_summary_printf (
+          request, builder, "%s", "The event is added. Evaluate the record to see what to do.");
+    }
+  safeguard_json_end_object (builder);
+
+  return TRUE;
+}
+
+gboolean
+safeguard_door_record_describe (SafeguardRequest *request, SafeguardJson *builder, GError **error)
+{
+  g_auto (Opened) self = {.request = request};
+  const char *type = safeguard_node_require_text (request->root, "type", request->log);
+  g_autoptr (SafeguardFields) fields
+      = open_required (&self, error)
+            ? safeguard_area_record_get_fields (self.held->record, type, error)
+            : NULL;
+
+  if (fields == NULL)
+    return FALSE;
+  safeguard_door_begin_answer (builder);
+  safeguard_json_set_name (builder, "schema");
+  safeguard_fields_write_schema (fields, builder);
+  safeguard_answer_summary_printf (request, builder, "These are the fields of the event '%s'.",
+                                   fields->type);
+  safeguard_json_end_object (builder);
+
+  return TRUE;
+}
+
+/* Gives the answer the members "lapsed", "place" and "pinned", where they apply. */
+static void
+note_sources (SafeguardRequest *request, SafeguardResult *result)
+{
+  gboolean is_set_aside
+      = safeguard_area_peek_catalogue (result->context.area) != request->catalogue;
+
+  if (safeguard_policy_get_notice (result->context.policy) != NULL)
+    g_ptr_array_add (request->stand_ins, g_object_ref (result->context.policy));
+  if (request->newest != NULL)
+    *(is_set_aside ? &request->newest->set_aside : &request->newest->differs)
+        = g_strdup (SAFEGUARD_RULING (result)->by_newest);
+}
+
+/* Borrowed from the held record. */
+static SafeguardResult *
+evaluate (Opened *self, GError **error)
+{
+  SafeguardHeldRecord *held = self->held;
+  gint64 at = get_instant (self->request, "at", safeguard_area_get_now (self->area).instant);
+  gint64 known = get_instant (self->request, "known", G_MAXINT64);
+
+  if (!safeguard_request_check (self->request, error))
+    return NULL;
+  if (held->at != at || held->known != known)
+    g_clear_object (&held->result);
+  held->at = at;
+  held->known = known;
+  if (held->result == NULL)
+    held->result = safeguard_area_record_evaluate_at (
+        held->record, safeguard_moment_from_instant (at), known, error);
+
+  return held->result;
+}
+
+gboolean
+safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builder, GError **error)
+{
+  g_auto (Opened) self = {.request = request};
+  const char *attribute = get_text (request, "attribute");
+  gboolean is_whole = get_flag (request, "whole");
+  SafeguardResult *result = open_required (&self, error) ? evaluate (&self, error) : NULL;
+
+  if (result == NULL)
+    return FALSE;
+  if (attribute == NULL)
+    {
+      note_sources (request, result);
+      safeguard_ruling_write (SAFEGUARD_RULING (result), builder, request->explain);
+      return TRUE;
+    }
+  safeguard_door_begin_answer (builder);
+  safeguard_json_set_name (builder, "value");
+
+  gboolean is_found = safeguard_result_write_attribute (result, attribute, is_whole, builder);
+
+  if (!self.is_compact)
+    {
+      g_autoptr (SafeguardSummary) summary
+          = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+
+      safeguard_json_set_name (builder, "summary");
+      safeguard_summary_write (summary, builder);
+    }
+  safeguard_json_end_object (builder);
+
+  return is_found
+         || safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_VALUE, "attribute", NULL,
+                                   "the result has no such attribute");
+}

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include <safeguard/safeguard.h>
+
+/* A record that a door holds between requests, so that a long one is not read again for each event.
+ * It is only a cache: the caller has the record's text, and sends it if the token is not known. */
+typedef struct
+{
+  SafeguardAreaRecord *record;
+  char *token; /* names this revision of the record; NULL until it is first held */
+
+  /* The last result of this revision, and what it was evaluated for; or NULL. */
+  SafeguardResult *result;
+  gint64 at, known;
+} SafeguardHeldRecord;
+
+void safeguard_held_record_free (SafeguardHeldRecord *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardHeldRecord, safeguard_held_record_free)
+
+/* Removes the record with @token from @door, so that only one thread uses it. Returns NULL if there
+ * is none. (transfer full) */
+SafeguardHeldRecord *safeguard_door_take_held (SafeguardDoor *door, const char *token);
+/* Takes @held, which has a token. The records that were used longest ago may be dropped. */
+void safeguard_door_hold (SafeguardDoor *door, SafeguardHeldRecord *held);

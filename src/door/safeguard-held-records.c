@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-held-records-private.h"
+
+#include <string.h>
+
+/* The record that was used last is held whatever its size. */
+#define MAX_RECORDS 64
+#define MAX_EVENTS 500000
+
+G_LOCK_DEFINE_STATIC (held);
+
+void
+safeguard_held_record_free (SafeguardHeldRecord *self)
+{
+  g_clear_object (&self->record);
+  g_clear_object (&self->result);
+  g_free (self->token);
+  g_free (self);
+}
+
+static GPtrArray *
+new_list (void)
+{
+  return g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_held_record_free);
+}
+
+/* The record that was used last is at the end. The lock must be held. */
+static GPtrArray *
+peek_list (SafeguardDoor *door)
+{
+  GQuark quark = g_quark_from_static_string ("safeguard-held-records");
+  GPtrArray *list = g_object_get_qdata (G_OBJECT (door), quark);
+
+  if (list == NULL)
+    g_object_set_qdata_full (G_OBJECT (door), quark, list = new_list (),
+                             (GDestroyNotify)g_ptr_array_unref);
+
+  return list;
+}
+
+SafeguardHeldRecord *
+safeguard_door_take_held (SafeguardDoor *door, const char *token)
+{
+  SafeguardHeldRecord *found = NULL;
+
+  G_LOCK (held);
+  GPtrArray *list = peek_list (door);
+
+  for (guint i = list->len; found == NULL && i > 0; i--)
+    if (strcmp (((SafeguardHeldRecord *)list->pdata[i - 1])->token, token) == 0)
+      found = g_ptr_array_steal_index (list, i - 1);
+  G_UNLOCK (held);
+
+  return found;
+}
+
+static guint
+count_events (const SafeguardHeldRecord *held)
+{
+  return safeguard_area_record_get_revision (held->record);
+}
+
+void
+safeguard_door_hold (SafeguardDoor *door, SafeguardHeldRecord *held)
+{
+  g_autoptr (GPtrArray) dropped = new_list (); /* freed outside the lock */
+  gsize n_events = count_events (held);
+
+  G_LOCK (held);
+  GPtrArray *list = peek_list (door);
+
+  for (guint i = list->len; i > 0; i--)
+    if ((n_events += count_events (list->pdata[i - 1])) > MAX_EVENTS
+        || list->len - (i - 1) >= MAX_RECORDS)
+      g_ptr_array_add (dropped, g_ptr_array_steal_index (list, i - 1));
+  g_ptr_array_add (list, held);
+  G_UNLOCK (held);
+}
