@@ -50,18 +50,20 @@ give_text (napi_env env, const char *text)
   return value;
 }
 
-/* open (packs): the number of the door, or the error as JSON. */
+/* open (packs, version): the number of the door, or the error as JSON. */
 static napi_value
 open_door (napi_env env, napi_callback_info info)
 {
-  size_t n = 1;
-  napi_value packs = NULL, number = NULL;
+  size_t n = 2;
+  napi_value arguments[2] = {NULL, NULL}, number = NULL;
 
-  napi_get_cb_info (env, info, &n, &packs, NULL, NULL);
-  char *text = take_text (env, packs);
-  int64_t door = safeguard_plain_open (text);
+  napi_get_cb_info (env, info, &n, arguments, NULL, NULL);
+  char *text = take_text (env, arguments[0]);
+  char *pinned = take_text (env, arguments[1]);
+  int64_t door = safeguard_plain_open_pinned (text, pinned);
 
   free (text);
+  free (pinned);
   if (door == 0)
     return give_text (env, safeguard_plain_last_error ());
   napi_create_int64 (env, door, &number);

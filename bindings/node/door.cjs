@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env node */
-/* global FinalizationRegistry */
+/* global FinalizationRegistry, globalThis */
 'use strict';
 // The door as JavaScript has it. What answers is given by whoever loads this file: the addon in Node.js, and in a page the
 // module for WebAssembly.
@@ -43,10 +43,11 @@ class SafeguardError extends Error {
 /**
  * @param {string} code
  * @param {string} message
+ * @param {string} [path]
  * @returns {never}
  */
-function refuse(code, message) {
-  throw new SafeguardError({code, message});
+function refuse(code, message, path) {
+  throw new SafeguardError(path ? {code, message, at: {path}} : {code, message});
 }
 
 /**
@@ -178,6 +179,38 @@ function checkOptions(options, known) {
 /** @type {FinalizationRegistry<number>} */
 const forgotten = new FinalizationRegistry(number => addon.close(number));
 
+/**
+ * @param {string | readonly string[] | undefined} packs
+ * @param {string} [version] of the packs to pin
+ */
+function openPacks(packs, version) {
+  const paths = [packs ?? []].flat();
+  if (paths.some(path => typeof path !== 'string'))
+    refuse('wrong-type', 'found a pack that is no text, expected the name of a file or a folder');
+  const opened = addon.open(checkText(paths.join('\n')), version && checkText(version));
+  if (typeof opened === 'string')
+    readAnswer(opened);
+  return Number(opened);
+}
+
+/**
+ * Opens the packs of an area. Returns a function that answers a request, with any record beside it.
+ * @param {string | readonly string[] | undefined} packs
+ * @param {string} [version]
+ * @returns {(request: string, record?: string) => string}
+ */
+function openForRecords(packs, version) {
+  const number = openPacks(packs, version);
+  const answer = (/** @type {string} */ request, /** @type {string | undefined} */ record) => {
+    if (record === undefined)
+      return addon.answer(number, request);
+    const data = new (/** @type {any} */ (globalThis)).TextEncoder().encode(record);
+    return addon.answer(number, request, [data, sizesOf([{data}]), new Uint8Array(1)]);
+  };
+  forgotten.register(answer, number);
+  return answer;
+}
+
 // The linter takes all private methods for one.
 /* eslint-disable no-dupe-class-members */
 class Door {
@@ -189,14 +222,7 @@ class Door {
 
   /** @param {string | readonly string[]} packs */
   constructor(packs = []) {
-    const paths = [packs ?? []].flat();
-
-    if (paths.some(path => typeof path !== 'string'))
-      refuse('wrong-type', 'found a pack that is no text, expected the name of a file or a folder');
-    const opened = addon.open(checkText(paths.join('\n')));
-    if (typeof opened === 'string')
-      readAnswer(opened);
-    this.#number = this.#kept = Number(opened);
+    this.#number = this.#kept = openPacks(packs);
     forgotten.register(this, this.#number, this);
   }
 
@@ -438,4 +464,4 @@ function open(options = {}) {
   return new Door(checkOptions(options, ['packs']).packs);
 }
 
-module.exports = {answerBy, checkOptions, open, refuse, Door, SafeguardError};
+module.exports = {answerBy, checkOptions, checkText, open, openForRecords, refuse, write, Door, SafeguardError};

@@ -2,8 +2,9 @@
 /* eslint-env node */
 'use strict';
 const addon = require('./safeguard.node');
+const {Area, AreaRecord} = require('./area.cjs');
 const {answerBy, open, Door, SafeguardError} = require('./door.cjs');
 
 answerBy(addon);
 
-module.exports = {open, version: addon.version(), Door, SafeguardError};
+module.exports = {open, version: addon.version(), Area, AreaRecord, Door, SafeguardError};

@@ -730,3 +730,455 @@ export const version: string;
 
 /** Opens the packs that come with the library, those that are installed on the machine, and your own files or folders. */
 export function open(options?: {packs?: string | readonly string[]}): Door;
+
+export type RecordKind = 'concern' | 'incident' | 'dispute' | 'meeting' | 'fund';
+
+/** The fields of an event, by the names in its schema. They come from the packs, so they are checked at run time. */
+export type Fields = Readonly<Record<string, unknown>> | ReadonlyMap<string, unknown>;
+
+/** The fields of a type of event, as flat JSON Schema (draft 7). */
+export interface EventSchema {
+  title: string;
+  type: 'object';
+  required: string[];
+  properties: Record<string, FieldSchema>;
+}
+
+export interface FieldSchema {
+  title: string;
+  type: 'string' | 'integer' | 'array';
+  description?: string;
+  format?: 'date';
+  default?: string;
+  minimum?: number;
+  maximum?: number;
+  oneOf?: {enum: [string]; title: string}[];
+  items?: Omit<FieldSchema, 'title'>;
+  uniqueItems?: boolean;
+}
+
+export interface AreaOptions {
+  /** Fixes the current time, for tests. */
+  now?: Moment | null;
+  /** Your own packs and overlays: files or folders. */
+  packs?: string | readonly string[];
+  /** Pins an earlier release of the packs. */
+  packs_version?: string | null;
+  /** The same as `packs_version`. */
+  packsVersion?: string | null;
+}
+
+/** A local authority's area, on any date. Open it once, when the program starts. */
+export class Area {
+  private constructor();
+  static open(name: string, options?: AreaOptions): Promise<Area>;
+  /** The id that records store, such as "leeds". */
+  readonly id: string;
+  readonly name: string;
+  /** Creates a record with no events. The default id is random. */
+  create(kind: RecordKind, id?: string | null): AreaRecord;
+  /** Loads a stored record. With `kind`, it also converts one of the command's older files. */
+  load(stored: string | object, kind?: RecordKind | null): AreaRecord;
+}
+
+/** An event as a record stores it. */
+export interface StoredEvent {
+  id: string;
+  type: string;
+  at: string;
+  by?: string;
+  recorded?: string;
+  [field: string]: unknown;
+}
+
+export interface AreaEvent {
+  readonly id: string;
+  readonly type: string;
+  readonly eventType: string;
+  /** A `Date` if the time is known, and otherwise a date such as "2026-12-21". */
+  readonly at: string | Date;
+  readonly whenText: string;
+  readonly day: string;
+  readonly time: Date | null;
+  readonly by: string | null;
+  readonly recorded: Date | null;
+  /** The other fields, as JSON. */
+  readonly payload: string;
+  toJson(): string;
+  toJSON(): StoredEvent;
+}
+
+/** The events of one concern, incident, dispute, meeting or fund. */
+export class AreaRecord {
+  private constructor();
+  readonly area: Area;
+  readonly id: string;
+  readonly kind: RecordKind;
+  /** The number of stored events. Save it with the record, to detect a conflicting save. */
+  readonly revision: number;
+  /** Every stored event, including corrections. */
+  readonly events: readonly AreaEvent[];
+  /** The events with corrections applied. */
+  readonly currentEvents: readonly AreaEvent[];
+  describe(type: string): EventSchema;
+  /** Adds an event and returns its id. A rejected event changes nothing. */
+  add(type: string, fields?: Fields | null): string;
+  /** Changes the given fields of an event. An empty string removes a field. */
+  correct(id: string, reason: string, fields: Fields): void;
+  /** Retracts an event that was entered by mistake. The fields can have `recorded-by`. */
+  retract(id: string, reason: string, fields?: Fields | null): void;
+  /** Applies the area's rules. It ignores events after `at`, and entries recorded after `known`. */
+  evaluate(at?: Moment | null, known?: Moment | null): Result;
+  evaluate(options: {at?: Moment | null; known?: Moment | null}): Result;
+  /** The text to store. It may be personal data, so store it securely. */
+  toJson(): string;
+  /** The same for `JSON.stringify()`. A whole number above `Number.MAX_SAFE_INTEGER` becomes a string. */
+  toJSON(): {'safeguard-record': number; kind: RecordKind; id: string; area: string; events: StoredEvent[]};
+}
+
+/** Amounts are numbers of pence. One above `Number.MAX_SAFE_INTEGER` is a `bigint`, so that it is not rounded. */
+export type Result = results.Result;
+
+// Written by bindings/result_types.py. Do not edit.
+/** A result and its parts. The manual describes each attribute under its getter in C. */
+export namespace results {
+  type Action = 'none' | 'record' | 'early-help' | 'child-in-need' | 'refer-today' | 'refer-now' | 'emergency';
+  type Answer = 'yes' | 'no' | 'undetermined' | 'undecided';
+  type Basis = 'law' | 'guidance' | 'local' | 'expired' | 'model';
+  type ClockState = 'not-asked' | 'not-started' | 'running' | 'met' | 'met-late' | 'overdue' | 'expired' |
+    'not-applicable' | 'undecided' | 'met-early' | 'paused' | 'past-suggested';
+  type DayKind = 'outside' | 'working' | 'saturday' | 'sunday' | 'bank-holiday' | 'school-closed';
+  type EmergencyService = 'none' | 'ambulance' | 'police' | 'fire';
+  type FindingSeverity = 'information' | 'advice' | 'breach' | 'duty';
+  type Mention = 'denied' | 'doubted' | 'stated';
+  type Outcome = 'decided' | 'undetermined' | 'undecided' | 'disputed' | 'conflict';
+  type Quorate = 'yes' | 'no' | 'chair-decides' | 'undetermined' | 'undecided';
+  type RowState = 'no' | 'open' | 'disputed' | 'yes';
+  type StepAnswer = 'open' | 'undetermined' | 'undecided' | 'no-holder';
+  type SuggestionState = 'open' | 'confirmed' | 'rejected';
+  type TellFamily = 'not-stated' | 'yes' | 'victim-only' | 'not-first';
+  type TimescaleKind = 'duty' | 'expiry' | 'not-before';
+  type Urgency = 'unknown' | 'next' | 'by' | 'today' | 'now';
+  type VoteOutcome = 'carried' | 'not-carried' | 'undetermined' | 'undecided' | 'referred';
+  interface Value {
+    toJSON(): Record<string, unknown>;
+  }
+  interface Ruling extends Value {
+    readonly answer: Answer;
+    readonly answerId: Answer;
+    readonly area: string;
+    readonly at: Date | null;
+    readonly clocks: readonly Clock[];
+    readonly decided: readonly LocalDecision[];
+    readonly digest: string;
+    readonly edition: string;
+    readonly findings: readonly Finding[];
+    readonly known: Date | null;
+    readonly layers: string[];
+    readonly on: string;
+    readonly questions: readonly Question[];
+    readonly subject: string | null;
+    readonly suggestions: readonly Suggestion[];
+    readonly summary: Summary;
+    readonly undecided: readonly Gap[];
+    toJson(): string;
+    why(): string;
+  }
+  interface Result extends Ruling {
+    readonly provisional: boolean;
+    readonly due: readonly Clock[];
+    readonly nextSteps: readonly NextStep[];
+    readonly votes: readonly VoteRuling[];
+    readonly concern: LevelRuling | null;
+    readonly incident: IncidentRuling | null;
+    readonly review: ReviewRuling | null;
+    readonly dispute: DisputeRuling | null;
+    readonly meeting: MeetingRuling | null;
+    readonly fund: FundRuling | null;
+  }
+  interface LevelRuling extends Ruling {
+    readonly alsoOwed: readonly Duty[];
+    readonly assessment: string | null;
+    readonly consent: string | null;
+    readonly coordinator: string | null;
+    readonly danger: Answer;
+    readonly dangerId: Answer;
+    readonly duty: Duty | null;
+    readonly harm: Answer;
+    readonly harmId: Answer;
+    readonly highestPossible: number;
+    readonly judgements: readonly Judgement[];
+    readonly level: Level | null;
+    readonly outcome: Outcome;
+    readonly outcomeId: Outcome;
+    readonly pointsTo: Level | null;
+    readonly route: string | null;
+    readonly sharing: string | null;
+    readonly statute: string | null;
+    readonly trace: readonly Trace[];
+    readonly emergency: boolean;
+  }
+  interface IncidentRuling extends Ruling {
+    readonly by: string | null;
+    readonly notifiable: Answer;
+    readonly notifiableId: Answer;
+    readonly rapidReview: Answer;
+    readonly rapidReviewId: Answer;
+    readonly to: string[];
+    readonly trace: readonly Trace[];
+  }
+  interface ProceedingRuling extends Ruling {
+    readonly breaches: readonly Finding[];
+    readonly holderName: string;
+    readonly holders: string[];
+    readonly id: string;
+    readonly kind: string;
+    readonly next: readonly NextStep[];
+    readonly reference: string | null;
+    readonly stage: string | null;
+    readonly state: string;
+    readonly visits: readonly StageVisit[];
+    readonly whistleblowing: string;
+    readonly closed: boolean;
+    readonly urgent: boolean;
+  }
+  interface ReviewRuling extends ProceedingRuling {
+  }
+  interface DisputeRuling extends ProceedingRuling {
+    readonly goesTo: string | null;
+  }
+  interface MeetingRuling extends Ruling {
+    readonly missing: readonly Change[];
+    readonly quorate: Quorate;
+    readonly quorateId: Quorate;
+    readonly trace: readonly Trace[];
+  }
+  interface VoteRuling extends Ruling {
+    readonly dissent: string[];
+    readonly outcome: VoteOutcome;
+    readonly outcomeId: VoteOutcome;
+    readonly pivotal: string[];
+    readonly trace: readonly Trace[];
+  }
+  interface FundRuling extends Ruling {
+    readonly broughtForward: number;
+    readonly carriedForward: number;
+    readonly exceptions: readonly Finding[];
+    readonly expenditure: readonly FundLine[];
+    readonly expenditureTotal: number;
+    readonly income: readonly FundLine[];
+    readonly incomeTotal: number;
+    readonly subtotals: readonly FundLine[];
+    readonly year: string;
+  }
+  interface Summary extends Value {
+    readonly action: Action;
+    readonly actionId: Action;
+    readonly basis: Basis;
+    readonly basisId: Basis;
+    readonly emergencyService: EmergencyService;
+    readonly emergencyServiceId: EmergencyService;
+    readonly family: string | null;
+    readonly headline: string;
+    readonly notices: string[];
+    readonly questions: readonly Question[];
+    readonly rowNames: string[];
+    readonly rule: string | null;
+    readonly short: string;
+    readonly steps: readonly SummaryStep[];
+    readonly tellFamily: TellFamily;
+    readonly tellFamilyId: TellFamily;
+    readonly urgency: Urgency;
+    readonly urgencyId: Urgency;
+    readonly why: string | null;
+    readonly conditional: boolean;
+    readonly danger: boolean;
+    readonly provisional: boolean;
+    toText(): string;
+  }
+  interface Clock extends Value {
+    explain(): readonly Day[];
+    readonly assumed: string[];
+    readonly citations: readonly Citation[];
+    readonly dueDay: string | null;
+    readonly dueText: string | null;
+    readonly dueTime: Date | null;
+    readonly edition: string;
+    readonly holder: string | null;
+    readonly id: string;
+    readonly kind: TimescaleKind;
+    readonly kindId: TimescaleKind;
+    readonly left: string | null;
+    readonly limit: string;
+    readonly metText: string | null;
+    readonly name: string;
+    readonly opensDay: string | null;
+    readonly opensText: string | null;
+    readonly overridden: Clock | null;
+    readonly reading: string;
+    readonly readings: readonly Clock[];
+    readonly slack: number;
+    readonly slackUnit: string | null;
+    readonly startedText: string | null;
+    readonly starts: string;
+    readonly state: ClockState;
+    readonly stateId: ClockState;
+    readonly binding: boolean;
+    readonly startDoubled: boolean;
+    readonly verified: boolean;
+    restsOnRulesAlone(): boolean;
+    readonly due: string | Date;
+    readonly overdue: boolean;
+  }
+  interface NextStep extends Value {
+    readonly act: string;
+    readonly answer: StepAnswer;
+    readonly answerId: StepAnswer;
+    readonly by: string[];
+    readonly citations: readonly Citation[];
+    readonly holderName: string;
+    readonly holders: string[];
+    readonly name: string;
+    readonly to: string | null;
+    readonly schema: EventSchema;
+    readonly clock: Clock | null;
+  }
+  interface LocalDecision extends Value {
+    closes(): boolean;
+    readonly answer: string;
+    readonly because: string;
+    readonly by: string;
+    readonly citations: readonly Citation[];
+    readonly decided: string;
+    readonly edition: string;
+    readonly gap: string;
+    readonly overruled: string[];
+    readonly says: string | null;
+  }
+  interface Finding extends Value {
+    readonly arguments: Record<string, unknown>;
+    readonly citations: readonly Citation[];
+    readonly code: string;
+    readonly facts: string[];
+    readonly message: string;
+    readonly severity: FindingSeverity;
+    readonly severityId: FindingSeverity;
+    readonly verified: boolean;
+  }
+  interface Question extends Value {
+    readonly ask: string | null;
+    readonly fact: string;
+    readonly from: string | null;
+    readonly to: string[];
+  }
+  interface Suggestion extends Value {
+    readonly ask: string | null;
+    readonly fact: string;
+    readonly name: string;
+    readonly said: Mention;
+    readonly saidId: Mention;
+    readonly state: SuggestionState;
+    readonly stateId: SuggestionState;
+    readonly words: string;
+  }
+  interface Gap extends Value {
+    readonly citations: readonly Citation[];
+    readonly id: string;
+    readonly readings: readonly Reading[];
+    readonly says: string | null;
+  }
+  interface Duty extends Value {
+    readonly act: string | null;
+    readonly agreement: string | null;
+    readonly by: string | null;
+    readonly citations: readonly Citation[];
+    readonly id: string;
+    readonly name: string;
+    readonly who: string | null;
+  }
+  interface Judgement extends Value {
+    readonly by: string;
+    readonly duty: string | null;
+    readonly level: number;
+    readonly reason: string;
+    readonly signs: string[];
+    readonly whenText: string;
+  }
+  interface Level extends Value {
+    readonly citations: readonly Citation[];
+    readonly duty: string | null;
+    readonly id: string;
+    readonly name: string;
+    readonly number: number;
+  }
+  interface Trace extends Value {
+    readonly answer: string;
+    readonly needs: readonly Need[];
+    readonly row: string;
+    readonly state: RowState;
+    readonly stateId: RowState;
+  }
+  interface StageVisit extends Value {
+    readonly enteredText: string;
+    readonly holderName: string;
+    readonly holders: string[];
+    readonly leftText: string | null;
+    readonly name: string;
+    readonly stage: string;
+  }
+  interface Change extends Value {
+    readonly needs: readonly Need[];
+    readonly to: string;
+  }
+  interface FundLine extends Value {
+    readonly budget: number;
+    readonly citations: readonly Citation[];
+    readonly heading: string;
+    readonly name: string;
+    readonly pence: number;
+    readonly share: number;
+    readonly under: string | null;
+    hasBudget(): boolean;
+  }
+  interface SummaryStep extends Value {
+    readonly act: string;
+    readonly by: string | null;
+    readonly contact: string | null;
+    readonly dueDay: string | null;
+    readonly who: string | null;
+  }
+  interface Day extends Value {
+    readonly date: string;
+    readonly dateText: string;
+    readonly kind: DayKind;
+    readonly kindId: DayKind;
+    readonly name: string | null;
+    readonly number: number;
+    readonly published: Date | null;
+    readonly text: string;
+    readonly beyondHorizon: boolean;
+    readonly counted: boolean;
+  }
+  interface Citation extends Value {
+    readonly basis: Basis;
+    readonly basisId: Basis;
+    readonly document: string;
+    readonly edition: string;
+    readonly page: string | null;
+    readonly paragraph: string | null;
+    readonly section: string | null;
+    readonly source: string;
+    readonly url: string | null;
+    readonly verified: boolean;
+    toText(): string;
+  }
+  interface Reading extends Value {
+    readonly answer: string;
+    readonly id: string;
+  }
+  interface Need extends Value {
+    readonly fact: string;
+    readonly found: string;
+    readonly needed: string;
+  }
+}

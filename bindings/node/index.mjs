@@ -1,4 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 import safeguard from './index.cjs';
 
-export const {open, version, Door, SafeguardError} = safeguard;
+export const {open, version, Area, AreaRecord, Door, SafeguardError} = safeguard;

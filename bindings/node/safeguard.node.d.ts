@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-export function open(packs: string): number | string;
+export function open(packs: string, version?: string): number | string;
 /** The bytes of all files, how many each has, and what is not 0 once nobody waits any longer. */
 export type Files = [data: Uint8Array, sizes: BigInt64Array, stopped: Uint8Array];
 export function answer(door: number, request: string, files?: Files): string;

@@ -12,6 +12,7 @@ install_data('gi/overrides/Safeguard.py', 'gi/overrides/safeguard_frames.py', 'g
 install_data('safeguard/__init__.py', 'safeguard/_caseload.py', 'safeguard/_door.py', 'safeguard/_error.py',
   'safeguard/_files.py', 'safeguard/_library.py', 'safeguard/_request.py', 'safeguard/_table.py', 'safeguard/_year.py',
   'safeguard/_long_answer.py', 'safeguard/_office.py', 'safeguard/_report.py', 'safeguard/py.typed',
+  'safeguard/_area.py', 'safeguard/_event.py', 'safeguard/_values.py', 'safeguard/results.py',
   install_dir: python.get_install_dir(pure: true) / 'safeguard')
 
 # Where Python finds what is not installed yet.

@@ -96,11 +96,16 @@ function take(answer) {
   return text;
 }
 
-/** @param {string} packs */
-export function open(packs) {
+/**
+ * @param {string} packs
+ * @param {string} [version] of the packs to pin
+ */
+export function open(packs, version) {
   const text = give(packs);
-  const door = module._safeguard_plain_open(text);
+  const pinned = version === undefined ? 0 : give(version);
+  const door = module._safeguard_plain_open_pinned(text, pinned);
   module._free(text);
+  module._free(pinned);
   return door === 0n ? take(0) : Number(door);
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 import {
   Door as SharedDoor, type CaseFile, type Caseload, type CaseloadOptions, type Published, type PublishOptions, type Signal,
-  type OfPeriods, type Periods,
+  type OfPeriods, type Periods, type Area as SharedArea, type AreaOptions,
 } from './door.js';
 
 export * from './door.js';
@@ -35,3 +35,9 @@ export function open(options?: {
   /** Starts `libsafeguard-web/worker`, where it cannot be found beside the package. */
   worker?: () => Worker;
 }): Promise<Door>;
+
+export type Area = SharedArea;
+/** As in Node.js, but `packs` has the texts of your packs by the names of their files. No packs are installed. */
+export const Area: {
+  open(name: string, options?: Omit<AreaOptions, 'packs'> & {packs?: Record<string, string | Uint8Array>}): Promise<Area>;
+};

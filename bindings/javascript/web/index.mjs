@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 /* global LIBRARY_VERSION */
+import {Area as SharedArea, AreaRecord} from '../../node/area.cjs';
 import {answerBy, checkOptions, refuse, Door as SharedDoor, SafeguardError} from '../../node/door.cjs';
 import {answer, load, parts, version as versionOf, watchedBy, writeFile} from './engine.mjs';
 import {answerLater, close, open as openPacks} from './later.mjs';
@@ -9,7 +10,7 @@ answerBy({open: openPacks, answer, answerLater, close, version: versionOf});
 
 /** The version of the library. */
 export const version = LIBRARY_VERSION;
-export {SafeguardError};
+export {AreaRecord, SafeguardError};
 
 /**
  * Takes the option `progress` out of those that the library knows.
@@ -68,4 +69,17 @@ export async function open(options = {}) {
   parts.worker = worker;
   await load();
   return new Door(keep(packs));
+}
+
+export class Area extends SharedArea {
+  /**
+   * @param {string} name
+   * @param {{packs?: Record<string, string | Uint8Array>}} options
+   */
+  static async open(name, options = {}) {
+    const {packs = {}, ...others} = checkOptions(options, Object.keys(options ?? {}));
+    checkOptions(packs, Object.keys(packs ?? {}));
+    await load();
+    return super.open(name, {...others, packs: keep(packs)});
+  }
 }

@@ -137,9 +137,12 @@ export async function answerLater(door, request, files) {
   }
 }
 
-/** @param {string} packs */
-export function open(packs) {
-  const door = engine.open(packs);
+/**
+ * @param {string} packs
+ * @param {string} [version] of the packs to pin. Only an area has one, and it never uses the worker.
+ */
+export function open(packs, version) {
+  const door = engine.open(packs, version);
   if (typeof door === 'number')
     opened.set(door, packs);
   return door;

@@ -2,7 +2,7 @@
 
 /** What emscripten makes of the library: the functions of safeguard-plain.h, and how to reach the memory. */
 export interface Module {
-  _safeguard_plain_open(packs: number): bigint;
+  _safeguard_plain_open_pinned(packs: number, version: number): bigint;
   _safeguard_plain_answer(door: bigint, request: number): number;
   _safeguard_plain_free(answer: number): void;
   _safeguard_plain_last_error(): number;

@@ -1,19 +1,24 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """England's child-safeguarding arrangements, alike on Windows and Linux.
 
+    safeguard.Area.open('leeds').create('concern').evaluate().summary.headline
     safeguard.assess('leeds', {'present': ['neglect']})['summary']['headline']
     safeguard.Caseload('census.xml').overdue.to_pandas()
 
 Requests and answers are those of the manual's JSON interface. What cannot be answered raises `Error`. Nothing but
 Python and the library is needed; `from gi.repository import Safeguard` has all objects of the library, on Linux.
 """
+from . import results
+from ._area import Area, AreaRecord
 from ._caseload import Caseload
 from ._door import SHARED as _SHARED, Door
 from ._error import Error
+from ._event import Event
 from ._library import version
 from ._report import Report, check_report
 from ._table import Table
 from ._year import Year
+from .results import Result
 
 answer = _SHARED.answer
 ask = _SHARED.ask
@@ -23,5 +28,5 @@ form = _SHARED.form
 incident = _SHARED.incident
 working_days = _SHARED.working_days
 
-__all__ = ['Caseload', 'Door', 'Error', 'Report', 'Table', 'Year', 'answer', 'ask', 'assess', 'check_report', 'due',
-           'form', 'incident', 'version', 'working_days']
+__all__ = ['Area', 'AreaRecord', 'Caseload', 'Door', 'Error', 'Event', 'Report', 'Result', 'Table', 'Year', 'answer',
+           'ask', 'assess', 'check_report', 'due', 'form', 'incident', 'results', 'version', 'working_days']

@@ -4,7 +4,7 @@ import datetime
 import os
 import threading
 import weakref
-from typing import Any, Dict, Iterable, Mapping, Optional, Sequence, Tuple, Union
+from typing import Any, Dict, Iterable, List, Mapping, Optional, Sequence, Tuple, Union
 
 from . import _library
 from ._error import Error, refusal
@@ -23,9 +23,7 @@ class Door:
     __module__ = 'safeguard'
 
     def __init__(self, packs: Union[Path, Iterable[Path], None] = None) -> None:
-        given = [] if packs is None else packs
-        paths = list(given) if isinstance(given, Iterable) and not isinstance(given, (str, bytes)) else [given]
-        self._packs = [_pack_name(path) for path in paths]
+        self._packs = pack_names(packs)
         self._lock = threading.Lock()
         self._number: Optional[int] = None
         if self._packs:
@@ -113,6 +111,12 @@ class Door:
     def working_days(self, date: Day, days: int, **keys: Any) -> datetime.date:
         """The day so many working days later."""
         return datetime.date.fromisoformat(self.ask('working-days', date=date, days=days, **keys)['date'])
+
+
+def pack_names(packs: Union[Path, Iterable[Path], None]) -> List[str]:
+    given = [] if packs is None else packs
+    paths = list(given) if isinstance(given, Iterable) and not isinstance(given, (str, bytes)) else [given]
+    return [_pack_name(path) for path in paths]
 
 
 def _pack_name(path: object) -> str:

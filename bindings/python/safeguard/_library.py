@@ -16,11 +16,13 @@ from ._long_answer import PART_BYTES, parse
 
 _NAME = 'safeguard-1.dll' if sys.platform == 'win32' else 'libsafeguard-1.so.0'
 _WATCH = ctypes.CFUNCTYPE(ctypes.c_int, ctypes.c_int64, ctypes.c_int64, ctypes.c_void_p)
+_NO_WATCH = _WATCH(0)
 _TEXT, _NUMBER, _POINTER = ctypes.c_char_p, ctypes.c_int64, ctypes.c_void_p
 _WRITE_PRIVATE, _WRITE_FORCE = 1, 2
+_decode = json.JSONDecoder().raw_decode
 # What each returns, then what it takes. An answer is a pointer, since it has to be freed.
 _FUNCTIONS: Dict[str, Sequence[Any]] = {
-    'open': (_NUMBER, _TEXT),
+    'open_pinned': (_NUMBER, _TEXT, _TEXT),
     'answer': (_POINTER, _NUMBER, _TEXT),
     'answer_files': (_POINTER, _NUMBER, _TEXT, _TEXT, ctypes.POINTER(_NUMBER), ctypes.c_int32, _WATCH, _POINTER),
     'find_files': (_POINTER, _TEXT, ctypes.POINTER(_TEXT), ctypes.POINTER(_TEXT), ctypes.c_int32),
@@ -92,8 +94,8 @@ def version() -> str:
     return str(_load().safeguard_plain_version().decode())
 
 
-def open_door(packs: bytes) -> int:
-    number: int = _load().safeguard_plain_open(packs)
+def open_door(packs: bytes, packs_version: Optional[bytes] = None) -> int:
+    number: int = _load().safeguard_plain_open_pinned(packs, packs_version)
     if number == 0:
         raise _last_error()
     return number
@@ -105,6 +107,22 @@ def close_door(number: int) -> None:
 
 def answer(door: int, request: bytes) -> Dict[str, Any]:
     return _take(_load().safeguard_plain_answer(door, request))
+
+
+def answer_of_record(door: int, request: bytes, record: Optional[bytes]) -> Dict[str, Any]:
+    """Most of these answers are short, so this does as little as it can. `record` goes beside the request."""
+    library = _load()
+    pointer = (library.safeguard_plain_answer(door, request) if record is None else
+               library.safeguard_plain_answer_files(door, request, record, _NUMBER(len(record)), 1, _NO_WATCH, None))
+    if not pointer:
+        raise _last_error()
+    try:
+        answer: Dict[str, Any] = _decode((_TEXT(pointer).value or b'').decode())[0]
+    finally:
+        library.safeguard_plain_free(pointer)
+    if 'error' in answer:
+        raise Error(answer['error'], answer.get('danger'))
+    return answer
 
 
 def find_files(verb: str, paths: Sequence[Optional[bytes]], names: Sequence[bytes]) -> Dict[str, Any]:

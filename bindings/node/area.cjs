@@ -1,0 +1,364 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node */
+'use strict';
+// Open an area, create or load a record, add or correct events, evaluate, and save.
+const {checkOptions, checkText, openForRecords, refuse, write, SafeguardError} = require('./door.cjs');
+const {parse, readWhen, Result} = require('./values.cjs');
+
+// The library keeps a longer record between requests, so that adding an event does not read all the others.
+const MAX_SENT_LENGTH = 2000;
+const NOT_IN_PAYLOAD = ['id', 'type', 'at', 'by', 'recorded'];
+
+/**
+ * @param {string} name
+ * @param {unknown} value
+ */
+function textKey(name, value) {
+  if (typeof value !== 'string')
+    refuse('wrong-type', `found ${value === null ? 'null' : typeof value}, expected a string`, name);
+  return `,"${name}":${JSON.stringify(value)}`;
+}
+
+/**
+ * @param {string} name
+ * @param {unknown} value
+ */
+function optionalKey(name, value) {
+  return value === undefined || value === null ? '' : `,"${name}":${write(value)}`;
+}
+
+/** Sends the requests of one area. */
+class Client {
+  #answer;
+  #start;
+  #fixedNow;
+  #millisecond = 0;
+  #currentNow = '';
+
+  /**
+   * @param {string} name
+   * @param {{now?: unknown, packs?: string | readonly string[], packs_version?: string, packsVersion?: string}} options
+   */
+  constructor(name, options) {
+    const {now, packs} = checkOptions(options, ['now', 'packs', 'packs_version', 'packsVersion']);
+    const packsVersion = options.packsVersion ?? options.packs_version;
+    if (packsVersion !== undefined && packsVersion !== null)
+      textKey('packs_version', packsVersion);
+    this.#start = `{"safeguard-request":1${textKey('policy', name)},"verb":"record-`;
+    this.#fixedNow = optionalKey('now', now);
+    this.#answer = openForRecords(packs, packsVersion ?? undefined);
+  }
+
+  now() {
+    if (this.#fixedNow)
+      return this.#fixedNow;
+    const millisecond = Date.now();
+    if (millisecond !== this.#millisecond) {
+      this.#millisecond = millisecond;
+      this.#currentNow = `,"now":"${new Date(millisecond).toISOString()}"`;
+    }
+    return this.#currentNow;
+  }
+
+  /**
+   * @param {string} verb
+   * @param {string} keys
+   * @param {string} [record] is sent beside the request, so it can be of any length
+   */
+  ask(verb, keys, record) {
+    const request = `${this.#start}${verb}"${verb === 'describe' ? '' : ',"compact":true'}${keys}}`;
+    const answer = parse(this.#answer(request, record));
+    if (answer.error)
+      throw new SafeguardError(answer.error, answer.danger);
+    return answer;
+  }
+}
+
+/** The text of a record at one revision. */
+class Revision {
+  /**
+   * @param {Client} client
+   * @param {string} start the text without the brackets that close the events and the record
+   * @param {{revision: number, kept?: string}} answer
+   */
+  constructor(client, start, answer) {
+    this.client = client;
+    this.start = start;
+    this.number = answer.revision;
+    this.token = answer.kept;
+  }
+
+  text() {
+    return `${this.start}]}`;
+  }
+
+  /**
+   * @param {string} verb
+   * @param {string} keys
+   */
+  ask(verb, keys) {
+    if (this.start.length <= MAX_SENT_LENGTH)
+      return this.client.ask(verb, `${keys},"input":${this.text()}`);
+    try {
+      if (this.token)
+        return this.client.ask(verb, `${keys},"kept":"${this.token}"`);
+    } catch (error) {
+      if (!(error instanceof SafeguardError) || error.code !== 'unknown-entry' || error.path !== 'kept')
+        throw error;
+    }
+    this.token = this.client.ask('open', `${this.client.now()},"keep":true`, this.text()).kept;
+    return this.client.ask(verb, `${keys},"kept":"${this.token}"`);
+  }
+}
+
+class AreaEvent {
+  #stored;
+
+  /** @param {Record<string, any>} stored */
+  constructor(stored) {
+    this.#stored = stored;
+    this.id = stored.id;
+    this.type = this.eventType = stored.type;
+    this.by = stored.by ?? null;
+    this.whenText = stored.at;
+    this.day = stored.at.slice(0, '2026-12-21'.length);
+    Object.freeze(this);
+  }
+
+  get at() {
+    return readWhen(this.whenText);
+  }
+
+  get time() {
+    return this.whenText === this.day ? null : new Date(this.whenText);
+  }
+
+  get recorded() {
+    return this.#stored.recorded ? new Date(this.#stored.recorded) : null;
+  }
+
+  get payload() {
+    return writeExactly(Object.fromEntries(Object.entries(this.#stored).filter(([name]) => !NOT_IN_PAYLOAD.includes(name))));
+  }
+
+  toJson() {
+    return writeExactly(this.#stored);
+  }
+
+  toJSON() {
+    return parse(this.toJson(), String);
+  }
+}
+
+/**
+ * JSON.stringify() for what parse() gave, which may have BigInts.
+ * @param {unknown} value
+ */
+function writeExactly(value) {
+  return JSON.stringify(value, (_, one) => typeof one === 'bigint' ? `\0${one}` : one).replace(/"\\u0000(-?\d+)"/g, '$1');
+}
+
+/**
+ * Returns the error for fields that JSON cannot hold, with any danger that their strings name.
+ * @param {Client} client
+ * @param {object} fields
+ * @param {unknown} error
+ */
+function explainUnwritten(client, fields, error) {
+  if (!(error instanceof SafeguardError))
+    return error;
+  const others = new Map(fields instanceof Map ? fields : Object.entries(fields));
+  for (const [name, value] of others) {
+    try {
+      write(value);
+    } catch {
+      error.path ??= String(name);
+      others.delete(name);
+    }
+  }
+  try {
+    client.ask('add', `,"fields":${write(others)}`);
+  } catch (rejection) {
+    error.danger = /** @type {SafeguardError} */ (rejection).danger;
+  }
+  return error;
+}
+
+/* eslint-disable no-dupe-class-members */
+class AreaRecord {
+  #area;
+  #id;
+  #kind;
+  #revision;
+
+  /**
+   * @param {Area} area
+   * @param {Client} client
+   * @param {{id: string, kind: string, record_text: string, revision: number, kept?: string}} answer
+   */
+  constructor(area, client, answer) {
+    this.#area = area;
+    this.#id = answer.id;
+    this.#kind = answer.kind;
+    this.#revision = new Revision(client, answer.record_text.slice(0, -']}'.length), answer);
+  }
+
+  get area() {
+    return this.#area;
+  }
+
+  get id() {
+    return this.#id;
+  }
+
+  get kind() {
+    return this.#kind;
+  }
+
+  get revision() {
+    return this.#revision.number;
+  }
+
+  get events() {
+    return listEvents(parse(this.toJson()).events);
+  }
+
+  get currentEvents() {
+    return listEvents(this.#revision.ask('open', `${this.#revision.client.now()},"current":true`).current_events);
+  }
+
+  /** @param {string} type */
+  describe(type) {
+    return this.#revision.ask('describe', this.#revision.client.now() + textKey('type', type)).schema;
+  }
+
+  /**
+   * @param {string} type
+   * @param {object | null} [fields]
+   * @returns {string}
+   */
+  add(type, fields) {
+    return this.#change(textKey('type', type), fields);
+  }
+
+  /**
+   * @param {string} id
+   * @param {string} reason
+   * @param {object} fields
+   */
+  correct(id, reason, fields) {
+    this.#change(textKey('corrects', id) + textKey('reason', reason), fields);
+  }
+
+  /**
+   * @param {string} id
+   * @param {string} reason
+   * @param {object | null} [fields]
+   */
+  retract(id, reason, fields) {
+    this.#change(`,"type":"retracted"${textKey('corrects', id)}${textKey('reason', reason)}`, fields);
+  }
+
+  /**
+   * @param {any} [at] or an object with `at` and `known`
+   * @param {unknown} [known]
+   */
+  evaluate(at, known) {
+    if (at?.constructor === Object)
+      ({at, known} = checkOptions(at, ['at', 'known']));
+    const revision = this.#revision;
+    const keys = revision.client.now() + optionalKey('at', at) + optionalKey('known', known);
+    const fetch = (/** @type {string} */ path) => revision.ask('evaluate', `${keys},"attribute":"${path}"`).value;
+    return new Result({summary: fetch('summary')}, fetch, '');
+  }
+
+  toJson() {
+    return this.#revision.text();
+  }
+
+  toJSON() {
+    return parse(this.toJson(), String);
+  }
+
+  /**
+   * @param {string} keys
+   * @param {object | null} [fields]
+   */
+  #change(keys, fields) {
+    const old = this.#revision;
+    let written;
+    try {
+      written = optionalKey('fields', fields && emptyNulls(fields));
+    } catch (error) {
+      throw explainUnwritten(old.client, fields ?? {}, error);
+    }
+    const answer = old.ask('add', old.client.now() + keys + written);
+    // JavaScript joins long strings without copying them.
+    this.#revision = new Revision(old.client, `${old.start}${old.number > 0 ? ',' : ''}${answer.event_text}`, answer);
+    return answer.event_id;
+  }
+}
+
+/**
+ * A request ignores a null, but in a correction it must remove the field, as an empty string does.
+ * @param {object} fields
+ */
+function emptyNulls(fields) {
+  const entries = fields instanceof Map ? [...fields] : Object.entries(fields);
+  if (entries.every(([, value]) => value !== null))
+    return fields;
+  return new Map(entries.map(([name, value]) => [name, value === null ? '' : value]));
+}
+
+/** @param {Record<string, any>[]} events */
+function listEvents(events) {
+  return Object.freeze(events.map(event => new AreaEvent(event)));
+}
+
+class Area {
+  #client;
+
+  /** @param {Client} client */
+  constructor(client) {
+    if (!(client instanceof Client))
+      throw new TypeError('use Area.open() to get an area');
+    const answer = client.ask('open', client.now());
+    this.#client = client;
+    /** @type {string} */
+    this.id = answer.area;
+    /** @type {string} */
+    this.name = answer.name;
+    Object.freeze(this);
+  }
+
+  /**
+   * @param {string} name
+   * @param {object} options
+   */
+  static async open(name, options = {}) {
+    return new this(new Client(name, options));
+  }
+
+  /**
+   * @param {string} kind
+   * @param {string | null} [id]
+   */
+  create(kind, id) {
+    const keys = textKey('kind', kind) + (id === undefined || id === null ? '' : textKey('id', id));
+    return new AreaRecord(this, this.#client, this.#client.ask('open', this.#client.now() + keys));
+  }
+
+  /**
+   * @param {string | object} stored
+   * @param {string | null} [kind]
+   */
+  load(stored, kind) {
+    const json = typeof stored === 'object' && stored !== null ? write(stored) : stored;
+    if (typeof json !== 'string')
+      refuse('wrong-type', `found ${json === null ? 'null' : typeof json}, expected the text of a record`, 'json');
+    const keys = optionalKey('kind', kind) + (json.length > MAX_SENT_LENGTH ? ',"keep":true' : '');
+    return new AreaRecord(this, this.#client, this.#client.ask('open', this.#client.now() + keys, checkText(json)));
+  }
+}
+
+module.exports = {Area, AreaRecord};

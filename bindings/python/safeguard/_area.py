@@ -1,0 +1,251 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Open an area, create or load a record, add or correct events, evaluate, and save."""
+from __future__ import annotations
+
+import datetime
+import json
+import threading
+import time
+import weakref
+from typing import Any, Dict, Iterable, List, Mapping, Optional, Tuple, Union
+
+from . import _library
+from ._door import pack_names
+from ._error import Error, refusal
+from ._event import Event
+from ._request import Path, Written, encode, members
+from .results import Result
+
+When = Union[str, datetime.date]
+Fields = Mapping[str, Any]
+
+# The library keeps a longer record between requests, so that adding an event does not read all the others.
+_MAX_SENT_LENGTH = 2000
+_PLAIN_TYPES = frozenset((str, bool, int))
+_write_plain = json.JSONEncoder(separators=(',', ':'), check_circular=False).encode
+
+
+def _text(name: str, value: object) -> str:
+    if not isinstance(value, str):
+        raise refusal('wrong-type', f'found {type(value).__name__}, expected a string', name)
+    return f',"{name}":{_write_plain(value)}'
+
+
+def _when(name: str, value: Optional[When]) -> str:
+    if value is None:
+        return ''
+    written = Written({name: value})
+    if written.faults:
+        raise written.faults[0]
+    return ',' + written.text[1:-1]
+
+
+def _current_time() -> str:
+    seconds, microseconds = divmod(time.time_ns() // 1000, 1_000_000)
+    return ',"now":"%d-%02d-%02dT%02d:%02d:%02d.%06dZ"' % (*time.gmtime(seconds)[:6], microseconds)
+
+
+class Area:
+    """A local authority's area, on any date. Open it once, and share it between threads."""
+
+    __module__ = 'safeguard'
+
+    def __init__(self, name: str, now: Optional[When] = None, packs: Union[Path, Iterable[Path], None] = None,
+                 packs_version: Optional[str] = None) -> None:
+        paths = pack_names(packs)
+        if packs_version is not None:
+            _text('packs_version', packs_version)
+        self._options = (name, now, paths, packs_version)
+        self._fixed_now = _when('now', now)
+        self._start = '{"safeguard-request":1' + _text('policy', name) + ',"verb":"record-'
+        self._door = _library.open_door(encode('\n'.join(paths)),
+                                        None if packs_version is None else encode(packs_version))
+        weakref.finalize(self, _library.close_door, self._door)
+        answer = self._ask('open', self._now())
+        self._id: str = answer['area']
+        self._name: str = answer['name']
+
+    @classmethod
+    def open(cls, name: str, *, now: Optional[When] = None, packs: Union[Path, Iterable[Path], None] = None,
+             packs_version: Optional[str] = None) -> Area:
+        """Opens an area with the bundled and installed packs, and any `packs` of your own.
+
+        `now` fixes the current time, for tests. `packs_version` pins an earlier release of the packs.
+        """
+        return cls(name, now, packs, packs_version)
+
+    @property
+    def id(self) -> str:
+        """The id that records store, such as 'leeds'."""
+        return self._id
+
+    @property
+    def name(self) -> str:
+        """The name to show to people, such as 'Leeds'."""
+        return self._name
+
+    def create(self, kind: str, id: Optional[str] = None) -> AreaRecord:
+        """Creates an empty 'concern', 'incident', 'dispute', 'meeting' or 'fund'. The default id is random."""
+        keys = _text('kind', kind) + ('' if id is None else _text('id', id))
+        return AreaRecord(self, self._ask('open', self._now() + keys))
+
+    def load(self, json: Union[str, bytes], kind: Optional[str] = None) -> AreaRecord:
+        """Loads what `to_json()` gave. With `kind`, it also converts one of the command's older files."""
+        if not isinstance(json, (str, bytes)):
+            raise refusal('wrong-type', f'found {type(json).__name__}, expected the text of a record', 'json')
+        keys = ('' if kind is None else _text('kind', kind)) + (',"keep":true' if len(json) > _MAX_SENT_LENGTH else '')
+        return AreaRecord(self, self._ask('open', self._now() + keys, encode(json) if isinstance(json, str) else json))
+
+    def __reduce__(self) -> Tuple[Any, ...]:
+        return type(self), self._options
+
+    def __repr__(self) -> str:
+        return f'<safeguard.Area {self._id}>'
+
+    def _now(self) -> str:
+        return self._fixed_now or _current_time()
+
+    def _ask(self, verb: str, keys: str, record: Optional[bytes] = None) -> Dict[str, Any]:
+        compact = '' if verb == 'describe' else ',"compact":true'
+        return _library.answer_of_record(self._door, f'{self._start}{verb}"{compact}{keys}}}'.encode(), record)
+
+
+class _Revision:
+    """The text of a record at one revision. Revisions share the list of parts, which only grows."""
+
+    __slots__ = ('area', 'parts', 'n_parts', 'length', 'number', 'token')
+
+    def __init__(self, area: Area, parts: List[str], length: int, answer: Dict[str, Any]) -> None:
+        self.area = area
+        self.parts = parts
+        self.n_parts = len(parts)
+        self.length = length
+        self.number: int = answer['revision']
+        self.token: Optional[str] = answer.get('kept')
+
+    def text(self) -> str:
+        return ''.join(self.parts[:self.n_parts]) + ']}'
+
+    def ask(self, verb: str, keys: str) -> Dict[str, Any]:
+        if self.length <= _MAX_SENT_LENGTH:
+            return self.area._ask(verb, f'{keys},"input":{self.text()}')
+        while True:
+            if self.token is None:
+                self.token = self.area._ask('open', self.area._now() + ',"keep":true', self.text().encode())['kept']
+            try:
+                return self.area._ask(verb, f'{keys},"kept":"{self.token}"')
+            except Error as error:
+                if (error.code, error.path) != ('unknown-entry', 'kept'):
+                    raise
+                self.token = None
+
+
+class AreaRecord:
+    """The events of one concern, incident, dispute, meeting or fund. Get one from `Area.create()` or `Area.load()`."""
+
+    __module__ = 'safeguard'
+
+    def __init__(self, area: Area, answer: Dict[str, Any]) -> None:
+        text: str = answer['record_text']
+        self._kind: str = answer['kind']
+        self._id: str = answer['id']
+        self._lock = threading.Lock()
+        # The list of events is the last member, and stays open.
+        self._revision = _Revision(area, [text[:-len(']}')]], len(text), answer)
+
+    @property
+    def area(self) -> Area:
+        return self._revision.area
+
+    @property
+    def id(self) -> str:
+        return self._id
+
+    @property
+    def kind(self) -> str:
+        return self._kind
+
+    @property
+    def revision(self) -> int:
+        """The number of stored events. Save it with the record, to detect a conflicting save."""
+        return self._revision.number
+
+    @property
+    def events(self) -> Tuple[Event, ...]:
+        """Every stored event, including corrections."""
+        return tuple(map(Event, json.loads(self.to_json())['events']))
+
+    @property
+    def current_events(self) -> Tuple[Event, ...]:
+        """The events with corrections applied."""
+        return tuple(map(Event, self._revision.ask('open', self.area._now() + ',"current":true')['current_events']))
+
+    def describe(self, type: str) -> Dict[str, Any]:
+        """Gives the fields of a type of event as JSON Schema."""
+        schema: Dict[str, Any] = self._revision.ask('describe', self.area._now() + _text('type', type))['schema']
+        return schema
+
+    def add(self, type: str, fields: Optional[Fields] = None, /, **named: Any) -> str:
+        """Adds an event and returns its id. In keywords, write in_area for "in-area" and from_ for "from"."""
+        return self._change(_text('type', type), fields, named)
+
+    def correct(self, id: str, reason: str, fields: Optional[Fields] = None, /, **named: Any) -> None:
+        """Changes the given fields of an event. An empty string removes a field."""
+        self._change(_text('corrects', id) + _text('reason', reason), fields, named)
+
+    def retract(self, id: str, reason: str, fields: Optional[Fields] = None, /, **named: Any) -> None:
+        """Retracts an event that was entered by mistake. The fields can have `recorded_by`."""
+        self._change(',"type":"retracted"' + _text('corrects', id) + _text('reason', reason), fields, named)
+
+    def evaluate(self, at: Optional[When] = None, known: Optional[When] = None) -> Result:
+        """Applies the area's rules. It ignores events after `at`, and entries recorded after `known`."""
+        revision = self._revision
+        keys = revision.area._now() + _when('at', at) + _when('known', known)
+
+        def fetch(path: str, is_whole: bool) -> Any:
+            whole = ',"whole":true' if is_whole else ''
+            return revision.ask('evaluate', f'{keys},"attribute":"{path}"{whole}')['value']
+
+        return Result({'summary': fetch('summary', False)}, fetch)
+
+    def to_json(self) -> str:
+        """Gives the text to store. It may be personal data, so store it securely."""
+        return self._revision.text()
+
+    def __reduce__(self) -> Tuple[Any, ...]:
+        return Area.load, (self.area, self.to_json())
+
+    def __repr__(self) -> str:
+        return f'<safeguard.AreaRecord {self._kind} {self._id}>'
+
+    def _write_fields(self, fields: Optional[Fields], named: Dict[str, Any]) -> str:
+        if fields is not None and not hasattr(fields, 'keys'):
+            raise refusal('wrong-type', f'found {type(fields).__name__}, expected a dict of fields', 'fields')
+        given = {} if fields is None else dict(fields)
+        if named:
+            given.update(members(named))
+        if _PLAIN_TYPES.issuperset(map(type, given.values())) and _PLAIN_TYPES.issuperset(map(type, given)):
+            return _write_plain(given)
+        # A request ignores a null, but in a correction it must remove the field, as an empty string does.
+        written = Written({name: '' if value is None else value for name, value in given.items()})
+        if written.faults:
+            raise Error(written.faults[0].details, self._find_danger(written.text))
+        return written.text
+
+    def _find_danger(self, fields: str) -> Optional[Dict[str, Any]]:
+        """The library rejects this request, and reports any danger that the fields name."""
+        try:
+            self.area._ask('add', f',"fields":{fields}')
+        except Error as error:
+            return error.danger
+        return None
+
+    def _change(self, keys: str, fields: Optional[Fields], named: Dict[str, Any]) -> str:
+        written = self._write_fields(fields, named)
+        with self._lock:
+            old = self._revision
+            answer = old.ask('add', f'{old.area._now()}{keys},"fields":{written}')
+            part = (',' if old.number else '') + answer['event_text']
+            old.parts[old.n_parts:] = [part]
+            self._revision = _Revision(old.area, old.parts, old.length + len(part), answer)
+        return str(answer['event_id'])

@@ -1,0 +1,166 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""What the classes of a result share. They ask the library for each detail when it is first read."""
+from __future__ import annotations
+
+import datetime
+import functools
+import json
+import zoneinfo
+from typing import Any, Callable, ClassVar, Dict, Generic, List, NoReturn, Optional, Tuple, Type, TypeVar, Union
+from typing import cast
+
+T = TypeVar('T')
+# Gets the attribute at a path, with or without all its details.
+Fetch = Callable[[str, bool], Any]
+# Takes the JSON value, and the object and name that it belongs to.
+Convert = Callable[[Any, 'Value', str], Any]
+_TYPES: Dict[str, Type[Value]] = {}
+
+
+class Id(str):
+    """A value of an enumeration. It equals its id, such as 'overdue'."""
+
+    __slots__ = ()
+
+    @property
+    def value_nick(self) -> str:
+        """The id, under the name that introspection uses."""
+        return str(self)
+
+
+class Verdict(Id):
+    """An answer that may be neither yes nor no, so it cannot be used as a condition."""
+
+    __slots__ = ()
+
+    def __bool__(self) -> NoReturn:
+        raise TypeError(f'{self!r} is neither true nor false. Compare it with an id, such as == {self!r}')
+
+
+class Attribute(Generic[T]):
+    """An attribute that safeguard-attributes.def lists."""
+
+    def __init__(self, convert: Optional[Convert] = None, *, is_later: bool = False) -> None:
+        self._convert = convert
+        self.is_later = is_later
+        self._name = ''
+
+    def __set_name__(self, _owner: type, name: str) -> None:
+        self._name = name.rstrip('_')
+
+    def read(self, owner: Value) -> Any:
+        name, data = self._name, owner._data
+        if name not in data:
+            if owner._fetch is None:
+                raise AttributeError(f'{name} was not saved with this {type(owner).__name__}')
+            data[name] = owner._fetch(owner._path + name, False)
+        value = data[name]
+        return value if value is None or self._convert is None else self._convert(value, owner, name)
+
+    def __get__(self, owner: Optional[Value], _type: Optional[type] = None) -> T:
+        value: Any = self if owner is None else self.read(owner)
+        return cast(T, value)
+
+
+class Method(Attribute[Callable[[], T]]):
+    """The same for a method that takes no arguments."""
+
+    def __get__(self, owner: Optional[Value], _type: Optional[type] = None) -> Callable[[], T]:
+        method: Any = self if owner is None else functools.partial(self.read, owner)
+        return cast('Callable[[], T]', method)
+
+
+class Value:
+    """A result, or a part of one. It never changes. `dict(value)` gives its attributes."""
+
+    __slots__ = ('_data', '_fetch', '_path', '_children')
+    _attributes: ClassVar[Dict[str, Attribute[Any]]] = {}
+
+    def __init_subclass__(cls) -> None:
+        _TYPES[cls.__name__] = cls
+        cls._attributes = {**cls._attributes, **{name: member for name, member in vars(cls).items()
+                                                 if type(member) is Attribute}}
+
+    def __init__(self, data: Dict[str, Any], fetch: Optional[Fetch] = None, path: str = '') -> None:
+        self._data = data
+        self._fetch = fetch
+        self._path = path  # ends in a full stop, unless it is empty
+        self._children: Dict[str, Any] = {}
+
+    def keys(self) -> List[str]:
+        return [name for name in self._attributes if self._fetch is not None or name.rstrip('_') in self._data]
+
+    def __getitem__(self, name: str) -> Any:
+        return self._attributes[name].read(self)
+
+    def _identity(self) -> str:
+        if hasattr(self, 'to_json'):
+            return str(self.to_json())
+        return repr([dict(item) if isinstance(item, Value) else item
+                     for name, attribute in self._attributes.items() if not attribute.is_later
+                     for value in [self[name]] for item in (value if isinstance(value, tuple) else [value])])
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, Value) and type(other) is type(self) and self._identity() == other._identity()
+
+    def __hash__(self) -> int:
+        return hash(self._identity())
+
+    def __reduce__(self) -> Tuple[Any, ...]:
+        """A copy has every detail, so it needs neither the record nor the packs."""
+        return type(self), (self._data if self._fetch is None else self._fetch(self._path[:-1], True),)
+
+    def __str__(self) -> str:
+        return str(self.to_text()) if hasattr(self, 'to_text') else repr(self)
+
+    def __repr__(self) -> str:
+        """Shows no words about a child, because it may be logged."""
+        name = next(filter(None, map(self._data.get, ('id', 'code', 'fact', 'heading'))), None)
+        return f'<safeguard.{type(self).__name__}{f" {name}" if name else ""}>'
+
+
+def read_time(text: str) -> datetime.datetime:
+    time = datetime.datetime.fromisoformat(text)
+    try:
+        return time.astimezone(zoneinfo.ZoneInfo('Europe/London'))
+    except zoneinfo.ZoneInfoNotFoundError:  # Python for Windows has no time zones
+        return time
+
+
+def read_when(text: str) -> Union[datetime.date, datetime.datetime]:
+    return read_time(text) if 'T' in text else datetime.date.fromisoformat(text)
+
+
+def when(value: str, _owner: Value, _name: str) -> Union[datetime.date, datetime.datetime]:
+    return read_when(value)
+
+
+def enum(value: str, _owner: Value, _name: str) -> Id:
+    return Id(value)
+
+
+def verdict(value: str, _owner: Value, _name: str) -> Verdict:
+    return Verdict(value)
+
+
+def texts(value: List[str], _owner: Value, _name: str) -> List[str]:
+    return list(value)
+
+
+def parsed(value: str, _owner: Value, _name: str) -> Any:
+    return json.loads(value)
+
+
+def copied(value: Any, _owner: Value, _name: str) -> Any:
+    return json.loads(json.dumps(value))
+
+
+def objects(type_name: str) -> Convert:
+    """Converts one object, or a list of them to a tuple."""
+    def convert(value: Any, owner: Value, name: str) -> Any:
+        if name not in owner._children:
+            make, fetch, path = _TYPES[type_name], owner._fetch, f'{owner._path}{name}.'
+            owner._children[name] = (make(value, fetch, path) if isinstance(value, dict) else
+                                     tuple(make(item, fetch, f'{path}{i}.') for i, item in enumerate(value)))
+        return owner._children[name]
+    return convert
