@@ -10,9 +10,6 @@
 #include "safeguard-result-private.h"
 #include "safeguard-stored-note-private.h"
 
-/* A shorter note that suggests nothing may be a code or a misspelt sign of harm. */
-#define MIN_WORDS 3
-
 typedef struct
 {
   SafeguardEvent *event;
@@ -60,19 +57,6 @@ is_present (const Notes *self, const char *id)
                 == SAFEGUARD_TRUTH_PRESENT;
 }
 
-static gboolean
-is_unclear (const Note *note)
-{
-  const char *text = safeguard_event_peek_particular (note->event, SAFEGUARD_FIELD_NOTE_TEXT);
-  guint n_words = 0;
-
-  for (const char *c = text; c != NULL && *c != '\0' && n_words < MIN_WORDS; c++)
-    n_words += !g_ascii_isspace (*c) && (c == text || g_ascii_isspace (c[-1]));
-
-  return n_words < MIN_WORDS && note->read->suggestions->len == 0
-         && note->read->hint == SAFEGUARD_LEADS_TO_NONE;
-}
-
 static void
 add_note (Notes *self, SafeguardEvent *event)
 {
@@ -85,7 +69,9 @@ add_note (Notes *self, SafeguardEvent *event)
   note->answers = g_hash_table_new (g_str_hash, g_str_equal);
   g_ptr_array_add (self->notes, note);
   g_hash_table_insert (self->by_id, (gpointer)safeguard_event_get_id (event), note);
-  if (SAFEGUARD_IS_CONCERN (self->fill->record) && is_unclear (note))
+  if (SAFEGUARD_IS_CONCERN (self->fill->record)
+      && safeguard_stored_note_is_unclear (self->vocabulary,
+                                           safeguard_event_peek_payload (event, NULL)))
     {
       g_autofree char *date = safeguard_moment_to_text (safeguard_event_peek_moment (event));
       g_autofree char *told = g_strdup_printf ("the note of %s", date);

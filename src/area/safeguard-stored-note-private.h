@@ -20,6 +20,9 @@ void safeguard_stored_note_write (const SafeguardVocabulary *vocabulary,
  * its text is read now. (transfer full) */
 SafeguardNotes *safeguard_stored_note_load (const SafeguardVocabulary *vocabulary,
                                             const SafeguardNode *fields);
+/* Whether the note, or an item that it lists, is too short to be sure that it means no harm. */
+gboolean safeguard_stored_note_is_unclear (const SafeguardVocabulary *vocabulary,
+                                           const SafeguardNode *fields);
 /* The severity of the hint in those fields. */
 SafeguardLeadsTo safeguard_stored_note_get_hint (const SafeguardNode *fields);
 /* Adds the suggestions of @note to @all, and everything else from @hints. */

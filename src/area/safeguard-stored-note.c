@@ -9,6 +9,8 @@
 
 /* An older age is probably a parent's. */
 #define MAX_AGE 17
+/* A shorter text that suggests nothing may be a code or a misspelt sign of harm. */
+#define MIN_WORDS 3
 
 /* The stored names of SafeguardLeadsTo. */
 static const char *const severities[] = {"none", "help", "need", "sign", "enquiries", "danger"};
@@ -79,8 +81,26 @@ find_flag (const SafeguardVocabulary *vocabulary, const char *name)
              : SAFEGUARD_NO_FACT;
 }
 
-/* A text that is the name of a fact states that fact. */
-static void
+static gboolean
+is_clear (const char *text, const GPtrArray *taken)
+{
+  guint n_words = 0;
+
+  for (const char *c = text; *c != '\0' && n_words < MIN_WORDS; c++)
+    n_words += !g_ascii_isspace (*c) && (c == text || g_ascii_isspace (c[-1]));
+  for (guint i = 0; n_words < MIN_WORDS && i < taken->len; i++)
+    {
+      const SafeguardTaken *one = taken->pdata[i];
+
+      if (strcmp (one->meaning->id, "age") != 0 || (one->is_all && !g_ascii_isdigit (*text)))
+        return TRUE;
+    }
+
+  return n_words >= MIN_WORDS;
+}
+
+/* A text that is the name of a fact states that fact. Returns FALSE if the text is unclear. */
+static gboolean
 read_part (SafeguardNotes *notes, const SafeguardVocabulary *vocabulary, const char *text)
 {
   SafeguardNoteTraits traits;
@@ -101,22 +121,27 @@ read_part (SafeguardNotes *notes, const SafeguardVocabulary *vocabulary, const c
   safeguard_notes_add (notes, vocabulary, taken, &traits);
   if (age >= 0 && age <= MAX_AGE)
     notes->age = age;
+
+  return is_clear (text, taken);
 }
 
-/* A list that starts with a fact, such as "neglect, overdose", is also read item by item. */
-static void
+/* A list that starts with a fact, such as "neglect, overdose", is also read item by item. Returns
+ * FALSE if any of it is unclear. */
+static gboolean
 read_text (SafeguardNotes *notes, const SafeguardVocabulary *vocabulary, const char *text)
 {
   g_autofree char *whole = g_strstrip (g_strdup (text));
   g_auto (GStrv) items = g_strsplit_set (whole, ",;\n", -1);
+  gboolean clear = read_part (notes, vocabulary, whole);
 
-  read_part (notes, vocabulary, whole);
   if (items[0] == NULL || items[1] == NULL
       || find_flag (vocabulary, g_strstrip (items[0])) == SAFEGUARD_NO_FACT)
-    return;
+    return clear;
   for (char **item = items; *item != NULL; item++)
     if (*g_strstrip (*item) != '\0')
-      read_part (notes, vocabulary, *item);
+      clear &= read_part (notes, vocabulary, *item);
+
+  return clear;
 }
 
 gboolean
@@ -159,8 +184,8 @@ safeguard_stored_note_write (const SafeguardVocabulary *vocabulary,
                              SafeguardJson *json)
 {
   g_autoptr (SafeguardNotes) note = safeguard_notes_new ();
+  gboolean clear = read_text (note, vocabulary, text);
 
-  read_text (note, vocabulary, text);
   safeguard_json_add_items (json, SAFEGUARD_FIELD_SUGGESTED, note->suggestions, write_suggestion);
   safeguard_json_set_name (json, SAFEGUARD_FIELD_READING);
   safeguard_json_begin_object (json);
@@ -171,6 +196,7 @@ safeguard_stored_note_write (const SafeguardVocabulary *vocabulary,
       safeguard_json_add_text (json, "name", note->hint_name);
     }
   write_flag (json, "abuse", note->hints_at_abuse);
+  write_flag (json, "unclear", !clear);
   write_flag (json, "doubts-harm", note->doubts_harm);
   write_flag (json, "plain-danger", note->traits.is_plain_danger);
   write_flag (json, "implicates-family", note->traits.implicates_family);
@@ -205,6 +231,18 @@ get_severity (const SafeguardNode *map)
       return (SafeguardLeadsTo)i;
 
   return SAFEGUARD_LEADS_TO_SIGN;
+}
+
+gboolean
+safeguard_stored_note_is_unclear (const SafeguardVocabulary *vocabulary,
+                                  const SafeguardNode *fields)
+{
+  const SafeguardNode *reading = safeguard_node_get (fields, SAFEGUARD_FIELD_READING);
+  g_autoptr (SafeguardNotes) note = reading == NULL ? safeguard_notes_new () : NULL;
+
+  return reading != NULL
+             ? get_flag (reading, "unclear")
+             : !read_text (note, vocabulary, get_text (fields, SAFEGUARD_FIELD_NOTE_TEXT, ""));
 }
 
 SafeguardLeadsTo

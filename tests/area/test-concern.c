@@ -502,8 +502,13 @@ test_labelled_notes (void)
                                       "src/words/learn/notes/primary-schools.txt",
                                       "src/words/learn/notes/secondary-schools.txt",
                                       "src/words/learn/notes/short.txt"};
-  static const char *const names[] = {"neglect",           "immediate danger", "baby with a bruise",
-                                      "neglect, overdose", "toddler",          "zzz"};
+  static const char *const names[] = {"neglect",
+                                      "immediate danger",
+                                      "baby with a bruise",
+                                      "neglect, overdose",
+                                      "toddler",
+                                      "care leaver, 21",
+                                      "zzz"};
   g_autoptr (GRand) random = g_rand_new_with_seed (46);
   g_autoptr (SafeguardArea) leeds = open_area ("leeds", TODAY),
                             stockport = open_area ("stockport", TODAY);
