@@ -28,9 +28,10 @@ add_one (SafeguardNotes *notes,
                                 : said == SAFEGUARD_MENTION_DENIED ? SAFEGUARD_SAID_DENIED
                                                                    : SAFEGUARD_SAID_DOUBTED,
                         .words = (char *)words};
-  gpointer items[] = {&one};
+  g_autoptr (GPtrArray) taken = g_ptr_array_new ();
 
-  safeguard_notes_add (notes, vocabulary, &(GPtrArray){items, 1}, &no_traits);
+  g_ptr_array_add (taken, &one);
+  safeguard_notes_add (notes, vocabulary, taken, &no_traits);
 }
 
 /* Adds what a note says apart from its suggestions. */
@@ -38,8 +39,9 @@ static void
 add_hints (SafeguardNotes *notes, const SafeguardVocabulary *vocabulary, const SafeguardNotes *from)
 {
   gboolean is_understood = notes->is_understood || from->is_understood;
+  g_autoptr (GPtrArray) nothing = g_ptr_array_new ();
 
-  safeguard_notes_add (notes, vocabulary, &(GPtrArray){NULL, 0}, &from->traits);
+  safeguard_notes_add (notes, vocabulary, nothing, &from->traits);
   add_one (notes, vocabulary,
            (SafeguardMeaning){
                .name = from->hint_name, .leads_to = from->hint, .is_abuse = from->hints_at_abuse},
