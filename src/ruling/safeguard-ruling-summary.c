@@ -11,7 +11,7 @@
 #include "safeguard-phrase-private.h"
 #include "safeguard-ruling-findings-private.h"
 #include "safeguard-summary-outside-private.h"
-#include "safeguard-summary-private.h"
+#include "safeguard-summary-questions-private.h"
 
 /* The first screen of a ruling: what its room says, and what every ruling says where the room
  * leaves it to that. */
@@ -429,8 +429,8 @@ add_matched (SafeguardRuling *self, SafeguardSummaryParts *parts)
     safeguard_summary_add_notice (parts, safeguard_finding_get_message (self->matched->pdata[i]));
 }
 
-static GListModel *
-first_questions (SafeguardRuling *self, gboolean danger)
+GListModel *
+safeguard_ruling_list_first_questions (SafeguardRuling *self, gboolean danger)
 {
   g_autoptr (GListModel) questions = safeguard_ruling_get_questions (self);
   GPtrArray *first = g_ptr_array_new ();
@@ -502,5 +502,7 @@ safeguard_ruling_get_summary (SafeguardRuling *self)
   if (parts.is_past)
     safeguard_summary_word_as_past (&parts, self->assumed_day);
 
-  return safeguard_summary_new_take (&parts, first_questions (self, parts.danger));
+  return self->lead != NULL ? safeguard_summary_new_deferred (&parts, self)
+                            : safeguard_summary_new_take (
+                                &parts, safeguard_ruling_list_first_questions (self, parts.danger));
 }

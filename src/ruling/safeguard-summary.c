@@ -7,6 +7,7 @@
 #include "safeguard-nick-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-question-private.h"
+#include "safeguard-summary-questions-private.h"
 #include "safeguard-summary-reason-private.h"
 
 G_DEFINE_ENUM_TYPE (SafeguardUrgency,
@@ -286,7 +287,8 @@ struct _SafeguardSummary
   SafeguardBasis basis;
   char *rule;
   char **row_names, **rows;
-  GListModel *questions;
+  GListModel *questions; /* NULL until it is needed, if @ruling is set */
+  SafeguardRuling *ruling;
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardSummary, safeguard_summary, G_TYPE_OBJECT)
@@ -306,6 +308,7 @@ safeguard_summary_finalize (GObject *object)
   g_strfreev (self->row_names);
   g_strfreev (self->rows);
   g_clear_object (&self->questions);
+  g_clear_object (&self->ruling);
 
   G_OBJECT_CLASS (safeguard_summary_parent_class)->finalize (object);
 }
@@ -472,6 +475,16 @@ safeguard_summary_new_take (SafeguardSummaryParts *parts, GListModel *questions)
   self->row_names = end_texts (parts->row_names);
   self->rows = end_texts (parts->rows);
   self->questions = questions;
+
+  return self;
+}
+
+SafeguardSummary *
+safeguard_summary_new_deferred (SafeguardSummaryParts *parts, SafeguardRuling *ruling)
+{
+  SafeguardSummary *self = safeguard_summary_new_take (parts, NULL);
+
+  self->ruling = g_object_ref (ruling);
 
   return self;
 }
@@ -736,7 +749,16 @@ safeguard_summary_get_questions (SafeguardSummary *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_SUMMARY (self), NULL);
 
-  return self->questions;
+  /* Threads that ask at once each make the list, and the first one is kept. */
+  if (self->ruling != NULL && g_atomic_pointer_get (&self->questions) == NULL)
+    {
+      GListModel *list = safeguard_ruling_list_first_questions (self->ruling, self->danger);
+
+      if (!g_atomic_pointer_compare_and_exchange (&self->questions, NULL, list))
+        g_object_unref (list);
+    }
+
+  return g_atomic_pointer_get (&self->questions);
 }
 
 /* The first value of the enumeration is written as null. */
@@ -793,7 +815,8 @@ begin_json (SafeguardSummary *self, SafeguardJson *builder)
     safeguard_json_add_text (builder, "reason", safeguard_summary_peek_reason (self));
   safeguard_basis_write (self->basis, builder);
   safeguard_json_add_text (builder, "rule", self->rule);
-  safeguard_json_add_list (builder, "questions", self->questions, safeguard_question_write);
+  safeguard_json_add_list (builder, "questions", safeguard_summary_get_questions (self),
+                           safeguard_question_write);
 }
 
 void

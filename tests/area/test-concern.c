@@ -620,6 +620,9 @@ check_conversion (const char *name, const char *day, const char *input)
 
   g_assert_cmpstr (safeguard_summary_get_headline (summary), ==,
                    get_text (get_member (answer, "summary"), "headline"));
+  g_assert_cmpuint (g_list_model_get_n_items (safeguard_summary_get_questions (summary)), ==,
+                    json_array_get_length (json_node_get_array (
+                        get_member (get_member (answer, "summary"), "questions"))));
 
   return TRUE;
 }

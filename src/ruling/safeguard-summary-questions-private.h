@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-summary-private.h"
+
+/* Working out a result's questions takes far longer than the rest of its summary. */
+
+/* As safeguard_summary_new_take(). The summary keeps @ruling, and gets its questions when they are
+ * first needed. */
+SafeguardSummary *safeguard_summary_new_deferred (SafeguardSummaryParts *parts,
+                                                  SafeguardRuling *ruling);
+/* The questions that a summary shows. There are none if the child is in @danger. (transfer full) */
+GListModel *safeguard_ruling_list_first_questions (SafeguardRuling *self, gboolean danger);
