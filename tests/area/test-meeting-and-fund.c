@@ -348,6 +348,49 @@ test_future_due_date (void)
 
 /* --- both kinds */
 
+/* A record accepts a change exactly when a reloaded copy does, and then still has a result. */
+static void
+test_random_changes (void)
+{
+  static const char *const kinds[] = {"meeting", "fund"};
+  static const char *const changes[][10] = {
+      {"opened body=executive", "attended agency=police person=p#", "left by=p#", "arrived by=p#",
+       "item item=i#", AGREED, "signed-off by=police", "correct:e# person=p#", "retract:e#",
+       "correct:e# at=2026-12-0#"},
+      {"pledged from=police pence=#0", "received from=police pence=#", "waived from=police pence=#",
+       "spent at=2026-0#-01 heading=own-# pence=#", "corrected entry=e# pence=# reason=typo",
+       "period-locked period=2026-27-q1", "correct:e# pence=#", "retract:e#",
+       "correct:e# at=2026-0#-01", "correct:e# pence=#0"},
+  };
+  g_autoptr (GRand) random = g_rand_new_with_seed (46);
+  g_autoptr (SafeguardArea) area = open_area ("leeds", NOW);
+  guint n_accepted = 0, n_changes = 0;
+
+  for (guint run = 0; run < 40; run++)
+    {
+      g_autoptr (SafeguardAreaRecord) record
+          = safeguard_area_create (area, kinds[run % 2], NULL, NULL);
+
+      for (guint i = 0; i < 25; i++, n_changes++)
+        {
+          g_autofree char *line = g_strdup (changes[run % 2][g_rand_int_range (random, 0, 10)]);
+          g_autofree char *stored = safeguard_area_record_to_json (record);
+          g_autoptr (SafeguardAreaRecord) copy = safeguard_area_load (area, stored, NULL, NULL);
+
+          for (char *digit = line; (digit = strchr (digit, '#')) != NULL;)
+            *digit = (char)('0' + g_rand_int_range (random, 1, 7));
+
+          gboolean accepted = change (record, line, NULL);
+          g_autoptr (SafeguardResult) result = evaluate (record);
+
+          g_assert_cmpint (accepted, ==, change (copy, line, NULL));
+          n_accepted += accepted != FALSE;
+        }
+    }
+  g_assert_cmpuint (n_accepted, >, n_changes / 3);
+  g_assert_cmpuint (n_accepted, <, n_changes);
+}
+
 /* The change that fills in a step's form with the first choices. */
 static char *
 fill_in (SafeguardNextStep *step, gboolean all_fields)
@@ -536,6 +579,7 @@ main (int argc, char **argv)
   g_test_add_func ("/area/meeting/errors", test_meeting_errors);
   g_test_add_func ("/area/fund/corrections", test_fund_corrections);
   g_test_add_func ("/area/fund/future-due-date", test_future_due_date);
+  g_test_add_func ("/area/meeting-and-fund/random-changes", test_random_changes);
   g_test_add_func ("/area/meeting-and-fund/steps", test_steps);
   g_test_add_func ("/area/meeting-and-fund/convert-examples", test_convert_examples);
   g_test_add_func ("/area/meeting-and-fund/convert-vectors", test_convert_vectors);
