@@ -109,6 +109,10 @@ store_integer (const SafeguardField *self, const char *text, SafeguardJson *json
       safeguard_json_put_text (json, "unknown");
       return TRUE;
     }
+  /* "12.00" is a whole number, but as an amount it probably means pounds. */
+  if (strcmp (self->name, "pence") == 0 && strchr (digits, '.') != NULL)
+    return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, self->name, NULL,
+                                  "the amount must be in whole pence, such as 1250 for £12.50");
   if (!safeguard_whole_number_parse (digits, G_MININT64, G_MAXINT64, &number))
     return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, self->name, NULL,
                                   "the value must be a whole number");
