@@ -277,7 +277,8 @@ class AreaRecord {
   }
 
   toJSON() {
-    return parse(this.toJson(), String);
+    return parse(this.toJson(), digits => /** @type {any} */ (JSON).rawJSON?.(digits) ??
+      refuse('out-of-range', 'JSON.stringify() would round a number in this record, so use toJson() instead'));
   }
 
   /**

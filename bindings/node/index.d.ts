@@ -832,7 +832,7 @@ export class AreaRecord {
   evaluate(options: {at?: Moment | null; known?: Moment | null}): Result;
   /** The text to store. It may be personal data, so store it securely. */
   toJson(): string;
-  /** The same for `JSON.stringify()`. A whole number above `Number.MAX_SAFE_INTEGER` becomes a string. */
+  /** The same for `JSON.stringify()`. It throws rather than round a number above `Number.MAX_SAFE_INTEGER`. */
   toJSON(): {'safeguard-record': number; kind: RecordKind; id: string; area: string; events: StoredEvent[]};
 }
 
@@ -1029,6 +1029,7 @@ export namespace results {
     restsOnRulesAlone(): boolean;
     readonly due: string | Date;
     readonly overdue: boolean;
+    readonly holderName: string | null;
   }
   interface NextStep extends Value {
     readonly act: string;

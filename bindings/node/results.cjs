@@ -154,6 +154,7 @@ module.exports = {
     ['rests_on_rules_alone', 'BOOLEAN', 'METHOD'],
     ['due', 'WHEN', 'NOW'],
     ['overdue', 'BOOLEAN', 'NOW'],
+    ['holder_name', 'TEXT', 'NOW'],
   ]},
   NextStep: {parent: null, attributes: [
     ['act', 'TEXT', 'NOW'],

@@ -186,6 +186,7 @@ class Clock(v.Value):
     rests_on_rules_alone: v.Method[bool] = v.Method()
     due: v.Attribute[datetime.date] = v.Attribute(v.when)
     overdue: v.Attribute[bool] = v.Attribute()
+    holder_name: v.Attribute[Optional[str]] = v.Attribute()
 
 
 class NextStep(v.Value):
