@@ -76,8 +76,6 @@ open_area (Opened *self, GError **error)
                    ? get_instant (request, "now", 0)
                    : 0;
 
-  self->keeps = get_flag (request, "keep");
-  self->is_compact = get_flag (request, "compact");
   if (!safeguard_request_check (request, error))
     return FALSE;
   self->area
@@ -226,7 +224,9 @@ write_opened (Opened *self, gboolean with_current, SafeguardJson *json)
 gboolean
 safeguard_door_record_open (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
-  g_auto (Opened) self = {.request = request};
+  g_auto (Opened) self = {.request = request,
+                          .keeps = get_flag (request, "keep"),
+                          .is_compact = get_flag (request, "compact")};
   const char *kind = get_text (request, "kind");
   const char *id = get_text (request, "id");
   gboolean with_current = get_flag (request, "current");
@@ -280,7 +280,9 @@ read_change (SafeguardRequest *request, SafeguardEventChange *change, GError **e
 gboolean
 safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
-  g_auto (Opened) self = {.request = request};
+  g_auto (Opened) self = {.request = request,
+                          .keeps = get_flag (request, "keep"),
+                          .is_compact = get_flag (request, "compact")};
   SafeguardEventChange change;
   SafeguardEvent *event;
 
@@ -374,7 +376,7 @@ evaluate (Opened *self, GError **error)
 gboolean
 safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
-  g_auto (Opened) self = {.request = request};
+  g_auto (Opened) self = {.request = request, .is_compact = get_flag (request, "compact")};
   const char *attribute = get_text (request, "attribute");
   gboolean is_whole = get_flag (request, "whole");
   SafeguardResult *result = open_required (&self, error) ? evaluate (&self, error) : NULL;
