@@ -97,6 +97,43 @@ if has_node and tsc.found()
     suite: 'languages', timeout: 120)
 endif
 
+# The scripts of records, through the Area API of each language.
+records_c = executable('records', 'records.c', dependencies: [safeguard_dep, json_dep])
+records_needs = [records_c]
+records_commands = {
+  'C': [records_c.full_path()],
+  'import safeguard': [python.full_path(), meson.current_source_dir() / 'records.py', 'safeguard'],
+}
+records_env = language_env
+if has_node
+  records_commands += {'Node.js': [node.full_path(), meson.current_source_dir() / 'records.mjs', node_package / 'index.mjs']}
+  test('node-area', node, args: [files('area.cjs'), node_package], depends: node_addon_files, env: language_env,
+    suite: 'languages', timeout: 120)
+endif
+if get_option('introspection')
+  records_commands += {
+    'GI': [python.full_path(), meson.current_source_dir() / 'records.py', 'gi'],
+    'GJS': [gjs.full_path(), '-m', meson.current_source_dir() / 'records.mjs', 'gi://Safeguard?version=1'],
+  }
+  records_needs += [safeguard_gir, gjs_signatures]
+  records_env.set('GI_TYPELIB_PATH', typelib_folder)
+  records_env.set('GJS_PATH', gjs_path)
+  records_env.set('PYTHONPATH', python_path)
+  test('result-types', python, args: [files('..' / '..' / 'bindings' / 'result_types.py'), '--check', safeguard_gir[0]],
+    suite: 'languages')
+endif
+records_programs = []
+foreach name, command : records_commands
+  records_programs += '"@0@": ["@1@"]'.format(name, '", "'.join(command))
+endforeach
+records_env.set('SAFEGUARD_RECORDS', '{' + ', '.join(records_programs) + '}')
+records_env.set('SAFEGUARD_PLAIN', language_plain.full_path())
+records_env.set('SAFEGUARD_DOORS', '{}')
+test('languages-records', python, args: files('test_records.py'), depends: language_programs + records_needs,
+  env: records_env, suite: ['languages', 'conformance'], timeout: 120)
+test('python-plain-area', python, args: files('test_python_area.py'), depends: libsafeguard, env: language_env,
+  suite: 'languages', timeout: 120)
+
 language_env.set('SAFEGUARD_PLAIN', language_plain.full_path())
 language_env.set('SAFEGUARD_DOORS', '{' + ', '.join(language_doors) + '}')
 test('languages-vectors', python, args: files('test_vectors.py'), depends: language_programs, env: language_env,

@@ -10,6 +10,7 @@ import tempfile
 import unittest
 
 import cluster
+import records_expected
 import test_pages
 from doors import REQUESTS, plain_answers
 
@@ -65,6 +66,14 @@ class SqliteTest(unittest.TestCase):
                 else:
                     self.assertEqual(json.loads(self.value('SELECT safeguard(?)', request)), plain)
 
+    def test_record_scripts(self):
+        for request, plain in zip(*records_expected.as_requests(with_packs=False)):
+            with self.subTest(request):
+                if 'error' in plain:
+                    self.refused(plain['error']['code'], 'SELECT safeguard(?)', request)
+                else:
+                    self.assertEqual(json.loads(self.value('SELECT safeguard(?)', request)), plain)
+
     def test_values(self):
         for query, expected in ANSWERED:
             with self.subTest(query):
@@ -114,6 +123,12 @@ class PostgresqlTest(unittest.TestCase):
         for request, answer, plain in zip(REQUESTS, answers, plain_answers()):
             with self.subTest(request):
                 self.assertEqual(json.loads(answer), plain)
+
+    def test_record_scripts(self):
+        requests, expected = records_expected.as_requests(with_packs=False)
+        answers, complaints = self.psql(
+            script=''.join(f'SELECT safeguard_answer($request${request}$request$);\n' for request in requests))
+        self.assertEqual((complaints, [json.loads(answer) for answer in answers]), ('', expected))
 
     def test_values(self):
         answers, complaints = self.psql(script=''.join(f'{query};\n' for query, _expected in ANSWERED))

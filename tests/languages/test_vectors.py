@@ -8,6 +8,7 @@ import tempfile
 import unittest
 
 import doors
+import records_expected
 
 sys.path.insert(0, str(doors.CONFORMANCE))
 from matching import missing  # noqa: E402
@@ -36,6 +37,13 @@ class VectorsTest(unittest.TestCase):
                 for name, answer, plain in zip(doors.VECTORS, answers, doors.plain_answers(*doors.PACKS), strict=True):
                     with self.subTest(f'{language}: {name}'):
                         self.assertEqual(without_column(answer), without_column(plain))
+
+    def test_record_scripts_as_requests(self):
+        requests, expected = records_expected.as_requests()
+        for language, command in doors.DOORS.items():
+            with self.subTest(language):
+                answers = doors.ask(*command, *doors.PACKS, requests=requests)
+                self.assertEqual(without_column(answers), without_column(expected))
 
     def test_with_the_library_alone(self):
         """A server has it by the name with its number, and not what programs are built with."""

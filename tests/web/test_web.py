@@ -12,6 +12,7 @@ import threading
 import unittest
 
 import doors
+import records_expected
 from matching import missing
 
 HERE = pathlib.Path(__file__).parent
@@ -35,6 +36,13 @@ class NodeTest(unittest.TestCase):
                 with self.subTest(f'{module}: {name}'):
                     self.assertIsNone(missing(vector['expect'], answer))
         print(f'{len(doors.VECTORS)} vectors through each of {", ".join(MODULES)}')
+
+    def test_record_scripts(self):
+        records = HERE.parent / 'languages' / 'records.mjs'
+        for module in MODULES:
+            with self.subTest(module):
+                values = records_expected.run('node', records, WEB / module, '--texts')
+                self.assertEqual(records_expected.differences(values), [])
 
     def test_what_is_given_wrongly(self):
         done = subprocess.run(['node', HERE / 'misuse.mjs', WEB / 'index.mjs'], capture_output=True, text=True,

@@ -19,3 +19,18 @@ new Door();
 
 export const used = {ruling, later, caseload, version};
 export const codeOf = (error: unknown): string | null => error instanceof SafeguardError ? error.code : null;
+
+import {Area} from 'libsafeguard-web';
+
+export async function listDue(): Promise<string[]> {
+  const area: Area = await Area.open('leeds', {now: new Date()});
+  const incident = area.create('incident', 'r-1');
+  const aware = incident.add('authority-aware', {at: '2026-12-12', by: 'local-authority'});
+  incident.correct(aware, 'Wrong date entered', {at: '2026-12-21'});
+  const result = area.load(JSON.stringify(incident)).evaluate();
+  // @ts-expect-error: there is no such kind
+  area.create('worry');
+  // @ts-expect-error: there is no such state
+  result.due.filter(clock => clock.stateId === 'overdeu');
+  return result.due.map(clock => `${clock.name} ${clock.due} ${clock.overdue} ${result.concern?.level?.name}`);
+}

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node */
+'use strict';
+// Areas, records and results in Node.js. The argument is the folder of the package.
+const assert = require('node:assert/strict');
+const {test} = require('node:test');
+
+const {Area} = require(process.argv[2]);
+const opened = Area.open('leeds', {now: '2026-12-22T09:00'});
+const PENNY = {at: '2026-10-01', from: 'health', pence: 1};
+
+async function incident() {
+  const record = (await opened).create('incident', 'r-1');
+  record.add('authority-aware', {at: '2026-12-01', by: 'local-authority', 'x-ward': 'north'});
+  record.add('facts', {'child-seriously-harmed': true, 'abuse-or-neglect-known-or-suspected': true, 'in-area': true});
+  return record;
+}
+
+test('a result does not change with its record', async () => {
+  const record = await incident();
+  const result = record.evaluate();
+  record.correct('e1', 'Wrong date entered', {at: '2026-12-21'});
+  const [clock] = result.due;
+  assert.deepEqual([clock.due, clock.overdue, clock.state, clock.stateId], ['2026-12-08', true, 'overdue', 'overdue']);
+  assert.equal(record.evaluate().due[0].due, '2026-12-30');
+  assert.ok(String(result.summary).includes(result.summary.headline.slice(0, 20)));
+});
+
+test('toJSON() writes ids', async () => {
+  const record = await incident();
+  const result = record.evaluate();
+  const written = JSON.parse(JSON.stringify({record, result, clock: result.due[0], events: record.events}));
+  assert.deepEqual(written.record, JSON.parse(record.toJson()));
+  assert.deepEqual(written.events, written.record.events);
+  assert.deepEqual([written.clock.state, written.clock.due], ['overdue', '2026-12-08']);
+  assert.equal(written.result.result.incident.result.notifiable, result.incident.notifiable);
+});
+
+test('null removes a field, and steps have schemas', async () => {
+  const record = await incident();
+  record.correct('e1', 'Not known', {'x-ward': null});
+  assert.deepEqual(record.currentEvents.map(event => [event.id, event.toJSON()['x-ward']]), [['e1', undefined], ['e2', undefined]]);
+  const [step] = record.evaluate().nextSteps;
+  assert.deepEqual(step.schema.properties.at, record.describe(step.act).properties.at);
+});
+
+test('errors name the field, and show danger', async () => {
+  await assert.rejects(Area.open('leedz'), {code: 'unknown-area'});
+  await assert.rejects(Area.open('leeds', {pack: 'ours.yaml'}), {code: 'unknown-key'});
+  await assert.rejects(Area.open('leeds', {packs_version: '1999.01.01'}), {name: 'SafeguardError'});
+  const concern = (await opened).create('concern');
+  for (const at of ['2026-02-30', new Date(NaN)]) {
+    assert.throws(() => concern.add('note', {at, text: 'the baby is not breathing'}),
+      error => error.path === 'at' && error.danger.fact === 'immediate-danger');
+  }
+  assert.equal(concern.revision, 0);
+});
+
+test('no amount is rounded', async () => {
+  const area = await opened;
+  const fund = area.create('fund');
+  assert.throws(() => fund.add('received', {...PENNY, pence: 2 ** 53 + 2}), {code: 'out-of-range', path: 'pence'});
+  assert.throws(() => fund.add('received', {...PENNY, pence: 12.5}), {code: 'wrong-type', path: 'pence'});
+  fund.add('received', PENNY);
+  assert.equal(fund.evaluate().fund.income[0].pence, 1);
+  fund.add('received', {...PENNY, pence: 2n ** 53n + 2n});
+  assert.equal(area.load(fund.toJson()).evaluate().fund.incomeTotal, 2n ** 53n + 3n);
+  if (JSON.rawJSON)
+    assert.equal(JSON.stringify(fund), fund.toJson());
+  else
+    assert.throws(() => JSON.stringify(fund), {code: 'out-of-range'});
+});
+
+test('long records are sent again when the library has dropped them', async () => {
+  const area = await opened;
+  const fund = area.create('fund');
+  for (let i = 0; i < 30; i++)
+    fund.add('received', PENNY);
+  const before = fund.evaluate();
+  for (let i = 0; i < 70; i++)
+    area.load(fund.toJson());
+  fund.add('received', PENNY);
+  assert.deepEqual([before.fund.incomeTotal, fund.evaluate().fund.incomeTotal], [30, 31]);
+});
+
+test('a record can be larger than a request', async () => {
+  const area = await opened;
+  const fund = area.create('fund');
+  for (let i = 0; i < 10; i++)
+    fund.add('received', {...PENNY, 'x-text': 'a'.repeat(900000)});
+  assert.equal(area.load(JSON.stringify(fund)).evaluate().fund.incomeTotal, 10);
+});

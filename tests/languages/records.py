@@ -1,0 +1,40 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Runs the scripts of records, and prints a JSON value for each step.
+
+Usage: records.py safeguard|gi SCRIPTS PACK...
+"""
+import json
+import pathlib
+import sys
+
+MODULE, SCRIPTS, *PACKS = sys.argv[1:]
+if MODULE == 'gi':
+    import gi
+    gi.require_version('Safeguard', '1')
+    from gi.repository import Safeguard
+    from gi.repository.GLib import Error
+    Area = Safeguard.Area
+else:
+    from safeguard import Area, Error
+
+
+def run(record, step):
+    if step['do'] == 'evaluate':
+        return record.evaluate(step.get('at'), step.get('known')).to_json()
+    if step['do'] == 'add':
+        return json.dumps({'id': record.add(step['type'], step['fields'])})
+    getattr(record, step['do'])(step['id'], step['reason'], step['fields'])
+    return json.dumps({'revision': record.revision})
+
+
+for script in json.loads(pathlib.Path(SCRIPTS).read_text(encoding='utf-8')):
+    record = Area.open(script['area'], now=script['now'], packs=PACKS).create(script['kind'], script['id'])
+    for step in script['steps']:
+        if step['do'] == 'reload':
+            record = Area.open(script['area'], now=step['now'], packs=PACKS).load(record.to_json())
+            print(record.to_json())
+            continue
+        try:
+            print(run(record, step))
+        except Error as error:
+            print(json.dumps({'error': error.nick}))

@@ -1,0 +1,118 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Areas, records and results in `import safeguard`."""
+import concurrent.futures
+import datetime
+import decimal
+import json
+import pickle
+import unittest
+
+import safeguard
+from safeguard import Area
+
+NOW = '2026-12-22T09:00'
+AREA = Area.open('leeds', now=NOW)
+
+
+def incident():
+    record = AREA.create('incident', 'r-1')
+    record.add('authority-aware', at=datetime.date(2026, 12, 1), by='local-authority', x_ward='north')
+    record.add('facts', child_seriously_harmed=True, abuse_or_neglect_known_or_suspected=True, in_area=True)
+    return record
+
+
+def fund(n):
+    record = AREA.create('fund')
+    for _ in range(n):
+        record.add('received', at='2026-10-01', from_='health', pence=1)
+    return record
+
+
+class AreaTest(unittest.TestCase):
+    def rejected(self, code, path, call, *arguments, **named):
+        with self.assertRaises(safeguard.Error) as caught:
+            call(*arguments, **named)
+        self.assertEqual((caught.exception.code, caught.exception.path), (code, path))
+        return caught.exception
+
+    def test_a_result_does_not_change_with_its_record(self):
+        record = incident()
+        result = record.evaluate()
+        record.correct('e1', 'Wrong date entered', at='2026-12-21')
+        self.assertEqual((result.due[0].due, result.due[0].overdue), (datetime.date(2026, 12, 8), True))
+        self.assertEqual(record.evaluate().due[0].due, datetime.date(2026, 12, 30))
+
+    def test_enumerations(self):
+        result = incident().evaluate()
+        self.assertEqual((result.due[0].state, result.incident.notifiable), ('overdue', 'yes'))
+        self.assertIn(result.due[0].state, {'overdue'})
+        self.assertRaises(TypeError, bool, result.incident.notifiable)
+
+    def test_events(self):
+        record = incident()
+        record.correct('e1', 'Not known', x_ward=None)
+        self.assertEqual([dict(event) for event in record.events], json.loads(record.to_json())['events'])
+        first = record.current_events[0]
+        self.assertEqual((first.id, first.at, first.by, 'x-ward' in first, record.revision),
+                         ('e1', datetime.date(2026, 12, 1), 'local-authority', False, 3))
+
+    def test_steps_have_schemas(self):
+        record = incident()
+        step = record.evaluate().next_steps[0]
+        self.assertEqual(step.schema['properties']['at'], record.describe(step.act)['properties']['at'])
+        self.assertEqual(record.add(step.act, {'at': '2026-12-22'}), 'e3')
+
+    def test_pickle(self):
+        record = incident()
+        result = record.evaluate()
+        record_copy, result_copy, clock, event = pickle.loads(
+            pickle.dumps((record, result, result.due[0], record.events[0])))
+        self.assertEqual((record_copy.to_json(), result_copy, clock, event),
+                         (record.to_json(), result, result.due[0], record.events[0]))
+        self.assertEqual((str(result_copy.summary), result_copy.next_steps[0].schema, dict(clock)['state']),
+                         (str(result.summary), result.next_steps[0].schema, 'overdue'))
+
+    def test_errors(self):
+        record = fund(1)
+        self.rejected('unknown-area', 'policy', Area.open, 'leedz')
+        self.rejected('unknown-kind', 'kind', AREA.create, 'worry')
+        self.rejected('contains-nul', None, AREA.load, record.to_json().encode() + b'\0')
+        self.rejected('wrong-type', 'type', record.add, None)
+        for pence in (12.5, 12.0, decimal.Decimal('12.00'), b'12'):
+            self.rejected('wrong-type', 'pence', record.add, 'received', from_='health', pence=pence)
+        self.assertEqual(record.revision, 1)
+
+    def test_a_rejected_note_shows_danger(self):
+        for at in ('2026-02-30', object()):
+            with self.assertRaises(safeguard.Error) as caught:
+                AREA.create('concern').add('note', at=at, text='the baby is not breathing')
+            self.assertEqual((caught.exception.path, caught.exception.danger['fact']), ('at', 'immediate-danger'))
+
+    def test_pinned_packs(self):
+        self.assertRaises(safeguard.Error, Area.open, 'leeds', packs_version='1999.01.01')
+
+    def test_long_records(self):
+        """There are more than the library keeps, so some are sent again."""
+        text = fund(30).to_json()
+        records = [AREA.load(text) for _ in range(70)]
+        before = records[0].evaluate()
+        for record in records:
+            self.rejected('wrong-type', 'pence', record.add, 'received', from_='health', pence='many')
+            record.add('received', at='2026-10-01', from_='police', pence=5)
+        self.assertEqual((before.fund.income_total, records[0].evaluate().fund.income_total), (30, 35))
+
+    def test_a_record_larger_than_a_request(self):
+        record = fund(0)
+        for _ in range(10):
+            record.add('received', at='2026-10-01', from_='health', pence=1, x_text='a' * 900_000)
+        self.assertEqual(AREA.load(record.to_json()).evaluate().fund.income_total, 10)
+
+    def test_threads(self):
+        record = fund(0)
+        with concurrent.futures.ThreadPoolExecutor(4) as pool:
+            ids = set(pool.map(lambda _: record.add('received', from_='health', pence=1), range(100)))
+        self.assertEqual((len(ids), record.evaluate().fund.income_total), (100, 100))
+
+
+if __name__ == '__main__':
+    unittest.main()
