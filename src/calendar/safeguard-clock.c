@@ -74,6 +74,7 @@ enum
   PROP_DUE_TEXT,
   PROP_STATE,
   PROP_OVERDUE,
+  PROP_HOLDER_NAME,
 };
 
 static void
@@ -97,6 +98,9 @@ safeguard_clock_get_property (GObject *object, guint id, GValue *value, GParamSp
       break;
     case PROP_OVERDUE:
       g_value_set_boolean (value, safeguard_clock_is_overdue (self));
+      break;
+    case PROP_HOLDER_NAME:
+      g_value_set_string (value, safeguard_clock_get_holder_name (self));
       break;
     default:
       G_OBJECT_WARN_INVALID_PROPERTY_ID (object, id, spec);
@@ -159,6 +163,15 @@ safeguard_clock_class_init (SafeguardClockClass *klass)
    */
   g_object_class_install_property (object_class, PROP_OVERDUE,
                                    g_param_spec_boolean ("overdue", NULL, NULL, FALSE, flags));
+  /**
+   * SafeguardClock:holder-name:
+   *
+   * The name of whoever is responsible, or %NULL if the rules do not say.
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (object_class, PROP_HOLDER_NAME,
+                                   g_param_spec_string ("holder-name", NULL, NULL, NULL, flags));
 }
 
 static void
