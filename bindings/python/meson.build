@@ -5,7 +5,8 @@ python_overrides_dir = get_option('python_overrides_dir')
 if python_overrides_dir == ''
   python_overrides_dir = python.get_install_dir(pure: true) / 'gi' / 'overrides'
 endif
-install_data('gi/overrides/Safeguard.py', 'gi/overrides/safeguard_frames.py', 'gi/overrides/safeguard_shown.py', 'gi/overrides/safeguard_values.py',
+install_data('gi/overrides/Safeguard.py', 'gi/overrides/safeguard_area.py', 'gi/overrides/safeguard_enums.py',
+  'gi/overrides/safeguard_frames.py', 'gi/overrides/safeguard_shown.py', 'gi/overrides/safeguard_values.py',
   install_dir: python_overrides_dir)
 
 # `import safeguard`: over the plain C functions, without introspection.
@@ -28,11 +29,13 @@ endif
 python_stub = custom_target('python-stub',
   input: ['stub.py', safeguard_gir[0]],
   output: 'Safeguard.pyi',
-  command: [python, '@INPUT0@', '@INPUT1@', '@OUTPUT@'],
+  depend_files: 'stub_area.py',
+  command: [python, '-B', '@INPUT0@', '@INPUT1@', '@OUTPUT@'],
   build_by_default: true,
   install: true,
   install_dir: python.get_install_dir(pure: true) / 'gi-stubs' / 'repository',
 )
+install_data('gi-stubs/__init__.pyi', 'gi-stubs/py.typed', install_dir: python.get_install_dir(pure: true) / 'gi-stubs')
 install_data('gi-stubs/repository/__init__.pyi',
   install_dir: python.get_install_dir(pure: true) / 'gi-stubs' / 'repository',
 )

@@ -12,14 +12,17 @@ import re
 import sys
 import xml.etree.ElementTree as ElementTree
 
+import stub_area
+
 CORE = '{http://www.gtk.org/introspection/core/1.0}'
 GLIB = '{http://www.gtk.org/introspection/glib/1.0}'
 HEAD = '''# SPDX-License-Identifier: LGPL-2.1-or-later
 # Generated from the introspection data.
 import datetime
+import decimal
 import enum
 import os
-from typing import Any, Callable, Iterable, Mapping, Optional, Tuple, Union
+from typing import Any, Callable, Iterable, Iterator, Mapping, Optional, Tuple, Union, overload
 
 '''
 # What a call of the class takes beyond its new(), by the class it derives from.
@@ -201,7 +204,21 @@ class Stub:
         body = list(self.making(holder)) + list(self.methods(holder)) + list(self.attributes(holder))
         if holder.tag == CORE + 'class':
             body += self.row(holder)
-        yield from body or ['    ...']
+        if holder.find(CORE + 'property') is not None:
+            body.append('    props: Any')
+        yield from self.with_own(body, stub_area.MEMBERS.get(holder.get('name'), {})) or ['    ...']
+
+    @staticmethod
+    def with_own(generated, own):
+        """The lines of a class, with the members in `own` replacing those of the same name."""
+        lines = []
+        for line in generated:
+            name = re.match(r'    def (\w+)', line)
+            if not name or name[1] not in own:
+                lines.append(line)
+            elif lines and lines[-1].startswith('    @'):
+                lines.pop()
+        return lines + ['    ' + line for member in own.values() for line in member.splitlines()]
 
     def base(self, holder):
         parent = holder.get('parent')
@@ -215,6 +232,10 @@ class Stub:
         yield '    def value_nick(self) -> str: ...'
         yield '    @property'
         yield '    def value_name(self) -> str: ...'
+        # A type checker that sees these allows a comparison with an id.
+        yield '    def __eq__(self, other: object) -> bool: ...'
+        yield '    def __ne__(self, other: object) -> bool: ...'
+        yield '    def __hash__(self) -> int: ...'
         yield from self.methods(holder)
 
     def holders(self):
@@ -243,7 +264,7 @@ class Stub:
 
 def main(gir, output):
     space = ElementTree.parse(gir).getroot().find(CORE + 'namespace')
-    text = HEAD + '\n'.join(Stub(space).lines()) + '\n'
+    text = HEAD + stub_area.HEAD + '\n'.join(Stub(space).lines()) + '\n'
     pathlib.Path(output).write_text(text)
 
 

@@ -2,6 +2,7 @@
 # Each test runs twice: as developers run it, where any warning of GLib is
 # fatal, and as users do, where none is.
 python_tests = [
+  'area',
   'ask',
   'assurance',
   'base',

@@ -6,6 +6,7 @@ Usage: check_stub.py STUB
 import ast
 import os
 import pathlib
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -35,6 +36,19 @@ def record(policy: Safeguard.Policy, partnership: Safeguard.Partnership) -> None
     partnership.hold_seat('chair', 'p1', from_=datetime.datetime(2019, 10, 7), until=None)
     Safeguard.Vote(policy.governance, 'summon').cast('police', 'yes')
     Safeguard.Catalogue(pathlib.Path(name) for name in ('a.yaml', 'b.yaml'))
+
+def use_an_area() -> None:
+    area = Safeguard.Area.open('leeds', packs=['ours.yaml'], now=datetime.date(2026, 12, 22))
+    record = area.create('incident', 'r-1')
+    aware = record.add('authority-aware', at='2026-12-12', by='local-authority')
+    record.add('facts', {'in-area': True}, child_died=None)
+    record.correct(aware, 'Wrong date entered', at=datetime.date(2026, 12, 21))
+    record.retract(aware, reason='Wrong record')
+    result = area.load(record.to_json()).evaluate(known='2026-12-22')
+    print([(clock.name, clock.due, clock.overdue) for clock in result.due if clock.state == 'overdue'])
+    print(result.provisional, result.concern.level.name, result.meeting.quorate, result.dispute.stage)
+    print([line.pence / 100 for line in result.fund.income + result.fund.expenditure], result.votes[0].pivotal)
+    print(result.next_steps[0].schema['properties'], [dict(event) for event in record.current_events])
 '''
 BAD = '''
 from gi.repository import Safeguard
@@ -61,15 +75,14 @@ def run_mypy(stub, program):
 
 def about_neighbours(stub):
     """Installed beside other libraries of `gi`, the stub takes nothing from them."""
-    beside = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'], 'bindings/python/gi-stubs/repository/__init__.pyi')
+    source = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'], 'bindings/python/gi-stubs')
     with tempfile.TemporaryDirectory() as folder:
         subprocess.run([sys.executable, '-m', 'venv', '--system-site-packages', '--without-pip', folder], check=True)
         package = next(pathlib.Path(folder).glob('lib/python*/site-packages')) / 'gi-stubs' / 'repository'
-        package.mkdir(parents=True)
-        (package / '__init__.pyi').write_text(beside.read_text())
+        shutil.copytree(source, package.parent)
         (package / 'Safeguard.pyi').write_text(stub)
         program = pathlib.Path(folder, 'program.py')
-        program.write_text('from gi.repository import GLib, Safeguard\n'
+        program.write_text('import gi; gi.require_version("Safeguard", "1"); from gi.repository import GLib, Safeguard\n'
                            'GLib.get_home_dir()\nnumber: int = Safeguard.Citation().get_page()\n')
         result = subprocess.run(
             [sys.executable, '-m', 'mypy', f'--python-executable={folder}/bin/python', '--cache-dir=/dev/null',

@@ -11,7 +11,8 @@ when the module is imported, so that a new type needs no line here.
   of one that comes twice the first is meant (or the one that `fold` names).
 * What numpy and pandas hold goes in as Python's own: a Timestamp is a datetime, midnight too
   (its date() is the day alone), and an empty cell (NaN, NaT, NA) is None, which is "not recorded".
-* An enumeration goes in by its name too, `vote.cast('police', 'yes')`, and `str()` shows that name.
+* An enumeration goes in by its id too, `vote.cast('police', 'yes')`. It equals that id, and `str()` shows it.
+* safeguard_area.py adds what is special to areas, their records and events.
 * A class that has a new() is called to make one; a record takes its events at
   once, a concern or an incident its facts too:
   `Safeguard.Concern(thresholds, present=[...], absent=[...], facts={...}, events={...})`.
@@ -43,6 +44,7 @@ import keyword
 
 from gi import docstring
 from gi.module import get_introspection_module
+from gi.overrides import safeguard_area, safeguard_enums
 from gi.overrides import safeguard_frames as frames
 from gi.overrides import safeguard_shown as shown
 from gi.overrides import safeguard_values as values
@@ -329,10 +331,8 @@ def _fill_events(record, events):
     if hasattr(events, 'keys') and {'type', 'at'} <= set(events.keys()):
         events = [events]
     for event in events.items() if hasattr(events, 'items') else events:
-        if hasattr(event, 'keys'):
-            event = _make_event(**event)
-        elif not isinstance(event, _raw.Event):
-            event = _make_event(*event)
+        if not isinstance(event, _raw.Event):
+            event = _make_event(**event) if hasattr(event, 'keys') else _make_event(*event)
         record.append(event)
 
 
@@ -374,7 +374,7 @@ def _adapt_class(klass):
     for info in methods.values():
         _adapt_method(klass, info)
     if hasattr(klass.__info__, 'get_values'):
-        klass.__str__ = lambda self: self.value_nick or repr(self)
+        safeguard_enums.adapt(klass)
     if not issubclass(klass, GObject.Object):
         return
     _add_attributes(klass, methods)
@@ -382,10 +382,11 @@ def _adapt_class(klass):
     _add_equality(klass, methods)
     if 'new' in methods:
         _add_construction(klass)
-    elif not any(info.is_constructor() for info in methods.values()):
-        klass.__init__ = _refuse_construction
-        if not issubclass(klass, _raw.Record) and not any(name.startswith(_ACTS) for name in methods):
-            _add_row(klass)
+        return
+    klass.__init__ = _refuse_construction
+    if not any(info.is_constructor() or name.startswith(_ACTS) for name, info in methods.items()) \
+            and not issubclass(klass, _raw.Record):
+        _add_row(klass)
 
 
 def _adapt_namespace():
@@ -403,6 +404,7 @@ def _adapt_namespace():
 
 
 _adapt_namespace()
+safeguard_area.adapt()
 _raw.Report.read = staticmethod(values.with_one_path(_raw.Report.read))
 
 

@@ -1,0 +1,259 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The Area API in Python: keyword fields, schemas as dicts, and records and events that pickle."""
+import collections.abc
+import functools
+import json
+import os
+import pathlib
+import re
+from typing import Any, Callable, Dict, Iterator, Mapping, Optional, Tuple
+
+from gi.module import get_introspection_module
+from gi.overrides import safeguard_values as values
+from gi.repository import GLib
+
+Fields = Optional[Mapping[str, Any]]
+
+_raw = get_introspection_module('Safeguard')
+_ENTRY_TYPE, _ITEM_TYPE = GLib.VariantType.new('{sv}'), GLib.VariantType.new('v')
+
+
+# --- fields
+
+def _whole_text(name: str, text: str) -> str:
+    if '\0' in text:
+        # C would end the string there, and the rest would be lost.
+        raise ValueError(f'{name} must not contain a null character')
+    return text
+
+
+def _to_variant(name: str, value: Any) -> Any:
+    """`value` has only the types that values.payload() returns."""
+    variant = GLib.Variant
+    if value is None or isinstance(value, str):
+        return variant.new_string(_whole_text(name, value or ''))
+    if hasattr(value, 'value_nick'):
+        return variant.new_string(value.value_nick)
+    if isinstance(value, bool):
+        return variant.new_boolean(value)
+    if isinstance(value, int):
+        return variant.new_int64(value) if -1 << 63 <= value < 1 << 63 else variant.new_string(str(value))
+    if isinstance(value, float):
+        return variant.new_double(value)
+    if isinstance(value, list):
+        return variant.new_array(_ITEM_TYPE, [variant.new_variant(_to_variant(name, item)) for item in value])
+    if not isinstance(value, dict):
+        raise TypeError(f'{name} must be a string, a boolean, a number, a date, a list or a dict, '
+                        f'not {type(value).__name__}')
+    if not all(isinstance(key, str) for key in value):
+        raise TypeError(f'each key of {name} must be a string')
+    return variant.new_array(_ENTRY_TYPE, [
+        variant.new_dict_entry(_to_variant(name, key), variant.new_variant(_to_variant(key, item)))
+        for key, item in value.items()])
+
+
+def _pack(fields: Any, named: Dict[str, Any]) -> Any:
+    """Joins a dict and keyword arguments. `in_area` becomes `in-area`, and `from_` becomes `from`."""
+    if fields is None:
+        fields = named.pop('fields', None)
+    if isinstance(fields, GLib.Variant):
+        if not named:
+            return fields
+        fields = fields.unpack()
+    if fields is not None and not hasattr(fields, 'keys'):
+        raise TypeError(f'the fields must be a dict or keyword arguments, not {type(fields).__name__}')
+    joined = {} if fields is None else dict(fields)
+    joined.update((name.rstrip('_').replace('_', '-'), value) for name, value in named.items())
+    return _to_variant('fields', values.payload('fields', joined))
+
+
+def _argument(name: str, value: Any, named: Dict[str, Any]) -> Any:
+    """An event can have a field called `reason` or `id`, so the keyword is the argument only if that is missing."""
+    return named.pop(name, None) if value is None else value
+
+
+def _stored_text(stored: Any) -> Any:
+    if isinstance(stored, os.PathLike):
+        stored = pathlib.Path(stored).read_bytes()
+    if isinstance(stored, (bytes, bytearray, memoryview)):
+        stored = bytes(stored).decode()
+    if isinstance(stored, collections.abc.Mapping):
+        return json.dumps(values.payload('json', stored))
+    return _whole_text('json', stored) if isinstance(stored, str) else stored
+
+
+# --- errors
+
+def _find_path(message: str, reads_files: bool) -> Optional[str]:
+    named = re.match(r'([^\s:]+): in the event\b', message)
+    if named:
+        return named[1]
+    source = re.match(r'.+?:\d+:\d+: |(?:record|event|fields): ', message)
+    if source is None and reads_files:
+        return None  # the message starts with the name of a file
+    path = re.match(r'([^\s:]+): ', message[source.end() if source else 0:])
+    return path[1] if path else None
+
+
+def _with_path(function: Callable[..., Any], reads_files: bool = False) -> Callable[..., Any]:
+    """Gives each error a `path`, and a `code` that equals its id. PyGObject keeps only the text of an error, which
+    Issue.to_text() starts with the source and the path."""
+    @functools.wraps(function)
+    def call(*arguments: Any, **named: Any) -> Any:
+        try:
+            return function(*arguments, **named)
+        except GLib.Error as error:
+            error.path = _find_path(error.message, reads_files)
+            if error.domain == 'SafeguardError':
+                error.code = _raw.Error(error.code)
+            raise
+    return call
+
+
+def _replace(klass: Any, method: Callable[..., Any]) -> None:
+    method.__doc__ = method.__doc__ or getattr(klass, method.__name__).__doc__
+    setattr(klass, method.__name__, method)
+
+
+# --- pickles
+
+def _reopen(name: str, options: Dict[str, Any]) -> Any:
+    return _raw.Area.open(name, **options)
+
+
+def _reload(area: Any, stored: str) -> Any:
+    return area.load(stored)
+
+
+def _remake_event(*arguments: Any) -> Any:
+    return _raw.Event.new_full(*arguments)
+
+
+def _reduce_area(area: Any, _protocol: int) -> Tuple[Any, ...]:
+    if not hasattr(area, '_opened'):
+        raise TypeError('only an area from Area.open() can be pickled; use to_json() to store its records')
+    return _reopen, area._opened
+
+
+# --- classes
+
+def _adapt_area(klass: Any) -> None:
+    load_text = klass.load
+
+    def open(name: str, *, packs: Any = None, packs_version: Optional[str] = None, now: Any = None) -> Any:
+        """Opens an area with the bundled and installed packs.
+
+        packs: a path or a list of paths, with packs and overlays of your own
+
+        packs_version: the version of the published packs to use, such as "2026.12.23"
+
+        now: a fixed current time. A date means its end, in London
+        """
+        paths = [] if packs is None else values.texts('packs', [packs] if values.is_path(packs) else packs)
+        catalogue = None
+        if packs_version is not None:
+            catalogue = _raw.Catalogue.new_pinned(packs_version, paths, None)
+        elif paths:
+            catalogue = _raw.Catalogue.new_installed(paths, None)
+        area = open_plain(name) if catalogue is None and now is None else klass.open_full(name, catalogue, now)
+        area._opened = name, {'packs': list(map(os.path.abspath, paths)), 'packs_version': packs_version, 'now': now}
+        return area
+
+    def load(self: Any, json: Any, kind: Optional[str] = None) -> Any:
+        return load_text(self, _stored_text(json), kind)
+
+    open_plain = klass.open
+    _replace(klass, load)
+    klass.open = staticmethod(_with_path(open, reads_files=True))
+    klass.open_full = staticmethod(_with_path(klass.open_full, reads_files=True))
+    for name in ('create', 'load', 'find_policy'):
+        setattr(klass, name, _with_path(getattr(klass, name)))
+    klass.__reduce_ex__ = _reduce_area
+
+
+def _adapt_record(klass: Any) -> None:
+    add_variant, correct_variant, retract_variant, describe_text = \
+        klass.add, klass.correct, klass.retract, klass.describe
+
+    def add(self: Any, type: Optional[str] = None, fields: Fields = None, /, **named: Any) -> Any:
+        type = _argument('type', type, named)
+        return add_variant(self, type, _pack(fields, named))
+
+    def correct(self: Any, id: Optional[str] = None, reason: Optional[str] = None, fields: Fields = None, /,
+                **named: Any) -> Any:
+        id, reason = _argument('id', id, named), _argument('reason', reason, named)
+        return correct_variant(self, id, reason, _pack(fields, named))
+
+    def retract(self: Any, id: Optional[str] = None, reason: Optional[str] = None, fields: Fields = None, /,
+                **named: Any) -> Any:
+        id, reason = _argument('id', id, named), _argument('reason', reason, named)
+        return retract_variant(self, id, reason, _pack(fields, named))
+
+    def describe(self: Any, type: str) -> Any:
+        return json.loads(describe_text(self, type))
+
+    for method in (add, correct, retract, describe):
+        _replace(klass, method)  # type: ignore[arg-type]
+    for name in ('add', 'correct', 'retract', 'describe', 'evaluate'):
+        setattr(klass, name, _with_path(getattr(klass, name)))
+    klass.current_events = property(lambda self: self.dup_current_events(), doc=klass.dup_current_events.__doc__)
+    klass.__reduce_ex__ = lambda self, _protocol: (_reload, (self.area, self.to_json()))
+
+
+def _adapt_step(klass: Any) -> None:
+    get_text = klass.get_schema
+
+    def get_schema(self: Any) -> Any:
+        text = get_text(self)
+        return None if text is None else json.loads(text)
+
+    _replace(klass, get_schema)
+
+
+class _StoredEvent:
+    """The methods that make `dict(event)` give the stored event."""
+
+    def keys(self: Any) -> Tuple[str, ...]:
+        return tuple(json.loads(self.to_json()))
+
+    def values(self: Any) -> Any:
+        return json.loads(self.to_json()).values()
+
+    def items(self: Any) -> Any:
+        return json.loads(self.to_json()).items()
+
+    def get(self: Any, name: str, default: Any = None) -> Any:
+        return json.loads(self.to_json()).get(name, default)
+
+    def __getitem__(self: Any, name: str) -> Any:
+        return json.loads(self.to_json())[name]
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self.keys())
+
+    def __len__(self) -> int:
+        return len(self.keys())
+
+    def __bool__(self) -> bool:
+        return True
+
+    def __reduce_ex__(self: Any, _protocol: Any) -> Tuple[Any, ...]:
+        return _remake_event, (self.type, self.when_text, self.id, self.recorded, self.by, self.payload)
+
+
+def _adapt_event(klass: Any) -> None:
+    for name, member in vars(_StoredEvent).items():
+        if callable(member):
+            setattr(klass, name, member)
+    collections.abc.Mapping.register(klass)
+    klass.type = property(lambda self: self.get_event_type(), doc=klass.get_event_type.__doc__)
+    klass.at = property(lambda self: self.get_time() or self.get_day(),
+                        doc='A datetime if the event has a time, otherwise a date.')
+
+
+def adapt() -> None:
+    """Call this once, after the general conversions have been added to each class."""
+    _adapt_area(_raw.Area)
+    _adapt_record(_raw.AreaRecord)
+    _adapt_step(_raw.NextStep)
+    _adapt_event(_raw.Event)

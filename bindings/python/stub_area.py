@@ -1,0 +1,57 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The parts of Safeguard.pyi that introspection cannot describe: what safeguard_area.py adds or replaces."""
+
+HEAD = '''\
+_Field = Union[None, str, bool, int, float, decimal.Decimal, datetime.date, Iterable[Any]]
+_Fields = Optional[Mapping[str, Any]]
+_Path = Union[str, os.PathLike[str]]
+
+'''
+
+# By class and name. These replace the generated members of the same name.
+MEMBERS = {
+    'Area': {
+        'open': '@staticmethod\ndef open(name: str, *, packs: Union[None, _Path, Iterable[_Path]] = ..., '
+                'packs_version: Optional[str] = ..., now: Union[None, str, datetime.date] = ...) -> "Area": ...',
+        'load': 'def load(self, json: Union[_Path, bytes, Mapping[str, Any]], kind: Optional[str] = ...) '
+                '-> "AreaRecord": ...',
+    },
+    'AreaRecord': {
+        'add': 'def add(self, type: str, fields: _Fields = ..., /, **named: _Field) -> str: ...',
+        **{name: f'@overload\ndef {name}(self, id: str, reason: str, fields: _Fields = ..., /, **named: _Field) '
+                 '-> bool: ...\n'
+                 f'@overload\ndef {name}(self, id: str, /, *, reason: str, **named: _Field) -> bool: ...'
+           for name in ('correct', 'retract')},
+        'describe': 'def describe(self, type: str) -> dict[str, Any]: ...',
+        'current_events': '@property\ndef current_events(self) -> Tuple["Event", ...]: ...',
+        'as_known': 'def as_known(self, known: Union[str, datetime.date]) -> "AreaRecord": ...',
+        'connect': 'def connect(self, signal: str, handler: Callable[..., object], *data: Any) -> int: ...',
+        'disconnect': 'def disconnect(self, handler_id: int) -> None: ...',
+    },
+    'Event': {
+        'type': '@property\ndef type(self) -> str: ...',
+        'at': '@property\ndef at(self) -> datetime.date: ...',
+        'keys': 'def keys(self) -> Tuple[str, ...]: ...',
+        'values': 'def values(self) -> Iterable[Any]: ...',
+        'items': 'def items(self) -> Iterable[Tuple[str, Any]]: ...',
+        'get': 'def get(self, name: str, default: Any = ...) -> Any: ...',
+        '__getitem__': 'def __getitem__(self, name: str) -> Any: ...',
+        '__iter__': 'def __iter__(self) -> Iterator[str]: ...',
+        '__len__': 'def __len__(self) -> int: ...',
+    },
+    'NextStep': {
+        'get_schema': 'def get_schema(self) -> Union[dict[str, Any], Any]: ...',
+        'schema': '@property\ndef schema(self) -> Union[dict[str, Any], Any]: ...',
+    },
+}
+
+# The program knows from the kind of record whether these are None. As in typeshed, `Union[X, Any]` checks each use
+# against X without demanding a test for None.
+USUALLY_THERE = {
+    'Result': {'concern': 'LevelRuling', 'incident': 'IncidentRuling', 'review': 'ReviewRuling',
+               'dispute': 'DisputeRuling', 'meeting': 'MeetingRuling', 'fund': 'FundRuling'},
+    'LevelRuling': {'level': 'Level'},
+}
+for _class, _attributes in USUALLY_THERE.items():
+    MEMBERS[_class] = {name: f'@property\ndef {name}(self) -> Union["{kind}", Any]: ...'
+                       for name, kind in _attributes.items()}

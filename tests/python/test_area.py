@@ -1,0 +1,207 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The Area API through introspection, and values that are safe to compare and to store."""
+import datetime
+import decimal
+import json
+import pickle
+import unittest
+import warnings
+
+from recording import Safeguard
+from gi.repository import GLib
+
+NOW = '2026-12-22T09:00'
+FACTS = {'child-seriously-harmed': True, 'abuse-or-neglect-known-or-suspected': True, 'in-area': True}
+LEEDS = Safeguard.Area.open('leeds', now=NOW)
+
+
+def make_incident(at='2026-12-21'):
+    incident = LEEDS.create('incident', 'r-1')
+    incident.add('authority-aware', at=at, by='local-authority')
+    incident.add('facts', FACTS, at=at)
+    return incident
+
+
+def notify_panel(result):
+    return next(clock for clock in result.due if clock.id == 'notify-panel')
+
+
+def copied(value):
+    return pickle.loads(pickle.dumps(value))
+
+
+class Areas(unittest.TestCase):
+    def test_an_area_has_its_names_and_its_policy(self):
+        area = Safeguard.Area.open('Leeds')
+        self.assertEqual((area.id, area.name), ('leeds', 'Leeds'))
+        self.assertEqual(area.find_policy(datetime.date(2026, 12, 1)).area, 'leeds')
+
+    def test_packs_can_be_pinned(self):
+        version = Safeguard.Catalogue().packs_version
+        self.assertEqual(Safeguard.Area.open('leeds', packs_version=version, now=NOW).id, 'leeds')
+        with self.assertRaises(GLib.Error) as caught:
+            Safeguard.Area.open('leeds', packs_version='1999.01.01')
+        self.assertEqual(caught.exception.code, 'packs-not-held')
+
+    def test_a_missing_pack_is_not_taken_for_a_path(self):
+        for packs in ('missing.yaml', ['missing.yaml']):
+            with self.assertRaises(GLib.Error) as caught:
+                Safeguard.Area.open('leeds', packs=packs)
+            self.assertEqual((caught.exception.code, caught.exception.path), ('file-unreadable', None))
+
+    def test_no_class_gives_an_empty_object(self):
+        for klass in (Safeguard.Area, Safeguard.AreaRecord, Safeguard.Result, Safeguard.Input):
+            with self.assertRaises(TypeError):
+                klass()
+
+
+class Records(unittest.TestCase):
+    def test_keywords_become_the_stored_fields(self):
+        record = LEEDS.create('incident', 'r-1')
+        first = record.add('facts', {'x-our_ref': [1, {'a': 2.5}]}, at=datetime.date(2026, 12, 21), in_area=True,
+                           child_died=Safeguard.Answer.NO, recorded_by='u-1', x_team=None)
+        self.assertEqual(dict(record.events[0]), {
+            'id': first, 'type': 'facts', 'at': '2026-12-21', 'x-our_ref': [1, {'a': 2.5}], 'in-area': 'yes',
+            'child-died': 'no', 'recorded-by': 'u-1', 'recorded': '2026-12-22T09:00:00+00:00'})
+        self.assertEqual(json.loads(record.to_json())['events'], [dict(event) for event in record.events])
+        self.assertEqual((record.area.id, record.kind, record.id, record.revision), ('leeds', 'incident', 'r-1', 1))
+
+    def test_a_correction_moves_the_due_date(self):
+        record = make_incident('2026-12-11')
+        clock = notify_panel(record.evaluate())
+        self.assertEqual((clock.due, clock.overdue), (datetime.date(2026, 12, 18), True))
+        record.correct('e1', 'Wrong date entered', at='2026-12-16', by=None)
+        clock = notify_panel(LEEDS.load(record.to_json()).evaluate())
+        self.assertEqual((clock.due, clock.overdue, clock.state), (datetime.date(2026, 12, 23), False, 'running'))
+        event = record.current_events[0]
+        self.assertEqual((event.id, event.type, event.at, event.by),
+                         ('e1', 'authority-aware', datetime.date(2026, 12, 16), None))
+
+    def test_reason_is_a_field_if_the_correction_already_has_one(self):
+        record = make_incident()
+        record.correct('e1', reason='first', at='2026-12-18')
+        record.correct('e1', 'second', reason='Told by the police')
+        record.retract('e2', reason='third', recorded_by='u-1')
+        self.assertEqual([(event['correction-reason'], event.get('reason')) for event in record.events[2:]],
+                         [('first', None), ('second', 'Told by the police'), ('third', None)])
+        self.assertEqual(len(record.current_events), 1)
+
+    def test_a_date_means_its_end(self):
+        record = LEEDS.create('incident')
+        record.add('authority-aware', at=datetime.datetime(2026, 6, 1, 23, 30))
+        self.assertEqual(record.events[0]['at'], '2026-06-01T23:30:00+01:00')
+        self.assertEqual(notify_panel(record.evaluate(at=datetime.date(2026, 6, 1))).due, datetime.date(2026, 6, 8))
+        self.assertEqual(record.evaluate(at='2026-05-31').due, ())
+        self.assertEqual(record.evaluate(known='2026-12-21').due, ())
+        self.assertTrue(notify_panel(record.evaluate(known='2026-12-22')).overdue)
+
+    def test_a_step_has_its_schema_and_its_clock(self):
+        record = make_incident()
+        step = record.evaluate().next_steps[0]
+        self.assertEqual((step.schema['type'], record.describe(step.act)['required']), ('object', ['at']))
+        self.assertIsInstance(step.clock.due, datetime.date)
+        self.assertEqual(notify_panel(record.evaluate()).holder_name, 'the local authority')
+
+    def test_an_error_has_its_code_and_path(self):
+        record = make_incident()
+        stored = json.loads(record.to_json())
+        stored['events'][1]['at'] = '2026-02-30'
+        for fail, code, path in [
+                (lambda: record.add('authority-aware', at='2026-02-30'), 'impossible-date', 'at'),
+                (lambda: record.add('facts', in_aera=True), 'unknown-fact', 'in-aera'),
+                (lambda: record.correct('e9', 'Typo'), 'unknown-entry', 'id'),
+                (lambda: LEEDS.load(stored), 'impossible-date', 'events[1].at'),
+                (lambda: LEEDS.create('incident', ''), 'wrong-value', 'id'),
+                (lambda: Safeguard.Area.open('leds'), 'unknown-area', None)]:
+            with self.assertRaises(GLib.Error) as caught:
+                fail()
+            self.assertEqual((caught.exception.code, caught.exception.path), (code, path), caught.exception.message)
+            self.assertTrue(caught.exception.matches(Safeguard.Error.quark(), caught.exception.code))
+        self.assertEqual(record.revision, 2)
+
+    def test_a_value_that_would_change_is_rejected(self):
+        with self.assertRaises(ValueError):
+            LEEDS.create('concern').add('note', text='fine\0not breathing')
+        for pence in (12.0, decimal.Decimal('12.00'), object()):
+            with self.assertRaises(TypeError):
+                LEEDS.create('fund').add('received', from_='health', pence=pence)
+
+    def test_properties(self):
+        record, seen = make_incident(), []
+        record.connect('notify::revision', lambda changed, _spec: seen.append(changed.props.revision))
+        record.add('facts', child_died=False)
+        result = record.evaluate()
+        self.assertEqual(seen, [3])
+        for value, names in [(notify_panel(result), 'id name due_text state overdue holder_name'),
+                             (result.next_steps[0], 'act name clock'), (result.summary, 'headline urgency'),
+                             (record.events[0], 'id type by')]:
+            for name in names.split():
+                self.assertEqual(getattr(value.props, name), getattr(value, name))
+        self.assertEqual(record.events[0].props.at, '2026-12-21')
+        self.assertEqual(json.loads(result.next_steps[0].props.schema), result.next_steps[0].schema)
+
+
+class Kinds(unittest.TestCase):
+    def test_a_concern_is_provisional_until_its_note_is_reviewed(self):
+        concern = LEEDS.create('concern')
+        note = concern.add('note', text='bruise on baby, mum says he fell')
+        result = concern.evaluate()
+        self.assertTrue(result.provisional)
+        answers = {name: 'confirmed' for name in result.next_steps[0].schema['properties']
+                   if name not in ('at', 'by', 'note')}
+        concern.add('note-reviewed', answers, note=note)
+        self.assertFalse(concern.evaluate().provisional)
+        self.assertIsInstance(result.concern, Safeguard.LevelRuling)
+
+    def test_an_incident_has_its_review(self):
+        result = make_incident().evaluate()
+        self.assertEqual(result.incident.notifiable, 'yes')
+        self.assertIsInstance(result.review, Safeguard.ReviewRuling)
+        self.assertIsNone(result.dispute)
+
+    def test_a_meeting_and_its_vote(self):
+        meeting = LEEDS.create('meeting')
+        meeting.add('opened', body='executive')
+        for person, agency in [('p1', 'local-authority'), ('p2', 'health'), ('p3', 'police')]:
+            meeting.add('attended', person=person, agency=agency)
+        meeting.add('vote', decision='budget', local_authority='yes', health='yes', police='yes')
+        result = meeting.evaluate()
+        self.assertEqual((result.meeting.quorate, result.votes[0].outcome), ('yes', 'carried'))
+
+    def test_a_fund(self):
+        fund = LEEDS.create('fund')
+        fund.add('received', at='2026-10-01', from_='health', pence=6_000_000_000)
+        self.assertEqual(fund.events[0]['from'], 'health')
+        self.assertEqual(sum(line.pence for line in fund.evaluate().fund.income), 6_000_000_000)
+
+
+class Values(unittest.TestCase):
+    def test_a_value_equals_its_id_and_is_still_a_number(self):
+        state = Safeguard.ClockState.MET_LATE
+        self.assertEqual([state == 'met-late', 'met-late' == state, state != 'met-late', state == 'met',
+                          state != 'met', state == int(state), state != int(state), state in {int(state)}],
+                         [True, True, False, False, True, True, False, True])
+        self.assertEqual(Safeguard.enum_get_id(Safeguard.ClockState, state), 'met-late')
+
+    def test_the_truth_of_an_answer_is_kept_and_warns(self):
+        for value, truth in [(Safeguard.Answer.NO, True), (Safeguard.Quorate.NO, True), (Safeguard.Ballot.NO, True),
+                             (Safeguard.VoteOutcome.NOT_CARRIED, True), (Safeguard.RowState.NO, False)]:
+            with self.assertWarns(RuntimeWarning) as caught:
+                self.assertIs(bool(value), truth)
+            self.assertEqual(caught.filename, __file__)
+
+    def test_pickles(self):
+        record = make_incident()
+        result = record.evaluate()
+        with warnings.catch_warnings():
+            warnings.simplefilter('error', RuntimeWarning)
+            self.assertEqual(copied(record).to_json(), record.to_json())
+            self.assertEqual(copied(record).evaluate().to_json(), result.to_json())
+            self.assertEqual(dict(copied(record.events[1])), dict(record.events[1]))
+            self.assertEqual(copied(result).next_steps[0].schema, result.next_steps[0].schema)
+            self.assertEqual(copied(result).incident.notifiable, 'yes')
+            self.assertIs(copied(Safeguard.Answer.NO), Safeguard.Answer.NO)
+
+
+if __name__ == '__main__':
+    unittest.main()
