@@ -49,9 +49,13 @@ class Signatures:
                 if one.get('introspectable') != '0' and one.get('moved-to') is None}
 
     def class_(self, holder: ElementTree.Element) -> dict:
+        returned = {one.get('name'): self.kind_of(value) for one in holder.findall(CORE + 'method')
+                    for value in one.findall(CORE + 'return-value')}
         return {'constructible': holder.find(CORE + 'constructor') is not None,
                 'own': self.functions_of(holder, 'constructor', 'function'),
-                'methods': self.functions_of(holder, 'method')}
+                'methods': self.functions_of(holder, 'method'),
+                'properties': [one.get('name', '').replace('-', '_') for one in holder.findall(CORE + 'property')],
+                'enumerations': {name: kind for name, kind in returned.items() if kind in self.enumerations}}
 
     def text(self) -> str:
         parts = {

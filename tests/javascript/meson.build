@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 javascript_tests = [
+  'area',
   'ask',
   'assurance',
   'base',

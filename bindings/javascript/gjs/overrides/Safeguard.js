@@ -10,7 +10,8 @@
 //   it is in London. A moment comes out as a Date; a Date or an ISO 8601 string goes
 //   in, and a day speaks for its end. Without an offset the string is London time, and
 //   an hour that the clocks skip is refused.
-// * An enumeration goes in by its name too: vote.cast('police', 'yes').
+// * An enumeration goes in by its name too: vote.cast('police', 'yes'). It comes out as
+//   a number, and each such property has a twin with the id: clock.stateId.
 // * Lists come out as frozen arrays, dictionaries (GVariant) as plain objects.
 // * A getter without arguments is a property too: ruling.level, clock.dueText; of
 //   get_due_day and get_due_time, `due` is the one that says more.
@@ -21,6 +22,8 @@
 //   A fact that is null is not recorded, which is not absent.
 // * An error has the stable name of its code: error.nick === 'unknown-fact'.
 // * A function that ends in _async returns a promise, unless it is given a callback.
+// * A method has its name in camelCase too, and `new` calls the new() of a class.
+// * SafeguardArea.js adds what is special to areas, and SafeguardJson.js adds toJSON().
 // * String(object) is what to_text() says.
 // * Whole numbers are whole: 1.5, NaN and "12" are refused where the library counts.
 //
@@ -29,6 +32,7 @@
 /* exported _init */
 const {GLib} = imports.gi;
 const {FUNCTIONS, CLASSES} = imports.overrides.SafeguardSignatures;
+const {SafeguardArea, SafeguardJson} = imports.overrides;
 
 const LONDON = 'Europe/London';
 
@@ -175,18 +179,30 @@ function nameError(error) {
     error.nick = name?.toLowerCase().replace(/_/g, '-') ?? null;
 }
 
-function addProperty(klass, getter) {
-    const snake = getter.replace(/^(get|is)_/, '');
-    const camel = snake.replace(/_(.)/g, (_match, letter) => letter.toUpperCase());
-    for (const name of new Set([snake, camel])) {
-        if (!(name in klass.prototype)) {
-            Object.defineProperty(klass.prototype, name, {
-                configurable: true,
-                get() {
-                    return this[getter]();
-                },
-            });
-        }
+function camelCase(name) {
+    return name.replace(/_(.)/g, (_match, letter) => letter.toUpperCase());
+}
+
+// GJS would not convert the value of a GObject property, so ours replaces one of the same name.
+function addProperty(klass, snake, get, replaces = false) {
+    for (const name of new Set([snake, camelCase(snake)])) {
+        if (replaces || !(name in klass.prototype))
+            Object.defineProperty(klass.prototype, name, {configurable: true, get, set: undefined});
+    }
+}
+
+function addIdProperty(klass, snake, getter, enumeration) {
+    addProperty(klass, `${snake}_id`, function () {
+        const {Safeguard} = imports.gi;
+        return Safeguard.enum_get_id(Safeguard[enumeration].$gtype, this[getter]());
+    });
+}
+
+function addAlias(holder, name) {
+    if (!(camelCase(name) in holder)) {
+        holder[camelCase(name)] = function (...values) {
+            return this[name](...values);
+        };
     }
 }
 
@@ -247,12 +263,21 @@ function fill(record, {present, absent, facts, events, ...others}) {
     return record;
 }
 
-// new() of a record takes one argument more: what it is filled with.
-function addFilling(klass, n) {
+// new() of a record takes one more argument, an object with its contents. That object can
+// come early, and then names the remaining arguments too, such as `parties`.
+function addFilling(klass, signature) {
     const original = klass.new;
     klass.new = function (...values) {
-        const made = original.apply(this, values.slice(0, n));
-        return values[n] ? fill(made, values[n]) : made;
+        const early = values.slice(0, signature.length).findIndex(SafeguardArea.isPlainObject);
+        const n = early >= 0 ? early : signature.length;
+        const given = values.slice(0, n);
+        const contents = {...values[n]};
+        for (const [name] of signature.slice(n)) {
+            given.push(contents[name] ?? null);
+            delete contents[name];
+        }
+        const made = original.apply(this, given);
+        return values[n] ? fill(made, contents) : made;
     };
 }
 
@@ -284,12 +309,20 @@ function adaptFunctions(holder, signatures) {
     }
 }
 
-function addProperties(klass, methods) {
+function addProperties(klass, {methods, properties, enumerations}) {
     for (const [name, signature] of Object.entries(methods)) {
+        const snake = signature.length === 0 && /^(?:get|is|dup)_(.+)/.exec(name)?.[1];
+        if (snake) {
+            addProperty(klass, snake, function () {
+                return this[name]();
+            }, properties.includes(snake));
+            if (name in enumerations)
+                addIdProperty(klass, snake, name, enumerations[name]);
+        } else if (name.includes('_')) {
+            addAlias(klass.prototype, name);
+        }
         if (signature.length > 0)
             continue;
-        if (/^(get|is)_/.test(name))
-            addProperty(klass, name);
         if (/^get_.+_day$/.test(name) && name.replace(/_day$/, '_time') in klass.prototype)
             addDayOrTime(klass, name);
         if (name === 'to_text') {
@@ -300,23 +333,28 @@ function addProperties(klass, methods) {
     }
 }
 
-function adaptClass(klass, name, {constructible, own, methods}, Record) {
+function adaptClass(klass, name, signatures, Record) {
+    const {own, methods} = signatures;
     adaptFunctions(klass, own);
     adaptFunctions(klass.prototype, methods);
-    addProperties(klass, methods);
+    addProperties(klass, signatures);
+    Object.keys(own).forEach(each => addAlias(klass, each));
     if (own.new && klass.prototype instanceof Record)
-        addFilling(klass, own.new.length);
-    if (!constructible) {
-        klass.prototype._init = function () {
+        addFilling(klass, own.new);
+    // `new` gives what this returns. The object that GJS would make is empty and unusable.
+    klass.prototype._init = function (...values) {
+        if (!own.new)
             throw new TypeError(`a Safeguard.${name} is made by the library only`);
-        };
-    }
+        return klass.new(...values);
+    };
 }
 
 function _init() {
     adaptFunctions(this, FUNCTIONS);
     for (const [name, signatures] of Object.entries(CLASSES))
         adaptClass(this[name], name, signatures, this.Record);
+    SafeguardArea.adapt(this);
+    SafeguardJson.adapt(this, CLASSES);
 
     this.List.prototype[Symbol.iterator] = function* () {
         for (let i = 0; i < this.get_n_items(); i++)

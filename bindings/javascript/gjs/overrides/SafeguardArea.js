@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// The Area API in GJS, with the same calls as in Node.js: fields and options are objects.
+
+/* exported adapt, isPlainObject */
+const {GLib} = imports.gi;
+
+/**
+ * @param {unknown} value
+ * @returns {boolean}
+ */
+function isPlainObject(value) {
+    return typeof value === 'object' && value !== null &&
+        [Object.prototype, null].includes(Object.getPrototypeOf(value));
+}
+
+/**
+ * @param {string} name
+ * @param {string} text
+ * @returns {string}
+ */
+function wholeText(name, text) {
+    // C would end the string there, and the rest would be lost.
+    if (text.includes('\0'))
+        throw new RangeError(`${name} must not contain a null character`);
+    return text;
+}
+
+/**
+ * @param {string} name the field, for an error
+ * @param {any} value
+ * @returns {GLib.Variant}
+ */
+function toVariant(name, value) {
+    const {Variant} = GLib;
+    if (value instanceof Variant)
+        return value;
+    if (value === null || value === undefined)
+        return Variant.new_string('');
+    if (typeof value === 'string')
+        return Variant.new_string(wholeText(name, value));
+    if (typeof value === 'boolean')
+        return Variant.new_boolean(value);
+    if (typeof value === 'bigint')
+        return Variant.new_string(String(value));
+    if (typeof value === 'number')
+        return Number.isSafeInteger(value) ? Variant.new_int64(value) : Variant.new_double(value);
+    if (value instanceof Date) {
+        if (Number.isNaN(value.getTime()))
+            throw new RangeError(`${name} is not a valid Date`);
+        return Variant.new_string(value.toISOString());
+    }
+    if (Array.isArray(value) || value instanceof Set)
+        return new Variant('av', Array.from(value, item => toVariant(name, item)));
+    if (!(value instanceof Map) && !isPlainObject(value))
+        throw new TypeError(`${name} must be a string, a boolean, a number, a Date, an array or a plain object`);
+    // As in JSON, a member that is undefined is not there. Only null removes a field.
+    const members = (value instanceof Map ? [...value] : Object.entries(value)).filter(([, item]) => item !== undefined);
+    return Variant.new_array(new GLib.VariantType('{sv}'), members.map(([key, item]) =>
+        Variant.new_dict_entry(toVariant(name, String(key)), Variant.new_variant(toVariant(key, item)))));
+}
+
+/**
+ * @param {any} fields
+ * @returns {GLib.Variant}
+ */
+function pack(fields) {
+    fields = fields ?? {};
+    if (!isPlainObject(fields) && !(fields instanceof Map) && !(fields instanceof GLib.Variant))
+        throw new TypeError('the fields must be a plain object or a Map');
+    return toVariant('fields', fields);
+}
+
+/**
+ * @param {any} options
+ * @param {string[]} names
+ * @returns {Record<string, any>}
+ */
+function checkOptions(options, names) {
+    if (!isPlainObject(options))
+        throw new TypeError('the options must be a plain object');
+    const unknown = Object.keys(options).find(name => !names.includes(name));
+    if (unknown !== undefined)
+        throw new TypeError(`there is no option "${unknown}". Use ${names.join(', ')}`);
+    return options;
+}
+
+/**
+ * GJS shows only the text of an error, which Issue.to_text() starts with the source and the path.
+ *
+ * @param {string} message
+ * @param {boolean} readsFiles whether the message can start with the name of a file
+ * @returns {string | null}
+ */
+function findPath(message, readsFiles) {
+    const named = /^([^\s:]+): in the event\b/.exec(message);
+    if (named)
+        return named[1];
+    const source = /^(?:.+?:\d+:\d+: |(?:record|event|fields): )/.exec(message)?.[0] ?? '';
+    return source || !readsFiles ? /^([^\s:]+): /.exec(message.slice(source.length))?.[1] ?? null : null;
+}
+
+/**
+ * Replaces a function with one that is given the original first, and whose errors have `path` and `codeId`.
+ *
+ * @param {any} holder
+ * @param {string} name
+ * @param {(original: Function, ...values: any[]) => any} replacement
+ */
+function replace(holder, name, replacement = (original, ...values) => original(...values)) {
+    const original = holder[name];
+    holder[name] = function (...values) {
+        try {
+            return replacement(original.bind(this), ...values);
+        } catch (error) {
+            if (error instanceof GLib.Error) {
+                error.path = findPath(error.message, name.startsWith('open'));
+                error.codeId = error.nick ?? null;
+            }
+            throw error;
+        }
+    };
+}
+
+/** @param {any} Safeguard */
+function adaptArea({Area, Catalogue}) {
+    replace(Area, 'open', (open, name, options) => {
+        const {packs, now = null, ...versions} =
+            checkOptions(options ?? {}, ['packs', 'packsVersion', 'packs_version', 'now']);
+        const version = versions.packsVersion ?? versions.packs_version ?? null;
+        const paths = typeof packs === 'string' ? [packs] : [...packs ?? []];
+        if (version !== null)
+            return Area.open_full(name, Catalogue.new_pinned(version, paths), now);
+        if (paths.length > 0)
+            return Area.open_full(name, Catalogue.new_installed(paths), now);
+        return now === null ? open(name) : Area.open_full(name, null, now);
+    });
+    replace(Area, 'open_full');
+    replace(Area.prototype, 'create', (create, kind, id) => create(kind, id ?? null));
+    replace(Area.prototype, 'find_policy', (find, on) => find(on ?? null));
+    replace(Area.prototype, 'load', (load, stored, kind) =>
+        load(typeof stored === 'string' ? wholeText('json', stored) : JSON.stringify(stored), kind ?? null));
+}
+
+/** @param {any} prototype */
+function adaptRecord(prototype) {
+    replace(prototype, 'add', (add, type, fields) => add(type, pack(fields)));
+    for (const name of ['correct', 'retract'])
+        replace(prototype, name, (change, id, reason, fields) => change(id, reason, pack(fields)));
+    replace(prototype, 'describe', (describe, type) => JSON.parse(describe(type)));
+    replace(prototype, 'evaluate', (evaluate, at, known) => {
+        if (isPlainObject(at))
+            ({at, known} = checkOptions(at, ['at', 'known']));
+        return evaluate(at ?? null, known ?? null);
+    });
+}
+
+/**
+ * Call this once, after the general conversions have been added to each class.
+ *
+ * @param {any} Safeguard
+ */
+function adapt(Safeguard) { // eslint-disable-line no-unused-vars
+    adaptArea(Safeguard);
+    adaptRecord(Safeguard.AreaRecord.prototype);
+    replace(Safeguard.NextStep.prototype, 'get_schema', get => JSON.parse(get()));
+    Object.defineProperty(Safeguard.Event.prototype, 'at', {
+        configurable: true,
+        get() {
+            return this.get_time() ?? this.get_day();
+        },
+        set: undefined,
+    });
+}

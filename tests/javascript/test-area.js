@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// The Area API in GJS, and values that are safe to compare and to store.
+import {test, done, assert, assertEqual, assertThrows} from './tap.js';
+import {Safeguard} from './recording.js';
+
+const {Area} = Safeguard;
+const leeds = await Area.open('leeds', {now: '2026-12-22T09:00'});
+const policy = leeds.findPolicy('2026-12-01');
+const stored = value => JSON.parse(JSON.stringify(value));
+const notifyPanel = result => result.due.find(clock => clock.id === 'notify-panel');
+
+function makeIncident(at = '2026-12-21') {
+    const incident = leeds.create('incident', 'r-1');
+    incident.add('authority-aware', {at, by: 'local-authority'});
+    incident.add('facts', {at, 'child-seriously-harmed': true, 'abuse-or-neglect-known-or-suspected': true, 'in-area': true});
+    return incident;
+}
+
+await test('an area opens with or without options', () => {
+    const area = Area.open('Leeds');
+    assertEqual([area.id, area.name], ['leeds', 'Leeds']);
+    assertEqual(Area.open('leeds', {packsVersion: Safeguard.Catalogue.new().packsVersion}).id, 'leeds');
+    assertThrows(() => Area.open('leeds', {packs: ['missing.yaml']}), error => error.nick === 'file-unreadable');
+    assertThrows(() => Area.open('leeds', {pack: []}), error => error instanceof TypeError);
+});
+
+await test('a correction moves the due date, and null removes a field', () => {
+    const record = makeIncident('2026-12-11');
+    assertEqual(notifyPanel(record.evaluate()).overdue, true);
+    record.correct('e1', 'Wrong date entered', {at: '2026-12-16', by: undefined});
+    assertEqual(record.currentEvents[0].by, 'local-authority');
+    record.correct('e1', 'Not known', {by: null});
+    const clock = notifyPanel(leeds.load(JSON.stringify(record)).evaluate());
+    assertEqual([clock.due, clock.overdue, clock.stateId, clock.state, clock.holderName],
+        ['2026-12-23', false, 'running', Safeguard.ClockState.RUNNING, 'the local authority']);
+    record.retract('e2', 'Wrong record');
+    assertEqual(record.currentEvents.map(({id, type, at, by}) => [id, type, at, by]),
+        [['e1', 'authority-aware', '2026-12-16', null]]);
+    assertEqual([record.area.id, record.id, record.kind, record.revision], ['leeds', 'r-1', 'incident', 5]);
+});
+
+await test('a date means its end', () => {
+    const record = leeds.create('incident');
+    record.add('authority-aware', {at: new Date('2026-06-01T22:30:00Z')});
+    assertEqual(notifyPanel(record.evaluate({at: '2026-06-01'})).due, '2026-06-08');
+    assertEqual(record.evaluate('2026-05-31').due, []);
+    assertEqual(record.evaluate({known: '2026-12-21'}).due, []);
+});
+
+await test('a step has its schema and its clock', () => {
+    const record = makeIncident();
+    const [step] = record.evaluate().nextSteps;
+    assertEqual([step.schema.type, record.describe(step.act).required], ['object', ['at']]);
+    assert(step.clock instanceof Safeguard.Clock);
+});
+
+await test('each kind has its part of the result', () => {
+    const result = makeIncident().evaluate();
+    assertEqual([result.incident.notifiableId, result.provisional, result.votes], ['yes', false, []]);
+    assertEqual([result.concern, result.dispute, result.meeting, result.fund], [null, null, null, null]);
+    assert(result.review instanceof Safeguard.ReviewRuling);
+});
+
+await test('an error has its code and path', () => {
+    const record = makeIncident();
+    const error = assertThrows(() => record.add('authority-aware', {at: '2026-02-30'}), /authority-aware/);
+    assertEqual([error.code, error.codeId, error.path], [Safeguard.Error.IMPOSSIBLE_DATE, 'impossible-date', 'at']);
+    assertThrows(() => record.add('note', {text: 'fine\0not breathing'}), thrown => thrown instanceof RangeError);
+    assertEqual(record.revision, 2);
+});
+
+await test('JSON.stringify() writes records, events, results, summaries and clocks', () => {
+    const record = makeIncident();
+    record.add('facts', {'x-ours': [6000000000, {half: 0.5}]});
+    const result = record.evaluate();
+    assertEqual(stored(record), JSON.parse(record.to_json()));
+    assertEqual(stored(record.events), stored(record).events);
+    assertEqual(stored(record.events[2])['x-ours'], [6000000000, {half: 0.5}]);
+    assertEqual(stored(result), JSON.parse(result.toJson()));
+    assertEqual(stored(result.review), JSON.parse(result.review.to_json()));
+    const {id, due, state} = stored(notifyPanel(result));
+    assertEqual([id, due, state], ['notify-panel', notifyPanel(result).due, 'running']);
+    const {headline, urgency, steps} = stored(result.summary);
+    assertEqual([headline, urgency, steps[0].act], [result.summary.headline, result.summary.urgencyId, result.summary.steps[0].act]);
+});
+
+await test('JSON.stringify() rounds no whole number', () => {
+    const text = makeIncident().to_json().replace('"by"', '"x-n": [9007199254740993, "a\\" 9007199254740993"], "by"');
+    assertEqual(stored(leeds.load(text)).events[0]['x-n'], ['9007199254740993', 'a" 9007199254740993']);
+});
+
+await test('the events of a review can be stored and read again', () => {
+    const events = [{type: 'authority-aware', at: '2026-12-01'}];
+    const review = Safeguard.Review.new(policy.reviews, 'r-1', null, {events});
+    assertEqual(stored(review.events), events);
+    assertEqual(stored(Safeguard.Review.new(policy.reviews, 'r-1', {events: stored(review).events}).events), events);
+});
+
+await test('a dispute takes its parties and events in one object', () => {
+    const dispute = Safeguard.Dispute.new(policy.escalation, 'd-1', 'between-practitioners',
+        {parties: ['school', 'local-authority'], events: [{type: 'raised', at: '2026-12-01'}]});
+    assertEqual(dispute.parties, ['school', 'local-authority']);
+    assertEqual(policy.escalation.assess_at(dispute, '2026-12-02').stage, 'practitioners');
+});
+
+await test('`new` gives a working object or throws', () => {
+    assertEqual(new Safeguard.Catalogue().get_policy_or_lapsed('leeds', '2026-12-01').area, 'leeds');
+    assertEqual(new Safeguard.Concern(policy.thresholds, {present: ['neglect']}).get_fact('neglect'), 'present');
+    const made = Object.keys(imports.overrides.SafeguardSignatures.CLASSES).filter(name => {
+        try {
+            return new Safeguard[name]();
+        } catch (_error) {
+            return false;
+        }
+    });
+    assertEqual(made.sort(), ['Catalogue', 'Chronology', 'Diary', 'Statistics']);
+});
+
+done();
