@@ -5,6 +5,9 @@ if get_option('introspection')
     subdir('javascript')
   endif
 endif
+if get_option('vapi')
+  subdir('vala')
+endif
 if host_machine.system() == 'emscripten'
   subdir('javascript/web')
 endif

@@ -13,6 +13,9 @@ if get_option('introspection')
   subdir('typelib')
   subdir('packs')
 endif
+if get_option('vapi')
+  subdir('vala')
+endif
 subdir('base')
 subdir('pack')
 subdir('sheet')
