@@ -3,6 +3,8 @@
 import datetime
 import decimal
 import json
+import os
+import pathlib
 import pickle
 import unittest
 import warnings
@@ -42,6 +44,13 @@ class Areas(unittest.TestCase):
         with self.assertRaises(GLib.Error) as caught:
             Safeguard.Area.open('leeds', packs_version='1999.01.01')
         self.assertEqual(caught.exception.code, 'packs-not-held')
+
+    def test_an_overlay_applies_and_is_kept_in_a_pickle(self):
+        overlay = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'], 'examples', 'overlay', 'kirklees-numbers.yaml')
+        plain = Safeguard.Area.open('kirklees', now=NOW).create('concern')
+        ours = Safeguard.Area.open('kirklees', packs=[overlay], now=NOW).create('concern')
+        self.assertLess(set(plain.evaluate().layers), set(ours.evaluate().layers))
+        self.assertEqual(copied(ours).evaluate().layers, ours.evaluate().layers)
 
     def test_a_missing_pack_is_not_taken_for_a_path(self):
         for packs in ('missing.yaml', ['missing.yaml']):
