@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env node */
+/* global globalThis */
 'use strict';
 // Open an area, create or load a record, add or correct events, evaluate, and save.
 const {checkOptions, checkText, openForRecords, refuse, write, SafeguardError} = require('./door.cjs');
@@ -316,8 +317,15 @@ function listEvents(events) {
   return Object.freeze(events.map(event => new AreaEvent(event)));
 }
 
+/** A random UUID. Node.js 18, and a page that is not served securely, have no crypto.randomUUID(). */
+function makeId() {
+  return /** @type {any} */ (globalThis).crypto?.randomUUID?.() ??
+    'xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx'.replace(/x/g, () => Math.floor(Math.random() * 16).toString(16));
+}
+
 class Area {
   #client;
+  #empty = new Map();
 
   /** @param {Client} client */
   constructor(client) {
@@ -345,8 +353,16 @@ class Area {
    * @param {string | null} [id]
    */
   create(kind, id) {
-    const keys = textKey('kind', kind) + (id === undefined || id === null ? '' : textKey('id', id));
-    return new AreaRecord(this, this.#client, this.#client.ask('open', this.#client.now() + keys));
+    const client = this.#client;
+    if (id !== undefined && id !== null)
+      return new AreaRecord(this, client, client.ask('open', client.now() + textKey('kind', kind) + textKey('id', id)));
+    // Empty records of one kind differ only in their id, so the library is asked once.
+    if (!this.#empty.has(kind))
+      this.#empty.set(kind, client.ask('open', client.now() + textKey('kind', kind)));
+    const empty = this.#empty.get(kind);
+    const random = makeId();
+    return new AreaRecord(this, client,
+      {id: random, kind: empty.kind, revision: 0, record_text: empty.record_text.replace(empty.id, random)});
   }
 
   /**

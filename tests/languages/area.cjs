@@ -26,6 +26,13 @@ test('a result does not change with its record', async () => {
   assert.ok(String(result.summary).includes(result.summary.headline.slice(0, 20)));
 });
 
+test('each new record has its own id', async () => {
+  const area = await opened;
+  const records = [1, 2, 3].map(() => area.create('fund'));
+  assert.deepEqual(records.map(record => area.load(record.toJson()).id), records.map(record => record.id));
+  assert.equal(new Set(records.map(record => record.id)).size, 3);
+});
+
 test('toJSON() writes ids', async () => {
   const record = await incident();
   const result = record.evaluate();

@@ -42,6 +42,11 @@ class AreaTest(unittest.TestCase):
         self.assertEqual((result.due[0].due, result.due[0].overdue), (datetime.date(2026, 12, 8), True))
         self.assertEqual(record.evaluate().due[0].due, datetime.date(2026, 12, 30))
 
+    def test_each_new_record_has_its_own_id(self):
+        records = [AREA.create('fund') for _ in range(3)]
+        self.assertEqual([AREA.load(record.to_json()).id for record in records], [record.id for record in records])
+        self.assertEqual(len({record.id for record in records}), 3)
+
     def test_enumerations(self):
         result = incident().evaluate()
         self.assertEqual((result.due[0].state, result.incident.notifiable), ('overdue', 'yes'))

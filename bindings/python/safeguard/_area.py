@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import datetime
+import functools
 import json
+import os
 import threading
 import time
 import weakref
@@ -40,9 +42,20 @@ def _when(name: str, value: Optional[When]) -> str:
     return ',' + written.text[1:-1]
 
 
+def _make_id() -> str:
+    """A random UUID, in a fraction of the time that the module uuid takes."""
+    digits = os.urandom(16).hex()
+    return f'{digits[:8]}-{digits[8:12]}-4{digits[13:16]}-8{digits[17:20]}-{digits[20:]}'
+
+
+@functools.lru_cache(maxsize=1)
+def _format_second(second: int) -> str:
+    return time.strftime('%Y-%m-%dT%H:%M:%S', time.gmtime(second))
+
+
 def _current_time() -> str:
-    seconds, microseconds = divmod(time.time_ns() // 1000, 1_000_000)
-    return ',"now":"%d-%02d-%02dT%02d:%02d:%02d.%06dZ"' % (*time.gmtime(seconds)[:6], microseconds)
+    second, nanoseconds = divmod(time.time_ns(), 1_000_000_000)
+    return f',"now":"{_format_second(second)}.{nanoseconds // 1000:06d}Z"'
 
 
 class Area:
@@ -64,6 +77,7 @@ class Area:
         answer = self._ask('open', self._now())
         self._id: str = answer['area']
         self._name: str = answer['name']
+        self._empty: Dict[str, Dict[str, Any]] = {}
 
     @classmethod
     def open(cls, name: str, *, now: Optional[When] = None, packs: Union[Path, Iterable[Path], None] = None,
@@ -86,8 +100,13 @@ class Area:
 
     def create(self, kind: str, id: Optional[str] = None) -> AreaRecord:
         """Creates an empty 'concern', 'incident', 'dispute', 'meeting' or 'fund'. The default id is random."""
-        keys = _text('kind', kind) + ('' if id is None else _text('id', id))
-        return AreaRecord(self, self._ask('open', self._now() + keys))
+        keys = _text('kind', kind)
+        if id is not None:
+            return AreaRecord(self, self._ask('open', self._now() + keys + _text('id', id)))
+        # Empty records of one kind differ only in their id, so the library is asked once.
+        empty = self._empty.get(kind) or self._empty.setdefault(kind, self._ask('open', self._now() + keys))
+        id = _make_id()
+        return AreaRecord(self, {**empty, 'id': id, 'record_text': empty['record_text'].replace(empty['id'], id)})
 
     def load(self, json: Union[str, bytes], kind: Optional[str] = None) -> AreaRecord:
         """Loads what `to_json()` gave. With `kind`, it also converts one of the command's older files."""
@@ -200,7 +219,9 @@ class AreaRecord:
     def evaluate(self, at: Optional[When] = None, known: Optional[When] = None) -> Result:
         """Applies the area's rules. It ignores events after `at`, and entries recorded after `known`."""
         revision = self._revision
-        keys = revision.area._now() + _when('at', at) + _when('known', known)
+        keys = revision.area._now()
+        if at is not None or known is not None:
+            keys += _when('at', at) + _when('known', known)
 
         def fetch(path: str, is_whole: bool) -> Any:
             whole = ',"whole":true' if is_whole else ''
