@@ -71,3 +71,9 @@ if get_option('introspection')
 endif
 benchmark('beside-plain-c', python, args: files('beside-plain-c.py'), env: doors_env, depends: language_programs,
   timeout: 900)
+if has_node
+  zen_env = language_env
+  zen_env.set('G_DEBUG', '')
+  benchmark('beside-zen', python, args: [files('beside-zen.py'), node_package], env: zen_env, depends: node_addon_files,
+    timeout: 900)
+endif
