@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-area-private.h"
+#include "safeguard-area-day-private.h"
 
 /**
  * SafeguardArea:
@@ -36,6 +36,7 @@ struct _SafeguardArea
   SafeguardMoment now;     /* no day: the real time */
   SafeguardPolicy *policy; /* on the day when the area was opened, which most calls need */
   SafeguardDayNumber day;
+  SafeguardDayNumber policy_day; /* 0: each record has its own */
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardArea, safeguard_area, G_TYPE_OBJECT)
@@ -254,9 +255,17 @@ safeguard_area_get_now (SafeguardArea *self)
   return self->now.day != 0 ? self->now : safeguard_moment_from_instant (g_get_real_time ());
 }
 
+void
+safeguard_area_set_policy_day (SafeguardArea *self, SafeguardDayNumber day)
+{
+  self->policy_day = day;
+}
+
 SafeguardPolicy *
 safeguard_area_get_policy (SafeguardArea *self, SafeguardDayNumber day, GError **error)
 {
+  if (self->policy_day != 0)
+    day = self->policy_day;
   if (day == self->day)
     return g_object_ref (self->policy);
 

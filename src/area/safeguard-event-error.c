@@ -6,8 +6,31 @@
 #include "safeguard-discretion-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-issue-remedy-private.h"
 
 #define MAX_NAME_BYTES 80
+
+/* The usual remedies of these codes are about files, packs or funds. */
+static const struct
+{
+  SafeguardError code;
+  const char *remedy;
+} remedies[] = {
+    {SAFEGUARD_ERROR_MALFORMED_TEXT, "Load the text exactly as it was saved, or restore a backup."},
+    {SAFEGUARD_ERROR_NOT_UTF8, "Convert the string to UTF-8."},
+    {SAFEGUARD_ERROR_TOO_LARGE, "Store less in one event, or start a new record."},
+    {SAFEGUARD_ERROR_TOO_DEEP, "Use fewer levels of lists and objects."},
+    {SAFEGUARD_ERROR_UNKNOWN_KEY, "Use a field from the event's schema, or leave this one out."},
+    {SAFEGUARD_ERROR_UNKNOWN_FACT, "Use a fact from the event's schema, or leave this one out."},
+    {SAFEGUARD_ERROR_MISSING_KEY, "Give a value for the field."},
+    {SAFEGUARD_ERROR_WRONG_VALUE, "Correct the value."},
+    {SAFEGUARD_ERROR_UNKNOWN_AREA, "Open the area with the packs that were used for the record."},
+    {SAFEGUARD_ERROR_UNKNOWN_EVENT,
+     "Use a type of event for this kind of record. A result's next steps list the likely ones."},
+    {SAFEGUARD_ERROR_UNKNOWN_KIND, "Use one of the kinds in this message."},
+    {SAFEGUARD_ERROR_UNKNOWN_ENTRY, "Use the id of one of the record's current events."},
+    {SAFEGUARD_ERROR_OTHER_POLICY, "Load the record in its own area."},
+};
 
 gboolean
 safeguard_field_error (GError **error,
@@ -24,7 +47,13 @@ safeguard_field_error (GError **error,
   g_autofree char *message = g_strdup_vprintf (format, args);
   va_end (args);
 
-  safeguard_error_set (error, code, &place, nearest, "%s", message);
+  g_autoptr (SafeguardIssue) issue
+      = safeguard_issue_new (code, SAFEGUARD_ISSUE_SEVERITY_ERROR, &place, nearest, message);
+
+  for (guint i = 0; i < G_N_ELEMENTS (remedies); i++)
+    if (remedies[i].code == code)
+      safeguard_issue_set_remedy (issue, remedies[i].remedy);
+  safeguard_error_set_issue (error, issue);
 
   return FALSE;
 }
@@ -67,10 +96,9 @@ reword (GError **error, const char *path, const char *message)
   const char *nearest = safeguard_issue_get_nearest (issue);
   SafeguardPlace place = {.path = path};
   g_autoptr (SafeguardIssue) reworded
-      = nearest == NULL && g_strcmp0 (remedy, safeguard_error_lookup (code)->remedy) != 0
-            ? safeguard_issue_new_advised (code, &place, message, remedy)
-            : safeguard_issue_new (code, SAFEGUARD_ISSUE_SEVERITY_ERROR, &place, nearest, message);
+      = safeguard_issue_new (code, SAFEGUARD_ISSUE_SEVERITY_ERROR, &place, nearest, message);
 
+  safeguard_issue_set_remedy (reworded, remedy);
   g_clear_error (error);
   safeguard_error_set_issue (error, reworded);
 }

@@ -13,6 +13,10 @@ struct _SafeguardResult
   guint revision;           /* how many stored events were known */
   GPtrArray *warnings;      /* of char *, about events that were not counted; or NULL */
 
+  /* For a request that asks about one part. They are set before the result is shared. */
+  SafeguardRuling *shown; /* the part whose details replace the result's own in JSON; or NULL */
+  char *shown_notice;     /* for the summary; or NULL */
+
   /* Each is NULL until it is asked for. */
   GListModel *due;
   GListModel *next_steps;

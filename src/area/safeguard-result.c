@@ -61,6 +61,7 @@ safeguard_result_finalize (GObject *object)
   g_clear_object (&self->due);
   g_clear_object (&self->next_steps);
   g_clear_object (&self->votes);
+  g_free (self->shown_notice);
   g_clear_pointer (&self->warnings, g_ptr_array_unref);
   g_clear_pointer (&self->context.history, safeguard_history_free);
   g_clear_object (&self->context.policy);
@@ -104,9 +105,11 @@ summarise (SafeguardRuling *ruling, SafeguardSummaryParts *parts)
 {
   SafeguardResult *self = SAFEGUARD_RESULT (ruling);
   guint n = self->warnings != NULL ? self->warnings->len : 0;
+  gboolean is_about_vote = SAFEGUARD_IS_VOTE_RULING (self->shown) && ruling->lead == self->shown;
 
-  if (self->kind->summarise != NULL)
+  if (self->kind->summarise != NULL && !is_about_vote)
     self->kind->summarise (&self->context, self, parts);
+  safeguard_summary_add_notice (parts, self->shown_notice);
   for (guint i = 0; i < MIN (n, MAX_WARNINGS_SHOWN); i++)
     safeguard_summary_add_notice (parts, self->warnings->pdata[i]);
   if (n > MAX_WARNINGS_SHOWN)
@@ -138,6 +141,11 @@ write_result (SafeguardRuling *ruling, SafeguardJson *json)
       {"meeting", SAFEGUARD_TYPE_MEETING_RULING}, {"fund", SAFEGUARD_TYPE_FUND_RULING},
   };
 
+  if (self->shown != NULL)
+    {
+      SAFEGUARD_RULING_GET_CLASS (self->shown)->write_result (self->shown, json);
+      return;
+    }
   safeguard_json_begin_object (json);
   safeguard_json_add_text (json, "kind", self->kind->name);
   safeguard_json_add_text (json, "id", self->context.id);

@@ -2,6 +2,7 @@
 #include "safeguard-issue-private.h"
 
 #include "safeguard-issue-hiding-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-list-private.h"
 
 /**
@@ -106,6 +107,13 @@ safeguard_issue_new_at (SafeguardIssue *issue, const SafeguardPlace *place)
   self->hides_words = issue->hides_words;
 
   return self;
+}
+
+void
+safeguard_issue_set_remedy (SafeguardIssue *self, const char *remedy)
+{
+  g_free (self->remedy);
+  self->remedy = g_strdup (remedy);
 }
 
 void

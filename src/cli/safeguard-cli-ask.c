@@ -8,6 +8,7 @@
 #include "safeguard-cli-private.h"
 #include "safeguard-cli-progress-private.h"
 #include "safeguard-cli-save-private.h"
+#include "safeguard-cli-stored-private.h"
 #include "safeguard-cli-system-private.h"
 
 #include <string.h>
@@ -18,8 +19,9 @@
  * carry no such text. */
 #include "safeguard-catalogue-private.h"
 #include "safeguard-file-private.h"
+#include "safeguard-fund-text-private.h"
 #include "safeguard-json-private.h"
-#include "safeguard-request-private.h"
+#include "safeguard-stored-input-private.h"
 
 void
 safeguard_command_add (SafeguardJson *request, const char *name, const char *value)
@@ -90,6 +92,34 @@ read_file (const char *file, gsize most, GError **error)
   return bytes;
 }
 
+/* A stored record is read an event at a time, so it may be longer than @most. */
+static GBytes *
+read_record (const char *file, gsize most, GError **error)
+{
+  g_autoptr (GBytes) start = read_file (file, most, error);
+
+  if (start == NULL || g_bytes_get_size (start) < most || most > SAFEGUARD_FUND_MAX_BYTES
+      || !safeguard_bytes_are_stored_record (start))
+    return g_steal_pointer (&start);
+  if (strcmp (file, "-") != 0)
+    return g_file_test (file, G_FILE_TEST_IS_REGULAR)
+               ? read_file (file, SAFEGUARD_FUND_MAX_BYTES, error)
+               : g_steal_pointer (&start);
+
+  g_autoptr (GBytes) rest = read_file (file, SAFEGUARD_FUND_MAX_BYTES - most, error);
+
+  if (rest == NULL)
+    return NULL;
+
+  return g_byte_array_free_to_bytes (
+      g_byte_array_append (g_bytes_unref_to_array (g_steal_pointer (&start)),
+                           g_bytes_get_data (rest, NULL), (guint)g_bytes_get_size (rest)));
+}
+
+/* The command's only file, if it was read early to find out whether it is a stored record. Standard
+ * input and pipes cannot be read twice. */
+static GBytes *read_early;
+
 /* The FILEs of a command line, as the door takes them. */
 typedef struct
 {
@@ -120,7 +150,8 @@ files_read (Files *self, const char *const *files, gsize most, GError **error)
       beside.name = from_stdin ? g_strdup ("standard input") : g_filename_display_name (files[i]);
       beside.path = from_stdin ? NULL : files[i];
       g_ptr_array_add (self->names, (gpointer)beside.name);
-      beside.bytes = read_file (files[i], most, error);
+      beside.bytes = read_early != NULL ? g_steal_pointer (&read_early)
+                                        : read_record (files[i], most, error);
       if (beside.bytes == NULL)
         return FALSE;
       g_ptr_array_add (self->texts, beside.bytes);
@@ -143,6 +174,25 @@ most_bytes (const SafeguardCommand *self)
   gsize limit = self->verb->max_file_bytes;
 
   return (limit != 0 ? limit : SAFEGUARD_DOCUMENT_MAX_BYTES) + 1;
+}
+
+gboolean
+safeguard_command_take_stored (SafeguardCommand *self)
+{
+  if (self->rest == NULL || self->rest[0] == NULL || self->rest[1] != NULL)
+    return FALSE;
+
+  /* A file that cannot be read is reported when it is read again. */
+  if (read_early == NULL)
+    read_early = read_record (self->rest[0], most_bytes (self), NULL);
+  safeguard_cli_end_progress ();
+  if (read_early == NULL || !safeguard_bytes_are_stored_record (read_early))
+    return FALSE;
+  if (self->national)
+    g_clear_pointer (&self->policy, g_free);
+  self->national = FALSE;
+
+  return TRUE;
 }
 
 /* An error is an answer too. (transfer full) */
@@ -590,7 +640,7 @@ safeguard_command_ask_files (SafeguardCommand *self,
 int
 safeguard_command_ask_record (SafeguardCommand *self, SafeguardCliPrint print)
 {
-  if (!safeguard_command_check_policy (self, 1, 1))
+  if (!safeguard_command_take_stored (self) && !safeguard_command_check_policy (self, 1, 1))
     return SAFEGUARD_EXIT_MISUSED;
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (self);

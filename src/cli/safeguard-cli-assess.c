@@ -144,6 +144,7 @@ const SafeguardCliVerb safeguard_cli_assess = {
       "after signs of harm were weighed; the date of a sign under events, since when it is known.\n"
       "safeguard policy show AREA lists the facts. Of a file with a case a line (JSON Lines),\n"
       "or with a list of cases, each is answered in a line.\n\n"
+      "FILE can also be a stored record, which names its own area.\n\n"
       "Examples:\n"
       "  safeguard assess \"baby with a bruise, mum's boyfriend is violent\"\n"
       "  safeguard assess --as teacher --confirm self-harm \"she has been self-harming\"\n"

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-caseload-private.h"
+#include "safeguard-cli-hints-private.h"
 
 #include <string.h>
 
@@ -133,7 +134,13 @@ make_request (const SafeguardCommand *command)
   safeguard_json_add_integer (request, "rows", 0);
   safeguard_json_add_text (request, "year", command->year);
   if (count_periods () > 1)
-    safeguard_json_add_texts (request, "period", (const char *const *)options.periods);
+    {
+      safeguard_json_set_name (request, "period");
+      safeguard_json_begin_array (request);
+      for (char **period = options.periods; *period != NULL; period++)
+        safeguard_json_put_text (request, *period);
+      safeguard_json_end_array (request);
+    }
   else if (options.periods != NULL)
     safeguard_json_add_text (request, "period", options.periods[0]);
   safeguard_json_add_boolean (request, "rolling", options.rolling);
@@ -176,8 +183,11 @@ report_error (SafeguardCommand *command, const GError *error)
 
   for (guint i = 0; path != NULL && i < G_N_ELEMENTS (keys); i++)
     if (g_str_has_prefix (path, keys[i].key))
-      return safeguard_command_misuse (command, "--%s: %s", keys[i].option,
-                                       safeguard_issue_get_message (issue));
+      {
+        g_autofree char *text = safeguard_cli_with_hints (safeguard_issue_get_message (issue));
+
+        return safeguard_command_misuse (command, "--%s: %s", keys[i].option, text);
+      }
 
   return safeguard_command_refuse (command, error);
 }

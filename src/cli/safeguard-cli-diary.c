@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-first-private.h"
+#include "safeguard-cli-stored-private.h"
 
 #include <string.h>
 
@@ -635,7 +636,7 @@ static int
 run_diary (SafeguardCommand *command)
 {
   take_calendar_options (command);
-  if (!safeguard_command_check_policy (command, 1, MANY))
+  if (!safeguard_command_check_arguments (command, 1, MANY))
     return SAFEGUARD_EXIT_MISUSED;
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
@@ -643,8 +644,8 @@ run_diary (SafeguardCommand *command)
   add_window (request);
   add_calendar (request);
 
-  return safeguard_command_ask_files (command, request, (const char *const *)command->rest,
-                                      options.ics ? print_calendar : print_diary);
+  return safeguard_command_ask_records (command, request,
+                                        options.ics ? print_calendar : print_diary);
 }
 
 /* --- duties */
@@ -827,14 +828,16 @@ print_statistics (SafeguardCommand *command, JsonObject *answer, SafeguardPage *
 static int
 run_statistics (SafeguardCommand *command)
 {
-  if (!safeguard_command_check_policy (command, 1, MANY))
+  if (!safeguard_command_check_arguments (command, 1, MANY))
     return SAFEGUARD_EXIT_MISUSED;
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 
-  return safeguard_command_ask_files (command, request, (const char *const *)command->rest,
-                                      print_statistics);
+  return safeguard_command_ask_records (command, request, print_statistics);
 }
+
+#define STORED                                                                                     \
+  "FILE can also be a stored record, which names its own area, or a folder of records.\n\n"
 
 #define FILES                                                                                      \
   "Each FILE holds one record, or a list of records, as for safeguard dispute and safeguard\n"     \
@@ -846,13 +849,13 @@ const SafeguardCliVerb safeguard_cli_diary = {
     .ask = "diary",
     .arguments = "FILE...",
     .summary = "everything that is open in many records, by due date",
-    .details
-    = FILES "Examples:\n"
-            "  safeguard diary --policy stockport --at 2019-10-16 examples/stockport/diary/*.json\n"
-            "  safeguard diary -p stockport --at 2019-10-16 --to 2019-10-31 \\\n"
-            "    examples/stockport/diary/review.json\n"
-            "  safeguard diary -p stockport --at 2019-10-16 --ics \\\n"
-            "    examples/stockport/diary/*.json > open.ics",
+    .details = FILES STORED
+    "Examples:\n"
+    "  safeguard diary --policy stockport --at 2019-10-16 examples/stockport/diary/*.json\n"
+    "  safeguard diary -p stockport --at 2019-10-16 --to 2019-10-31 \\\n"
+    "    examples/stockport/diary/review.json\n"
+    "  safeguard diary -p stockport --at 2019-10-16 --ics \\\n"
+    "    examples/stockport/diary/*.json > open.ics",
     .options = {SAFEGUARD_CLI_CASE_OPTIONS, calendar_entries, safeguard_cli_svg_options,
                 safeguard_cli_force_options},
     .run = run_diary,
@@ -904,9 +907,9 @@ const SafeguardCliVerb safeguard_cli_statistics = {
     .ask = "statistics",
     .arguments = "FILE...",
     .summary = "time in each stage, outcomes and delays across many records",
-    .details = FILES "Examples:\n"
-                     "  safeguard statistics --policy stockport --at 2020-12-31 \\\n"
-                     "    examples/stockport/disputes/*-in-2020.json",
+    .details = FILES STORED "Examples:\n"
+                            "  safeguard statistics --policy stockport --at 2020-12-31 \\\n"
+                            "    examples/stockport/disputes/*-in-2020.json",
     .options
     = {safeguard_cli_policy_options, safeguard_cli_on_options, safeguard_cli_at_options,
        safeguard_cli_known_on_options, safeguard_cli_packs_options, safeguard_cli_json_options},

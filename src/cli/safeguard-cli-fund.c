@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "safeguard-cli-stored-private.h"
 #include "safeguard-ledger-private.h"
 
 static struct
@@ -263,9 +264,11 @@ default_to_today (SafeguardCommand *command, const char *year)
 static int
 ask (SafeguardCommand *command, SafeguardCliPrint print)
 {
-  if (!safeguard_command_check_policy (command, 1, 1))
+  gboolean is_stored = safeguard_command_take_stored (command);
+
+  if (!is_stored && !safeguard_command_check_policy (command, 1, 1))
     return SAFEGUARD_EXIT_MISUSED;
-  if (command->year == NULL && safeguard_command_has_option (command, "year"))
+  if (!is_stored && command->year == NULL && safeguard_command_has_option (command, "year"))
     return safeguard_command_misuse (command, "--year is missing: which financial year?");
   if (options.format == NULL && safeguard_command_has_option (command, "format"))
     return safeguard_command_misuse (command, "--format is missing: hledger, ledger or beancount?");
@@ -315,6 +318,7 @@ const SafeguardCliVerb safeguard_cli_fund_statement = {
       "reserved, reservation-posted, reservation-voided, case-submitted, tested, decided, signed,\n"
       "committed, released, reserve-added, reserve-drawn, carried-forward, corrected, entry,\n"
       "period-locked, price-index, contributions-agreed. Amounts are whole pence.\n\n"
+      "FILE can also be a stored record, which names its own area.\n\n"
       "Examples:\n"
       "  safeguard fund statement --policy stockport --year 2017-18 \\\n"
       "    examples/stockport-2017-18/fund.json\n"

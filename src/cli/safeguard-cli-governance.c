@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-private.h"
+#include "safeguard-cli-stored-private.h"
 
 /* Ways shown on the first screen; --explain has them all. */
 #define FIRST_WAYS 3
@@ -105,6 +106,9 @@ run_meeting (SafeguardCommand *command)
 static int
 run_vote (SafeguardCommand *command)
 {
+  if (command->at != NULL && !safeguard_command_take_stored (command))
+    return safeguard_command_misuse (command, "it does not take --at, except for a stored record");
+
   return safeguard_command_ask_record (command, print_vote);
 }
 
@@ -123,6 +127,7 @@ const SafeguardCliVerb safeguard_cli_meeting = {
       "A substitute counts only with equivalent authority on record. With --at the ruling\n"
       "is of who was there at that moment. safeguard policy show --section\n"
       "governance AREA lists the bodies.\n\n"
+      "FILE can also be a stored record, which names its own area.\n\n"
       "Examples:\n"
       "  safeguard meeting --policy stockport meeting.json\n"
       "  safeguard meeting --policy stockport --at 2019-10-15T11:30 --explain meeting.json",
@@ -141,11 +146,10 @@ const SafeguardCliVerb safeguard_cli_vote = {
       "   \"votes\": {AGENCY: \"yes|no|abstain|absent\", ...}, \"conflicts\": [AGENCY...],\n"
       "   \"events\": [{\"type\": \"signed-off\", \"at\": TIME, \"by\": ACTOR}]}\n"
       "safeguard policy show --section governance AREA lists the votes, and who has one.\n\n"
+      "FILE can also be a stored record, which names its own area.\n\n"
       "Examples:\n"
       "  safeguard vote --policy cheshire-west-and-chester --on 2019-10-01 vote.json\n"
       "  safeguard vote --policy cheshire-west-and-chester --explain --json vote.json",
-    .options
-    = {safeguard_cli_policy_options, safeguard_cli_on_options, safeguard_cli_known_on_options,
-       safeguard_cli_packs_options, safeguard_cli_json_options, safeguard_cli_explain_options},
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS},
     .run = run_vote,
 };

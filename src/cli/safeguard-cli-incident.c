@@ -74,6 +74,7 @@ const SafeguardCliVerb safeguard_cli_incident = {
       "  {\"aware\": {\"local-authority\": TIME, \"partners\": TIME}, \"notified\": TIME,\n"
       "   \"present\": [FACT...], \"absent\": [FACT...], \"events\": {EVENT: TIME}}\n"
       "safeguard policy show --section facts AREA lists the facts.\n\n"
+      "FILE can also be a stored record, which names its own area.\n\n"
       "Examples:\n"
       "  safeguard incident \"baby found dead this morning, bruises on his head\"\n"
       "  safeguard incident incident.json\n"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include <string.h>
 
-#include "safeguard-cli-private.h"
+#include "safeguard-cli-hints-private.h"
 
 /* What the user typed for each part of the request: its line and column mean nothing to them. */
 static const struct
@@ -60,6 +60,8 @@ safeguard_cli_place_of (JsonObject *issue)
 void
 safeguard_cli_print_issue (JsonObject *issue, SafeguardPage *page)
 {
+  safeguard_cli_add_hints (issue);
+
   g_autofree char *place = safeguard_cli_place_of (issue);
   const char *severity = safeguard_json_text (issue, "severity");
   const char *nearest = safeguard_json_text (issue, "nearest");

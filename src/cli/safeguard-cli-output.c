@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-output-private.h"
+#include "safeguard-cli-hints-private.h"
 
 #include <string.h>
 #include <sys/stat.h>
@@ -16,7 +17,11 @@ safeguard_command_refuse (SafeguardCommand *command, const GError *error)
       puts (text);
     }
   else
-    safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
+    {
+      g_autofree char *text = safeguard_cli_with_hints (error->message);
+
+      safeguard_cli_print_line (stderr, "safeguard: %s", text);
+    }
 
   return SAFEGUARD_EXIT_REFUSED;
 }

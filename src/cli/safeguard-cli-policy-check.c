@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "safeguard-cli-private.h"
+#include "safeguard-cli-hints-private.h"
 #include "safeguard-cli-system-private.h"
 #include "safeguard-glib-private.h"
 #include "safeguard-request-private.h"
@@ -413,6 +414,7 @@ print_explained (SafeguardCommand *command, JsonObject *answer, SafeguardPage *p
                             safeguard_json_text (code, "meaning"));
   if (example != NULL)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  For example: ", example);
+  safeguard_cli_add_hints (code);
   safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN,
                             "  What to do:  ", safeguard_json_text (code, "remedy"));
 }

@@ -192,6 +192,7 @@ const SafeguardCliVerb safeguard_cli_dispute = {
       "withdrawn, at-risk, at-risk-ended, immediate-risk, immediate-risk-ended, paused,\n"
       "resumed, redated.\n"
       "An event may have an \"id\", and \"recorded\": when it was written down.\n\n"
+      "FILE can also be a stored record, which names its own area.\n\n"
       "Examples:\n"
       "  safeguard dispute \"school disagrees with social care, raised on Monday\"\n"
       "  safeguard dispute --policy stockport dispute.json\n"
@@ -212,6 +213,7 @@ const SafeguardCliVerb safeguard_cli_review = {
       "AGENCY}, ...]}\n"
       "With \"vote\", as for 'safeguard vote', the partners' view on notifying stands beside it.\n"
       "safeguard policy show --section procedures AREA lists the events.\n\n"
+      "FILE can also be a stored record, which names its own area.\n\n"
       "Examples:\n"
       "  safeguard review review.json\n"
       "  safeguard review --policy stockport --at 2019-10-25T09:00 --explain review.json",

@@ -62,6 +62,8 @@ safeguard_sources += files(
   'safeguard-response.c',
   'safeguard-scenario.c',
   'safeguard-scenarios.c',
+  'safeguard-stored-answer.c',
+  'safeguard-stored-input.c',
   'safeguard-who-page.c',
 )
 ruling_schema = files('safeguard-ruling.schema.json')

@@ -145,8 +145,7 @@ read_threshold (const SafeguardNode *root, SafeguardIssueLog *log)
   if (read_number (node, 2, "the smallest number to publish, which must be 2 or more", log,
                    &threshold)
       && !publish)
-    reject (node, log,
-            "this only applies to published figures. Add --publish (in JSON, 'publish')");
+    reject (node, log, "this only applies to published figures. Set 'publish' as well");
 
   return publish ? (guint)threshold : 0;
 }
@@ -159,8 +158,7 @@ safeguard_caseload_request_check_picture (const SafeguardCaseloadRequest *self)
   if (self->tables.threshold > 0)
     return "the picture shows small numbers, so it cannot be published";
   if (self->periods != NULL || self->said.rolling)
-    return "the picture compares years to 31 March. Leave out --period and --rolling (in JSON, "
-           "'period' and 'rolling')";
+    return "the picture compares years to 31 March. Leave out 'period' and 'rolling'";
 
   return NULL;
 }

@@ -145,9 +145,7 @@ has_open_clock (SafeguardProceedingRuling *ruling)
 static SafeguardProceedingRuling *
 find_matter (const SafeguardKeptRecord *record)
 {
-  SafeguardProceedingRuling *ruling = SAFEGUARD_IS_PROCEEDING_RULING (record->ruling)
-                                          ? SAFEGUARD_PROCEEDING_RULING (record->ruling)
-                                          : NULL;
+  SafeguardProceedingRuling *ruling = safeguard_ruling_find_proceeding (record->ruling);
 
   if (ruling == NULL || ruling->progress->outcome != NULL
       || ruling->progress->stage == SAFEGUARD_NO_STAGE || has_open_clock (ruling))
@@ -342,9 +340,9 @@ alarm_clear (gpointer alarm)
 }
 
 static void
-add_alarms (GArray *alarms, const SafeguardKeptRecord *record)
+add_alarms (GArray *alarms, const char *record, SafeguardRuling *ruling)
 {
-  const GPtrArray *findings = safeguard_ruling_peek_own_findings (record->ruling);
+  const GPtrArray *findings = safeguard_ruling_peek_own_findings (ruling);
 
   for (guint i = 0; i < findings->len; i++)
     for (guint code = 0; code < G_N_ELEMENTS (alarm_codes); code++)
@@ -354,30 +352,94 @@ add_alarms (GArray *alarms, const SafeguardKeptRecord *record)
         if (strcmp (safeguard_finding_get_code (finding), alarm_codes[code]) != 0)
           continue;
 
-        Alarm alarm = {record->id, code, g_strdup (say_alarm (findings, finding))};
+        Alarm alarm = {record, code, g_strdup (say_alarm (findings, finding))};
 
         g_array_append_val (alarms, alarm);
       }
 }
 
-/* A ruling keeps its findings once it is asked for them, and is twice as large then. So each is let
- * go of as soon as it was asked, unless there is more to tell of it than the diary holds. */
-static GArray *
-take_alarms (const GPtrArray *records)
+static gboolean
+has_started_clock (SafeguardRuling *ruling)
 {
-  GArray *alarms = g_array_new (FALSE, FALSE, sizeof (Alarm));
+  g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (ruling);
 
-  g_array_set_clear_func (alarms, alarm_clear);
-  for (guint i = 0; i < records->len; i++)
+  for (guint i = 0; i < g_list_model_get_n_items (clocks); i++)
+    if (SAFEGUARD_CLOCK (safeguard_list_peek (clocks, i))->started.day != 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* A result's summary has the alarm in the right words if it depends on a note. A concern that needs
+ * action today is an alarm too, until a timescale starts and puts it in the diary. */
+static void
+add_result_alarms (GArray *alarms, const char *record, SafeguardRuling *result)
+{
+  guint first = alarms->len;
+  gboolean is_concern = SAFEGUARD_IS_LEVEL_RULING (result->lead);
+
+  for (guint i = 0; i < result->parts->len; i++)
+    add_alarms (alarms, record, result->parts->pdata[i]);
+  if (alarms->len == first && !is_concern && result->lead != NULL && result->lead->notes == NULL)
+    return;
+
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (result);
+  gboolean is_danger = safeguard_summary_is_danger (summary);
+
+  if (is_danger
+      || (alarms->len == first && is_concern && !has_started_clock (result)
+          && safeguard_summary_get_urgency (summary) >= SAFEGUARD_URGENCY_TODAY))
     {
-      SafeguardKeptRecord *record = g_ptr_array_index (records, i);
+      Alarm alarm
+          = {record, is_danger ? 0 : 1, g_strdup (safeguard_summary_get_headline (summary))};
 
-      add_alarms (alarms, record);
-      if (find_matter (record) == NULL && !SAFEGUARD_IS_DUTIES_RULING (record->ruling))
-        g_clear_object (&record->ruling);
+      g_array_set_size (alarms, first);
+      g_array_append_val (alarms, alarm);
     }
+}
 
-  return alarms;
+/* What is gathered from the records, one at a time. */
+typedef struct
+{
+  SafeguardDiary *diary;
+  GArray *alarms;
+} Gathered;
+
+static Gathered
+gathered_new (void)
+{
+  Gathered self = {safeguard_diary_new (), g_array_new (FALSE, FALSE, sizeof (Alarm))};
+
+  g_array_set_clear_func (self.alarms, alarm_clear);
+
+  return self;
+}
+
+static void
+gathered_clear (Gathered *self)
+{
+  g_object_unref (self->diary);
+  g_array_unref (self->alarms);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Gathered, gathered_clear)
+
+/* A ruling is large once it has its findings, so it is kept only if the answer needs more of it. */
+static gboolean
+gather (SafeguardKeptRecord *record, gpointer data, GError **error)
+{
+  Gathered *self = data;
+
+  if (!safeguard_diary_put (self->diary, record->id, record->ruling, error))
+    return FALSE;
+  if (record->ruling->parts != NULL)
+    add_result_alarms (self->alarms, record->id, record->ruling);
+  else
+    add_alarms (self->alarms, record->id, record->ruling);
+  if (!SAFEGUARD_IS_DUTIES_RULING (record->ruling))
+    g_set_object (&record->ruling, (SafeguardRuling *)find_matter (record));
+
+  return TRUE;
 }
 
 static void
@@ -547,14 +609,15 @@ read_stamp (SafeguardRequest *request)
 /* @at may be NULL: then nothing is said to be overdue. */
 static gboolean
 write_diary (SafeguardRequest *request,
-             SafeguardDiary *diary,
+             const Gathered *gathered,
              const GPtrArray *records,
              const Window *window,
              GDateTime *at,
              SafeguardJson *builder,
              GError **error)
 {
-  g_autoptr (GArray) alarms = take_alarms (records);
+  SafeguardDiary *diary = gathered->diary;
+  const GArray *alarms = gathered->alarms;
   g_autoptr (GPtrArray) policies = list_policies (records);
   g_autoptr (GDateTime) stamp = read_stamp (request);
   SafeguardMoment moment
@@ -608,19 +671,19 @@ safeguard_door_diary (SafeguardRequest *request, SafeguardJson *builder, GError 
 {
   Window window = {NULL, NULL, FALSE};
   gboolean good = read_window (request, &window, error);
-  g_autoptr (GPtrArray) records = good ? safeguard_request_judge_records (request, error) : NULL;
-  g_autoptr (SafeguardDiary) diary
-      = records != NULL ? safeguard_kept_records_make_diary (records, error) : NULL;
+  g_auto (Gathered) gathered = gathered_new ();
+  g_autoptr (GPtrArray) records
+      = good ? safeguard_request_judge_each (request, gather, &gathered, error) : NULL;
 
-  if (diary != NULL)
+  if (records != NULL)
     {
       g_autoptr (GDateTime) at = safeguard_request_get_moment (request);
 
-      good = write_diary (request, diary, records, &window, at, builder, error);
+      good = write_diary (request, &gathered, records, &window, at, builder, error);
     }
   window_clear (&window);
 
-  return good && diary != NULL;
+  return good && records != NULL;
 }
 
 /* --- the duties of the partnership itself */
@@ -694,7 +757,7 @@ write_duties (SafeguardRequest *request,
               GError **error)
 {
   g_autoptr (SafeguardRuling) duties = judge_duties (request, policy, error);
-  g_autoptr (SafeguardDiary) diary = safeguard_diary_new ();
+  g_auto (Gathered) gathered = gathered_new ();
   g_autoptr (GDateTime) at = safeguard_moment_to_date_time (&request->at);
   g_autoptr (GPtrArray) records = g_ptr_array_new ();
   SafeguardKeptRecord record = {safeguard_policy_get_area (policy), policy, duties};
@@ -710,8 +773,8 @@ write_duties (SafeguardRequest *request,
 
   summarised.summary = summary;
 
-  gboolean good = safeguard_diary_put (diary, record.id, duties, error)
-                  && write_diary (request, diary, records, &summarised, at, builder, error);
+  gboolean good = gather (&record, &gathered, error)
+                  && write_diary (request, &gathered, records, &summarised, at, builder, error);
 
   g_clear_object (&record.ruling);
 
@@ -733,21 +796,27 @@ safeguard_door_duties (SafeguardRequest *request, SafeguardJson *builder, GError
 
 /* --- statistics */
 
+static gboolean
+count_record (SafeguardKeptRecord *record, gpointer statistics, GError **error)
+{
+  SafeguardProceedingRuling *ruling = safeguard_ruling_find_proceeding (record->ruling);
+
+  if (ruling != NULL)
+    safeguard_statistics_add (statistics, ruling);
+  g_clear_object (&record->ruling);
+
+  return TRUE;
+}
+
 gboolean
 safeguard_door_statistics (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
-  g_autoptr (GPtrArray) records = safeguard_request_judge_records (request, error);
   g_autoptr (SafeguardStatistics) statistics = safeguard_statistics_new ();
+  g_autoptr (GPtrArray) records
+      = safeguard_request_judge_each (request, count_record, statistics, error);
 
   if (records == NULL)
     return FALSE;
-  for (guint i = 0; i < records->len; i++)
-    {
-      const SafeguardKeptRecord *record = g_ptr_array_index (records, i);
-
-      if (SAFEGUARD_IS_PROCEEDING_RULING (record->ruling))
-        safeguard_statistics_add (statistics, SAFEGUARD_PROCEEDING_RULING (record->ruling));
-    }
   safeguard_statistics_write (statistics, builder);
 
   g_autoptr (GListModel) holders = safeguard_statistics_get_holders (statistics);

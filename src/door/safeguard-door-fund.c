@@ -4,6 +4,7 @@
 #include "safeguard-answer-summary-private.h"
 #include "safeguard-fund-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-stored-input-private.h"
 
 /* The verbs on a fund: its statement, what is wrong with it, an export. */
 
@@ -11,6 +12,23 @@
 static gboolean
 read_year (SafeguardRequest *request, char **year, SafeguardDayNumber *day, GError **error)
 {
+  SafeguardDayNumber asked = request->at.day != 0 ? request->at.day
+                             : request->on != 0   ? request->on
+                                                  : request->today;
+
+  /* A stored record defaults to the year that contains the date, as it does when evaluated. */
+  if (safeguard_node_get (request->root, "year") == NULL && asked != 0
+      && safeguard_request_has_stored_input (request))
+    {
+      SafeguardMoment end = safeguard_moment_from_day (asked);
+
+      if (request->at.day == 0)
+        request->at = safeguard_moment_from_instant (safeguard_moment_end (&end));
+      *year = safeguard_financial_year_to_text (safeguard_day_number_get_financial_year (asked));
+      *day = safeguard_financial_year_begin (safeguard_day_number_get_financial_year (asked));
+      return TRUE;
+    }
+
   const SafeguardNode *node = safeguard_node_require (request->root, "year", request->log);
   const char *text = safeguard_node_as_text (node, request->log);
   gint parsed;
@@ -34,7 +52,6 @@ rule (SafeguardRequest *request, GError **error)
   g_autofree char *year = NULL;
   g_autoptr (SafeguardPolicy) policy = NULL;
   g_autoptr (SafeguardFund) fund = NULL;
-  g_autoptr (GDateTime) at = safeguard_moment_to_clock (&request->at);
   SafeguardFunding *funding = NULL;
   SafeguardDayNumber day;
 
@@ -43,6 +60,8 @@ rule (SafeguardRequest *request, GError **error)
   fund = safeguard_fund_read (request, day, &funding, &policy, error);
   if (fund == NULL)
     return NULL;
+
+  g_autoptr (GDateTime) at = safeguard_moment_to_clock (&request->at);
 
   return safeguard_funding_assess_at (funding, fund, year, at, error);
 }

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-fund-read-private.h"
 
+#include "safeguard-event-error-private.h"
 #include "safeguard-fund-private.h"
 #include "safeguard-fund-text-private.h"
 #include "safeguard-request-keys-private.h"
+#include "safeguard-stored-input-private.h"
 
 #include <string.h>
 
@@ -20,8 +22,9 @@ struct _SafeguardFundEntries
 {
   const SafeguardNode *list; /* in the request; NULL: the events are those of a text, or none */
   SafeguardFundText *text;
-  GPtrArray *events; /* of SafeguardEvent */
-  GArray *places;    /* of Place, one an event */
+  GPtrArray *events;           /* of SafeguardEvent */
+  GArray *places;              /* of Place, one an event */
+  SafeguardStoredInput stored; /* its name is set if the events came from a stored record */
 };
 
 static SafeguardFundEntries *
@@ -158,6 +161,24 @@ read_text (SafeguardRequest *request, const char *name, GBytes *bytes, GError **
   return g_steal_pointer (&self);
 }
 
+/* --- a stored record */
+
+static SafeguardFundEntries *
+read_stored (SafeguardRequest *request, const SafeguardStoredInput *stored, GError **error)
+{
+  GPtrArray *events = safeguard_stored_input_read_fund (stored, request, error);
+
+  if (events == NULL)
+    return NULL;
+
+  SafeguardFundEntries *self = entries_new (NULL);
+
+  g_ptr_array_extend_and_steal (self->events, events);
+  self->stored = (SafeguardStoredInput){stored->name, NULL, stored->node};
+
+  return self;
+}
+
 /* --- a request */
 
 static SafeguardFundEntries *
@@ -166,7 +187,10 @@ read_entries (SafeguardRequest *request, GError **error)
   const SafeguardNode *text = safeguard_node_get (request->root, "input-text");
   const SafeguardNode *name = safeguard_node_get (request->root, "input-name");
   const SafeguardNode *list;
+  g_auto (SafeguardStoredInput) stored = {NULL};
 
+  if (safeguard_stored_input_from_request (&stored, request))
+    return read_stored (request, &stored, error);
   if (request->n_beside > 0)
     return read_text (request, request->beside->name, request->beside->bytes, error);
   if (text != NULL)
@@ -301,6 +325,16 @@ safeguard_fund_get_policy_of_year (SafeguardRequest *request, SafeguardDayNumber
 static void
 place_refused (const SafeguardFundEntries *self, guint event, GError *failure, GError **error)
 {
+  if (self->stored.name != NULL)
+    {
+      SafeguardEvent *refused = self->events->pdata[event];
+
+      safeguard_error_explain_event (&failure, refused, safeguard_event_get_id (refused));
+      g_propagate_error (error, failure);
+      safeguard_stored_input_place (&self->stored, error);
+      return;
+    }
+
   const Place *place = &g_array_index (self->places, Place, event);
   g_autoptr (SafeguardDocument) document
       = safeguard_fund_text_read (self->text, &place->part, NULL);
@@ -424,6 +458,11 @@ safeguard_fund_read (SafeguardRequest *request,
 SafeguardFundEntries *
 safeguard_fund_read_record (SafeguardRequest *request, GError **error)
 {
+  g_auto (SafeguardStoredInput) stored = {NULL};
+
+  if (request->n_beside > 0 && safeguard_stored_input_from_request (&stored, request))
+    return read_stored (request, &stored, error);
+
   return request->n_beside > 0
              ? read_text (request, request->beside->name, request->beside->bytes, error)
              : entries_new (safeguard_node_get (request->root, "entries"));

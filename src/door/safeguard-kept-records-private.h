@@ -7,14 +7,25 @@
 /* One record of those that a diary keeps, judged by its own policy. */
 typedef struct
 {
-  const char *id;          /* borrowed from the request */
+  const char *id;          /* borrowed from the request, or @own_id */
   SafeguardPolicy *policy; /* of the day of the first thing that happened */
   SafeguardRuling *ruling; /* NULL once the answer has all that it needs of it */
+  char *own_id;            /* of a stored record; otherwise NULL */
 } SafeguardKeptRecord;
+
+/* Takes what the answer needs from @record, and may then drop its ruling to save memory. */
+typedef gboolean (*SafeguardKeepFunc) (SafeguardKeptRecord *record, gpointer data, GError **error);
 
 /* Judges each of the records that the request gives, for its moment. Two records of one id are
  * refused. (transfer full): of SafeguardKeptRecord; NULL with an error. */
 GPtrArray *safeguard_request_judge_records (SafeguardRequest *request, GError **error);
+/* The same, calling @keep for each record as soon as it has been evaluated. */
+GPtrArray *safeguard_request_judge_each (SafeguardRequest *request,
+                                         SafeguardKeepFunc keep,
+                                         gpointer data,
+                                         GError **error);
+/* The review, dispute or other process in @ruling, which may be a SafeguardResult; or NULL. */
+SafeguardProceedingRuling *safeguard_ruling_find_proceeding (SafeguardRuling *ruling);
 /* (transfer full) */
 SafeguardDiary *safeguard_kept_records_make_diary (const GPtrArray *records, GError **error);
 /* The moment that is asked for, or the end of today; NULL if the request has neither. (transfer

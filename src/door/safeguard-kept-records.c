@@ -3,6 +3,9 @@
 
 #include "safeguard-funding-private.h"
 #include "safeguard-ledger-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-result-private.h"
+#include "safeguard-stored-input-private.h"
 
 #include <string.h>
 
@@ -11,6 +14,7 @@ kept_record_free (SafeguardKeptRecord *record)
 {
   g_clear_object (&record->policy);
   g_clear_object (&record->ruling);
+  g_free (record->own_id);
   g_free (record);
 }
 
@@ -209,38 +213,206 @@ check_size (gsize size, GError **error)
   return FALSE;
 }
 
+SafeguardProceedingRuling *
+safeguard_ruling_find_proceeding (SafeguardRuling *ruling)
+{
+  for (guint i = 0; ruling != NULL && ruling->parts != NULL && i < ruling->parts->len; i++)
+    if (SAFEGUARD_IS_PROCEEDING_RULING (ruling->parts->pdata[i]))
+      return ruling->parts->pdata[i];
+
+  return SAFEGUARD_IS_PROCEEDING_RULING (ruling) ? SAFEGUARD_PROCEEDING_RULING (ruling) : NULL;
+}
+
+/* The records of one request, while they are evaluated. */
+typedef struct
+{
+  SafeguardRequest *request;
+  SafeguardKeepFunc keep;
+  gpointer data;
+  GPtrArray *records;
+  GHashTable *ids;     /* from an id to the interned area and kind of a stored record, or NULL */
+  GHashTable *areas;   /* from a name to its SafeguardArea */
+  GPtrArray *warnings; /* of SafeguardIssue */
+  gboolean has_older;  /* a record was not in the stored format */
+  gsize size;
+} Batch;
+
+static void
+batch_clear (Batch *self)
+{
+  g_clear_pointer (&self->records, g_ptr_array_unref);
+  g_hash_table_unref (self->ids);
+  g_hash_table_unref (self->areas);
+  g_ptr_array_unref (self->warnings);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Batch, batch_clear)
+
+static gboolean
+add_id (Batch *self, const char *id, const char *owner, GError **error)
+{
+  if (g_hash_table_insert (self->ids, (gpointer)id, (gpointer)owner))
+    return TRUE;
+  safeguard_error_set (error, SAFEGUARD_ERROR_DUPLICATE_ID, NULL, NULL,
+                       "two records have the id '%.80s'", id);
+
+  return FALSE;
+}
+
+/* The answer has no use for the timescales of a stored record that have not started. */
+static gboolean
+finish_record (Batch *self, SafeguardKeptRecord *record, GError **error)
+{
+  g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (record->ruling);
+
+  for (guint i = 0, n = g_list_model_get_n_items (clocks); i < n; i++)
+    if (record->own_id == NULL || self->keep == NULL
+        || safeguard_clock_get_state (safeguard_list_peek (clocks, i))
+               != SAFEGUARD_CLOCK_STATE_NOT_STARTED)
+      self->size += CLOCK_SIZE;
+
+  return check_size (self->size, error)
+         && (self->keep == NULL || self->keep (record, self->data, error));
+}
+
+/* Areas, and kinds of record, number their records separately. So an id that another of them has
+ * used gets its area and kind added. */
+static gboolean
+name_stored (Batch *self, SafeguardKeptRecord *record, SafeguardResult *result, GError **error)
+{
+  g_autofree char *words
+      = g_strdup_printf ("%s %s", safeguard_area_get_id (result->context.area), result->kind->name);
+  const char *owner = g_intern_string (words);
+  const char *other = g_hash_table_lookup (self->ids, result->context.id);
+
+  record->id = record->own_id = other != NULL && other != owner
+                                    ? g_strdup_printf ("%s (%s)", result->context.id, owner)
+                                    : g_strdup (result->context.id);
+
+  return add_id (self, record->id, owner, error);
+}
+
+static gboolean
+add_stored (Batch *self, const SafeguardStoredInput *input, GError **error)
+{
+  g_autoptr (SafeguardAreaRecord) loaded
+      = safeguard_stored_input_load (input, self->request, self->areas, error);
+  SafeguardResult *result
+      = loaded != NULL ? safeguard_stored_input_evaluate (input, self->request, loaded, error)
+                       : NULL;
+
+  if (result == NULL)
+    return FALSE;
+
+  SafeguardKeptRecord *record = g_new0 (SafeguardKeptRecord, 1);
+
+  record->ruling = SAFEGUARD_RULING (result);
+  record->policy = g_object_ref (result->context.policy);
+  g_ptr_array_add (self->records, record);
+  if (!name_stored (self, record, result, error))
+    return safeguard_stored_input_place (input, error);
+  for (guint i = 0; result->warnings != NULL && i < result->warnings->len; i++)
+    {
+      g_autofree char *message
+          = g_strdup_printf ("%s: %s", record->id, (const char *)result->warnings->pdata[i]);
+
+      /* The message of an issue has no full stop. */
+      if (g_str_has_suffix (message, "."))
+        message[strlen (message) - 1] = '\0';
+      g_ptr_array_add (
+          self->warnings,
+          safeguard_issue_new (SAFEGUARD_ERROR_WRONG_VALUE, SAFEGUARD_ISSUE_SEVERITY_WARNING,
+                               &(SafeguardPlace){.source = input->name}, NULL, message));
+    }
+
+  return finish_record (self, record, error);
+}
+
+static gboolean
+add_node (Batch *self, const SafeguardNode *node, GError **error)
+{
+  g_auto (SafeguardStoredInput) stored = {NULL};
+
+  if (safeguard_stored_input_from_node (&stored, node))
+    return add_stored (self, &stored, error);
+
+  SafeguardKeptRecord *record = kept_record_new (self->request, node, error);
+
+  if (record == NULL)
+    return FALSE;
+  self->has_older = TRUE;
+  g_ptr_array_add (self->records, record);
+  if (add_id (self, record->id, NULL, error))
+    return finish_record (self, record, error);
+  safeguard_request_locate (safeguard_node_get (node, "id"), error);
+
+  return FALSE;
+}
+
+/* Reads the inputs of the request, or the texts in @texts if there are any. */
+static gboolean
+add_inputs (Batch *self, const GArray *texts, GError **error)
+{
+  SafeguardRequest *request = self->request;
+  const SafeguardBeside *all = request->beside;
+  guint n_all = request->n_beside;
+  gsize size;
+
+  request->beside = (const SafeguardBeside *)(void *)texts->data;
+  request->n_beside = texts->len;
+
+  g_autoptr (GPtrArray) nodes = safeguard_request_read_inputs (request, MAX_SIZE, &size, error);
+
+  request->beside = all;
+  request->n_beside = n_all;
+  self->size += size;
+  if (nodes == NULL || !check_size (self->size, error))
+    return FALSE;
+  for (guint i = 0; i < nodes->len; i++)
+    if (!add_node (self, nodes->pdata[i], error))
+      return FALSE;
+
+  return TRUE;
+}
+
+GPtrArray *
+safeguard_request_judge_each (SafeguardRequest *request,
+                              SafeguardKeepFunc keep,
+                              gpointer data,
+                              GError **error)
+{
+  g_auto (Batch) self
+      = {.request = request,
+         .keep = keep,
+         .data = data,
+         .records = g_ptr_array_new_with_free_func ((GDestroyNotify)kept_record_free),
+         .ids = g_hash_table_new (g_str_hash, g_str_equal),
+         .areas = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_object_unref),
+         .warnings = g_ptr_array_new_with_free_func (g_object_unref)};
+  g_autoptr (GArray) others = g_array_new (FALSE, FALSE, sizeof (SafeguardBeside));
+
+  /* A text that is one stored record is parsed, evaluated and dropped before the next. */
+  for (guint i = 0; i < request->n_beside; i++)
+    {
+      const SafeguardBeside *text = &request->beside[i];
+      g_auto (SafeguardStoredInput) stored = {NULL};
+
+      if (!safeguard_stored_input_from_bytes (&stored, text->name, text->bytes))
+        g_array_append_vals (others, text, 1);
+      else if (!add_stored (&self, &stored, error))
+        return NULL;
+    }
+  if ((others->len > 0 || request->n_beside == 0) && !add_inputs (&self, others, error))
+    return NULL;
+  g_ptr_array_extend (request->left_out, self.warnings, safeguard_list_copy_object, NULL);
+  /* Stored records always use the model arrangements. */
+  request->model = request->model || !self.has_older;
+
+  return g_steal_pointer (&self.records);
+}
+
 GPtrArray *
 safeguard_request_judge_records (SafeguardRequest *request, GError **error)
 {
-  gsize size;
-  g_autoptr (GPtrArray) nodes = safeguard_request_read_inputs (request, MAX_SIZE, &size, error);
-  g_autoptr (GPtrArray) records = g_ptr_array_new_with_free_func ((GDestroyNotify)kept_record_free);
-  g_autoptr (GHashTable) ids = g_hash_table_new (g_str_hash, g_str_equal);
-
-  if (nodes == NULL || !check_size (size, error))
-    return NULL;
-  for (guint i = 0; i < nodes->len; i++)
-    {
-      const SafeguardNode *node = g_ptr_array_index (nodes, i);
-      SafeguardKeptRecord *record = kept_record_new (request, node, error);
-
-      if (record == NULL)
-        return NULL;
-      g_ptr_array_add (records, record);
-      if (!g_hash_table_add (ids, (gpointer)record->id))
-        {
-          safeguard_error_set (error, SAFEGUARD_ERROR_DUPLICATE_ID, NULL, NULL,
-                               "two records have the id '%.80s'", record->id);
-          safeguard_request_locate (safeguard_node_get (node, "id"), error);
-          return NULL;
-        }
-
-      g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (record->ruling);
-
-      size += (gsize)CLOCK_SIZE * g_list_model_get_n_items (clocks);
-      if (!check_size (size, error))
-        return NULL;
-    }
-
-  return g_steal_pointer (&records);
+  return safeguard_request_judge_each (request, NULL, NULL, error);
 }

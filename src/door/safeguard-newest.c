@@ -3,6 +3,7 @@
 
 #include "safeguard-phrase-private.h"
 #include "safeguard-request-types-private.h"
+#include "safeguard-stored-input-private.h"
 
 void
 safeguard_newest_clear (SafeguardNewest *self)
@@ -29,7 +30,8 @@ judge (SafeguardNewest *self, SafeguardRequest *request)
 {
   const SafeguardRecordKind *kind = safeguard_request_type_find_kind (request->verb);
 
-  if (kind == NULL || !kind->is_of_child)
+  /* A stored record is compared with the newest packs when it is evaluated. */
+  if (kind == NULL || !kind->is_of_child || safeguard_request_has_stored_input (request))
     return;
   request->spares = request->leaves_out && kind->spares;
   if (!safeguard_request_read_input (request, kind->keys, NULL)

@@ -10,6 +10,7 @@
 #include "safeguard-newest-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-request-note-private.h"
+#include "safeguard-stored-input-private.h"
 
 /* Every kind of record, once. A new kind is one entry and the function that judges it. A RECORD
  * line in safeguard-request-types.def gives it a request type. */
@@ -481,7 +482,11 @@ safeguard_door_judge (SafeguardRequest *request,
   gboolean needs_record
       = kind->alone == NULL || safeguard_node_get (request->root, kind->alone) == NULL;
   const SafeguardVerbKeys own = {day_key, kind->keys, needs_record ? NULL : kind->alone};
+  g_auto (SafeguardStoredInput) stored = {NULL};
 
+  if (needs_record && safeguard_stored_input_from_request (&stored, request))
+    return safeguard_stored_input_answer (&stored, request, builder, error)
+           && safeguard_request_check_unread (request, &own, error);
   request->spares = request->leaves_out && kind->spares;
   if (needs_record && !safeguard_request_read_input (request, kind->keys, error))
     return FALSE;

@@ -13,6 +13,7 @@
 #include "safeguard-record-read-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-request-note-private.h"
+#include "safeguard-stored-input-private.h"
 #include "safeguard-words-private.h"
 #include "safeguard-whole-number-private.h"
 
@@ -360,8 +361,8 @@ get_asked_area (SafeguardPolicy *policy)
 }
 
 /* What an area is answered by is told once, whatever days its records are of. */
-static void
-add_stand_in (SafeguardRequest *request, SafeguardPolicy *policy)
+void
+safeguard_request_add_stand_in (SafeguardRequest *request, SafeguardPolicy *policy)
 {
   const char *asked = get_asked_area (policy);
 
@@ -399,7 +400,7 @@ safeguard_request_get_policy_of (SafeguardRequest *request,
   if (policy == NULL)
     return NULL;
   if (safeguard_policy_get_notice (policy) != NULL)
-    add_stand_in (request, policy);
+    safeguard_request_add_stand_in (request, policy);
   if (safeguard_pack_get_in_part (safeguard_layers_get_own (safeguard_policy_peek_layers (policy)))
       != NULL)
     g_set_object (&request->in_part, policy);
@@ -421,7 +422,7 @@ safeguard_request_get_national (SafeguardRequest *request, SafeguardPolicy *poli
   national = safeguard_policy_take_for_place (national, safeguard_layers_get_place (layers));
   /* It answers in place of what may itself have stood in. */
   g_ptr_array_remove (request->stand_ins, policy);
-  add_stand_in (request, national);
+  safeguard_request_add_stand_in (request, national);
 
   return national;
 }

@@ -143,13 +143,23 @@ safeguard_fund_append_to_text (const char *name,
   length = safeguard_fund_text_without_cut_letter (bytes, length);
   if (!safeguard_encoding_decode (name, &bytes, &length, &converted, error))
     return NULL;
+  /* The program that owns a stored record counts its events to detect a conflicting save. */
+  if (g_strstr_len (bytes, (gssize)length, "\"safeguard-record\"") != NULL)
+    {
+      issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_FILE_UNWRITABLE, &place,
+          "the file is a stored record, so no events were added to it",
+          "Get the events without appending them, and add them in the program that keeps the "
+          "record.");
+      safeguard_error_set_issue (error, issue);
+      return NULL;
+    }
   if (!find_slot (bytes, bytes + length, &slot))
     {
       issue = safeguard_issue_new_advised (
           SAFEGUARD_ERROR_MALFORMED_TEXT, &place,
           "events are added to JSON alone, one event a line or in a list",
-          "Keep the fund as JSON; or name it by --fund, and add the events that are printed to it "
-          "by hand.");
+          "Keep the fund as JSON. Get the events without appending them, and add them by hand.");
       safeguard_error_set_issue (error, issue);
       return NULL;
     }

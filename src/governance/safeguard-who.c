@@ -1054,7 +1054,8 @@ refuse (SafeguardGovernance *self, const char *said, GError **error)
     safeguard_names_refuse (names, said, SAFEGUARD_ERROR_UNKNOWN_BODY, subject, error);
   else if (safeguard_rights_know_matter (self, matter))
     safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, NULL,
-                         "%s '%.80s'. To find out who decides on it, use --decides", subject, said);
+                         "%s '%.80s'. To find out who decides on it, ask with 'decides'", subject,
+                         said);
   else
     safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, NULL,
                          "%s '%.80s', and none that is called nearly so", subject, said);

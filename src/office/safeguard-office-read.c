@@ -123,8 +123,8 @@ refuse_nothing (const SafeguardYearRecords *records, GError **error)
       SAFEGUARD_ERROR_WRONG_VALUE, &place,
       is_fault ? why->says
                : "found no records, expected a table with headings, such as Action, Owner and Due",
-      "Name the office's workbook, or its folder of CSV files. safeguard year --new FILE.xlsx "
-      "writes a workbook to begin with.");
+      "Name the office's workbook, or its folder of CSV files. "
+      "You can begin with a new, empty workbook.");
 
   safeguard_error_set_issue (error, issue);
 }

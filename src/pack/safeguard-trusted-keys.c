@@ -248,7 +248,7 @@ safeguard_sign_file_full (const char *path, const char *key, gboolean force, GEr
                                   .content = signature,
                                   .inputs = inputs,
                                   .force = force,
-                                  .remedy = "Move it away, or use --force to replace it.",
+                                  .remedy = "Move it away, or force its replacement.",
                                   .recognise = is_signature};
 
   if (signature != NULL && safeguard_output_write (&output, error))

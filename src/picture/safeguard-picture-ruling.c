@@ -125,6 +125,14 @@ safeguard_ruling_to_svg (SafeguardRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_RULING (self) && self->layers != NULL, NULL);
 
+  /* The result of a record is drawn as its first part. An incident has the clocks of them all. */
+  if (self->lead != NULL)
+    {
+      if (SAFEGUARD_IS_DISPUTE_RULING (self->lead) || SAFEGUARD_IS_FUND_RULING (self->lead))
+        return safeguard_ruling_to_svg (self->lead);
+      if (SAFEGUARD_IS_INCIDENT_RULING (self->lead) || SAFEGUARD_IS_REVIEW_RULING (self->lead))
+        return draw_clocks (self);
+    }
   if (SAFEGUARD_IS_ATTENDANCE_RULING (self))
     return safeguard_picture_of_attendance (self);
   if (SAFEGUARD_IS_FUND_RULING (self))

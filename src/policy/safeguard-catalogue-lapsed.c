@@ -85,7 +85,7 @@ safeguard_catalogue_refuse_area (SafeguardCatalogue *self, const char *name, GEr
   safeguard_error_set (
       error, SAFEGUARD_ERROR_UNKNOWN_AREA, NULL, NULL,
       "%s%slibsafeguard does not include %s's own arrangements. To use the national rules ('%s') "
-      "instead, give --lapsed on the command line or \"lapsed\": true in a request, or call "
+      "instead, set \"lapsed\": true in a request, or call "
       "get_policy_or_lapsed() on the catalogue",
       place != NULL ? place->says : "", place != NULL ? " " : "", called, NATIONAL);
 }

@@ -441,6 +441,9 @@ safeguard_policy_diff_compare_rulings (SafeguardPolicyDiff *self,
   g_return_val_if_fail (first != NULL || second != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
+  /* The result of a record is compared by its first part. */
+  first = first != NULL && first->lead != NULL ? first->lead : first;
+  second = second != NULL && second->lead != NULL ? second->lead : second;
   if (!check_ruling (first, safeguard_policy_diff_get_first (self), error)
       || !check_ruling (second, safeguard_policy_diff_get_second (self), error)
       || !check_alike (first, second, error))

@@ -432,7 +432,7 @@ safeguard_draft_refuse_json (const SafeguardPlace *place, const char *why, GErro
 {
   g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
       SAFEGUARD_ERROR_WRONG_VALUE, place, why,
-      "Name the draft first, and then the report.json that safeguard report wrote last year.");
+      "Name the draft first, and then the report.json of last year's report.");
 
   safeguard_error_set_issue (error, issue);
 }

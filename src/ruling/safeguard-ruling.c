@@ -220,6 +220,8 @@ safeguard_ruling_is_filled (gpointer ruling)
 gboolean
 safeguard_ruling_conclude (SafeguardRuling *self, SafeguardConclusion *out)
 {
+  if (self->lead != NULL)
+    return safeguard_ruling_conclude (self->lead, out);
   *out = (SafeguardConclusion){NULL, SAFEGUARD_ANSWER_UNDETERMINED, self->at};
   if (SAFEGUARD_RULING_GET_CLASS (self)->conclude != NULL)
     SAFEGUARD_RULING_GET_CLASS (self)->conclude (self, out);

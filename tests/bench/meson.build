@@ -44,6 +44,7 @@ benchmark('beside-office', python, args: [files('beside-office.py'), safeguard_c
     meson.project_source_root() / 'examples' / 'files' / 'office'],
   timeout: 300)
 benchmark('largest-inputs', python, args: [files('largest-inputs.py'), safeguard_cli], timeout: 7200)
+benchmark('stored-diary', python, args: [files('stored-diary.py'), safeguard_cli], timeout: 900)
 benchmark('beside-ids', python, args: [files('beside-ids.py'), safeguard_cli,
     meson.project_source_root() / 'src' / 'words' / 'lists' / 'phrases.txt'],
   timeout: 300)

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-cli-private.h"
+
+/* Whether the command's only argument is a stored record. If so, the record's area replaces the
+ * default policy. */
+gboolean safeguard_command_take_stored (SafeguardCommand *self);
+/* As safeguard_command_ask_files() with the arguments, which may be folders. It needs --policy only
+ * for files that are not stored records. */
+int safeguard_command_ask_records (SafeguardCommand *self,
+                                   SafeguardJson *request,
+                                   SafeguardCliPrint print);

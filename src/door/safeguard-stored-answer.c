@@ -1,0 +1,173 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Requests such as "assess" and "review", when their input is a stored record. */
+#include "safeguard-stored-input-private.h"
+
+#include <string.h>
+
+#include "safeguard-area-record-private.h"
+#include "safeguard-past-private.h"
+#include "safeguard-result-private.h"
+
+typedef struct
+{
+  const char *request;
+  const char *kind;
+  GType (*get_type) (void); /* of the part of the result that answers the request */
+  const char *event;        /* without which there is no such part */
+} Reading;
+
+/* The first row for a kind is the one that an error suggests. */
+static const Reading readings[] = {
+    {"assess", "concern", safeguard_level_ruling_get_type, "facts"},
+    {"incident", "incident", safeguard_incident_ruling_get_type, "facts"},
+    {"review", "incident", safeguard_review_ruling_get_type, "authority-aware"},
+    {"dispute", "dispute", safeguard_dispute_ruling_get_type, "raised"},
+    {"meeting", "meeting", safeguard_meeting_ruling_get_type, "opened"},
+    {"vote", "meeting", safeguard_vote_ruling_get_type, "vote"},
+    {"vote", "incident", safeguard_vote_ruling_get_type, "vote"},
+    {"fund-statement", "fund", safeguard_fund_ruling_get_type, "received"},
+};
+
+/* @request is NULL for any. */
+static const Reading *
+find_reading (const char *request, const char *kind)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (readings); i++)
+    if (strcmp (readings[i].kind, kind) == 0
+        && (request == NULL || strcmp (readings[i].request, request) == 0))
+      return &readings[i];
+
+  return NULL;
+}
+
+static gboolean
+reject (const SafeguardStoredInput *self,
+        SafeguardError code,
+        const char *path,
+        const char *message,
+        const char *remedy,
+        GError **error)
+{
+  g_autoptr (SafeguardIssue) issue
+      = safeguard_issue_new_advised (code, &(SafeguardPlace){.path = path}, message, remedy);
+
+  safeguard_error_set_issue (error, issue);
+
+  return safeguard_stored_input_place (self, error);
+}
+
+gboolean
+safeguard_stored_input_reject_kind (const SafeguardStoredInput *self,
+                                    const SafeguardRequest *request,
+                                    SafeguardAreaRecord *record,
+                                    GError **error)
+{
+  g_autofree char *message = g_strdup_printf ("'%s' cannot read a stored record of the kind '%s'",
+                                              request->verb, record->kind->name);
+  g_autofree char *remedy = g_strdup_printf ("For this record, use the request type '%s'.",
+                                             find_reading (NULL, record->kind->name)->request);
+
+  return reject (self, SAFEGUARD_ERROR_UNKNOWN_KIND, "kind", message, remedy, error);
+}
+
+static gboolean
+reject_missing_event (const SafeguardStoredInput *self, const Reading *reading, GError **error)
+{
+  g_autofree char *message
+      = g_strdup_printf ("the record has no valid event '%s' by this date", reading->event);
+
+  return reject (self, SAFEGUARD_ERROR_MISSING_KEY, "events", message,
+                 strcmp (reading->request, "meeting") == 0
+                     ? "Add that event. For a vote outside a meeting, use the request type 'vote'."
+                     : "Add that event, or give a later date.",
+                 error);
+}
+
+/* As for the older files, rules of a past date are applied at that date or at the last event. */
+static void
+move_to_past (SafeguardRequest *request, SafeguardAreaRecord *record)
+{
+  if (request->on == 0 || (request->at.day != 0 && !request->at_is_default))
+    return;
+
+  const GPtrArray *events
+      = safeguard_history_get_events (safeguard_area_record_peek_history (record));
+  SafeguardMoment last = safeguard_moment_from_day (request->on);
+
+  for (guint i = 0; i < events->len; i++)
+    last.day = MAX (last.day, safeguard_event_peek_moment (events->pdata[i])->day);
+  if (last.day < request->today || request->today == 0)
+    request->at = safeguard_moment_from_instant (safeguard_moment_end (&last));
+}
+
+/* The last part of @type, or NULL. */
+static SafeguardRuling *
+find_last_part (SafeguardResult *result, GType type, guint *count)
+{
+  const GPtrArray *parts = SAFEGUARD_RULING (result)->parts;
+  SafeguardRuling *last = NULL;
+
+  for (guint i = 0; i < parts->len; i++)
+    if (G_OBJECT_TYPE (parts->pdata[i]) == type)
+      {
+        last = parts->pdata[i];
+        ++*count;
+      }
+
+  return last;
+}
+
+/* The summary is about the vote, unless that would hide danger. */
+static void
+lead_with_vote (SafeguardResult *result, SafeguardRuling *vote, guint n_votes)
+{
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+
+  if (!safeguard_summary_is_danger (summary))
+    SAFEGUARD_RULING (result)->lead = vote;
+  if (n_votes > 1)
+    result->shown_notice
+        = g_strdup_printf ("The record has %u votes. This result is for the latest.", n_votes);
+}
+
+gboolean
+safeguard_stored_input_answer (const SafeguardStoredInput *self,
+                               SafeguardRequest *request,
+                               SafeguardJson *json,
+                               GError **error)
+{
+  g_autoptr (SafeguardAreaRecord) record = safeguard_stored_input_load (self, request, NULL, error);
+
+  if (record == NULL)
+    return FALSE;
+
+  const Reading *reading = find_reading (request->verb, record->kind->name);
+
+  if (reading == NULL)
+    return safeguard_stored_input_reject_kind (self, request, record, error);
+  move_to_past (request, record);
+
+  g_autoptr (SafeguardResult) result
+      = safeguard_stored_input_evaluate (self, request, record, error);
+  SafeguardRuling *ruling = (SafeguardRuling *)result;
+  guint n_parts = 0;
+
+  if (result == NULL)
+    return FALSE;
+  result->shown = find_last_part (result, reading->get_type (), &n_parts);
+  if (result->shown == NULL)
+    return reject_missing_event (self, reading, error);
+  if (SAFEGUARD_IS_VOTE_RULING (result->shown))
+    lead_with_vote (result, result->shown, n_parts);
+  else if (!SAFEGUARD_IS_MEETING_RULING (result->shown))
+    safeguard_request_mark_past (request, 0, ruling);
+  if (request->first_screen)
+    safeguard_ruling_write_first_screen (ruling, json);
+  else
+    safeguard_ruling_write (ruling, json, request->explain);
+  if (request->draws)
+    request->picture = safeguard_ruling_to_svg (
+        SAFEGUARD_IS_REVIEW_RULING (result->shown) ? result->shown : ruling);
+
+  return TRUE;
+}

@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-request-private.h"
+
+/* A stored record (the format "safeguard-record") as the input of a request. */
+typedef struct
+{
+  const char *name;          /* what errors call it */
+  char *text;                /* or NULL if it has been parsed */
+  const SafeguardNode *node; /* or NULL */
+} SafeguardStoredInput;
+
+void safeguard_stored_input_clear (SafeguardStoredInput *self);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardStoredInput, safeguard_stored_input_clear)
+
+/* Each returns FALSE if it is given anything other than a stored record. */
+gboolean
+safeguard_stored_input_from_bytes (SafeguardStoredInput *self, const char *name, GBytes *bytes);
+gboolean safeguard_stored_input_from_node (SafeguardStoredInput *self, const SafeguardNode *node);
+gboolean safeguard_stored_input_from_request (SafeguardStoredInput *self,
+                                              const SafeguardRequest *request);
+gboolean safeguard_request_has_stored_input (const SafeguardRequest *request);
+gboolean safeguard_bytes_are_stored_record (GBytes *bytes);
+
+/* Loads the record in its own area. @areas keeps the areas of many records by name. If it is NULL,
+ * the record is the only input, and a different "policy" is an error. (transfer full) */
+SafeguardAreaRecord *safeguard_stored_input_load (const SafeguardStoredInput *self,
+                                                  SafeguardRequest *request,
+                                                  GHashTable *areas,
+                                                  GError **error);
+/* Says in @error which input it is about. Returns FALSE. */
+gboolean safeguard_stored_input_place (const SafeguardStoredInput *self, GError **error);
+/* Fails, and names the right request type, because @record is of the wrong kind. */
+gboolean safeguard_stored_input_reject_kind (const SafeguardStoredInput *self,
+                                             const SafeguardRequest *request,
+                                             SafeguardAreaRecord *record,
+                                             GError **error);
+/* Evaluates @record at the request's "at", or else today. (transfer full) */
+SafeguardResult *safeguard_stored_input_evaluate (const SafeguardStoredInput *self,
+                                                  SafeguardRequest *request,
+                                                  SafeguardAreaRecord *record,
+                                                  GError **error);
+/* The events of a fund, with corrections applied. The request gets the record's area and the
+ * defaults of an area. (transfer full) */
+GPtrArray *safeguard_stored_input_read_fund (const SafeguardStoredInput *self,
+                                             SafeguardRequest *request,
+                                             GError **error);
+/* Answers a request that evaluates one record. */
+gboolean safeguard_stored_input_answer (const SafeguardStoredInput *self,
+                                        SafeguardRequest *request,
+                                        SafeguardJson *json,
+                                        GError **error);
+
+/* Reports in the answer, once for each area, that @policy is not the area's current edition. */
+void safeguard_request_add_stand_in (SafeguardRequest *request, SafeguardPolicy *policy);

@@ -1,0 +1,308 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finding, loading and evaluating the stored record in a request. */
+#include "safeguard-stored-input-private.h"
+
+#include <string.h>
+
+#include "safeguard-area-day-private.h"
+#include "safeguard-area-record-private.h"
+#include "safeguard-document-write-private.h"
+#include "safeguard-encoding-private.h"
+#include "safeguard-record-text-private.h"
+#include "safeguard-result-private.h"
+
+void
+safeguard_stored_input_clear (SafeguardStoredInput *self)
+{
+  g_clear_pointer (&self->text, g_free);
+}
+
+gboolean
+safeguard_stored_input_from_bytes (SafeguardStoredInput *self, const char *name, GBytes *bytes)
+{
+  gsize length;
+  const char *data = g_bytes_get_data (bytes, &length);
+  g_autofree char *converted = NULL;
+
+  *self = (SafeguardStoredInput){name, NULL, NULL};
+  /* Most other inputs are ruled out without a copy. */
+  if (length == 0
+      || (safeguard_encoding_of_start (data, length) == NULL
+          && g_strstr_len (data, (gssize)length, SAFEGUARD_RECORD_FORMAT_KEY) == NULL)
+      || !safeguard_encoding_decode (name, &data, &length, &converted, NULL)
+      || memchr (data, '\0', length) != NULL)
+    return FALSE;
+  self->text = g_strndup (data, length);
+  if (!safeguard_text_is_stored_record (self->text))
+    safeguard_stored_input_clear (self);
+
+  return self->text != NULL;
+}
+
+gboolean
+safeguard_stored_input_from_node (SafeguardStoredInput *self, const SafeguardNode *node)
+{
+  *self = (SafeguardStoredInput){NULL, NULL, NULL};
+  if (safeguard_node_get (node, SAFEGUARD_RECORD_FORMAT_KEY) != NULL)
+    *self = (SafeguardStoredInput){safeguard_document_get_name (node->document), NULL, node};
+
+  return self->node != NULL;
+}
+
+gboolean
+safeguard_stored_input_from_request (SafeguardStoredInput *self, const SafeguardRequest *request)
+{
+  if (request->n_beside > 0)
+    return safeguard_stored_input_from_bytes (self, request->beside->name, request->beside->bytes);
+
+  const char *text = safeguard_node_say (request->root, "input-text");
+
+  if (text == NULL)
+    return safeguard_stored_input_from_node (self, safeguard_node_get (request->root, "input"));
+
+  const char *name = safeguard_node_say (request->root, "input-name");
+  g_autoptr (GBytes) bytes = g_bytes_new_static (text, strlen (text));
+
+  return safeguard_stored_input_from_bytes (self, name != NULL ? name : "input", bytes);
+}
+
+gboolean
+safeguard_request_has_stored_input (const SafeguardRequest *request)
+{
+  g_auto (SafeguardStoredInput) input = {NULL};
+
+  return safeguard_stored_input_from_request (&input, request);
+}
+
+gboolean
+safeguard_bytes_are_stored_record (GBytes *bytes)
+{
+  g_auto (SafeguardStoredInput) input = {NULL};
+
+  return safeguard_stored_input_from_bytes (&input, "input", bytes);
+}
+
+gboolean
+safeguard_stored_input_place (const SafeguardStoredInput *self, GError **error)
+{
+  SafeguardIssue *issue = safeguard_error_peek_issue (error != NULL ? *error : NULL);
+
+  if (issue == NULL)
+    return FALSE;
+
+  SafeguardPlace place = {self->name, safeguard_issue_get_line (issue),
+                          safeguard_issue_get_column (issue), safeguard_issue_get_path (issue)};
+
+  if (place.line == 0 && self->node != NULL)
+    {
+      place.line = self->node->line;
+      place.column = self->node->column;
+    }
+
+  g_autoptr (SafeguardIssue) placed = safeguard_issue_new_at (issue, &place);
+
+  g_clear_error (error);
+  safeguard_error_set_issue (error, placed);
+
+  return FALSE;
+}
+
+/* The time of the evaluation. It has no day if the request gives none. */
+static SafeguardMoment
+find_time (const SafeguardRequest *request)
+{
+  if (request->at.day != 0)
+    return request->at;
+
+  SafeguardMoment day
+      = safeguard_moment_from_day (request->today != 0 ? request->today : request->on);
+
+  return day.day != 0 ? safeguard_moment_from_instant (safeguard_moment_end (&day)) : day;
+}
+
+/* (transfer full) */
+static SafeguardArea *
+open_area (SafeguardRequest *request, const char *name, GHashTable *areas, GError **error)
+{
+  SafeguardArea *area = areas != NULL ? g_hash_table_lookup (areas, name) : NULL;
+
+  if (area != NULL)
+    return g_object_ref (area);
+  area = safeguard_area_new (name, request->catalogue, find_time (request), error);
+  if (area == NULL)
+    return NULL;
+  safeguard_area_set_policy_day (area, request->on);
+  if (areas != NULL)
+    g_hash_table_insert (areas, g_strdup (name), g_object_ref (area));
+
+  return area;
+}
+
+static gboolean
+check_policy (SafeguardRequest *request, SafeguardArea *area, GError **error)
+{
+  const SafeguardNode *node = safeguard_node_get (request->root, "policy");
+  const char *name = safeguard_node_as_text (node, request->log);
+
+  if (name == NULL)
+    return safeguard_request_check (request, error);
+  if (g_strcmp0 (safeguard_catalogue_find_area (request->catalogue, name),
+                 safeguard_area_get_id (area))
+      == 0)
+    return TRUE;
+
+  g_autofree char *message
+      = g_strdup_printf ("the record belongs to '%s', but the policy is a different area",
+                         safeguard_area_get_id (area));
+  SafeguardPlace place
+      = {safeguard_document_get_name (node->document), node->line, node->column, "policy"};
+  g_autoptr (SafeguardIssue) issue
+      = safeguard_issue_new_advised (SAFEGUARD_ERROR_OTHER_POLICY, &place, message,
+                                     "Leave out the policy. A stored record names its own area.");
+
+  safeguard_error_set_issue (error, issue);
+
+  return FALSE;
+}
+
+static SafeguardAreaRecord *
+load (const SafeguardStoredInput *self,
+      SafeguardRequest *request,
+      GHashTable *areas,
+      GError **error)
+{
+  g_auto (SafeguardRecordText) text = {NULL, NULL};
+
+  if (self->node == NULL && !safeguard_record_text_open (&text, self->text, error))
+    return NULL;
+
+  const SafeguardNode *root
+      = self->node != NULL ? self->node : safeguard_document_get_root (text.head);
+  const char *name = safeguard_node_say (root, "area");
+  /* Loading reports a missing or unknown area, after it has checked the format. */
+  const char *known
+      = name != NULL ? safeguard_catalogue_find_area (request->catalogue, name) : NULL;
+  g_autoptr (SafeguardArea) area
+      = open_area (request, known != NULL ? known : "england", areas, error);
+
+  if (area == NULL)
+    return NULL;
+
+  return text.next != NULL ? safeguard_area_load (area, self->text, NULL, error)
+                           : safeguard_area_load_node (area, root, error);
+}
+
+SafeguardAreaRecord *
+safeguard_stored_input_load (const SafeguardStoredInput *self,
+                             SafeguardRequest *request,
+                             GHashTable *areas,
+                             GError **error)
+{
+  g_autoptr (SafeguardAreaRecord) record = load (self, request, areas, error);
+
+  if (record == NULL)
+    safeguard_stored_input_place (self, error);
+  else if (areas != NULL || check_policy (request, record->area, error))
+    return g_steal_pointer (&record);
+
+  return NULL;
+}
+
+SafeguardResult *
+safeguard_stored_input_evaluate (const SafeguardStoredInput *self,
+                                 SafeguardRequest *request,
+                                 SafeguardAreaRecord *record,
+                                 GError **error)
+{
+  SafeguardMoment at = find_time (request);
+
+  if (at.day == 0)
+    safeguard_node_require (request->root, "at", request->log);
+  if (!safeguard_request_check (request, error))
+    return NULL;
+
+  SafeguardResult *result = safeguard_area_record_evaluate_at (record, at, request->known, error);
+
+  if (result == NULL)
+    {
+      safeguard_stored_input_place (self, error);
+      return NULL;
+    }
+  if (safeguard_policy_get_notice (result->context.policy) != NULL)
+    safeguard_request_add_stand_in (request, result->context.policy);
+  safeguard_request_note_day (request, safeguard_layers_get_on (SAFEGUARD_RULING (result)->layers));
+
+  return result;
+}
+
+/* --- funds */
+
+typedef struct
+{
+  const SafeguardNode *root;
+  const char *area;
+} WithPolicy;
+
+static void
+write_with_policy (gpointer item, SafeguardJson *json)
+{
+  const WithPolicy *self = item;
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "policy", self->area);
+  SAFEGUARD_NODE_FOREACH (member, self->root)
+    if (!g_str_has_prefix (member->key, "input"))
+      {
+        safeguard_json_set_name (json, member->key);
+        safeguard_node_append_json (member, json);
+      }
+  safeguard_json_end_object (json);
+}
+
+/* The input is left out of the copy, because it has been read. */
+static gboolean
+add_policy (SafeguardRequest *request, const char *area, GError **error)
+{
+  if (safeguard_node_get (request->root, "policy") != NULL)
+    return TRUE;
+
+  SafeguardDocument *copy = safeguard_document_write_request (
+      write_with_policy, &(WithPolicy){request->root, area}, error);
+
+  if (copy == NULL)
+    return FALSE;
+  g_ptr_array_add (request->more, copy);
+  request->root = safeguard_document_get_root (copy);
+
+  return TRUE;
+}
+
+GPtrArray *
+safeguard_stored_input_read_fund (const SafeguardStoredInput *self,
+                                  SafeguardRequest *request,
+                                  GError **error)
+{
+  g_autoptr (SafeguardAreaRecord) record = safeguard_stored_input_load (self, request, NULL, error);
+
+  if (record == NULL
+      || (record->kind != &safeguard_kind_fund
+          && !safeguard_stored_input_reject_kind (self, request, record, error))
+      || !add_policy (request, safeguard_area_get_id (record->area), error))
+    return NULL;
+  request->lapsed = request->model = TRUE;
+
+  const GPtrArray *stored = SAFEGUARD_RECORD (record)->events;
+  g_autoptr (SafeguardHistory) history = safeguard_history_new ();
+
+  for (guint i = 0; i < stored->len; i++)
+    if (safeguard_event_peek_recorded (stored->pdata[i]) <= request->known)
+      safeguard_history_apply (history, stored->pdata[i]);
+
+  const GPtrArray *current = safeguard_history_get_events (history);
+  GPtrArray *events = g_ptr_array_new_full (current->len, g_object_unref);
+
+  for (guint i = 0; i < current->len; i++)
+    g_ptr_array_add (events, safeguard_event_for_rules (current->pdata[i]));
+
+  return events;
+}

@@ -1,0 +1,169 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The command and the JSON interface with stored records, and the hints that only the command gives."""
+import json
+import os
+import pathlib
+import re
+import unittest
+
+from command import CommandTest
+
+ROOT = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'])
+STORED = ROOT / 'tests' / 'area' / 'format-1'
+AT = ('--at', '2026-12-26T12:00')
+
+
+def path(kind):
+    return str(STORED / f'{kind}.json')
+
+
+def record(kind, **changes):
+    return {**json.loads((STORED / f'{kind}.json').read_text(encoding='utf-8')), **changes}
+
+
+def started(answer):
+    return {clock['started'] for clock in answer['clocks']} - {None}
+
+
+class OneRecord(CommandTest):
+    def test_each_command_reads_its_kind_in_its_own_area(self):
+        for words, kind, member, expected in (
+                (['assess'], 'concern', 'level', None), (['incident'], 'incident', 'notifiable', 'yes'),
+                (['review'], 'incident', 'id', 'r-1'), (['dispute'], 'dispute', 'id', 'd-1'),
+                (['meeting'], 'meeting', 'quorate', 'yes'), (['vote'], 'meeting', 'outcome', 'carried'),
+                (['fund', 'statement'], 'fund', 'year', '2026-27')):
+            with self.subTest(words):
+                answer = self.answer(*words, *AT, path(kind))
+                self.assertIn(member, answer['result'])
+                if expected is not None:
+                    self.assertEqual(answer['result'][member], expected)
+                self.assertEqual(self.answer(*words, *AT, '--policy', record(kind)['area'].title(), path(kind)), answer)
+                shown = ' '.join(self.text(*words, *AT, '--explain', path(kind)).split())
+                self.assertIn(answer['summary']['headline'][1:30], shown)
+
+    def test_a_fund_is_read_with_its_corrections(self):
+        export = ('fund', 'export', '--format', 'hledger', path('fund'))
+        self.assertIn('45000.00', self.answer(*export)['text'])
+        self.assertIn('4500.00', self.answer(*export, '--known-on', '2026-12-23')['text'])
+        self.assertEqual(self.answer('fund', 'check', '--year', '2025-26', path('fund'))['year'], '2025-26')
+
+    def test_dates(self):
+        review = ('review', path('incident'))
+        self.assertIn('2026-12-21', started(self.answer(*review, *AT)))
+        self.assertIn('2026-12-12', started(self.answer(*review, *AT, '--known-on', '2026-12-23')))
+        self.assertEqual(started(self.answer(*review, '--at', '2026-12-20')), set())
+        self.assertEqual(self.answer(*review, *AT, '--on', '2026-12-01')['policy']['on'], '2026-12-01')
+
+    def test_files_as_people_save_them(self):
+        expected = self.answer('dispute', *AT, path('dispute'))
+        text = json.dumps(record('dispute'), indent=2)
+        for encoding in ('utf-8', 'utf-8-sig', 'utf-16'):
+            self.assertEqual(self.answer('dispute', *AT, self.file('d.json', text.encode(encoding))), expected)
+        self.assertEqual(self.answer('dispute', *AT, '-', given=text.encode()), expected)
+
+    def test_requests(self):
+        request = {'safeguard-request': 1, 'at': AT[1]}
+        requests = [{**request, 'verb': verb, **given}
+                    for verb, kind in (('review', 'incident'), ('fund-check', 'fund'))
+                    for given in ({'input': record(kind)}, {'input-text': json.dumps(record(kind))})]
+        requests.append({**request, 'verb': 'diary', 'inputs': [record('incident'), record('dispute')]})
+        lines = self.text('serve', given=''.join(f'{json.dumps(one)}\n' for one in requests).encode())
+        answers = [json.loads(line) for line in lines.splitlines()]
+        self.assertEqual(answers[0], self.answer('review', *AT, path('incident')))
+        self.assertEqual((answers[1], answers[3]), (answers[0], answers[2]))
+        self.assertEqual(answers[2]['year'], '2026-27')
+        self.assertEqual({entry['record'] for entry in answers[4]['entries']}, {'r-1', 'd-1'})
+
+    def test_errors(self):
+        for policy in ('salford', 'england'):
+            self.assert_refused(['review', '--policy', policy, path('incident')], 'other-policy', "'leeds'")
+        self.assert_refused(['assess', path('dispute')], 'unknown-kind', "'safeguard dispute'")
+        self.assert_refused(['meeting', path('fund')], 'unknown-kind', "'safeguard fund statement'")
+        self.assert_refused(['fund', 'check', path('concern')], 'unknown-kind', "'safeguard assess'")
+        self.assert_refused(['vote', *AT, path('incident')], 'missing-key', "'vote'")
+        for changes, code in (({'safeguard-record': 2}, 'newer-format'), ({'area': 'nowhere'}, 'unknown-area'),
+                              ({'events': [{'type': 'raised'}]}, 'missing-key')):
+            name = self.file('d.json', json.dumps(record('dispute', **changes)))
+            self.assertEqual(self.assert_refused(['dispute', name], code)['source'], name)
+
+    def test_append_leaves_a_stored_record_alone(self):
+        before = json.dumps(record('fund'))
+        self.file('fund.json', before)
+        self.file('bank.csv', 'Date,Amount\n2026-12-01,10.00\n')
+        self.file('mapping.json', json.dumps({
+            'safeguard-mapping': 1, 'source': 'bank', 'columns': {'date': 'Date', 'amount': 'Amount'},
+            'rules': [{'then': {'type': 'received', 'from': 'health'}}]}))
+        words = ['fund', 'import', '--policy', 'leeds', '--mapping', 'mapping.json', 'bank.csv']
+        self.assert_refused([*words, '--append', 'fund.json'], 'file-unwritable', '--fund')
+        self.assertEqual((self.folder / 'fund.json').read_text(), before)
+        self.assertEqual(len(self.answer(*words, '--fund', 'fund.json')['events']), 1)
+
+
+class ManyRecords(CommandTest):
+    def write(self, name, content):
+        (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
+        return self.file(name, json.dumps(content))
+
+    def test_a_folder_of_every_kind(self):
+        entries = self.answer('diary', *AT, str(STORED))['entries']
+        self.assertLessEqual({'c-1', 'r-1', 'd-1'}, {entry['record'] for entry in entries})
+        own = self.answer('review', *AT, path('incident'))['clocks']
+        self.assertEqual({entry['due'] for entry in entries if entry['record'] == 'r-1'},
+                         {clock['due'] for clock in own if clock['state'] in ('running', 'overdue')} - {None})
+        self.assertEqual(self.answer('statistics', *AT, str(STORED))['matters'], 2)
+
+    def test_a_mix_with_older_files(self):
+        self.write('all/a.json', record('incident'))
+        self.write('all/salford/b.json', record('incident', area='salford'))
+        self.write('all/.hidden.json', [1])
+        self.file('all/README.txt', 'Not a record')
+        older = self.write('older.json', {'id': 'old', 'events': [{'type': 'authority-aware', 'at': '2026-12-21'}]})
+        answer = self.answer('diary', *AT, '--policy', 'england', 'all', older)
+        self.assertEqual({entry['record'] for entry in answer['entries']}, {'r-1', 'r-1 (salford incident)', 'old'})
+        self.assert_misused(['diary', 'all', older], '--policy is missing')
+        self.assert_refused(['diary', *AT, 'all', 'all/a.json'], 'duplicate-id', 'a.json')
+
+    def test_danger_and_urgent_concerns_come_first(self):
+        for kind, event, code in (
+                ('concern', {'type': 'facts', 'immediate-danger': 'yes'}, 'immediate-danger'),
+                ('concern', {'type': 'facts', 'significant-harm': 'yes'}, 'harm-comes-first'),
+                ('incident', {'type': 'immediate-risk'}, 'immediate-danger'),
+                ('dispute', {'type': 'immediate-risk'}, 'immediate-danger')):
+            with self.subTest(kind=kind, event=event):
+                first = [] if kind == 'concern' else record(kind)['events']
+                name = self.write('r.json', record(kind, events=[*first, {**event, 'at': '2026-12-26'}]))
+                self.assertEqual([alarm['code'] for alarm in self.answer('diary', *AT, name)['alarms']], [code])
+
+    def test_an_event_in_the_future_is_reported(self):
+        event = {'type': 'authority-aware', 'at': '2062-12-21', 'recorded': '2026-12-22T09:00:00+00:00'}
+        name = self.write('r.json', record('incident', events=[event]))
+        self.assertEqual([issue['source'] for issue in self.answer('diary', *AT, name)['left_out']], [name])
+
+
+class Hints(CommandTest):
+    COMMAND_LINE = re.compile(r"(?<![\w-])--[a-z]|\bsafeguard (?:policy|year|search|fund|who|due|report|caseload)\b")
+
+    def test_no_remedy_of_the_library_mentions_the_command(self):
+        registry = (ROOT / 'src' / 'base' / 'safeguard-error-registry.def').read_text(encoding='utf-8')
+        remedies = re.findall(r'"(.*)"\)$', registry, re.M)
+        self.assertEqual(len(remedies), registry.count('\nISSUE ('))
+        self.assertEqual([remedy for remedy in remedies if self.COMMAND_LINE.search(remedy)], [])
+
+    def test_the_library_still_uses_the_words_that_get_a_hint(self):
+        sources = ''.join(source.read_text(encoding='utf-8') for ending in ('c', 'def')
+                          for source in (ROOT / 'src').glob(f'*/*.{ending}') if source.parent.name != 'cli')
+        sources = re.sub(r'"\s+"', '', sources)
+        hints = (ROOT / 'src' / 'cli' / 'safeguard-cli-hints.def').read_text(encoding='utf-8')
+        for words in re.findall(r'^HINT \("(.*)",$', hints, re.M):
+            self.assertTrue(words.replace('fund-statement', '%s') in sources, words)
+
+    def test_only_people_get_the_hint(self):
+        name = self.file('contact.json', '{"present": ["child-dyed"]}')
+        for words, code, hint in ((['incident', '-p', 'stockport', name], 'unknown-fact', 'safeguard policy show'),
+                                  (['policy', 'show', 'stokport'], 'unknown-area', 'safeguard policy list')):
+            error = self.assert_refused([*words, '--on', '2019-10-01'], code, hint)
+            self.assertNotRegex(error['message'] + error['remedy'], self.COMMAND_LINE)
+
+
+if __name__ == '__main__':
+    unittest.main()
