@@ -43,3 +43,4 @@ safeguard_sources += files(
   'safeguard-variant-fields.c',
   'safeguard-vote-event.c',
 )
+install_data('safeguard-record.schema.json', install_dir: schemas_folder)
