@@ -9,3 +9,9 @@ test('area-meeting-and-fund',
   executable('test-area-meeting-and-fund', 'test-meeting-and-fund.c',
     include_directories: test_inc, dependencies: [safeguard_dep, json_dep]),
   env: {'G_TEST_SRCDIR': meson.current_source_dir()}, suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
+test_area_core = executable('test-area-core', 'test-core.c', 'core-properties.c',
+  dependencies: [safeguard_dep, json_dep])
+test('area-core', test_area_core,
+  env: {'G_TEST_SRCDIR': meson.current_source_dir()}, suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
+test('area-record-schema', python, args: [files('test_record_schema.py'), meson.project_source_root(), test_area_core],
+  env: {'PYTHONDONTWRITEBYTECODE': '1'}, suite: 'area')
