@@ -182,6 +182,7 @@ safeguard_command_take_stored (SafeguardCommand *self)
   if (self->rest == NULL || self->rest[0] == NULL || self->rest[1] != NULL)
     return FALSE;
 
+  safeguard_cli_begin_progress ();
   /* A file that cannot be read is reported when it is read again. */
   if (read_early == NULL)
     read_early = read_record (self->rest[0], most_bytes (self), NULL);

@@ -24,7 +24,7 @@ def make_record(number: int) -> dict[str, object]:
     ]
     kind, events = kinds[number % len(kinds)]
     dates: dict[str, object] = {'at': at, 'recorded': f'{at}T12:00:00+00:00'}
-    entries = [{**dates, **event, 'id': f'e{place + 1}'} for place, event in enumerate(events)]
+    entries = [dict(dates | event, id=f'e{place + 1}') for place, event in enumerate(events)]
     return {'safeguard-record': 1, 'kind': kind, 'id': f'r-{number}', 'area': AREAS[number % len(AREAS)],
             'events': entries}
 
