@@ -36,6 +36,7 @@ safeguard_sources += files(
   'safeguard-meeting-result-summary.c',
   'safeguard-meeting-votes.c',
   'safeguard-note-review.c',
+  'safeguard-random-id.c',
   'safeguard-record-text.c',
   'safeguard-result-steps.c',
   'safeguard-result.c',

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-list-private.h"
+#include "safeguard-random-id-private.h"
 
 #define MAX_ID_BYTES 200
 
@@ -201,7 +202,7 @@ safeguard_area_create (SafeguardArea *self, const char *kind, const char *id, GE
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
   const SafeguardKind *found = safeguard_kind_find (kind, error);
-  g_autofree char *random = id == NULL ? g_uuid_string_random () : NULL;
+  g_autofree char *random = id == NULL ? safeguard_make_random_id () : NULL;
 
   if (found == NULL || (id != NULL && !safeguard_area_check_id (id, error)))
     return NULL;

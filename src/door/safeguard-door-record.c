@@ -9,6 +9,7 @@
 #include "safeguard-event-fields-private.h"
 #include "safeguard-held-records-private.h"
 #include "safeguard-newest-private.h"
+#include "safeguard-random-id-private.h"
 #include "safeguard-result-private.h"
 
 /* What the four requests have in common. */
@@ -194,7 +195,7 @@ write_record (Opened *self, SafeguardJson *json)
 
   safeguard_json_add_integer (json, "revision", safeguard_area_record_get_revision (held->record));
   if (self->keeps && held->token == NULL)
-    held->token = g_uuid_string_random ();
+    held->token = safeguard_make_random_id ();
   if (self->keeps)
     safeguard_json_add_text (json, "kept", held->token);
   if (!self->is_compact && safeguard_node_get (self->request->root, "kept") == NULL)

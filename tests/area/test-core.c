@@ -311,6 +311,24 @@ test_errors (void)
     }
 }
 
+/* Forked workers start with the same state in GLib's global generator. */
+static void
+test_random_ids (void)
+{
+  g_autoptr (SafeguardArea) area = open_area ("leeds", 0);
+  g_autoptr (GHashTable) ids = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  for (guint i = 0; i < 20; i++)
+    {
+      g_random_set_seed (1);
+
+      g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, "concern", NULL, NULL);
+
+      g_assert_true (g_uuid_string_is_valid (safeguard_area_record_get_id (record)));
+      g_assert_true (g_hash_table_add (ids, g_strdup (safeguard_area_record_get_id (record))));
+    }
+}
+
 static void
 test_damaged (void)
 {
@@ -485,6 +503,7 @@ main (int argc, char **argv)
   g_test_add_func ("/area/notify", test_notify);
   g_test_add_func ("/area/own-fields", test_own_fields);
   g_test_add_func ("/area/errors", test_errors);
+  g_test_add_func ("/area/random-ids", test_random_ids);
   g_test_add_func ("/area/damaged", test_damaged);
   g_test_add_func ("/area/unknown-event-loads", test_unknown_event_loads);
   g_test_add_func ("/area/byte-order-mark", test_byte_order_mark);
