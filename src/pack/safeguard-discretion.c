@@ -132,6 +132,23 @@ hide (char **message, const char *text)
   return any;
 }
 
+static int
+compare_longest_first (gconstpointer a, gconstpointer b)
+{
+  gsize first = strlen (*(const char *const *)a), second = strlen (*(const char *const *)b);
+
+  return (first < second) - (first > second);
+}
+
+/* Hiding a first name before the full name would leave the surname in the message. */
+static void
+hide_all (char **message, GPtrArray *texts)
+{
+  g_ptr_array_sort (texts, compare_longest_first);
+  for (guint i = 0; i < texts->len; i++)
+    hide (message, texts->pdata[i]);
+}
+
 /* --- what may be told */
 
 static gboolean
@@ -174,29 +191,29 @@ is_kind (const SafeguardNode *node)
 
 /* What a complaint of a whole event is about stands in it, in a list within it at the deepest. */
 static void
-hide_parts (const SafeguardNode *node, const char *nearest, guint depth, char **message)
+collect_parts (const SafeguardNode *node, const char *nearest, guint depth, GPtrArray *hidden)
 {
   SAFEGUARD_NODE_FOREACH (child, node)
     {
       if (child->key != NULL && !is_slip (child->key, nearest))
-        hide (message, child->key);
+        g_ptr_array_add (hidden, (gpointer)child->key);
       if (child->kind == SAFEGUARD_NODE_SCALAR && !is_slip (child->text, nearest)
           && !(is_kind (child) && is_plain (child->text)))
-        hide (message, child->text);
+        g_ptr_array_add (hidden, (gpointer)child->text);
       if (depth > 1)
-        hide_parts (child, nearest, depth - 1, message);
+        collect_parts (child, nearest, depth - 1, hidden);
     }
 }
 
 /* A complaint of one part may name another: who did what. Words of the policy stay. */
 static void
-hide_names_beside (const SafeguardNode *node, char **message)
+collect_names_beside (const SafeguardNode *node, GPtrArray *hidden)
 {
   if (node->parent == NULL || node->parent->kind != SAFEGUARD_NODE_MAP)
     return;
   SAFEGUARD_NODE_FOREACH (other, node->parent)
     if (other != node && other->kind == SAFEGUARD_NODE_SCALAR && !is_plain (other->text))
-      hide (message, other->text);
+      g_ptr_array_add (hidden, (gpointer)other->text);
 }
 
 /* One word, or a few without what marks the name of a person; an area has capitals, and more words.
@@ -258,12 +275,15 @@ safeguard_discreet_message (const SafeguardNode *node,
 
   if (is_personal (node) && !is_known (code))
     {
-      hide_parts (node, nearest, 2, &discreet);
-      hide_names_beside (node, &discreet);
+      g_autoptr (GPtrArray) hidden = g_ptr_array_new ();
+
+      collect_parts (node, nearest, 2, hidden);
+      collect_names_beside (node, hidden);
       if (node->kind == SAFEGUARD_NODE_SCALAR && !is_slip (node->text, nearest)
           && !(tells_words && is_plain (node->text))
           && !(code == SAFEGUARD_ERROR_DUPLICATE_ID && is_label (node->text)))
-        hide (&discreet, node->text);
+        g_ptr_array_add (hidden, (gpointer)node->text);
+      hide_all (&discreet, hidden);
       if (node->key != NULL && !is_slip (node->key, nearest)
           && (!is_plain (node->key) || (!tells_words && is_unknown (code))))
         hides_key = hide (&discreet, node->key);
