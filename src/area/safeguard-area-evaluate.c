@@ -2,6 +2,8 @@
 /* Evaluating a record. */
 #include "safeguard-area-record-private.h"
 
+#include "safeguard-acts-private.h"
+#include "safeguard-case-events-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-result-private.h"
 
@@ -66,16 +68,16 @@ warn_of_future (SafeguardResult *result, const GPtrArray *later)
     }
 }
 
+/* Takes @snapshot. */
 static SafeguardResult *
-evaluate (SafeguardAreaRecord *self,
-          SafeguardArea *area,
-          SafeguardMoment at,
-          gint64 known,
-          GError **error)
+evaluate_snapshot (SafeguardAreaRecord *self,
+                   SafeguardArea *area,
+                   SafeguardMoment at,
+                   SafeguardHistory *snapshot,
+                   const GPtrArray *later,
+                   GError **error)
 {
-  g_autoptr (GPtrArray) later = g_ptr_array_new_with_free_func (g_object_unref);
-  guint revision;
-  g_autoptr (SafeguardHistory) history = take_snapshot (self, &at, known, &revision, later);
+  g_autoptr (SafeguardHistory) history = snapshot;
   SafeguardDayNumber day
       = self->kind->find_day != NULL
             ? self->kind->find_day (safeguard_history_get_events (history), at.day)
@@ -95,7 +97,6 @@ evaluate (SafeguardAreaRecord *self,
   g_autoptr (SafeguardResult) result
       = safeguard_result_new (self->kind, area, self->id, policy, at, g_steal_pointer (&history));
 
-  result->revision = revision;
   if (is_too_early)
     {
       g_autofree char *date = safeguard_day_number_to_text (day);
@@ -108,6 +109,105 @@ evaluate (SafeguardAreaRecord *self,
   warn_of_future (result, later);
 
   return self->kind->evaluate (&result->context, result, error) ? g_steal_pointer (&result) : NULL;
+}
+
+/* Whether @event could report danger, and had been entered by @at although it has a later date. */
+static gboolean
+is_early_report (SafeguardEvent *event, const SafeguardMoment *at)
+{
+  const char *type = safeguard_event_get_event_type (event);
+  gint64 recorded = safeguard_event_peek_recorded (event);
+
+  return recorded != G_MININT64 && recorded <= safeguard_moment_end (at)
+         && (safeguard_is_case_event (type) || g_str_equal (type, SAFEGUARD_EVENT_IMMEDIATE_RISK));
+}
+
+static gboolean
+is_danger (SafeguardResult *result)
+{
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+
+  return safeguard_summary_is_danger (summary);
+}
+
+static void
+apply_at (SafeguardHistory *history, SafeguardEvent *event, SafeguardMoment at)
+{
+  g_autoptr (SafeguardDocument) payload = safeguard_event_read_payload (event, NULL);
+  SafeguardEventParts parts = {.type = safeguard_event_get_event_type (event),
+                               .when = at,
+                               .id = safeguard_event_get_id (event),
+                               .recorded = safeguard_event_get_recorded (event),
+                               .by = safeguard_event_get_by (event),
+                               .read = payload};
+  g_autoptr (SafeguardEvent) copy = safeguard_event_make (&parts, NULL);
+
+  safeguard_history_apply (history, copy);
+}
+
+/* A mistyped date, or a device whose clock is fast, must not hide danger. Returns the result with
+ * the early reports in @later counted, or NULL if they add no danger to @result. */
+static SafeguardResult *
+find_early_danger (SafeguardAreaRecord *self, SafeguardResult *result, const GPtrArray *later)
+{
+  SafeguardMoment at = result->context.at;
+  g_autoptr (GPtrArray) early = g_ptr_array_new ();
+  g_autoptr (GPtrArray) others = g_ptr_array_new ();
+
+  for (guint i = 0; i < later->len; i++)
+    g_ptr_array_add (is_early_report (later->pdata[i], &at) ? early : others, later->pdata[i]);
+  if (early->len == 0 || is_danger (result))
+    return NULL;
+
+  const GPtrArray *counted = safeguard_history_get_events (result->context.history);
+  SafeguardHistory *history = safeguard_history_new ();
+
+  for (guint i = 0; i < counted->len; i++)
+    safeguard_history_apply (history, counted->pdata[i]);
+  for (guint i = 0; i < early->len; i++)
+    apply_at (history, early->pdata[i], at);
+
+  g_autoptr (SafeguardResult) other
+      = evaluate_snapshot (self, result->context.area, at, history, others, NULL);
+
+  if (other == NULL)
+    return NULL;
+  for (guint i = 0; i < early->len; i++)
+    {
+      g_autofree char *date
+          = safeguard_moment_to_text (safeguard_event_peek_moment (early->pdata[i]));
+
+      safeguard_result_take_warning (
+          other, g_strdup_printf ("The event '%s' is dated %s. This result counts it now, because "
+                                  "a child may be in danger. Check its date.",
+                                  safeguard_event_get_event_type (early->pdata[i]), date));
+    }
+
+  return is_danger (other) ? g_steal_pointer (&other) : NULL;
+}
+
+static SafeguardResult *
+evaluate (SafeguardAreaRecord *self,
+          SafeguardArea *area,
+          SafeguardMoment at,
+          gint64 known,
+          GError **error)
+{
+  g_autoptr (GPtrArray) later = g_ptr_array_new_with_free_func (g_object_unref);
+  guint revision;
+  SafeguardHistory *history = take_snapshot (self, &at, known, &revision, later);
+  g_autoptr (SafeguardResult) usual = evaluate_snapshot (self, area, at, history, later, error);
+
+  if (usual == NULL)
+    return NULL;
+
+  SafeguardResult *result = later->len > 0 ? find_early_danger (self, usual, later) : NULL;
+
+  if (result == NULL)
+    result = g_steal_pointer (&usual);
+  result->revision = revision;
+
+  return result;
 }
 
 /* Pinned packs must not hide danger, or a more urgent response. If the newest packs cannot evaluate
@@ -164,12 +264,15 @@ safeguard_area_record_evaluate_at (SafeguardAreaRecord *self,
 /**
  * safeguard_area_record_evaluate:
  * @self: a record
- * @at: (nullable): the time of the result, or %NULL for now. Later events are not counted
+ * @at: (nullable): the time of the result, or %NULL for now
  * @known: (nullable): ignore entries that were recorded after this time, or %NULL to use all
  * @error: return location for an error
  *
  * Applies the area's rules to the record. To reproduce an earlier result, pass its time as both @at
  * and @known, and use the same versions of the library and the packs.
+ *
+ * Events dated after @at are not counted, with two exceptions. A fund's event `due` counts before
+ * its date. A report of danger counts from when it was recorded, and the summary queries its date.
  *
  * A concern or a fund uses the rules in force at @at. An incident, a dispute or a meeting uses the
  * rules in force when it began.

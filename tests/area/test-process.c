@@ -316,6 +316,39 @@ test_mistyped_year (void)
     }
 }
 
+static void
+test_danger_dated_later (void)
+{
+  static const struct
+  {
+    const char *kind, *type, *fields;
+    gboolean is_danger;
+  } cases[] = {
+      {"dispute", "immediate-risk", "{'at': <'2026-12-26T12:02:00Z'>}", TRUE},
+      {"incident", "immediate-risk", "{'at': <'2027-12-26'>}", TRUE},
+      {"concern", "facts", "{'at': <'2026-12-27'>, 'immediate-danger': <true>}", TRUE},
+      {"concern", "note", "{'at': <'2026-12-27'>, 'text': <'baby is not breathing'>}", TRUE},
+      {"concern", "facts", "{'at': <'2026-12-27'>, 'immediate-danger': <false>}", FALSE},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (SafeguardAreaRecord) record = create ("leeds", cases[i].kind);
+
+      add (record, cases[i].type, cases[i].fields);
+
+      g_autoptr (SafeguardResult) result = evaluate_at (record, NOW);
+      g_autoptr (SafeguardResult) before = evaluate_at (record, "2026-12-26T11:00:00Z");
+      g_autoptr (SafeguardSummary) summary = summarise (record);
+      g_autoptr (SafeguardSummary) earlier
+          = safeguard_ruling_get_summary (SAFEGUARD_RULING (before));
+
+      g_assert_cmpint (safeguard_summary_is_danger (summary), ==, cases[i].is_danger);
+      g_assert_true (has_finding (result, "event-not-counted"));
+      g_assert_false (safeguard_summary_is_danger (earlier));
+    }
+}
+
 /* --- disputes */
 
 static void
@@ -669,6 +702,7 @@ main (int argc, char **argv)
   g_test_add_func ("/incident/mistyped-year", test_mistyped_year);
   g_test_add_func ("/dispute/corrected-process", test_corrected_process);
   g_test_add_func ("/both/danger", test_danger);
+  g_test_add_func ("/both/danger-dated-later", test_danger_dated_later);
   g_test_add_func ("/both/errors", test_errors);
   g_test_add_func ("/both/steps", test_steps);
   g_test_add_func ("/converted/examples", test_examples);
