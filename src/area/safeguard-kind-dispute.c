@@ -13,6 +13,8 @@
 #include "safeguard-phrase-private.h"
 
 #define RAISED "raised"
+/* Keeps the description from a converted file that has no events. It is not a step. */
+#define DESCRIBED "described"
 #define USUAL_PROCESS "between-practitioners"
 
 /* These fields of "raised" decide the process. Only a converted file has a note. */
@@ -24,6 +26,12 @@ static gboolean
 is_raised (SafeguardEvent *event)
 {
   return strcmp (safeguard_event_get_event_type (event), RAISED) == 0;
+}
+
+static gboolean
+is_description (SafeguardEvent *event)
+{
+  return strcmp (safeguard_event_get_event_type (event), DESCRIBED) == 0;
 }
 
 static gboolean
@@ -230,7 +238,7 @@ check (const SafeguardContext *context,
 
   if (dispute == NULL)
     return FALSE;
-  if (!is_raised (event))
+  if (!is_raised (event) || (head != NULL && is_description (head) && !has_head_field (event)))
     return safeguard_acts_append (dispute, event, error);
   if (head != NULL && head != replaced && is_raised (head) && has_head_field (head))
     return has_head_field (event) ? safeguard_field_error (
@@ -291,7 +299,8 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
   if (dispute == NULL)
     return FALSE;
   for (guint i = 0; i < events->len; i++)
-    safeguard_acts_count (result, dispute, events->pdata[i]);
+    if (!is_description (events->pdata[i]))
+      safeguard_acts_count (result, dispute, events->pdata[i]);
 
   SafeguardDisputeRuling *ruling
       = safeguard_dispute_ruling_new (dispute->escalation, dispute, context->at);
@@ -346,6 +355,19 @@ add_escalation (SafeguardResult *result,
   safeguard_result_add_step (result, out, fields, step);
 }
 
+static gboolean
+needs_raising (const SafeguardContext *context)
+{
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+  SafeguardEvent *head = find_head (context);
+
+  for (guint i = 0; i < events->len; i++)
+    if (is_raised (events->pdata[i]))
+      return FALSE;
+
+  return head == NULL || is_description (head);
+}
+
 static void
 add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
 {
@@ -364,7 +386,7 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
       else
         safeguard_acts_add_step (result, out, type, step);
     }
-  if (find_head (context) == NULL)
+  if (needs_raising (context))
     safeguard_acts_add_step (result, out, RAISED, NULL);
   /* Danger can outlast the dispute. */
   if (ruling != NULL && ruling->progress->risk)
@@ -424,6 +446,47 @@ write_file (gpointer item, SafeguardJson *json)
   safeguard_json_end_object (json);
 }
 
+typedef struct
+{
+  const SafeguardNode *file;
+  SafeguardMoment at;
+} Description;
+
+static void
+write_description (gpointer item, SafeguardJson *json)
+{
+  const Description *self = item;
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "type", DESCRIBED);
+  safeguard_json_add_moment (json, "at", &self->at);
+  SAFEGUARD_NODE_FOREACH (value, self->file)
+    if (g_strv_contains (head_fields, value->key) || strcmp (value->key, "converted") == 0)
+      {
+        safeguard_json_set_name (json, value->key);
+        safeguard_field_write_value (value, json);
+      }
+  safeguard_json_end_object (json);
+}
+
+/* A file with no events does not say when the dispute was raised, so "raised" would be a guess. */
+static gboolean
+convert_description (SafeguardAreaRecord *record,
+                     const SafeguardNode *file,
+                     SafeguardMoment now,
+                     GError **error)
+{
+  gboolean has_description = FALSE;
+
+  for (const char *const *name = head_fields; *name != NULL; name++)
+    has_description |= safeguard_node_get (file, *name) != NULL;
+
+  return !has_description || SAFEGUARD_RECORD (record)->events->len > 0
+         || safeguard_area_record_import_written (
+             record, write_description, &(Description){file, safeguard_moment_from_day (now.day)},
+             error);
+}
+
 /* A note describes the latest position, so a risk in it comes after every event. */
 static gboolean
 convert_risk (SafeguardAreaRecord *record, const char *text, SafeguardMoment now, GError **error)
@@ -472,6 +535,7 @@ convert (SafeguardAreaRecord *record, const char *text, GError **error)
   return file != NULL
          && safeguard_acts_convert (record, file, safeguard_node_get (file, "events"), head, RAISED,
                                     error)
+         && convert_description (record, file, now, error)
          && (words == NULL || convert_risk (record, words, now, error));
 }
 

@@ -673,6 +673,7 @@ static void
 test_dispute_notes (void)
 {
   static const char *const files[] = {
+      "{'id': 'a', 'kind': 'between-partners', 'parties': ['police', 'health'], 'events': []}",
       "{'id': 'a', 'note': 'disagree with social worker, baby not breathing'}",
       "{'id': 'a', 'kind': 'between-practitioners', 'note': 'child has taken an overdose', "
       "'events': [{'type': 'raised', 'at': '2026-12-14'}]}",
@@ -683,6 +684,33 @@ test_dispute_notes (void)
 
   for (guint i = 0; i < G_N_ELEMENTS (files); i++)
     compare_file ("dispute", "leeds", "a note", g_strdelimit (g_strdup (files[i]), "'", '"'));
+}
+
+static void
+test_dispute_without_events (void)
+{
+  g_autoptr (SafeguardArea) area = open_area ("stockport");
+  g_autoptr (SafeguardAreaRecord) converted = safeguard_area_load (
+      area,
+      "{\"kind\": \"between-partners\", \"parties\": [\"police\", \"health\"], \"events\": []}",
+      "dispute", NULL);
+  g_autofree char *stored = safeguard_area_record_to_json (converted);
+  g_autoptr (SafeguardAreaRecord) record = safeguard_area_load (area, stored, NULL, NULL);
+  g_autoptr (SafeguardAreaRecord) direct = create ("stockport", "dispute");
+  g_autoptr (SafeguardResult) before = evaluate_at (record, NOW);
+
+  g_assert_nonnull (find_step (before, "raised"));
+  g_assert_false (has_finding (before, "event-not-counted"));
+  add (record, "raised", "{'at': <'2026-12-14'>}");
+  add (direct, "raised",
+       "{'at': <'2026-12-14'>, 'kind': <'between-partners'>, 'parties': <['police', 'health']>}");
+
+  g_autoptr (SafeguardSummary) summary = summarise (record);
+  g_autoptr (SafeguardSummary) expected = summarise (direct);
+  g_autofree char *text = safeguard_summary_to_text (summary);
+  g_autofree char *expected_text = safeguard_summary_to_text (expected);
+
+  g_assert_cmpstr (text, ==, expected_text);
 }
 
 int
@@ -707,6 +735,7 @@ main (int argc, char **argv)
   g_test_add_func ("/both/steps", test_steps);
   g_test_add_func ("/converted/examples", test_examples);
   g_test_add_func ("/converted/dispute-notes", test_dispute_notes);
+  g_test_add_func ("/converted/dispute-without-events", test_dispute_without_events);
   g_test_add_data_func ("/converted/dispute", "dispute", test_converted);
   g_test_add_data_func ("/converted/incident", "incident", test_converted);
   g_test_add_data_func ("/converted/review", "review", test_converted);
