@@ -515,8 +515,8 @@ safeguard_result_get_review (SafeguardResult *self)
  *
  * Gets the stage of the dispute and who needs to act next.
  *
- * Returns: (transfer none) (nullable): the details, or %NULL if the record is not a dispute or has
- * no events
+ * Returns: (transfer none) (nullable): the details, or %NULL if the record is not a dispute or
+ * the result counts no events
  *
  * Since: 1.3
  */
