@@ -3,7 +3,7 @@
 chromium = find_program('chromium', required: false)
 if has_node and chromium.found()
   test('page', node, args: files('run.mjs'), depends: [safeguard_cli, libsafeguard],
-    env: {'SAFEGUARD': safeguard_cli.full_path(), 'SAFEGUARD_LIBRARY': libsafeguard.full_path(), 'CHROMIUM': chromium.full_path()}, suite: ['page', 'extended'], timeout: 1200,
+    env: {'SAFEGUARD': safeguard_cli.full_path(), 'SAFEGUARD_LIBRARY': libsafeguard.full_path(), 'CHROMIUM': chromium.full_path(), 'PYTHON': python.full_path()}, suite: ['page', 'extended'], timeout: 1200,
     priority: 100) # the longest test starts first
 endif
 tsc = find_program('tsc', required: false)

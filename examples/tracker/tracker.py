@@ -1,0 +1,218 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Tracks rapid reviews and escalations in SQLite, with a web page on 127.0.0.1."""
+import argparse
+import contextlib
+import os
+import sqlite3
+from html import escape
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from typing import Any, Mapping, Optional
+from urllib.parse import parse_qsl, urlencode, urlsplit
+
+from safeguard import Area, AreaRecord, Error
+
+Values = Mapping[str, Any]
+KINDS = {'incident': 'Rapid review', 'dispute': 'Escalation'}
+MAX_FORM_BYTES = 1_000_000
+CONFLICT = 'Your change was not saved, because someone else changed this record. Check it and try again.'
+HEADERS = {'Content-Type': 'text/html; charset=utf-8', 'Cache-Control': 'no-store', 'Content-Security-Policy':
+           "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; frame-ancestors 'none'"}
+HEAD = '''<!doctype html><html lang="en-GB"><meta name="viewport" content="width=device-width"><title>Tracker</title>
+<style>body { font: 1rem/1.5 sans-serif; max-width: 60rem; margin: 1rem auto; padding: 0 1rem }
+pre { white-space: pre-wrap } label { display: block; margin: .6rem 0 } summary { cursor: pointer; padding: .2rem }
+label > * { display: block; font: inherit; max-width: 100% } th, td { text-align: left; padding: .2rem 1rem .2rem 0 }
+[role=alert] { border: 3px solid #b00; padding: .6rem; white-space: pre-wrap }</style><a href="/">All records</a>'''
+
+
+def draw_field(name: str, schema: Values, value: Any, required: bool) -> str:
+    """Draws one property of a step's schema. No choice is selected for the user."""
+    is_list = schema['type'] == 'array'
+    chosen = [str(item) for item in value] if isinstance(value, list) else [str(value)] if value != '' else []
+    choices = {choice['enum'][0]: choice['title'] for choice in schema.get('items', schema).get('oneOf', [])}
+    common = f'name="{escape(name)}{"[]" * is_list}"{" required" * required}'
+    text = escape('\n'.join(chosen))
+    if choices:
+        choices = {**({} if is_list else {'': ''}), **{item: item for item in chosen}, **choices}
+        options = ''.join(f'<option value="{escape(key)}"{" selected" * (key in chosen)}>{escape(title)}</option>'
+                          for key, title in choices.items())
+        control = f'<select {common}{" multiple size=8" * is_list}>{options}</select>'
+    elif schema.get('format') == 'date':  # A date input cannot show a time.
+        control = f'<input type="{"text" if "T" in text else "date"}" {common} value="{text}">'
+    elif schema['type'] == 'integer':
+        control = f'<input type="number" {common} value="{text}">'
+    else:
+        control = f'<textarea cols="60" {common}>{text}</textarea>'
+    # A browser sends nothing for an empty list, but a correction must be able to clear it.
+    empty = f'<input type="hidden" name="{escape(name)}[]">' * is_list
+    hint = escape(schema.get('description', ''))
+    return f'<label>{escape(schema["title"])}<small>{hint}</small>{control}</label>{empty}'
+
+
+def draw_form(record: AreaRecord, key: str, title: str, schema: Values, stored: Optional[Values], typed: Values) -> str:
+    """Draws a form that adds an event, or corrects the `stored` one. A rejected form keeps what was `typed`."""
+    is_open = typed.get('_form') == key
+    values = typed if is_open else stored or {}
+    fields = ''.join(draw_field(name, field, values.get(name, field.get('default', '')), name in schema['required'])
+                     for name, field in sorted(schema['properties'].items(), key=lambda item: item[0] not in values))
+    buttons = '<button name="_action" value="add">Save</button>'
+    if stored:
+        reason = {'type': 'string', 'title': 'Why are you changing this?'}
+        buttons = (draw_field('_reason', reason, values.get('_reason', ''), True)
+                   + '<button name="_action" value="correct">Correct</button> '
+                   '<button name="_action" value="retract" formnovalidate>Retract</button>')
+    hidden = {'_form': key, '_target': key.partition(':')[2], '_revision': str(record.revision)}
+    fields += ''.join(f'<input type="hidden" name="{name}" value="{escape(value)}">' for name, value in hidden.items())
+    return (f'<details id="{escape(key)}"{" open" * is_open}><summary>{escape(title)}</summary>'
+            f'<form method="post">{fields}{buttons}</form></details>')
+
+
+def draw_table(id: str, headings: list[str], rows: list[list[str]]) -> str:
+    """The cells are already HTML."""
+    body = ''.join('<tr><td>' + '<td>'.join(row) for row in rows)
+    return f'<table id="{id}"><thead><tr><th>{"<th>".join(headings)}<tbody>{body}</table>' if rows else '<p>None.</p>'
+
+
+def address(id: str) -> str:
+    return '/?' + urlencode({'id': id})
+
+
+def describe(record: AreaRecord, type: str) -> Values:
+    try:
+        return record.describe(type)
+    except Error as error:  # The rules can lose a type of event. The user must still be able to retract it.
+        return {'title': error.message, 'properties': {}, 'required': []}
+
+
+def draw_record(record: AreaRecord, typed: Values) -> str:
+    result = record.evaluate()
+    steps = [draw_form(record, f'step:{step.act}', step.name, step.schema, None, typed) for step in result.next_steps]
+    if record.kind == 'incident':  # The step asks only for the facts that matter most now.
+        steps.append(draw_form(record, 'all:facts', 'Record other facts', record.describe('facts'), None, typed))
+    events = [draw_form(record, f'event:{event.id}', f'{event.day}: {schema["title"]}', schema, event, typed)
+              for event in record.current_events for schema in [describe(record, event.type)]]
+    changes = [[escape(event[name]) for name in ('recorded', 'corrects', 'type', 'correction-reason')]
+               for event in record.events if 'corrects' in event]
+    return (f'<h1>{KINDS[record.kind]} {escape(record.id)}</h1><pre>{escape(str(result.summary))}</pre>'
+            f'<h2>Record a step</h2>{"".join(steps)}<h2>Events</h2>{"".join(events) or "<p>None.</p>"}'
+            f'<h2>Corrections</h2>{draw_table("corrections", ["Entered", "Event", "Type", "Reason"], changes)}')
+
+
+def draw_index(area: Area, db: sqlite3.Connection) -> str:
+    alerts, records, due = '', [], []
+    for id, text in db.execute('SELECT id, text FROM records ORDER BY id'):
+        link = f'<a href="{escape(address(id))}">{escape(id)}</a>'
+        try:
+            record = area.load(text)
+            result = record.evaluate()
+        except Error as error:  # One unreadable record must not hide the others.
+            alerts += f'<p role="alert">{link}: {escape(str(error))}</p>'
+            continue
+        if result.summary.danger:
+            alerts = f'<p role="alert">{link}: {escape(result.summary.headline)}</p>{alerts}'
+        records.append([link, KINDS[record.kind], escape(result.summary.headline)])
+        due += [[escape(clock.due_text or 'No fixed date'), link, escape(clock.name), escape(clock.holder_name or ''),
+                 '<b>overdue</b>' if clock.overdue else clock.state.replace('-', ' ')] for clock in result.due]
+    kinds = ''.join(f'<button name="kind" value="{kind}">New {name.lower()}</button> ' for kind, name in KINDS.items())
+    return (f'<h1>{escape(area.name)}: rapid reviews and escalations</h1>{alerts}<h2>What is due</h2>'
+            f'{draw_table("due", ["Due", "Record", "What", "Who", "Status"], sorted(due))}<h2>Records</h2>'
+            f'{draw_table("records", ["Record", "Kind", "Summary"], records)}<form method="post" action="/">'
+            f'<label>Reference (do not use a name)<input name="id" required></label>{kinds}</form>')
+
+
+def save(db: sqlite3.Connection, record: AreaRecord, form: Values) -> bool:
+    """Applies a form. Returns False if the record has changed since the form was drawn."""
+    fields = {name: value for name, value in form.items() if not name.startswith('_')}
+    if form['_action'] == 'retract':
+        record.retract(form['_target'], form['_reason'])
+    elif form['_action'] == 'correct':
+        record.correct(form['_target'], form['_reason'], fields)
+    else:
+        record.add(form['_target'], fields)
+    with db:
+        return db.execute('UPDATE records SET text = ?, revision = ? WHERE id = ? AND revision = ?',
+                          (record.to_json(), record.revision, record.id, form['_revision'])).rowcount == 1
+
+
+def respond(area: Area, db: sqlite3.Connection, id: str, form: Values) -> tuple[int, str, str]:
+    """Returns the HTTP status, a message for the user, and the page or the address to go to."""
+    if not id and form.get('kind') in KINDS:
+        record = area.create(form['kind'], form['id'].strip())
+        with db:
+            if db.execute('INSERT OR IGNORE INTO records VALUES (?, ?, 0)', (record.id, record.to_json())).rowcount:
+                return 303, '', address(record.id)
+        return 409, 'That reference is already in use.', draw_index(area, db)
+    row = db.execute('SELECT text FROM records WHERE id = ?', (id,)).fetchone()
+    if row is None:
+        return 404 if id else 200, 'There is no such record.' if id else '', draw_index(area, db)
+    record, changed = area.load(row[0]), area.load(row[0])
+    if not form:
+        return 200, '', draw_record(record, {})
+    try:
+        if save(db, changed, form):
+            return 303, '', address(id)
+    except Error as error:
+        return 422, f'{error}\nYour change was not saved.', draw_record(record, form)
+    summary = changed.evaluate().summary  # Danger must be shown even if it was not saved.
+    message = f'{summary.headline}\n{CONFLICT}' if summary.danger else CONFLICT
+    return 409, message, draw_record(record, form if form['_action'] == 'add' else {})
+
+
+class Handler(BaseHTTPRequestHandler):
+    area: Area
+    database: str
+
+    def do_GET(self) -> None:
+        # Another website can make the user's browser send requests here, even under that website's own name.
+        host = f'127.0.0.1:{self.connection.getsockname()[1]}'
+        if self.headers['Host'] != host or (self.command == 'POST' and self.headers['Origin'] != f'http://{host}'):
+            return self.send_error(403, f'Open http://{host}/')
+        try:
+            with contextlib.closing(sqlite3.connect(self.database)) as db:
+                id = dict(parse_qsl(urlsplit(self.path).query)).get('id', '')
+                status, message, page = respond(self.area, db, id, self.read_form())
+        except Error as error:
+            status, message, page = 422, str(error), ''
+        except (KeyError, ValueError):
+            return self.send_error(400, 'The form is incomplete or too long')
+        self.send_response(status)
+        for name, value in {**HEADERS, **({'Location': page} if status == 303 else {})}.items():
+            self.send_header(name, value)
+        self.end_headers()
+        self.wfile.write((HEAD + (message and f'<p role="alert">{escape(message)}</p>') + page).encode())
+
+    do_POST = do_GET
+
+    def read_form(self) -> Values:
+        length = int(self.headers.get('Content-Length', 0)) if self.command == 'POST' else 0
+        if not 0 <= length <= MAX_FORM_BYTES:
+            raise ValueError('the form is too long')
+        form: dict[str, Any] = {}
+        for name, value in parse_qsl(self.rfile.read(length).decode(), keep_blank_values=True):
+            if name.endswith('[]'):
+                form.setdefault(name[:-2], []).extend(filter(None, value.splitlines()))
+            else:
+                form[name] = value.replace('\r\n', '\n')
+        return form
+
+    def log_message(self, format: str, *args: Any) -> None:
+        """Logs nothing, because an address contains a case reference."""
+
+
+if __name__ == '__main__':
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument('area', help='a council, such as leeds')
+    parser.add_argument('database', help='the SQLite file, which is created if necessary')
+    parser.add_argument('--port', type=int, default=8000, help='0 chooses a free port')
+    options = parser.parse_args()
+    try:
+        Handler.area, Handler.database = Area.open(options.area), os.path.abspath(options.database)
+        os.close(os.open(Handler.database, os.O_CREAT | os.O_RDWR, 0o600))
+        os.chmod(Handler.database, 0o600)
+        with contextlib.closing(sqlite3.connect(Handler.database)) as setup:
+            setup.execute('CREATE TABLE IF NOT EXISTS records (id TEXT PRIMARY KEY, text TEXT, revision INTEGER)')
+        server = ThreadingHTTPServer(('127.0.0.1', options.port), Handler)
+    except (Error, OSError, sqlite3.Error) as failure:
+        parser.exit(1, f'{failure}\n')
+    print(f'Open http://127.0.0.1:{server.server_port}/', flush=True)
+    with server, contextlib.suppress(KeyboardInterrupt):
+        server.serve_forever()
