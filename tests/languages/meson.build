@@ -131,6 +131,25 @@ records_env.set('SAFEGUARD_PLAIN', language_plain.full_path())
 records_env.set('SAFEGUARD_DOORS', '{}')
 test('languages-records', python, args: files('test_records.py'), depends: language_programs + records_needs,
   env: records_env, suite: ['languages', 'conformance'], timeout: 120)
+
+first_programs = []
+foreach kind : ['concern', 'meeting', 'incident', 'dispute', 'fund']
+  first_programs += executable('example-area-' + kind, '..' / '..' / 'examples' / 'area' / kind + '.c',
+    dependencies: safeguard_dep)
+endforeach
+first_env = records_env
+if has_node
+  first_env.set('NODE', node.full_path())
+  first_env.set('SAFEGUARD_NODE', node_package)
+  if tsc.found()
+    first_env.set('TSC', tsc.full_path())
+  endif
+endif
+if get_option('introspection')
+  first_env.set('GJS', gjs.full_path())
+endif
+test('examples-first-programs', python, args: [files('test_first_programs.py'), first_programs],
+  depends: language_programs + records_needs, env: first_env, suite: ['languages', 'examples'], timeout: 120)
 test('python-plain-area', python, args: files('test_python_area.py'), depends: libsafeguard, env: language_env,
   suite: 'languages', timeout: 120)
 

@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A fund: print this financial year's income and expenditure. */
+#include <locale.h>
+#include <safeguard/safeguard.h>
+
+#define FIELDS g_variant_new_parsed
+
+static void
+print_lines (GListModel *lines)
+{
+  for (guint i = 0; i < g_list_model_get_n_items (lines); i++)
+    {
+      g_autoptr (SafeguardFundLine) line = g_list_model_get_item (lines, i);
+
+      g_print ("%-40s%12.2f\n", safeguard_fund_line_get_name (line),
+               (double)safeguard_fund_line_get_pence (line) / 100);
+    }
+}
+
+static gboolean
+run (GError **error)
+{
+  const char *packs[] = {"ours.yaml", NULL};
+  g_autoptr (SafeguardCatalogue) catalogue = NULL;
+  g_autoptr (SafeguardArea) area = NULL;
+  g_autoptr (SafeguardAreaRecord) record = NULL;
+  g_autoptr (SafeguardResult) result = NULL;
+  const char *partners[] = {"local-authority", "health", "police"};
+  const gint64 pence[] = {12000000, 6000000, 2000000};
+
+  if (!(catalogue = safeguard_catalogue_new_installed (packs, NULL, error))
+      || !(area = safeguard_area_open_full ("leeds", catalogue, NULL, error))
+      || !(record = safeguard_area_create (area, "fund", NULL, error)))
+    return FALSE;
+  for (gsize i = 0; i < G_N_ELEMENTS (partners); i++)
+    if (!safeguard_area_record_add (record, "received",
+                                    FIELDS ("{'from': <%s>, 'pence': <%x>}", partners[i], pence[i]),
+                                    error))
+      return FALSE;
+  if (!safeguard_area_record_add (
+          record, "spent", FIELDS ("{'heading': <'partnership-work'>, 'pence': <4500000>}"), error)
+      || !(result = safeguard_area_record_evaluate (record, NULL, NULL, error)))
+    return FALSE;
+
+  SafeguardFundRuling *statement = safeguard_result_get_fund (result);
+  g_autoptr (GListModel) income = safeguard_fund_ruling_get_income (statement);
+  g_autoptr (GListModel) expenditure = safeguard_fund_ruling_get_expenditure (statement);
+
+  print_lines (income);
+  print_lines (expenditure);
+
+  return TRUE;
+}
+
+int
+main (void)
+{
+  g_autoptr (GError) error = NULL;
+
+  setlocale (LC_CTYPE, "");
+  if (run (&error))
+    return 0;
+  g_printerr ("%s\n", error->message);
+
+  return 1;
+}

@@ -1,0 +1,11 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A fund: print this financial year's income and expenditure."""
+from safeguard import Area
+
+fund = Area.open("leeds", packs=["ours.yaml"]).create("fund")
+for partner, pence in [("local-authority", 12000000), ("health", 6000000), ("police", 2000000)]:
+    fund.add("received", from_=partner, pence=pence)
+fund.add("spent", heading="partnership-work", pence=4500000)
+statement = fund.evaluate().fund
+for line in statement.income + statement.expenditure:
+    print(f"{line.name:40}{line.pence / 100:12,.2f}")
