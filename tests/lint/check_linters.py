@@ -18,9 +18,10 @@ OLDER = HERE / 'older-files.txt'
 # Debian's modules, where another Node than Debian's is on the machine.
 ENVIRONMENT = {**os.environ, 'NODE_PATH': '/usr/share/nodejs'}
 FLAKE8 = ['flake8', '--isolated', '--max-line-length=120']
-# Modules without types, such as gi, are taken as they are.
+# Modules without types, such as gi, are taken as they are. With namespace packages, mypy would find the GI overrides
+# under two names and stop.
 MYPY = ['mypy', '--disallow-untyped-defs', '--disallow-incomplete-defs', '--ignore-missing-imports',
-        '--cache-dir=/dev/null']
+        '--no-namespace-packages', '--cache-dir=/dev/null']
 ESLINT = ['eslint', '--no-eslintrc', f'--config={HERE / "eslint.json"}', '--format=unix']
 # Leaks are for valgrind and the sanitizers: cppcheck does not know who owns what an array takes.
 CPPCHECK = ['cppcheck', '--quiet', '--std=c11', '--language=c', '--enable=warning,performance,portability',
