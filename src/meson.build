@@ -47,6 +47,7 @@ safeguard_reader = static_library('safeguard-reader', reader_sources + reader_ge
   pic: get_option('b_staticpic'),
 )
 image_sources = []
+image_objects = []
 image_args = []
 if get_option('pack_images') != ''
   pack_images = configure_file(input: get_option('pack_images'), output: 'packs.images', copy: true)
@@ -70,14 +71,21 @@ if is_variable('pack_images')
     dependencies: pack_images,
     extra_args: ['--internal'],
   )
+  # Compiled apart, because a precompiled header depends on every generated header of its target.
+  # A change to the reader would otherwise rebuild the whole library.
+  image_objects = static_library('safeguard-images', image_sources,
+    dependencies: public_deps,
+    gnu_symbol_visibility: 'hidden',
+    pic: get_option('b_staticpic'),
+  ).extract_all_objects(recursive: false)
   image_args = ['-DSAFEGUARD_PACK_IMAGES']
 endif
 
 # One compilation, two libraries: the tests of the inside link the static one,
 # so that the shared one never exports a symbol for their sake.
 safeguard_internal = static_library('safeguard-internal',
-  safeguard_sources + safeguard_generated + image_sources,
-  objects: [safeguard_reader.extract_objects(reader_sources), output_system_objects],
+  safeguard_sources + safeguard_generated,
+  objects: [safeguard_reader.extract_objects(reader_sources), output_system_objects, image_objects],
   include_directories: [root_inc, src_inc],
   dependencies: public_deps + private_deps,
   c_args: library_args + image_args,

@@ -2,7 +2,10 @@
 #include "safeguard-bundled-images-private.h"
 
 #ifdef SAFEGUARD_PACK_IMAGES
-#include "safeguard-images.h"
+#include <gio/gio.h>
+
+/* Declared here, so that the library does not depend on the generated safeguard-images.h. */
+G_GNUC_INTERNAL GResource *safeguard_images_get_resource (void);
 #endif
 
 #define IMAGES "/org/safeguard/images/packs.images"
