@@ -97,7 +97,7 @@ add_findings (SafeguardRuling *ruling, GPtrArray *out)
 
   for (guint i = 0; warnings != NULL && i < warnings->len; i++)
     g_ptr_array_add (out, safeguard_finding_new ("event-not-counted", NULL, NULL, "says",
-                                                 warnings->pdata[i], NULL));
+                                                 warnings->pdata[i], (char *)NULL));
 }
 
 static void
@@ -110,6 +110,12 @@ summarise (SafeguardRuling *ruling, SafeguardSummaryParts *parts)
   if (self->kind->summarise != NULL && !is_about_vote)
     self->kind->summarise (&self->context, self, parts);
   safeguard_summary_add_notice (parts, self->shown_notice);
+  /* Otherwise the summary would credit the area's own document, whatever its subject. */
+  if (ruling->lead == NULL && parts->rule == NULL)
+    {
+      parts->basis = SAFEGUARD_BASIS_GUIDANCE;
+      parts->rule = g_strdup ("No rule applies until more is recorded.");
+    }
   for (guint i = 0; i < MIN (n, MAX_WARNINGS_SHOWN); i++)
     safeguard_summary_add_notice (parts, self->warnings->pdata[i]);
   if (n > MAX_WARNINGS_SHOWN)

@@ -231,6 +231,23 @@ note_property (GString *names, GParamSpec *spec, SafeguardAreaRecord *record)
 }
 
 static void
+test_empty_record_cites_no_local_rule (void)
+{
+  static const char *const kinds[] = {"dispute", "meeting"};
+  g_autoptr (SafeguardArea) area = open_area ("leeds", 0);
+
+  for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
+    {
+      g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, kinds[i], NULL, NULL);
+      g_autoptr (SafeguardResult) result = evaluate (record, NULL, NULL);
+      g_autoptr (SafeguardSummary) summary
+          = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+
+      g_assert_cmpint (safeguard_summary_get_basis (summary), !=, SAFEGUARD_BASIS_LOCAL);
+    }
+}
+
+static void
 test_notify (void)
 {
   g_autoptr (GString) names = g_string_new (NULL);
@@ -511,6 +528,7 @@ main (int argc, char **argv)
   g_test_add_func ("/area/damaged", test_damaged);
   g_test_add_func ("/area/unknown-event-loads", test_unknown_event_loads);
   g_test_add_func ("/area/byte-order-mark", test_byte_order_mark);
+  g_test_add_func ("/area/empty-record-cites-no-local-rule", test_empty_record_cites_no_local_rule);
   g_test_add_func ("/area/long-text", test_long_text);
   g_test_add_func ("/area/result-is-a-ruling", test_result_is_a_ruling);
   add_shared_kinds (shared, G_N_ELEMENTS (shared));
