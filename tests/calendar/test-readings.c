@@ -356,9 +356,10 @@ test_write (void)
 
   g_assert_cmpstr (
       text, ==,
-      "{\"id\":\"notify-panel\",\"name\":\"notify-panel\",\"holder\":\"local-authority\",\"limit\":"
+      "{\"id\":\"notify-panel\",\"name\":\"notify-panel\",\"holder\":\"local-authority\","
+      "\"holder_name\":\"local authority\",\"limit\":"
       "\"5 working days\",\"starts\":\"authority-aware\",\"started\":\"2019-10-07\",\"due\":"
-      "\"2019-10-14\",\"opens\":null,\"state\":\"running\",\"left\":\"2 working "
+      "\"2019-10-14\",\"opens\":null,\"state\":\"running\",\"overdue\":false,\"left\":\"2 working "
       "days\",\"slack\":2,\"slack_unit\":\"working days\",\"met\":null,\"citations\":"
       "[{\"document\":\"Arrangements of the town\",\"source\":\"doc\",\"edition\":\"town-2019\","
       "\"verified\":true,\"basis\":\"local\"}],\"kind\":\"duty\",\"edition\":\"town-2019\","
@@ -368,8 +369,8 @@ test_write (void)
 
   g_autoptr (SafeguardClock) waiting = clock_of (set, "rapid-review", "", NULL);
   g_autofree char *nulls = write_clock (waiting, TRUE);
-  g_assert_nonnull (
-      strstr (nulls, "\"started\":null,\"due\":null,\"opens\":null,\"state\":null,\"left\":null"));
+  g_assert_nonnull (strstr (nulls, "\"started\":null,\"due\":null,\"opens\":null,\"state\":null,"
+                                   "\"overdue\":false,\"left\":null"));
   g_assert_nonnull (strstr (nulls, "\"days\":[]"));
   g_assert_nonnull (strstr (nulls,
                             "{\"id\":\"town-2019\",\"starts\":\"the later of authority-aware "

@@ -106,15 +106,25 @@ walk_vectors (void (*try_member) (JsonNode *, JsonObject *, const char *, const 
   g_hash_table_unref (walk.tried);
 }
 
+/* A new record that is given no id gets a different one each time. */
+static char *
+ask_without_random_ids (JsonNode *request)
+{
+  g_autoptr (GRegex) uuid = g_regex_new ("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", 0, 0, NULL);
+  g_autofree char *answer = ask (request);
+
+  return g_regex_replace_literal (uuid, answer, -1, 0, "random", 0, NULL);
+}
+
 static void
 try_null (JsonNode *request, JsonObject *object, const char *name, const char *path)
 {
   g_autoptr (JsonNode) kept = json_node_copy (json_object_get_member (object, name));
 
   json_object_set_null_member (object, name);
-  g_autofree char *with_null = ask (request);
+  g_autofree char *with_null = ask_without_random_ids (request);
   json_object_remove_member (object, name);
-  g_autofree char *without = ask (request);
+  g_autofree char *without = ask_without_random_ids (request);
   json_object_set_member (object, name, g_steal_pointer (&kept));
   g_autofree char *null_code = code_of (with_null);
   g_autofree char *code = code_of (without);

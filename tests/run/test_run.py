@@ -13,7 +13,8 @@ import tempfile
 import unittest
 
 ROOT = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'])
-OPTIONS = {'cli': 'true', 'tests': 'true', 'introspection': 'true', 'docs': 'false', 'fuzzing': 'false'}
+OPTIONS = {'cli': 'true', 'tests': 'true', 'introspection': 'true', 'docs': 'false', 'fuzzing': 'false',
+           'vapi': 'false'}
 PROJECT = {
     'meson.build': """project('tiny',
   version: '1.0',
