@@ -19,6 +19,8 @@ if (!existsSync(packages)) {
   console.log('skipped: the npm packages of bindings/javascript/page are not installed');
   process.exit(SKIPPED);
 }
-const files = readdirSync(here).filter(name => name.endsWith('.test.mjs')).map(name => here + name);
+// The tracker uses the native library, so it is not part of a run over the page's own module.
+const files = readdirSync(here).filter(name => name.endsWith('.test.mjs'))
+  .filter(name => !(process.env.SAFEGUARD_PAGE && name === 'tracker.test.mjs')).map(name => here + name);
 const {status} = spawnSync(process.execPath, ['--test', '--test-concurrency=1', ...files], {stdio: 'inherit'});
 process.exit(status ?? 1);
