@@ -190,18 +190,20 @@ find_rows (SafeguardImported *self, const SafeguardMappedExtract *extract)
     return;
   if (self->has_spelt && extract->columns.names != NULL)
     find_spelt (self, &extract->columns);
-  for (guint pass = 0; pass < 2; pass++)
+  /* A row that is unsure is never imported, so it must not take the event of one that was. The
+   * passes match identical rows that are sure, identical rows that are unsure, and changed rows. */
+  for (guint pass = 0; pass < 3; pass++)
     for (guint i = 0; i < extract->rows->len; i++)
       {
         const SafeguardMappedRow *row = &g_array_index (extract->rows, SafeguardMappedRow, i);
 
         if (row->digest == NULL || safeguard_imported_has (self, row))
           continue;
-        if (pass == 0)
-          find_same (self, row);
-        else
+        if (pass == 2)
           find_changed (self, row, row->money);
-        if (pass == 1 && row->unsure && !safeguard_imported_has (self, row))
+        else if (pass == (row->unsure ? 1 : 0))
+          find_same (self, row);
+        if (pass == 2 && row->unsure && !safeguard_imported_has (self, row))
           find_changed (self, row,
                         row->money == SAFEGUARD_MONEY_IN ? SAFEGUARD_MONEY_OUT
                                                          : SAFEGUARD_MONEY_IN);
