@@ -10,8 +10,8 @@ in-force:
   to: 2017-03-31
   verified: false
   because: >-
-    the document gives no day; it cites guidance of 2010, and the last day is the one before the year that
-    the report for 2017/18 covers
+    the document is undated but cites the 2010 guidance, and the end date used is the day before the year covered by
+    the 2017/18 report
 # Unverified, as the first day in force is.
 published: 2010-04-01
 builds-on: [england, greater-manchester]
@@ -19,41 +19,43 @@ sources:
   commitment:
     title: The Stockport LSCB Statement of Commitment
     by: Stockport Local Safeguarding Children Board
-    note: undated; of about 2010, with some terms of reference that still cite the guidance of 2006
+    note: undated, but from about 2010, although some terms of reference still cite the 2006 guidance
     sections:
       - section: Introduction to the Statement
         title: The Stockport LSCB Statement of Commitment
         left-out:
-          - what: that the Board's work is closely linked with that of the Children's Trust
-            because: "section 4 says how, and the rules cite it there"
+          - what: the close link between the work of the Board and the Children's Trust
+            because: section 4 explains the link, and the rules cite that section
       - section: section 1
         title: Introduction
         left-out:
-          - what: the guidance and the law on which the principles rest
-            because: the national layer of 2010 holds what was read of them; the framework for children of 2005 was not read
-          - what: Lord Laming's review of 2009
-            because: "it is history; that the Board stays independent, which follows from it, is held"
-          - what: that the Board is part of the children's trust arrangements
-            because: section 4 has what follows from it
+          - what: the guidance and law that the principles are based on
+            because: >-
+              the 2010 national pack includes the parts that have been checked, which do not cover the 2005 framework
+              for children
+          - what: Lord Laming's 2009 review
+            because: it is background, and the resulting rule that the Board stays independent is included
+          - what: the Board's place in the children's trust arrangements
+            because: section 4 sets out the consequences
       - section: section 2
         title: "What do we mean by safeguarding?"
         left-out:
-          - what: that the term is well understood within the Children Act 1989
-            because: nothing follows from it
+          - what: the statement that the term is well understood under the Children Act 1989
+            because: it does not set a rule
       - {section: section 3, title: Purpose of the LSCB}
       - section: section 4
         title: Key Functions of the LSCB
         paragraphs:
           - paragraph: Information sharing for the purpose of LSCB functions
             left-out:
-              - what: that a Bill would require compliance with a request of the Board
-                because: it was not law when this was written; the law is the national layer's
-              - what: that what is asked for may be about children in reviews and about relatives
-                because: the four tests ask the same of it as of anything else
+              - what: a Bill that would require people to comply with the Board's requests
+                because: it was not law when the document was written, and the national pack covers the law
+              - what: the point that requests may concern children in reviews and their relatives
+                because: the same four tests apply as for any other request
           - paragraph: The role of the LSCB within the Children's Trust arrangements
             left-out:
-              - what: that the relationship with the Stockport Partnership is still to be taken further
-                because: it is the note of that board
+              - what: the need to develop the relationship with the Stockport Partnership
+                because: it is included as the note on that board
           - Safeguarding Influence at a tactical level
       - section: section 5
         title: Roles and Responsibilities of Organisations Represented on the LSCB
@@ -66,14 +68,16 @@ sources:
       - section: section 6
         title: Priorities for Children and Young People Living in Stockport
         left-out:
-          - what: that people were asked what keeps them safe
-            because: what they answered is held as priorities
+          - what: the consultation that asked people what keeps them safe
+            because: their answers are included as priorities
         paragraphs: [Young People's priorities, Parents and Carer's priorities]
       - section: section 7
         title: Responsibilities of the LSCB
         left-out:
-          - what: how the outcomes are reached and watched
-            because: "it stands in the business plan, which is not held (standards-are-measured-elsewhere)"
+          - what: how the outcomes are achieved and monitored
+            because: >-
+              this is in the business plan, which is not included in libsafeguard (see the gap
+              standards-are-measured-elsewhere)
         paragraphs:
           - Standard 1
           - Standard 2
@@ -86,113 +90,114 @@ sources:
       - section: section 8
         title: Governance and Accountability Responsibilities of the LSCB
         left-out:
-          - what: the duty of the authority and its partners to set up the Board together
-            because: it is the law's; the national layer has it
+          - what: the duty of the local authority and its partners to set up the Board together
+            because: this is a legal duty, which the national pack covers
         paragraphs:
           - paragraph: Role of the Independent Chair
             left-out:
-              - what: that the government department wants an independent chair
-                because: the checklist independent-chair says what follows
+              - what: the government department's preference for an independent chair
+                because: the independent-chair checklist covers the requirements
           - Role of the Lead Member
           - paragraph: Lay Membership
             left-out:
-              - {what: "that lay membership is new, and why", because: nothing follows from it}
+              - {what: the explanation of why lay membership was introduced, because: it does not set a rule}
           - Role of Corporate Director, Children & Young People
           - paragraph: Role of the Partner Organisations
             left-out:
-              - what: that an independent chair is appointed after events elsewhere
-                because: it is history; who chairs is the gap who-chairs
+              - what: the appointment of an independent chair following events elsewhere
+                because: it is background, and the question of who chairs is recorded as the gap who-chairs
           - Sub Groups of the LSCB
       - {section: section 9, title: Membership of the LSCB}
       - {section: section 10, title: Principles on which the Agreement is Based}
       - section: section 11
         title: Financial and Resource Contribution
         left-out:
-          - {what: the purpose of clear arrangements for resources, because: nothing follows from it}
-      - {section: section 12, title: Conclusion, not-a-rule: it says again that the Board keeps to the statement}
+          - {what: the purpose of clear arrangements for resources, because: it does not set a rule}
+      - {section: section 12, title: Conclusion, not-a-rule: it repeats that the Board follows the statement}
       - section: Appendix 1
         title: Roles & Responsibilities of Board Members
         left-out:
-          - what: what the primary care trust is responsible for as a commissioner
-            because: "section 5 says it, and the rules cite it there"
+          - what: the primary care trust's responsibilities as a commissioner
+            because: section 5 covers them, and the rules cite that section
       - {section: Appendix 2, title: "Performance Management Sub Group, terms of reference"}
       - {section: Appendix 3, title: "Policy and Practice Sub Group, terms of reference"}
       - section: Appendix 4
         title: "Publicity and Communication Sub Group, terms of reference"
         left-out:
-          - {what: why there is a group of its own for publicity, because: nothing follows from it}
+          - {what: the reason for having a separate publicity group, because: it does not set a rule}
       - section: Appendix 5
         title: "Implementation Group, terms of reference"
         left-out:
-          - what: the six headings of its agenda
-            because: "each is one of its functions, and a proposal of whoever wrote it"
-          - {what: the name of a person, because: no pack names one}
+          - what: the six headings on its agenda
+            because: each heading is one of the group's functions, and is only the author's proposal
+          - {what: a person's name, because: packs do not name people}
       - Appendix 6
       - {section: Appendix 7, title: "Training Sub Group, terms of reference"}
 status:
-  reading: the project's own reading of the published text
+  reading: libsafeguard's own interpretation of the published text
   note: >-
-    The roles of some members are blank, the chart of the sub-groups (Appendix 6) is a picture, and the terms of
-    reference of the sub-groups are of different years.
+    Some members' roles are blank, and the subgroup chart (Appendix 6) is an image. The subgroups' terms of reference
+    date from different years.
 
 not-shown:
   day-of-signature:
-    name: The day on which the partners signed
-    says: the place for it is empty
+    name: The date when the partners signed
+    says: the space for the date is blank
     cite: {document: commitment, section: Introduction to the Statement}
   sub-group-chart:
-    name: The chart of the sub-groups (Appendix 6)
-    says: a picture; the terms of reference of five of them are in the text
+    name: The subgroup chart (Appendix 6)
+    says: this is an image, but the text has terms of reference for five of the subgroups
     cite:
       - {document: commitment, section: Appendix 6}
       - {document: commitment, section: section 8, paragraph: Sub Groups of the LSCB}
   blank-roles:
     name: The roles of four members
     says: >-
-      only the words "Role and responsibility" stand under the Executive Councillor, the Head of the Disability
-      Partnership, the independent schools and the college
+      the entries for the Executive Councillor, the Head of the Disability Partnership, the independent schools and
+      the college have only the heading "Role and responsibility"
     cite: {document: commitment, section: Appendix 1}
   business-plan:
     name: The LSCB Business Plan
-    says: named; the work for each standard, and how it is measured, stands there
+    says: the document refers to this plan for the work on each standard and how it is measured
     cite: {document: commitment, section: section 7}
   handbook:
     name: The safeguarding children handbook
-    says: named; the policies and procedures stand there
+    says: the document refers to this handbook for the policies and procedures
     cite: {document: commitment, section: Appendix 3}
   financial-protocol:
     name: The financial arrangements protocol
-    says: named; how the money is managed in detail stands there
+    says: the document refers to this protocol for details of how the money is managed
     cite: {document: commitment, section: section 11}
   golden-rules:
     name: The golden rules of the information-sharing guidance
-    says: named; not in the document
+    says: mentioned in the document but not included in it
     cite: {document: commitment, section: section 4, paragraph: Information sharing for the purpose of LSCB functions}
   terms-of-the-board:
-    name: The terms of reference of the Board itself
-    says: not in the document; how often it meets, and its quorum, would stand there
+    name: The Board's own terms of reference
+    says: these are not in the document, and would give the Board's quorum and how often it meets
     cite: {document: commitment, section: section 9}
 
 definitions:
   board:
     name: Local Safeguarding Children Board
     says: >-
-      representatives of children's services, the health bodies, the police and voluntary and independent
-      organisations, with the lead in coordinating and improving safeguarding in Stockport
+      the board that leads on coordinating and improving safeguarding in Stockport. It has representatives from
+      children's services, health organisations, the police, and voluntary and independent organisations
     cite:
       - {document: commitment, section: Introduction to the Statement}
       - {document: commitment, section: section 1}
   safeguarding:
     name: Safeguarding
     says: >-
-      as agreed in Stockport: keep children safe from harm, and make an environment in which they thrive and
-      have chances in life; prevention and the welfare of all children belong to it, besides child protection
+      in Stockport, this means keeping children safe from harm and creating an environment where they can thrive and
+      have opportunities in life. It covers prevention and the welfare of all children, as well as child protection
     cite: {document: commitment, section: section 2}
   safeguarding-in-guidance:
     name: Safeguarding and promoting welfare
     says: >-
-      in the guidance of 2006: protection from maltreatment, no impairment of health or development, growing up
-      with safe and effective care, so that children come to adulthood with the best chances
+      in the 2006 guidance, this means protecting children from maltreatment, preventing harm to their health or
+      development, and making sure that they grow up with safe and effective care. The aim is to give them the best
+      chances as they enter adulthood
     cite: {document: commitment, section: section 2}
   welfare:
     name: Welfare
@@ -200,15 +205,15 @@ definitions:
     cite: {document: commitment, section: section 2}
   health:
     name: Health
-    says: bodily or mental health
+    says: physical or mental health
     cite: {document: commitment, section: section 2}
   development:
     name: Development
-    says: bodily, intellectual, emotional, social or behavioural development
+    says: how a child develops physically, intellectually, emotionally, socially or in their behaviour
     cite: {document: commitment, section: section 2}
   children:
     name: Children
-    says: everybody from birth to 18
+    says: everyone from birth to 18
     cite: {document: commitment, section: section 2}
   common-assessment-framework:
     name: Common Assessment Framework (CAF)
@@ -218,7 +223,7 @@ definitions:
     cite: {document: commitment, section: section 7, paragraph: Standard 3}
   host-agency:
     name: Host agency
-    says: Children's Services, which holds the pooled fund
+    says: Children's Services, which looks after the pooled fund
     cite: {document: commitment, section: section 11}
   special-circumstances:
     name: Special circumstances
@@ -229,56 +234,58 @@ definitions:
   partners-who-cooperate:
     name: Partners who must cooperate
     says: >-
-      local authorities, police authority and chief officer, probation board, youth offending service, strategic
-      health authority, primary care trust and Connexions, under section 10 of the Children Act 2004
+      local authorities, the police authority and chief officer, the probation board, the youth offending service, the
+      strategic health authority, the primary care trust and Connexions, under section 10 of the Children Act 2004
     cite: {document: commitment, section: section 8}
   bodies-under-section-11:
     name: Bodies that must make arrangements
     says: >-
-      those, and NHS trusts, the children's services authority, special health authorities, the British
-      Transport Police, CAFCASS and the governors of secure training centres and of prisons that hold children,
-      under section 11
+      under section 11, the partners who must cooperate, plus NHS trusts, the children's services authority, special
+      health authorities, the British Transport Police, CAFCASS, and the governors of secure training centres and
+      prisons that detain children
     cite: {document: commitment, section: section 8}
   participating-observer:
     name: Participating observer
-    says: the Lead Member comes as an observer, has all papers, discusses and asks, and takes no part in a decision
+    says: >-
+      the Lead Member's role on the Board. They attend as an observer, receive all papers, join discussions and ask
+      questions, but do not take part in decisions
     cite: {document: commitment, section: section 8, paragraph: Role of the Lead Member}
   corporate-director:
     name: Corporate Director, Children & Young People
     says: >-
-      sees that the council's services engage with the Board; the Chief Executive holds the post to account and
-      the Lead Member challenges it
+      the director who makes sure that council services engage with the Board. The director is held to account by the
+      Chief Executive and challenged by the Lead Member
     cite: {document: commitment, section: section 8, paragraph: "Role of Corporate Director, Children & Young People"}
   safeguarding-representative:
     name: Safeguarding representative on a partnership board
     says: >-
-      brings expertise, supports the safeguarding priorities, keeps in touch with the Implementation Group,
-      agrees on reports and brings news back
+      the person who provides expertise, supports the safeguarding priorities, keeps in touch with the Implementation
+      Group, agrees how to report and gives feedback
     cite: {document: commitment, section: section 4, paragraph: Safeguarding Influence at a tactical level}
   annual-report-to-the-trust:
     name: What the annual report is for
     says: >-
-      it analyses safeguarding in Stockport and challenges the Children's Trust, which uses it in the plan for
+      the report analyses safeguarding in Stockport and challenges the Children's Trust, which uses it in its plan for
       children
     cite: {document: commitment, section: section 4, paragraph: The role of the LSCB within the Children's Trust arrangements}
   commissioner:
     name: Commissioner
     says: >-
-      who buys services for children and has to make sure that the providers keep children safe; for health NHS
-      Stockport, with designated doctors and nurses
+      an organisation that buys services for children and must make sure that providers keep children safe. For
+      health, this is NHS Stockport, which has designated doctors and nurses
     cite: {document: commitment, section: section 5, paragraph: Common Responsibilities}
   signatories:
     name: Those who endorse the statement
     says: >-
-      the Chief Executives of the council, of NHS Stockport, of the Foundation Trust and of Pennine Care, and the
-      Chief Superintendent of the police
+      the Chief Executives of the council, NHS Stockport, the Foundation Trust and Pennine Care, and the police Chief
+      Superintendent
     cite: {document: commitment, section: Introduction to the Statement}
   strategic-outcomes:
     name: Strategic outcomes
     says: >-
-      what the Board means to achieve within three years, for all children and those who care for them; the eight
-      standards measure it
-    note: when the three years begin is not said
+      the results that the Board aims to achieve within three years for all children and their carers. They are
+      measured against the eight standards
+    note: the document does not say when the three years begin
     cite: {document: commitment, section: section 7}
 
 priorities:
@@ -304,20 +311,20 @@ priorities:
     cite: {document: commitment, section: section 6, paragraph: Parents and Carer's priorities}
   bullying:
     name: Bullying
-    says: a help line, children who report it, teachers who recognise it, and early answers
+    says: a helpline, children reporting bullying, teachers recognising it, and an early response
     set: parents-and-carers
     cite: {document: commitment, section: section 6, paragraph: Parents and Carer's priorities}
   family-support:
     name: Family support and safeguarding
     says: >-
-      early support for families with difficulties, in poverty, with alcohol, drug or learning problems; more
-      social workers; good support in care
+      early support for families facing difficulties, poverty, alcohol or drug problems or learning difficulties, as
+      well as more social workers and good support for children in care
     set: parents-and-carers
     cite: {document: commitment, section: section 6, paragraph: Parents and Carer's priorities}
 
 commitments:
   all-accountability:
-    name: Agencies account to each other, so that safeguarding comes higher
+    name: Agencies are accountable to each other, so that safeguarding has a higher priority
     set: all-agencies
     cite: {document: commitment, section: section 1}
   all-clear-standards:
@@ -333,7 +340,7 @@ commitments:
     set: all-agencies
     cite: {document: commitment, section: section 1}
   all-skilled-workforce:
-    name: Training of one agency and of several makes the workforce able
+    name: Single-agency and multi-agency training builds a competent workforce
     set: all-agencies
     cite: {document: commitment, section: section 1}
   independent-of-the-trust:
@@ -341,11 +348,11 @@ commitments:
     set: independence
     cite: {document: commitment, section: section 1}
   coordinate:
-    name: Coordinate what each body on the Board does for safeguarding
+    name: Coordinate the safeguarding work of each organisation on the Board
     set: objectives
     cite: {document: commitment, section: section 3}
   ensure-effectiveness:
-    name: See that what each does is effective
+    name: Make sure that each organisation's work is effective
     set: objectives
     cite: {document: commitment, section: section 3}
   outcome-cared-for:
@@ -357,7 +364,7 @@ commitments:
     set: outcomes
     cite: {document: commitment, section: section 3}
   outcome-enjoy-learning:
-    name: Enjoy learning and reach the full potential
+    name: Enjoy learning and achieve as much as they can
     set: outcomes
     cite: {document: commitment, section: section 3}
   outcome-contribute:
@@ -365,25 +372,25 @@ commitments:
     set: outcomes
     cite: {document: commitment, section: section 3}
   outcome-gain:
-    name: Take part in Stockport's success and gain from it
+    name: Take part in Stockport's success and benefit from it
     set: outcomes
     cite: {document: commitment, section: section 3}
   outcome-services-around-children:
-    name: Have services around their needs that use what there is well
+    name: Have services that are built around their needs and use resources well
     set: outcomes
     cite: {document: commitment, section: section 3}
   function-policies:
     name: >-
-      Develop and agree policies: concerns and thresholds, training, recruitment, allegations, private
-      fostering, neighbouring authorities
+      Develop and agree policies on concerns and thresholds, training, recruitment, allegations, private fostering and
+      work with neighbouring authorities
     set: functions
     cite: {document: commitment, section: section 4}
   function-communicate:
-    name: Tell people and bodies why and how children are kept safe
+    name: Explain to people and organisations why and how to keep children safe
     set: functions
     cite: {document: commitment, section: section 4}
   function-monitor:
-    name: Monitor, evaluate and advise on what partners do
+    name: Monitor, evaluate and advise on partners' work
     set: functions
     cite: {document: commitment, section: section 4}
   function-report:
@@ -395,7 +402,7 @@ commitments:
     set: functions
     cite: {document: commitment, section: section 4}
   function-deaths:
-    name: Collect and analyse information about all deaths of children
+    name: Collect and analyse information about all child deaths
     set: functions
     cite: {document: commitment, section: section 4}
   function-unexpected-deaths:
@@ -404,8 +411,8 @@ commitments:
     cite: {document: commitment, section: section 4}
   function-reviews:
     name: >-
-      Review cases of abuse or neglect with death or serious harm where the way of working together causes
-      concern
+      Review cases where abuse or neglect involves death or serious harm and there is concern about how agencies
+      worked together
     set: functions
     cite: {document: commitment, section: section 4}
   role-lead:
@@ -413,15 +420,15 @@ commitments:
     set: local-roles
     cite: {document: commitment, section: section 4}
   role-scrutinise:
-    name: Coordinate and scrutinise the arrangements of agencies
+    name: Coordinate and scrutinise agencies' arrangements
     set: local-roles
     cite: {document: commitment, section: section 4}
   role-trust:
-    name: See that the Children's Trust and agreements of agencies work
+    name: Make sure that the Children's Trust and inter-agency agreements are effective
     set: local-roles
     cite: {document: commitment, section: section 4}
   role-in-development:
-    name: See that safeguarding is planned in whatever is developed
+    name: Make sure that safeguarding is built into all new developments
     set: local-roles
     cite: {document: commitment, section: section 4}
   role-lessons:
@@ -434,8 +441,8 @@ commitments:
     cite: {document: commitment, section: section 4}
   safety-areas:
     name: >-
-      Safety from accidents, maltreatment, violence and exploitation, bullying, discrimination, crime, and in
-      the care of families
+      Keep children safe from accidents, maltreatment, violence, exploitation, bullying, discrimination and crime, and
+      safe in their families' care
     set: local-roles
     cite: {document: commitment, section: section 4}
   structure-clear-governance:
@@ -459,11 +466,11 @@ commitments:
     set: tactical-level
     cite: {document: commitment, section: section 4, paragraph: Safeguarding Influence at a tactical level}
   terms-name-safeguarding:
-    name: The terms of reference of each partnership board speak of safeguarding
+    name: Each partnership board's terms of reference cover safeguarding
     set: tactical-level
     cite: {document: commitment, section: section 4, paragraph: Safeguarding Influence at a tactical level}
   priorities-are-passed-on:
-    name: What a board has as a safeguarding priority is passed on to the Implementation Group
+    name: Each board passes its safeguarding priorities to the Implementation Group
     set: tactical-level
     cite: {document: commitment, section: section 4, paragraph: Safeguarding Influence at a tactical level}
   standard-1-1:
@@ -471,15 +478,15 @@ commitments:
     set: standard-1
     cite: {document: commitment, section: section 7, paragraph: Standard 1}
   standard-1-2:
-    name: Children and carers understand key risks correctly
+    name: Children and carers have an accurate understanding of key risks
     set: standard-1
     cite: {document: commitment, section: section 7, paragraph: Standard 1}
   standard-1-3:
-    name: Organisations know the key risks by evidence, and publish by it
+    name: Organisations use evidence to understand the key risks and to guide their publicity
     set: standard-1
     cite: {document: commitment, section: section 7, paragraph: Standard 1}
   standard-2-1:
-    name: Safeguarding is scrutinised in services for adults and for children
+    name: Safeguarding is scrutinised in both adults' and children's services
     set: standard-2
     cite: {document: commitment, section: section 7, paragraph: Standard 2}
   standard-2-2:
@@ -487,7 +494,7 @@ commitments:
     set: standard-2
     cite: {document: commitment, section: section 7, paragraph: Standard 2}
   standard-2-3:
-    name: Each death of a child teaches something
+    name: Lessons are learned from every child death
     set: standard-2
     cite: {document: commitment, section: section 7, paragraph: Standard 2}
   standard-2-4:
@@ -499,11 +506,11 @@ commitments:
     set: standard-3
     cite: {document: commitment, section: section 7, paragraph: Standard 3}
   standard-3-2:
-    name: The effect of early intervention is scrutinised
+    name: The impact of early intervention is scrutinised
     set: standard-3
     cite: {document: commitment, section: section 7, paragraph: Standard 3}
   standard-3-3:
-    name: Reviews and near misses teach something
+    name: Lessons are learned from reviews and near misses
     set: standard-3
     cite: {document: commitment, section: section 7, paragraph: Standard 3}
   standard-4-1:
@@ -515,27 +522,27 @@ commitments:
     set: standard-4
     cite: {document: commitment, section: section 7, paragraph: Standard 4}
   standard-4-3:
-    name: Organisations work by the policies, and their effect is monitored
+    name: Organisations follow the policies, and the impact is monitored
     set: standard-4
     cite: {document: commitment, section: section 7, paragraph: Standard 4}
   standard-5-1:
-    name: Policies, publicity and training speak of children in special circumstances
+    name: Policies, publicity and training cover children in special circumstances
     set: standard-5
     cite: {document: commitment, section: section 7, paragraph: Standard 5}
   standard-5-2:
-    name: The effect on vulnerable groups is scrutinised
+    name: The impact on vulnerable groups is scrutinised
     set: standard-5
     cite: {document: commitment, section: section 7, paragraph: Standard 5}
   standard-5-3:
-    name: Other boards are partners in meeting their needs
+    name: The Board works with other boards to meet the needs of children in special circumstances
     set: standard-5
     cite: {document: commitment, section: section 7, paragraph: Standard 5}
   standard-6-1:
-    name: There are effective systems that rest on evidence
+    name: Effective, evidence-based systems are in place
     set: standard-6
     cite: {document: commitment, section: section 7, paragraph: Standard 6}
   standard-6-2:
-    name: The Board makes sure, independently, that its standards are kept
+    name: The Board checks independently that its standards are met
     set: standard-6
     cite: {document: commitment, section: section 7, paragraph: Standard 6}
   standard-6-3:
@@ -543,15 +550,15 @@ commitments:
     set: standard-6
     cite: {document: commitment, section: section 7, paragraph: Standard 6}
   standard-7-1:
-    name: Checks before employment are known to be in place
+    name: There is assurance that pre-employment checks are in place
     set: standard-7
     cite: {document: commitment, section: section 7, paragraph: Standard 7}
   standard-7-2:
-    name: Staff and volunteers are trained and able
+    name: Staff and volunteers are trained and competent
     set: standard-7
     cite: {document: commitment, section: section 7, paragraph: Standard 7}
   standard-7-3:
-    name: There is a programme of training of several agencies
+    name: There is a multi-agency training programme
     set: standard-7
     cite: {document: commitment, section: section 7, paragraph: Standard 7}
   standard-7-4:
@@ -559,7 +566,7 @@ commitments:
     set: standard-7
     cite: {document: commitment, section: section 7, paragraph: Standard 7}
   standard-8-1:
-    name: Needs are mapped with good data, with the Children's Trust
+    name: The Board and the Children's Trust use good data to map needs
     set: standard-8
     cite: {document: commitment, section: section 7, paragraph: Standard 8}
   standard-8-2:
@@ -567,15 +574,15 @@ commitments:
     set: standard-8
     cite: {document: commitment, section: section 7, paragraph: Standard 8}
   standard-8-3:
-    name: The Board keeps its own view of the Children's Trust
+    name: The Board keeps an independent view of the Children's Trust
     set: standard-8
     cite: {document: commitment, section: section 7, paragraph: Standard 8}
   standard-8-4:
-    name: Resources of several agencies go where they are needed
+    name: Multi-agency resources go where they are needed
     set: standard-8
     cite: {document: commitment, section: section 7, paragraph: Standard 8}
   monitoring-peer-review:
-    name: A process of peer review, by self-evaluation, indicators and joint audits
+    name: A peer review process that uses self-evaluation, indicators and joint audits
     set: monitoring
     cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
   monitoring-improvement:
@@ -583,41 +590,39 @@ commitments:
     set: monitoring
     cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
   monitoring-complement:
-    name: Work that fits with what the Children's Trust, the inspectorates and others scrutinise
+    name: Work that complements scrutiny by the Children's Trust, the inspectorates and others
     set: monitoring
     cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
   own-lines-of-accountability:
-    name: Each partner keeps its own lines of accountability; the Board cannot direct an organisation
+    name: Each partner keeps its own lines of accountability, and the Board cannot direct an organisation
     set: monitoring
     cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
   for-all-children:
     name: >-
-      It is for all children, whatever their culture, religion, origin or disability, and for those in
-      difficulties above all
+      The statement applies to all children, whatever their culture, religion, origin or disability, and especially to
+      those in difficulty
     set: principles
     cite: {document: commitment, section: section 10}
   for-all-staff:
-    name: It is for all staff, volunteers and agencies who work with children
+    name: The statement applies to all staff, volunteers and agencies who work with children
     set: principles
     cite: {document: commitment, section: section 10}
   in-contracts:
     name: >-
-      It goes into agreements and contracts by which the council and the primary care trust buy services that
-      meet children
+      The statement is included in council and primary care trust agreements and contracts for services that have
+      contact with children
     set: principles
     cite: {document: commitment, section: section 10}
   others-invited-to-training-group:
-    name: Others may be asked to join the Training Sub-group
+    name: Others may be asked to join the training subgroup
     set: sub-groups
     cite: {document: commitment, section: Appendix 7}
   united-aim:
-    name: >-
-      All services want children to grow up safe, healthy and well taught, with their families where that is
-      possible
+    name: All services want children to grow up safe, healthy and well educated, with their families where possible
     set: aims
     cite: {document: commitment, section: section 1}
   basis-for-all:
-    name: "A basis for every agency, with staff who are supported, so that safeguarding works and lasts"
+    name: A foundation for effective and lasting safeguarding in every agency, with support for staff
     set: aims
     cite: {document: commitment, section: section 1}
   part-of-all-services:
@@ -625,23 +630,23 @@ commitments:
     set: aims
     cite: {document: commitment, section: Introduction to the Statement}
   information-for-the-stockport-partnership:
-    name: What the Stockport Partnership needs to decide is given to it
+    name: The Stockport Partnership is given the information it needs to make decisions
     set: stockport-partnership
     cite: {document: commitment, section: section 4, paragraph: The role of the LSCB within the Children's Trust arrangements}
   part-in-the-stockport-partnership:
-    name: "The Board takes part in what the Stockport Partnership decides, perhaps with a seat"
+    name: The Board contributes to the Stockport Partnership's decisions, possibly as a member
     set: stockport-partnership
     cite: {document: commitment, section: section 4, paragraph: The role of the LSCB within the Children's Trust arrangements}
   joint-delivery-with-the-stockport-partnership:
-    name: Priorities that are shared are delivered together
+    name: Shared priorities are delivered together
     set: stockport-partnership
     cite: {document: commitment, section: section 4, paragraph: The role of the LSCB within the Children's Trust arrangements}
   targets-in-the-local-area-agreement:
-    name: The Local Area Agreement has targets of safeguarding
+    name: The Local Area Agreement includes safeguarding targets
     set: stockport-partnership
     cite: {document: commitment, section: section 4, paragraph: The role of the LSCB within the Children's Trust arrangements}
   tactical-leadership:
-    name: The Board leads and has influence in its areas
+    name: The Board provides leadership and influence in its areas of responsibility
     set: tactical-level
     cite: {document: commitment, section: section 4, paragraph: Safeguarding Influence at a tactical level}
   tactical-golden-thread:
@@ -649,43 +654,45 @@ commitments:
     set: tactical-level
     cite: {document: commitment, section: section 4, paragraph: Safeguarding Influence at a tactical level}
   tactical-oversight:
-    name: The Board sees what comes of safeguarding
+    name: The Board has oversight of safeguarding outcomes
     set: tactical-level
     cite: {document: commitment, section: section 4, paragraph: Safeguarding Influence at a tactical level}
   tactical-support:
-    name: Partnerships that deliver a safeguarding priority are helped and guided
+    name: Partnerships that deliver a safeguarding priority get support and guidance
     set: tactical-level
     cite: {document: commitment, section: section 4, paragraph: Safeguarding Influence at a tactical level}
   participation-of-young-people:
-    name: "Young people go on taking part, through the strategy for it"
+    name: Young people continue to be involved through the participation strategy
     set: participation
     cite: {document: commitment, section: section 6}
   priorities-are-met:
-    name: The priorities of young people and parents are those of the plan for children and of the Board
+    name: The Board and the plan for children adopt the priorities of young people and parents
     set: participation
     cite: {document: commitment, section: section 6}
   all-aspects-of-work:
-    name: The members together stand for all work with children in Stockport
+    name: Together, the members represent all work with children in Stockport
     set: membership
     cite: {document: commitment, section: section 9}
   core-contributions:
-    name: "The authority, the health trusts and the police give the core; others by what they have and how they stand"
+    name: >-
+      The local authority, health trusts and police provide the core contributions, and others contribute according to
+      their resources and circumstances
     set: funding
     cite: {document: commitment, section: section 11}
   plan-within-resources:
-    name: The business plan is made for the resources that there are
+    name: The business plan is based on the resources available
     set: funding
     cite: {document: commitment, section: section 11}
   financial-statement:
-    name: A statement of the finances is proposed and confirmed while the business plan is made
+    name: A financial statement is proposed and confirmed during business planning
     set: funding
     cite: {document: commitment, section: section 11}
   dissent-about-money:
-    name: "Who does not agree about money says so while the business plan is made, and it is settled then"
+    name: Any objections about funding are raised and resolved during business planning
     set: funding
     cite: {document: commitment, section: section 11}
   value-for-money:
-    name: Whatever is spent gives value for money
+    name: All spending gives value for money
     set: funding
     cite: {document: commitment, section: section 11}
 
@@ -699,7 +706,7 @@ actors:
       - {document: commitment, section: section 8}
   chair-of-the-board:
     name: the chair of the Board
-    note: who that is, the document tells in two ways
+    note: the document gives two different accounts of who the chair is
     cite:
       - {document: commitment, section: section 8}
       - {document: commitment, section: Appendix 1}
@@ -716,7 +723,7 @@ actors:
       - {document: commitment, section: Appendix 1}
   chief-executive:
     name: the Chief Executive of the council
-    note: holds the Corporate Director to account for the working of the Board
+    note: holds the Corporate Director to account for how well the Board works
     cite: {document: commitment, section: section 8, paragraph: "Role of Corporate Director, Children & Young People"}
   lead-member:
     name: the Lead Member, the Executive Councillor for children and young people
@@ -779,7 +786,7 @@ actors:
   cdop:
     name: the Child Death Overview Panel
     also: [child-death-overview-panel]
-    note: "of Stockport, Tameside and Trafford"
+    note: covers Stockport, Tameside and Trafford
     cite: {document: commitment, section: Appendix 1}
   # Those who sit on the Board or one of its groups.
   local-authority:
@@ -876,32 +883,32 @@ actors:
 facts:
   # Of a business case.
   improves-outcomes:
-    ask: Does the business case help to improve outcomes for young people in safeguarding?
+    ask: Does the business case help to improve safeguarding outcomes for young people?
     cite: {document: commitment, section: section 11}
   multi-agency-perspective:
-    ask: Does the work look at things from several agencies?
+    ask: Does the work take a multi-agency approach?
     cite: {document: commitment, section: section 11}
   links-to-objectives:
-    ask: Does the work serve one of the board's strategic objectives?
+    ask: Does the work support one of the board's strategic objectives?
     cite: {document: commitment, section: section 11}
   low-cost-tested:
-    ask: Was it looked at whether the same could be had at low cost, or at none?
+    ask: Have low-cost or no-cost alternatives been considered?
     cite: {document: commitment, section: section 11}
   adds-value-elsewhere:
-    ask: Can the work show that it may add to other outcomes too?
+    ask: Is there evidence that the work could also contribute to other outcomes?
     cite: {document: commitment, section: section 11}
   # Of a lay member.
   knows-multi-agency-safeguarding:
-    ask: Does the person know multi-agency work on safeguarding children well, from experience too?
+    ask: Does the person have good knowledge and experience of multi-agency work to safeguard children?
     cite: {document: commitment, section: section 8, paragraph: Lay Membership}
   keeps-confidences:
-    ask: Is the person aware of confidentiality where it is due, and committed to it?
+    ask: Does the person understand when confidentiality is needed, and are they committed to it?
     cite: {document: commitment, section: section 8, paragraph: Lay Membership}
   in-paid-employment-with-children:
     ask: Is the person in paid employment in a service that works with children in Stockport?
     cite: {document: commitment, section: section 8, paragraph: Lay Membership}
   brings-a-community-perspective:
-    ask: Can the person raise issues and bring the view of Stockport's community?
+    ask: Can the person raise issues and represent the views of Stockport's community?
     cite: {document: commitment, section: section 8, paragraph: Lay Membership}
   lives-in-stockport:
     ask: Does the person live in Stockport?
@@ -911,10 +918,10 @@ facts:
     ask: Is the person independent of the local authority?
     cite: {document: commitment, section: section 8, paragraph: Role of the Independent Chair}
   of-sufficient-standing:
-    ask: Is the person of the standing and expertise that all partners respect and support?
+    ask: Does the person have the reputation and expertise to win the respect and support of all partners?
     cite: {document: commitment, section: section 8, paragraph: Role of the Independent Chair}
   keeps-the-role-apart:
-    ask: Does the person act objectively, and keep the role of chair apart from any day-to-day role?
+    ask: Does the person act objectively, and keep the role of chair separate from any day-to-day role?
     cite: {document: commitment, section: section 8, paragraph: Role of the Independent Chair}
   # Of a member.
   speaks-with-authority:
@@ -927,20 +934,22 @@ facts:
     ask: Can the person hold the organisation to account?
     cite: {document: commitment, section: section 9}
   commits-resources:
-    ask: Does the person have delegated authority to decide, and to commit resources?
+    ask: Does the person have delegated authority to make decisions and commit resources?
     cite: {document: commitment, section: section 8}
   # Of a request for personal information.
   information-appropriate:
-    ask: Is what is asked for appropriate to the purpose?
+    ask: Is the information requested appropriate to the purpose?
     cite: {document: commitment, section: section 4, paragraph: Information sharing for the purpose of LSCB functions}
   information-relevant:
-    ask: Is what is asked for relevant to the purpose?
+    ask: Is the information requested relevant to the purpose?
     cite: {document: commitment, section: section 4, paragraph: Information sharing for the purpose of LSCB functions}
   information-proportionate:
-    ask: Is what is asked for proportionate to the purpose?
+    ask: Is the information requested proportionate to the purpose?
     cite: {document: commitment, section: section 4, paragraph: Information sharing for the purpose of LSCB functions}
   information-justified:
-    ask: Can the need be justified, so that nobody breaches a protection of personal information without justification?
+    ask: >-
+      Can the need for the information be justified, so that there is no unjustified breach of the rules protecting
+      personal information?
     cite: {document: commitment, section: section 4, paragraph: Information sharing for the purpose of LSCB functions}
   # Special circumstances, and what children are to be safe from. No level rests on them: the statement prints no
   # levels of need.
@@ -977,39 +986,39 @@ facts:
     group: special-circumstances
     cite: {document: commitment, section: section 4}
   maltreatment:
-    ask: Is the child maltreated?
+    ask: Is the child being maltreated?
     group: safety
     cite: {document: commitment, section: section 4}
   neglect:
-    ask: Is the child neglected?
+    ask: Is the child being neglected?
     group: safety
     cite: {document: commitment, section: section 4}
   child-sexual-exploitation:
-    ask: Is there sexual exploitation of the child, or a risk of it?
+    ask: Is the child being sexually exploited, or at risk of it?
     group: safety
     cite: {document: commitment, section: section 4}
   violence:
-    ask: Does the child meet with violence?
+    ask: Is the child experiencing violence?
     group: safety
     cite: {document: commitment, section: section 4}
   bullying:
-    ask: Is the child bullied?
+    ask: Is the child being bullied?
     group: safety
     cite: {document: commitment, section: section 4}
   discrimination:
-    ask: Is the child discriminated against?
+    ask: Is the child experiencing discrimination?
     group: safety
     cite: {document: commitment, section: section 4}
   crime-and-anti-social-behaviour:
-    ask: Does crime or anti-social behaviour touch the child?
+    ask: Is the child affected by crime or anti-social behaviour?
     group: safety
     cite: {document: commitment, section: section 4}
   risk-of-accident:
-    ask: Is there a risk of injury by accident?
+    ask: Is there a risk of accidental injury?
     group: safety
     cite: {document: commitment, section: section 4}
   risk-online:
-    ask: Is the child at risk on the internet?
+    ask: Is the child at risk online?
     group: safety
     cite: {document: commitment, section: section 5, paragraph: Common Responsibilities}
   poverty:
@@ -1047,7 +1056,7 @@ timescales:
     starts: arrangements-in-force
     met-by: annual-report-published
     holder: partnership
-    note: prepared by the Implementation Group, approved by the Board
+    note: prepared by the Implementation Group and approved by the Board
     cite:
       - {document: commitment, section: section 4}
       - {document: commitment, section: section 7}
@@ -1072,7 +1081,7 @@ timescales:
     starts: arrangements-in-force
     met-by: training-reported
     holder: training-and-development
-    note: besides reports as they are required
+    note: this is in addition to any other reports that are required
     cite: {document: commitment, section: Appendix 7}
   safeguarding-audit:
     name: Annual audit of safeguarding processes and outcomes
@@ -1080,7 +1089,7 @@ timescales:
     starts: arrangements-in-force
     met-by: safeguarding-audit-held
     holder: performance-management
-    note: as a rolling programme, besides audits of the year's priorities
+    note: this is a rolling programme, in addition to audits of the year's priorities
     cite: {document: commitment, section: Appendix 2}
   business-plan-review:
     name: Review of the business plan
@@ -1089,8 +1098,8 @@ timescales:
     met-by: business-plan-reviewed
     holder: partnership
     note: >-
-      in line with the planning cycle of the Children and Young People's Plan; that it is yearly is taken
-      from the yearly review of contributions, which keeps in line with it
+      this follows the planning cycle of the Children and Young People's Plan, and is assumed to be yearly because the
+      yearly review of contributions is aligned with it
     cite:
       - {document: commitment, section: section 7}
       - {document: commitment, section: section 11}
@@ -1108,7 +1117,7 @@ timescales:
     starts: arrangements-in-force
     met-by: resources-committed
     holder: partnership
-    note: asked for where possible
+    note: contributors are asked to do this where possible
     cite: {document: commitment, section: section 11}
   contribution:
     name: Contribution to the pooled fund
@@ -1181,13 +1190,15 @@ governance:
       reports-to: partnership
       chair: workforce-development-manager
       quorum: {gap: quorum}
-      note: its chair attends the Board and the Implementation Group; the Board can change its terms of reference and membership at any time
+      note: >-
+        its chair attends the Board and the Implementation Group, and the Board can change the subgroup's terms of
+        reference and membership at any time
       cite: {document: commitment, section: Appendix 7}
     cdop:
       name: the Child Death Overview Panel
       kind: panel
       chair: child-death-panel-chair
-      note: "for Stockport, Tameside and Trafford; its chair is independent and sits on the Board"
+      note: covers Stockport, Tameside and Trafford, and has an independent chair who is a member of the Board
       cite:
         - {document: commitment, section: Appendix 1}
         - {document: commitment, section: section 9}
@@ -1212,7 +1223,9 @@ governance:
       agency: local-authority
       class: observer
       votes: false
-      note: "a participating observer: attends, discusses, receives every report, takes no part in the decision"
+      note: >-
+        a participating observer who attends, joins discussions and receives every report, but does not take part in
+        decisions
       cite:
         - {document: commitment, section: section 8, paragraph: Role of the Lead Member}
         - {document: commitment, section: section 9}
@@ -1377,7 +1390,7 @@ governance:
       body: partnership
       agency: local-authority
       gap: classes-of-seats
-      note: "contributes legal advice, by Appendix 1"
+      note: gives legal advice, according to Appendix 1
       cite:
         - {document: commitment, section: section 9}
         - {document: commitment, section: Appendix 1}
@@ -1418,7 +1431,7 @@ governance:
       body: partnership
       agency: local-authority
       gap: training-chair-on-the-board
-      note: attends
+      note: attends meetings
       cite: {document: commitment, section: Appendix 7}
     # The Child Death Overview Panel, as far as a seat is named.
     child-death-designated-doctor:
@@ -1613,7 +1626,7 @@ governance:
       name: the named professionals of each health organisation
       body: implementation
       gap: classes-of-seats-in-the-groups
-      note: the independent sector among them
+      note: includes the independent sector
       cite: {document: commitment, section: Appendix 5}
     implementation-public-health:
       name: Public Health
@@ -1637,7 +1650,7 @@ governance:
       name: the chair of the Training Sub Group
       body: implementation
       gap: who-is-in-the-implementation-group
-      note: attends
+      note: attends meetings
       cite: {document: commitment, section: Appendix 7}
     # The Training Sub Group.
     training-chair:
@@ -1741,7 +1754,7 @@ governance:
       body: training-and-development
       agency: cafcass
       class: papers-only
-      note: minutes only
+      note: only receives the minutes
       cite: {document: commitment, section: Appendix 7}
     training-legal:
       name: a solicitor of legal services
@@ -1749,7 +1762,7 @@ governance:
       agency: local-authority
       class: adviser
       votes: false
-      note: does not attend; there for advice
+      note: does not attend, but is available to give advice
       cite: {document: commitment, section: Appendix 7}
     training-invited:
       name: others whom the group invites
@@ -1762,11 +1775,11 @@ governance:
 
   attendance:
     gap: classes-of-seats
-    note: attendance is monitored; over what period is not said
+    note: attendance is monitored, but the document does not say over what period
     cite: {document: commitment, section: section 9}
     minimums:
-      - {id: key-statutory-partners, per-cent: 80, body: partnership, of: [statutory], note: at least, cite: {document: commitment, section: section 9}}
-      - {id: professional-advisers, per-cent: 50, body: partnership, of: [adviser], note: at least, cite: {document: commitment, section: section 9}}
+      - {id: key-statutory-partners, per-cent: 80, body: partnership, of: [statutory], note: this is the minimum, cite: {document: commitment, section: section 9}}
+      - {id: professional-advisers, per-cent: 50, body: partnership, of: [adviser], note: this is the minimum, cite: {document: commitment, section: section 9}}
 
   votes:
     summon:
@@ -1781,7 +1794,7 @@ governance:
             "no":
               any: [local-authority, health, community-health-stockport, stockport-nhs-foundation-trust, pennine-care-nhs-foundation-trust, police, probation, youth-offending-team, cafcass, voluntary-organisation, school, independent-school, college, general-practice, sports-trust, lay-member]
           then: not-carried
-          note: full agreement is wanted
+          note: full agreement is required
           cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
         - id: full-agreement
           gap: full-agreement-and-abstention
@@ -1803,7 +1816,9 @@ governance:
           then: not-carried
           cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
       open-voters: who-agrees-to-a-summons
-      note: the chair and the chair of the Child Death Overview Panel have no agency and are not counted here
+      note: >-
+        the Board's chair and the chair of the Child Death Overview Panel do not represent an agency, so they are not
+        counted
       cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
 
   rights:
@@ -1812,7 +1827,7 @@ governance:
       body: partnership
       act: agree
       matter: thresholds
-      note: as part of its policies on what to do when there are concerns about a child
+      note: as part of its policies on responding to concerns about a child
       cite: {document: commitment, section: section 4}
     - id: common-assessment-coordinated
       body: partnership
@@ -1823,14 +1838,16 @@ governance:
       body: partnership
       act: request
       matter: personal-information
-      note: it must be appropriate, relevant and proportionate, and the Board must be able to explain why it is needed
+      note: >-
+        the information must be appropriate, relevant and proportionate, and the Board must be able to explain why it
+        is needed
       cite: {document: commitment, section: section 4, paragraph: Information sharing for the purpose of LSCB functions}
     - id: policy-approved
       body: partnership
       act: approve
       matter: policy
       after: [policy-developed]
-      note: before it is put into use
+      note: before the policy is used
       cite:
         - {document: commitment, section: Appendix 3}
         - {document: commitment, section: section 4}
@@ -1862,13 +1879,13 @@ governance:
       body: implementation
       act: monitor
       matter: action-plan
-      note: of serious case reviews and management reviews; delays go to the Board
+      note: for serious case reviews and management reviews, with delays reported to the Board
       cite: {document: commitment, section: Appendix 5}
     - id: improvement-recommended
       body: performance-management
       act: recommend
       matter: improvement
-      note: the chair justifies it if nothing is done
+      note: the chair must give reasons if no action is taken
       cite: {document: commitment, section: Appendix 2}
     - id: improvement-decided
       body: partnership
@@ -1893,7 +1910,7 @@ governance:
       act: pass-on
       matter: audit-outcomes
       after: [audit-outcomes-shared]
-      note: to other planning forums, as is fitting
+      note: to other planning forums, where appropriate
       cite: {document: commitment, section: Appendix 2}
     - id: training-overseen
       body: training-and-development
@@ -1922,7 +1939,7 @@ governance:
       body: partnership
       act: review
       matter: terms-of-reference
-      note: "of any sub-group, at any time"
+      note: for any subgroup, at any time
       cite:
         - {document: commitment, section: Appendix 2}
         - {document: commitment, section: Appendix 3}
@@ -1953,7 +1970,7 @@ governance:
       act: refer
       matter: concerns
       after: [partner-summoned]
-      note: to the relevant inspectorate and, if need be, to a government department
+      note: to the relevant inspectorate and, if necessary, to a government department
       cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
     - id: no-power-to-direct
       name: Direct organisations
@@ -1961,26 +1978,26 @@ governance:
       act: direct
       matter: organisation
       forbidden: true
-      note: each organisation keeps its own lines of accountability; the Board explains its concerns to it
+      note: each organisation keeps its own lines of accountability, and the Board explains any concerns to it
       cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
     - id: lead-member-decides-nothing
       name: Take part in a decision of the Board
       body: lead-member
       act: decide
       forbidden: true
-      note: "a participating observer: attends, discusses and receives every report"
+      note: a participating observer who attends, joins discussions and receives every report
       cite: {document: commitment, section: section 8, paragraph: Role of the Lead Member}
     - id: report-required
       body: partnership
       act: require
       matter: report
-      note: "of a partner that fails: to the Board itself, or by way of the partner's own governance"
+      note: from a failing partner, either directly to the Board or through the partner's own governance
       cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
     - id: concerns-explained
       body: partnership
       act: explain
       matter: concerns
-      note: to any partner or organisation, as is needed
+      note: to any partner or organisation, as needed
       cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
     - id: chair-appointed
       body: partnership
@@ -1995,12 +2012,12 @@ governance:
 
   checklists:
     lay-member:
-      name: What is essential in a lay member
-      note: there are two seats
+      name: Essential requirements for a lay member
+      note: there are two lay members
       cite: {document: commitment, section: section 8, paragraph: Lay Membership}
       tests:
         - id: knowledge
-          ask: "Does the person know multi-agency safeguarding well?"
+          ask: Does the person have good knowledge of multi-agency safeguarding?
           when: knows-multi-agency-safeguarding
           cite: {document: commitment, section: section 8, paragraph: Lay Membership}
         - id: confidentiality
@@ -2008,7 +2025,9 @@ governance:
           when: keeps-confidences
           cite: {document: commitment, section: section 8, paragraph: Lay Membership}
         - id: independence
-          ask: "Is the person in no paid employment in a service that works with children in Stockport?"
+          ask: >-
+            Is the person independent, meaning not in paid employment in a service that works with children in
+            Stockport?
           when: {in-paid-employment-with-children: absent}
           cite: {document: commitment, section: section 8, paragraph: Lay Membership}
         - id: community-perspective
@@ -2020,7 +2039,7 @@ governance:
           when: lives-in-stockport
           cite: {document: commitment, section: section 8, paragraph: Lay Membership}
     independent-chair:
-      name: What is wanted of the independent chair
+      name: Requirements for the independent chair
       cite: {document: commitment, section: section 8, paragraph: Role of the Independent Chair}
       tests:
         - id: independence
@@ -2028,15 +2047,15 @@ governance:
           when: independent-of-the-authority
           cite: {document: commitment, section: section 8, paragraph: Role of the Independent Chair}
         - id: standing
-          ask: "Is the person of sufficient standing and expertise?"
+          ask: Does the person have a strong enough reputation and enough expertise?
           when: of-sufficient-standing
           cite: {document: commitment, section: section 8, paragraph: Role of the Independent Chair}
         - id: objectivity
-          ask: "Does the person keep the role apart from any day-to-day role?"
+          ask: Does the person keep the role separate from any day-to-day role?
           when: keeps-the-role-apart
           cite: {document: commitment, section: section 8, paragraph: Role of the Independent Chair}
     representative:
-      name: What a member of the Board is able to do
+      name: Requirements for a member of the Board
       cite:
         - {document: commitment, section: section 9}
         - {document: commitment, section: section 8}
@@ -2054,44 +2073,44 @@ governance:
           when: holds-to-account
           cite: {document: commitment, section: section 9}
         - id: commits-resources
-          ask: "Does the person have delegated authority, resources included?"
+          ask: Does the person have delegated authority, including over resources?
           when: commits-resources
           cite: {document: commitment, section: section 8}
     information-request:
-      name: What a request for personal information has to be
-      note: the Board can explain the purpose to whoever holds the record
+      name: Requirements for a request for personal information
+      note: the Board can explain the purpose of the request to the record holder
       cite: {document: commitment, section: section 4, paragraph: Information sharing for the purpose of LSCB functions}
       tests:
         - id: appropriate
-          ask: "Is it appropriate?"
+          ask: Is the request appropriate?
           when: information-appropriate
           cite: {document: commitment, section: section 4, paragraph: Information sharing for the purpose of LSCB functions}
         - id: relevant
-          ask: "Is it relevant?"
+          ask: Is the request relevant?
           when: information-relevant
           cite: {document: commitment, section: section 4, paragraph: Information sharing for the purpose of LSCB functions}
         - id: proportionate
-          ask: "Is it proportionate?"
+          ask: Is the request proportionate?
           when: information-proportionate
           cite: {document: commitment, section: section 4, paragraph: Information sharing for the purpose of LSCB functions}
         - id: justified
-          ask: "Is it justified?"
+          ask: Is the request justified?
           when: information-justified
           cite: {document: commitment, section: section 4, paragraph: Information sharing for the purpose of LSCB functions}
 
   procedures:
     remedies:
-      name: What the Board does about a partner that falls short
+      name: The Board's response to an underperforming partner
       cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
       stages:
         - id: remedies
           name: "An action plan, and what else the Board chooses"
-          do: "see to the action plan: the Board requires it, and the partner hands it in"
+          do: make sure that the partner submits the action plan that the Board requires
           holder: [partnership, failing-partner]
           leads-to: [summons]
           note: >-
-            the action plan is required; an item on the agenda, a report through the partner's own
-            governance and a summons may be added, in any order
+            the action plan is required, and the Board may add an agenda item, a report through the partner's own
+            governance and a summons, in any order
           cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
         - id: summons
           name: The head of the partner is summoned to the next meeting
@@ -2104,7 +2123,7 @@ governance:
           cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
         - id: referral
           name: The Board's concerns are referred
-          do: answer the concerns of the Board
+          do: respond to the Board's concerns
           holder: [inspectorate, government-department]
           optional: true
           when: summoned
@@ -2115,7 +2134,7 @@ governance:
           name: The Board finds that a partner falls short
           by: partnership
           enters: remedies
-          note: "of its commitments, of performance measures, or of working with others"
+          note: the failing may relate to its commitments, performance measures or work with others
           cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
         action-plan-required:
           name: The partner has to prepare an action plan
@@ -2162,7 +2181,7 @@ governance:
           by: partnership
           expects: [action-plan-required]
           implies: [failing-found]
-          note: "the decision `summon`"
+          note: this is the `summon` decision
           cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
         summoned:
           name: The chair summons the Chair or Chief Executive of the partner
@@ -2197,7 +2216,7 @@ governance:
           closes: remedied
           note: "the document does not say how the matter ends"
           verified: false
-          because: the end of the matter is not printed
+          because: the document does not describe how the matter ends
           cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
 
   agencies:
@@ -2273,7 +2292,7 @@ governance:
     stockport-partnership:
       name: the Stockport Partnership
       gap: named-persons
-      note: the relationship is still to be taken further
+      note: the relationship still needs to be developed
       cite: {document: commitment, section: section 4}
     inclusive-communities:
       name: the tactical partnership on inclusive communities
@@ -2334,23 +2353,23 @@ governance:
     drug-action-team:
       name: the Drug Action Team
       named-person: chief-superintendent
-      note: the Chief Superintendent speaks for it on the Board
+      note: the Chief Superintendent represents it on the Board
       cite: {document: commitment, section: Appendix 1}
     integrated-working:
       name: the Integrated Working Board
       gap: named-persons
-      note: whoever wrote the terms of reference brings back what is needed from there
+      note: the author of the terms of reference brings back relevant information from this board
       cite: {document: commitment, section: Appendix 5}
     commissioning:
       name: a commissioning group
       gap: named-persons
-      note: somebody who is named brings back what is needed from there
+      note: a named person brings back relevant information from this group
       cite: {document: commitment, section: Appendix 5}
 
   scrutiny:
     - id: peer-review
       level: partnership
-      of: "organisations and their work together, through self-evaluation, indicators and joint audits"
+      of: organisations and how they work together, through self-evaluation, indicators and joint audits
       by: [partnership]
       cite: {document: commitment, section: section 8}
     - id: performance-management
@@ -2360,7 +2379,7 @@ governance:
       cite: {document: commitment, section: Appendix 2}
     - id: lay-members
       level: partnership
-      of: how open plans and procedures are to the public
+      of: how accessible plans and procedures are to the public
       by: [lay-member]
       cite: {document: commitment, section: section 8, paragraph: Lay Membership}
     - id: lead-member
@@ -2375,7 +2394,7 @@ governance:
       cite: {document: commitment, section: section 8, paragraph: Role of the Independent Chair}
     - id: young-inspectors
       level: partnership
-      of: an element of the Board's work
+      of: an aspect of the Board's work
       by: [young-inspectors]
       note: they may be invited in the future
       cite: {document: commitment, section: section 6}
@@ -2383,10 +2402,10 @@ governance:
   expectations:
     # What all organisations have in place: eleven.
     clear-priorities:
-      name: Clear priorities for safeguarding in policies and commissioning
+      name: Clear safeguarding priorities in policies and commissioning
       set: section-11
       cite: {document: commitment, section: section 5}
-    senior-commitment: {name: Commitment of senior management, set: section-11, cite: {document: commitment, section: section 5}}
+    senior-commitment: {name: Senior management commitment, set: section-11, cite: {document: commitment, section: section 5}}
     listening-to-children: {name: A culture of listening to children, set: section-11, cite: {document: commitment, section: section 5}}
     accountability: {name: A clear line of accountability and governance, set: section-11, cite: {document: commitment, section: section 5}}
     safe-recruitment:
@@ -2398,17 +2417,17 @@ governance:
       name: Procedures for allegations against staff and volunteers
       set: section-11
       cite: {document: commitment, section: section 5}
-    staff-training: {name: "Training of all staff, kept up to date", set: section-11, cite: {document: commitment, section: section 5}}
+    staff-training: {name: Up-to-date training for all staff, set: section-11, cite: {document: commitment, section: section 5}}
     policies:
-      name: "Policies for safeguarding, complaints procedures among them"
+      name: Safeguarding policies, including complaints procedures
       set: section-11
       cite: {document: commitment, section: section 5}
     working-together:
-      name: "Working with other organisations, sharing information included"
+      name: Working with other organisations, including sharing information
       set: section-11
       cite: {document: commitment, section: section 5}
     whistleblowing:
-      name: Whistleblowing procedures and a culture to go with them
+      name: Whistleblowing procedures and a culture that supports them
       set: section-11
       cite: {document: commitment, section: section 5}
     # The Board's own standards: eight.
@@ -2421,7 +2440,7 @@ governance:
       set: standards
       cite: {document: commitment, section: section 7, paragraph: Standard 2}
     standard-3:
-      name: Abuse and neglect happen as seldom as can be
+      name: Abuse and neglect are kept to a minimum
       set: standards
       cite: {document: commitment, section: section 7, paragraph: Standard 3}
     standard-4:
@@ -2431,14 +2450,16 @@ governance:
     standard-5:
       name: Children in special circumstances are safe and well
       set: standards
-      note: "looked after, in custody, disabled, of a minority ethnic group, placed for adoption, in hospital, refugee or seeking asylum"
+      note: >-
+        children who are looked after, in custody, disabled, from a minority ethnic group, placed for adoption, in
+        hospital, refugees or seeking asylum
       cite: {document: commitment, section: section 7, paragraph: Standard 5}
     standard-6:
-      name: Agencies assure quality and account for themselves openly and rigorously
+      name: Agencies have open and rigorous quality assurance and accountability
       set: standards
       cite: {document: commitment, section: section 7, paragraph: Standard 6}
     standard-7:
-      name: Those who work with children are recruited safely and trained
+      name: People who work with children are safely recruited and trained
       set: standards
       cite: {document: commitment, section: section 7, paragraph: Standard 7}
     standard-8:
@@ -2450,32 +2471,32 @@ governance:
   responsibilities:
     # What the organisations on the Board are there to do; each profession has its own besides what is common.
     members-support-standards:
-      name: Keep to the Board's standards and make its work known in their own organisation
+      name: Follow the Board's standards and promote its work in their own organisation
       of: [relevant-agencies]
       set: roles
       cite: {document: commitment, section: section 5}
     members-know-each-other:
-      name: Know and value what the others do
+      name: Understand and value other members' roles
       of: [relevant-agencies]
       set: roles
       cite: {document: commitment, section: section 5}
     members-keep-informed:
-      name: "Keep their own organisation informed, and tell its governance of the risk that a legal duty is not met"
+      name: Keep their own organisation informed, and alert its governing body to any risk of not meeting a legal duty
       of: [relevant-agencies]
       set: roles
       cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
     members-know-own-governance:
-      name: Know their own part in safeguarding, and the lines of governance of their organisation
+      name: Understand their own safeguarding role and their organisation's lines of governance
       of: [relevant-agencies]
       set: roles
       cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
     members-report-to-the-chair:
-      name: "Account to each other within their organisations, and to the chair, for what they do about safeguarding"
+      name: Be accountable for their safeguarding work to each other within their organisations, and to the chair
       of: [relevant-agencies]
       set: roles
       cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
     commissioners-make-sure:
-      name: Make sure that those from whom they buy services for children keep them safe
+      name: Make sure that the providers they commission keep children safe
       of: [local-authority, health]
       set: professions
       cite: {document: commitment, section: section 5, paragraph: Common Responsibilities}
@@ -2490,17 +2511,17 @@ governance:
       set: professions
       cite: {document: commitment, section: section 5, paragraph: Children and Young Peoples' Directorate - Local Authority}
     authority-point-of-contact:
-      name: Be the first point of contact about children of whom somebody is worried
+      name: Be the first point of contact for concerns about children
       of: [local-authority]
       set: professions
       cite: {document: commitment, section: section 5, paragraph: Children and Young Peoples' Directorate - Local Authority}
     authority-protect:
-      name: "Protect children from significant harm, with regard to who they are and to special circumstances"
+      name: Protect children from significant harm, taking account of their identity and any special circumstances
       of: [local-authority]
       set: professions
       cite: {document: commitment, section: section 5, paragraph: Children and Young Peoples' Directorate - Local Authority}
     authority-support-education:
-      name: "Help schools to safeguard pupils, independent ones too"
+      name: Help schools, including independent schools, to safeguard pupils
       of: [local-authority]
       set: professions
       cite: {document: commitment, section: section 5, paragraph: Children and Young Peoples' Directorate - Local Authority}
@@ -2515,22 +2536,22 @@ governance:
       set: professions
       cite: {document: commitment, section: section 5, paragraph: Children and Young Peoples' Directorate - Local Authority}
     authority-recruit:
-      name: "Have safe recruitment in place, independent establishments included"
+      name: Have safe recruitment in place, including in independent establishments
       of: [local-authority]
       set: professions
       cite: {document: commitment, section: section 5, paragraph: Children and Young Peoples' Directorate - Local Authority}
     education-environment:
-      name: Make and keep a safe place to learn
+      name: Create and maintain a safe place to learn
       of: [school, independent-school, college]
       set: professions
       cite: {document: commitment, section: section 5, paragraph: Education Establishments}
     education-identify:
-      name: Find concerns and act on them with others
+      name: Identify concerns and act on them with other agencies
       of: [school, independent-school, college]
       set: professions
       cite: {document: commitment, section: section 5, paragraph: Education Establishments}
     education-awareness:
-      name: Tell pupils what behaviour is not acceptable and how to keep safe
+      name: Teach pupils about unacceptable behaviour and how to keep safe
       of: [school, independent-school, college]
       set: professions
       cite: {document: commitment, section: section 5, paragraph: Education Establishments}
@@ -2540,18 +2561,18 @@ governance:
       set: professions
       cite: {document: commitment, section: section 5, paragraph: Education Establishments}
     health-standards:
-      name: "Meet the care quality standards and standard five of the national framework, and be able to show it"
+      name: Meet the care quality standards and standard five of the national framework, and be able to show this
       of: [community-health-stockport, stockport-nhs-foundation-trust, pennine-care-nhs-foundation-trust, independent-health-provider]
       set: professions
       cite: {document: commitment, section: section 5, paragraph: Health Providers}
     health-named-professionals:
-      name: Have named nurses and doctors who advise
+      name: Have named nurses and doctors who give advice
       of: [community-health-stockport, stockport-nhs-foundation-trust, pennine-care-nhs-foundation-trust, independent-health-provider]
       set: professions
-      note: in the independent sector a named professional
+      note: the independent sector has a named professional instead
       cite: {document: commitment, section: section 5, paragraph: Health Providers}
     health-training:
-      name: Train staff and make them alert to signs of abuse
+      name: Train staff to recognise signs of abuse
       of: [community-health-stockport, stockport-nhs-foundation-trust, pennine-care-nhs-foundation-trust, independent-health-provider]
       set: professions
       cite: {document: commitment, section: section 5, paragraph: Health Providers}
@@ -2567,13 +2588,13 @@ governance:
       gap: crime-prevention-services
       cite: {document: commitment, section: section 5, paragraph: Crime prevention and detection services}
     police-prevent:
-      name: "Prevent crime against and with children, and make it less likely that they are victims"
+      name: Prevent crime against or involving children, and reduce their risk of becoming victims
       of: [police]
       set: professions
       gap: crime-prevention-services
       cite: {document: commitment, section: section 5, paragraph: Crime prevention and detection services}
     police-policies:
-      name: "Have clear policies with links to other agencies, and act ahead"
+      name: Have clear policies that link to other agencies, and be proactive
       of: [police]
       set: professions
       gap: crime-prevention-services
@@ -2586,29 +2607,29 @@ governance:
       cite: {document: commitment, section: section 5, paragraph: Crime prevention and detection services}
     # The Board itself.
     board-duties-of-others:
-      name: "See that bodies fulfil their duties under section 11, 157 and 175"
+      name: Make sure that organisations meet their duties under sections 11, 157 and 175
       of: [partnership]
       set: functions
       cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
     board-planning:
-      name: See that planning and commissioning take account of safeguarding
+      name: Make sure that planning and commissioning take account of safeguarding
       of: [partnership]
       set: functions
       cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
     board-training:
-      name: See that training of one agency and of several meets what is needed locally
+      name: Make sure that single-agency and multi-agency training meets local needs
       of: [partnership]
       set: functions
       cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
     board-explains-concerns:
-      name: Explain a concern about performance to the organisation that it is about
+      name: Explain any concern about performance to the organisation involved
       of: [partnership]
       set: functions
-      note: "it cannot direct anybody, and does not answer for what they do themselves"
+      note: the Board cannot direct organisations, and is not accountable for their own work
       cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
     # Seats, by the text of section 8.
     chair-effectiveness:
-      name: "See that the Board works, and that it has a voice of its own"
+      name: Make sure that the Board is effective and has an independent voice
       of: [independent-chair]
       set: roles
       cite: {document: commitment, section: section 8, paragraph: Role of the Independent Chair}
@@ -2621,32 +2642,32 @@ governance:
         - {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
         - {document: commitment, section: Appendix 1}
     lead-member-accountable:
-      name: Be politically accountable that the council fulfils its legal duties to children
+      name: Be politically accountable for the council meeting its legal duties to children
       of: [lead-member]
       set: roles
       cite: {document: commitment, section: section 8, paragraph: Role of the Lead Member}
     lead-member-leads:
-      name: "Give the political leadership for working with the police, health and others"
+      name: Provide political leadership for work with the police, health and others
       of: [lead-member]
       set: roles
       cite: {document: commitment, section: section 8, paragraph: Role of the Lead Member}
     lead-member-assured:
-      name: Make sure that quality assurance of safeguarding is there and works
+      name: Make sure that effective quality assurance of safeguarding is in place
       of: [lead-member]
       set: roles
       cite: {document: commitment, section: section 8, paragraph: Role of the Lead Member}
     lead-member-observes:
-      name: "Come to the meetings, read all reports, discuss, ask and challenge"
+      name: Attend meetings, read all reports, join discussions, ask questions and challenge
       of: [lead-member]
       set: roles
       cite: {document: commitment, section: section 8, paragraph: Role of the Lead Member}
     lay-engagement:
-      name: Help the public to take part and to understand child protection
+      name: Help the public to get involved and to understand child protection
       of: [lay-member]
       set: roles
       cite: {document: commitment, section: section 8, paragraph: Lay Membership}
     lay-challenge:
-      name: Challenge how open plans and procedures are to the public and to children
+      name: Challenge how accessible plans and procedures are to the public and to children
       of: [lay-member]
       set: roles
       cite: {document: commitment, section: section 8, paragraph: Lay Membership}
@@ -2656,60 +2677,64 @@ governance:
       set: roles
       cite: {document: commitment, section: section 8, paragraph: Lay Membership}
     corporate-director-engages:
-      name: See that the council's services work with the Board
+      name: Make sure that council services work with the Board
       of: [corporate-director]
       set: roles
       note: "accountable to the Chief Executive, and challenged by the Lead Member"
       cite: {document: commitment, section: section 8, paragraph: "Role of Corporate Director, Children & Young People"}
     corporate-director-governance:
-      name: "Lead in setting up the governance between agencies, and see that this statement is kept to"
+      name: Lead on setting up inter-agency governance, and make sure that this statement is followed
       of: [corporate-director]
       set: roles
       cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
     # Appendix 1: the part of each seat on the Board.
     corporate-director-improvement:
       name: >-
-        See that the Board has an independent voice, lead it to keep improving, and take up concerns about single
-        organisations
+        Make sure that the Board has an independent voice, lead its continuous improvement, and raise concerns about
+        individual organisations
       of: [corporate-director]
       set: roles
       gap: who-chairs
       cite: {document: commitment, section: Appendix 1}
     corporate-director-wider-context:
-      name: See how the Board's work fits with the children's trust and the five outcomes
+      name: Oversee how the Board's work fits with the children's trust and the five outcomes
       of: [corporate-director]
       set: roles
       gap: who-chairs
       cite: {document: commitment, section: Appendix 1}
     service-director-lead:
-      name: "Lead on safeguarding for the directorate, and see that all of it meets sections 11, 157 and 175"
+      name: >-
+        Lead on safeguarding for the directorate, and make sure that the whole directorate complies with sections 11,
+        157 and 175
       of: [service-director]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     service-director-chairs:
-      name: "Bring strategic expertise, and chair the Performance Management Sub Group"
+      name: Provide strategic expertise, and chair the Performance Management Sub Group
       of: [service-director]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     service-director-openness:
-      name: Keep the Board and the directorate's partnership open to each other's challenge
+      name: Make sure that the Board and the directorate's partnership can challenge each other
       of: [service-director]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     service-director-vulnerable-groups:
-      name: "Promote staying safe, and the vulnerable: looked-after children and those with special needs above all"
+      name: >-
+        Promote staying safe and the needs of vulnerable children, especially looked-after children and those with
+        special needs
       of: [service-director]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     head-of-social-care-interface:
       name: >-
-        Oversee how prevention and protection meet in new referrals, so that children are prioritised with what
-        there is
+        Oversee the link between prevention and protection in new referrals, so that children are prioritised within
+        available resources
       of: [head-of-social-care]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     head-of-social-care-expertise:
-      name: Bring operational expertise and performance information
+      name: Provide operational expertise and performance information
       of: [head-of-social-care]
       set: roles
       cite: {document: commitment, section: Appendix 1}
@@ -2719,38 +2744,38 @@ governance:
       set: roles
       cite: {document: commitment, section: Appendix 1}
     head-of-safeguarding-practice:
-      name: "Lead or influence how practice between agencies develops, on the Board's behalf"
+      name: Lead or influence the development of inter-agency practice on the Board's behalf
       of: [head-of-safeguarding]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     head-of-safeguarding-groups:
-      name: "Chair the implementation group and the communication group, and sit in two others"
+      name: Chair the implementation group and the communication group, and be a member of two others
       of: [head-of-safeguarding]
       set: roles
       gap: head-of-safeguarding-in-the-groups
       cite: {document: commitment, section: Appendix 1}
     head-of-safeguarding-agenda:
-      name: "Prepare the Board's agenda, and bring strategic and operational views"
+      name: Prepare the Board's agenda, and give strategic and operational views
       of: [head-of-safeguarding]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     primary-school-impact:
-      name: "Tell what the Board's work does in primary schools, and what these need"
+      name: Report on the Board's impact in primary schools, and on their needs
       of: [primary-school]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     secondary-school-impact:
-      name: "Tell what the Board's work does in secondary schools, and what these need"
+      name: Report on the Board's impact in secondary schools, and on their needs
       of: [secondary-school]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     young-peoples-services-comply:
-      name: "See that services for young people meet section 11, and bring what they know"
+      name: Make sure that services for young people comply with section 11, and share their expertise
       of: [head-of-young-peoples-services]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     young-peoples-services-communicate:
-      name: "Keep information flowing between the Board and these services, both ways"
+      name: Keep information flowing both ways between the Board and these services
       of: [head-of-young-peoples-services]
       set: roles
       cite: {document: commitment, section: Appendix 1}
@@ -2758,16 +2783,16 @@ governance:
       name: "Promote safeguarding in schools, coordinate their training and advise them"
       of: [head-of-young-peoples-services]
       set: roles
-      note: so that schools fulfil sections 157 and 175
+      note: so that schools comply with sections 157 and 175
       cite: {document: commitment, section: Appendix 1}
     young-peoples-services-implementation:
-      name: Be in the Implementation Group
+      name: Be a member of the Implementation Group
       of: [head-of-young-peoples-services]
       set: roles
       gap: who-is-in-the-implementation-group
       cite: {document: commitment, section: Appendix 1}
     youth-offending-complies:
-      name: "See that the youth offending team meets section 11, and bring what it knows"
+      name: Make sure that the youth offending team complies with section 11, and share its expertise
       of: [head-of-youth-offending]
       set: roles
       cite: {document: commitment, section: Appendix 1}
@@ -2777,62 +2802,62 @@ governance:
       set: roles
       cite: {document: commitment, section: Appendix 1}
     youth-offending-performance:
-      name: Be in the Performance Management Sub Group
+      name: Be a member of the Performance Management Sub Group
       of: [head-of-youth-offending]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     business-manager-coordinates:
-      name: "Coordinate the work by the business plan, and lead single pieces of it"
+      name: Coordinate work in line with the business plan, and lead individual projects
       of: [business-manager]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     child-death-chair-effective:
-      name: See that the Child Death Overview Panel works
+      name: Make sure that the Child Death Overview Panel is effective
       of: [child-death-panel-chair]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     child-death-chair-shares:
-      name: "Share what every review of a death taught with the three boards of Stockport, Tameside and Trafford"
+      name: Share learning from every child death review with the three boards of Stockport, Tameside and Trafford
       of: [child-death-panel-chair]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     community-health-complies:
-      name: See that the trust meets section 11 and standard five of the national framework
+      name: Make sure that the trust complies with section 11 and standard five of the national framework
       of: [director-of-community-health]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     community-health-links:
-      name: "Bring strategic expertise in health, and carry priorities and views between the trust and the Board"
+      name: Provide strategic health expertise, and share priorities and views between the trust and the Board
       of: [director-of-community-health]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     community-health-informs:
-      name: Tell the strategic health authority of any significant incident
+      name: Notify the strategic health authority of any significant incident
       of: [director-of-community-health]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     designated-nurse-leads:
-      name: "Lead on all that health does for safeguarding in Stockport, for the Board too"
+      name: Lead all health safeguarding work in Stockport, including for the Board
       of: [designated-nurse]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     designated-nurse-reviews:
-      name: "Take part as a professional in line with procedures, and in serious case reviews"
+      name: Contribute as a professional in line with procedures, and take part in serious case reviews
       of: [designated-nurse]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     designated-nurse-advises:
-      name: "Advise practitioners of health and social care, and develop health's own training"
+      name: Advise health and social care practitioners, and develop training for health staff
       of: [designated-nurse]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     designated-nurse-chairs:
-      name: "Chair the Policy and Practice Sub Group, and bring operational expertise"
+      name: Chair the Policy and Practice Sub Group, and provide operational expertise
       of: [designated-nurse]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     public-health-outcomes:
-      name: "Promote children's public health, and understand where its outcomes differ"
+      name: Promote children's public health, and understand differences in health outcomes
       of: [consultant-in-public-health]
       set: roles
       cite: {document: commitment, section: Appendix 1}
@@ -2843,322 +2868,321 @@ governance:
       cite: {document: commitment, section: Appendix 1}
     foundation-trust-safeguards:
       name: >-
-        See that children and babies in its care, on its premises or with its staff are safe, by section 11 and
-        the national framework
+        Make sure that children and babies are safe in the trust's care, on its premises or with its staff, in line
+        with section 11 and the national framework
       of: [director-of-nursing]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     foundation-trust-links:
-      name: "Carry priorities and views between the Board, the trust's directors and the strategic health authority"
+      name: Share priorities and views between the Board, the trust's directors and the strategic health authority
       of: [director-of-nursing]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     designated-doctor-leads:
       name: >-
-        Answer for strategy in child protection, training and clinical governance, and for sound medical practice
+        Be responsible for strategy on child protection, training and clinical governance, and for sound medical
+        practice
       of: [designated-doctor]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     designated-doctor-child-deaths:
-      name: "Sit on the Child Death Overview Panel, so that fewer children die or come near to it"
+      name: Be a member of the Child Death Overview Panel, to help reduce child deaths and near misses
       of: [designated-doctor]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     general-practitioner-represents:
-      name: "Bring what general practitioners know, and how the Board's work looks from practice"
+      name: Share GPs' expertise and their view of how the Board's work affects practice
       of: [general-practitioner]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     pennine-care-safeguards:
       name: >-
-        See that children in its care, on its premises or with its staff are safe, by section 11 and the national
-        framework
+        Make sure that children are safe in the trust's care, on its premises or with its staff, in line with section
+        11 and the national framework
       of: [director-of-nursing-and-operations]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     adult-mental-health-links:
-      name: >-
-        Keep up the link between adults in mental ill health or with drugs or alcohol and the safety of their
-        children
+      name: Maintain the link between adults' mental health, drug or alcohol problems and the safety of their children
       of: [adult-mental-health]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     adult-mental-health-communicates:
       name: >-
-        Help services for adults and for children to talk to each other, and tell the trust's directors the
-        Board's priorities
+        Improve communication between adults' and children's services, and inform the trust's directors of the Board's
+        priorities
       of: [adult-mental-health]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     chief-superintendent-promotes:
-      name: Promote safeguarding where crime is prevented and detected
+      name: Promote safeguarding in crime prevention and detection
       of: [chief-superintendent]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     chief-superintendent-complies:
-      name: "See that the police in Stockport meet section 11, with the force"
+      name: Work with the force to make sure that the police in Stockport comply with section 11
       of: [chief-superintendent]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     chief-superintendent-represents:
-      name: "Speak for the Drug Action Team and the Safer Stockport Partnership, and keep them open to challenge"
+      name: Represent the Drug Action Team and the Safer Stockport Partnership, and keep them open to challenge
       of: [chief-superintendent]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     probation-manages-risk:
-      name: See that children are safe from known adults who may be a risk to them
+      name: Make sure that children are safe from known adults who may be a risk to them
       of: [probation]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     probation-complies:
-      name: "See that the probation service meets section 11, and bring what it knows"
+      name: Make sure that the probation service complies with section 11, and share its expertise
       of: [probation]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     legal-advice:
-      name: Advise the Board on law
+      name: Give the Board legal advice
       of: [head-of-legal]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     cafcass-perspective:
-      name: Bring an independent strategic view of the work
+      name: Give an independent strategic view of the work
       of: [cafcass]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     cafcass-implementation:
-      name: Be in the Implementation Group
+      name: Be a member of the Implementation Group
       of: [cafcass]
       set: roles
       gap: who-is-in-the-implementation-group
       cite: {document: commitment, section: Appendix 1}
     voluntary-services-encourage:
-      name: "Encourage safeguarding in the voluntary sector, by section 11 and the Board's guidance"
+      name: Promote safeguarding in the voluntary sector, in line with section 11 and the Board's guidance
       of: [voluntary-services]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     voluntary-services-perspective:
-      name: "Bring an independent view, of what works in the voluntary sector above all"
+      name: Give an independent view, especially on effective practice in the voluntary sector
       of: [voluntary-services]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     sports-trust-complies:
-      name: Tell the trust's senior managers what section 11 wants of leisure
+      name: Inform the trust's senior managers of the section 11 requirements for leisure services
       of: [sports-trust]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     sports-trust-perspective:
-      name: Bring how safeguarding goes in leisure
+      name: Report on safeguarding in leisure services
       of: [sports-trust]
       set: roles
       cite: {document: commitment, section: Appendix 1}
     # The named safeguarding person on another board.
     representative-supports:
-      name: Help the partnership with the safeguarding priorities that it has agreed
+      name: Help the partnership with its agreed safeguarding priorities
       of: [safeguarding-representative]
       set: roles
       cite: {document: commitment, section: section 4, paragraph: Safeguarding Influence at a tactical level}
     representative-expertise:
-      name: Bring expertise in safeguarding to its work
+      name: Provide safeguarding expertise for the partnership's work
       of: [safeguarding-representative]
       set: roles
       cite: {document: commitment, section: section 4, paragraph: Safeguarding Influence at a tactical level}
     representative-liaises:
-      name: Keep in touch with the Implementation Group about the work and about requests
+      name: Keep in touch with the Implementation Group about the work and any requests
       of: [safeguarding-representative]
       set: roles
       cite: {document: commitment, section: section 4, paragraph: Safeguarding Influence at a tactical level}
     representative-reports:
       name: >-
-        Agree how progress is reported, to the Board, the Implementation Group or the Performance Management Sub
-        Group
+        Agree how to report progress to the Board, the Implementation Group or the Performance Management Sub Group
       of: [safeguarding-representative]
       set: roles
       cite: {document: commitment, section: section 4, paragraph: Safeguarding Influence at a tactical level}
     representative-feeds-back:
-      name: Bring news from those meetings to the partnership board
+      name: Give the partnership board feedback from those meetings
       of: [safeguarding-representative]
       set: roles
       cite: {document: commitment, section: section 4, paragraph: Safeguarding Influence at a tactical level}
     # The sub-groups, by their terms of reference.
     performance-framework:
-      name: "Give the Board a framework of performance, with a rolling programme of audit and scrutiny"
+      name: Provide the Board with a performance framework, including a rolling programme of audit and scrutiny
       of: [performance-management]
       set: functions
       cite: {document: commitment, section: Appendix 2}
     performance-indicators:
-      name: "Find and influence the indicators of strategic outcomes, with who answers for them and by when"
+      name: >-
+        Identify and influence the indicators for strategic outcomes, including who is responsible and the due dates
       of: [performance-management]
       set: functions
       cite: {document: commitment, section: Appendix 2}
     performance-advice:
-      name: "Advise on good practice in meeting what is required, and on consistency between services"
+      name: Advise on good practice in meeting requirements, and on consistency between services
       of: [performance-management]
       set: functions
       cite: {document: commitment, section: Appendix 2}
     performance-recommendations:
-      name: Recommend what improves services and outcomes
+      name: Recommend ways to improve services and outcomes
       of: [performance-management]
       set: functions
       cite: {document: commitment, section: Appendix 2}
     performance-ownership:
-      name: "Lead, so that performance is everybody's own"
+      name: Provide leadership so that everyone takes responsibility for performance
       of: [performance-management]
       set: functions
       cite: {document: commitment, section: Appendix 2}
     chair-justifies:
-      name: Justify it where a recommendation on performance is not acted on
+      name: Give reasons if a recommendation on performance is not acted on
       of: [chair-of-the-board]
       set: functions
       cite: {document: commitment, section: Appendix 2}
     performance-communication:
-      name: "Keep up communication, so that what audits find is there to be evaluated and used"
+      name: Maintain communication so that audit findings can be evaluated and used
       of: [performance-management]
       set: functions
       cite: {document: commitment, section: Appendix 2}
     performance-no-duplication:
-      name: "Work within the wider systems of scrutiny, and not do again what is done there"
+      name: Work within the wider scrutiny systems without duplicating them
       of: [performance-management]
       set: functions
       cite: {document: commitment, section: Appendix 2}
     performance-timetable:
-      name: Set a timetable by the business plan and the Board's priorities
+      name: Set a timetable based on the business plan and the Board's priorities
       of: [performance-management]
       set: functions
       cite: {document: commitment, section: Appendix 2}
     policy-maintained:
-      name: Develop and keep up policies and procedures of several agencies
+      name: Write multi-agency policies and procedures, and keep them up to date
       of: [policy-and-practice]
       set: functions
       cite: {document: commitment, section: Appendix 3}
     policy-vulnerable-groups:
-      name: See that they meet the needs of those who may be most vulnerable
+      name: Make sure that policies meet the needs of those who may be most vulnerable
       of: [policy-and-practice]
       set: functions
       cite: {document: commitment, section: Appendix 3}
     policy-guidance:
-      name: Keep them in line with national requirements and best practice
+      name: Keep policies in line with national requirements and best practice
       of: [policy-and-practice]
       set: functions
       cite: {document: commitment, section: Appendix 3}
     policy-liaison:
-      name: "Work with other sub-groups and with training of single agencies, so that policies are used"
+      name: Work with other subgroups and single-agency training to put policies into practice
       of: [policy-and-practice]
       set: functions
       cite: {document: commitment, section: Appendix 3}
     policy-thresholds:
-      name: See that it is clear how a child passes between thresholds of need
+      name: Make sure that it is clear how a child moves between thresholds of need
       of: [policy-and-practice]
       set: functions
       cite: {document: commitment, section: Appendix 3}
     policy-impact:
-      name: Watch what each policy does to other work for children
+      name: Monitor how each policy affects other work with children
       of: [policy-and-practice]
       set: functions
       cite: {document: commitment, section: Appendix 3}
     policy-across-boundaries:
-      name: "Help with joint policies, so that practice is alike across authorities"
+      name: Help to develop joint policies, so that practice is consistent across local authorities
       of: [policy-and-practice]
       set: functions
       cite: {document: commitment, section: Appendix 3}
     policy-handbook:
-      name: "Keep the handbook up to date, with reviews of what there is and what is new"
+      name: Keep the handbook up to date by reviewing existing and new material
       of: [policy-and-practice]
       set: functions
       cite: {document: commitment, section: Appendix 3}
     policy-prevention:
-      name: "Bring prevention and welfare into policies, with the link to the Common Assessment"
+      name: Include prevention and welfare in policies, with a link to the Common Assessment
       of: [policy-and-practice]
       set: functions
       cite: {document: commitment, section: Appendix 3}
     policy-effect:
-      name: Find out with the Performance Management Sub Group whether policies change practice
+      name: Work with the Performance Management Sub Group to find out whether policies change practice
       of: [policy-and-practice]
       set: functions
       cite: {document: commitment, section: Appendix 3}
     policy-members:
       name: >-
-        Write policies, look at those of other authorities, work in small teams, help with training, and say what
-        does not work in practice
+        Write policies, review other authorities' policies, work in small teams, help with training, and report
+        problems in practice
       of: [policy-and-practice]
       set: roles-of-members
       cite: {document: commitment, section: Appendix 3}
     communication-consults:
-      name: See that children are heard and consulted when services are planned
+      name: Make sure that children are listened to and consulted when services are planned
       of: [communication]
       set: functions
       cite: {document: commitment, section: Appendix 4}
     communication-publicises:
-      name: "Make known how important safeguarding is, in services and in planning"
+      name: Promote the importance of safeguarding in services and planning
       of: [communication]
       set: functions
       cite: {document: commitment, section: Appendix 4}
     communication-campaigns:
-      name: Help with public campaigns and their material
+      name: Help with public campaigns and campaign materials
       of: [communication]
       set: functions
       cite: {document: commitment, section: Appendix 4}
     communication-marginalised:
-      name: See that those who are vulnerable or at the margin are heard
+      name: Make sure that vulnerable and marginalised people are heard
       of: [communication]
       set: functions
       cite: {document: commitment, section: Appendix 4}
     communication-forums:
-      name: Work with other forums for the Board
+      name: Work with other forums on the Board's behalf
       of: [communication]
       set: functions
       cite: {document: commitment, section: Appendix 4}
     communication-events:
-      name: Plan and hold events that the Board agrees
+      name: Plan and run events agreed by the Board
       of: [communication]
       set: functions
       cite: {document: commitment, section: Appendix 4}
     communication-material:
-      name: Make the Safe Parenting Handbook and leaflets
+      name: Produce the Safe Parenting Handbook and leaflets
       of: [communication]
       set: functions
       cite: {document: commitment, section: Appendix 4}
     communication-site:
-      name: "Keep up the Board's pages, and better ways to send information out"
+      name: Maintain the Board's web pages, and improve how information is shared
       of: [communication]
       set: functions
       cite: {document: commitment, section: Appendix 4}
     communication-members:
-      name: "Bring expertise in publicity, influence in other forums, and help with events"
+      name: Provide publicity expertise, influence other forums and help with events
       of: [communication]
       set: roles-of-members
       cite: {document: commitment, section: Appendix 4}
     implementation-coordinates:
-      name: Develop and coordinate the business plan and the work of the sub-groups
+      name: Develop and coordinate the business plan and the work of the subgroups
       of: [implementation]
       set: functions
       cite: {document: commitment, section: Appendix 5}
     implementation-in-time:
-      name: See that work is done in time for the Board's meetings
+      name: Make sure that work is completed in time for the Board's meetings
       of: [implementation]
       set: functions
       cite: {document: commitment, section: Appendix 5}
     implementation-action-plans:
-      name: "Follow the action plans of case and management reviews, and tell the Board of delays"
+      name: Monitor the action plans from case reviews and management reviews, and report delays to the Board
       of: [implementation]
       set: functions
       cite: {document: commitment, section: Appendix 5}
     implementation-tactical:
-      name: Work with the tactical partnerships through the Board's people there
+      name: Work with the tactical partnerships through the Board's representatives
       of: [implementation]
       set: functions
       cite: {document: commitment, section: Appendix 5}
     implementation-joint-priorities:
-      name: "Coordinate what is shared with the Safer Stockport Partnership, and put it into the plans of sub-groups"
+      name: Coordinate work shared with the Safer Stockport Partnership, and include it in the subgroups' plans
       of: [implementation]
       set: functions
       cite: {document: commitment, section: Appendix 5}
     implementation-expertise:
-      name: "Keep up expertise, and answer to new national requirements"
+      name: Maintain expertise, and respond to new national requirements
       of: [implementation]
       set: functions
       cite: {document: commitment, section: Appendix 5}
     implementation-projects:
-      name: Coordinate further projects across the sub-groups
+      name: Coordinate additional projects across the subgroups
       of: [implementation]
       set: functions
       cite: {document: commitment, section: Appendix 5}
@@ -3168,44 +3192,44 @@ governance:
       set: functions
       cite: {document: commitment, section: Appendix 7}
     training-single-agency:
-      name: "Watch the quality and amount of single-agency training, at the basic level above all"
+      name: Monitor the quality and amount of single-agency training, especially at the basic level
       of: [training-and-development]
       set: functions
       cite: {document: commitment, section: Appendix 7}
     training-standard:
-      name: "See that training is good throughout, and that its effect is evaluated"
+      name: Make sure that training is consistently good, and that its impact is evaluated
       of: [training-and-development]
       set: functions
       cite: {document: commitment, section: Appendix 7}
     training-priorities:
-      name: "Order its work by the Board's priorities and what reviews recommend, with enough people for it"
+      name: Plan its work around the Board's priorities and review recommendations, with enough staff to deliver it
       of: [training-and-development]
       set: functions
       cite: {document: commitment, section: Appendix 7}
     training-collaboration:
-      name: "Work across agencies when training is planned, designed and delivered, with the workforce groups"
+      name: Work across agencies and with the workforce groups to plan, design and deliver training
       of: [training-and-development]
       set: functions
       cite: {document: commitment, section: Appendix 7}
     training-needs:
-      name: See that needs for training are found and met as policy changes
+      name: Make sure that training needs are identified and met as policy changes
       of: [training-and-development]
       set: functions
       cite: {document: commitment, section: Appendix 7}
     training-programme:
-      name: "Provide a programme of training for several agencies, and take part in business planning"
+      name: Provide a multi-agency training programme, and take part in business planning
       of: [training-and-development]
       set: functions
       cite: {document: commitment, section: Appendix 7}
     training-members:
       name: >-
-        Answer in their own organisation for who trains and is trained, decide on training or know it well, and give
-        resources
+        Be responsible for their organisation's trainers and trainees, make decisions on training or know it well, and
+        provide resources
       of: [training-and-development]
       set: roles-of-members
       cite: {document: commitment, section: Appendix 7}
     training-chair-attends:
-      name: Come to the Board and to the Implementation Group
+      name: Attend the Board and the Implementation Group
       of: [training-chair]
       set: roles
       cite: {document: commitment, section: Appendix 7}
@@ -3266,9 +3290,9 @@ governance:
         - {document: commitment, section: Appendix 2}
     joint-audits: {name: Joint audits, cite: {document: commitment, section: section 8}}
     rolling-audit: {name: The rolling programme of audit and scrutiny, cite: {document: commitment, section: Appendix 2}}
-    child-death-reviews: {name: What is learnt from child deaths, cite: {document: commitment, section: section 7, paragraph: Standard 2}}
+    child-death-reviews: {name: Learning from child deaths, cite: {document: commitment, section: section 7, paragraph: Standard 2}}
     case-reviews:
-      name: What is learnt from serious case reviews and near misses
+      name: Learning from serious case reviews and near misses
       cite: {document: commitment, section: section 7, paragraph: Standard 3}
 
   submissions:
@@ -3276,27 +3300,27 @@ governance:
       name: "Delivery, uptake and outcomes of single-agency training"
       by: [partners, relevant-agencies]
       gap: when-training-is-reported
-      note: to the Training Sub Group
+      note: sent to the Training Sub Group
       cite: {document: commitment, section: Appendix 7}
     multi-agency-training:
-      name: What staff took from multi-agency training
+      name: Staff learning from multi-agency training
       by: [partners, relevant-agencies]
       gap: when-training-is-reported
-      note: to the Training Sub Group
+      note: sent to the Training Sub Group
       cite: {document: commitment, section: Appendix 7}
     undertaking:
-      name: Undertaking of money or resources
+      name: Commitment of money or resources
       by: [partners, relevant-agencies]
       per: year
       clocks: [contributions-review]
-      note: to the Board
+      note: made to the Board
       cite: {document: commitment, section: section 11}
 
   information:
     asks:
       name: Who can ask for information
       who: [partnership]
-      note: "it can explain the purpose to whoever holds the record, by the four tests"
+      note: the Board can use the four tests to explain the purpose of the request to the record holder
       cite: {document: commitment, section: section 4, paragraph: Information sharing for the purpose of LSCB functions}
 
 escalation:
@@ -3307,7 +3331,7 @@ escalation:
       cite: {document: commitment, section: section 11}
     partner-commitments:
       name: A partner that does not meet its commitments
-      goes-to: the Board, which requires an action plan from a partner that falls short
+      goes-to: the Board, which requires an action plan from an underperforming partner
       cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
 
 funding:
@@ -3317,7 +3341,7 @@ funding:
     cite: {document: commitment, section: section 11}
   host:
     agency: corporate-director
-    says: Children Services host the fund.
+    says: Children's Services hosts the fund.
     cite: {document: commitment, section: section 11}
   headings:
     contributions: {name: Contributions, kind: income, cite: {document: commitment, section: section 11}}
@@ -3331,12 +3355,14 @@ funding:
     probation: {name: the Probation Service, heading: contributions, cite: {document: commitment, section: section 11}}
     cafcass: {name: CAFCASS, heading: contributions, cite: {document: commitment, section: section 11}}
   contributions:
-    says: Contributions are set every year with a view to inflation and to what developments need; where it can be done, they are promised for three years at a time.
+    says: >-
+      Contributions are set every year, taking account of inflation and the cost of developments. Where possible, they
+      are committed for three years at a time.
     uplift: inflation
     commitment-years: 3
     cite: {document: commitment, section: section 11}
   undertakings:
-    says: Each agency undertakes what it will give, and to what standard.
+    says: Each agency commits to the resources it will provide and the standard it will meet.
     cite: {document: commitment, section: section 11}
   in-kind:
     says: Resources may also be given in kind, such as staff or rooms.
@@ -3351,27 +3377,27 @@ funding:
       name: Recommended criteria for access to the budget
       cite: {document: commitment, section: section 11}
       tests:
-        - {id: improves-outcomes, ask: "Does it help to improve outcomes in safeguarding?", when: improves-outcomes, cite: {document: commitment, section: section 11}}
-        - {id: multi-agency-perspective, ask: "Does it look at things from several agencies?", when: multi-agency-perspective, cite: {document: commitment, section: section 11}}
-        - {id: links-to-objectives, ask: "Does it serve a strategic objective?", when: links-to-objectives, cite: {document: commitment, section: section 11}}
-        - {id: low-cost-tested, ask: "Was the test of low cost or no cost applied?", when: low-cost-tested, cite: {document: commitment, section: section 11}}
-        - {id: adds-value-elsewhere, ask: "Can it show value added to other outcomes?", when: adds-value-elsewhere, cite: {document: commitment, section: section 11}}
+        - {id: improves-outcomes, ask: "Does the proposal help to improve safeguarding outcomes?", when: improves-outcomes, cite: {document: commitment, section: section 11}}
+        - {id: multi-agency-perspective, ask: "Does the proposal take a multi-agency approach?", when: multi-agency-perspective, cite: {document: commitment, section: section 11}}
+        - {id: links-to-objectives, ask: "Does the proposal support a strategic objective?", when: links-to-objectives, cite: {document: commitment, section: section 11}}
+        - {id: low-cost-tested, ask: "Has the low-cost or no-cost test been applied?", when: low-cost-tested, cite: {document: commitment, section: section 11}}
+        - {id: adds-value-elsewhere, ask: "Can the proposal show that it adds value to other outcomes?", when: adds-value-elsewhere, cite: {document: commitment, section: section 11}}
   year-end:
-    says: What becomes of what is left, or lacking, at the end of a year is not said here.
+    says: The report does not say what happens to an underspend or overspend at the end of the year.
     gap: overspend
     cite: {document: commitment, section: section 11}
 
 gaps:
   - id: levels-of-need-not-held
     where: thresholds
-    says: thresholds for intervention are among the policies that the Board agrees, which are not held
+    says: thresholds for intervention are set in policies agreed by the Board, which are not included in libsafeguard
     could-be: [policies-of-the-board]
     means:
       policies-of-the-board: needs-rules
     cite: {document: commitment, section: section 4}
   - id: overspend
     where: funding/year-end
-    says: what becomes of a year that ends over its income, and who makes it up, is not said
+    says: the document does not say what happens to an overspend at the end of the year, or who covers it
     could-be: [carried-forward, made-up-by-contributors, borne-by-one]
     means:
       carried-forward: {overspend: carried-forward}
@@ -3380,7 +3406,9 @@ gaps:
     cite: {document: commitment, section: section 11}
   - id: quorum
     where: governance/bodies
-    says: how many, or who, must be there for the Board or a sub-group to decide is not said
+    says: >-
+      the document does not say how many members, or which members, must attend for the Board or a subgroup to be
+      quorate
     could-be: [terms-of-reference]
     means:
       terms-of-reference: needs-rules
@@ -3389,7 +3417,9 @@ gaps:
       - {document: commitment, section: section 9}
   - id: who-chairs
     where: governance/bodies/partnership
-    says: Appendix 1 has the Corporate Director as chair of the Board; section 8 has the chair independent of the local authority
+    says: >-
+      Appendix 1 says that the Corporate Director chairs the Board, but section 8 says that the chair is independent
+      of the local authority
     could-be: [corporate-director, independent-chair]
     means:
       corporate-director:
@@ -3401,8 +3431,8 @@ gaps:
   - id: who-is-in-the-implementation-group
     where: governance/bodies/implementation
     says: >-
-      Appendix 1 has the Head of Safeguarding in the chair and others as members; Appendix 5 has the manager of
-      the Safeguarding Unit in the chair and a list without those others
+      Appendix 1 lists the Head of Safeguarding as chair, with other members, but Appendix 5 lists the manager of the
+      Safeguarding Unit as chair and leaves those members out
     could-be: [appendix-1, appendix-5]
     means:
       appendix-1:
@@ -3421,8 +3451,8 @@ gaps:
   - id: head-of-safeguarding-in-the-groups
     where: governance/bodies
     says: >-
-      Appendix 1 has the Head of Safeguarding in two sub-groups and in the chair of a third; the lists of
-      those groups have the Service Manager of the Safeguarding Children Unit, and the third names no chair
+      Appendix 1 says that the Head of Safeguarding is a member of two subgroups and chairs a third, but those groups
+      list the Service Manager of the Safeguarding Children Unit, and the third names no chair
     could-be: [head-of-safeguarding, service-manager]
     cite:
       - {document: commitment, section: Appendix 1}
@@ -3431,7 +3461,7 @@ gaps:
       - {document: commitment, section: Appendix 4}
   - id: secondary-school-seat
     where: governance/seats/secondary-school
-    says: section 9 has a head teacher for secondary schools, Appendix 1 a designated teacher
+    says: section 9 lists a head teacher for secondary schools, but Appendix 1 lists a designated teacher
     could-be: [head-teacher, designated-teacher]
     means:
       head-teacher: {gap: classes-of-seats}
@@ -3441,7 +3471,7 @@ gaps:
       - {document: commitment, section: Appendix 1}
   - id: agency-of-adult-mental-health
     where: governance/seats/adult-mental-health
-    says: of which trust the Service Manager of Adult Mental Health Services comes is not said
+    says: the document does not say which trust the Service Manager of Adult Mental Health Services belongs to
     could-be: [pennine-care-nhs-foundation-trust]
     means:
       pennine-care-nhs-foundation-trust: {gap: classes-of-seats}
@@ -3451,9 +3481,8 @@ gaps:
   - id: classes-of-seats
     where: governance/attendance
     says: >-
-      some of the representatives, the key statutory partners, are expected at 80 per cent of the meetings at
-      least, others in an advisory category at 50; which seats are which, and over what period it is counted,
-      is not said
+      key statutory partners are expected to attend at least 80 per cent of meetings and advisory members 50 per cent,
+      but the document does not say which members are in each category or what period is measured
     could-be: [statutory, adviser]
     means:
       statutory: [{where: governance/seats, then: {class: statutory}}]
@@ -3461,7 +3490,7 @@ gaps:
     cite: {document: commitment, section: section 9}
   - id: one-person-two-seats
     where: governance/one-person-two-seats
-    says: how somebody counts who sits for two members is not said
+    says: the report does not say how to count a person who represents two members
     could-be: [once, twice]
     means:
       once: {counts: once}
@@ -3469,7 +3498,7 @@ gaps:
     cite: {document: commitment, section: section 9}
   - id: substitutes
     where: governance/substitutes
-    says: three seats have a designated deputy; whether anybody else may send one is not said
+    says: three members have a designated deputy, but the document does not say whether other members may send one
     could-be: [three-seats, every-seat]
     means:
       three-seats: {needs: [designated-deputy]}
@@ -3477,14 +3506,14 @@ gaps:
     cite: {document: commitment, section: section 9}
   - id: full-agreement-and-abstention
     where: governance/votes/summon
-    says: whether there is full agreement of the Board where a member abstains or is not there is not said
+    says: the document does not say whether the Board is in full agreement if a member abstains or is absent
     could-be: [everybody-agrees, everybody-present-agrees, nobody-objects]
     cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
   - id: who-agrees-to-a-summons
     where: governance/votes/summon
     says: >-
-      whether the full agreement of the Board is that of each member or of each organisation, and whether
-      the partner in question is asked, is not said
+      the document does not say whether full agreement means every member or every organisation, or whether the
+      partner concerned is asked
     could-be: [every-member, every-organisation, all-but-the-partner]
     means:
       every-member: needs-rules
@@ -3492,47 +3521,47 @@ gaps:
     cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
   - id: meetings-of-the-board
     where: governance/bodies/partnership
-    says: how often the Board and its sub-groups meet is not said
+    says: the document does not say how often the Board and its subgroups meet
     could-be: [terms-of-reference]
     means:
       terms-of-reference: needs-rules
     cite: {document: commitment, section: section 9}
   - id: named-persons
     where: governance/boards
-    says: who the named safeguarding person on each other board is, is not said
+    says: the document does not say who the named safeguarding person is on each of the other boards
     could-be: [member-of-the-board, member-of-the-implementation-group]
     cite:
       - {document: commitment, section: section 4}
       - {document: commitment, section: Appendix 5}
   - id: reports-of-the-sub-groups
     where: governance/reports/progress-and-exceptions
-    says: how often the sub-groups report is not said
+    says: the document does not say how often the subgroups report
     could-be: [every-meeting, quarterly]
     cite: {document: commitment, section: Appendix 5}
   - id: when-training-is-reported
     where: governance/submissions
-    says: by when members report on training is agreed with them and not printed
+    says: the due dates for members' training reports are agreed with them and are not in the document
     could-be: [agreed-timescales]
     means:
       agreed-timescales: needs-rules
     cite: {document: commitment, section: Appendix 7}
   - id: section-11-cycle
     where: governance/expectations
-    says: how often organisations are audited under section 11, 157 or 175 is not said
+    says: the document does not say how often organisations are audited under section 11, 157 or 175
     could-be: [every-year, every-two-years]
     cite:
       - {document: commitment, section: section 8}
       - {document: commitment, section: Appendix 2}
   - id: standards-are-measured-elsewhere
     where: governance/expectations
-    says: how the standards are measured stands in a business plan that is not held
+    says: the measures for the standards are in a business plan that is not included in libsafeguard
     could-be: [business-plan]
     means:
       business-plan: needs-rules
     cite: {document: commitment, section: section 7}
   - id: classes-of-seats-in-the-groups
     where: governance/seats
-    says: how those who sit in the sub-groups take part, and whether they take part in a decision, is not said
+    says: the document does not say what role members of the subgroups have, or whether they take part in decisions
     could-be: [core, adviser]
     means:
       core: {class: core}
@@ -3545,7 +3574,7 @@ gaps:
       - {document: commitment, section: Appendix 7}
   - id: crime-prevention-services
     where: governance/responsibilities
-    says: which services of crime prevention and detection are meant beside the police is not said
+    says: the document does not say which crime prevention and detection services it means, apart from the police
     could-be: [police-alone, probation-and-youth-offending-too]
     means:
       police-alone:
@@ -3562,15 +3591,17 @@ gaps:
   - id: to-whom-the-chair-is-accountable
     where: governance/responsibilities/chair-accountable
     says: >-
-      section 8 has the chair accountable to the Corporate Director, with the Lead Member in brackets; Appendix 1
-      has the chair accountable to the Lead Member and to the Chief Executive
+      section 8 says that the chair is accountable to the Corporate Director (with the Lead Member in brackets), but
+      Appendix 1 says the Lead Member and the Chief Executive
     could-be: [corporate-director, lead-member-and-chief-executive]
     cite:
       - {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
       - {document: commitment, section: Appendix 1}
   - id: training-chair-on-the-board
     where: governance/seats/board-training-chair
-    says: Appendix 7 has the chair of the Training Sub Group attend the Board; the list of members in section 9 does not
+    says: >-
+      Appendix 7 says that the chair of the Training Sub Group attends the Board, but the list of members in section 9
+      does not include them
     could-be: [member, in-attendance]
     means:
       member: {gap: classes-of-seats}

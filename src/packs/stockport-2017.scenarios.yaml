@@ -4,15 +4,15 @@
 safeguard-scenarios: 1
 pack: stockport-2017
 scenarios:
-  - name: a child missing school is told of when the absence reaches ten school days
+  - name: a child's absence is reported when it reaches ten school days
     verb: policy-show
     day: 2018-01-08
     expect: {edition: stockport-2017, timescales: {$some: [{id: missing-from-school, limit: 10 school days}]}}
-  - name: the Board meets as often as it reports
+  - name: the report gives a timescale for Board meetings
     verb: policy-show
     day: 2018-01-08
     expect: {timescales: {$some: [{id: board-meeting}]}}
-  - name: no document holds the quorum of the Board
+  - name: the Board's quorum is not in any included document
     verb: meeting
     day: 2018-01-08
     input: {body: partnership, at: 2018-01-08T10:00, present: [{person: a, agency: police}]}
@@ -22,7 +22,7 @@ scenarios:
     at: 2018-01-09T12:00
     input: {id: dispute-1, kind: allegation-against-staff, parties: [school], events: [{type: raised, at: 2018-01-08, by: school}]}
     expect: {result: {stage: null}}
-  - name: the income of 2017/18 is that of Appendix C
+  - name: the 2017/18 income matches Appendix C
     verb: fund-statement
     day: 2018-03-31
     year: 2017-18
@@ -41,7 +41,7 @@ scenarios:
     clock: missing-risk-meeting
     from: 2018-03-01
     expect: {clocks: [{due: 2018-03-07}]}
-  - name: some looked-after children are reviewed once a year, which ones is not said
+  - name: some looked-after children are reviewed once a year, but the report does not say which
     verb: due
     day: 2018-03-01
     clock: yearly-review-in-a-permanent-placement
@@ -51,7 +51,7 @@ scenarios:
     verb: policy-show
     day: 2018-03-01
     expect: {bodies: {$some: [{id: domestic-abuse-steering-group, chair: police}]}}
-  - name: the role of a member is strategic
+  - name: a member must have a strategic role
     verb: check
     day: 2018-03-01
     checklist: representative

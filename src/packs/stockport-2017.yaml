@@ -4,14 +4,14 @@
 safeguard-pack: 1
 id: stockport-2017
 area: stockport
-title: Stockport Safeguarding Children Board, as its annual report for 2017/18 has it
+title: Stockport Safeguarding Children Board, as described in its 2017/18 annual report
 in-force:
   from: 2017-04-01
   to: 2019-09-28
   verified: false
   because: >-
-    the report covers April 2017 to March 2018 and gives no day on which its rules began or ended; the last
-    day is the one before the arrangements of 2019
+    the report covers April 2017 to March 2018 and does not say when its rules began or ended, so the end date used is
+    the day before the 2019 arrangements began
 # The report is of 2018; the year that it reports on begins on this day.
 published: 2017-04-01
 builds-on: [england-and-wales, england, greater-manchester]
@@ -20,11 +20,11 @@ sources:
     title: Stockport Safeguarding Children Board, annual report 2017/18
     published: 2018
     by: Stockport Safeguarding Children Board
-    note: a report, not a rule-book; its rules are as reported
+    note: this is a report rather than a set of rules, so the rules here are the ones that it describes
     sections:
       - section: Introduction from the Chair
         left-out:
-          - {what: the thanks to the members of the Board and to staff, because: they ask nothing of anybody}
+          - {what: thanks to the Board's members and staff, because: they do not set any requirement}
       - The Role of Stockport Safeguarding Children Board's Annual Report
       - Role of the Stockport Safeguarding Children Board (SSCB)
       - Functions of the SSCB
@@ -32,12 +32,12 @@ sources:
       - Membership
       - section: Stockport Context
         left-out:
-          - {what: how polarised the borough is, because: the figures beside it are held}
+          - {what: the description of inequality in the borough, because: the figures given with it are included}
       - Finance
       - Structure
       - section: Stockport Safeguarding Children Board
         left-out:
-          - {what: the names of those who worked for the Board, because: the packs hold roles and no persons}
+          - {what: the names of the people who worked for the Board, because: "packs include roles, not named people"}
       - Evaluation of the Effectiveness of the SSCB
       - Aim of the Strategic Business Plan 2017/2020
       - Objectives
@@ -45,24 +45,24 @@ sources:
       - Safeguarding Activity overview
       - section: Early Help Activity and Developments in the Multi Agency Safeguarding and Support Hub
         left-out:
-          - what: the inspectors' praise of early help and of the thresholds
-            because: it judges a service and lays nothing down
+          - what: the inspectors' praise for early help and the thresholds
+            because: it assesses a service and does not set a rule
       - Social Care Involvement with Families
       - Children in Need
       - Children subject to a child protection plan
       - section: Looked After Children
         left-out:
-          - {what: that the rate of children in care is the lowest of the North West, because: no number is printed}
-          - {what: the review of work before proceedings with other authorities, because: its outcome is not told}
-          - what: what children of other authorities mean for schools and health
-            because: their number is held, and the effect is told without one
+          - {what: the statement that the rate of children in care is the lowest in the North West, because: no figure is given}
+          - {what: "the review of pre-proceedings work, carried out with other local authorities", because: the report does not give the outcome}
+          - what: the impact on schools and health services of children placed by other local authorities
+            because: the number of children is included, and the report gives no figure for the impact
       - section: Recent successes for care leavers in Stockport
         left-out:
-          - what: a week for care leavers, payment cards and praise of the mentoring
-            because: they tell of the year and lay nothing down
+          - what: a care leavers' week, payment cards and praise for the mentoring
+            because: they describe the year and do not set a rule
       - section: Providers Forum
         left-out:
-          - {what: that delegates spend fifteen minutes at each of four tables, because: it describes past meetings}
+          - {what: the format in which delegates spend fifteen minutes at each of four tables, because: it describes past meetings}
       - Private Fostering
       - Child Sexual Exploitation
       - Children going missing
@@ -71,54 +71,55 @@ sources:
       - Children exposed to Domestic abuse
       - section: Safeguarding children with a disability
         left-out:
-          - what: the strengths of the team and the work on services from birth to 25
-            because: they tell of the year and lay nothing down
+          - what: the team's strengths and the work on services from birth to 25
+            because: they describe the year and do not set a rule
       - Children at risk of violent extremism
       - section: Children with Mental Health and Emotional Wellbeing Issues in the Criminal Justice System
         left-out:
-          - what: on how many days a week each specialist works there
-            because: it is the staffing of one service in one year
+          - what: the number of days a week that each specialist works there
+            because: it describes one service's staffing in one year
       - section: The Voice of Children and Young People
         left-out:
-          - what: what the provider of advocacy offers, line by line
-            because: it is one contract, held as a definition
+          - what: the detailed list of the advocacy provider's services
+            because: it describes one contract, which is included as a definition
       - {section: Core Activities, not-a-rule: a heading with no text of its own}
       - Child Death Overview Panel
       - section: Local Authority Designated Officer
         left-out:
-          - what: the new computer system and the links with single providers
-            because: they tell of the year and lay nothing down
+          - what: the new computer system and the links with individual providers
+            because: they describe the year and do not set a rule
       - Training - Learning and Development
       - Learning and Improvement Committee
       - Quality Assurance Sub Group
       - section: Serious Case Review improvement plan
         left-out:
-          - what: what single agencies did about the four areas
-            because: they are highlights of the year; what is to go on stands under commitments
+          - what: individual agencies' work on the four areas
+            because: these are highlights of the year, and continuing work is listed under commitments
       - section: Section 11 Audits
         left-out:
-          - what: the comments of the panel on single agencies
-            because: they judge the year; that all met the basic requirements is held
+          - what: the panel's comments on individual agencies
+            because: >-
+              they assess that year only, and the finding that all agencies met the basic requirements is included
       - Implementation Sub Group
       - Complex Safeguarding Sub Group
       - section: Training Sub Group
         left-out:
-          - {what: what delegates wrote about the courses, because: opinions of single people}
+          - {what: delegates' comments on the courses, because: they are individual opinions}
       - section: Communication Sub Group
         left-out:
-          - what: the subjects of the briefings and the ticked-off work plan
-            because: they are done with; the frequency and the role are held
+          - what: the briefing topics and the completed work plan
+            because: this work is finished, and the frequency and the role are included
       - Policy and Practice Sub Group
       - section: Progress against our Strategic Priorities
         left-out:
-          - {what: the day of January 2017 on which the priorities were drafted, because: the priorities are held}
+          - {what: the day in January 2017 when the priorities were drafted, because: the priorities are included}
       - Neglect
       - Transitions
       - Domestic violence and abuse
       - Complex safeguarding
       - section: Conclusions
         left-out:
-          - {what: that systems work well together in Stockport, because: it judges the year}
+          - {what: the statement that systems work well together in Stockport, because: it assesses that year only}
       - Next steps
       - Appendix A
       - section: Appendix B
@@ -126,89 +127,90 @@ sources:
         paragraphs:
           - paragraph: Greater Manchester Police
             left-out:
-              - {what: single operations and the places of single talks, because: they tell of the year and lay nothing down}
+              - {what: individual operations and the venues of individual talks, because: they describe the year and do not set a rule}
           - paragraph: Clinical Commissioning Group
             left-out:
-              - {what: the weeks of action that the team joined, because: they tell of the year and lay nothing down}
-              - {what: the attendance of each session of a masterclass, because: the totals are held}
+              - {what: the weeks of action that the team joined, because: they describe the year and do not set a rule}
+              - {what: attendance at each masterclass session, because: the totals are included}
           - paragraph: Stockport Homes Group
             left-out:
-              - {what: projects of housing and employment across Greater Manchester, because: they are no work of the Board}
+              - {what: housing and employment projects across Greater Manchester, because: they are not part of the Board's work}
       - {section: Appendix C, title: Finance}
 status:
-  reading: the project's own reading of the published text
+  reading: libsafeguard's own interpretation of the published text
   note: >-
-    An annual report; the board's own rules are not held. It tells of two serious case reviews commissioned in
-    the year, of one improvement plan for what serious case reviews recommended (assessment, plans, quality of
-    meetings, supervision and management oversight), of a day of moderation in December 2017, of an agreed way
-    of working together when a review is published, and of learning passed on in seven-minute briefings. An
-    inspection found that not every action from serious case reviews was completed in time.
+    The source is an annual report, and the board's own rules are not included in libsafeguard. The report says that
+    two serious case reviews were commissioned in the year. A single improvement plan covers the recommendations of
+    serious case reviews (assessment, plans, quality of meetings, supervision and management oversight). The report
+    also describes a moderation day in December 2017, an agreed way of working together when a review is published,
+    and seven-minute briefings to share learning. An inspection found that some actions from serious case reviews were
+    not completed on time.
 
 not-shown:
   members-of-the-board:
     name: The members of the Board (Appendix A)
-    says: a picture; who sat on the Board is not in the text
+    says: this is an image, and the text does not list the Board's members
     cite: {document: report, section: Appendix A}
   structure:
-    name: The chart of the Board and its sub-groups
-    says: a picture; the sub-groups are described one by one
+    name: The chart of the Board and its subgroups
+    says: this is an image, but the text describes each subgroup
     cite: {document: report, section: Structure}
   picture-of-the-young-people:
     name: Stockport's young people in pictures
     says: >-
-      the text keeps the numbers but tears some from what they count: 197, 1 and 69.8 per cent stand apart from
-      home-educated pupils, children on no school roll and the level of development at the end of the early
-      years
+      the text has the numbers, but some are separated from their labels. The figures 197, 1 and 69.8 per cent appear
+      apart from the labels for home-educated pupils, children not on a school roll and the level of development at
+      the end of the early years
     cite: {document: report, section: Stockport Context}
   ages-of-children:
     name: The chart of children by age
-    says: a picture; its numbers are not in the text
+    says: this is an image, and its figures are not in the text
     cite: {document: report, section: Stockport Context}
   child-death-report:
     name: The annual report of the Child Death Overview Panel
-    says: a linked document
+    says: the report only links to this document
     cite: {document: report, section: Child Death Overview Panel}
   training-programme:
     name: The training programme for 2017/18
-    says: a linked document; some of its courses are in the text
+    says: the report links to this document and describes some of its courses
     cite: {document: report, section: Training Sub Group}
   care-leavers-offer:
     name: The local offer and the finance policy for care leavers
-    says: linked pages
+    says: the document only links to these pages
     cite: {document: report, section: Recent successes for care leavers in Stockport}
   memoranda:
     name: The memoranda of understanding with the other boards
-    says: named; not in the document
+    says: mentioned in the document but not included in it
     cite: {document: report, section: Membership}
   statutory-guidance-2015:
     name: Working Together to Safeguard Children 2015
-    says: a linked document, replaced in 2018
+    says: the report links to this guidance, which was replaced in 2018
     cite: {document: report, section: The Role of Stockport Safeguarding Children Board's Annual Report}
 
 definitions:
   safeguarding-board:
     name: Stockport Safeguarding Children Board
     says: >-
-      it coordinates and challenges the safeguarding work of those who are represented on it, and sees that it
-      is effective
+      the board that coordinates and challenges its members' safeguarding work, and makes sure that the work is
+      effective
     cite: {document: report, section: Role of the Stockport Safeguarding Children Board (SSCB)}
   three-areas-of-activity:
     name: The three areas of a board's activity
     says: >-
-      preventing maltreatment of all children; work aimed at particular groups; the response to children who
-      suffer maltreatment or are at risk of it
+      preventing the maltreatment of all children, targeted work with particular groups, and responding to children
+      who are maltreated or at risk of maltreatment
     cite: {document: report, section: Role of the Stockport Safeguarding Children Board (SSCB)}
   functions-of-a-board:
     name: The functions of a board
     says: >-
-      raising awareness, monitoring and evaluating what its partners do, taking part in the planning of
-      services, and reviewing serious cases, under regulation 5 of the regulations of 2006
+      raising awareness, monitoring and evaluating partners' work, helping to plan services, and reviewing serious
+      cases, under regulation 5 of the 2006 regulations
     cite: {document: report, section: Functions of the SSCB}
   safeguarding-partnership:
     name: Safeguarding partnership
     says: >-
-      what replaces the Board by September 2019 at the latest, led by the council, the police and the clinical
-      commissioning group
+      the partnership that replaces the Board by September 2019 at the latest. It is led by the council, the police
+      and the clinical commissioning group
     cite:
       - {document: report, section: Working Together 2018}
       - {document: report, section: Introduction from the Chair}
@@ -219,70 +221,72 @@ definitions:
   early-help-hub:
     name: Early Help Hub
     says: >-
-      it allocates families who need no social work service quickly to services of Stockport Family; it has met
-      since January 2018
+      the hub that quickly allocates families to Stockport Family services if they do not need a social work service.
+      It has met since January 2018
     cite: {document: report, section: Early Help Activity and Developments in the Multi Agency Safeguarding and Support Hub}
   child-in-need-rate:
     name: The rate of children in need
-    says: for each 1,000 children
+    says: the number of children in need per 1,000 children
     cite: {document: report, section: Children in Need}
   child-protection-plan:
     name: A plan is most often made for emotional abuse
-    says: it is usually tied to domestic abuse between parents and partners; neglect follows closely
+    says: >-
+      the emotional abuse is usually linked to domestic abuse between parents or partners. Neglect is a close second
     cite: {document: report, section: Children subject to a child protection plan}
   neglect:
     name: Neglect
     says: >-
-      on purpose or not; often out of poverty, substance abuse, depression, lack of support, poor skills, former
-      abuse or misunderstanding of how a child develops
+      neglect may or may not be deliberate. It often results from poverty, substance misuse, depression, lack of
+      support, poor skills, past abuse or a poor understanding of child development
     cite: {document: report, section: Children subject to a child protection plan}
   looked-after-child:
     name: Looked-after child
-    says: one that the local authority looks after, by agreement or under an order
+    says: a child who is looked after by the local authority, by agreement or under an order
     cite: {document: report, section: Looked After Children}
   other-authority-child:
     name: OLA LAC
-    says: a looked-after child for whom another local authority is responsible and who is placed in Stockport
+    says: a looked-after child who is placed in Stockport but is the responsibility of another local authority
     cite: {document: report, section: Looked After Children}
   edge-of-care:
     name: Stockport Families First
     says: >-
-      the edge-of-care programme: group conferences, short breaks and intensive support that keep children in
-      their families or bring them back
+      the edge-of-care programme. It uses group conferences, short breaks and intensive support to keep children with
+      their families or return them home
     cite: {document: report, section: Looked After Children}
   comma:
     name: COMMA
-    says: a project for young women whose children were removed
+    says: a project for young women whose children have been removed from their care
     cite: {document: report, section: Looked After Children}
   new-beginnings:
     name: New Beginnings
     says: >-
-      a pilot group programme for families with a protection plan or before proceedings, for mothers with trauma
-      above all
+      a pilot group programme for families with a child protection plan or in pre-proceedings, aimed mainly at mothers
+      who have experienced trauma
     cite: {document: report, section: Looked After Children}
   independent-reviewing-officer:
     name: Independent reviewing officer
     says: >-
-      reviews the plans of looked-after children and care leavers, and challenges; some in permanent placements
-      are reviewed once a year
+      the officer who reviews and challenges the plans for looked-after children and care leavers. Some children in
+      permanent placements are reviewed once a year
     cite: {document: report, section: Looked After Children}
   staying-put:
     name: Staying put
-    says: a young person stays with former foster carers
+    says: an arrangement in which a young person stays with their former foster carers
     cite: {document: report, section: Recent successes for care leavers in Stockport}
   providers-forum:
     name: Providers Forum
-    says: the former Residential Homes Forum, with independent fostering agencies
+    says: the former Residential Homes Forum, which now includes independent fostering agencies
     cite: {document: report, section: Providers Forum}
   private-fostering:
     name: Private fostering
     says: >-
-      care away from home, arranged by the parents, by somebody who is no close relative (grandparent, sibling,
-      aunt, uncle or step-parent); the local authority must be told and must assess it
+      an arrangement in which parents place their child away from home with a carer who is not a close relative (a
+      grandparent, sibling, aunt, uncle or step-parent). The local authority must be notified and must assess the
+      arrangement
     cite: {document: report, section: Private Fostering}
   child-sexual-exploitation-incident:
     name: CSE incident
-    says: one that the police reported as having potential links to child sexual exploitation
+    says: an incident that the police reported as having possible links to child sexual exploitation
     cite: {document: report, section: Child Sexual Exploitation}
   aspire:
     name: Aspire
@@ -290,9 +294,7 @@ definitions:
     cite: {document: report, section: Child Sexual Exploitation}
   missing-hub:
     name: The missing from home hub
-    says: >-
-      a team of the local authority and the police that looks at missing episodes day by day, with a weekly
-      meeting on the risks
+    says: a joint local authority and police team that reviews missing episodes daily and holds a weekly risk meeting
     cite: {document: report, section: Children going missing}
   child-missing-from-education:
     name: Child missing from education
@@ -303,151 +305,153 @@ definitions:
   missing-school-while-on-roll:
     name: Missing from school while on roll
     says: >-
-      absent without authority for ten days or more, of which the school tells the authority; the pathway goes
+      unauthorised absence for ten days or more, which the school reports to the local authority. The pathway goes
       through the MASSH
     cite: {document: report, section: Children Missing from Education}
   missing-out-on-education:
     name: Missing out on education
     says: >-
-      not in full-time education of 25 hours: part-time timetables, persistent absence, exclusions, missing from
-      school or on no roll
+      not receiving full-time education of 25 hours. This covers children who have a part-time timetable, are
+      persistently absent, are excluded, are missing from school or are not on a school roll
     cite: {document: report, section: Children Missing from Education}
   electively-home-educated:
     name: Electively home educated
     says: >-
-      taught at home by the parents' own choice, most of them for good reasons; safeguarding issues may be
-      hidden among them
+      taught at home by the parents' choice. Most parents have good reasons, but safeguarding issues may be hidden in
+      some cases
     cite: {document: report, section: Electively Home Educated Children}
   harm-from-domestic-abuse:
     name: How domestic abuse harms children
     says: >-
-      by being exposed to it, by being hurt by the same person, or by relationships of their own that become
-      abusive
+      children can be exposed to the abuse, be hurt by the same perpetrator, or experience abuse in their own
+      relationships
     cite: {document: report, section: Children exposed to Domestic abuse}
   strive:
     name: Operation Strive (STRIVE)
-    says: volunteers who visit after domestic abuse of standard risk, so that people know what help there is
+    says: a scheme in which volunteers visit people after standard-risk domestic abuse to explain the help available
     cite: {document: report, section: Children exposed to Domestic abuse}
   operation-encompass:
     name: Operation Encompass
-    says: designated leads in schools are told of domestic abuse incidents; planned for 2018/19
+    says: a scheme to notify designated leads in schools of domestic abuse incidents, planned for 2018/19
     cite:
       - {document: report, section: Children exposed to Domestic abuse}
       - {document: report, section: Appendix B, paragraph: Greater Manchester Police}
   marac:
     name: MARAC
-    says: the conference on cases of domestic abuse, some of which feature children
+    says: the multi-agency risk assessment conference for domestic abuse cases, some of which involve children
     cite: {document: report, section: Children exposed to Domestic abuse}
   children-with-disabilities-team:
     name: Children with disabilities team
-    says: it gives specialist advice and statutory services for complex health needs and disability
+    says: >-
+      the team that provides specialist advice and statutory services for children with complex health needs and
+      disabilities
     cite: {document: report, section: Safeguarding children with a disability}
   channel-panel:
     name: Channel Panel
     says: >-
-      a panel of several agencies that manages, case by case, the risk that somebody is radicalised or groomed
+      a multi-agency panel that manages individual cases where a person is at risk of being radicalised or groomed
       into violent extremism
     cite: {document: report, section: Children at risk of violent extremism}
   yos-champions:
     name: YOS champions
     says: >-
-      workers for mental health, psychology, parenting, nursing and speech who are based with the youth
-      offending service
+      mental health, psychology, parenting, nursing and speech workers who are based with the youth offending service
     cite: {document: report, section: Children with Mental Health and Emotional Wellbeing Issues in the Criminal Justice System}
   coram-voice:
     name: Coram Voice
-    says: gives advocacy and independent visitors to children in care and others
+    says: the organisation that provides advocacy and independent visitors for children in care and others
     cite: {document: report, section: The Voice of Children and Young People}
   child-death-overview-panel:
     name: Child Death Overview Panel
     says: >-
-      it reviews the deaths of all who normally live in the area and are under 18, stillbirths and lawful
-      terminations apart, for what might have been modified; it should serve at least 500,000 people, so that
-      Stockport, Tameside and Trafford have had one since 1 April 2009
+      the panel that looks for modifiable factors in the deaths of all children under 18 who normally live in the
+      area, except stillbirths and lawful terminations. A panel should cover at least 500,000 people, so Stockport,
+      Tameside and Trafford have shared one since 1 April 2009
     cite: {document: report, section: Child Death Overview Panel}
   modifiable-factor:
     name: Modifiable factor
-    says: something that could have been changed so that the chance of such a death is smaller
+    says: something that could have been changed to reduce the risk of such a death
     cite: {document: report, section: Child Death Overview Panel}
   designated-officer:
     name: Local authority designated officer (LADO)
     says: >-
-      oversees the investigation of an allegation against somebody who works with children, and does not conduct
-      it; section 47 may have to be looked at as well
+      the officer who oversees, but does not carry out, the investigation of an allegation against someone who works
+      with children. Section 47 enquiries may also need to be considered
     cite: {document: report, section: Local Authority Designated Officer}
   lado-consultation:
     name: Consultation
-    says: a call to the Safeguarding Unit ahead of a formal referral
+    says: a call to the Safeguarding Unit before a formal referral
     cite: {document: report, section: Local Authority Designated Officer}
   learning-and-improvement-panel:
     name: Learning and improvement panel
     says: >-
-      a small standing panel that looks at cases referred for a serious case review or a lesser review, or
-      notified to Ofsted; not all become a review
+      a small permanent panel that considers cases referred for a serious case review or a lower-level review, or
+      notified to Ofsted. Not every case leads to a review
     cite: {document: report, section: Learning and Improvement Committee}
   serious-case-review-improvement-plan:
     name: Serious Case Review improvement plan
-    says: one plan, of 2016, for what the recommendations of several reviews have in common
+    says: a single plan, made in 2016, that covers the common themes in the recommendations of several reviews
     cite: {document: report, section: Serious Case Review improvement plan}
   moderation-day:
     name: Moderation day
-    says: the main agencies each present their section 11 plan to a panel on one day, in place of separate audits
+    says: >-
+      a day when the main agencies each present their section 11 plan to a panel, instead of having separate audits
     cite: {document: report, section: Serious Case Review improvement plan}
   front-line-visits:
     name: Peer front-line visits
     says: >-
-      members of the Board visit services that are not theirs, with a template: policies, learning, working
-      together, communication
+      visits by Board members to services other than their own. They use a template that covers policies, learning,
+      working together and communication
     cite: {document: report, section: Section 11 Audits}
   complex-safeguarding:
     name: Complex safeguarding
     says: >-
-      crime, often organised, or behaviour tied to crime, that involves vulnerable children, where there is
-      exploitation or a safeguarding concern. Agreed as examples: honour-based violence and forced or sham
+      crime (often organised) or behaviour linked to crime that involves vulnerable children, where there is
+      exploitation or a safeguarding concern. The agreed examples are honour-based violence and forced or sham
       marriage, sexual exploitation, serious organised crime and criminal exploitation, modern slavery and
-      trafficking, female genital mutilation, radicalisation and extremism
+      trafficking, female genital mutilation, and radicalisation and extremism
     cite: {document: report, section: Complex Safeguarding Sub Group}
   areas-of-the-sub-group:
     name: The areas of the complex safeguarding sub-group
     says: >-
-      domestic abuse with honour-based violence and forced marriage, child sexual exploitation, serious
-      organised crime, modern slavery and trafficking, female genital mutilation, radicalisation and extremism,
-      children missing from home, care and education
+      the subgroup covers domestic abuse (with honour-based violence and forced marriage), child sexual exploitation,
+      serious organised crime, modern slavery and trafficking, female genital mutilation, and radicalisation and
+      extremism. It also covers children missing from home, care or education
     gap: areas-of-complex-safeguarding
     cite: {document: report, section: Child Sexual Exploitation}
   graded-care-profile:
     name: Graded Care Profile 2
-    says: the tool of several agencies for neglect, commissioned and not yet rolled out
+    says: the multi-agency tool for assessing neglect, which has been commissioned but not yet rolled out
     cite:
       - {document: report, section: Neglect}
       - {document: report, section: Training Sub Group}
   transition-age:
     name: Transition
-    says: plans for the passage to adulthood start at the age of 15
+    says: the move into adulthood. Planning for it starts at age 15
     cite: {document: report, section: Transitions}
   seven-minute-briefing:
     name: Seven-minute briefing
-    says: a paper by which the learning of a review is passed on
+    says: a short paper used to share the learning from a review
     cite: {document: report, section: Communication Sub Group}
   was-not-brought:
     name: Was not brought
-    says: how records now speak of a child who misses an appointment, in place of "did not attend"
+    says: the wording that records now use instead of "did not attend" when a child misses an appointment
     cite: {document: report, section: Appendix B, paragraph: Clinical Commissioning Group}
   safeguarding-champion:
     name: Safeguarding champion
-    says: somebody among the staff of Stockport Homes whom less experienced colleagues can ask
+    says: a member of staff at Stockport Homes who less experienced colleagues can ask for advice
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   early-help-coordinator:
     name: EHA Coordinator
     says: >-
-      gives expert advice on early help in the MASSH, by a consultation line that serves the teams around the
-      school, and surgeries for schools
+      the person who gives expert advice on early help in the MASSH, through a consultation line for teams around the
+      school and through surgeries for schools
     cite: {document: report, section: Early Help Activity and Developments in the Multi Agency Safeguarding and Support Hub}
   start-well-coordinators:
     name: Start Well Coordinators
     says: >-
-      they are to help with Early Help Assessments and Teams around the Child, so that families need no
-      statutory service
+      staff who are to help with Early Help Assessments and Teams around the Child, so that families do not need
+      statutory services
     cite: {document: report, section: Early Help Activity and Developments in the Multi Agency Safeguarding and Support Hub}
   full-time-education:
     name: Full-time education
@@ -456,36 +460,36 @@ definitions:
   tracking-list:
     name: The tracking list
     says: >-
-      children who left the borough and were not found; a case is closed once they are on the roll of a school
-      or on the list of another area
+      a list of children who have left the borough and have not been traced. A case is closed once the child is on a
+      school roll or on another area's list
     cite: {document: report, section: Children Missing from Education}
   multi-agency-adults-at-risk:
     name: Multi Agency Adults at Risk panel
     says: >-
-      it makes a plan of a team around the adult for young people who struggle with the passage to adulthood
-      and get no statutory support
+      the panel that makes a team around the adult plan for young people who find the move to adulthood difficult and
+      get no statutory support
     cite: {document: report, section: Transitions}
   childrens-standards-board:
     name: Children's Standards Board
     says: >-
-      it is to take on the development of policy across Greater Manchester; its setting up was late, after the
-      Greater Manchester Safeguarding Partnership was ended
+      the board that is to take over policy development across Greater Manchester. There was a delay in setting it up
+      after the Greater Manchester Safeguarding Partnership ended
     cite: {document: report, section: Neglect}
   voluntary-organisations:
     name: Charities and voluntary organisations
     says: >-
-      among others Together Trust, Seashell Trust, Signpost Young Carers, Stockport Action for Voluntary
-      Youth, Beacon, Stockport without Abuse, Disability Stockport and Parents in Partnership
+      these include Together Trust, Seashell Trust, Signpost Young Carers, Stockport Action for Voluntary Youth,
+      Beacon, Stockport without Abuse, Disability Stockport and Parents in Partnership
     cite: {document: report, section: Stockport Context}
   multi-agency-learning-review:
     name: Multi-agency learning review
-    says: a review of a lower level than a serious case review
+    says: a lower-level review than a serious case review
     cite: {document: report, section: Learning and Improvement Committee}
 
 priorities:
   neglect:
     name: Neglect
-    says: an all-age strategy, whose action plan was late, and the Graded Care Profile
+    says: an all-age strategy (its action plan was delayed) and the Graded Care Profile
     set: strategic-business-plan
     period: 2017/2020
     cite:
@@ -494,7 +498,7 @@ priorities:
       - {document: report, section: Neglect}
   transitions:
     name: Transitions
-    says: a pathway to adulthood, first for special educational needs and disability
+    says: a pathway to adulthood, starting with young people who have special educational needs and disabilities
     set: strategic-business-plan
     period: 2017/2020
     cite:
@@ -503,7 +507,7 @@ priorities:
       - {document: report, section: Transitions}
   domestic-abuse:
     name: Domestic abuse
-    says: the strategy was ratified; actions of an audit day are to be reviewed in 2018/19
+    says: the strategy was ratified, and the actions from an audit day are to be reviewed in 2018/19
     set: strategic-business-plan
     period: 2017/2020
     cite:
@@ -512,7 +516,7 @@ priorities:
       - {document: report, section: Domestic violence and abuse}
   complex-safeguarding:
     name: Complex safeguarding
-    says: a joint strategy, and work over three years
+    says: a joint strategy and a three-year programme of work
     set: strategic-business-plan
     period: 2017/2020
     cite:
@@ -548,26 +552,26 @@ priorities:
       - {document: report, section: Introduction from the Chair}
       - {document: report, section: Serious Case Review improvement plan}
   police-repeat-missing:
-    name: Children who go missing again and again
+    name: Children who repeatedly go missing
     set: challenges-of-the-police
     lead: police
     cite: {document: report, section: Appendix B, paragraph: Greater Manchester Police}
   police-online-grooming:
-    name: Grooming and trolling on the internet
+    name: Online grooming and trolling
     set: challenges-of-the-police
     lead: police
     cite: {document: report, section: Appendix B, paragraph: Greater Manchester Police}
   police-criminal-exploitation:
-    name: Criminal exploitation of children, whose extent is not yet known
+    name: Criminal exploitation of children, the extent of which is not yet known
     set: challenges-of-the-police
     lead: police
     cite: {document: report, section: Appendix B, paragraph: Greater Manchester Police}
   gp-domestic-abuse-training:
-    name: Specialist training on domestic abuse for general practice
+    name: Specialist domestic abuse training for general practice
     set: challenges-of-the-clinical-commissioning-group
     cite: {document: report, section: Appendix B, paragraph: Clinical Commissioning Group}
   gp-told-of-domestic-abuse:
-    name: That the general practitioner is told of domestic abuse in a family
+    name: Informing the GP about domestic abuse in a family
     set: challenges-of-the-clinical-commissioning-group
     cite: {document: report, section: Appendix B, paragraph: Clinical Commissioning Group}
   homes-thresholds:
@@ -575,15 +579,15 @@ priorities:
     set: challenges-of-stockport-homes
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   homes-mental-health:
-    name: Too little support for vulnerable adults since services went
+    name: Too little support for vulnerable adults following the loss of services
     set: challenges-of-stockport-homes
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   homes-information-sharing:
-    name: Sharing of information in time
+    name: Timely information sharing
     set: challenges-of-stockport-homes
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   homes-feedback:
-    name: Feedback from social care to whoever raised a concern
+    name: Feedback from social care to the person who raised a concern
     set: challenges-of-stockport-homes
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   homes-staff-skills:
@@ -591,17 +595,17 @@ priorities:
     set: challenges-of-stockport-homes
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   homes-expectations:
-    name: Expectations that fit a specialist children's service
+    name: Being expected to have the skills of a specialist children's service
     set: challenges-of-stockport-homes
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   homes-representation:
-    name: Places on many safeguarding groups to fill
+    name: Providing representatives for many safeguarding groups
     set: challenges-of-stockport-homes
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
 
 commitments:
   aim:
-    name: People in Stockport live safely, in health and, where they can, independently
+    name: People in Stockport are safe, healthy and, where possible, independent
     set: aim
     cite: {document: report, section: Aim of the Strategic Business Plan 2017/2020}
   objective-governance:
@@ -609,7 +613,7 @@ commitments:
     set: objectives
     cite: {document: report, section: Objectives}
   objective-scrutiny:
-    name: Scrutiny, challenge and quality assurance of services, with one way of evaluating the boards' work
+    name: Scrutiny, challenge and quality assurance of services, with a single approach to evaluating the boards' work
     set: objectives
     cite: {document: report, section: Objectives}
   objective-learning:
@@ -617,47 +621,47 @@ commitments:
     set: objectives
     cite: {document: report, section: Objectives}
   objective-communication:
-    name: "Communication: the work of the boards is known to the people of Stockport"
+    name: "Communication: people in Stockport know about the boards' work"
     set: objectives
     cite: {document: report, section: Objectives}
   ofsted-resourcing:
-    name: Review what partners contribute, so that the Board has what it needs
+    name: Review partners' contributions so that the Board has the resources it needs
     set: recommendations-of-the-inspection
     cite:
       - {document: report, section: Introduction from the Chair}
       - {document: report, section: Evaluation of the Effectiveness of the SSCB}
   ofsted-coordination:
-    name: Coordinate the work with other strategic bodies better
+    name: Improve coordination with other strategic boards
     set: recommendations-of-the-inspection
     cite:
       - {document: report, section: Introduction from the Chair}
       - {document: report, section: Evaluation of the Effectiveness of the SSCB}
   ofsted-focused-priorities:
-    name: Have priorities that can be acted on and measured
+    name: Set priorities that can be acted on and measured
     set: recommendations-of-the-inspection
     cite:
       - {document: report, section: Introduction from the Chair}
       - {document: report, section: Evaluation of the Effectiveness of the SSCB}
   ofsted-clear-recommendations:
-    name: Make recommendations of serious case reviews clear, with who and by when
+    name: Make serious case review recommendations clear, including who is responsible and the due date
     set: recommendations-of-the-inspection
     cite:
       - {document: report, section: Introduction from the Chair}
       - {document: report, section: Evaluation of the Effectiveness of the SSCB}
   ofsted-regular-audits:
-    name: Audit with several agencies regularly, to improve practice
+    name: Carry out regular multi-agency audits to improve practice
     set: recommendations-of-the-inspection
     cite:
       - {document: report, section: Introduction from the Chair}
       - {document: report, section: Evaluation of the Effectiveness of the SSCB}
   ofsted-performance-data:
-    name: Improve the focus and the analysis of performance data
+    name: Improve the focus and analysis of performance data
     set: recommendations-of-the-inspection
     cite:
       - {document: report, section: Introduction from the Chair}
       - {document: report, section: Evaluation of the Effectiveness of the SSCB}
   answer-review-of-contributions:
-    name: The change to the new partnership brings a review of contributions in money and in kind
+    name: Financial and in-kind contributions will be reviewed as part of the move to the new partnership
     set: answers-to-the-inspection
     cite: {document: report, section: Evaluation of the Effectiveness of the SSCB}
   answer-memorandum-reviewed:
@@ -665,39 +669,38 @@ commitments:
     set: answers-to-the-inspection
     cite: {document: report, section: Evaluation of the Effectiveness of the SSCB}
   answer-one-improvement-plan:
-    name: One improvement plan for serious case reviews was made
+    name: A single improvement plan was made for serious case reviews
     set: answers-to-the-inspection
     cite: {document: report, section: Evaluation of the Effectiveness of the SSCB}
   answer-visits-made:
-    name: Members visited the front line
+    name: Members visited front-line services
     set: answers-to-the-inspection
     cite: {document: report, section: Evaluation of the Effectiveness of the SSCB}
   answer-narrower-data-set:
-    name: A narrower data set was agreed
+    name: A smaller data set was agreed
     set: answers-to-the-inspection
     cite: {document: report, section: Evaluation of the Effectiveness of the SSCB}
   staffed-board:
     name: >-
-      A head of service, a business manager and business support work for the Board; a training manager was
-      appointed
+      The Board has a head of service, a business manager and business support, and has appointed a training manager
     set: business-unit
     cite:
       - {document: report, section: Stockport Safeguarding Children Board}
       - {document: report, section: Training - Learning and Development}
   family-programmes:
-    name: Programmes that keep children out of care and bring them home are tried and widened
+    name: Programmes to keep children out of care and return them home are piloted and expanded
     set: looked-after-children
     cite: {document: report, section: Looked After Children}
   care-leavers-adviser:
-    name: A personal adviser up to the age of 25, two years before it was the law
+    name: Care leavers have a personal adviser up to age 25, two years before the law required it
     set: care-leavers
     cite: {document: report, section: Recent successes for care leavers in Stockport}
   care-leavers-council-tax:
-    name: No council tax for care leavers up to 25 who learn or earn little
+    name: Care leavers up to age 25 pay no council tax if they are in education or on a low income
     set: care-leavers
     cite: {document: report, section: Recent successes for care leavers in Stockport}
   advocacy-reviewed:
-    name: Participation and advocacy were reviewed, and advocacy and independent visitors commissioned
+    name: Participation and advocacy were reviewed, and advocacy and independent visitor services were commissioned
     set: voice
     cite: {document: report, section: The Voice of Children and Young People}
   training-reviewed:
@@ -707,13 +710,13 @@ commitments:
       - {document: report, section: Training - Learning and Development}
       - {document: report, section: Training Sub Group}
   audits-better:
-    name: Audits by several agencies and by single ones get better, with a quality assurance officer
+    name: A quality assurance officer helps to improve multi-agency and single-agency audits
     set: plans-for-2018-19
     cite:
       - {document: report, section: Introduction from the Chair}
       - {document: report, section: Quality Assurance Sub Group}
   newsletter-and-conference:
-    name: A newsletter, a joint conference in October 2018 and one site for both boards
+    name: A newsletter, a joint conference in October 2018 and one website for both boards
     set: plans-for-2018-19
     cite: {document: report, section: Communication Sub Group}
   complex-safeguarding-tasks:
@@ -725,27 +728,25 @@ commitments:
       - {document: report, section: Complex Safeguarding Sub Group}
       - {document: report, section: Complex safeguarding}
   domestic-abuse-findings:
-    name: >-
-      General practitioners are told of incidents, forms are the same, and the daily life of small children is
-      looked at
+    name: GPs are informed of incidents, forms are standardised, and the daily lives of young children are considered
     set: audit-of-domestic-abuse
     cite: {document: report, section: Domestic violence and abuse}
   assessments-and-plans-for-families:
-    name: Good assessments, and plans that mean something to families, made in a respectful relationship
+    name: Good assessments and plans that are meaningful to families, developed through respectful relationships
     set: conclusions
     cite: {document: report, section: Conclusions}
   whole-family:
-    name: Services for adults and for children think of the family as a whole
+    name: Adults' and children's services consider the whole family
     set: conclusions
     cite: {document: report, section: Conclusions}
   plan-for-the-partnership:
-    name: The three lead partners publish a plan by June 2019; what is open of the priorities is taken further
+    name: The three lead partners publish a plan by June 2019, and unfinished work on the priorities continues
     set: next-steps
     cite:
       - {document: report, section: Next steps}
       - {document: report, section: Working Together 2018}
   police-vulnerability-meeting:
-    name: A monthly meeting on the most vulnerable, training of new officers, and audits three times a year
+    name: A monthly meeting about the most vulnerable people, training for new officers, and audits three times a year
     set: contribution-of-the-police
     cite: {document: report, section: Appendix B, paragraph: Greater Manchester Police}
   police-daily-threat-meeting:
@@ -753,69 +754,67 @@ commitments:
     set: plans-of-the-police
     cite: {document: report, section: Appendix B, paragraph: Greater Manchester Police}
   ccg-newsletter-and-masterclasses:
-    name: A quarterly newsletter, masterclasses for whole practices and briefings of the safeguarding leads
+    name: A quarterly newsletter, masterclasses for whole practices and briefings for safeguarding leads
     set: contribution-of-the-clinical-commissioning-group
     cite: {document: report, section: Appendix B, paragraph: Clinical Commissioning Group}
   ccg-plans:
     name: >-
-      Learning from reviews goes on, practices get help with reports for conferences, and self-neglect is
-      understood better
+      Learning from reviews continues, practices get help with conference reports, and self-neglect is better
+      understood
     set: plans-of-the-clinical-commissioning-group
     cite: {document: report, section: Appendix B, paragraph: Clinical Commissioning Group}
   homes-services:
-    name: Support for vulnerable adults and children, staff in the MASSH, and training by its own champions
+    name: Support for vulnerable adults and children, staff based in the MASSH, and training from in-house champions
     set: contribution-of-stockport-homes
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   homes-plans:
-    name: Further money, a safeguarding module in its system, and lessons of reviews for all staff
+    name: More funding, a safeguarding module in the agency's system, and learning from reviews for all staff
     set: plans-of-stockport-homes
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   charging-for-non-attendance:
-    name: While there is no training manager the Business Manager decides whether those who do not come are charged
+    name: While there is no training manager, the Business Manager decides whether to charge people who do not attend
     set: training
     cite: {document: report, section: Training - Learning and Development}
   found-insufficient-contribution:
-    name: Partners contribute too little at some sub-groups and training events
+    name: Partners do not contribute enough at some subgroups and training events
     set: gaps-found-by-the-inspection
     cite: {document: report, section: Evaluation of the Effectiveness of the SSCB}
   found-contributions-level:
-    name: Contributions in money, that of the local authority apart, have not risen for six years
+    name: Financial contributions have not risen for six years, apart from the local authority's
     set: gaps-found-by-the-inspection
     cite: {document: report, section: Evaluation of the Effectiveness of the SSCB}
   found-health-and-wellbeing-board:
-    name: The Board has work to do in shaping that of the Health and Wellbeing Board
+    name: The Board needs to do more to influence the work of the Health and Wellbeing Board
     set: gaps-found-by-the-inspection
     cite: {document: report, section: Evaluation of the Effectiveness of the SSCB}
   found-front-line-practice:
-    name: The Board has to monitor and evaluate practice at the front line better
+    name: The Board needs to improve how it monitors and evaluates front-line practice
     set: gaps-found-by-the-inspection
     cite: {document: report, section: Evaluation of the Effectiveness of the SSCB}
   found-single-agency-audits:
-    name: Quality assurance rests too much on audits of single agencies
+    name: Quality assurance relies too much on single-agency audits
     set: gaps-found-by-the-inspection
     cite: {document: report, section: Evaluation of the Effectiveness of the SSCB}
   found-late-actions:
-    name: Not every action from serious case reviews is done in time
+    name: Some actions from serious case reviews are not completed on time
     set: gaps-found-by-the-inspection
     cite: {document: report, section: Evaluation of the Effectiveness of the SSCB}
   inspection-requires-improvement:
-    name: >-
-      The inspection of 2017 judged that the Board meets its statutory duty and requires improvement to be
-      good
+    name: The 2017 inspection found that the Board meets its statutory duty and requires improvement to be good
     set: judgement-of-the-inspection
     cite:
       - {document: report, section: Introduction from the Chair}
       - {document: report, section: Evaluation of the Effectiveness of the SSCB}
   attendance-on-the-risk-register:
-    name: Attendance at sub-groups was on the risk register for a period
+    name: Attendance at subgroups was on the risk register for a time
     set: attendance
     cite: {document: report, section: Structure}
   development-day-renews-priorities:
-    name: The development day reviews and renews the priorities of the Board
+    name: The Board's priorities are reviewed and updated at the development day
     set: board
     cite: {document: report, section: Membership}
   schools-pay-for-quality-assurance:
-    name: Schools agreed to further money in 2017/18 for quality assurance
+    name: Schools agreed extra funding for quality assurance in 2017/18
     set: funding
     cite: {document: report, section: Finance}
   quality-assurance-officer-paid:
@@ -823,46 +822,45 @@ commitments:
     set: funding
     cite: {document: report, section: Quality Assurance Sub Group}
   advocates-paid-for-three-years:
-    name: Money for more independent domestic violence advocates is agreed for three years
+    name: Three years of funding is agreed for more independent domestic violence advocates
     set: funding
     cite: {document: report, section: Domestic violence and abuse}
   right-people-invited:
-    name: Whoever chairs such a meeting sees that the right people are invited and contribute
+    name: The chair of a meeting about a child makes sure that the right people are invited and contribute
     set: meetings-about-a-child
     cite: {document: report, section: Children subject to a child protection plan}
   other-authorities-children-in-greater-manchester:
     name: >-
-      The Greater Manchester Children's Board looks at how to ease what other authorities' children mean for
-      areas with many homes
+      The Greater Manchester Children's Board looks at how to ease the pressure on areas with many children's homes
+      from other authorities' placements
     set: looked-after-children
     cite: {document: report, section: Looked After Children}
   welfare-officer-in-the-massh:
-    name: >-
-      An education welfare officer in the MASSH looks at every notice of an absence, and makes welfare checks
+    name: An education welfare officer in the MASSH reviews every absence notification and carries out welfare checks
     set: missing-education
     cite: {document: report, section: Children Missing from Education}
   police-and-health-on-mutilation:
     name: >-
-      The police and health are needed in the group on female genital mutilation, and the third sector is to
-      be invited
+      The group on female genital mutilation needs police and health members, and the third sector is to be invited
     set: female-genital-mutilation-group
     cite: {document: report, section: Complex Safeguarding Sub Group}
   audit-actions-of-domestic-abuse-reviewed:
-    name: The actions from the audit of domestic abuse are reviewed in 2018/19
+    name: The actions from the domestic abuse audit are reviewed in 2018/19
     set: plans-for-2018-19
     cite: {document: report, section: Domestic violence and abuse}
   resilience-of-young-people:
-    name: Resilience of young people who may come to the Multi Agency Adults at Risk panel is worked on
+    name: >-
+      Work is planned to build resilience in young people who may later come to the Multi Agency Adults at Risk panel
     set: plans-for-2018-19
     cite: {document: report, section: Transitions}
   improvement-plan-audited:
-    name: What the improvement plan achieved is audited again
+    name: The impact of the improvement plan is re-audited
     set: plans-for-2018-19
     cite: {document: report, section: Serious Case Review improvement plan}
   daily-supervision-at-pennine-care:
     name: >-
-      Pennine Care meets on supervision every day, and takes a case up again each time until partners find that
-      the risk is much smaller
+      Pennine Care holds daily supervision meetings, and discusses a case at each one until partners agree that the
+      risk is much lower
     set: improvement-plan
     cite: {document: report, section: Serious Case Review improvement plan}
   encompass-by-spring-2019:
@@ -871,28 +869,29 @@ commitments:
     cite: {document: report, section: Appendix B, paragraph: Greater Manchester Police}
   single-view-and-place-based-work:
     name: >-
-      One way to see information with the council, and daily problem solving in Brinnington with mental health
-      services
+      A shared view of information with the council, and daily problem-solving meetings in Brinnington that include
+      mental health services
     set: plans-of-the-police
     cite: {document: report, section: Appendix B, paragraph: Greater Manchester Police}
   records-flag-vulnerability:
-    name: Codes in the records of general practices flag that a child or a carer is vulnerable
+    name: Codes in GP records flag that a child or carer is vulnerable
     set: contribution-of-the-clinical-commissioning-group
     cite: {document: report, section: Appendix B, paragraph: Clinical Commissioning Group}
   specifications-for-looked-after-children:
-    name: The specifications of health services for looked-after children are reviewed
+    name: The specifications for looked-after children's health services are reviewed
     set: plans-of-the-clinical-commissioning-group
     cite: {document: report, section: Appendix B, paragraph: Clinical Commissioning Group}
   homes-leads:
-    name: An Assistant Chief Executive leads on safeguarding, and the Head of Access and Support in operations
+    name: >-
+      An Assistant Chief Executive leads on safeguarding, and the Head of Access and Support is the operational lead
     set: contribution-of-stockport-homes
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   homes-policies-reviewed:
-    name: Policies and procedures on safeguarding are reviewed regularly
+    name: Safeguarding policies and procedures are reviewed regularly
     set: contribution-of-stockport-homes
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   at-least-as-robust:
-    name: What replaces the Board is at least as robust
+    name: The arrangements that replace the Board are at least as robust
     set: next-steps
     cite: {document: report, section: Introduction from the Chair}
   number-of-looked-after-children:
@@ -904,7 +903,9 @@ commitments:
     set: section-11
     cite: {document: report, section: Section 11 Audits}
   allegations-in-safer-recruitment:
-    name: The management of allegations stays a part of the training on safer recruitment, and of that in schools and early years
+    name: >-
+      Managing allegations remains part of safer recruitment training, and of training in schools and early years
+      settings
     set: training
     cite: {document: report, section: Local Authority Designated Officer}
 
@@ -916,7 +917,7 @@ figures:
     gap: share-of-children
     cite: {document: report, section: Stockport Context}
   children:
-    name: Children from 0 to 17
+    name: Children aged 0 to 17
     unit: children
     values: {2017/18: 62900}
     gap: share-of-children
@@ -924,7 +925,7 @@ figures:
       - {document: report, section: Stockport Context}
       - {document: report, section: Safeguarding Activity overview}
   share-of-children:
-    name: Children from 0 to 17, of the population
+    name: Children aged 0 to 17, as a share of the population
     unit: per cent
     values: {2017/18: 21.6}
     gap: share-of-children
@@ -935,17 +936,17 @@ figures:
     values: {2017: 13.5}
     cite: {document: report, section: Stockport Context}
   minority-ethnic:
-    name: Children under 18 who are black or of a minority ethnic group
+    name: Children under 18 from a black or minority ethnic group
     unit: per cent
     values: {2011: 12.8}
     cite: {document: report, section: Stockport Context}
   primary-pupils:
-    name: Pupils of state-funded primary schools
+    name: Pupils in state-funded primary schools
     unit: pupils
     values: {2017/18: 26115}
     cite: {document: report, section: Stockport Context}
   secondary-pupils:
-    name: Pupils of state-funded secondary schools
+    name: Pupils in state-funded secondary schools
     unit: pupils
     values: {2017/18: 14222}
     cite: {document: report, section: Stockport Context}
@@ -953,7 +954,7 @@ figures:
     name: Pupils with free school meals
     unit: pupils
     values: {2018: 4716}
-    note: the census of spring 2018
+    note: from the spring 2018 census
     cite: {document: report, section: Stockport Context}
   special-needs-in-schools:
     name: Children with special needs and disabilities in schools
@@ -966,12 +967,12 @@ figures:
     values: {2017/18: 2188}
     cite: {document: report, section: Stockport Context}
   not-in-education-or-work:
-    name: Young people of 16 and 17 who are not in education, employment or training
+    name: Young people aged 16 and 17 who are not in education, employment or training
     unit: people
     values: {2017/18: 178}
     cite: {document: report, section: Stockport Context}
   share-not-in-education-or-work:
-    name: The same, of those of 16 and 17
+    name: Share of young people aged 16 and 17 who are not in education, employment or training
     unit: per cent
     values: {2017/18: 2.9}
     cite: {document: report, section: Stockport Context}
@@ -1021,14 +1022,14 @@ figures:
     values: {2017/18: 3}
     cite: {document: report, section: Stockport Context}
   massh-contacts:
-    name: Contacts that the MASSH received
+    name: Contacts received by the MASSH
     unit: contacts
     values: {2017/18: 5908}
     cite:
       - {document: report, section: Safeguarding Activity overview}
       - {document: report, section: Early Help Activity and Developments in the Multi Agency Safeguarding and Support Hub}
   massh-contacts-change:
-    name: Contacts, changed since 2015/16
+    name: Change in contacts since 2015/16
     unit: per cent
     values: {2017/18: -12}
     cite: {document: report, section: Early Help Activity and Developments in the Multi Agency Safeguarding and Support Hub}
@@ -1039,7 +1040,7 @@ figures:
     gap: number-of-referrals
     cite: {document: report, section: Early Help Activity and Developments in the Multi Agency Safeguarding and Support Hub}
   proceeded-to-social-care-change:
-    name: Those that went on to social care, changed since 2015/16
+    name: Change since 2015/16 in contacts that went on to social care
     unit: per cent
     values: {2017/18: 10}
     cite: {document: report, section: Early Help Activity and Developments in the Multi Agency Safeguarding and Support Hub}
@@ -1075,12 +1076,12 @@ figures:
     gap: referrals-to-assessment
     cite: {document: report, section: Safeguarding Activity overview}
   repeat-referrals:
-    name: Referrals that were repeat referrals
+    name: Repeat referrals
     unit: per cent
     values: {2017/18: 21.6}
     cite: {document: report, section: Social Care Involvement with Families}
   domestic-abuse-referral-rate:
-    name: Referrals where domestic abuse is an issue, for each 10,000 children
+    name: Referrals where domestic abuse is an issue, per 10,000 children
     unit: referrals
     values: {2016/17: 97.8, 2017/18: 110.6}
     cite: {document: report, section: Social Care Involvement with Families}
@@ -1114,17 +1115,17 @@ figures:
       - {document: report, section: Safeguarding Activity overview}
       - {document: report, section: Children in Need}
   children-in-need-rate:
-    name: Children in need for each 1,000
+    name: Children in need per 1,000 children
     unit: children
     values: {2017/18: 30.0}
     cite: {document: report, section: Children in Need}
   children-in-need-rate-national:
-    name: Children in need for each 1,000 in England
+    name: Children in need per 1,000 children in England
     unit: children
     values: {2017/18: 33.0}
     cite: {document: report, section: Children in Need}
   children-in-need-rate-neighbours:
-    name: Children in need for each 1,000 among statistical neighbours
+    name: Children in need per 1,000 children among statistical neighbours
     unit: children
     values: {2017/18: 32.1}
     cite: {document: report, section: Children in Need}
@@ -1162,32 +1163,32 @@ figures:
     gap: plans-by-category
     cite: {document: report, section: Children subject to a child protection plan}
   growth-of-plans:
-    name: Growth of the number of plans in the year
+    name: Increase in the number of plans during the year
     unit: per cent
     values: {2017/18: [40, 38]}
     gap: growth-of-plans
-    note: almost 38, the second time
+    note: the second mention says almost 38
     cite: {document: report, section: Children subject to a child protection plan}
   share-of-emotional-abuse:
-    name: Plans for emotional abuse, as a part of one
+    name: Proportion of plans for emotional abuse
     unit: share
     values: {2018-03-31: 0.53}
     gap: shares-of-plans
     cite: {document: report, section: Safeguarding Activity overview}
   share-of-neglect:
-    name: Plans for neglect, as a part of one
+    name: Proportion of plans for neglect
     unit: share
     values: {2018-03-31: 0.43}
     gap: shares-of-plans
     cite: {document: report, section: Safeguarding Activity overview}
   share-of-physical-abuse:
-    name: Plans for physical abuse, as a part of one
+    name: Proportion of plans for physical abuse
     unit: share
     values: {2018-03-31: 0.04}
     gap: shares-of-plans
     cite: {document: report, section: Safeguarding Activity overview}
   share-of-sexual-abuse:
-    name: Plans for sexual abuse, as a part of one
+    name: Proportion of plans for sexual abuse
     unit: share
     values: {2018-03-31: 0.01}
     gap: shares-of-plans
@@ -1206,12 +1207,12 @@ figures:
     values: {2014/15: 208, 2015/16: 204, 2016/17: 225, 2017/18: 246}
     cite: {document: report, section: Looked After Children}
   placed-outside-stockport:
-    name: Stockport's looked-after children placed outside
+    name: Stockport's looked-after children placed outside the borough
     unit: children
     values: {2014/15: 83, 2015/16: 91, 2016/17: 106, 2017/18: 117}
     cite: {document: report, section: Looked After Children}
   looked-after-by-other-authorities:
-    name: Looked-after children of other authorities in the area
+    name: Looked-after children placed in the area by other local authorities
     unit: children
     values: {2014/15: 267, 2015/16: 318, 2016/17: 388, 2017/18: [445, 455, 457]}
     gap: children-of-other-authorities
@@ -1220,7 +1221,7 @@ figures:
       - {document: report, section: Social Care Involvement with Families}
       - {document: report, section: Looked After Children}
   growth-of-other-authorities-children:
-    name: Growth of that number in three years
+    name: Three-year increase in looked-after children placed in the area by other local authorities
     unit: per cent
     values: {2017/18: 171}
     gap: growth-of-children-of-other-authorities
@@ -1273,7 +1274,7 @@ figures:
     values: {2017/18: 18}
     cite: {document: report, section: Children going missing}
   repeat-missing-change:
-    name: Repeat missing episodes in the last quarter, changed
+    name: Last quarter's change in the number of repeat missing episodes
     unit: per cent
     values: {2017/18: -15}
     cite: {document: report, section: Children going missing}
@@ -1293,27 +1294,27 @@ figures:
     values: {2017/18: 42}
     cite: {document: report, section: Electively Home Educated Children}
   new-home-education:
-    name: New home-educated arrangements
+    name: New home education arrangements
     unit: arrangements
     values: {2017/18: 59}
     cite: {document: report, section: Electively Home Educated Children}
   domestic-incidents-child-near:
-    name: Domestic incidents where somebody under 18 is present, near or lives there
+    name: Domestic incidents where someone under 18 is present, is nearby or lives at the address
     unit: incidents
     values: {2015/16: 1920, 2016/17: 1793, 2017/18: 1867}
     cite: {document: report, section: Children exposed to Domestic abuse}
   domestic-incidents-child-involved:
-    name: Domestic incidents where somebody under 16 is directly involved
+    name: Domestic incidents where someone under 16 is directly involved
     unit: incidents
     values: {2015/16: 236, 2016/17: 201, 2017/18: 225}
     cite: {document: report, section: Children exposed to Domestic abuse}
   marac-cases-with-children:
-    name: MARAC cases that feature children
+    name: MARAC cases that involve children
     unit: cases
     values: {2015/16: 254, 2016/17: 259, 2017/18: 317}
     cite: {document: report, section: Children exposed to Domestic abuse}
   domestic-abuse-referrals-to-massh:
-    name: Children subject of a domestic abuse referral to the MASSH
+    name: Children referred to the MASSH because of domestic abuse
     unit: children
     values: {2015/16: 295, 2016/17: 331, 2017/18: 363}
     gap: domestic-abuse-row
@@ -1324,7 +1325,7 @@ figures:
     values: {2016/17: 3874, 2017/18: 3109}
     cite: {document: report, section: Safeguarding children with a disability}
   disabled-children-with-a-plan:
-    name: Of those, on a child protection plan
+    name: Children with a disability who have a child protection plan
     unit: children
     values: {2016/17: 17, 2017/18: 14}
     cite: {document: report, section: Safeguarding children with a disability}
@@ -1334,18 +1335,18 @@ figures:
     values: {2017/18: 20}
     cite: {document: report, section: Child Death Overview Panel}
   child-deaths-closed:
-    name: Deaths that the panel closed in the year
+    name: Child death cases that the panel closed in the year
     unit: deaths
     values: {2017/18: 24}
     cite: {document: report, section: Child Death Overview Panel}
   child-deaths-expected:
-    name: Expected deaths among those
+    name: Closed cases where the death was expected
     unit: deaths
     values: {2017/18: 18}
     note: 75 per cent
     cite: {document: report, section: Child Death Overview Panel}
   child-deaths-unexpected:
-    name: Unexpected deaths among those
+    name: Closed cases where the death was unexpected
     unit: deaths
     values: {2017/18: 6}
     note: 25 per cent
@@ -1356,10 +1357,10 @@ figures:
     values: {2017/18: 12}
     cite: {document: report, section: Child Death Overview Panel}
   child-deaths-under-one-month:
-    name: Of those twelve, children of less than a month
+    name: Children under one month old, out of the twelve deaths with modifiable factors
     unit: deaths
     values: {2017/18: 9}
-    note: seven of them born early or very early
+    note: seven of them were premature or very premature
     cite: {document: report, section: Child Death Overview Panel}
   child-deaths-smoking:
     name: Deaths with smoking in pregnancy as a modifiable factor
@@ -1375,15 +1376,15 @@ figures:
     name: Cases from the most deprived areas
     unit: per cent
     values: {2017/18: 14}
-    note: 9 per cent of the people live there
+    note: 9 per cent of the population lives in these areas
     cite: {document: report, section: Child Death Overview Panel}
   panel-population:
-    name: The least number of people that such a panel should serve
+    name: Minimum population that a child death overview panel should cover
     unit: people
     values: {2017/18: 500000}
     cite: {document: report, section: Child Death Overview Panel}
   lado-consultations:
-    name: Consultations of the designated officer
+    name: Consultations with the designated officer
     unit: consultations
     values: {2016/17: 95, 2017/18: 216}
     gap: designated-officer-totals
@@ -1391,7 +1392,7 @@ figures:
       - {document: report, section: Local Authority Designated Officer}
       - {document: report, section: Safeguarding Activity overview}
   lado-without-meeting:
-    name: Allegations without the need for formal meetings
+    name: Allegations that did not need a formal meeting
     unit: allegations
     values: {2016/17: 155, 2017/18: 242}
     gap: designated-officer-totals
@@ -1403,13 +1404,13 @@ figures:
     gap: designated-officer-totals
     cite: {document: report, section: Local Authority Designated Officer}
   lado-total:
-    name: The printed total of these
+    name: Published total for the designated officer's work
     unit: cases
     values: {2016/17: 293, 2017/18: 315}
     gap: designated-officer-totals
     cite: {document: report, section: Local Authority Designated Officer}
   allegation-courses:
-    name: Courses on the management of allegations
+    name: Courses on managing allegations
     unit: courses
     values: {2017/18: 2}
     cite: {document: report, section: Local Authority Designated Officer}
@@ -1419,28 +1420,28 @@ figures:
     values: {2017/18: 2}
     cite: {document: report, section: Introduction from the Chair}
   e-learning-satisfaction:
-    name: Satisfaction with each course on the internet, at least
+    name: Minimum satisfaction rating for each online course
     unit: per cent
     values: {2017/18: 98}
     cite: {document: report, section: Training Sub Group}
   learning-remembered:
-    name: Delegates who still remember what they learnt, more than
+    name: Delegates who still remember their learning (more than this figure)
     unit: per cent
     values: {2017/18: 80}
-    note: of those who answered, two months later
+    note: as a share of those who replied two months later
     cite: {document: report, section: Training Sub Group}
   complex-safeguarding-meetings:
-    name: Meetings of the complex safeguarding sub-group
+    name: Meetings of the complex safeguarding subgroup
     unit: meetings
     values: {2017/18: 3}
     cite: {document: report, section: Complex Safeguarding Sub Group}
   followers:
-    name: Followers of the Board on Twitter, about
+    name: The Board's followers on Twitter (approximate)
     unit: followers
     values: {2017/18: 535}
     cite: {document: report, section: Communication Sub Group}
   police-officers-trained:
-    name: New officers and staff trained, more than
+    name: New officers and staff trained (more than this figure)
     unit: people
     values: {2017/18: 20}
     cite: {document: report, section: Appendix B, paragraph: Greater Manchester Police}
@@ -1463,43 +1464,43 @@ figures:
     name: Masterclass on the Phoenix Project
     unit: places
     values: {2017-06-21: 155}
-    note: in three sessions; 71 attended the masterclass
+    note: held in three sessions, with 71 attendees
     cite: {document: report, section: Appendix B, paragraph: Clinical Commissioning Group}
   masterclass-fractures:
     name: Masterclass on fractures and bruising
     unit: places
     values: {2017-09-21: 110}
-    note: in three sessions; 94 attended the masterclass
+    note: held in three sessions, with 94 attendees
     cite: {document: report, section: Appendix B, paragraph: Clinical Commissioning Group}
   masterclass-domestic-abuse:
     name: Masterclass on domestic violence and abuse
     unit: places
     values: {2017-11-22: 195}
-    note: in three sessions; 161 attended the masterclass
+    note: held in three sessions, with 161 attendees
     cite: {document: report, section: Appendix B, paragraph: Clinical Commissioning Group}
   masterclass-drugs-and-alcohol:
     name: Masterclass on drugs and alcohol
     unit: places
     values: {2018-06-26: 187}
-    note: in three sessions; 151 attended the masterclass
+    note: held in three sessions, with 151 attendees
     cite: {document: report, section: Appendix B, paragraph: Clinical Commissioning Group}
   gp-leads-briefed:
-    name: Attendances at the four briefings of safeguarding leads
+    name: Attendances at the four briefings for safeguarding leads
     unit: attendances
     values: {2017/18: 83}
     cite: {document: report, section: Appendix B, paragraph: Clinical Commissioning Group}
   homes-staff-trained:
-    name: People of Stockport Homes who attended training
+    name: People from Stockport Homes who attended training
     unit: people
     values: {2017/18: 235}
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   homes-champions:
-    name: Safeguarding champions of Stockport Homes, more than
+    name: Safeguarding champions at Stockport Homes (more than this figure)
     unit: people
     values: {2017/18: 50}
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   deprivation:
-    name: Of areas in England, where small areas of Stockport are among the most and the least deprived
+    name: Most and least deprived share of areas in England, each of which includes small areas of Stockport
     unit: per cent
     values: {2017/18: 2}
     cite: {document: report, section: Stockport Context}
@@ -1509,47 +1510,47 @@ figures:
     values: {2017/18: 2}
     cite: {document: report, section: The Voice of Children and Young People}
   homes-safeguarding-adults-1:
-    name: Of those, in Safeguarding Adults Level 1
+    name: "Stockport Homes attendees: Safeguarding Adults Level 1"
     unit: people
     values: {2017/18: 33}
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   homes-safeguarding-children-1:
-    name: Of those, in Safeguarding Children Level 1
+    name: "Stockport Homes attendees: Safeguarding Children Level 1"
     unit: people
     values: {2017/18: 33}
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   homes-safeguarding-adults-2:
-    name: Of those, in Safeguarding Adults Level 2
+    name: "Stockport Homes attendees: Safeguarding Adults Level 2"
     unit: people
     values: {2017/18: 48}
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   homes-safeguarding-children-2:
-    name: Of those, in Safeguarding Children Level 2
+    name: "Stockport Homes attendees: Safeguarding Children Level 2"
     unit: people
     values: {2017/18: 41}
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   homes-safeguarding-adults-basic:
-    name: Of those, in Safeguarding Adults Basic, online
+    name: "Stockport Homes attendees: Safeguarding Adults Basic (online)"
     unit: people
     values: {2017/18: 25}
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   homes-safeguarding-adults-alerter:
-    name: Of those, in Safeguarding Adults Alerter
+    name: "Stockport Homes attendees: Safeguarding Adults Alerter"
     unit: people
     values: {2017/18: 1}
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   homes-train-the-trainer:
-    name: Of those, in Train the Trainer
+    name: "Stockport Homes attendees: Train the Trainer"
     unit: people
     values: {2017/18: 8}
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   homes-digital-inclusion-briefing:
-    name: Of those, in the briefing on digital inclusion
+    name: "Stockport Homes attendees: digital inclusion briefing"
     unit: people
     values: {2017/18: 3}
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
   homes-tool-box-talk:
-    name: Of those, in the tool box talk
+    name: "Stockport Homes attendees: toolbox talk"
     unit: people
     values: {2017/18: 43}
     cite: {document: report, section: Appendix B, paragraph: Stockport Homes Group}
@@ -1579,7 +1580,7 @@ figures:
     values: {2017/18: 32000}
     cite: {document: report, section: Appendix C}
   income-partners:
-    name: Received from these partners together
+    name: Subtotal received from partners
     unit: pounds
     values: {2017/18: 53014}
     cite: {document: report, section: Appendix C}
@@ -1589,7 +1590,7 @@ figures:
     values: {2017/18: 4160}
     cite: {document: report, section: Appendix C}
   income-local-authority:
-    name: Contribution of the local authority
+    name: Local authority contribution
     unit: pounds
     values: {2017/18: 95235}
     cite: {document: report, section: Appendix C}
@@ -1599,7 +1600,7 @@ figures:
     values: {2017/18: 14380}
     cite: {document: report, section: Appendix C}
   income-authority-and-training:
-    name: The last three together
+    name: Subtotal from training, the local authority and its reserves
     unit: pounds
     values: {2017/18: 113775}
     cite: {document: report, section: Appendix C}
@@ -1619,7 +1620,7 @@ figures:
     values: {2017/18: 12313}
     cite: {document: report, section: Appendix C}
   spent-staffing-and-chair:
-    name: Spent on these two
+    name: Subtotal spent on staffing and the independent chair
     unit: pounds
     values: {2017/18: 104643}
     cite: {document: report, section: Appendix C}
@@ -1644,7 +1645,7 @@ figures:
     values: {2017/18: 12500}
     cite: {document: report, section: Appendix C}
   spent-other:
-    name: Spent on the last four
+    name: Subtotal spent on reviews, sundries, venues and the Child Death Overview Panel
     unit: pounds
     values: {2017/18: 62146}
     cite: {document: report, section: Appendix C}
@@ -1665,7 +1666,7 @@ actors:
     cite: {document: report, section: Functions of the SSCB}
   independent-chair:
     name: the independent chair of the board
-    note: of the adults' board too
+    note: also chairs the adults' board
     cite:
       - {document: report, section: Membership}
       - {document: report, section: Role of the Stockport Safeguarding Children Board (SSCB)}
@@ -1673,14 +1674,14 @@ actors:
     name: the learning and improvement panel
     also: [learning-and-improvement-panel, learning-and-improvement-committee]
     note: >-
-      Reported as a small standing panel. It looks at cases referred for a serious case review or for a
-      smaller multi-agency learning review, and at serious incidents and deaths of which Ofsted was told; not
-      every one of them becomes a serious case review.
+      The report describes a small permanent panel. It considers cases referred for a serious case review or a smaller
+      multi-agency learning review. It also considers serious incidents and deaths that were notified to Ofsted. Not
+      every case leads to a serious case review.
     cite: {document: report, section: Learning and Improvement Committee}
   quality-assurance:
     name: the Quality Assurance sub-group
     also: [quality-assurance-sub-group]
-    note: reported to oversee audits and the action plans of serious case reviews
+    note: the report says that it oversees audits and serious case review action plans
     cite: {document: report, section: Quality Assurance Sub Group}
   implementation:
     name: the Implementation sub-group
@@ -1803,12 +1804,12 @@ actors:
   designated-officer:
     name: the Local Authority Designated Officer
     also: [lado]
-    note: reported to oversee an investigation, not to conduct it
+    note: the report says that the officer oversees an investigation but does not carry it out
     cite: {document: report, section: Local Authority Designated Officer}
 
 facts:
   holds-a-strategic-role:
-    ask: Does the person hold a strategic role in the organisation's safeguarding?
+    ask: Does the person have a strategic safeguarding role in their organisation?
     cite: {document: report, section: Membership}
   speaks-with-authority:
     ask: Does the person speak for the organisation with authority?
@@ -1828,13 +1829,13 @@ facts:
       - {document: report, section: Complex Safeguarding Sub Group}
       - {document: report, section: Child Sexual Exploitation}
   forced-marriage:
-    ask: Is there a forced or a sham marriage, or a risk of one?
+    ask: Is there a forced or sham marriage, or a risk of one?
     group: complex-safeguarding
     cite:
       - {document: report, section: Complex Safeguarding Sub Group}
       - {document: report, section: Child Sexual Exploitation}
   child-sexual-exploitation:
-    ask: Is there sexual exploitation of the child, or a risk of it?
+    ask: Is the child being sexually exploited, or at risk of it?
     group: complex-safeguarding
     cite:
       - {document: report, section: Complex Safeguarding Sub Group}
@@ -1844,13 +1845,13 @@ facts:
     group: complex-safeguarding
     cite: {document: report, section: Child Sexual Exploitation}
   serious-organised-crime:
-    ask: Is the child drawn into serious organised crime, or at risk of it?
+    ask: Is the child being drawn into serious organised crime, or at risk of it?
     group: complex-safeguarding
     cite:
       - {document: report, section: Complex Safeguarding Sub Group}
       - {document: report, section: Child Sexual Exploitation}
   criminal-exploitation:
-    ask: Is the child exploited by criminals, or at risk of it?
+    ask: Is the child being criminally exploited, or at risk of it?
     group: complex-safeguarding
     cite:
       - {document: report, section: Complex Safeguarding Sub Group}
@@ -1866,13 +1867,13 @@ facts:
       - {document: report, section: Complex Safeguarding Sub Group}
       - {document: report, section: Child Sexual Exploitation}
   trafficked:
-    ask: Is the child trafficked, or at risk of it?
+    ask: Has the child been trafficked, or are they at risk of it?
     group: complex-safeguarding
     cite:
       - {document: report, section: Complex Safeguarding Sub Group}
       - {document: report, section: Child Sexual Exploitation}
   female-genital-mutilation:
-    ask: Is there a risk of female genital mutilation, or was there any?
+    ask: Has female genital mutilation taken place, or is there a risk of it?
     group: complex-safeguarding
     cite:
       - {document: report, section: Complex Safeguarding Sub Group}
@@ -1884,7 +1885,7 @@ facts:
       - {document: report, section: Complex Safeguarding Sub Group}
       - {document: report, section: Children at risk of violent extremism}
   online-grooming:
-    ask: Is the child groomed or abused over the internet?
+    ask: Is the child being groomed or abused online?
     group: complex-safeguarding
     cite: {document: report, section: Appendix B, paragraph: Greater Manchester Police}
   missing-from-home:
@@ -1900,23 +1901,23 @@ facts:
       - {document: report, section: Children going missing}
       - {document: report, section: Child Sexual Exploitation}
   goes-missing-repeatedly:
-    ask: Does the child go missing again and again?
+    ask: Does the child go missing repeatedly?
     group: complex-safeguarding
     cite:
       - {document: report, section: Children going missing}
       - {document: report, section: Appendix B, paragraph: Greater Manchester Police}
   missing-from-education:
-    ask: "Is the child missing from education: of school age, on no roll, and not home educated?"
+    ask: Is the child missing from education (of school age, not on a school roll and not home educated)?
     group: complex-safeguarding
     cite:
       - {document: report, section: Children Missing from Education}
       - {document: report, section: Child Sexual Exploitation}
   missing-out-on-education:
-    ask: Does the child have less than full-time education?
+    ask: Is the child getting less than full-time education?
     group: special-circumstances
     cite: {document: report, section: Children Missing from Education}
   electively-home-educated:
-    ask: Is the child taught at home by the parents' choice?
+    ask: Have the parents chosen to educate the child at home?
     group: special-circumstances
     cite: {document: report, section: Electively Home Educated Children}
   privately-fostered:
@@ -1924,15 +1925,15 @@ facts:
     group: special-circumstances
     cite: {document: report, section: Private Fostering}
   looked-after-by-another-authority:
-    ask: Is the child looked after by another authority, and placed in Stockport?
+    ask: Has another local authority placed the child in Stockport as a looked-after child?
     group: special-circumstances
     cite: {document: report, section: Looked After Children}
   care-leaver:
-    ask: Is the young person leaving care, or has left it?
+    ask: Is the young person leaving care, or have they left care?
     group: special-circumstances
     cite: {document: report, section: Recent successes for care leavers in Stockport}
   unaccompanied-asylum-seeker:
-    ask: Does the child seek asylum without a parent or a carer?
+    ask: Is the child seeking asylum without a parent or carer?
     group: special-circumstances
     cite: {document: report, section: Safeguarding Activity overview}
   disabled:
@@ -1946,11 +1947,11 @@ facts:
       - {document: report, section: Appendix B, paragraph: Greater Manchester Police}
       - {document: report, section: Stockport Context}
   transition-to-adult-services:
-    ask: Is the young person about to pass to services for adults?
+    ask: Is the young person about to move to adult services?
     group: special-circumstances
     cite: {document: report, section: Transitions}
   mental-health-in-the-justice-system:
-    ask: Does the child have mental health issues and is in the criminal justice system?
+    ask: Does the child have mental health issues, and are they in the criminal justice system?
     group: special-circumstances
     cite: {document: report, section: Children with Mental Health and Emotional Wellbeing Issues in the Criminal Justice System}
   exposed-to-domestic-abuse:
@@ -1958,7 +1959,7 @@ facts:
     group: family-environment
     cite: {document: report, section: Children exposed to Domestic abuse}
   hurt-in-domestic-abuse:
-    ask: Is the child hurt by whoever commits domestic abuse?
+    ask: Is the child being hurt by the perpetrator of domestic abuse?
     group: family-environment
     cite: {document: report, section: Children exposed to Domestic abuse}
   abusive-relationship-of-own:
@@ -1966,27 +1967,27 @@ facts:
     group: family-environment
     cite: {document: report, section: Children exposed to Domestic abuse}
   neglect:
-    ask: Is the child neglected?
+    ask: Is the child being neglected?
     group: family-environment
     cite:
       - {document: report, section: Children subject to a child protection plan}
       - {document: report, section: Neglect}
   self-neglect-in-the-household:
-    ask: Does an adult in the household neglect himself or herself?
+    ask: Is an adult in the household neglecting themselves?
     group: family-environment
     cite: {document: report, section: Neglect}
   substance-misuse-in-the-family:
-    ask: Does substance misuse play a part in the family?
+    ask: Is substance misuse a factor in the family?
     group: family-environment
     cite:
       - {document: report, section: Children exposed to Domestic abuse}
       - {document: report, section: Children subject to a child protection plan}
   mental-health-problems-in-the-family:
-    ask: Does mental ill health play a part in the family?
+    ask: Is mental ill health a factor in the family?
     group: family-environment
     cite: {document: report, section: Children exposed to Domestic abuse}
   was-not-brought:
-    ask: Was the child not brought to an appointment?
+    ask: Did the child miss an appointment because they were not brought?
     group: family-environment
     cite: {document: report, section: Appendix B, paragraph: Clinical Commissioning Group}
 
@@ -2015,7 +2016,7 @@ timescales:
     starts: arrangements-in-force
     met-by: partnership-met
     holder: partnership
-    note: reported
+    note: as described in the annual report
     cite: {document: report, section: Membership}
   development-day:
     name: Development day of the Board
@@ -2023,7 +2024,7 @@ timescales:
     starts: arrangements-in-force
     met-by: development-day-held
     holder: partnership
-    note: reported; at least one a year
+    note: the report says that there is at least one a year
     cite: {document: report, section: Membership}
   chair-and-leaders-meeting:
     name: "Meeting of the chair with the Chief Executive, the Leader, the Lead Member and the Director of Children's Services"
@@ -2031,7 +2032,9 @@ timescales:
     starts: arrangements-in-force
     met-by: chair-and-leaders-met
     holder: independent-chair
-    note: reported; new issues go up, and the chair is held to account for the Board
+    note: >-
+      the report says that new issues are escalated at this meeting, and that the chair is held to account for the
+      Board
     cite: {document: report, section: Membership}
   # By the id of the partners' later duty, which does not bind the Board.
   yearly-report:
@@ -2040,7 +2043,7 @@ timescales:
     starts: arrangements-in-force
     met-by: annual-report-published
     holder: partnership
-    note: reported; of the year from 1 April to 31 March, no day is given
+    note: the report covers the year from 1 April to 31 March, and gives no due date
     cite: {document: report, section: The Role of Stockport Safeguarding Children Board's Annual Report}
   child-death-report:
     name: Annual report of the Child Death Overview Panel
@@ -2049,7 +2052,7 @@ timescales:
     met-by: child-death-report-received
     holder: cdop
     also: [cdop-annual-report, cdop-report]
-    note: reported; it is presented in September, and not before
+    note: the annual report says that this is presented in September, and not before
     cite: {document: report, section: Child Death Overview Panel}
   complex-safeguarding-report:
     name: Report of the sub-group on complex safeguarding to the boards
@@ -2057,7 +2060,7 @@ timescales:
     starts: arrangements-in-force
     met-by: complex-safeguarding-reported
     holder: complex-safeguarding
-    note: reported; it should
+    note: the annual report says that this should happen
     cite: {document: report, section: Complex Safeguarding Sub Group}
   domestic-abuse-update:
     name: Update of the Domestic Abuse Steering Group
@@ -2066,7 +2069,7 @@ timescales:
     starts: arrangements-in-force
     met-by: domestic-abuse-reported
     holder: domestic-abuse-steering-group
-    note: reported
+    note: as described in the annual report
     cite: {document: report, section: Domestic violence and abuse}
   private-fostering-meeting:
     name: Meeting of the Private Fostering Working Group
@@ -2074,7 +2077,7 @@ timescales:
     starts: arrangements-in-force
     met-by: private-fostering-met
     holder: private-fostering
-    note: reported; four times a year, which is not said to be once in each quarter
+    note: the report says four times a year, but does not say that this means once in each quarter
     cite: {document: report, section: Private Fostering}
   private-fostering-report:
     name: Annual report on private fostering
@@ -2082,7 +2085,7 @@ timescales:
     starts: arrangements-in-force
     met-by: private-fostering-reported
     holder: private-fostering
-    note: reported; the Board oversees it
+    note: the Board's annual report says that the Board oversees this
     cite: {document: report, section: Private Fostering}
   providers-forum-meeting:
     name: Meeting of the Providers Forum
@@ -2090,7 +2093,7 @@ timescales:
     starts: arrangements-in-force
     met-by: providers-forum-met
     holder: providers-forum
-    note: reported
+    note: as described in the annual report
     cite: {document: report, section: Providers Forum}
   communication-meeting:
     name: Meeting of the communication sub-group
@@ -2098,7 +2101,7 @@ timescales:
     starts: arrangements-in-force
     met-by: communication-met
     holder: communication
-    note: reported
+    note: as described in the annual report
     cite: {document: report, section: Communication Sub Group}
   section-11-return:
     name: Agencies show that the changes after the section 11 moderation day are in place
@@ -2106,7 +2109,7 @@ timescales:
     starts: section-11-moderation-held
     met-by: section-11-changes-shown
     holder: board-partners
-    note: reported; how long after the day of moderation is not said, only when they are asked back
+    note: the report says when agencies are asked back, but sets no timescale from the moderation day
     cite:
       - {document: report, section: Serious Case Review improvement plan}
       - {document: report, section: Section 11 Audits}
@@ -2116,7 +2119,7 @@ timescales:
     starts: fifteenth-birthday
     met-by: transition-plan-begun
     holder: local-authority
-    note: reported; plans begin at the age of 15, and no time is given
+    note: the report says that planning begins at age 15, but gives no timescale
     cite: {document: report, section: Transitions}
   section-11-asked-back:
     name: The agencies are asked back about the section 11 audit
@@ -2125,7 +2128,7 @@ timescales:
     starts: arrangements-in-force
     met-by: section-11-changes-shown
     holder: board-partners
-    note: reported; in December 2018
+    note: the report gives December 2018
     cite: {document: report, section: Serious Case Review improvement plan}
   training-evaluation:
     name: Evaluation after a training event
@@ -2133,7 +2136,7 @@ timescales:
     starts: training-held
     met-by: training-evaluated
     holder: training-and-development
-    note: reported
+    note: as described in the annual report
     cite: {document: report, section: Training Sub Group}
   yearly-review-in-a-permanent-placement:
     name: Review of a looked-after child in a permanent placement
@@ -2143,8 +2146,8 @@ timescales:
     met-by: permanence-review-held
     holder: independent-reviewing-officer
     note: >-
-      reported, of a number of these children, so that less is done to their lives; the regulations on the
-      review of looked-after children, which go by months, are not changed by it
+      the report says that this applies to some of these children, to reduce intrusion in their lives; it does not
+      change the regulations on reviews of looked-after children, which set timescales in months
     cite: {document: report, section: Looked After Children}
   missing-risk-meeting:
     name: Meeting on the risks of children who go missing
@@ -2153,8 +2156,8 @@ timescales:
     met-by: missing-risk-meeting-held
     holder: local-authority
     note: >-
-      reported; weekly, once the missing from home hub, a team of the authority and the police, is in
-      operation; it makes action plans where the level is high
+      the report says that this meets weekly once the missing from home hub (a local authority and police team) is
+      running, and makes action plans for high-risk cases
     cite: {document: report, section: Children going missing}
   tracking-checks:
     name: Checks on a child who moved away and was not found
@@ -2163,7 +2166,7 @@ timescales:
     met-by: tracking-checks-run
     falls-away-with: [child-located, school-age-ended]
     holder: local-authority
-    note: reported; twice a year, until the child is found or is too old for school
+    note: the report says twice a year, until the child is found or is over school age
     cite: {document: report, section: Children Missing from Education}
   private-fostering-awareness:
     name: The Board makes private fostering known
@@ -2171,7 +2174,7 @@ timescales:
     met-by: private-fostering-made-known
     holder: partnership
     limit: none
-    note: reported; there was a message on Twitter each month, which is not laid down for the time to come
+    note: the report mentions a monthly message on Twitter, but does not make this a rule for the future
     cite: {document: report, section: Private Fostering}
   police-audits:
     name: Audits of the police, alone and with other agencies
@@ -2179,7 +2182,7 @@ timescales:
     starts: arrangements-in-force
     met-by: police-audit-held
     holder: police
-    note: reported; three times a year
+    note: the report says three times a year
     cite: {document: report, section: Appendix B, paragraph: Greater Manchester Police}
   vulnerability-meeting:
     name: Vulnerability Meeting of the police with partners
@@ -2188,8 +2191,8 @@ timescales:
     met-by: vulnerability-meeting-held
     holder: police
     note: >-
-      reported; monthly, on those most at risk and on how well domestic abuse is answered; one of the senior
-      leaders of the police chairs it
+      the report describes a monthly meeting, chaired by a senior police leader, about the people most at risk and the
+      quality of the response to domestic abuse
     cite: {document: report, section: Appendix B, paragraph: Greater Manchester Police}
   threat-meeting:
     name: Daily threat meeting of partners in the MASSH
@@ -2198,7 +2201,8 @@ timescales:
     starts: threat-meetings-begun
     met-by: threat-meeting-held
     holder: police
-    note: reported; planned from March 2019; whether every day of the week is meant is not said
+    note: >-
+      the report says that this is planned from March 2019, but does not say whether it is held every day of the week
     cite: {document: report, section: Appendix B, paragraph: Greater Manchester Police}
   ccg-newsletter:
     name: Newsletter on safeguarding of the clinical commissioning group
@@ -2206,7 +2210,7 @@ timescales:
     starts: newsletter-begun
     met-by: newsletter-sent
     holder: health
-    note: reported; quarterly
+    note: the report says quarterly
     cite: {document: report, section: Appendix B, paragraph: Clinical Commissioning Group}
   contribution:
     name: Contribution to the pooled fund
@@ -2223,7 +2227,7 @@ escalation:
       fits: issue-resolution
       headline: Use the reviewing officers' Issue Resolution Process.
       steps:
-        - {do: Ask the reviewing officer for its stages and time limits. Keep helping the child., who: those who disagree, by: today}
+        - {do: Ask the reviewing officer about its stages and timescales. Keep helping the child., who: the agencies that disagree, by: today}
       why: The reviewing officers have their own process for the issues that they raise.
       cite: {document: report, section: Looked After Children}
   ladders:
@@ -2234,9 +2238,9 @@ escalation:
       by-reference:
         name: the Issue Resolution Process of the independent reviewing officers
         says: >-
-          The report tells that the process was renewed and made known to all staff, that it now also
-          recognises practice, and that records of it were being built into a computer system; its stages and
-          time limits are not described.
+          The report says that the process was updated and shared with all staff, and now also recognises good
+          practice. Its records were being added to a computer system. The report does not describe its stages or
+          timescales.
         cite: {document: report, section: Looked After Children}
 
 governance:
@@ -2248,8 +2252,12 @@ governance:
       chair: independent-chair
       meets: [board-meeting]
       quorum: {gap: quorum}
-      members: its partner agencies, which a picture lists that is not held; the chair and the Lead Member are named
-      note: reported; it has memoranda with the Children's Trust, the Health and Wellbeing Board, the Safer Stockport Partnership and the Safeguarding Adult Board
+      members: >-
+        the Board's partner agencies, which are listed in an image that libsafeguard does not include (the text names
+        the chair and the Lead Member)
+      note: >-
+        the report says that it has memoranda with the Children's Trust, the Health and Wellbeing Board, the Safer
+        Stockport Partnership and the Safeguarding Adult Board
       cite: {document: report, section: Membership}
     learning-and-improvement:
       name: the learning and improvement panel
@@ -2257,7 +2265,7 @@ governance:
       reports-to: partnership
       quorum: {gap: quorum}
       gap: membership
-      note: reported; it takes on the role of the policy and practice sub-group
+      note: the report says that it takes on the role of the policy and practice subgroup
       cite:
         - {document: report, section: Learning and Improvement Committee}
         - {document: report, section: Policy and Practice Sub Group}
@@ -2267,7 +2275,7 @@ governance:
       reports-to: partnership
       quorum: {gap: quorum}
       gap: membership
-      note: reported; agencies were asked for data and did not supply it
+      note: the report says that agencies were asked for data but did not supply it
       cite: {document: report, section: Quality Assurance Sub Group}
     implementation:
       name: the Implementation sub-group
@@ -2276,7 +2284,7 @@ governance:
       chair: head-of-safeguarding-and-learning
       quorum: {gap: quorum}
       gap: end-of-the-implementation-group
-      note: reported; it received the reports of the sub-groups, attendance was poor, and it was replaced in 2018
+      note: the report says that it received the subgroups' reports, was poorly attended and was replaced in 2018
       cite: {document: report, section: Implementation Sub Group}
     sub-group-chairs:
       name: the meeting of the sub-group chairs
@@ -2285,7 +2293,7 @@ governance:
       reports-to: partnership
       chair: independent-chair
       gap: end-of-the-implementation-group
-      note: reported; in the place of the Implementation sub-group from 2018
+      note: the report says that it replaced the Implementation subgroup in 2018
       cite: {document: report, section: Implementation Sub Group}
     complex-safeguarding:
       name: the joint sub-group on complex safeguarding
@@ -2294,7 +2302,7 @@ governance:
       reports-to: partnership
       quorum: {gap: quorum}
       gap: membership
-      note: reported; formed in the year of two groups that merged, it met three times
+      note: the report says that it was formed during the year by merging two groups, and met three times
       cite:
         - {document: report, section: Complex Safeguarding Sub Group}
         - {document: report, section: Child Sexual Exploitation}
@@ -2302,19 +2310,19 @@ governance:
       name: the task and finish group on honour-based violence and forced marriage
       kind: task-and-finish
       reports-to: complex-safeguarding
-      note: reported; a draft strategy was hoped to be approved in October 2018
+      note: the report says that the group hoped to have a draft strategy approved in October 2018
       cite: {document: report, section: Complex Safeguarding Sub Group}
     female-genital-mutilation:
       name: the task and finish group on female genital mutilation
       kind: task-and-finish
       reports-to: complex-safeguarding
-      note: reported; in its early stages
+      note: the report says that it is in its early stages
       cite: {document: report, section: Complex Safeguarding Sub Group}
     serious-organised-crime:
       name: the task and finish group on serious organised crime and criminal exploitation
       kind: task-and-finish
       reports-to: complex-safeguarding
-      note: reported; to be led by the police and the Youth Offending Service, with Aspire
+      note: the report says that the police and the Youth Offending Service are to lead it, with Aspire
       cite: {document: report, section: Complex Safeguarding Sub Group}
     early-help-and-prevention:
       name: the joint Early Help and Prevention sub-group
@@ -2322,7 +2330,7 @@ governance:
       reports-to: partnership
       quorum: {gap: quorum}
       gap: membership
-      note: reported; it oversees the work on transitions
+      note: the report says that it oversees the work on transitions
       cite: {document: report, section: Transitions}
     training-and-development:
       name: the joint training sub-group
@@ -2331,7 +2339,7 @@ governance:
       chair: people-and-development-manager
       quorum: {gap: quorum}
       gap: membership
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Training Sub Group}
     communication:
       name: the joint communication and engagement sub-group
@@ -2341,7 +2349,7 @@ governance:
       meets: [communication-meeting]
       quorum: {gap: quorum}
       gap: membership
-      note: reported; introduced in April 2017, the day is taken to be the first
+      note: the report says that it was introduced in April 2017, so the first of that month is used as the start date
       cite: {document: report, section: Communication Sub Group}
     policy-and-practice:
       name: the Policy and Practice sub-group
@@ -2349,7 +2357,7 @@ governance:
       reports-to: partnership
       quorum: {gap: quorum}
       gap: end-of-the-policy-and-practice-group
-      note: reported; meetings were cancelled for want of a quorum, whose number is not told
+      note: the report says that meetings were cancelled because they were not quorate, but does not give the quorum
       cite: {document: report, section: Policy and Practice Sub Group}
     private-fostering:
       name: the Private Fostering Working Group
@@ -2357,46 +2365,48 @@ governance:
       reports-to: partnership
       meets: [private-fostering-meeting]
       quorum: {gap: quorum}
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Private Fostering}
     providers-forum:
       name: the Providers Forum
       kind: forum
       meets: [providers-forum-meeting]
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Providers Forum}
     cdop:
       name: the Child Death Overview Panel of Stockport, Tameside and Trafford
       kind: panel
       reports-to: partnership
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Child Death Overview Panel}
     child-sexual-exploitation:
       name: the strategic group on child sexual exploitation
       kind: group
       gap: start-of-the-complex-safeguarding-group
-      note: reported; it was merged into the sub-group on complex safeguarding in the year
+      note: the report says that it merged into the complex safeguarding subgroup during the year
       cite: {document: report, section: Child Sexual Exploitation}
     children-at-risk:
       name: the sub-group on children at risk
       kind: group
       reports-to: partnership
       gap: start-of-the-complex-safeguarding-group
-      note: reported; it was merged into the sub-group on complex safeguarding in the year
+      note: the report says that it merged into the complex safeguarding subgroup during the year
       cite: {document: report, section: Child Sexual Exploitation}
     domestic-abuse-steering-group:
       name: the Domestic Abuse Steering Group
       kind: group
       chair: police
       reports-to: partnership
-      note: reported; new, and strategically under the Safer Stockport Partnership; it reports to the Board on what concerns children
+      note: >-
+        the report says that this new group comes under the Safer Stockport Partnership for strategy, and reports to
+        the Board on issues that affect children
       cite:
         - {document: report, section: Children exposed to Domestic abuse}
         - {document: report, section: Domestic violence and abuse}
     children-missing-education:
       name: the task and finish group on children missing education
       kind: task-and-finish
-      note: reported; it made a dashboard of children who are not in full-time education
+      note: the report says that it produced a dashboard of children who are not in full-time education
       cite: {document: report, section: Children Missing from Education}
 
   seats:
@@ -2405,7 +2415,7 @@ governance:
       name: the independent chair
       body: [partnership, sub-group-chairs]
       class: chair
-      note: reported
+      note: as described in the annual report
       cite:
         - {document: report, section: Membership}
         - {document: report, section: Implementation Sub Group}
@@ -2414,98 +2424,100 @@ governance:
       body: partnership
       agency: local-authority
       gap: membership
-      note: reported to be a member; no class is given
+      note: the report lists the Lead Member as a member, but does not give the type of membership
       cite: {document: report, section: Membership}
     implementation-chair:
       name: the Head of Safeguarding and Learning
       body: implementation
       agency: local-authority
       class: chair
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Implementation Sub Group}
     training-chair:
       name: the manager of People and Organisational Development
       body: training-and-development
       agency: local-authority
       class: chair
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Training Sub Group}
     private-fostering-social-care:
       name: "children's social care"
       body: private-fostering
       agency: local-authority
       gap: classes-of-seats-in-the-groups
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Private Fostering}
     private-fostering-youth-offending:
       name: the Youth Offending Service
       body: private-fostering
       agency: youth-offending-team
       gap: classes-of-seats-in-the-groups
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Private Fostering}
     private-fostering-education:
       name: a representative of education
       body: private-fostering
       gap: classes-of-seats-in-the-groups
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Private Fostering}
     private-fostering-health:
       name: a representative of health
       body: private-fostering
       gap: classes-of-seats-in-the-groups
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Private Fostering}
     private-fostering-early-help:
       name: a representative of early help
       body: private-fostering
       gap: classes-of-seats-in-the-groups
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Private Fostering}
     private-fostering-childrens-rights:
       name: "a representative of children's rights"
       body: private-fostering
       gap: classes-of-seats-in-the-groups
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Private Fostering}
     private-fostering-others:
       name: "somebody of education, health, early help or children's rights"
       body: private-fostering
       standing: one-of-several
       gap: classes-of-seats-in-the-groups
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Private Fostering}
     organised-crime-police:
       name: the police
       body: serious-organised-crime
       agency: police
       gap: classes-of-seats-in-the-groups
-      note: reported to lead it
+      note: the report says that this member leads the group
       cite: {document: report, section: Complex Safeguarding Sub Group}
     organised-crime-youth-offending:
       name: the Youth Offending Service
       body: serious-organised-crime
       agency: youth-offending-team
       gap: classes-of-seats-in-the-groups
-      note: reported to lead it
+      note: the report says that this member leads the group
       cite: {document: report, section: Complex Safeguarding Sub Group}
     organised-crime-leads:
       name: somebody of the police or the Youth Offending Service
       body: serious-organised-crime
       standing: one-of-several
       gap: classes-of-seats-in-the-groups
-      note: reported to lead it
+      note: the report says that this member leads the group
       cite: {document: report, section: Complex Safeguarding Sub Group}
 
   one-person-two-seats: {gap: one-person-two-seats, cite: {document: report, section: Membership}}
 
   attendance:
-    note: reported; partners are expected at every meeting, attendance is monitored and the chair challenges absence
+    note: >-
+      the report says that partners are expected at every meeting, attendance is monitored and the chair challenges
+      absence
     cite:
       - {document: report, section: Membership}
       - {document: report, section: Structure}
     minimums:
-      - {id: every-meeting, per-cent: 100, body: partnership, note: reported as an expectation, cite: {document: report, section: Membership}}
+      - {id: every-meeting, per-cent: 100, body: partnership, note: the report describes this as an expectation, cite: {document: report, section: Membership}}
 
   rights:
     - id: panel-considers-cases
@@ -2529,7 +2541,7 @@ governance:
       matter: policy
       from: 2018-04-01
       reserved: true
-      note: the role of the Policy and Practice sub-group was to go to it, as reported for 2017/18
+      note: it was to take on the role of the Policy and Practice subgroup, as reported for 2017/18
       cite: {document: report, section: Policy and Practice Sub Group}
     - id: quality-assurance-oversees-audit
       body: quality-assurance
@@ -2541,7 +2553,7 @@ governance:
       body: quality-assurance
       act: oversee
       matter: action-plan
-      note: of serious case reviews, as reported for 2017/18
+      note: for serious case reviews, as reported for 2017/18
       cite: {document: report, section: Quality Assurance Sub Group}
     - id: implementation-receives-reports
       body: implementation
@@ -2628,26 +2640,26 @@ governance:
       act: oversee
       matter: allegation-investigation
       reserved: true
-      note: somebody else conducts it, as reported for 2017/18
+      note: someone else carries out the investigation, as reported for 2017/18
       cite: {document: report, section: Local Authority Designated Officer}
     - id: designated-officer-does-not-investigate
       body: designated-officer
       act: conduct
       matter: allegation-investigation
       forbidden: true
-      note: the officer oversees it, as reported for 2017/18
+      note: the officer oversees the investigation, as reported for 2017/18
       cite: {document: report, section: Local Authority Designated Officer}
     - id: reviewing-officer-reviews-care-plan
       body: independent-reviewing-officer
       act: review
       matter: care-plan
-      note: of every looked-after child and care leaver, as reported for 2017/18
+      note: for every looked-after child and care leaver, as reported for 2017/18
       cite: {document: report, section: Looked After Children}
     - id: authority-assesses-private-fostering
       body: local-authority
       act: assess
       matter: private-fostering-arrangement
-      note: it has to be told of one, and to find whether it is suitable, as reported for 2017/18
+      note: it must be notified of an arrangement and assess whether it is suitable, as reported for 2017/18
       cite: {document: report, section: Private Fostering}
     - id: steering-group-reviews-audit-actions
       body: domestic-abuse-steering-group
@@ -2658,12 +2670,12 @@ governance:
 
   checklists:
     representative:
-      name: What a member of the Board should be able to do
-      note: reported
+      name: Requirements for a Board member
+      note: as described in the annual report
       cite: {document: report, section: Membership}
       tests:
         - id: holds-a-strategic-role
-          ask: "Does the person hold a strategic role in the organisation's safeguarding?"
+          ask: Does the person have a strategic safeguarding role in their organisation?
           when: holds-a-strategic-role
           cite: {document: report, section: Membership}
         - id: speaks-with-authority
@@ -2681,7 +2693,7 @@ governance:
 
   procedures:
     section-11-audit:
-      name: The section 11 audit with a day of moderation, as reported
+      name: The section 11 audit and moderation day, as described in the annual report
       cite:
         - {document: report, section: Serious Case Review improvement plan}
         - {document: report, section: Section 11 Audits}
@@ -2691,27 +2703,27 @@ governance:
           do: present the plan
           holder: quality-assurance
           leads-to: [carried-forward]
-          note: reported; the model of Greater Manchester
+          note: the report says that this follows the Greater Manchester model
           cite: {document: report, section: Serious Case Review improvement plan}
         - id: carried-forward
           name: Changes are carried forward
           do: show that the changes are in place
           holder: board-partners
           clocks: [section-11-return]
-          note: reported
+          note: as described in the annual report
           cite: {document: report, section: Serious Case Review improvement plan}
       acts:
         plan-presented:
           name: An agency presents its plan
           repeats: true
           enters: presentation
-          note: reported
+          note: as described in the annual report
           cite: {document: report, section: Serious Case Review improvement plan}
         section-11-moderation-held:
           name: The panel moderates the plans
           expects: [plan-presented]
           enters: carried-forward
-          note: reported
+          note: as described in the annual report
           cite:
             - {document: report, section: Serious Case Review improvement plan}
             - {document: report, section: Section 11 Audits}
@@ -2719,28 +2731,28 @@ governance:
           name: A change is asked of an agency
           after: [section-11-moderation-held]
           repeats: true
-          note: reported
+          note: as described in the annual report
           cite: {document: report, section: Serious Case Review improvement plan}
         section-11-changes-shown:
           name: The agencies show that the changes are in place
           after: [section-11-moderation-held]
           closes: completed
-          note: reported
+          note: as described in the annual report
           cite: {document: report, section: Serious Case Review improvement plan}
 
   boards:
     safeguarding-children-board:
       name: the Stockport Safeguarding Children Board
       gap: memoranda-not-held
-      note: reported; memoranda with the four others were reviewed
+      note: the report says that its memoranda with the other four boards were reviewed
       cite:
         - {document: report, section: Membership}
         - {document: report, section: Evaluation of the Effectiveness of the SSCB}
-    childrens-trust: {name: the Children's Trust, gap: memoranda-not-held, note: reported, cite: {document: report, section: Membership}}
+    childrens-trust: {name: the Children's Trust, gap: memoranda-not-held, note: as described in the annual report, cite: {document: report, section: Membership}}
     health-and-wellbeing-board:
       name: the Health and Wellbeing Board
       gap: memoranda-not-held
-      note: reported; there was work left to do in shaping its work
+      note: the report says that more needed to be done to influence this board's work
       cite:
         - {document: report, section: Membership}
         - {document: report, section: Evaluation of the Effectiveness of the SSCB}
@@ -2748,14 +2760,14 @@ governance:
       name: the Safer Stockport Partnership
       leads-on: [domestic-abuse]
       gap: memoranda-not-held
-      note: reported; it reports on domestic abuse to the Board
+      note: the report says that it updates the Board on domestic abuse
       cite:
         - {document: report, section: Children exposed to Domestic abuse}
         - {document: report, section: Membership}
     safeguarding-adults-board:
       name: the Safeguarding Adult Board
       gap: memoranda-not-held
-      note: reported; one chair for both boards
+      note: the report says that both boards have the same chair
       cite:
         - {document: report, section: Membership}
         - {document: report, section: Role of the Stockport Safeguarding Children Board (SSCB)}
@@ -2765,31 +2777,31 @@ governance:
       level: partnership
       of: the partners
       by: [independent-chair]
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Evaluation of the Effectiveness of the SSCB}
     - id: inspection
       level: partnership
       of: the Board
       by: [ofsted]
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Evaluation of the Effectiveness of the SSCB}
     - id: scrutiny-group
       level: partnership
       of: the annual report
       by: [scrutiny-group]
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Membership}
     - id: front-line-visits
       level: operational
-      of: practice at the front line
+      of: front-line practice
       by: [board-partners]
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Section 11 Audits}
     - id: multi-agency-audit
       level: operational
       of: practice
       by: [quality-assurance]
-      note: reported not to be where the Board wanted it
+      note: the report says that this fell short of the Board's expectations
       cite: {document: report, section: Quality Assurance Sub Group}
 
   # What the section 11 audit looked for: three.
@@ -2797,13 +2809,13 @@ governance:
     culture-of-safeguarding:
       name: A culture of safeguarding children
       set: section-11
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Section 11 Audits}
-    safe-organisation: {name: A safe organisation, set: section-11, note: reported, cite: {document: report, section: Section 11 Audits}}
+    safe-organisation: {name: A safe organisation, set: section-11, note: as described in the annual report, cite: {document: report, section: Section 11 Audits}}
     voice:
-      name: "The voice of the child, of staff and of the community"
+      name: The voice of the child, staff and the community
       set: section-11
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Section 11 Audits}
 
   reports:
@@ -2813,7 +2825,7 @@ governance:
       contents: [work-and-effectiveness, achievements-and-challenges]
       recipients: [chief-executive, leader-of-the-council, police-and-crime-commissioner, health-and-wellbeing-board, scrutiny-group, public]
       clocks: [yearly-report]
-      note: reported
+      note: as described in the annual report
       cite:
         - {document: report, section: The Role of Stockport Safeguarding Children Board's Annual Report}
         - {document: report, section: Membership}
@@ -2822,60 +2834,61 @@ governance:
       by: complex-safeguarding
       recipients: [partnership, safeguarding-adults-board]
       clocks: [complex-safeguarding-report]
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Complex Safeguarding Sub Group}
     domestic-abuse-update:
       name: Update on domestic abuse
       by: domestic-abuse-steering-group
       recipients: [partnership]
       clocks: [domestic-abuse-update]
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Domestic violence and abuse}
     private-fostering-report:
       name: Annual report on private fostering
       by: private-fostering
       recipients: [partnership]
       clocks: [private-fostering-report]
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Private Fostering}
     child-death-report:
       name: Annual report of the Child Death Overview Panel
       by: cdop
       recipients: [partnership]
       clocks: [child-death-report]
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Child Death Overview Panel}
 
   sources-of-assurance:
     data-set:
-      name: "The data set, made narrower in the year"
-      note: reported
+      name: The data set, which was reduced during the year
+      note: as described in the annual report
       cite:
         - {document: report, section: Evaluation of the Effectiveness of the SSCB}
         - {document: report, section: Quality Assurance Sub Group}
-    multi-agency-audit: {name: Audits by several agencies, note: reported, cite: {document: report, section: Quality Assurance Sub Group}}
+    multi-agency-audit: {name: Multi-agency audits, note: as described in the annual report, cite: {document: report, section: Quality Assurance Sub Group}}
     single-agency-audit:
-      name: Audits by single agencies
-      note: reported
+      name: Single-agency audits
+      note: as described in the annual report
       cite:
         - {document: report, section: Quality Assurance Sub Group}
         - {document: report, section: Evaluation of the Effectiveness of the SSCB}
-    section-11: {name: The section 11 audit, note: reported, cite: {document: report, section: Section 11 Audits}}
-    front-line-visits: {name: Visits to the front line, note: reported, cite: {document: report, section: Section 11 Audits}}
+    section-11: {name: The section 11 audit, note: as described in the annual report, cite: {document: report, section: Section 11 Audits}}
+    front-line-visits: {name: Visits to front-line services, note: as described in the annual report, cite: {document: report, section: Section 11 Audits}}
 
   submissions:
     data:
       name: Data for the data set
       by: [board-partners]
       gap: when-data-is-due
-      note: "to the Quality Assurance group; reported; asked for, and supplied by the local authority only"
+      note: >-
+        the report says that the Quality Assurance group asked for this data, but only the local authority supplied it
       cite: {document: report, section: Quality Assurance Sub Group}
   audits:
     year:
       name: Audits that the Quality Assurance sub-group followed in the year
       by: quality-assurance
       topics: [domestic-abuse, front-door-domestic-abuse, children-on-a-protection-plan]
-      note: reported; one was led by the police
+      note: the report says that the police led one of these audits
       cite:
         - {document: report, section: Quality Assurance Sub Group}
         - {document: report, section: Children subject to a child protection plan}
@@ -2883,7 +2896,7 @@ governance:
       name: Audits of agencies under section 11
       by: quality-assurance
       topics: [culture-of-safeguarding, a-safe-organisation, voice-of-the-child-staff-and-community]
-      note: reported; the main agencies presented their plans on one day of moderation
+      note: the report says that the main agencies presented their plans at a single moderation day
       cite: {document: report, section: Serious Case Review improvement plan}
 
   sunset:
@@ -2891,7 +2904,7 @@ governance:
       what: the three lead partners have to set out the new partnership
       by: 2019-06-30
       gap: when-the-partnership-starts
-      note: reported; June 2019 is given, here its last day
+      note: the report gives June 2019, so the last day of that month is used
       cite:
         - {document: report, section: Role of the Stockport Safeguarding Children Board (SSCB)}
         - {document: report, section: Next steps}
@@ -2899,183 +2912,183 @@ governance:
       what: the functions of the Board stay in place
       by: 2019-09-28
       gap: when-the-partnership-starts
-      note: reported; until September 2019, here the day before the statutory limit
+      note: the report says until September 2019, so the day before the statutory deadline is used
       verified: false
-      because: the report gives the month
+      because: the report gives only the month
       cite:
         - {document: report, section: Role of the Stockport Safeguarding Children Board (SSCB)}
         - {document: report, section: Introduction from the Chair}
   responsibilities:
     shared-responsibility:
-      name: Share the responsibility for what the Board has to do
+      name: Share responsibility for the Board's duties
       of: [board-partners]
       set: roles
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Membership}
     head-of-service-oversees:
-      name: Have strategic oversight of the work of the Board
+      name: Provide strategic oversight of the Board's work
       of: [head-of-safeguarding-and-learning]
       set: roles
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Stockport Safeguarding Children Board}
     business-manager-coordinates:
-      name: Coordinate the work of the Board
+      name: Coordinate the Board's work
       of: [business-manager]
       set: roles
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Stockport Safeguarding Children Board}
     chair-escalates:
-      name: Take new issues up to the leaders of the council, and be held to account for the Board
+      name: Escalate new issues to the council's leaders, and be held to account for the Board
       of: [independent-chair]
       set: roles
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Membership}
     learning-panel-considers:
       name: >-
-        Look at cases for a serious case review or a lesser one, and at serious incidents and deaths of which
-        Ofsted was told
+        Consider cases for a serious case review or a lower-level review, and serious incidents and deaths notified to
+        Ofsted
       of: [learning-and-improvement]
       set: functions
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Learning and Improvement Committee}
     quality-assurance-oversees:
-      name: Oversee audits of several agencies and of single ones, and the action plans of serious case reviews
+      name: Oversee multi-agency and single-agency audits, and serious case review action plans
       of: [quality-assurance]
       set: functions
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Quality Assurance Sub Group}
     complex-safeguarding-oversees:
       name: Oversee the strategy and the work on each area of complex safeguarding
       of: [complex-safeguarding]
       set: functions
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Complex Safeguarding Sub Group}
     early-help-oversees-transitions:
       name: Oversee the work on transitions
       of: [early-help-and-prevention]
       set: functions
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Transitions}
     communication-promotes-awareness:
       name: Promote awareness of safeguarding in Stockport, and engage with the public
       of: [communication]
       set: functions
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Communication Sub Group}
     lessons-passed-on-quickly:
-      name: Bring key messages and what reviews teach to professionals quickly
+      name: Share key messages and learning from reviews with professionals quickly
       of: [communication]
       set: functions
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Communication Sub Group}
     publication-coordinated:
-      name: Coordinate the publication of a serious case review between the agencies
+      name: Coordinate agencies' work on publishing a serious case review
       of: [communication]
       set: functions
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Communication Sub Group}
     honour-based-violence-pathways:
       name: Set out referral pathways, and how to respond to a concern about honour-based violence
       of: [honour-based-violence]
       set: functions
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Complex Safeguarding Sub Group}
     honour-based-violence-specialists:
-      name: See that services are sensitive to culture, and that specialists respond first
+      name: Make sure that services are culturally sensitive, and that specialists respond first
       of: [honour-based-violence]
       set: functions
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Complex Safeguarding Sub Group}
     honour-based-violence-awareness:
       name: Raise awareness in the workforce and communities, and train them
       of: [honour-based-violence]
       set: functions
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Complex Safeguarding Sub Group}
     dashboard-watched:
-      name: Watch a dashboard of children who miss out on education, and solve single cases
+      name: Monitor a dashboard of children who miss out on education, and resolve individual cases
       of: [children-missing-education]
       set: functions
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Children Missing from Education}
     moves-out-of-the-borough-tracked:
-      name: Follow children who move away until they are found elsewhere, on a roll or on that area's list
+      name: Track children who move away until they are found on a school roll or on another area's list
       of: [local-authority]
       set: roles
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Children Missing from Education}
     concern-raised-with-the-massh:
-      name: Tell the MASSH of a child who leaves without a word of where to, where that gives concern
+      name: Inform the MASSH if a child leaves for an unknown destination and this causes concern
       of: [local-authority]
       set: roles
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Children Missing from Education}
     missing-education-policy-renewed:
-      name: Bring the policy on children missing from education up to date with each new guidance
+      name: Update the policy on children missing from education whenever there is new guidance
       of: [local-authority]
       set: roles
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Children Missing from Education}
     home-education-watched:
-      name: Watch arrangements of elective home education closely
+      name: Monitor elective home education arrangements closely
       of: [local-authority]
       set: roles
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Electively Home Educated Children}
     reviewing-officers-linked-to-teams:
-      name: Be linked with a team or a locality, and monitor between reviews
+      name: Work with a linked team or locality, and monitor cases between reviews
       of: [independent-reviewing-officer]
       set: roles
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Looked After Children}
     report-if-you-cannot-come:
-      name: Send a report or an update to a team around the child when not able to come
+      name: Send a report or update to a team around the child meeting if unable to attend
       of: [practitioner]
       set: roles
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Children subject to a child protection plan}
     police-in-strategy-meetings:
       name: Contribute to every strategy discussion
       of: [police]
       set: roles
-      note: reported; that they miss conferences was raised with them
+      note: the report says that missed conferences were raised with the police
       cite: {document: report, section: Children subject to a child protection plan}
     seventeen-in-custody:
-      name: Give a young person of 17 in custody the support that those of 15 and 16 have
+      name: Give young people aged 17 in custody the same support as those aged 15 and 16
       of: [police]
       set: roles
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Appendix B, paragraph: Greater Manchester Police}
     missing-handed-over:
-      name: Hand over from shift to shift who is missing from home
+      name: Pass on details of children missing from home at each shift handover
       of: [police]
       set: roles
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Appendix B, paragraph: Greater Manchester Police}
     daily-life-lived:
-      name: Look at the daily life of children who are too young to speak
+      name: Consider the daily lives of children who are too young to speak
       of: [police]
       set: roles
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Appendix B, paragraph: Greater Manchester Police}
     visits-after-domestic-abuse:
-      name: Visit after each incident of domestic abuse of standard or low risk, day by day
+      name: Make daily follow-up visits after each standard-risk or low-risk domestic abuse incident
       of: [police]
       set: roles
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Appendix B, paragraph: Greater Manchester Police}
     safer-stockport-on-domestic-abuse:
       name: >-
-        Answer strategically for the work on domestic abuse, and report to the Board on what concerns children
+        Take strategic responsibility for domestic abuse work, and report to the Board on issues that affect children
       of: [safer-stockport-partnership]
       set: functions
-      note: reported
+      note: as described in the annual report
       cite: {document: report, section: Children exposed to Domestic abuse}
 
 funding:
   # Appendix C is a statement for one year, not a rule; its lines are the headings.
   pool:
-    says: The board's work is paid for by what its partners contribute.
+    says: Partners' contributions pay for the board's work.
     clock: contribution
     cite: {document: report, section: Finance}
   headings:
@@ -3112,20 +3125,20 @@ funding:
       heading: local-authority-reserves-for-reviews
       for: reviews
       gap: reserve-draw-down
-      note: the report gives what came out of it in the year, and no rule
+      note: the report gives the amount used in the year, but no rule for using the reserve
       cite: {document: report, section: Appendix C}
   recipients:
     independent-chair: {heading: independent-chair-costs, who: independent-chair, says: The independent chair is paid from the fund., cite: {document: report, section: Appendix C}}
-    cdop: {heading: cdop, who: cdop, says: The Child Death Overview Panel is given money from the fund., cite: {document: report, section: Appendix C}}
+    cdop: {heading: cdop, who: cdop, says: The Child Death Overview Panel receives money from the fund., cite: {document: report, section: Appendix C}}
   year-end:
-    says: What becomes of what is left, or lacking, at the end of a year is not said here.
+    says: The report does not say what happens to an underspend or overspend at the end of the year.
     gap: overspend
     cite: {document: report, section: Appendix C}
 
 gaps:
   - id: overspend
     where: funding/year-end
-    says: what becomes of a year that ends over its income, and who makes it up, is not said
+    says: the document does not say what happens to an overspend at the end of the year, or who covers it
     could-be: [carried-forward, made-up-by-contributors, borne-by-one]
     means:
       carried-forward: {overspend: carried-forward}
@@ -3134,96 +3147,104 @@ gaps:
     cite: {document: report, section: Appendix C}
   - id: reserve-draw-down
     where: funding/reserves/local-authority-reserve-for-reviews
-    says: by whose decision the local authority's reserve for reviews is drawn on, and how far, is not said
+    says: >-
+      the report does not say who decides to use the local authority's reserve for reviews, or how much can be used
     could-be: [as-the-local-authority-decides, as-the-board-asks]
     means:
-      as-the-local-authority-decides: {draw-down: when the local authority decides on it}
+      as-the-local-authority-decides: {draw-down: when the local authority decides to use it}
       as-the-board-asks: {draw-down: when the Board asks for it}
     cite: {document: report, section: Appendix C}
   - id: share-of-children
     where: figures/share-of-children
-    says: 62,900 of 285,000 is 22.1 per cent; 21.6 is printed
+    says: 62,900 out of 285,000 is 22.1 per cent, but the report says 21.6
     cite: {document: report, section: Stockport Context}
   - id: number-of-referrals
     where: figures/referrals
-    says: 3,442 referrals are printed in one place, 3,532 in another
+    says: the report gives 3,442 referrals in one place and 3,532 in another
     cite:
       - {document: report, section: Safeguarding Activity overview}
       - {document: report, section: Social Care Involvement with Families}
   - id: referrals-to-assessment
     where: figures/referrals-to-assessment
-    says: 96.8 per cent of 3,532 referrals are 3,419; 3,529 authorised assessments are printed
+    says: 96.8 per cent of 3,532 referrals is 3,419, but the report gives 3,529 authorised assessments
     cite:
       - {document: report, section: Social Care Involvement with Families}
       - {document: report, section: Safeguarding Activity overview}
   - id: enquiries-to-conference
     where: figures/section-47-to-conference
     says: >-
-      84.1 per cent of 1,084 enquiries are said to have led to a conference; 450 children with one are 41.5 per
-      cent of that number
+      the report says that 84.1 per cent of 1,084 enquiries led to a conference, but the 450 children who had a
+      conference are 41.5 per cent of that number
     cite:
       - {document: report, section: Social Care Involvement with Families}
       - {document: report, section: Safeguarding Activity overview}
   - id: plans-by-category
     where: figures/child-protection-plans
-    says: the categories of 2018 add up to 331; 332 is printed as their total
+    says: the categories for 2018 add up to 331, but the report gives a total of 332
     cite: {document: report, section: Children subject to a child protection plan}
   - id: growth-of-plans
     where: figures/growth-of-plans
-    says: from 239 to 332 is 38.9 per cent; 40 per cent is printed in one paragraph and almost 38 in the next
+    says: >-
+      the rise from 239 to 332 is 38.9 per cent, but the report says 40 per cent in one paragraph and almost 38 in the
+      next
     cite: {document: report, section: Children subject to a child protection plan}
   - id: shares-of-plans
     where: figures/share-of-emotional-abuse
-    says: the printed shares of the categories add up to 1.01
+    says: the published proportions for the categories add up to 1.01
     cite: {document: report, section: Safeguarding Activity overview}
   - id: children-of-other-authorities
     where: figures/looked-after-by-other-authorities
-    says: 445, 455 and 457 are printed for the same year in three places
+    says: the report gives 445, 455 and 457 for the same year in three different places
     cite:
       - {document: report, section: Safeguarding Activity overview}
       - {document: report, section: Social Care Involvement with Families}
       - {document: report, section: Looked After Children}
   - id: growth-of-children-of-other-authorities
     where: figures/growth-of-other-authorities-children
-    says: 171 per cent is printed; from 267 to 457 is 71 per cent more
+    says: the report says 171 per cent, but the rise from 267 to 457 is 71 per cent
     cite: {document: report, section: Looked After Children}
   - id: trend-of-missing
     where: figures/missing-from-home
     says: >-
-      slight increases are told; in the table 329 episodes from home fell to 311, and 165 from care to 164
+      the text describes slight increases, but the table shows that episodes missing from home fell from 329 to 311,
+      and episodes missing from care from 165 to 164
     cite: {document: report, section: Children going missing}
   - id: domestic-abuse-row
     where: figures/domestic-abuse-referrals-to-massh
-    says: the row has the same numbers as the totals of looked-after children of those years
+    says: this row has the same numbers as the totals for looked-after children in those years
     cite:
       - {document: report, section: Children exposed to Domestic abuse}
       - {document: report, section: Looked After Children}
   - id: designated-officer-totals
     where: figures/lado-total
     says: >-
-      the consultations are in the total of the first year and not in that of the second; and the overview calls
-      them referrals
+      consultations are included in the first year's total but not the second year's, and the overview calls them
+      referrals
     cite:
       - {document: report, section: Local Authority Designated Officer}
       - {document: report, section: Safeguarding Activity overview}
   - id: areas-of-complex-safeguarding
     where: definitions/areas-of-the-sub-group
-    says: one list of what complex safeguarding is has domestic abuse and missing children in it, the other has not
+    says: >-
+      one list of the types of complex safeguarding includes domestic abuse and missing children, but the other does
+      not
     cite:
       - {document: report, section: Child Sexual Exploitation}
       - {document: report, section: Complex Safeguarding Sub Group}
   - id: areas-of-the-improvement-plan
     where: priorities/improve-assessment
     says: >-
-      the four areas are assessment, plans, quality of meetings and supervision in two places, and assessment,
-      planning, training and supervision in a third
+      two passages give the four areas as assessment, plans, quality of meetings and supervision, but a third gives
+      assessment, planning, training and supervision
     cite:
       - {document: report, section: Introduction from the Chair}
       - {document: report, section: Serious Case Review improvement plan}
       - {document: report, section: Evaluation of the Effectiveness of the SSCB}
   - id: issue-resolution-not-described
     where: escalation/ladders/issue-resolution
-    says: the stages of the Issue Resolution Process, who holds them and their time limits are not described
+    says: >-
+      the report does not describe the stages of the Issue Resolution Process, who is responsible for them or their
+      timescales
     could-be: [issue-resolution-process]
     means:
       issue-resolution-process: needs-rules
@@ -3231,15 +3252,16 @@ gaps:
   - id: quorum
     where: governance/bodies
     says: >-
-      meetings of a sub-group were cancelled because it was not quorate, so that there is a rule; how many, or
-      who, must be there stands in terms of reference that are not held
+      a subgroup's meetings were cancelled for not being quorate, so a quorum exists, but it is set in terms of
+      reference that are not included in libsafeguard
     could-be: [terms-of-reference]
     means:
       terms-of-reference: needs-rules
     cite: {document: report, section: Policy and Practice Sub Group}
   - id: membership
     where: governance/seats
-    says: the members of the Board stand in a picture (Appendix A), those of most sub-groups nowhere
+    says: >-
+      the Board's members are listed only in an image (Appendix A), and the members of most subgroups are not listed
     could-be: [appendix-a, terms-of-reference]
     means:
       appendix-a: needs-rules
@@ -3249,17 +3271,21 @@ gaps:
       - {document: report, section: Membership}
   - id: end-of-the-implementation-group
     where: governance/bodies/implementation
-    says: on which day of 2018 the meeting of the sub-group chairs replaced the Implementation sub-group is not said
+    says: >-
+      the report does not give the date in 2018 when the meeting of subgroup chairs replaced the Implementation
+      subgroup
     could-be: [in-2018]
     cite: {document: report, section: Implementation Sub Group}
   - id: end-of-the-policy-and-practice-group
     where: governance/bodies/policy-and-practice
-    says: when the role of the Policy and Practice sub-group passes to the learning and improvement group is not said
+    says: >-
+      the report does not say when the learning and improvement group takes over the role of the Policy and Practice
+      subgroup
     could-be: [in-2018]
     cite: {document: report, section: Policy and Practice Sub Group}
   - id: one-person-two-seats
     where: governance/one-person-two-seats
-    says: how somebody counts who sits for two members is not said
+    says: the report does not say how to count a person who represents two members
     could-be: [once, twice]
     means:
       once: {counts: once}
@@ -3267,7 +3293,8 @@ gaps:
     cite: {document: report, section: Membership}
   - id: memoranda-not-held
     where: governance/boards
-    says: what each board answers for stands in memoranda of understanding, which are not held
+    says: >-
+      each board's responsibilities are set out in memoranda of understanding, which are not included in libsafeguard
     could-be: [memoranda]
     means:
       memoranda: needs-rules
@@ -3276,35 +3303,37 @@ gaps:
       - {document: report, section: Evaluation of the Effectiveness of the SSCB}
   - id: when-data-is-due
     where: governance/submissions/data
-    says: by when agencies were asked for their data is not told
+    says: the report does not give the due date for agencies' data
     could-be: [quarterly]
     means:
       quarterly: {per: quarter}
     cite: {document: report, section: Quality Assurance Sub Group}
   - id: section-11-cycle
     where: governance/procedures/section-11-audit
-    says: whether the day of moderation comes back every year is not said; agencies were asked back in December 2018
+    says: >-
+      agencies were asked back in December 2018, but the report does not say whether the moderation day is held every
+      year
     could-be: [every-year, every-two-years]
     cite:
       - {document: report, section: Serious Case Review improvement plan}
       - {document: report, section: Section 11 Audits}
   - id: meetings-of-the-sub-groups
     where: governance/bodies
-    says: how often most sub-groups meet is not told
+    says: the report does not say how often most subgroups meet
     could-be: [terms-of-reference]
     means:
       terms-of-reference: needs-rules
     cite: {document: report, section: Structure}
   - id: month-of-the-inspection
     where: governance/scrutiny/inspection
-    says: the report dates the inspection to June and to September 2017
+    says: the report gives both June and September 2017 as the date of the inspection
     could-be: [june-2017, september-2017]
     cite:
       - {document: report, section: Introduction from the Chair}
       - {document: report, section: Evaluation of the Effectiveness of the SSCB}
   - id: classes-of-seats-in-the-groups
     where: governance/seats
-    says: how those who sit in the groups take part, and whether they take part in a decision, is not said
+    says: the report does not say what role members of the groups have, or whether they take part in decisions
     could-be: [core, adviser]
     means:
       core: {class: core}
@@ -3314,7 +3343,7 @@ gaps:
       - {document: report, section: Complex Safeguarding Sub Group}
   - id: when-the-partnership-starts
     where: governance/sunset/board-replaced
-    says: the new partnership is said to be in place by June 2019 in one place, and by September 2019 in two others
+    says: one passage says that the new partnership will be in place by June 2019, but two others say September 2019
     could-be: [june-2019, september-2019]
     means:
       june-2019: {by: 2019-06-30}
@@ -3325,19 +3354,21 @@ gaps:
       - {document: report, section: Introduction from the Chair}
   - id: start-of-the-complex-safeguarding-group
     where: governance/bodies/complex-safeguarding
-    says: on which day of the year the two groups became the sub-group on complex safeguarding is not said
+    says: the report does not give the date when the two groups merged to form the complex safeguarding subgroup
     could-be: [in-2017-18]
     cite: {document: report, section: Child Sexual Exploitation}
   - id: which-children-are-reviewed-yearly
     where: timescales/yearly-review-in-a-permanent-placement
-    says: which of the looked-after children in permanent placements are reviewed once a year, and who decides on it, is not said
+    says: >-
+      the report does not say which looked-after children in permanent placements are reviewed once a year, or who
+      decides this
     could-be: [as-the-reviewing-officer-decides]
     cite: {document: report, section: Looked After Children}
   - id: money-for-quality-assurance
     where: funding/headings/authority-and-training
     says: >-
-      schools, the Education Director and the Adults Board are said to pay for quality assurance; the statement of
-      the year has no line for their money
+      the report says that schools, the Education Director and the Adults Board pay for quality assurance, but the
+      year's financial statement does not show this income
     could-be: [in-another-account, in-another-line]
     cite:
       - {document: report, section: Finance}

@@ -24,14 +24,14 @@ scenarios:
     day: 2019-10-01
     input: {present: [significant-harm]}
     expect: {result: {level: {number: 4}, statute: section-47, assessment: single-assessment}}
-  - name: one line printed under level 3 points to it
+  - name: meeting one level 3 criterion gives level 3
     verb: assess
     day: 2019-10-01
     input:
       present: [increasing-unmet-need]
       absent: [complex-needs, significant-harm, significant-welfare-concern, additional-need, needs-unclear]
     expect: {result: {level: {number: 3}, outcome: decided}}
-  - name: a member of the public telephones
+  - name: a member of the public reports a concern by telephone
     verb: assess
     day: 2019-10-01
     input: {present: [needs-unclear], facts: {reporter: public}}
@@ -49,13 +49,13 @@ scenarios:
     clock: notify-panel
     from: 2019-12-20
     expect: {clocks: [{id: notify-panel, holder: local-authority, due: 2019-12-31}]}
-  - name: fifteen working days from the later of the council and its partners
+  - name: fifteen working days from when both the council and its partners are aware
     verb: due
     clock: rapid-review
     from: 2019-10-07
     events: {partners-aware: 2019-10-09}
     expect: {clocks: [{id: rapid-review, due: 2019-10-30}]}
-  - name: abuse and a death are notified, and bring a rapid review
+  - name: a death involving abuse is notifiable and needs a rapid review
     verb: incident
     input:
       aware: {local-authority: 2019-10-07, partners: 2019-10-07}
@@ -75,14 +75,14 @@ scenarios:
     day: 2019-10-01
     score: 13
     expect: {result: {handling: escalated, to: executive}}
-  - name: a risk of exactly 12 is nowhere in the document
+  - name: the document does not cover a risk score of exactly 12
     verb: risk
     day: 2019-10-01
     score: 12
     expect: {result: {handling: undecided}, undecided: {$some: [{id: risk-score-twelve}]}}
 
   # Partnership Groups
-  - name: who sits in a group can decide for the organisation
+  - name: a subgroup member must be able to make decisions for their organisation
     verb: check
     day: 2019-10-01
     checklist: member-of-a-group
@@ -95,7 +95,7 @@ scenarios:
       id: decisions-1
       events: [{type: implement, at: 2019-11-01, by: early-help-and-prevention, matter: work-programme}]
     expect: {findings: {$some: [{code: decision-out-of-order}]}}
-  - name: which groups report quarterly is left open
+  - name: the document does not say which groups report quarterly
     verb: assurance
     day: 2019-10-01
     input: {id: year-1, from: 2019-10-01, to: 2020-09-30, events: []}
@@ -111,7 +111,7 @@ scenarios:
       parties: [local-authority, health]
       events: [{type: raised, at: 2020-03-02, by: health}]
     expect: {result: {stage: two-agencies, state: open}}
-  - name: after the transition nobody mediates
+  - name: there is no mediator after the transition period
     verb: dispute
     at: 2022-11-20T12:00
     input:
@@ -125,7 +125,7 @@ scenarios:
     expect: {result: {stage: mediation, holder: null}}
 
   # What the document has nothing of
-  - name: carrying an overspend forward has no clause
+  - name: there is no rule on carrying an overspend forward
     verb: fund-statement
     day: 2019-10-01
     year: 2019-20

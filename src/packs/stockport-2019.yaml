@@ -8,7 +8,7 @@ in-force:
   from: 2019-09-29
   to: 2024-12-31
   verified: false
-  because: the document gives no day; these are the statutory outer limits
+  because: the document gives no dates, so the statutory deadlines are used
 # The document says 2019 and no more: unverified, as the first day in force is.
 published: 2019-09-29
 builds-on: [england, greater-manchester]
@@ -20,10 +20,10 @@ sources:
     # From first to last; the first is printed "Forward".
     sections:
       - section: Contents
-        not-a-rule: a list of what follows, which calls the Rapid Review Panel a Rapid Response Panel
+        not-a-rule: a table of contents, which calls the Rapid Review Panel the Rapid Response Panel
       - section: Foreword
         left-out:
-          - {what: the praise of those who work for the partnership, because: it asks nothing of anybody}
+          - {what: praise for the people who work for the partnership, because: it does not set any requirement}
       - National Context
       - section: Local Context
         paragraphs:
@@ -31,11 +31,11 @@ sources:
           - Effective Support - Stockport Early Help Model and Continuum of Need
           - paragraph: What is Stockport Family?
             left-out:
-              - {what: how schools help to design services, because: it tells of work in hand and lays nothing down}
+              - {what: how schools help to design services, because: it describes work in progress and does not set a rule}
           - paragraph: What do we mean by 'prevention and early help' provision?
             left-out:
-              - what: the paragraph on the strategy as it is printed the first time
-                because: it is printed again at once, with the new name of the Children's Trust
+              - what: the first copy of the paragraph on the strategy
+                because: the paragraph is repeated straight afterwards, with the new name of the Children's Trust
       - Arrangements for the Safeguarding Partners to Work Together
       - Statutory Partners as determined in Working Together 2018
       - Aims of the Safeguarding Partnership
@@ -47,7 +47,7 @@ sources:
       - Child Death Overview Panel (CDOP)
       - section: Engaging with Front Line Practice
         left-out:
-          - {what: that the first visits were well received, because: it tells of the year before and asks nothing}
+          - {what: the positive response to the first visits, because: it describes the previous year and does not set any requirement}
       - section: Governance arrangements
         paragraphs:
           - The Executive of the Stockport Safeguarding Children Partnership
@@ -70,24 +70,25 @@ sources:
         paragraphs:
           - paragraph: Alignment with the Adult Safeguarding Board
             left-out:
-              - what: the eighteen months that went into bringing the boards together
-                because: they lie before the arrangements
+              - what: the eighteen months spent bringing the boards together
+                because: this happened before the arrangements began
       - Local Child Safeguarding Practice Reviews
       - section: Reporting Serious Incidents
         left-out:
-          - {what: that the process was reviewed, because: "the pathway that came of it is linked, and not held"}
+          - {what: the review of the process, because: "the document only links to the resulting pathway, which is not included in libsafeguard"}
       - section: Arrangements for Independent Scrutiny
         left-out:
-          - {what: that the board had good lay members, because: what is to become of lay members is a gap}
+          - {what: praise for the board's lay members, because: the future role of lay members is recorded as a gap}
       - How early years settings, schools and other educational establishments will be included
       - section: How any youth custody and residential homes for children will be included
         left-out:
-          - what: that the Youth Offending Service gives a family programme on domestic abuse and buys activities in
-            because: these are services of one agency, for which the arrangements set no rule
+          - what: >-
+              the Youth Offending Service's family programme on domestic abuse, and the activities that it commissions
+            because: these are one agency's services, and the arrangements set no rule for them
         paragraphs:
           - paragraph: Provider Forum
             left-out:
-              - {what: that delegates spend fifteen minutes at each of four tables, because: it describes past meetings}
+              - {what: the format in which delegates spend fifteen minutes at each of four tables, because: it describes past meetings}
       - Escalation and Dispute Resolution
       - Information Sharing and Hosting Arrangements
       - How the Arrangements will be Funded
@@ -97,46 +98,48 @@ sources:
     title: Child Concern Continuum (Levels of Need)
     by: Stockport Safeguarding Children Partnership
     verified: false
-    because: the arrangements link to it; its text was not available to the project
+    because: the arrangements link to this document, but its text was not available
   panel-guidance:
     title: Child Safeguarding Practice Review Panel, guidance for safeguarding partners
     by: Child Safeguarding Practice Review Panel
   temporary-relaxation:
     title: Temporary relaxation of the time limits for reviews from 30 March 2020
-    note: national; what was relaxed, and from when, was read in agreeing public pages; its own wording was not
+    note: >-
+      the scope and start date of this national change come from public web pages that agree with each other, and have
+      not been checked against the original notice
   children-act-1989:
     title: Children Act 1989
     law: true
     url: https://www.legislation.gov.uk/ukpga/1989/41
 status:
-  reading: the project's own reading of the published text
+  reading: libsafeguard's own interpretation of the published text
 
 contacts:
   massh-telephone:
     name: the Multi-Agency Safeguarding and Support Hub (MASSH)
-    for: members of the public who worry about a child
+    for: members of the public who are concerned about a child
     # The document gives no hours: outside those of an office the council's main number is surer.
     concerns: office-hours
     telephone: 0161 217 6028
-    note: as printed in 2019
+    note: as published in 2019
     cite: {document: arrangements, section: How to report a concern about a child, paragraph: Members of the public}
   massh-form:
     name: the Multi-Agency Safeguarding and Support Hub (MASSH)
-    for: professionals, once the level of need is decided
+    for: professionals, once they have decided the level of need
     url: https://www.stockport.gov.uk/contacting-the-massh
-    note: as printed in 2019
+    note: as published in 2019
     cite: {document: arrangements, section: How to report a concern about a child, paragraph: Professionals}
   police-emergency:
     name: the police
-    for: anybody, where a child is in danger right now
+    for: anyone, if a child is in immediate danger
     telephone: "999"
-    note: as printed in 2019
+    note: as published in 2019
     cite: {document: arrangements, section: How to report a concern about a child, paragraph: Members of the public}
 
 not-shown:
   threshold-document:
     name: The Child Concern Continuum (Levels of Need)
-    says: a linked document; the four levels are printed as a summary of it
+    says: the arrangements link to this document and summarise its four levels
     cite:
       - document: arrangements
         section: Local Context
@@ -144,66 +147,66 @@ not-shown:
       - {document: arrangements, section: How to report a concern about a child, paragraph: Professionals}
   early-help-strategy:
     name: The Prevention and Early Help Strategy
-    says: a linked document; its aims are in the text
+    says: the arrangements link to this document and describe its aims
     cite:
       document: arrangements
       section: Local Context
       paragraph: What do we mean by 'prevention and early help' provision?
   child-protection-plan-chart:
     name: The chart of child protection plans
-    says: a picture; the report for 2017/18 prints its shares
+    says: this is an image, but the 2017/18 annual report gives the same proportions
     cite: {document: arrangements, section: Local Context, paragraph: Safeguarding for Young People}
   picture-of-a-childhood-in-stockport:
     name: What it is like to be a child in Stockport
-    says: listed in the contents; a page of pictures
+    says: this page is listed in the contents but contains only images
     cite: {document: arrangements, section: Local Context, paragraph: Safeguarding for Young People}
   quality-assurance-model:
-    name: The picture of the quality assurance model
-    says: a picture; its three elements are in the text
+    name: The diagram of the quality assurance model
+    says: this is an image, but the text describes its three elements
     cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
   structure:
-    name: The chart of governance
-    says: a picture; the groups and whom they report to are in the text
+    name: The governance structure chart
+    says: this is an image, but the text describes the groups and who they report to
     cite: {document: arrangements, section: Governance arrangements}
   boards:
     name: The chart of the strategic boards
-    says: a picture; what each board answers for is in the text
+    says: this is an image, but the text describes each board's responsibilities
     cite: {document: arrangements, section: Working with Other Strategic Boards in Stockport}
   memorandum-of-the-boards:
     name: The Memorandum of Understanding between the boards
-    says: described; its wording is not in the document
+    says: the document describes it but does not include its wording
     cite: {document: arrangements, section: Working with Other Strategic Boards in Stockport}
   statement-of-commitment:
-    name: The Statement of Commitment in its form of 2019
-    says: said to be on the partnership's site
+    name: The 2019 version of the Statement of Commitment
+    says: the document says that it is on the partnership's website
     cite: {document: arrangements, section: Governance arrangements, paragraph: Quality Assurance and Scrutiny Partnership}
   policies-and-training:
-    name: The policies of several agencies and the training offer
-    says: linked pages
+    name: The multi-agency policies and the training offer
+    says: the document only links to these pages
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
   pathway-for-serious-incidents:
     name: The revised pathway for serious incidents
-    says: said to be on the partnership's site
+    says: the document says that it is on the partnership's website
     cite: {document: arrangements, section: Reporting Serious Incidents}
   standards-board-memorandum:
     name: The memorandum with the Greater Manchester Standards Board
-    says: it was still to be made
+    says: it had not yet been drawn up
     cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
   information-sharing-procedures:
     name: The Greater Manchester Information Sharing Procedures
-    says: named as the framework; not in the document
+    says: the document names these procedures as the framework but does not include them
     cite: {document: arrangements, section: Information Sharing and Hosting Arrangements}
   ideals-of-learning:
-    name: The ideals of the style of learning
-    says: announced; nothing follows in the text
+    name: The ideals for the style of learning
+    says: the document mentions these ideals but does not list them
     cite: {document: arrangements, section: Governance arrangements, paragraph: Training and Development}
 
 definitions:
   safeguarding-partners:
     name: Safeguarding partners
     says: >-
-      the local authority, the chief officer of police and the clinical commissioning group, who lead in the place
-      of the board and have a duty to make arrangements with the relevant agencies, under the guidance of 2018
+      the local authority, the chief officer of police and the clinical commissioning group. Under the 2018 guidance,
+      they take over the lead from the board and must make arrangements with the relevant agencies
     cite: {document: arrangements, section: National Context}
   partners-of-stockport:
     name: The three partners of Stockport
@@ -212,33 +215,35 @@ definitions:
   transition-period:
     name: Transition period
     says: >-
-      the first one to two years of the arrangements. The independent chair stays during it, to add scrutiny and to
-      mediate in disputes
+      the first one to two years of the arrangements. The independent chair stays in post during this period to
+      provide extra scrutiny and to mediate in disputes
     note: The document gives no end date. Counted from 29 September 2019, it ends between 28 September 2020 and 28 September 2021.
     cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
   national-panel:
     name: National Child Safeguarding Practice Review Panel
     says: >-
-      it takes serious case reviews over, and commissions and publishes reviews of cases that are complex or of
-      national importance; the local partners still review what they think has lessons in it
+      the panel that takes over responsibility for serious case reviews. It commissions and publishes reviews of
+      complex or nationally important cases. Local partners still review cases that they think they can learn from
     cite: {document: arrangements, section: National Context}
   safeguarding:
     name: Safeguarding
     says: >-
-      in Stockport prevention and the promotion of the welfare of all children too, besides the protection of
-      those who are vulnerable
+      in Stockport, this covers prevention and promoting the welfare of all children, as well as protecting vulnerable
+      children
     cite: {document: arrangements, section: Aims of the Safeguarding Partnership}
   safeguarding-partnership:
     name: Safeguarding Partnership
     says: >-
-      all agencies, statutory, voluntary and of a faith, that support, work with or commission services for
-      children, each as far as it takes part
+      all statutory, voluntary and faith agencies that support children, work with them or commission services for
+      them, to the extent that each takes part
     cite:
       - {document: arrangements, section: Foreword}
       - {document: arrangements, section: Arrangements for the Safeguarding Partners to Work Together}
   prevention-and-early-help:
     name: Prevention and early help
-    says: as the national guidance of 2018 and the Child Concern Continuum have it, whose thresholds decide on targeted support
+    says: >-
+      these terms follow the 2018 national guidance and the Child Concern Continuum. The continuum's thresholds are
+      used to decide on targeted support
     cite:
       document: arrangements
       section: Local Context
@@ -246,119 +251,125 @@ definitions:
   stockport-family:
     name: Stockport Family
     says: >-
-      those who work with children and families, together in one place and with restorative practice, since
-      April 2016
+      the service that has brought together staff who work with children and families since April 2016. They are based
+      in one place and use restorative practice
     cite: {document: arrangements, section: Local Context, paragraph: "What is Stockport Family?"}
   massh:
     name: MASSH (front door)
     says: >-
-      the Multi-Agency Safeguarding and Support Hub: the one way in for the whole borough, where needs are found
-      out early
+      the Multi-Agency Safeguarding and Support Hub, which is the borough's single point of access and identifies
+      needs early
     cite:
       - {document: arrangements, section: Local Context, paragraph: Effective Support - Stockport Early Help Model and Continuum of Need}
       - {document: arrangements, section: How to report a concern about a child}
   early-help-assessment:
     name: Early Help Assessment (EHA)
-    says: the assessment that ties prevention and early help to more specialist services
+    says: the assessment that links prevention and early help with more specialist services
     cite: {document: arrangements, section: Local Context, paragraph: Effective Support - Stockport Early Help Model and Continuum of Need}
   team-around-the-school:
     name: Team around the School (TAS)
-    says: with the assessment, the way in which effective support is given
+    says: the approach used, together with the early help assessment, to provide effective support
     cite: {document: arrangements, section: Local Context, paragraph: Effective Support - Stockport Early Help Model and Continuum of Need}
   lead-practitioner:
     name: Lead practitioner
-    says: who coordinates services around the needs of a child and family
+    says: the practitioner who coordinates services around the needs of a child and family
     cite: {document: arrangements, section: Local Context, paragraph: Effective Support - Stockport Early Help Model and Continuum of Need}
   identification-responding-triangulation:
     name: The three elements of quality assurance
     says: >-
-      identification, by evidence in numbers and in words; responding, by learning and improvement; triangulation,
-      with children, practice at the front line and the wider partnership
+      identification (using quantitative and qualitative evidence), responding (through learning and improvement) and
+      triangulation (with children, front-line practice and the wider partnership)
     cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
   complex-safeguarding:
     name: Complex safeguarding
     says: >-
-      exploitation and abuse to which both the children's and the adults' services respond together, under a joint
-      strategy for 2018 to 2020; the document lists no kinds of it
+      exploitation and abuse that children's and adults' services respond to together, under a joint strategy for 2018
+      to 2020. The document does not list the types
     cite: {document: arrangements, section: Governance arrangements, paragraph: Complex Safeguarding}
   children-in-care-council:
     name: Children in Care Council
-    says: a forum for every young person in the council's care, and for those in Stockport in the care of another authority
+    says: >-
+      a forum for all young people in the council's care, and for young people in Stockport who are in the care of
+      another local authority
     cite: {document: arrangements, section: Engaging with Children and Young People (Triangulation)}
   youth-partnership:
     name: Youth Partnership
-    says: a forum of those from 11 to 21 who live, work or learn in the borough, a critical friend of the authority
+    says: >-
+      a forum for young people aged 11 to 21 who live, work or study in the borough. It gives the local authority
+      constructive challenge
     cite: {document: arrangements, section: Engaging with Children and Young People (Triangulation)}
   says-forum:
     name: Stockport Action Youth Speakers (SAYS)
-    says: a forum of young disabled people
+    says: a group where young disabled people can give their views
     cite: {document: arrangements, section: Engaging with Children and Young People (Triangulation)}
   care-leavers-forum:
     name: Care Leavers Forum
-    says: a forum of young people who are leaving care
+    says: a forum for young people who are leaving care
     cite: {document: arrangements, section: Engaging with Children and Young People (Triangulation)}
   practice-week:
     name: Practice week
-    says: a week that the leads of services spend at the front line, watching practice
+    says: a week that service leads spend observing front-line practice
     cite: {document: arrangements, section: Engaging with Front Line Practice}
   child-death-overview-panel:
     name: Child Death Overview Panel
-    says: the one panel of Stockport, Trafford and Tameside, which the Health and Wellbeing Board now answers for
+    says: >-
+      the joint panel for Stockport, Trafford and Tameside. The Health and Wellbeing Board is now responsible for it
     cite: {document: arrangements, section: Child Death Overview Panel (CDOP)}
   safeguarding-learning-hub:
     name: Safeguarding Learning Hub
-    says: events in each locality for staff of several agencies; proposed, and to be worked out in the first year
+    says: proposed multi-agency events for staff in each locality. The details are to be developed in the first year
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: Safeguarding Learning Hub}
   standards-board:
     name: Greater Manchester Standards Board
     says: >-
-      it scrutinises the arrangements of the ten areas, with a chair of its own, a children's advocate and members
-      from each safeguarding partner and each area
+      the board that scrutinises the arrangements of the ten areas. It has its own chair, a children's advocate and
+      members from each safeguarding partner and each area
     cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
   senior-adviser-for-safeguarding-in-education:
     name: Senior Advisor for Safeguarding in Education (SASE)
     says: >-
-      who trains, supports and challenges schools and colleges: templates, newsletters, visits, induction of heads,
-      safer recruitment, and the audits under sections 175 and 157 and of the Prevent duty
+      the adviser who trains, supports and challenges schools and colleges. The role covers templates, newsletters,
+      visits, head teacher induction, safer recruitment, section 175 and 157 audits and Prevent duty audits
     cite: {document: arrangements, section: "How early years settings, schools and other educational establishments will be included"}
   secure-facilities:
     name: Youth custody
     says: >-
-      there is none in the area; the partnership expects to be told of safeguarding issues in secure facilities
-      where Stockport's children are
+      there are no youth custody facilities in the area. The partnership expects to be informed of safeguarding issues
+      in secure facilities where Stockport children are placed
     cite: {document: arrangements, section: How any youth custody and residential homes for children will be included}
   provider-forum:
     name: Provider Forum
     says: >-
-      the former Residential Homes Forum, with independent fostering agencies, for information and support about
-      missing children and sexual exploitation among others
+      the former Residential Homes Forum, which now includes independent fostering agencies. It offers information and
+      support on subjects such as missing children and sexual exploitation
     cite: {document: arrangements, section: How any youth custody and residential homes for children will be included, paragraph: Provider Forum}
   stockport-family-partnership:
     name: Stockport Family Partnership
-    says: the board that was the Children's Trust, with whose ambition the early help strategy agrees
+    says: the board that used to be the Children's Trust. The early help strategy is in line with its ambition
     cite: {document: arrangements, section: Local Context, paragraph: "What do we mean by 'prevention and early help' provision?"}
   healthy-young-minds-forum:
     name: The forum of Healthy Young Minds
-    says: a forum of the young people who use that service, which runs it; there is an NHS Youth Forum too
+    says: >-
+      a forum that Healthy Young Minds runs for the young people who use its service. There is also an NHS Youth Forum
     cite: {document: arrangements, section: Engaging with Children and Young People (Triangulation)}
   forums-beyond-the-borough:
     name: Forums beyond the borough
     says: >-
-      the Greater Manchester Youth Combined Authority and the U.K. Youth Parliament, open to members of the
+      the Greater Manchester Youth Combined Authority and the U.K. Youth Parliament. Both are open to members of the
       two forums that the participation officer supports
     cite: {document: arrangements, section: Engaging with Children and Young People (Triangulation)}
   youth-offending-service:
     name: Youth Offending Service
     says: >-
-      the service for youth justice and targeted youth support, a part of Stockport Family, with staff in the
-      complex safeguarding team, the missing hub, social care, schools and services for mental health and
-      special needs
+      the part of Stockport Family that provides youth justice services and targeted youth support. It has staff in
+      the complex safeguarding team, the missing hub, social care, schools, mental health services and special needs
+      services
     cite: {document: arrangements, section: How any youth custody and residential homes for children will be included}
   relevant-agency:
     name: Relevant agency
     says: >-
-      one that the three partners agreed on, for the wider events and at a senior level in the groups;
-      education settings all are
+      an agency that the three partners have agreed should take part in wider events and, at a senior level, in the
+      subgroups. All education settings are relevant agencies
     cite:
       - {document: arrangements, section: Wider Partnership Engagement, paragraph: Relevant Agencies}
       - {document: arrangements, section: "How early years settings, schools and other educational establishments will be included"}
@@ -370,7 +381,7 @@ priorities:
     cite: {document: arrangements, section: Working with Other Strategic Boards in Stockport, paragraph: Alignment with the Adult Safeguarding Board}
   transitions:
     name: Transitions
-    says: young people who pass to adulthood and to services for adults
+    says: young people moving into adulthood and adult services
     set: shared-with-the-adults-board
     cite:
       - {document: arrangements, section: Working with Other Strategic Boards in Stockport, paragraph: Alignment with the Adult Safeguarding Board}
@@ -389,19 +400,21 @@ priorities:
 
 commitments:
   children-first:
-    name: Children come first, families are helped to look after themselves, and services see each family as unique
+    name: Children come first, families are helped to support themselves, and services treat each family as unique
     set: foreword
     cite: {document: arrangements, section: Foreword}
   challenge-one-another:
-    name: Partners challenge one another to do better and to learn
+    name: Partners challenge each other to improve and learn
     set: foreword
     cite: {document: arrangements, section: Foreword}
   help-early:
-    name: Help is offered as early as can be, so that families need no further services
+    name: Help is offered as early as possible, so that families do not need further services
     set: foreword
     cite: {document: arrangements, section: Foreword}
   early-help-strategy-aims:
-    name: The early help strategy says what early help is, its principles, how it is given and how its effect is measured
+    name: >-
+      The early help strategy defines early help and sets out its principles, how it is provided and how its impact is
+      measured
     set: early-help
     cite: {document: arrangements, section: Local Context, paragraph: "What do we mean by 'prevention and early help' provision?"}
   children-at-the-heart:
@@ -409,11 +422,11 @@ commitments:
     set: principles
     cite: {document: arrangements, section: Statutory Partners as determined in Working Together 2018}
   better-outcomes:
-    name: The arrangements are there for better outcomes, and success is measured by them
+    name: The arrangements exist to improve outcomes, and outcomes are the measure of their success
     set: principles
     cite: {document: arrangements, section: Statutory Partners as determined in Working Together 2018}
   each-partner-answers:
-    name: Each agency answers for its own safeguarding, and the partnership holds each to account for it
+    name: Each agency is responsible for its own safeguarding work, and the partnership holds it to account
     set: principles
     cite: {document: arrangements, section: Statutory Partners as determined in Working Together 2018}
   policies-and-people:
@@ -421,7 +434,7 @@ commitments:
     set: principles
     cite: {document: arrangements, section: Statutory Partners as determined in Working Together 2018}
   better-lives:
-    name: Agencies together improve children's lives and chances, and keep them from harm
+    name: Agencies work together to improve children's lives and opportunities, and to protect them from harm
     set: principles
     cite: {document: arrangements, section: Statutory Partners as determined in Working Together 2018}
   agree-policies:
@@ -433,35 +446,35 @@ commitments:
     set: aims
     cite: {document: arrangements, section: Aims of the Safeguarding Partnership}
   set-indicators:
-    name: Set objectives and indicators of performance
+    name: Set objectives and performance indicators
     set: aims
     cite: {document: arrangements, section: Aims of the Safeguarding Partnership}
   working-relationships:
-    name: Encourage working relationships that rest on trust
+    name: Encourage working relationships based on trust
     set: aims
     cite: {document: arrangements, section: Aims of the Safeguarding Partnership}
   agree-thresholds:
-    name: See that agencies agree about definitions and thresholds
+    name: Make sure that agencies agree on definitions and thresholds
     set: aims
     cite: {document: arrangements, section: Aims of the Safeguarding Partnership}
   learn-from-experience-and-research:
-    name: Improve ways of working by what experience and research show, and act on lessons
+    name: Use experience and research to improve ways of working, and act on the lessons learned
     set: aims
     cite: {document: arrangements, section: Aims of the Safeguarding Partnership}
   review-cases:
-    name: Review cases of children who died, or in some circumstances were seriously harmed
+    name: Review cases where a child has died or, in some circumstances, has been seriously harmed
     set: aims
     cite: {document: arrangements, section: Aims of the Safeguarding Partnership}
   train-together:
-    name: Improve child protection by training of several agencies
+    name: Improve child protection through multi-agency training
     set: aims
     cite: {document: arrangements, section: Aims of the Safeguarding Partnership}
   raise-awareness:
-    name: Make the wider community aware that children need safeguarding
+    name: Raise the wider community's awareness of the need to safeguard children
     set: aims
     cite: {document: arrangements, section: Aims of the Safeguarding Partnership}
   vision:
-    name: People in Stockport live safely, in health and, where they can, independently
+    name: People in Stockport are safe, healthy and, where possible, independent
     set: vision
     cite: {document: arrangements, section: "Our Partnership Vision for the Children, Families and Communities of Stockport"}
   be-excellent: {name: Be excellent, set: values, cite: {document: arrangements, section: Our Values that Underpin the Vision}}
@@ -471,20 +484,22 @@ commitments:
   respect-everyone: {name: Respect and value everyone, set: values, cite: {document: arrangements, section: Our Values that Underpin the Vision}}
   be-kind: {name: Be kind and work together, set: values, cite: {document: arrangements, section: Our Values that Underpin the Vision}}
   ask-how-the-child-is-heard:
-    name: Relevant agencies are asked how they hear children and families, and for new ways of gathering what they say
+    name: >-
+      Relevant agencies are asked how they listen to children and families, and to suggest new ways to gather their
+      views
     set: engagement
     cite: {document: arrangements, section: Engaging with Children and Young People (Triangulation)}
   families-in-learning-reviews:
-    name: Families take part in learning reviews and events where that fits
+    name: Families take part in learning reviews and events where appropriate
     set: engagement
     cite: {document: arrangements, section: Engaging with Children and Young People (Triangulation)}
   participation-team:
-    name: The participation team supports the work and advises on the forums that there are
+    name: The participation team supports the work and advises on existing forums
     set: engagement
     cite: {document: arrangements, section: Engaging with Children and Young People (Triangulation)}
   complex-safeguarding-vision:
     name: >-
-      Services for children and for adults answer complex safeguarding together, raise awareness and train staff and
+      Children's and adults' services respond to complex safeguarding together, raise awareness and train staff and
       communities
     set: complex-safeguarding
     cite: {document: arrangements, section: Governance arrangements, paragraph: Complex Safeguarding}
@@ -493,19 +508,19 @@ commitments:
     set: training
     cite: {document: arrangements, section: Governance arrangements, paragraph: Training and Development}
   offer-policies:
-    name: Policies of several agencies that set the standard of practice
+    name: Multi-agency policies that set practice standards
     set: offer
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
   offer-tools:
-    name: Assessment tools that help to decide
+    name: Assessment tools that support decisions
     set: offer
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
   offer-training:
-    name: Training of several agencies, from the core to the specialist
+    name: Multi-agency training, from core to specialist courses
     set: offer
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
   offer-learning:
-    name: What audits, case reviews and training taught
+    name: Learning from audits, case reviews and training
     set: offer
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
   memorandum-between-the-partners:
@@ -513,11 +528,15 @@ commitments:
     set: agreements
     cite: {document: arrangements, section: Information Sharing and Hosting Arrangements}
   information-agreement-brought-up-to-date:
-    name: The information sharing agreement and papers like it are brought up to date, with an agreement on the transfer of data
+    name: >-
+      The information sharing agreement and similar documents are updated, and there is an agreement on transferring
+      data
     set: agreements
     cite: {document: arrangements, section: Information Sharing and Hosting Arrangements}
   alerted-about-secure-facilities:
-    name: The partnership expects to be alerted to what touches safeguarding in secure facilities where children of Stockport are
+    name: >-
+      The partnership expects to be alerted to safeguarding issues in secure facilities where Stockport children are
+      placed
     set: custody
     cite: {document: arrangements, section: How any youth custody and residential homes for children will be included}
   signed-for-the-partners:
@@ -526,77 +545,74 @@ commitments:
     cite: {document: arrangements, section: Foreword}
   a-chance-for-greater-manchester:
     name: >-
-      The police take the duty as a chance to review safeguarding in all ten areas of Greater Manchester, for
-      effect, efficiency and consistency
+      The police see the duty as an opportunity to make safeguarding more effective, efficient and consistent by
+      reviewing it in all ten areas of Greater Manchester
     set: foreword
     cite: {document: arrangements, section: Foreword}
   early-help-strategy-as-framework:
-    name: The early help strategy frames the work of all key partners, and services are commissioned by it
+    name: >-
+      The early help strategy is the framework for all key partners' work, and guides the commissioning of services
     set: early-help
     cite: {document: arrangements, section: Local Context, paragraph: "What do we mean by 'prevention and early help' provision?"}
   build-on-forums:
-    name: What is new builds on the forums that children have, and does not double them
+    name: New work builds on existing forums for children and does not duplicate them
     set: engagement
     cite: {document: arrangements, section: Engaging with Children and Young People (Triangulation)}
   responses-identified:
-    name: Answers are found to national and local developments, to audits and to challenge
+    name: The partnership decides how to respond to national and local developments, audits and challenge
     set: responding
     cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
   training-of-several-agencies-coordinated:
-    name: Training of several agencies is coordinated, and adds to what staff have in their own
+    name: Multi-agency training is coordinated, and adds to the training that staff get in their own agency
     set: responding
     cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
   agencies-kept-abreast:
-    name: Agencies are told of what changes in safeguarding, and of chances to learn and improve
+    name: Agencies are informed about changes in safeguarding and about opportunities to learn and improve
     set: responding
     cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
   framework-kept-effective:
-    name: The Learning and Improvement Framework is watched and kept effective
+    name: The Learning and Improvement Framework is monitored so that it stays effective
     set: responding
     cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
   visits-to-strange-agencies:
-    name: Members visit agencies that they do not know, and follow what serious case reviews taught
+    name: Members visit agencies that are new to them, and follow up learning from serious case reviews
     set: visits
     cite: {document: arrangements, section: Engaging with Front Line Practice}
   priorities-with-greater-manchester:
     name: >-
-      Priorities and joint answers are looked for with the Greater Manchester Standards Board and Children's
-      Board
+      The partnership looks for priorities and joint responses with the Greater Manchester Standards Board and
+      Children's Board
     set: region
     cite: {document: arrangements, section: Governance arrangements, paragraph: Safeguarding Children Executive}
   joint-groups-change:
     name: >-
-      The joint groups change as their work is done and passes to the other groups, and as priorities are
-      reviewed
+      The joint groups change as priorities are reviewed, and as their work is completed and handed to the other
+      groups
     set: joint-groups
     cite: {document: arrangements, section: Governance arrangements, paragraph: Joint Partnership Working Groups}
   families-in-learning-events:
-    name: Wherever possible, events tell of the effect on children and families, and of what they say
+    name: Wherever possible, events cover the impact on children and families, and their views
     set: learning-events
     cite: {document: arrangements, section: Wider Partnership Engagement}
   learning-events-on-key-developments:
-    name: Events bring what is new in the arrangements to staff at the front line
+    name: Events keep front-line staff up to date with developments in the arrangements
     set: learning-events
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: Safeguarding Learning Hub}
   everybodys-business:
-    name: >-
-      Safeguarding is everybody's business: the principle under the memorandum of the boards
+    name: The memorandum between the boards is based on the principle that safeguarding is everybody's business
     set: boards
     cite: {document: arrangements, section: Working with Other Strategic Boards in Stockport}
   chairs-of-boards-meet:
-    name: >-
-      A meeting of the chairs of the boards is proposed, so that they hear of one another and their programmes
-      fit
+    name: A meeting of the boards' chairs is proposed, so that they can share updates and align their work programmes
     set: boards
     cite: {document: arrangements, section: Working with Other Strategic Boards in Stockport}
   one-strategy-with-the-adults-board:
     name: >-
-      The two safeguarding boards share a strategy with a joint work plan, and the ambition to safeguard at
-      every age
+      The two safeguarding boards share a strategy, a joint work plan and an ambition to safeguard people of all ages
     set: adults-board
     cite: {document: arrangements, section: Working with Other Strategic Boards in Stockport, paragraph: Alignment with the Adult Safeguarding Board}
   adults-board-reviewed:
-    name: The Adults Board is to be reviewed in the light of the change on the children's side
+    name: The Adults Board is to be reviewed following the changes to the arrangements for children
     set: adults-board
     cite: {document: arrangements, section: Working with Other Strategic Boards in Stockport, paragraph: Alignment with the Adult Safeguarding Board}
   schools-at-wider-events:
@@ -605,41 +621,41 @@ commitments:
     cite: {document: arrangements, section: "How early years settings, schools and other educational establishments will be included"}
   young-people-diverted:
     name: >-
-      Young people at risk are found early and kept out of criminal and civil proceedings, by the strategy of
-      targeted youth support
+      The targeted youth support strategy identifies young people at risk early and diverts them from criminal and
+      civil proceedings
     set: custody
     cite: {document: arrangements, section: How any youth custody and residential homes for children will be included}
   keeps-the-law-on-data:
-    name: Data and intelligence are used as the law has it
+    name: Data and intelligence are used lawfully
     set: information
     cite: {document: arrangements, section: Information Sharing and Hosting Arrangements}
   consistent-information-sharing:
-    name: Work between the boards in 2019 makes information sharing the same for all professionals
+    name: The boards work together in 2019 to make information sharing consistent for all professionals
     set: information
     cite: {document: arrangements, section: Information Sharing and Hosting Arrangements}
   standards-board-has-a-memorandum:
-    name: A memorandum is to be made between the Executive and the Greater Manchester Standards Board
+    name: The Executive and the Greater Manchester Standards Board are to draw up a memorandum
     set: agreements
     cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
 
 figures:
-  children: {name: Children from 0 to 17, unit: children, values: {2019: 62900}, cite: {document: arrangements, section: Local Context, paragraph: Safeguarding for Young People}}
+  children: {name: Children aged 0 to 17, unit: children, values: {2019: 62900}, cite: {document: arrangements, section: Local Context, paragraph: Safeguarding for Young People}}
   initial-child-protection-conferences:
     name: Children subject to an initial child protection conference
     unit: children
     values: {2019: 450}
-    note: the document gives no year; the figures are those of 2017/18
+    note: the document does not give a year, but the figures are for 2017/18
     cite: {document: arrangements, section: Local Context, paragraph: Safeguarding for Young People}
   child-protection-plans:
     {name: Children subject to a child protection plan, unit: children, values: {2019: 332}, cite: {document: arrangements, section: Local Context, paragraph: Safeguarding for Young People}}
   looked-after-by-other-authorities:
-    {name: Looked-after children of other authorities in the area, unit: children, values: {2019: 445}, cite: {document: arrangements, section: Local Context, paragraph: Safeguarding for Young People}}
+    {name: Looked-after children placed in the area by other local authorities, unit: children, values: {2019: 445}, cite: {document: arrangements, section: Local Context, paragraph: Safeguarding for Young People}}
   children-in-care:
     {name: Children in care, unit: children, values: {2019: 363}, cite: {document: arrangements, section: Local Context, paragraph: Safeguarding for Young People}}
   referrals:
     {name: Referrals to children's social care, unit: referrals, values: {2019: 3442}, cite: {document: arrangements, section: Local Context, paragraph: Safeguarding for Young People}}
   massh-contacts:
-    {name: Contacts that the MASSH received, unit: contacts, values: {2019: 5908}, cite: {document: arrangements, section: Local Context, paragraph: Safeguarding for Young People}}
+    {name: Contacts received by the MASSH, unit: contacts, values: {2019: 5908}, cite: {document: arrangements, section: Local Context, paragraph: Safeguarding for Young People}}
   social-work-assessments:
     {name: Authorised social work assessments, unit: assessments, values: {2019: 3529}, cite: {document: arrangements, section: Local Context, paragraph: Safeguarding for Young People}}
   children-in-need:
@@ -664,7 +680,7 @@ actors:
   partnership:
     name: the full Stockport Safeguarding Partnership
     also: [full-partnership, sscp]
-    note: the arrangements constitute no meeting of it
+    note: the arrangements do not set up a formal meeting of the full partnership
     cite: {document: arrangements, section: Escalation and Dispute Resolution}
   practice-improvement:
     name: the Practice Improvement Partnership
@@ -689,7 +705,7 @@ actors:
     cite: {document: arrangements, section: Governance arrangements, paragraph: Joint Partnership Working Groups}
   independent-chair:
     name: the independent chair
-    note: kept during a transition of one or two years
+    note: stays in post for a transition period of one or two years
     cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
   standards-board:
     name: the Greater Manchester Standards Board
@@ -710,7 +726,7 @@ actors:
   # Named by no document; somebody may decide that they come in those officers' place.
   officers-of-the-integrated-care-board:
     name: the officers of the integrated care board
-    note: they succeed the officers of the clinical commissioning group if that is decided
+    note: they replace the officers of the clinical commissioning group only if that is decided locally
     cite: {document: arrangements, section: Escalation and Dispute Resolution}
   chief-constable:
     name: the Chief Constable of Greater Manchester Police
@@ -733,7 +749,7 @@ actors:
     cite: {document: arrangements, section: Information Sharing and Hosting Arrangements}
   lay-member:
     name: a lay member
-    note: the arrangements look at whether lay members can join two of the groups
+    note: the arrangements say that lay membership of two of the subgroups is being considered
     cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
   health-and-wellbeing-board:
     name: the Health and Wellbeing Board
@@ -773,90 +789,90 @@ actors:
   # The relevant agencies of the table, and how each takes part.
   stockport-nhs-foundation-trust:
     name: Stockport NHS Foundation Trust
-    note: in sub-groups and at wider partnership events
+    note: takes part in subgroups and wider partnership events
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: Relevant Agencies}
   pennine-care-nhs-foundation-trust:
     name: Pennine Care NHS Foundation Trust
-    note: in sub-groups and at wider partnership events
+    note: takes part in subgroups and wider partnership events
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: Relevant Agencies}
   strategic-housing:
     name: the council's Strategic Housing
-    note: in sub-groups and at wider partnership events
+    note: takes part in subgroups and wider partnership events
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: Relevant Agencies}
   stockport-homes:
     name: Stockport Homes
-    note: in sub-groups and at wider partnership events
+    note: takes part in subgroups and wider partnership events
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: Relevant Agencies}
   probation:
     name: the National Probation Service, North West
     also: [probation-service, national-probation-service]
-    note: in sub-groups and at wider partnership events
+    note: takes part in subgroups and wider partnership events
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: Relevant Agencies}
   community-rehabilitation-company:
     name: the Cheshire and Greater Manchester Community Rehabilitation Service
-    note: in sub-groups and at wider partnership events
+    note: takes part in subgroups and wider partnership events
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: Relevant Agencies}
   safeguarding-children-in-education:
     name: Safeguarding Children in Education
-    note: in sub-groups and at wider partnership events
+    note: takes part in subgroups and wider partnership events
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: Relevant Agencies}
   school:
     name: a school or other education setting
     also: [schools, education-settings]
-    note: in sub-groups and at wider partnership events
+    note: takes part in subgroups and wider partnership events
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: Relevant Agencies}
   voluntary-organisation:
     name: community and voluntary services
     also: [voluntary-sector, charity]
-    note: in sub-groups and at wider partnership events
+    note: takes part in subgroups and wider partnership events
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: Relevant Agencies}
   fire-and-rescue:
     name: Greater Manchester Fire and Rescue
-    note: at wider partnership events
+    note: takes part in wider partnership events
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: Relevant Agencies}
   early-years:
     name: an early years setting
     also: [early-years-settings]
-    note: at wider partnership events
+    note: takes part in wider partnership events
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: Relevant Agencies}
   cafcass:
     name: the Children and Family Court Advisory and Support Service (Cafcass)
-    note: at wider partnership events
+    note: takes part in wider partnership events
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: Relevant Agencies}
   youth-offending-team:
     name: the Youth Offending Service
     also: [youth-offending-service, youth-justice-service]
-    note: in sub-groups and at wider partnership events
+    note: takes part in subgroups and wider partnership events
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: Relevant Agencies}
   general-practice:
     name: a general practice
     also: [general-practitioner, gp]
-    note: at wider partnership events
+    note: takes part in wider partnership events
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: Relevant Agencies}
   nhs-independent-contractor:
     name: an NHS independent contractor (dentist, optometrist, pharmacist)
-    note: at wider partnership events
+    note: takes part in wider partnership events
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: Relevant Agencies}
   priory-group:
     name: The Priory Group
-    note: in sub-groups and at wider partnership events
+    note: takes part in subgroups and wider partnership events
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: Relevant Agencies}
 
 facts:
   good-progress:
-    ask: Does the child make good progress overall with universal services alone?
+    ask: Is the child making good overall progress with universal services alone?
     cite: {document: arrangements, section: How to report a concern about a child, paragraph: Level 1}
   single-need-met-by-universal:
-    ask: Is there one need only, which universal services can meet?
+    ask: Does the child have a single need that universal services can meet?
     cite: {document: arrangements, section: How to report a concern about a child, paragraph: Level 1}
   additional-need:
-    ask: Does the child need targeted support on top of universal services, the family showing signs of struggling?
+    ask: Does the child need targeted support as well as universal services, with signs that the family is struggling?
     cite: {document: arrangements, section: How to report a concern about a child, paragraph: Level 2}
   needs-unclear:
     ask: Are the child's needs unmet or not yet clear?
     cite: {document: arrangements, section: How to report a concern about a child, paragraph: Level 2}
   increasing-unmet-need:
-    ask: Is the extent to which the child's needs go unmet growing?
+    ask: Are the child's unmet needs increasing?
     cite: {document: arrangements, section: How to report a concern about a child, paragraph: Level 3}
   complex-needs:
     ask: Are the child's needs considered complex?
@@ -865,7 +881,7 @@ facts:
     ask: Are there significant concerns for the child's welfare?
     cite: {document: arrangements, section: How to report a concern about a child, paragraph: Level 4}
   significant-harm:
-    ask: Has the child experienced significant harm, and needs protection?
+    ask: Has the child suffered significant harm, and do they need protection?
     cite:
       - {document: arrangements, section: How to report a concern about a child, paragraph: Level 4}
       - {document: children-act-1989, section: section 47}
@@ -873,7 +889,7 @@ facts:
     ask: Is the child in danger right now?
     cite: {document: arrangements, section: How to report a concern about a child, paragraph: Members of the public}
   reporter:
-    ask: Who reports the concern?
+    ask: Who is reporting the concern?
     type: choice
     values: [professional, public, teacher, nurse, police-officer, parent, social-worker]
     cite: {document: arrangements, section: How to report a concern about a child}
@@ -892,19 +908,19 @@ facts:
     cite: {document: arrangements, section: Statutory Partners as determined in Working Together 2018}
   # Of a member of one of the groups.
   senior-representative:
-    ask: Is the person a senior representative of a statutory or a relevant agency?
+    ask: Is the person a senior representative of a statutory or relevant agency?
     cite: {document: arrangements, section: Governance arrangements, paragraph: Partnership Groups}
   decides-for-the-organisation:
-    ask: Is the person in a position to decide on behalf of the organisation?
+    ask: Can the person make decisions on behalf of their organisation?
     cite: {document: arrangements, section: Governance arrangements, paragraph: Partnership Groups}
   # Complex safeguarding and special circumstances, as the arrangements name them. No level rests on them: the
   # printed levels do not speak of them.
   complex-safeguarding-concern:
-    ask: Is there a risk of exploitation or abuse of the kinds that are called complex safeguarding?
+    ask: Is there a risk of exploitation or abuse that comes under complex safeguarding?
     group: complex-safeguarding
     cite: {document: arrangements, section: Governance arrangements, paragraph: Complex Safeguarding}
   child-sexual-exploitation:
-    ask: Is there sexual exploitation of the child, or a risk of it?
+    ask: Is the child being sexually exploited, or at risk of it?
     group: complex-safeguarding
     cite: {document: arrangements, section: How any youth custody and residential homes for children will be included, paragraph: Provider Forum}
   goes-missing:
@@ -912,19 +928,19 @@ facts:
     group: complex-safeguarding
     cite: {document: arrangements, section: How any youth custody and residential homes for children will be included, paragraph: Provider Forum}
   neglect:
-    ask: Is the child neglected?
+    ask: Is the child being neglected?
     group: shared-priorities
     cite: {document: arrangements, section: Working with Other Strategic Boards in Stockport, paragraph: Alignment with the Adult Safeguarding Board}
   domestic-abuse:
-    ask: Is there domestic abuse around the child?
+    ask: Is there domestic abuse in the child's life?
     group: shared-priorities
     cite: {document: arrangements, section: Working with Other Strategic Boards in Stockport, paragraph: Alignment with the Adult Safeguarding Board}
   transition-to-adult-services:
-    ask: Is the young person about to pass to services for adults?
+    ask: Is the young person about to move to adult services?
     group: shared-priorities
     cite: {document: arrangements, section: Governance arrangements, paragraph: Early Help and Prevention}
   looked-after-by-another-authority:
-    ask: Is the child looked after by another authority, and placed in Stockport?
+    ask: Has another local authority placed the child in Stockport as a looked-after child?
     group: special-circumstances
     cite: {document: arrangements, section: How any youth custody and residential homes for children will be included, paragraph: Provider Forum}
   care-leaver:
@@ -944,7 +960,7 @@ facts:
     group: special-circumstances
     cite: {document: arrangements, section: Local Context, paragraph: Safeguarding for Young People}
   unaccompanied-asylum-seeker:
-    ask: Does the child seek asylum without a parent or a carer?
+    ask: Is the child seeking asylum without a parent or carer?
     group: special-circumstances
     cite: {document: arrangements, section: Local Context, paragraph: Safeguarding for Young People}
 
@@ -969,22 +985,23 @@ timescales:
     relaxed:
       - id: covid-2020
         from: 2020-03-30
-        says: the fifteen working days were relaxed nationally; when that ended is not known
+        says: >-
+          the timescale of fifteen working days was relaxed nationally, and the end date of this change is not known
         cite: {document: temporary-relaxation}
         verified: false
-        because: the last day was not read
+        because: the end date has not been checked
     cite: {document: arrangements, section: Reporting Serious Incidents}
     readings:
       - id: panel-guidance
         changes: {starts: notification-sent, met-by: rapid-review-sent}
-        note: ends when the Panel has the findings, not when the review has been undertaken
+        note: the timescale ends when the Panel receives the findings, not when the review is carried out
         cite: {document: panel-guidance}
   dispute-resolution:
     name: Resolution of a disagreement between the partners
     limit: none
     starts: raised
     met-by: [resolved, withdrawn]
-    note: the arrangements give no time for a stage, or for the whole
+    note: the arrangements do not set a timescale for any stage or for the whole process
     cite: {document: arrangements, section: Escalation and Dispute Resolution}
   # Duties that come back. Several are intended or proposed, as each says.
   front-line-visits:
@@ -993,7 +1010,7 @@ timescales:
     starts: arrangements-in-force
     met-by: front-line-visits-held
     holder: executive
-    note: intended; the yearly visits of the former board, begun in 2017/18, are to go on
+    note: the partnership intends to continue the yearly visits that the former board began in 2017/18
     cite: {document: arrangements, section: Engaging with Front Line Practice}
   practice-week:
     name: Practice week
@@ -1001,7 +1018,7 @@ timescales:
     starts: arrangements-in-force
     met-by: practice-week-held
     holder: local-authority
-    note: intended, for the leads of Stockport Family; other agencies are asked to consider it
+    note: this is planned for Stockport Family's service leads, and other agencies are asked to consider it
     cite: {document: arrangements, section: Engaging with Front Line Practice}
   learning-hub-events:
     name: Events of the Safeguarding Learning Hub in the localities
@@ -1010,7 +1027,7 @@ timescales:
     starts: arrangements-in-force
     met-by: learning-hub-event-held
     holder: executive
-    note: at least so many
+    note: this is the minimum number
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: Safeguarding Learning Hub}
   development-day:
     name: Development day of the wider partnership
@@ -1019,7 +1036,7 @@ timescales:
     starts: arrangements-in-force
     met-by: development-day-held
     holder: executive
-    note: to look back and to agree what to attend to
+    note: its purpose is to review progress and agree priorities
     cite:
       - {document: arrangements, section: Governance arrangements, paragraph: The Executive of the Stockport Safeguarding Children Partnership}
       - {document: arrangements, section: Wider Partnership Engagement}
@@ -1030,7 +1047,7 @@ timescales:
     starts: arrangements-in-force
     met-by: mid-year-review-held
     holder: executive
-    note: together with the Safeguarding Adults Board
+    note: held jointly with the Safeguarding Adults Board
     cite:
       - {document: arrangements, section: Governance arrangements, paragraph: The Executive of the Stockport Safeguarding Children Partnership}
       - {document: arrangements, section: Wider Partnership Engagement}
@@ -1040,7 +1057,7 @@ timescales:
     starts: arrangements-in-force
     met-by: mid-year-review-held
     holder: executive
-    note: in the first year, with senior leaders of the wider partnership
+    note: held in the first year, with senior leaders from the wider partnership
     cite: {document: arrangements, section: Wider Partnership Engagement}
   independent-review-of-the-arrangements:
     name: Independent review of the arrangements
@@ -1048,7 +1065,9 @@ timescales:
     starts: arrangements-in-force
     met-by: independent-review-held
     holder: safeguarding-partners
-    note: towards the end of the first year; no day is given, so the end of that year is the limit here
+    note: >-
+      this is due towards the end of the first year, but no date is given, so the end of that year is used as the due
+      date
     cite: {document: arrangements, section: Foreword}
   practice-improvement-report:
     name: Report of the Practice Improvement Partnership to the Executive
@@ -1070,7 +1089,7 @@ timescales:
     starts: arrangements-in-force
     met-by: executive-met
     holder: executive
-    note: proposed as four times a year in one place, taken as quarterly in another
+    note: one passage proposes four meetings a year, and another calls them quarterly
     readings:
       - id: quarterly
         changes: {repeats: {times: 1, per: quarter}}
@@ -1126,7 +1145,7 @@ timescales:
     starts: arrangements-in-force
     met-by: annual-report-published
     holder: safeguarding-partners
-    note: no day is given
+    note: no date is given
     cite: {document: arrangements, section: Annual Report}
   child-death-report:
     name: Annual report of the Child Death Overview Panel to the Executive
@@ -1142,7 +1161,7 @@ timescales:
     starts: arrangements-in-force
     met-by: standards-board-data-scrutinised
     holder: standards-board
-    note: a data set taken from four boards then judged outstanding; it will be
+    note: the data set will be based on those of four boards that were rated outstanding at the time
     cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
   funding-review:
     name: Review of the contributions in the year 2019/20
@@ -1150,7 +1169,7 @@ timescales:
     starts: arrangements-in-force
     met-by: [funding-reviewed, contributions-discussed, contributions-agreed]
     holder: safeguarding-partners
-    note: the document names the year, which ends on that day
+    note: the document gives only the financial year, so the end of that year is used as the due date
     cite: {document: arrangements, section: How the Arrangements will be Funded}
   contribution:
     name: Contribution to the pooled fund
@@ -1216,12 +1235,12 @@ thresholds:
       - id: additional-need
         when: additional-need
         then: {level: 2, assessment: early-help-assessment}
-        note: the second line of the level says "may be", so neither line is a condition of the other; each stands alone
+        note: the second criterion for this level says "may be", so either criterion is enough on its own
         cite: {document: arrangements, section: How to report a concern about a child, paragraph: Level 2}
       - id: needs-unclear
         when: needs-unclear
         then: {level: 2, assessment: early-help-assessment}
-        note: the second line of the level says "may be", so neither line is a condition of the other; each stands alone
+        note: the second criterion for this level says "may be", so either criterion is enough on its own
         cite: {document: arrangements, section: How to report a concern about a child, paragraph: Level 2}
       # The second printed line is met by one need that universal services meet, or by no unmet need;
       # that there is none counts only where both level 2 facts are known to be absent.
@@ -1236,7 +1255,7 @@ thresholds:
     emergency:
       when: immediate-danger
       id: police-999
-      name: ring 999 and ask for the police
+      name: call 999 and ask for the police
       cite: {document: arrangements, section: How to report a concern about a child, paragraph: Members of the public}
     professional:
       id: massh-form
@@ -1248,7 +1267,7 @@ thresholds:
       cite: {document: arrangements, section: How to report a concern about a child, paragraph: Members of the public}
   names:
     single-assessment: A single assessment
-    assessment: An assessment of the need and a plan for support
+    assessment: An assessment of need and a support plan
     early-help-assessment: An Early Help Assessment
     social-worker: a social worker
     lead-professional: a lead professional from one of a range of services, which may be children's social care
@@ -1262,26 +1281,26 @@ reviews:
         when: {all: [abuse-or-neglect-known-or-suspected, {any: [child-died, child-seriously-harmed]}, in-area]}
         then: {by: local-authority, to: [panel], clocks: [notify-panel, rapid-review], rapid-review: true}
         note: >-
-          The notification goes to the Panel; what the rapid review recommends is another paper, which also goes
-          to the Department for Education and Ofsted ("Rapid Review Panel").
+          The notification goes to the Panel. The rapid review's recommendations are a separate document, which also
+          goes to the Department for Education and Ofsted (see "Rapid Review Panel").
         cite: {document: arrangements, section: Reporting Serious Incidents}
       - id: abuse-outside-england
         when: {all: [abuse-or-neglect-known-or-suspected, {any: [child-died, child-seriously-harmed]}, normally-resident-here, outside-england]}
         then: {by: local-authority, to: [panel], clocks: [notify-panel, rapid-review], rapid-review: true}
         note: >-
-          The notification goes to the Panel; what the rapid review recommends is another paper, which also goes
-          to the Department for Education and Ofsted ("Rapid Review Panel").
+          The notification goes to the Panel. The rapid review's recommendations are a separate document, which also
+          goes to the Department for Education and Ofsted (see "Rapid Review Panel").
         cite: {document: arrangements, section: Reporting Serious Incidents}
   steps:
     share-recommendations:
       do: >-
-        Send what the rapid review recommends to the Child Safeguarding Practice Review Panel, the Department for
+        Send the rapid review's recommendations to the Child Safeguarding Practice Review Panel, the Department for
         Education and Ofsted.
       who: the Rapid Review Panel
-      by: once it is held
+      by: after the rapid review
       fits: [abuse-here, abuse-outside-england]
   procedure:
-    name: The life of a review in Stockport
+    name: The review process in Stockport
     cite:
       - {document: arrangements, section: Governance arrangements, paragraph: Rapid Review Panel}
       - {document: arrangements, section: Local Child Safeguarding Practice Reviews}
@@ -1289,7 +1308,7 @@ reviews:
       # The rapid review is timed from two events that come before it.
       - id: awareness
         name: Somebody is aware of an incident
-        do: decide whether the incident meets the criteria; if it does, notify the Panel
+        do: decide whether the incident meets the criteria and, if it does, notify the Panel
         holder: local-authority
         leads-to: [notification, rapid-review, learning-review]
         clocks: [notify-panel, rapid-review]
@@ -1303,7 +1322,9 @@ reviews:
         cite: {document: arrangements, section: Reporting Serious Incidents}
       - id: rapid-review
         name: Rapid review
-        do: "gather the facts, settle what keeps children safe now, look at what could be better, decide what follows, and send it to the Panel, the Department for Education and Ofsted"
+        do: >-
+          gather the facts, agree immediate action to keep children safe, consider improvements, decide the next
+          steps, and send the findings to the Panel, the Department for Education and Ofsted
         holder: rapid-review-panel
         leads-to: [with-the-panel]
         clocks: [rapid-review]
@@ -1311,15 +1332,15 @@ reviews:
         cite: {document: arrangements, section: Governance arrangements, paragraph: Rapid Review Panel}
       - id: learning-and-actions
         name: Learning and actions
-        do: "see that actions are done in time, evidence handed in, and the learning passed on"
+        do: make sure that actions are completed on time, evidence is submitted and learning is shared
         holder: practice-improvement
         leads-to: [moderation]
         clocks: [publish-local-review, report-before-publication]
-        note: it sees to it that actions are done in time, evidence handed in, and learning passed on
+        note: the group makes sure that actions are completed on time, evidence is submitted and learning is shared
         cite: {document: arrangements, section: Local Child Safeguarding Practice Reviews}
       - id: moderation
         name: Moderation of the completed action plan
-        do: moderate the completed action plan, and recommend to the Executive
+        do: moderate the completed action plan and make a recommendation to the Executive
         holder: quality-assurance
         leads-to: [sign-off]
         when: actions-completed
@@ -1328,7 +1349,7 @@ reviews:
           - {document: arrangements, section: Governance arrangements, paragraph: Quality Assurance and Scrutiny Partnership}
       - id: sign-off
         name: Sign-off of the completed action plan
-        do: sign the completed action plan off
+        do: sign off the completed action plan
         holder: executive
         when: action-plan-moderated
         gap: sign-off-of-action-plans
@@ -1339,7 +1360,7 @@ reviews:
         name: The Rapid Review Panel is convened
         after: [notification-sent]
         in: [rapid-review]
-        note: as and when required
+        note: when needed
         cite: {document: arrangements, section: Governance arrangements, paragraph: Rapid Review Panel}
       facts-gathered:
         stage: rapid-review
@@ -1420,7 +1441,9 @@ reviews:
         stage: [local-review, learning-review]
         name: The family takes part
         repeats: true
-        note: where relevant, in learning reviews and events; part of independent scrutiny in practice reviews
+        note: >-
+          families take part in learning reviews and events where relevant, and their involvement in practice reviews
+          is part of independent scrutiny
         cite:
           - {document: arrangements, section: Engaging with Children and Young People (Triangulation)}
           - {document: arrangements, section: Arrangements for Independent Scrutiny}
@@ -1443,7 +1466,7 @@ reviews:
         name: The action plan is agreed
         enters: learning-and-actions
         expects: [improvements-considered]
-        note: the Practice Improvement Partnership oversees it
+        note: the Practice Improvement Partnership oversees the plan
         cite: {document: arrangements, section: Local Child Safeguarding Practice Reviews}
       action-completed:
         stage: learning-and-actions
@@ -1475,32 +1498,32 @@ reviews:
         after: [action-plan-moderated]
         in: [sign-off]
         closes: completed
-        note: the recommendation to the Executive is printed, its decision on it is not
+        note: the document mentions the recommendation to the Executive, but not the Executive's decision
         cite: {document: arrangements, section: Local Child Safeguarding Practice Reviews}
 
 escalation:
   immediate-risk:
-    route: ring 999 and ask for the police
+    route: call 999 and ask for the police
     cite: {document: arrangements, section: How to report a concern about a child, paragraph: Members of the public}
   # The words of the first screen.
   first-screens:
     - id: between-the-three-partners
       fits: began-at-three-partners
       urgency: today
-      headline: Meet today and settle it between you.
+      headline: Meet today and resolve the disagreement.
       steps:
-        - {do: Say what each choice means for children., who: the three partners, by: today}
-        - {do: "Still stuck? Ask your three chief officers.", who: any of you, by: on a day that you set when you meet}
-      why: The three partners have primacy in determining it; where they cannot, it may go up to their chief officers.
+        - {do: Explain how each option would affect children., who: the three partners, by: today}
+        - {do: "If you still disagree, escalate to your three chief officers.", who: any of the partners, by: on a date that you agree at the meeting}
+      why: The three partners have the final say. If they cannot agree, they may escalate to their chief officers.
       cite: {document: arrangements, section: Escalation and Dispute Resolution}
     - id: between-members
       fits: between-partners
-      headline: Meet today and settle it between you.
+      headline: Meet today and resolve the disagreement.
       steps:
-        - {do: Say what each choice means for children., who: those who disagree, by: today}
+        - {do: Explain how each option would affect children., who: the agencies that disagree, by: today}
         - stage
         - next-stage
-      why: The arrangements have these steps for any agencies of the partnership that disagree.
+      why: The arrangements set out these steps for any disagreement between agencies in the partnership.
       cite: {document: arrangements, section: Escalation and Dispute Resolution}
   ladders:
     between-partners:
@@ -1509,7 +1532,7 @@ escalation:
       stages:
         - id: two-agencies
           name: The two agencies meet
-          do: meet, and find a solution that satisfies both
+          do: meet and find a solution that both agencies accept
           holder: parties
           when: {parties: {at-most: 2}}
           leads-to: [full-partnership, three-partners, mediation, chief-officers]
@@ -1522,17 +1545,17 @@ escalation:
           leads-to: [three-partners, mediation, chief-officers]
           clocks: [dispute-resolution]
           gap: full-partnership-not-constituted
-          note: where two agencies do not resolve it, or more agencies are part of it
+          note: used if the two agencies cannot resolve the disagreement, or if more agencies are involved
           cite: {document: arrangements, section: Escalation and Dispute Resolution}
         - id: three-partners
           name: The three statutory partners determine the resolution
-          do: determine how the disagreement is resolved
+          do: decide how to resolve the disagreement
           holder: safeguarding-partners
           # What all three disagree on is theirs to determine; it may go up later.
           first-when: {all: [partners-only, {parties: {at-least: 3}}]}
           leads-to: [mediation, chief-officers]
           clocks: [dispute-resolution]
-          note: where necessary; they have primacy
+          note: used where necessary, because the three partners have the final say
           cite: {document: arrangements, section: Escalation and Dispute Resolution}
         - id: mediation
           name: The independent chair mediates
@@ -1543,13 +1566,13 @@ escalation:
             - {id: independent-chair, from: 2020-09-29, until: 2021-09-28, gap: transition-length}
           leads-to: [chief-officers]
           clocks: [dispute-resolution]
-          note: where a dispute cannot be resolved
+          note: used if a dispute cannot be resolved
           cite:
             - {document: arrangements, section: Escalation and Dispute Resolution}
             - {document: arrangements, section: Arrangements for Independent Scrutiny}
         - id: chief-officers
           name: The chief officers of the statutory partners
-          do: settle it between the statutory partners
+          do: resolve the disagreement between the statutory partners
           # The clinical commissioning group ended on 30 June 2022.
           holder:
             - {id: leader-of-the-council, or: chief-executive-of-the-council}
@@ -1559,8 +1582,9 @@ escalation:
           when: {any: [partners-split, partners-only]}
           clocks: [dispute-resolution]
           note: >-
-            Where the statutory partners disagree among themselves it may have to go here: the Leader or
-            the Chief Executive, the Chair or the Accountable Officer, and the Chief Constable.
+            A disagreement between the statutory partners may need to be escalated to this stage. It involves the
+            council's Leader or Chief Executive, the clinical commissioning group's Chair or Accountable Officer, and
+            the Chief Constable.
           cite: {document: arrangements, section: Escalation and Dispute Resolution}
       acts:
         mediated:
@@ -1584,8 +1608,8 @@ escalation:
       by-reference:
         name: the Greater Manchester Escalation Policy
         says: >-
-          Every agency in Stockport stays under it; it has the principles and the steps, there is to be no
-          difference of substance, and the partnership takes the part that it gives to the board.
+          This policy still applies to every agency in Stockport and sets out the principles and steps. No substantial
+          change is intended, and the partnership takes on the role that the policy gives to the board.
         cite: {document: arrangements, section: Escalation and Dispute Resolution}
 
 governance:
@@ -1596,84 +1620,90 @@ governance:
       meets: [executive-meeting]
       quorum: {gap: quorum}
       gap: chair-of-the-executive
-      note: the body that decides; it holds its members and all relevant partners to account
+      note: the Executive makes the decisions, and holds its members and all relevant partners to account
       cite:
         - {document: arrangements, section: Governance arrangements, paragraph: The Executive of the Stockport Safeguarding Children Partnership}
         - {document: arrangements, section: Governance arrangements, paragraph: Safeguarding Children Executive}
     partnership:
       name: the full Stockport Safeguarding Partnership
-      members: senior leaders of all the agencies of the partnership
+      members: senior leaders from all the agencies in the partnership
       kind: partnership
       meets: [development-day, mid-year-review]
       quorum: {gap: quorum}
       gap: full-partnership-not-constituted
-      note: it comes together at the development day and the mid-year review, but no meeting of it is constituted
+      note: it comes together at the development day and the mid-year review, but has no formal meeting
       cite:
         - {document: arrangements, section: Wider Partnership Engagement}
         - {document: arrangements, section: Escalation and Dispute Resolution}
     practice-improvement:
       name: the Practice Improvement Partnership
-      members: senior representatives of the statutory partners and of the relevant agencies, who can decide for them
+      members: >-
+        senior representatives of the statutory partners and relevant agencies, with authority to make decisions for
+        them
       kind: group
       reports-to: executive
       quorum: {gap: quorum}
       gap: membership-of-the-groups
-      note: a standing group
+      note: a permanent subgroup
       cite:
         - {document: arrangements, section: Governance arrangements, paragraph: Practice Improvement Partnership}
         - {document: arrangements, section: Governance arrangements, paragraph: Accountability and Delegated Authority}
         - {document: arrangements, section: Governance arrangements, paragraph: Partnership Groups}
     quality-assurance:
       name: the Quality Assurance and Scrutiny Partnership
-      members: senior representatives of the statutory partners and of the relevant agencies, who can decide for them
+      members: >-
+        senior representatives of the statutory partners and relevant agencies, with authority to make decisions for
+        them
       kind: group
       reports-to: executive
       quorum: {gap: quorum}
       gap: membership-of-the-groups
-      note: a standing group
+      note: a permanent subgroup
       cite:
         - {document: arrangements, section: Governance arrangements, paragraph: Quality Assurance and Scrutiny Partnership}
         - {document: arrangements, section: Governance arrangements, paragraph: Accountability and Delegated Authority}
         - {document: arrangements, section: Governance arrangements, paragraph: Partnership Groups}
     rapid-review-panel:
       name: the Rapid Review Panel
-      members: senior representatives of the statutory partners and of the relevant agencies, who can decide for them
+      members: >-
+        senior representatives of the statutory partners and relevant agencies, with authority to make decisions for
+        them
       kind: panel
       reports-to: practice-improvement
       quorum: {gap: quorum}
       gap: membership-of-the-groups
-      note: convened as and when required
+      note: meets when needed
       cite: {document: arrangements, section: Governance arrangements, paragraph: Rapid Review Panel}
     complex-safeguarding:
       name: the joint working group on complex safeguarding
-      members: representatives of the children's and of the adults' side of the partnership
+      members: representatives of both the children's and the adults' partnerships
       kind: working-group
       reports-to: executive
       quorum: {gap: quorum}
       gap: membership-of-the-groups
-      note: joint with the Safeguarding Adults Board, to which it reports too
+      note: run jointly with the Safeguarding Adults Board, which it also reports to
       cite:
         - {document: arrangements, section: Governance arrangements, paragraph: Joint Partnership Working Groups}
         - {document: arrangements, section: Governance arrangements, paragraph: Complex Safeguarding}
     early-help-and-prevention:
       name: the joint working group on early help and prevention
-      members: representatives of the children's and of the adults' side of the partnership
+      members: representatives of both the children's and the adults' partnerships
       kind: working-group
       reports-to: executive
       quorum: {gap: quorum}
       gap: membership-of-the-groups
-      note: joint with the Safeguarding Adults Board, to which it reports too
+      note: run jointly with the Safeguarding Adults Board, which it also reports to
       cite:
         - {document: arrangements, section: Governance arrangements, paragraph: Joint Partnership Working Groups}
         - {document: arrangements, section: Governance arrangements, paragraph: Early Help and Prevention}
     training-and-development:
       name: the joint working group on training and development
-      members: representatives of the children's and of the adults' side of the partnership
+      members: representatives of both the children's and the adults' partnerships
       kind: working-group
       reports-to: executive
       quorum: {gap: quorum}
       gap: membership-of-the-groups
-      note: joint with the Safeguarding Adults Board, to which it reports too
+      note: run jointly with the Safeguarding Adults Board, which it also reports to
       cite:
         - {document: arrangements, section: Governance arrangements, paragraph: Joint Partnership Working Groups}
         - {document: arrangements, section: Governance arrangements, paragraph: Training and Development}
@@ -1681,26 +1711,29 @@ governance:
       name: the Providers Forum
       kind: forum
       meets: [providers-forum-meeting]
-      note: residential homes and independent fostering agencies; it informs and supports, and decides nothing
+      note: >-
+        gives information and support to residential homes and independent fostering agencies, and does not make
+        decisions
       cite: {document: arrangements, section: How any youth custody and residential homes for children will be included, paragraph: Provider Forum}
     cdop:
       name: the Child Death Overview Panel of Stockport, Tameside and Trafford
       kind: panel
       reports-to: executive
-      note: the Health and Wellbeing Board answers for overseeing it; it escalates concerns about safeguarding to the Executive
+      note: >-
+        the panel is overseen by the Health and Wellbeing Board, and escalates safeguarding concerns to the Executive
       cite: {document: arrangements, section: Child Death Overview Panel (CDOP)}
     standards-board:
       name: the Greater Manchester Standards Board
       kind: board
       chair: standards-board-chair
       meets: [standards-board-data]
-      note: for the ten areas of Greater Manchester; chaired independently
+      note: covers the ten areas of Greater Manchester and has an independent chair
       cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
     youth-offending-service-board:
       name: the Youth Offending Service Partnership Board
       kind: board
       chair: director-of-childrens-services
-      note: it oversees and governs the services of youth justice in the area
+      note: oversees and governs youth justice services in the area
       cite: {document: arrangements, section: How any youth custody and residential homes for children will be included}
 
   seats:
@@ -1744,7 +1777,9 @@ governance:
       body: executive
       agency: school
       gap: school-representative
-      note: without a class and a number here, because the text and the table differ in both
+      note: >-
+        the type of membership and the number of places are not shown, because the document's text and table disagree
+        on both
       cite:
         - {document: arrangements, section: Governance arrangements, paragraph: The Executive of the Stockport Safeguarding Children Partnership}
         - {document: arrangements, section: Governance arrangements, paragraph: Safeguarding Children Executive}
@@ -1818,8 +1853,8 @@ governance:
       - id: quality-assurance
         register: executive
         note: >-
-          risks to better outcomes that it finds go on the partnership's register whatever their
-          score, and stay until there is progress
+          if the group finds a risk to improving outcomes, the risk goes on the partnership's register whatever its
+          score, and stays there until progress is made
         cite: {document: arrangements, section: Governance arrangements, paragraph: Quality Assurance and Scrutiny Partnership}
     rows:
       - id: under-twelve
@@ -1828,7 +1863,7 @@ governance:
           - {id: twelve-is-kept, when: {score: {at-most: 12}}}
           - {id: twelve-is-escalated, when: {score: {under: 12}}}
         then: {handling: kept}
-        note: a group keeps a register of its own and manages the risk
+        note: the subgroup manages the risk on its own register
         cite: {document: arrangements, section: Governance arrangements, paragraph: Accountability and Delegated Authority}
       - id: over-twelve
         gap: risk-score-twelve
@@ -1836,7 +1871,7 @@ governance:
           - {id: twelve-is-kept, when: {score: {over: 12}}}
           - {id: twelve-is-escalated, when: {score: {at-least: 12}}}
         then: {handling: escalated, to: executive}
-        note: for the partnership's register
+        note: the risk goes on the partnership's register
         cite: {document: arrangements, section: Governance arrangements, paragraph: Accountability and Delegated Authority}
 
   rights:
@@ -1887,7 +1922,7 @@ governance:
       act: agree
       matter: work-plan
       with: [practice-improvement, quality-assurance]
-      note: each its own, at the start of the year
+      note: each subgroup agrees its own plan, at the start of the year
       cite: {document: arrangements, section: Governance arrangements, paragraph: Accountability and Delegated Authority}
     - id: practice-improvement-oversees-action-plan
       body: practice-improvement
@@ -1902,7 +1937,7 @@ governance:
       matter: action-plan
       reserved: true
       after: [practice-improvement-oversees-action-plan]
-      note: once it is completed
+      note: once the plan is completed
       cite:
         - {document: arrangements, section: Local Child Safeguarding Practice Reviews}
         - {document: arrangements, section: Governance arrangements, paragraph: Quality Assurance and Scrutiny Partnership}
@@ -1918,7 +1953,7 @@ governance:
       act: sign-off
       matter: action-plan
       after: [quality-assurance-recommends-action-plan]
-      note: as the document implies; it prints only that the recommendation goes there
+      note: this is implied, as the document only says that the recommendation goes to the Executive
       cite: {document: arrangements, section: Local Child Safeguarding Practice Reviews}
     - id: practice-improvement-oversees-case-reviews
       body: practice-improvement
@@ -1946,7 +1981,7 @@ governance:
       body: quality-assurance
       act: oversee
       matter: audit
-      note: of several agencies and of single ones
+      note: both multi-agency and single-agency audits
       cite: {document: arrangements, section: Governance arrangements, paragraph: Quality Assurance and Scrutiny Partnership}
     - id: quality-assurance-oversees-section-11
       body: quality-assurance
@@ -1994,7 +2029,7 @@ governance:
       body: training-and-development
       act: develop
       matter: training-plan
-      note: after the needs are identified
+      note: after training needs are identified
       cite: {document: arrangements, section: Governance arrangements, paragraph: Training and Development}
     - id: standards-board-scrutinises-arrangements
       body: standards-board
@@ -2010,19 +2045,19 @@ governance:
       body: safeguarding-children-in-education
       act: lead
       matter: section-175-audit
-      note: its senior adviser designs it and puts the answers together
+      note: its senior adviser designs the audit and collates the responses
       cite: {document: arrangements, section: "How early years settings, schools and other educational establishments will be included"}
     - id: executive-develops-arrangements
       body: executive
       act: develop
       matter: arrangements
-      note: with a vision and objectives that are shared
+      note: with a shared vision and objectives
       cite: {document: arrangements, section: Governance arrangements, paragraph: The Executive of the Stockport Safeguarding Children Partnership}
     - id: health-and-wellbeing-board-oversees-child-death-panel
       body: health-and-wellbeing-board
       act: oversee
       matter: child-death-overview-panel
-      note: it answers for the panel's work
+      note: the board is accountable for the panel's work
       cite: {document: arrangements, section: Child Death Overview Panel (CDOP)}
     - id: early-help-implements-work-programme
       body: early-help-and-prevention
@@ -2050,7 +2085,7 @@ governance:
       act: decide
       matter: practice-review
       after: [rapid-review-panel-considers-incident]
-      note: whether a review is held is one of the next steps, which the partners determine in the panel
+      note: the partners decide the next steps at the panel, including whether to hold a review
       cite: {document: arrangements, section: Governance arrangements, paragraph: Rapid Review Panel}
     - id: executive-holds-to-account
       body: executive
@@ -2062,7 +2097,7 @@ governance:
       body: partnership
       act: agree
       matter: thresholds
-      note: one of its aims is that all agencies agree on them
+      note: one of its aims is for all agencies to agree on thresholds
       cite: {document: arrangements, section: Aims of the Safeguarding Partnership}
     - id: independent-author-writes-review
       body: independent-author
@@ -2075,7 +2110,7 @@ governance:
       act: scrutinise
       matter: arrangements
       until: 2020-09-28
-      note: "during the transition of one or two years, beside the Standards Board"
+      note: during the transition period of one or two years, alongside the Standards Board
       cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
     - id: chair-scrutinises-in-the-second-year
       body: independent-chair
@@ -2090,7 +2125,7 @@ governance:
       act: mediate
       matter: dispute
       until: 2020-09-28
-      note: "during the transition of one or two years"
+      note: during the transition period of one or two years
       cite:
         - {document: arrangements, section: Escalation and Dispute Resolution}
         - {document: arrangements, section: Arrangements for Independent Scrutiny}
@@ -2108,13 +2143,13 @@ governance:
       body: partnership
       act: resolve
       matter: dispute
-      note: where two agencies do not settle it, or more are part of it
+      note: if two agencies cannot resolve the dispute, or more agencies are involved
       cite: {document: arrangements, section: Escalation and Dispute Resolution}
     - id: partners-decide-disputes
       body: [safeguarding-partners, executive]
       act: decide
       matter: dispute
-      note: "where necessary; the three partners have primacy"
+      note: where necessary, as the three partners have the final say
       cite: {document: arrangements, section: Escalation and Dispute Resolution}
     - id: partners-publish-annual-report
       body: safeguarding-partners
@@ -2125,13 +2160,13 @@ governance:
       body: [practice-improvement, quality-assurance]
       act: manage
       matter: risk
-      note: "under 12, on a register of their own"
+      note: risks scored under 12, on their own registers
       cite: {document: arrangements, section: Governance arrangements, paragraph: Accountability and Delegated Authority}
     - id: executive-manages-risks
       body: executive
       act: manage
       matter: risk
-      note: "above 12, on the register of the partnership"
+      note: risks scored above 12, on the partnership's register
       cite: {document: arrangements, section: Governance arrangements, paragraph: Accountability and Delegated Authority}
     - id: child-death-panel-escalates
       body: cdop
@@ -2142,7 +2177,7 @@ governance:
 
   checklists:
     representative:
-      name: What the representative of a safeguarding partner is able to do
+      name: Requirements for a safeguarding partner's representative
       cite: {document: arrangements, section: Statutory Partners as determined in Working Together 2018}
       tests:
         - id: speaks-with-authority
@@ -2162,15 +2197,15 @@ governance:
           when: makes-and-reviews-arrangements
           cite: {document: arrangements, section: Statutory Partners as determined in Working Together 2018}
     member-of-a-group:
-      name: Who chairs a group or sits in it
+      name: Requirements for a subgroup's chair and members
       cite: {document: arrangements, section: Governance arrangements, paragraph: Partnership Groups}
       tests:
         - id: senior-representative
-          ask: "Is the person a senior representative of a statutory or a relevant agency?"
+          ask: Is the person a senior representative of a statutory or relevant agency?
           when: senior-representative
           cite: {document: arrangements, section: Governance arrangements, paragraph: Partnership Groups}
         - id: decides-for-the-organisation
-          ask: "Is the person in a position to decide on behalf of the organisation?"
+          ask: Can the person make decisions on behalf of their organisation?
           when: decides-for-the-organisation
           cite: {document: arrangements, section: Governance arrangements, paragraph: Partnership Groups}
 
@@ -2181,14 +2216,14 @@ governance:
       stages:
         - id: actions
           name: The actions are carried out
-          do: "carry out the actions, hand in evidence, and pass the learning on"
+          do: carry out the actions, submit evidence and share the learning
           holder: practice-improvement
           leads-to: [moderation]
-          note: "done in time, with evidence handed in"
+          note: actions must be completed on time, with evidence submitted
           cite: {document: arrangements, section: Local Child Safeguarding Practice Reviews}
         - id: moderation
           name: The completed plan is moderated
-          do: moderate the completed plan, and recommend to the Executive
+          do: moderate the completed plan and make a recommendation to the Executive
           holder: quality-assurance
           leads-to: [sign-off]
           when: actions-completed
@@ -2197,7 +2232,7 @@ governance:
             - {document: arrangements, section: Governance arrangements, paragraph: Quality Assurance and Scrutiny Partnership}
         - id: sign-off
           name: The Executive has the recommendation
-          do: sign the plan off
+          do: sign off the plan
           holder: executive
           leads-to: [re-audit]
           when: recommendation-made
@@ -2205,7 +2240,7 @@ governance:
           cite: {document: arrangements, section: Local Child Safeguarding Practice Reviews}
         - id: re-audit
           name: A re-audit shows what the plan achieved
-          do: show by a re-audit what the plan achieved
+          do: re-audit to check the impact of the plan
           holder: quality-assurance
           when: action-plan-signed-off
           note: built into the scorecard and the audit programme
@@ -2265,7 +2300,7 @@ governance:
           after: [recommendation-made]
           in: [sign-off]
           enters: re-audit
-          note: "the recommendation is printed, the decision on it is not"
+          note: the document mentions the recommendation, but not the decision on it
           cite: {document: arrangements, section: Local Child Safeguarding Practice Reviews}
         re-audited:
           name: A re-audit verifies what the plan achieved
@@ -2274,7 +2309,7 @@ governance:
           closes: completed
           cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
     audit:
-      name: An audit of the yearly programme
+      name: An audit in the yearly programme
       cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
       stages:
         - id: planned
@@ -2287,10 +2322,10 @@ governance:
             - {document: arrangements, section: Governance arrangements, paragraph: Quality Assurance and Scrutiny Partnership}
         - id: conducted
           name: The audit is carried out
-          do: report what it found
+          do: report the findings
           holder: quality-assurance
           leads-to: [actions]
-          note: by several agencies or by a single one
+          note: either multi-agency or single-agency
           cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
         - id: actions
           name: What it found is acted on
@@ -2300,7 +2335,7 @@ governance:
           cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
         - id: re-audit
           name: A re-audit shows what the actions achieved
-          do: show by a re-audit what the actions achieved
+          do: re-audit to check the impact of the actions
           holder: quality-assurance
           cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
       acts:
@@ -2394,14 +2429,14 @@ governance:
     safeguarding-children-executive:
       name: the Safeguarding Children Executive
       scrutinises: [safer-stockport-partnership, safeguarding-adults-board, health-and-wellbeing-board, stockport-family-partnership]
-      note: of the safeguarding arrangements of the other boards
+      note: scrutinises the other boards' safeguarding arrangements
       cite: {document: arrangements, section: Working with Other Strategic Boards in Stockport}
     safeguarding-adults-board:
       name: the Safeguarding Adults Board
       scrutinises: [safeguarding-children-executive, safer-stockport-partnership, health-and-wellbeing-board, stockport-family-partnership]
       note: >-
-        of the safeguarding arrangements of the other boards; it shares four priorities and three
-        working groups with the children's side
+        scrutinises the other boards' safeguarding arrangements, and shares four priorities and three working groups
+        with the children's partnership
       cite:
         - {document: arrangements, section: Working with Other Strategic Boards in Stockport}
         - {document: arrangements, section: Working with Other Strategic Boards in Stockport, paragraph: Alignment with the Adult Safeguarding Board}
@@ -2416,18 +2451,18 @@ governance:
     health-and-wellbeing-board:
       name: the Health and Wellbeing Board
       leads-on: [child-deaths]
-      note: it answers for overseeing the Child Death Overview Panel
+      note: responsible for overseeing the Child Death Overview Panel
       cite:
         - {document: arrangements, section: Child Death Overview Panel (CDOP)}
         - {document: arrangements, section: Working with Other Strategic Boards in Stockport}
     youth-offending-service-board:
       name: the Youth Offending Service Partnership Board
       leads-on: [youth-justice]
-      note: it is told of children in custody
+      note: receives updates on children in custody
       cite: {document: arrangements, section: How any youth custody and residential homes for children will be included}
     greater-manchester-childrens-board:
       name: the Greater Manchester Children's Board
-      note: with it, and with the Standards Board, the partnership looks for priorities and joint answers
+      note: the partnership works with this board and the Standards Board to identify priorities and joint responses
       cite: {document: arrangements, section: Governance arrangements, paragraph: Safeguarding Children Executive}
 
   scrutiny:
@@ -2443,18 +2478,18 @@ governance:
       cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
     - id: independent-chair
       level: partnership
-      of: the arrangements during the transition
+      of: the arrangements during the transition period
       by: [independent-chair]
       cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
     - id: lay-members
       level: partnership
-      of: the work of two groups
+      of: the work of two subgroups
       by: [lay-member]
-      note: whether they can join is still looked at
+      note: it has not yet been decided whether they can join
       cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
     - id: inspection
       level: partnership
-      of: the single partners and joint targeted areas
+      of: individual partners, and the subjects of joint targeted area inspections
       by: [inspectorates]
       cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
     - id: independent-authors
@@ -2474,7 +2509,7 @@ governance:
       cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
     - id: front-line-visits
       level: operational
-      of: practice at the front line
+      of: front-line practice
       by: [executive]
       cite:
         - {document: arrangements, section: Arrangements for Independent Scrutiny}
@@ -2515,12 +2550,12 @@ governance:
       of: relevant-agencies
       cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
     supports-staff-to-take-part:
-      name: Finds staff for the partnership's activities and supports them
+      name: Identifies and supports staff to take part in the partnership's activities
       set: relevant-agencies
       of: relevant-agencies
       cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
     disseminates-policies:
-      name: Sees to it that policies and procedures are known and followed in the organisation
+      name: Makes sure that its staff know and follow the policies and procedures
       set: relevant-agencies
       of: relevant-agencies
       cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
@@ -2530,7 +2565,7 @@ governance:
       of: relevant-agencies
       cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
     reports-difficulties:
-      name: "Reports difficulties, risks and changes of structure or resources"
+      name: Reports difficulties, risks and changes to its structure or resources
       set: relevant-agencies
       of: relevant-agencies
       cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
@@ -2540,21 +2575,24 @@ governance:
       name: Audits by several agencies and by single ones, from the plan of the year
       by: quality-assurance
       clocks: [audit-plan]
-      note: the plan has the methods; findings are reported, completed actions signed off, and a re-audit shows what they achieved
+      note: >-
+        the plan sets out the methods, then findings are reported, completed actions are signed off and a re-audit
+        checks their impact
       cite:
         - {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
         - {document: arrangements, section: Governance arrangements, paragraph: Quality Assurance and Scrutiny Partnership}
     section-11:
       name: Section 11 audits
       by: quality-assurance
-      note: they also look at how well disagreements are escalated
+      note: these audits also look at how well disagreements are escalated
       cite:
         - {document: arrangements, section: Governance arrangements, paragraph: Quality Assurance and Scrutiny Partnership}
         - {document: arrangements, section: Escalation and Dispute Resolution}
     education:
       name: Audits of schools and colleges under sections 175 and 157, and of the Prevent duty
       by: safeguarding-children-in-education
-      note: the Senior Advisor for Safeguarding in Education designs them, sends them out and puts the answers together
+      note: >-
+        the Senior Advisor for Safeguarding in Education designs the audits, sends them out and collates the responses
       cite: {document: arrangements, section: "How early years settings, schools and other educational establishments will be included"}
 
   reports:
@@ -2573,7 +2611,8 @@ governance:
         - feedback-from-children-and-families
       recipients: [public, local-authority, health, police, health-and-wellbeing-board, partnership]
       clocks: [annual-report]
-      note: on the partnership's site, and formally through each statutory partner's own governance
+      note: >-
+        published on the partnership's website, and reported formally through each statutory partner's own governance
       cite: {document: arrangements, section: Annual Report}
     child-death-report:
       name: Annual report of the Child Death Overview Panel
@@ -2599,61 +2638,61 @@ governance:
   sources-of-assurance:
     scorecard:
       name: A scorecard with measures from all partners
-      note: a part of identification
+      note: part of the identification element of quality assurance
       cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
     audits:
-      name: Audits by several agencies and by single ones
-      note: a part of identification
+      name: Multi-agency and single-agency audits
+      note: part of the identification element of quality assurance
       cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
     inspections:
       name: Inspections
-      note: a part of identification
+      note: part of the identification element of quality assurance
       cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
     peer-reviews:
       name: Peer reviews
-      note: a part of identification
+      note: part of the identification element of quality assurance
       cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
     front-line-visits:
       name: Visits to front-line practitioners
-      note: a part of identification
+      note: part of the identification element of quality assurance
       cite:
         - {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
         - {document: arrangements, section: Engaging with Front Line Practice}
     research-and-good-practice:
       name: Research and examples of good practice
-      note: a part of identification
+      note: part of the identification element of quality assurance
       cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
     capacity-and-demand:
       name: "Capacity, demand and effectiveness of services"
-      note: a part of identification; services are commissioned and planned by it
+      note: part of the identification element of quality assurance, and used to commission and plan services
       cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
     voice-of-the-child:
       name: The voice of the child
-      note: a part of identification
+      note: part of the identification element of quality assurance
       cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
     learning-and-development:
       name: Learning and development that meet practitioners' needs
-      note: a part of responding
+      note: part of the responding element of quality assurance
       cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
     policies-and-guidance:
-      name: Policies and practice guidance as they are developed and reviewed
-      note: a part of responding
+      name: Development and review of policies and practice guidance
+      note: part of the responding element of quality assurance
       cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
     children-and-young-people:
-      name: What children and young people say
-      note: a part of triangulation
+      name: The views of children and young people
+      note: part of the triangulation element of quality assurance
       cite:
         - {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
         - {document: arrangements, section: Engaging with Children and Young People (Triangulation)}
     front-line-practice:
-      name: What is seen at the front line
-      note: a part of triangulation
+      name: Observations of front-line practice
+      note: part of the triangulation element of quality assurance
       cite:
         - {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
         - {document: arrangements, section: Engaging with Front Line Practice}
     wider-partnership:
-      name: What the wider partnership says
-      note: a part of triangulation
+      name: The views of the wider partnership
+      note: part of the triangulation element of quality assurance
       cite:
         - {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
         - {document: arrangements, section: Wider Partnership Engagement}
@@ -2663,40 +2702,40 @@ governance:
       name: Management information for the scorecard
       by: [partners, relevant-agencies]
       gap: when-information-is-due
-      note: to the Quality Assurance group
+      note: sent to the Quality Assurance group
       cite:
         - {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
         - {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
 
   information:
     controller:
-      name: Who controls the data
+      name: Data controller
       who: [local-authority]
-      note: on behalf of the partnership; it hosts the business support unit
+      note: the local authority acts on behalf of the partnership and hosts the business support unit
       cite: {document: arrangements, section: Information Sharing and Hosting Arrangements}
     answers-requests:
-      name: Who answers a request for information
+      name: Responsibility for answering information requests
       who: [local-authority, health, police]
       each: true
-      note: "each by itself, and looks at exemptions itself"
+      note: each partner answers separately and considers exemptions for itself
       cite: {document: arrangements, section: Information Sharing and Hosting Arrangements}
     transfer-agreement:
       name: "Agreement on the transfer of data, archives and freedom of information"
       who: [business-support]
       items: [data-transfer-agreement, information-sharing-agreement]
-      note: it will be in place
+      note: the document says that this will be put in place
       cite: {document: arrangements, section: Information Sharing and Hosting Arrangements}
     memorandum:
       name: Memorandum of understanding between the three partners
       who: [local-authority, health, police]
       items: [memorandum-of-understanding]
-      note: it will be developed
+      note: the document says that this will be developed
       cite: {document: arrangements, section: Information Sharing and Hosting Arrangements}
     framework:
       name: The regional framework for sharing information
       who: [safeguarding-partners, relevant-agencies]
       items: [greater-manchester-information-sharing-procedures]
-      note: it lies over all that is agreed locally; not held here
+      note: this framework covers all local agreements, and is not included in libsafeguard
       cite: {document: arrangements, section: Information Sharing and Hosting Arrangements}
 
   sunset:
@@ -2704,7 +2743,7 @@ governance:
       what: the independent chair scrutinises and mediates
       by: 2021-09-28
       gap: transition-length
-      note: one year at least
+      note: for at least one year
       cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
     - id: complex-safeguarding-strategy
       what: the joint strategy on complex safeguarding for 2018 to 2020
@@ -2712,55 +2751,53 @@ governance:
       note: the document gives the year only
       cite: {document: arrangements, section: Governance arrangements, paragraph: Complex Safeguarding}
     - id: contributions-held-level
-      what: contributions stay at their level for 2019/20 and are reviewed in the year
+      what: contributions stay at the same level for 2019/20 and are reviewed during the year
       by: 2020-03-31
       cite: {document: arrangements, section: How the Arrangements will be Funded}
     - id: first-year
-      what: the arrangements run before they are reviewed independently
+      what: the arrangements operate before their independent review
       by: 2020-09-28
       cite: {document: arrangements, section: Foreword}
   responsibilities:
     # Each partner, and the Executive.
     equal-and-joint:
-      name: Be responsible for the arrangements equally and jointly
+      name: Share equal and joint responsibility for the arrangements
       of: [partners]
       set: roles
       cite:
         - {document: arrangements, section: Foreword}
         - {document: arrangements, section: Statutory Partners as determined in Working Together 2018}
     senior-officer-of-each-partner:
-      name: Name a senior officer who answers for full collaboration
+      name: Name a senior officer who is accountable for full collaboration
       of: [partners]
       set: roles
       cite: {document: arrangements, section: Statutory Partners as determined in Working Together 2018}
     executive-reviews-what-works:
       name: >-
-        Look at what works and what has to get better, and settle what is done from what groups, practitioners
-        and families tell
+        Review strengths and areas for improvement, and agree actions based on feedback from subgroups, practitioners
+        and families
       of: [executive]
       set: functions
       cite: {document: arrangements, section: Governance arrangements, paragraph: The Executive of the Stockport Safeguarding Children Partnership}
     executive-holds-to-account:
-      name: Hold one another and all relevant partners to account, which is what it is for first of all
+      name: Hold one another to account, along with all relevant partners, as the Executive's main purpose
       of: [executive]
       set: functions
       cite: {document: arrangements, section: Governance arrangements, paragraph: The Executive of the Stockport Safeguarding Children Partnership}
     executive-finds-emerging-issues:
-      name: Find new and emerging issues of safeguarding
+      name: Identify new and emerging safeguarding issues
       of: [executive]
       set: functions
       cite: {document: arrangements, section: Governance arrangements, paragraph: The Executive of the Stockport Safeguarding Children Partnership}
     executive-ensures-scrutiny:
-      name: >-
-        Make room for robust scrutiny and challenge, and see that the scrutiny of the arrangements is
-        independent
+      name: Enable thorough scrutiny and challenge, and make sure that the arrangements are scrutinised independently
       of: [executive]
       set: functions
       cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
     director-of-public-health-on-the-population:
       name: >-
-        Raise issues from the view of the whole population, tell of changes in the Joint Strategic Needs
-        Assessment, and help to see what national issues mean here
+        Raise issues that affect the whole population, report changes in the Joint Strategic Needs Assessment, and
+        help to assess the local impact of national issues
       of: [director-of-public-health]
       set: roles
       cite: {document: arrangements, section: Governance arrangements, paragraph: The Executive of the Stockport Safeguarding Children Partnership}
@@ -2772,7 +2809,7 @@ governance:
         - {document: arrangements, section: Governance arrangements, paragraph: The Executive of the Stockport Safeguarding Children Partnership}
         - {document: arrangements, section: "How early years settings, schools and other educational establishments will be included"}
     representative-of-schools-advises:
-      name: Advise as a professional, out of the forums of heads
+      name: Give professional advice, drawing on the head teachers' forums
       of: [school-representative]
       set: roles
       cite: {document: arrangements, section: Governance arrangements, paragraph: The Executive of the Stockport Safeguarding Children Partnership}
@@ -2783,32 +2820,32 @@ governance:
       cite: {document: arrangements, section: Governance arrangements, paragraph: The Executive of the Stockport Safeguarding Children Partnership}
     # The groups.
     learning-under-one-framework:
-      name: Work by a framework of learning and improvement, with learning events of several agencies
+      name: Follow a learning and improvement framework that includes multi-agency learning events
       of: [practice-improvement]
       set: functions
       cite: {document: arrangements, section: Governance arrangements, paragraph: Practice Improvement Partnership}
     guidance-communicated:
-      name: Send bulletins for practitioners and seven-minute guides to the whole partnership
+      name: Send practitioner bulletins and seven-minute guides to the whole partnership
       of: [practice-improvement]
       set: functions
       cite: {document: arrangements, section: Governance arrangements, paragraph: Practice Improvement Partnership}
     best-practice-and-learning:
-      name: Find the best practice, and learn from inspections, reviews and research
+      name: Identify best practice, and learn from inspections, reviews and research
       of: [practice-improvement]
       set: functions
       cite: {document: arrangements, section: Governance arrangements, paragraph: Practice Improvement Partnership}
     reviews-feed-workforce-and-standards:
-      name: Bring what reviews teach into the training of the workforce, standards of practice and policies
+      name: Use learning from reviews in workforce training, practice standards and policies
       of: [practice-improvement]
       set: functions
       cite: {document: arrangements, section: Local Child Safeguarding Practice Reviews}
     voice-in-redesign:
-      name: See that what practitioners, children and families say has an influence on how services are changed
+      name: Make sure that the views of practitioners, children and families influence changes to services
       of: [quality-assurance]
       set: functions
       cite: {document: arrangements, section: Governance arrangements, paragraph: Quality Assurance and Scrutiny Partnership}
     joint-groups-deliver-the-plan:
-      name: Help to deliver the joint business plan, with members from the side of children and that of adults
+      name: Help to deliver the joint business plan, with members from both children's and adults' services
       of: [complex-safeguarding, early-help-and-prevention, training-and-development]
       set: functions
       cite: {document: arrangements, section: Governance arrangements, paragraph: Joint Partnership Working Groups}
@@ -2820,34 +2857,32 @@ governance:
       set: functions
       cite: {document: arrangements, section: Governance arrangements, paragraph: Complex Safeguarding}
     adults-who-struggle:
-      name: >-
-        Give a forum that keeps the problems of working-age adults who struggle to live independently from
-        growing
+      name: Provide a forum to stop problems getting worse for working-age adults who struggle to live independently
       of: [early-help-and-prevention]
       set: functions
       cite: {document: arrangements, section: Governance arrangements, paragraph: Early Help and Prevention}
     self-neglect-culture:
-      name: Change the culture about self-neglect in the widest workforce
+      name: Change how the whole workforce thinks about self-neglect
       of: [early-help-and-prevention]
       set: functions
       cite: {document: arrangements, section: Governance arrangements, paragraph: Early Help and Prevention}
     transitions-better:
-      name: Make the passage from services for young people to those for adults better
+      name: Improve the transition from young people's services to adult services
       of: [early-help-and-prevention]
       set: functions
       cite: {document: arrangements, section: Governance arrangements, paragraph: Early Help and Prevention}
     networks:
-      name: Keep networks on transitions, self-neglect and working-age adults who need support
+      name: Maintain networks on transitions, self-neglect and working-age adults who need support
       of: [early-help-and-prevention]
       set: functions
       cite: {document: arrangements, section: Governance arrangements, paragraph: Early Help and Prevention}
     adults-at-risk-pathways:
-      name: Review Multi Agency Adults at Risk for better pathways
+      name: Review Multi Agency Adults at Risk to improve pathways
       of: [early-help-and-prevention]
       set: functions
       cite: {document: arrangements, section: Governance arrangements, paragraph: Early Help and Prevention}
     child-death-panel-escalates:
-      name: Take concerns about the safeguarding of Stockport's children to the Executive, which acts on them
+      name: Escalate safeguarding concerns about Stockport's children to the Executive for action
       of: [cdop]
       set: functions
       cite: {document: arrangements, section: Child Death Overview Panel (CDOP)}
@@ -2858,50 +2893,51 @@ governance:
       set: functions
       cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
     safer-stockport-on-crime:
-      name: Understand crime, disorder, offending and substance misuse in the area, and set out a plan for them
+      name: Understand local crime, disorder, offending and substance misuse, and set out a plan to tackle them
       of: [safer-stockport-partnership]
       set: functions
       cite: {document: arrangements, section: Working with Other Strategic Boards in Stockport}
     stockport-family-on-early-help:
       name: >-
-        See that there are services of early intervention and prevention, and that children are consulted on
+        Make sure that early intervention and prevention services are available, and that children are consulted on
         them
       of: [stockport-family-partnership]
       set: functions
       cite: {document: arrangements, section: Working with Other Strategic Boards in Stockport}
     custody-updates:
-      name: Hear of children in custody
+      name: Receive updates on children in custody
       of: [youth-offending-service-board]
       set: functions
       cite: {document: arrangements, section: How any youth custody and residential homes for children will be included}
     youth-offending-service-board-oversees:
-      name: Oversee and govern the services of youth justice in the area
+      name: Oversee and govern youth justice services in the area
       of: [youth-offending-service-board]
       set: functions
       cite: {document: arrangements, section: How any youth custody and residential homes for children will be included}
     leads-in-schools-trained:
       name: >-
-        Train designated leads in schools at first and again, and tell heads at their induction and their
-        meetings
+        Give initial and refresher training to designated leads in schools, and brief head teachers at their induction
+        and meetings
       of: [safeguarding-children-in-education]
       set: roles
       cite: {document: arrangements, section: "How early years settings, schools and other educational establishments will be included"}
     reviews-change-school-policies:
-      name: Share with schools what reviews teach, and see that policies are changed
+      name: Share learning from reviews with schools, and make sure that policies are updated
       of: [safeguarding-children-in-education]
       set: roles
       cite: {document: arrangements, section: "How early years settings, schools and other educational establishments will be included"}
     business-support-controls-data:
       name: >-
-        Keep archives and answer for data on behalf of the partnership, within the local authority that hosts it
+        Keep archives and take responsibility for data on behalf of the partnership, as part of the host local
+        authority
       of: [business-support]
       set: roles
       cite: {document: arrangements, section: Information Sharing and Hosting Arrangements}
 
 whistleblowing:
   says: >-
-    The whistleblowing policy of the member of staff's own agency is another way to raise a concern, and an
-    important one; the partnership promotes that each agency has one that works.
+    Staff can also raise a concern through their own agency's whistleblowing policy. This is an important route, and
+    the partnership encourages every agency to have an effective policy.
   cite: {document: arrangements, section: Escalation and Dispute Resolution}
 
 funding:
@@ -2919,7 +2955,7 @@ funding:
     local-authority-contribution: {name: Local authority, kind: income, under: contributions, cite: {document: arrangements, section: How the Arrangements will be Funded}}
     serious-case-reviews: {name: Serious case reviews, kind: expenditure, cite: {document: arrangements, section: How the Arrangements will be Funded}}
     quality-assurance-post: {name: Quality assurance post, kind: expenditure, cite: {document: arrangements, section: How the Arrangements will be Funded}}
-    partnership-work: {name: Work of the partnership, kind: expenditure, note: the document names no other heading of expenditure, cite: {document: arrangements, section: How the Arrangements will be Funded}}
+    partnership-work: {name: Work of the partnership, kind: expenditure, note: the document does not name any other expenditure heading, cite: {document: arrangements, section: How the Arrangements will be Funded}}
   contributors:
     health: {name: the clinical commissioning group, heading: health-contribution, cite: {document: arrangements, section: How the Arrangements will be Funded}}
     stockport-nhs-foundation-trust: {name: Stockport NHS Foundation Trust, also: [stockport-ft, stockport-nhs-ft, foundation-trust], heading: health-contribution, cite: {document: arrangements, section: How the Arrangements will be Funded}}
@@ -2929,7 +2965,7 @@ funding:
     adults-board: {name: the Safeguarding Adults Board, also: [adult-board, adult-safeguarding-board], heading: adults-board-contribution, cite: {document: arrangements, section: How the Arrangements will be Funded}}
     local-authority: {name: the local authority, heading: local-authority-contribution, share: largest, note: by far the highest contribution, cite: {document: arrangements, section: How the Arrangements will be Funded}}
   standstill:
-    says: Contributions stay for 2019/20 at the level that they had, and are looked at within that year.
+    says: Contributions stay at their existing level for 2019/20 and are reviewed during that year.
     clocks: funding-review
     ends:
       - {id: financial-year, day: 2020-03-31, cite: {document: arrangements, section: How the Arrangements will be Funded}}
@@ -2944,10 +2980,10 @@ funding:
     quality-assurance-post:
       heading: adults-board-contribution
       for: quality-assurance-post
-      says: the Adults Board's money supports the quality assurance post
+      says: the Adults Board's contribution helps to fund the quality assurance post
       cite: {document: arrangements, section: How the Arrangements will be Funded}
   year-end:
-    says: What is not spent is carried forward; nothing is said of an overspend.
+    says: Any underspend is carried forward. The document does not say what happens to an overspend.
     underspend: carried-forward
     gap: overspend
     cite: {document: arrangements, section: How the Arrangements will be Funded}
@@ -2955,12 +2991,14 @@ funding:
 gaps:
   - id: referrals-or-consultations
     where: figures/designated-officer-referrals
-    says: 216 is printed as referrals to the designated officer; the report for 2017/18 counts the same number as calls for a consultation ahead of a referral
+    says: >-
+      the document gives 216 as the number of referrals to the designated officer, but the 2017/18 report gives it as
+      the number of consultations before a referral
     could-be: [referrals, consultations]
     cite: {document: arrangements, section: Local Context, paragraph: Safeguarding for Young People}
   - id: overspend
     where: funding/year-end
-    says: what becomes of a year that ends over its income, and who makes it up, is not said
+    says: the document does not say what happens to an overspend at the end of the year, or who covers it
     could-be: [carried-forward, made-up-by-contributors, borne-by-one]
     means:
       carried-forward: {overspend: carried-forward}
@@ -2969,19 +3007,19 @@ gaps:
     cite: {document: arrangements, section: How the Arrangements will be Funded}
   - id: level-1-lines
     where: thresholds/universal-services
-    says: whether one of the lines printed under the level is enough, or all of them must hold, is not said
+    says: the document does not say whether a child must meet one or all of the criteria for this level
     could-be: [any-line, every-line]
     cite: {document: arrangements, section: How to report a concern about a child, paragraph: Level 1}
   - id: level-3-lines
     where: thresholds/increasing-concerns
-    says: whether one of the lines printed under the level is enough, or all of them must hold, is not said
+    says: the document does not say whether a child must meet one or all of the criteria for this level
     could-be: [any-line, every-line]
     cite: {document: arrangements, section: How to report a concern about a child, paragraph: Level 3}
   - id: full-partnership-not-constituted
     where: escalation/ladders/between-partners/full-partnership
     says: >-
-      the full partnership is to seek a resolution, but the arrangements constitute no meeting of it; who
-      comes together, and who calls them, is not said
+      the full partnership is expected to seek a resolution, but the arrangements do not set up a meeting of it or say
+      who attends or who calls it
     could-be: [executive, development-day, ad-hoc-meeting]
     means:
       executive: [{where: escalation/ladders/between-partners/full-partnership, then: {holder: executive}}]
@@ -2991,8 +3029,8 @@ gaps:
   - id: transition-length
     where: escalation/ladders/between-partners/mediation
     says: >-
-      the chair is kept, and mediates, during a transition of one to two years; which of the two, and who
-      mediates afterwards, is not said
+      the chair stays in post and mediates for a transition period of one to two years, but the document does not give
+      the exact length or say who mediates afterwards
     could-be: [one-year, two-years]
     means:
       one-year:
@@ -3005,8 +3043,8 @@ gaps:
   - id: officers-of-the-ccg
     where: escalation/ladders/between-partners/chief-officers
     says: >-
-      who takes the place of the Chair and the Accountable Officer of the clinical commissioning group after
-      30 June 2022, when an integrated care board succeeded it, is not said
+      the arrangements do not say who replaces the clinical commissioning group's Chair and Accountable Officer after
+      30 June 2022, when an integrated care board took over
     could-be: [officers-of-the-integrated-care-board]
     means:
       officers-of-the-integrated-care-board: {id: officers-of-the-integrated-care-board, or: null}
@@ -3014,22 +3052,22 @@ gaps:
   - id: sign-off-of-action-plans
     where: reviews/procedure/sign-off
     says: >-
-      the moderated action plan goes to the Executive with a recommendation; that the Executive signs it off,
-      and what follows if it does not, is not said
+      the moderated action plan goes to the Executive with a recommendation, but the document does not say whether the
+      Executive signs it off, or what happens if it does not
     could-be: [executive-signs-off, executive-is-told]
     cite: {document: arrangements, section: Local Child Safeguarding Practice Reviews}
   - id: six-monthly-review
     where: timescales/six-monthly-review
     says: >-
-      whether the six-monthly review of the first year is the same as the mid-year review, or one of two in
-      that year, is not said
+      the document does not say whether the six-monthly review in the first year is the mid-year review, or one of two
+      reviews that year
     could-be: [mid-year-review, every-six-months]
     cite:
       - {document: arrangements, section: Wider Partnership Engagement}
       - {document: arrangements, section: Governance arrangements, paragraph: The Executive of the Stockport Safeguarding Children Partnership}
   - id: quorum
     where: governance/bodies
-    says: how many, or who, must be there for a body to decide is not said
+    says: the document does not say how many members, or which members, must attend for a meeting to be quorate
     could-be: [terms-of-reference]
     means:
       terms-of-reference: needs-rules
@@ -3038,7 +3076,7 @@ gaps:
       - {document: arrangements, section: Governance arrangements, paragraph: Partnership Groups}
   - id: chair-of-the-executive
     where: governance/bodies/executive
-    says: who chairs the Executive is not said
+    says: the document does not say who chairs the Executive
     could-be: [independent-chair, a-statutory-member]
     means:
       independent-chair: {chair: independent-chair}
@@ -3049,8 +3087,8 @@ gaps:
   - id: membership-of-the-groups
     where: governance/bodies
     says: >-
-      the groups have senior representatives of statutory and relevant agencies as chairs and members; who
-      they are is not said
+      the subgroups' chairs and members are senior representatives of statutory and relevant agencies, but the
+      document does not say who they are
     could-be: [terms-of-reference]
     means:
       terms-of-reference: needs-rules
@@ -3058,8 +3096,8 @@ gaps:
   - id: school-representative
     where: governance/seats/school-representative
     says: >-
-      the text has one representative of schools beside the Director of Education among the core members; the
-      table has two head teachers, primary and secondary, among the advisers
+      the text lists one schools representative as a core member alongside the Director of Education, but the table
+      lists two head teachers (primary and secondary) as advisers
     could-be: [one-core-member, two-advisers]
     means:
       one-core-member: {class: core, count: 1}
@@ -3070,7 +3108,7 @@ gaps:
       - {document: arrangements, section: "How early years settings, schools and other educational establishments will be included"}
   - id: lay-members-in-the-groups
     where: governance/seats/lay-member
-    says: whether lay members join the two groups is still to be looked at
+    says: it has not yet been decided whether lay members will join the two subgroups
     could-be: [they-join, they-do-not]
     means:
       they-join: {standing: null}
@@ -3078,7 +3116,7 @@ gaps:
     cite: {document: arrangements, section: Arrangements for Independent Scrutiny}
   - id: one-person-two-seats
     where: governance/one-person-two-seats
-    says: how somebody counts who sits for two partners is not said
+    says: the document does not say how to count a person who represents two partners
     could-be: [once, twice]
     means:
       once: {counts: once}
@@ -3086,12 +3124,14 @@ gaps:
     cite: {document: arrangements, section: Governance arrangements, paragraph: Safeguarding Children Executive}
   - id: risk-score-twelve
     where: governance/risks
-    says: the groups manage risks under 12 and pass on those above 12; what becomes of a risk of exactly 12 is not said
+    says: >-
+      subgroups manage risks scored under 12 and escalate those above 12, but the document does not cover a score of
+      exactly 12
     could-be: [twelve-is-kept, twelve-is-escalated]
     cite: {document: arrangements, section: Governance arrangements, paragraph: Accountability and Delegated Authority}
   - id: risk-scale
     where: governance/risks
-    says: how a risk is scored is not said; there is no scale and no matrix
+    says: the document does not say how to score a risk, and gives no scale or matrix
     could-be: [terms-of-reference]
     means:
       terms-of-reference: needs-rules
@@ -3099,8 +3139,8 @@ gaps:
   - id: executive-meetings
     where: timescales/executive-meeting
     says: >-
-      the Executive is to meet four times a year; whether that means once in each quarter is not said,
-      though another passage calls it quarterly
+      the Executive is to meet four times a year and another passage calls it quarterly, but the document does not say
+      whether it must meet once in each quarter
     could-be: [four-a-year, quarterly]
     means:
       four-a-year: stands
@@ -3110,34 +3150,34 @@ gaps:
   - id: which-groups-report-quarterly
     where: governance/reports
     says: >-
-      the groups under the Executive report quarterly; whether the three joint working groups, which report to
-      the partnership and the adults' board, are among them is not said
+      the Executive's subgroups report quarterly, but the document does not say whether this includes the three joint
+      working groups, which report to the partnership and the adults' board
     could-be: [standing-groups, all-groups]
     cite:
       - {document: arrangements, section: Governance arrangements, paragraph: Accountability and Delegated Authority}
       - {document: arrangements, section: Governance arrangements, paragraph: Joint Partnership Working Groups}
   - id: section-11-cycle
     where: governance/expectations
-    says: how often the section 11 and section 175 audits are held is not said
+    says: the document does not say how often the section 11 and section 175 audits take place
     could-be: [every-year, every-two-years]
     cite:
       - {document: arrangements, section: Governance arrangements, paragraph: Quality Assurance and Scrutiny Partnership}
       - {document: arrangements, section: Arrangements for Independent Scrutiny}
   - id: when-information-is-due
     where: governance/submissions/management-information
-    says: when agencies hand in their information is not said
+    says: the document does not say when agencies must submit their information
     could-be: [quarterly]
     means:
       quarterly: {per: quarter}
     cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
   - id: chairs-of-boards-meeting
     where: governance/boards
-    says: a meeting of the chairs of the boards is proposed; how often it comes together is not said
+    says: the document proposes a meeting of the boards' chairs, but does not say how often it would take place
     could-be: [yearly, quarterly]
     cite: {document: arrangements, section: Working with Other Strategic Boards in Stockport}
   - id: group-meetings
     where: governance/bodies
-    says: how often the standing groups and the joint working groups meet is not said
+    says: the document does not say how often the permanent subgroups and the joint working groups meet
     could-be: [quarterly, terms-of-reference]
     means:
       terms-of-reference: needs-rules
@@ -3146,7 +3186,8 @@ gaps:
       - {document: arrangements, section: Governance arrangements, paragraph: Joint Partnership Working Groups}
   - id: classes-of-seats-in-the-groups
     where: governance/seats
-    says: how those who sit on the Standards Board take part, and whether they take part in a decision, is not said
+    says: >-
+      the document does not say what role members of the Standards Board have, or whether they take part in decisions
     could-be: [core, adviser]
     means:
       core: {class: core}

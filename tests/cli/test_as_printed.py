@@ -159,7 +159,7 @@ class Decisions(Asked):
     def test_the_first_screen_is_of_the_stage_that_it_is_at(self):
         up = {'type': 'escalated', 'to': 'chief-officers'}
         parties = ['police', 'health']
-        self.assertNotIn('Ask your three chief officers', json.dumps(self.dispute(STOCKPORT, parties, up)))
+        self.assertNotIn('escalate to your three chief officers', json.dumps(self.dispute(STOCKPORT, parties, up)))
         self.assertIn('which officer of the police', ' '.join(self.dispute(CHESHIRE, parties, up)['notices']))
 
 
@@ -198,7 +198,7 @@ class Money(Asked):
                 self.assertEqual([text.partition(',')[0] for text in answer['ruled_out']], told)
 
     def test_who_is_given_money_and_what_a_bid_has_to_meet_are_shown(self):
-        for policy, text in ((REPORT, 'The independent chair is paid'), (COMMITMENT, 'low cost or no cost')):
+        for policy, text in ((REPORT, 'The independent chair is paid'), (COMMITMENT, 'low-cost or no-cost')):
             self.assertIn(text, self.said('policy', 'show', '--section', 'money', *policy[2:], policy[1]))
 
 

@@ -214,7 +214,7 @@ class BeforeTheAct(CommandTest):
         asked = ('fund', 'approve', '--policy', 'stockport', '--fund', fund, decision)
         status, out, err = self.run_command(*asked)
         self.assertEqual((status, json.loads(out)['type']), (0, 'decided'))
-        self.assertIn('answered no: Does it look at things from several agencies? (The Stockport LSCB '
+        self.assertIn('answered no: Does the proposal take a multi-agency approach? (The Stockport LSCB '
                       'Statement of Commitment, section 11)', ' '.join(err.split()))
         self.assertEqual([(one['code'], one['args']['test']) for one in self.answer(*asked)['warnings']],
                          [('spending-test-not-met', 'multi-agency-perspective')])

@@ -27,9 +27,9 @@ class ProceedingsTest(CommandTest):
                          {'type': 'escalated', 'at': '2020-03-12'})
         shown = self.show('dispute', matter, '--at', '2020-03-20T12:00')
         lines = shown.splitlines()
-        self.assertTrue(lines[0].startswith('The three safeguarding partners together: determine how'), lines[0])
+        self.assertTrue(lines[0].startswith('The three safeguarding partners together: decide how'), lines[0])
         said = ' '.join(shown.split())
-        self.assertIn('do Determine how the disagreement is resolved. who the three safeguarding partners together '
+        self.assertIn('do Decide how to resolve the disagreement. who the three safeguarding partners together '
                       'when by a day that you agree', said)
         self.assertIn('d-1 stage The three statutory partners determine the resolution, since Thu 12 Mar 2020', said)
         for word in ('The way so far', 'What may come next', 'Clocks', 'Sources'):
@@ -453,7 +453,7 @@ class ProceedingsTest(CommandTest):
                           'stockport', columns=400)
         for words in ('Ladder between-partners', 'Ladder between-practitioners',
                       '  follows         the Greater Manchester Escalation Policy',
-                      'The life of a review in Stockport', 'Events of a review',
+                      'The review process in Stockport', 'Events of a review',
                       'action-plan-signed-off'):
             self.assertIn(words, shown)
         self.assertRegex(' '.join(shown.split()),
