@@ -8,7 +8,7 @@ in-force: {from: 1978-01-01}
 published: 1978-01-01
 sources:
   act: {title: Banking and Financial Dealings Act 1971, published: 1971, url: "https://www.legislation.gov.uk/ukpga/1971/80"}
-  common-law: {title: Common law holidays, note: Christmas Day and Good Friday are no bank holidays of the 1971 Act}
+  common-law: {title: Common law holidays, note: Christmas Day and Good Friday are not bank holidays under the 1971 Act}
   proclamation: {title: Royal proclamations under section 1 of the Banking and Financial Dealings Act 1971}
   list: {title: The government's list of UK bank holidays, url: "https://www.gov.uk/bank-holidays"}
 

@@ -10,13 +10,14 @@ in-force:
   from: 2010-04-01
   to: 2015-03-25
   verified: false
-  because: the guidance is of March 2010, and that of 2015 of March 2015; neither day was read
+  because: >-
+    this guidance was published in March 2010, and the 2015 edition in March 2015. The exact dates have not been checked
 # The guidance is of March 2010; its day was not read.
 published: 2010-04-01
 replaced:
   by: Working Together to Safeguard Children 2013
   from: 2013-04-15
-  because: the edition of 2013 is not held, and its day was not read
+  because: the 2013 edition is not included in libsafeguard, and its start date has not been checked
 builds-on: [england-and-wales, england-duties, england-time-limits]
 sources:
   working-together:
@@ -24,18 +25,18 @@ sources:
     published: 2010-03
     by: HM Government
     verified: false
-    because: its text was not read
+    because: this has not been checked against the document itself
   children-act-2004:
     title: Children Act 2004
     law: true
     url: https://www.legislation.gov.uk/ukpga/2004/31
-    note: its sections 13 to 16, as they stood until the safeguarding partners came
+    note: sections 13 to 16, as in force until safeguarding partners replaced the boards
   board-regulations:
     title: Local Safeguarding Children Boards Regulations 2006 (SI 2006/90)
     law: true
     url: https://www.legislation.gov.uk/uksi/2006/90
     verified: false
-    because: their text was not read
+    because: this has not been checked against the regulations themselves
   children-act-1989:
     title: Children Act 1989
     law: true
@@ -56,29 +57,29 @@ sources:
   attendance:
     title: School attendance regulations
 status:
-  reading: the project's own reading of statutes, regulations and agreeing public pages
+  reading: the project's own reading of statutes, regulations and public web pages that agree with each other
 
 actors:
   # No safeguarding partner of the later law is among these: a board has board partners.
   local-authority:
     name: the local authority
-    note: it establishes the Board
+    note: the local authority sets up the Board
     cite: {document: children-act-2004, section: section 13}
   health:
     name: the health bodies of the area
     also: [primary-care-trust, pct, clinical-commissioning-group, ccg]
-    note: the primary care trust until 31 March 2013, the clinical commissioning group from then on
+    note: the primary care trust until 31 March 2013, then the clinical commissioning group
     verified: false
-    because: the list of board partners was not read
+    because: this has not been checked against the list of board partners
     cite: {document: children-act-2004, section: section 13(3)}
   other-local-authority:
     name: the local authority of the area that a child moved to
-    cite: {document: working-together, section: chapter 5, verified: false, because: read for the later guidance}
+    cite: {document: working-together, section: chapter 5, verified: false, because: this has only been checked for later guidance}
   police:
     name: the police
     also: [chief-officer-of-police]
     verified: false
-    because: the list of board partners was not read
+    because: this has not been checked against the list of board partners
     cite: {document: children-act-2004, section: section 13(3)}
   partnership:
     name: the Local Safeguarding Children Board
@@ -137,10 +138,10 @@ facts:
     cite: {document: board-regulations, section: regulation 5}
   # What the later law asks for. No criterion rests on these yet; a record that has them is read all the same.
   in-area:
-    ask: Did the child die, or was the child harmed, in the area of this local authority?
+    ask: Did the death or harm happen in this local authority's area?
     cite: {document: board-regulations, section: regulation 5}
   normally-resident-here:
-    ask: Does the child normally live in the area of this local authority?
+    ask: Does the child normally live in this local authority's area?
     cite: {document: board-regulations, section: regulation 5}
   outside-england:
     ask: Did it happen outside England? Wales is outside England.
@@ -149,12 +150,13 @@ facts:
     ask: Was the child looked after by a local authority?
     cite: {document: board-regulations, section: regulation 5}
   care-leaver-under-25:
-    ask: Was the person a care leaver who had not reached the age of 25?
+    ask: Was the person a care leaver aged under 25?
     cite: {document: board-regulations, section: regulation 5}
 
 timescales:
   serious-case-review-decision:
-    name: Decision whether there is a serious case review
+    name: Decision on whether to hold a serious case review
+    also: [decision-whether-there-is-a-serious-case-review]
     limit: 1 month
     starts: authority-aware
     met-by: [serious-case-review-decided, criteria-not-met]
@@ -208,22 +210,26 @@ timescales:
     met-by: initial-conference-held
     falls-away-with: [conference-not-required, child-protection-plan-ended, transferred-out]
     holder: local-authority
-    note: counted from the day on which the council was told that a child with a plan has moved there; until it is held the plan stays with the council that made it
+    note: >-
+      counted from the date the council was notified that a child with a plan had moved in. The original council is
+      responsible for the plan until the conference is held
     verified: false
-    because: read for the later guidance, not for this one
+    because: this has been checked for later guidance, but not for this edition
     cite: {document: working-together, section: chapter 5}
   # The same conference, for the council that the child moved away from.
   conference-elsewhere:
-    name: Conference of the council where the child lives now
-    also: [transfer-out-conference, transfer-out]
+    name: Conference in the child's new area
+    also: [transfer-out-conference, transfer-out, conference-of-the-council-where-the-child-lives-now]
     limit: 15 working days
     starts: transferred-out
     met-by: conference-held-elsewhere
     falls-away-with: [child-protection-plan-ended, transferred-in]
     holder: other-local-authority
-    note: counted from the day on which that council was told; until it is held the plan stays with the council that made it
+    note: >-
+      counted from the date that council was notified. The original council is responsible for the plan until the
+      conference is held
     verified: false
-    because: read for the later guidance, not for this one
+    because: this has been checked for later guidance, but not for this edition
     cite: {document: working-together, section: chapter 5}
   core-group:
     name: First core group
@@ -261,7 +267,7 @@ timescales:
     starts: became-looked-after
     met-by: looked-after-first-review-held
     holder: local-authority
-    note: under these regulations from April 2011
+    note: these regulations apply from April 2011
     cite: {document: care-planning, section: regulation 33}
   looked-after-second-review:
     name: Second review of a looked-after child
@@ -271,7 +277,7 @@ timescales:
     starts: looked-after-first-review-held
     met-by: looked-after-second-review-held
     holder: local-authority
-    note: under these regulations from April 2011
+    note: these regulations apply from April 2011
     cite: {document: care-planning, section: regulation 33}
   looked-after-later-review:
     name: Later review of a looked-after child
@@ -305,7 +311,9 @@ timescales:
     falls-away-with: lasting-placement-a-year-old
     holder: local-authority
     repeats: {every: 6 weeks}
-    note: at most six weeks apart in the first year; after it as well, unless the placement is to last until the age of 18
+    note: >-
+      at least every six weeks in the first year. This continues afterwards, unless the placement is intended to last
+      until age 18
     cite: {document: care-planning, section: regulation 28}
   looked-after-visit-in-a-lasting-placement:
     name: Visit to a looked-after child who is placed until the age of 18
@@ -333,7 +341,7 @@ timescales:
     falls-away-with: private-fostering-a-year-old
     holder: local-authority
     repeats: {every: 6 weeks}
-    note: at most six weeks apart, the year being counted from when the authority became aware
+    note: at least every six weeks in the first year, which starts when the local authority becomes aware
     cite: {document: private-fostering}
   private-fostering-visit-later:
     name: Visit to a privately fostered child, after the first year
@@ -342,7 +350,7 @@ timescales:
     met-by: private-fostering-visited
     holder: local-authority
     repeats: {every: 12 weeks}
-    note: at most twelve weeks apart
+    note: at least every twelve weeks
     cite: {document: private-fostering}
   police-protection:
     name: Police protection
@@ -353,8 +361,8 @@ timescales:
     kind: expiry
     holder: police
     note: >-
-      The police may end it sooner: ask them where the child is. From its first hour on the local authority
-      owes enquiries under section 47
+      The police may end it sooner, so ask them where the child is. The local authority must make section 47 enquiries
+      as soon as police protection starts
     cite: {document: children-act-1989, section: section 46}
   emergency-protection-order:
     name: Emergency protection order
@@ -376,8 +384,8 @@ timescales:
       - id: from-the-day-after
         changes: {day-one: next}
         verified: false
-        because: the Act does not say whether the day of the order counts, and no case law was read
-        note: the day after the order is the first of the eight
+        because: the Act does not say whether the day of the order counts, and case law has not been checked
+        note: the eight days start on the day after the order is made
         cite: {document: children-act-1989, section: sections 44 and 45}
   emergency-protection-order-extension:
     name: Emergency protection order, extended
@@ -387,7 +395,9 @@ timescales:
     met-by: emergency-protection-order-ended
     kind: expiry
     holder: local-authority
-    note: it ends on the day written in it; counted from the last day of the order, which is the day to give
+    note: >-
+      the extension ends on the date that it states. To count it, give the last day of the original order as the start
+      date
     cite: {document: children-act-1989, section: section 45}
   # Owed without a further test, and without a number of days.
   enquiries-in-protection:
@@ -406,7 +416,7 @@ timescales:
     starts: first-day-absent
     met-by: absence-reported
     holder: school
-    note: due when an absence without authority reaches ten school days
+    note: due when an unauthorised absence reaches ten school days
     cite: {document: attendance}
   yearly-report:
     name: Yearly report of the Local Safeguarding Children Board
@@ -416,9 +426,9 @@ timescales:
     starts: arrangements-in-force
     met-by: annual-report-published
     holder: partnership
-    note: at least once in twelve months
+    note: at least every twelve months
     verified: false
-    because: how often was not read
+    because: the frequency has not been checked
     cite: {document: children-act-2004, section: section 14A}
 
 reviews:
@@ -447,14 +457,15 @@ reviews:
   after-notification:
     cite: {document: working-together, section: chapter 8}
   procedure:
-    name: The life of a serious case review
+    name: The serious case review process
     cite:
       - {document: children-act-2004, section: sections 13 to 16}
       - {document: working-together, section: chapter 8}
     stages:
       - id: awareness
-        name: Somebody is aware of an incident
-        do: decide whether a serious case review is held
+        name: An incident has been identified
+        also: [somebody-is-aware-of-an-incident]
+        do: decide whether to hold a serious case review
         holder: chair-of-the-board
         leads-to: [serious-case-review]
         clocks: [serious-case-review-decision]
@@ -470,7 +481,7 @@ reviews:
           - {document: working-together, section: chapter 8}
       - id: learning-and-actions
         name: Learning and actions
-        do: carry out the actions, and share what was learnt
+        do: carry out the actions, and share the learning
         holder: partnership
         clocks: [serious-case-review]
         cite: {document: working-together, section: chapter 8}
@@ -537,12 +548,12 @@ reviews:
 
 escalation:
   immediate-risk:
-    route: ring 999 and ask for the police
+    route: call 999 and ask for the police
     cite: {document: working-together}
   elsewhere:
     allegation-against-staff:
       name: An allegation against somebody who works with children
-      goes-to: the designated officer of the local authority
+      goes-to: the local authority designated officer (LADO)
       cite: {document: working-together}
 
 governance:
@@ -570,7 +581,7 @@ governance:
       act: publish
       matter: yearly-report
       verified: false
-      because: the section was not read
+      because: this has not been checked against that section
       cite: {document: children-act-2004, section: section 14A}
   reports:
     yearly-report:
@@ -579,12 +590,12 @@ governance:
       clocks: [yearly-report]
       recipients: [public]
       verified: false
-      because: the section was not read
+      because: this has not been checked against that section
       cite: {document: children-act-2004, section: section 14A}
 
 gaps:
   - id: board-terms-of-reference
     where: governance/bodies
-    says: how many of a board must be there for it to decide stands in its own terms of reference
+    says: each board's quorum is set in its own terms of reference
     could-be: [terms-of-reference]
     cite: {document: children-act-2004, section: section 13}

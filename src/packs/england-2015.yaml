@@ -10,12 +10,15 @@ in-force:
   from: 2015-03-26
   to: 2018-06-28
   verified: false
-  because: the guidance is of March 2015, its day was not read; the duties of the safeguarding partners begin on 29 June 2018
+  because: >-
+    the guidance was published in March 2015, but the exact date has not been checked. The safeguarding partners' duties
+    began on 29 June 2018
 # The guidance is of March 2015; its day was not read.
 published: 2015-03-26
 carries-over:
   edition: england-2010
-  because: the law on boards and serious case reviews is the same; of the guidance of 2015 only what is different is here
+  because: >-
+    the law on boards and serious case reviews did not change. Only the differences in the 2015 guidance are included
 builds-on: [england-and-wales, england-duties, england-time-limits]
 sources:
   working-together:
@@ -23,29 +26,29 @@ sources:
     published: 2015-03
     by: HM Government
     verified: false
-    because: its text was not read
+    because: this has not been checked against the document itself
   children-act-2004:
     title: Children Act 2004
     law: true
     url: https://www.legislation.gov.uk/ukpga/2004/31
-    note: its sections 13 to 16, as they stood until the safeguarding partners came
+    note: sections 13 to 16, as in force until safeguarding partners replaced the boards
   board-regulations:
     title: Local Safeguarding Children Boards Regulations 2006 (SI 2006/90)
     law: true
     url: https://www.legislation.gov.uk/uksi/2006/90
     verified: false
-    because: their text was not read
+    because: this has not been checked against the regulations themselves
   missing-guidance:
     title: Statutory guidance on children who run away or go missing from home or care (2014)
 status:
-  reading: the project's own reading of statutes, regulations and agreeing public pages
+  reading: the project's own reading of statutes, regulations and public web pages that agree with each other
 
 actors:
   health:
     name: the health bodies of the area
     also: [clinical-commissioning-group, ccg]
     verified: false
-    because: the list of board partners was not read
+    because: this has not been checked against the list of board partners
     cite: {document: children-act-2004, section: section 13(3)}
   national-panel-of-experts:
     name: the national panel of independent experts on serious case reviews
@@ -64,7 +67,8 @@ timescales:
     holder: local-authority
     cite: {document: working-together, section: chapter 4}
   serious-case-review-decision:
-    name: Decision whether there is a serious case review
+    name: Decision on whether to hold a serious case review
+    also: [decision-whether-there-is-a-serious-case-review]
     limit: 1 month
     starts: authority-aware
     met-by: [serious-case-review-decided, criteria-not-met]
@@ -86,8 +90,8 @@ timescales:
     met-by: referral-decided
     holder: local-authority
     cite: {document: working-together, section: chapter 1}
-  initial-assessment: {"off": one assessment took the place of the two in 2013}
-  core-assessment: {"off": one assessment took the place of the two in 2013}
+  initial-assessment: {"off": a single assessment replaced the initial and core assessments in 2013}
+  core-assessment: {"off": a single assessment replaced the initial and core assessments in 2013}
   assessment:
     name: Child and family assessment
     also: [c-and-f-assessment, c-f-assessment, caf-assessment, cfa, single-assessment,
@@ -144,9 +148,9 @@ timescales:
     holder: local-authority
     cite: {document: missing-guidance}
   lado-informed:
-    name: Designated officer told of an allegation
+    name: Allegation reported to the designated officer
     also: [lado, lado-referral, lado-notification, allegation, allegation-against-staff,
-           managing-allegations, designated-officer]
+           managing-allegations, designated-officer, designated-officer-told-of-an-allegation]
     limit: 1 working day
     starts: allegation-known
     met-by: designated-officer-informed
@@ -169,13 +173,14 @@ reviews:
           - {document: board-regulations, section: regulation 5}
           - {document: working-together, section: chapter 4}
   procedure:
-    name: The life of a serious case review
+    name: The serious case review process
     cite:
       - {document: children-act-2004, section: sections 13 to 16}
       - {document: working-together, section: chapter 4}
     stages:
       - id: awareness
-        name: Somebody is aware of an incident
+        name: An incident has been identified
+        also: [somebody-is-aware-of-an-incident]
         holder: [local-authority, chair-of-the-board]
         leads-to: [serious-case-review]
         clocks: [notify-incident, serious-case-review-decision]

@@ -9,7 +9,9 @@ in-force:
   from: 2018-06-29
   to: 2023-12-14
   verified: false
-  because: the statutory duty begins on 29 June 2018; the day in December 2023 on which the next guidance was published was not read
+  because: >-
+    the statutory duty began on 29 June 2018. The exact date in December 2023 when the next edition was published has
+    not been checked
 # The guidance appeared on 4 July 2018; the duty in the statute, known before, is not hidden till then.
 published: 2018-06-29
 builds-on: [england-and-wales, england-duties, england-time-limits, england-incidents]
@@ -18,7 +20,9 @@ sources:
     title: Working Together to Safeguard Children 2018
     published: 2018-07-04
     by: HM Government
-    note: read in agreeing public pages, not in its full wording; updated in facts in 2020
+    note: >-
+      based on public web pages that agree with each other, not on the full text. The guidance had a factual update in
+      2020
   children-act-2004:
     title: Children Act 2004
     law: true
@@ -36,7 +40,8 @@ sources:
     by: Child Safeguarding Practice Review Panel
   temporary-relaxation:
     title: Temporary relaxation of the time limits for reviews from 30 March 2020
-    note: what was relaxed, and from when, was read in agreeing public pages; its own wording was not
+    note: >-
+      the changes and their start date come from public web pages that agree with each other, not from the original text
   panel-questions:
     title: Child Safeguarding Practice Review Panel, frequently asked questions
     by: Child Safeguarding Practice Review Panel
@@ -65,7 +70,7 @@ sources:
     title: School attendance regulations
   child-death-guidance:
     title: Child death review guidance
-    note: read in agreeing public pages, not in its full wording
+    note: based on public web pages that agree with each other, not on the full text
   fgm-act-2003:
     title: Female Genital Mutilation Act 2003
     law: true
@@ -77,26 +82,30 @@ sources:
     title: "Mandatory reporting of female genital mutilation: procedural information (2015, updated 2020)"
     by: Home Office
     url: https://www.gov.uk/government/publications/mandatory-reporting-of-female-genital-mutilation-procedural-information
-    note: its beginning was read
+    note: only the first part has been checked
   health-of-looked-after-children:
     title: Promoting the health and well-being of looked-after children (2015)
-    note: read as councils and health services quote it
+    note: as quoted by councils and health services
 status:
-  reading: the project's own reading of statutes, regulations and agreeing public pages
+  reading: the project's own reading of statutes, regulations and public web pages that agree with each other
 
 definitions:
   relevant-agency:
     name: Relevant agency
-    says: an organisation of one of the 38 kinds of the Schedule, which the partners of an area choose to work with
+    says: >-
+      an organisation that an area's safeguarding partners choose to work with. It must be one of the 38 types listed in
+      the Schedule
     cite: {document: review-regulations, section: Schedule}
 
 commitments:
   money-agreed-by-the-partners:
-    name: The partners agree on the money, each giving an equitable and proportionate part; the law sets no shares
+    name: >-
+      The partners agree the funding, and each makes an equitable and proportionate contribution. The law does not set
+      shares
     set: money
     note: The Act lets the partners pay directly or into a fund. It does not require a contribution.
     cite:
-      - {document: working-together, verified: false, because: what the guidance says of money was not read}
+      - {document: working-together, verified: false, because: this has not been checked against the guidance on funding}
       - {document: children-act-2004, section: section 16I}
 
 actors:
@@ -110,7 +119,9 @@ actors:
     name: the health partner
     partner: true
     also: [clinical-commissioning-group, ccg, integrated-care-board, icb]
-    note: the clinical commissioning group until 30 June 2022, the integrated care board from 1 July 2022; several may be partners of one area
+    note: >-
+      the clinical commissioning group until 30 June 2022, and the integrated care board from 1 July 2022. An area can
+      have more than one
     cite: {document: children-act-2004, section: section 16E(3)}
   other-local-authority:
     name: the local authority of the area that a child moved to
@@ -119,7 +130,7 @@ actors:
     name: the police
     partner: true
     also: [chief-officer-of-police]
-    note: several forces may be partners of one area
+    note: an area can have more than one police force as a partner
     cite: {document: children-act-2004, section: section 16E(3)}
   safeguarding-partners:
     name: the three safeguarding partners together
@@ -141,7 +152,7 @@ actors:
   department-for-education:
     name: the Department for Education
     also: [dfe]
-    cite: {document: working-together, verified: false, because: what the guidance says of the department was not read}
+    cite: {document: working-together, verified: false, because: this has not been checked against the guidance on the department's role}
   secretary-of-state:
     name: the Secretary of State
     cite: {document: children-act-2004, section: section 16A}
@@ -150,7 +161,7 @@ actors:
     cite: {document: working-together}
   nspcc:
     name: the National Society for the Prevention of Cruelty to Children (NSPCC)
-    cite: {document: working-together, verified: false, because: what the guidance says of the repository of reviews was not read}
+    cite: {document: working-together, verified: false, because: this has not been checked against the guidance on the repository of reviews}
   # People with a part in reviews and disputes.
   designated-officer:
     name: the designated officer
@@ -162,10 +173,10 @@ actors:
     cite: {document: review-regulations, section: regulation 14}
   family:
     name: the family
-    cite: {document: working-together, verified: false, because: what the guidance says of families in reviews was not read}
+    cite: {document: working-together, verified: false, because: this has not been checked against the guidance on involving families in reviews}
   practitioner:
     name: a practitioner
-    cite: {document: working-together, verified: false, because: the guidance was not read in its full wording}
+    cite: {document: working-together, verified: false, because: this has not been checked against the full text of the guidance}
   employer:
     name: the employer
     cite: {document: working-together, section: chapter 2}
@@ -177,45 +188,45 @@ actors:
   college:
     name: a further education college
     also: [colleges, further-education]
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was not read to this line}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this entry has not been checked against the Schedule}
   early-years:
     name: an early years setting
     also: [early-years-settings]
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was not read to this line}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this entry has not been checked against the Schedule}
   nhs-trust:
     name: an NHS trust or foundation trust
     also: [nhs-provider, nhs-foundation-trust]
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was not read to this line}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this entry has not been checked against the Schedule}
   general-practice:
     name: a general practice
     also: [general-practitioner, gp]
     cite: {document: working-together, verified: false, because: "the Schedule of relevant agencies, as made in 2018, does not list it"}
   nhs-england:
     name: NHS England
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was not read to this line}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this entry has not been checked against the Schedule}
   probation:
     name: the probation service
     also: [probation-service, national-probation-service]
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was not read to this line}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this entry has not been checked against the Schedule}
   community-rehabilitation-company:
     name: the community rehabilitation company
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was not read to this line}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this entry has not been checked against the Schedule}
   youth-offending-team:
     name: the youth offending team
     also: [youth-offending-service, youth-justice-service]
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was not read to this line}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this entry has not been checked against the Schedule}
   cafcass:
     name: the Children and Family Court Advisory and Support Service (Cafcass)
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was not read to this line}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this entry has not been checked against the Schedule}
   ambulance-service:
     name: the ambulance service
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was not read to this line}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this entry has not been checked against the Schedule}
   fire-and-rescue:
     name: the fire and rescue service
     cite: {document: working-together, verified: false, because: "the Schedule of relevant agencies, as made in 2018, does not list it"}
   british-transport-police:
     name: the British Transport Police
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was not read to this line}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this entry has not been checked against the Schedule}
   housing-provider:
     name: a housing provider
     also: [housing]
@@ -223,19 +234,19 @@ actors:
   childrens-home:
     name: a children's home or other residential setting
     also: [residential-setting]
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was not read to this line}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this entry has not been checked against the Schedule}
   voluntary-organisation:
     name: a voluntary or community organisation
     also: [voluntary-sector, charity]
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was not read to this line}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this entry has not been checked against the Schedule}
   religious-organisation:
     name: a religious organisation
     also: [faith-organisation]
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was not read to this line}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this entry has not been checked against the Schedule}
   sports-organisation:
     name: a sports organisation
     also: [sports-provider]
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was not read to this line}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this entry has not been checked against the Schedule}
 
 timescales:
   notify-panel:
@@ -250,8 +261,8 @@ timescales:
     stands-again-with: criteria-met
     holder: local-authority
     note: >-
-      Guidance puts it as an expectation ("should"); the duty to notify is the statute's. The partners
-      are told too.
+      The duty to notify is statutory, but the timescale is an expectation ("should") in guidance. Inform the
+      safeguarding partners too.
     cite:
       - {document: working-together, section: chapter 4}
       - {document: children-act-2004, section: section 16C}
@@ -264,19 +275,23 @@ timescales:
     falls-away-with: criteria-not-met
     stands-again-with: [criteria-met, notification-sent]
     holder: safeguarding-partners
-    note: counted from the day on which the authority and its partners knew of it; the Panel's later guidance counts from the notification
+    note: >-
+      counted from the date the local authority and its partners became aware. The Panel's later guidance counts from
+      the notification
     relaxed:
       - id: covid-2020
         from: 2020-03-30
-        says: the fifteen working days, the report ahead of publication and the six months were relaxed; when that ended is not known
+        says: >-
+          the timescales for the rapid review (fifteen working days), the report before publication and publication (six
+          months) were relaxed. The end date is not known
         cite: {document: temporary-relaxation}
         verified: false
-        because: the last day was not read
-    cite: {document: working-together, section: chapter 4, verified: false, because: "that it counts from awareness was read in the arrangements of an area, not in the guidance"}
+        because: the end date has not been checked
+    cite: {document: working-together, section: chapter 4, verified: false, because: "counting from awareness comes from one area's arrangements, not from the guidance"}
     readings:
       - id: panel-guidance
         changes: {starts: notification-sent, met-by: rapid-review-sent}
-        note: as the Panel's guidance now reads
+        note: according to the Panel's current guidance
         cite: {document: panel-guidance}
   panel-answer:
     name: The Panel's answer to a rapid review
@@ -285,7 +300,7 @@ timescales:
     met-by: panel-answered
     holder: panel
     note: Section 16F of the Children Act 2004 and the 2018 regulations set no timescale for it.
-    cite: {document: panel-guidance, verified: false, because: what the Panel says of its own answers was not read}
+    cite: {document: panel-guidance, verified: false, because: this has not been checked against the Panel's guidance on its responses}
   publish-local-review:
     name: Publication of a local child safeguarding practice review
     also: [lcspr, cspr, local-review, practice-review, local-child-safeguarding-practice-review,
@@ -298,10 +313,12 @@ timescales:
     relaxed:
       - id: covid-2020
         from: 2020-03-30
-        says: the fifteen working days, the report ahead of publication and the six months were relaxed; when that ended is not known
+        says: >-
+          the timescales for the rapid review (fifteen working days), the report before publication and publication (six
+          months) were relaxed. The end date is not known
         cite: {document: temporary-relaxation}
         verified: false
-        because: the last day was not read
+        because: the end date has not been checked
     cite: {document: working-together, section: chapter 4}
   report-before-publication:
     name: Full report to the Panel and the Secretary of State
@@ -313,14 +330,16 @@ timescales:
     falls-away-with: publication-withheld
     holder: safeguarding-partners
     verified: false
-    because: that the report goes ahead of publication was read; the number of days was not
+    because: the sources say that the report is sent before publication, but the number of days has not been checked
     relaxed:
       - id: covid-2020
         from: 2020-03-30
-        says: the fifteen working days, the report ahead of publication and the six months were relaxed; when that ended is not known
+        says: >-
+          the timescales for the rapid review (fifteen working days), the report before publication and publication (six
+          months) were relaxed. The end date is not known
         cite: {document: temporary-relaxation}
         verified: false
-        because: the last day was not read
+        because: the end date has not been checked
     cite: {document: working-together}
   notify-looked-after-death:
     name: Notification of the death of a looked-after child
@@ -339,7 +358,7 @@ timescales:
     starts: referral-received
     met-by: referral-decided
     holder: local-authority
-    note: read in one secondary page
+    note: based on a single secondary source
     cite: {document: working-together, section: chapter 1}
   assessment:
     name: Child and family assessment
@@ -349,7 +368,7 @@ timescales:
     starts: referral-received
     met-by: assessment-completed
     holder: local-authority
-    note: counted from the referral, not from its acceptance
+    note: counted from the date the referral was received, not the date it was accepted
     cite: {document: working-together}
   strategy-discussion:
     name: Strategy discussion
@@ -358,7 +377,7 @@ timescales:
     starts: significant-harm-suspected
     met-by: strategy-discussion
     holder: local-authority
-    note: no number of days is set nationally
+    note: there is no national timescale
     cite: {document: working-together}
   section-47-enquiry:
     name: Section 47 enquiry
@@ -368,7 +387,7 @@ timescales:
     starts: strategy-discussion
     met-by: section-47-enquiry-completed
     holder: local-authority
-    note: no number of days is set nationally; the conference has one
+    note: there is no national timescale for the enquiry, but there is one for the conference
     cite: {document: working-together}
   initial-conference:
     name: Initial child protection conference
@@ -389,18 +408,22 @@ timescales:
     met-by: initial-conference-held
     falls-away-with: [conference-not-required, child-protection-plan-ended, transferred-out]
     holder: local-authority
-    note: counted from the day on which the council was told that a child with a plan has moved there; until it is held the plan stays with the council that made it
+    note: >-
+      counted from the date the council was notified that a child with a plan had moved in. The original council is
+      responsible for the plan until the conference is held
     cite: {document: working-together, section: chapter 1}
   # The same conference, for the council that the child moved away from.
   conference-elsewhere:
-    name: Conference of the council where the child lives now
-    also: [transfer-out-conference, transfer-out]
+    name: Conference in the child's new area
+    also: [transfer-out-conference, transfer-out, conference-of-the-council-where-the-child-lives-now]
     limit: 15 working days
     starts: transferred-out
     met-by: conference-held-elsewhere
     falls-away-with: [child-protection-plan-ended, transferred-in]
     holder: other-local-authority
-    note: counted from the day on which that council was told; until it is held the plan stays with the council that made it
+    note: >-
+      counted from the date that council was notified. The original council is responsible for the plan until the
+      conference is held
     cite: {document: working-together, section: chapter 1}
   core-group:
     name: First core group
@@ -478,7 +501,9 @@ timescales:
     falls-away-with: lasting-placement-a-year-old
     holder: local-authority
     repeats: {every: 6 weeks}
-    note: at most six weeks apart in the first year; after it as well, unless the placement is to last until the age of 18
+    note: >-
+      at least every six weeks in the first year. This continues afterwards, unless the placement is intended to last
+      until age 18
     cite: {document: care-planning, section: regulation 28}
   looked-after-visit-in-a-lasting-placement:
     name: Visit to a looked-after child who is placed until the age of 18
@@ -501,11 +526,11 @@ timescales:
     holder: local-authority
     cite: {document: missing-guidance}
   lado-informed:
-    name: Designated officer told of an allegation
+    name: Allegation reported to the designated officer
     also: [lado, lado-referral, lado-notification, allegation, allegation-against-staff,
            managing-allegations, designated-officer, allegation-against-a-teacher,
            allegation-about-a-teacher, allegation-about-staff, allegation-against-a-professional,
-           staff-allegation, position-of-trust]
+           staff-allegation, position-of-trust, designated-officer-told-of-an-allegation]
     limit: 1 working day
     starts: allegation-known
     met-by: designated-officer-informed
@@ -529,7 +554,7 @@ timescales:
     falls-away-with: private-fostering-a-year-old
     holder: local-authority
     repeats: {every: 6 weeks}
-    note: at most six weeks apart, the year being counted from when the authority became aware
+    note: at least every six weeks in the first year, which starts when the local authority becomes aware
     cite: {document: private-fostering}
   private-fostering-visit-later:
     name: Visit to a privately fostered child, after the first year
@@ -538,7 +563,7 @@ timescales:
     met-by: private-fostering-visited
     holder: local-authority
     repeats: {every: 12 weeks}
-    note: at most twelve weeks apart
+    note: at least every twelve weeks
     cite: {document: private-fostering}
   police-protection:
     name: Police protection
@@ -550,8 +575,8 @@ timescales:
     kind: expiry
     holder: police
     note: >-
-      The police may end it sooner: ask them where the child is. From its first hour on the local authority
-      owes enquiries under section 47
+      The police may end it sooner, so ask them where the child is. The local authority must make section 47 enquiries
+      as soon as police protection starts
     cite: {document: children-act-1989, section: section 46}
   emergency-protection-order:
     name: Emergency protection order
@@ -573,8 +598,8 @@ timescales:
       - id: from-the-day-after
         changes: {day-one: next}
         verified: false
-        because: the Act does not say whether the day of the order counts, and no case law was read
-        note: the day after the order is the first of the eight
+        because: the Act does not say whether the day of the order counts, and case law has not been checked
+        note: the eight days start on the day after the order is made
         cite: {document: children-act-1989, section: sections 44 and 45}
   emergency-protection-order-extension:
     name: Emergency protection order, extended
@@ -584,7 +609,9 @@ timescales:
     met-by: emergency-protection-order-ended
     kind: expiry
     holder: local-authority
-    note: it ends on the day written in it; counted from the last day of the order, which is the day to give
+    note: >-
+      the extension ends on the date that it states. To count it, give the last day of the original order as the start
+      date
     cite: {document: children-act-1989, section: section 45}
   # Owed without a further test, and without a number of days.
   enquiries-in-protection:
@@ -603,28 +630,28 @@ timescales:
     starts: first-day-absent
     met-by: absence-reported
     holder: school
-    note: due when an absence without authority reaches ten school days
+    note: due when an unauthorised absence reaches ten school days
     cite: {document: attendance}
   child-death-response:
-    name: Joint response to the death of a child
-    also: [jar, joint-agency-response, child-death]
+    name: Joint agency response to a child's death
+    also: [jar, joint-agency-response, child-death, joint-response-to-the-death-of-a-child]
     limit: at once
     starts: child-death-known
     met-by: joint-response-begun
-    note: what starts it is the death; who holds it was not read
+    note: this starts when the child dies. It has not been checked who is responsible
     cite: {document: child-death-guidance}
   child-death-notified:
-    name: Notification form on the death of a child
-    also: [cdop-notification, cdop-form, child-death-notification]
+    name: Child death notification form
+    also: [cdop-notification, cdop-form, child-death-notification, notification-form-on-the-death-of-a-child]
     limit: none
     starts: child-death-known
     met-by: child-death-form-sent
-    note: no hours are set nationally; read in one secondary page
+    note: there is no national timescale, according to a single secondary source
     cite: {document: child-death-guidance}
     readings:
       - id: local-forms
         changes: {limit: 24 hours}
-        note: the forms of some areas ask for it within 24 hours
+        note: some areas ask for the form within 24 hours
         cite: {document: child-death-guidance}
   fgm-report:
     name: Report of female genital mutilation to the police
@@ -635,28 +662,27 @@ timescales:
     met-by: fgm-reported
     holder: practitioner
     note: >-
-      For a girl under 18. Each professional who found it or was told reports it personally, to the police where the
-      girl lives. The Act allows one month at most; the government's procedure asks for the next working day.
-      The duty does not apply if you have reason to believe that someone in your own profession has reported it.
+      This applies to girls under 18. Each professional who found it or was told must report it personally to the police
+      where the girl lives. The Act allows one month at most, but the government's procedure asks for the next working
+      day. The duty does not apply if you have reason to believe that someone in your own profession has reported it.
     cite:
-      - {document: fgm-procedure, verified: false, because: the next working day was read in one page only}
+      - {document: fgm-procedure, verified: false, because: the next working day comes from a single web page}
       - {document: fgm-act-2003, section: section 5B(5)}
     readings:
       - id: the-act
         changes: {limit: 1 month}
-        note: the most that the Act allows
+        note: the longest time that the Act allows
         cite: {document: fgm-act-2003, section: section 5B(5)}
   pre-birth-assessment:
-    name: Assessment before the birth
+    name: Pre-birth assessment
     also: [pre-birth, prebirth-assessment, unborn-baby-assessment, unborn-child-assessment, unborn-assessment, unborn-baby,
-           unborn-child, pre-birth-conference]
+           unborn-child, pre-birth-conference, assessment-before-the-birth]
     limit: none
     starts: risk-to-unborn-child-known
     met-by: pre-birth-assessment-completed
     holder: local-authority
-    note: >-
-      No week is set nationally. The areas that were read begin it around week 14 or 16 of the pregnancy.
-    cite: {document: working-together, verified: false, because: "read in the procedures of areas, not in the guidance"}
+    note: There is no national timescale. The areas that were checked begin around week 14 or 16 of the pregnancy.
+    cite: {document: working-together, verified: false, because: "this comes from local procedures, not from the guidance"}
   private-fostering-notice:
     name: Notice to the council of private fostering
     also: [private-fostering-notification, notification-of-private-fostering, telling-the-council-of-private-fostering]
@@ -664,7 +690,9 @@ timescales:
     direction: before
     starts: private-fostering-begins
     met-by: private-fostering-notified
-    note: The carer gives this notice, or tells the council at once if it begins sooner. A parent, or whoever arranges it, tells the council as soon as possible.
+    note: >-
+      The carer gives this notice, or tells the council at once if the arrangement starts sooner. A parent, or anyone
+      else arranging it, tells the council as soon as possible.
     cite: {document: private-fostering}
   young-carers-assessment:
     name: Assessment of a young carer
@@ -673,7 +701,7 @@ timescales:
     starts: young-carer-known
     met-by: young-carer-assessed
     holder: local-authority
-    note: no number of days is set nationally
+    note: there is no national timescale
     cite: {document: children-act-1989, section: section 17ZA}
   # What starts it is an event of its own: records of children seldom hold health assessments, and would all be late.
   initial-health-assessment:
@@ -693,7 +721,7 @@ timescales:
     met-by: review-health-assessment-completed
     holder: local-authority
     repeats: {every: 6 months}
-    note: every six months for a child under five; from five on every twelve
+    note: every six months for a child under five, and every twelve months from age five
     cite: {document: health-of-looked-after-children}
     readings:
       - id: from-five-on
@@ -738,21 +766,22 @@ reviews:
        high-risk-domestic-abuse, exploitation, child-sexual-exploitation, criminal-exploitation, modern-slavery,
        harmful-practice, fgm-found]
   otherwise:
-    cite: {document: working-together, verified: false, because: "read for the 2023 guidance, not for this one"}
+    cite: {document: working-together, verified: false, because: "this has been checked for the 2023 guidance, but not for this edition"}
   after-notification:
     cite: {document: panel-questions}
   # The life of a review. What the law or the guidance requires in order stands under `after`; what is
   # merely usual stands under `expects`, and its absence is advice. `by` stands where an act is somebody's
   # own; who carries out what the partners have to do is for the arrangements of each area.
   procedure:
-    name: The life of a review
+    name: The review process
     cite:
       - {document: working-together, section: chapter 4}
       - {document: children-act-2004, section: sections 16A to 16F}
     stages:
       - id: awareness
-        name: Somebody is aware of an incident
-        do: decide whether the incident meets the criteria; if it does, notify the Panel
+        name: An incident has been identified
+        also: [somebody-is-aware-of-an-incident]
+        do: decide whether the incident meets the criteria, and notify the Panel if it does
         holder: local-authority
         leads-to: [notification, rapid-review, learning-review]
         clocks: [notify-panel]
@@ -760,7 +789,8 @@ reviews:
           - {document: children-act-2004, section: section 16C(1)}
           - {document: working-together, section: chapter 4}
       - id: notification
-        name: The incident is to be notified
+        name: The incident needs to be notified
+        also: [the-incident-is-to-be-notified]
         do: notify the Child Safeguarding Practice Review Panel
         holder: local-authority
         leads-to: [rapid-review]
@@ -770,7 +800,9 @@ reviews:
           - {document: working-together, section: chapter 4}
       - id: rapid-review
         name: Rapid review
-        do: "gather the facts, settle what keeps children safe now, look at what could be better, decide what follows, and send it to the Panel"
+        do: >-
+          gather the facts, agree immediate action to keep children safe, identify improvements, decide the next steps,
+          and send the review to the Panel
         holder: safeguarding-partners
         leads-to: [with-the-panel]
         clocks: [rapid-review]
@@ -779,13 +811,13 @@ reviews:
           - {document: panel-questions}
       - id: with-the-panel
         name: The rapid review is with the Panel
-        do: take up what the Panel answers, and begin the review that was decided on
+        do: act on the Panel's response, and begin any review that was agreed
         holder: [panel, safeguarding-partners]
         leads-to: [local-review, learning-review, learning-and-actions]
         clocks: [panel-answer]
         verified: false
-        because: whether the partners wait for the Panel's answer was not read
-        note: the Panel answers, and the partners act on what it says; the law gives its answer no limit
+        because: it has not been checked whether the partners should wait for the Panel's response
+        note: the Panel responds, and the partners act on its response. The law sets no timescale for the Panel
         cite: {document: panel-guidance}
       - id: learning-review
         name: Another multi-agency learning review
@@ -795,8 +827,8 @@ reviews:
         when: learning-review-decided
         optional: true
         verified: false
-        because: read for the 2023 guidance, not for this one
-        note: local, and optional
+        because: this has been checked for the 2023 guidance, but not for this edition
+        note: this is optional, and is decided locally
         cite: {document: working-together, section: chapter 4}
       - id: local-review
         name: Local child safeguarding practice review
@@ -818,12 +850,12 @@ reviews:
         cite: {document: working-together, section: chapter 4}
       - id: learning-and-actions
         name: Learning and actions
-        do: carry out the actions, and share what was learnt
+        do: carry out the actions, and share the learning
         holder: safeguarding-partners
         clocks: [publish-local-review, report-before-publication]
         verified: false
-        because: what the guidance says of acting on what a review finds was not read
-        note: publication can still be open, where an action plan is agreed before it
+        because: this has not been checked against the guidance on acting on a review's findings
+        note: the report may still be unpublished if the action plan is agreed first
         cite: {document: working-together, section: chapter 4}
     acts:
       # First awareness, and whether it is notified.
@@ -838,12 +870,13 @@ reviews:
         cite: {document: working-together, section: chapter 4}
       partners-for-notifying:
         stage: [awareness, notification]
-        name: A partner is for notifying
+        name: A partner is in favour of notifying
+        also: [a-partner-is-for-notifying]
         by: [safeguarding-partners, local-authority, health, police]
         repeats: true
         verified: false
-        because: read for the 2023 guidance, not for this one
-        note: the authority has the final say
+        because: this has been checked for the 2023 guidance, but not for this edition
+        note: the local authority makes the final decision
         cite: {document: working-together, section: chapter 4}
       partners-against-notifying:
         stage: [awareness, notification]
@@ -851,8 +884,8 @@ reviews:
         by: [safeguarding-partners, local-authority, health, police]
         repeats: true
         verified: false
-        because: read for the 2023 guidance, not for this one
-        note: the authority has the final say
+        because: this has been checked for the 2023 guidance, but not for this edition
+        note: the local authority makes the final decision
         cite: {document: working-together, section: chapter 4}
       criteria-met:
         stage: [awareness, notification]
@@ -864,9 +897,11 @@ reviews:
       criteria-not-met:
         stage: [awareness, notification, rapid-review]
         name: The incident is found not to meet the criteria
-        do: no notification and no rapid review is asked for; the partners may hold another learning review
+        do: no notification or rapid review is required. The partners may hold another type of learning review
         by: [safeguarding-partners, local-authority, health, police]
-        note: no notification follows; after one, a review follows unless this turns out so
+        note: >-
+          no notification is needed. An incident that has been notified needs a review, unless it is found not to meet
+          the criteria
         cite: {document: panel-questions}
       notification-sent:
         stage: [awareness, notification]
@@ -883,7 +918,7 @@ reviews:
         stage: [awareness, notification, rapid-review]
         name: The Secretary of State and Ofsted are told of the death of a looked-after child
         by: local-authority
-        note: whether or not abuse or neglect is suspected; no rapid review follows from this alone
+        note: this applies whether or not abuse or neglect is suspected. It does not by itself require a rapid review
         cite: {document: working-together}
       # The rapid review: four contents.
       rapid-review-convened:
@@ -892,17 +927,19 @@ reviews:
         also: [rapid-review-meeting, rapid-review-started]
         after: [notification-sent]
         in: [rapid-review]
-        note: no rapid review without a notification
+        note: the incident must be notified before a rapid review is held
         cite: {document: panel-questions}
       facts-gathered:
         stage: rapid-review
-        name: The facts are gathered, as far as they are at hand
+        name: The available facts are gathered
+        also: [the-facts-are-gathered-as-far-as-they-are-at-hand]
         cite:
           - {document: working-together, section: chapter 4}
           - {document: panel-questions}
       immediate-action-determined:
         stage: rapid-review
-        name: Immediate action for children's safety is settled
+        name: Immediate action for children's safety is agreed
+        also: [immediate-action-for-childrens-safety-is-settled]
         repeats: true
         cite: {document: working-together, section: chapter 4}
       learning-shared:
@@ -912,7 +949,8 @@ reviews:
         cite: {document: working-together, section: chapter 4}
       improvements-considered:
         stage: rapid-review
-        name: What could be improved is considered
+        name: Possible improvements are considered
+        also: [what-could-be-improved-is-considered]
         cite: {document: working-together, section: chapter 4}
       review-undertaken:
         stage: rapid-review
@@ -940,8 +978,8 @@ reviews:
         by: [safeguarding-partners, local-authority, health, police]
         expects: [notification-sent, facts-gathered, improvements-considered]
         note: >-
-          Considered where improvements are needed, themes recur, two or more bodies work together in a
-          way that gives concern, or the Panel finds a local review more fitting.
+          Consider a local review if improvements are needed, themes recur, there is concern about how two or more
+          organisations worked together, or the Panel thinks a local review is more appropriate.
         cite:
           - {document: children-act-2004, section: section 16F}
           - {document: review-regulations, section: regulation 11}
@@ -957,14 +995,14 @@ reviews:
         name: Another multi-agency learning review is decided
         by: [safeguarding-partners, local-authority, health, police]
         verified: false
-        because: read for the 2023 guidance, not for this one
+        because: this has been checked for the 2023 guidance, but not for this edition
         cite: {document: working-together, section: chapter 4}
       good-practice-recognised:
         stage: [rapid-review, learning-review, local-review]
         name: Good practice is recognised
         repeats: true
         verified: false
-        because: what the guidance says of good practice was not read
+        because: this has not been checked against the guidance on good practice
         cite: {document: working-together, section: chapter 4}
       rapid-review-sent:
         stage: rapid-review
@@ -997,21 +1035,22 @@ reviews:
         after: [local-review-decided]
         enters: local-review
         implies: [local-review-decided]
-        note: whether it waits for the Panel's answer was not read
+        note: it has not been checked whether this should wait for the Panel's response
         cite: {document: children-act-2004, section: section 16F}
       progress-monitored:
         stage: local-review
-        name: The partners look at how the review gets on and how good it is
+        name: The partners monitor the review's progress and quality
+        also: [the-partners-look-at-how-the-review-gets-on-and-how-good-it-is]
         after: [local-review-commissioned]
         repeats: true
-        note: at regular intervals while the review lasts
+        note: at regular intervals during the review
         cite: {document: review-regulations, section: regulation 14(1)}
       family-engaged:
         stage: [local-review, learning-review]
         name: The family takes part
         repeats: true
         verified: false
-        because: what the guidance says of families in reviews was not read
+        because: this has not been checked against the guidance on involving families in reviews
         cite: {document: working-together, section: chapter 4}
       review-written:
         stage: local-review
@@ -1035,12 +1074,13 @@ reviews:
         cite: {document: working-together, section: chapter 4}
       publication-withheld:
         stage: [publication, learning-and-actions]
-        name: The local review is not published, for a reason
+        name: The local review is not published, and a reason is given
+        also: [the-local-review-is-not-published-for-a-reason]
         after: [local-review-decided]
         when: {not: local-review-published}
         enters: learning-and-actions
         requires: [reason]
-        note: the partners must still publish whatever they think appropriate about the improvements to be made
+        note: the partners must still publish any information about improvements that they consider appropriate
         cite: {document: children-act-2004, section: section 16F}
       # Another learning review.
       learning-review-commissioned:
@@ -1050,7 +1090,7 @@ reviews:
         enters: learning-review
         implies: [learning-review-decided]
         verified: false
-        because: read for the 2023 guidance, not for this one
+        because: this has been checked for the 2023 guidance, but not for this edition
         cite: {document: working-together, section: chapter 4}
       learning-review-completed:
         stage: learning-review
@@ -1059,7 +1099,7 @@ reviews:
         enters: learning-and-actions
         implies: [learning-review-decided]
         verified: false
-        because: read for the 2023 guidance, not for this one
+        because: this has been checked for the 2023 guidance, but not for this edition
         cite: {document: working-together, section: chapter 4}
       # What comes of it.
       action-plan-agreed:
@@ -1068,7 +1108,7 @@ reviews:
         enters: learning-and-actions
         expects: [improvements-considered]
         verified: false
-        because: what the guidance says of action plans was not read
+        because: this has not been checked against the guidance on action plans
         cite: {document: working-together, section: chapter 4}
       action-completed:
         stage: learning-and-actions
@@ -1076,14 +1116,14 @@ reviews:
         repeats: true
         expects: [action-plan-agreed]
         verified: false
-        because: what the guidance says of action plans was not read
+        because: this has not been checked against the guidance on action plans
         cite: {document: working-together, section: chapter 4}
       actions-completed:
         stage: learning-and-actions
         name: Every action of the plan is completed
         expects: [action-plan-agreed]
         verified: false
-        because: what the guidance says of action plans was not read
+        because: this has not been checked against the guidance on action plans
         cite: {document: working-together, section: chapter 4}
       review-closed:
         name: The review is closed
@@ -1100,33 +1140,33 @@ reviews:
 
 escalation:
   immediate-risk:
-    route: ring 999 and ask for the police
-    cite: {document: working-together, verified: false, because: the guidance was not read in its full wording}
+    route: call 999 and ask for the police
+    cite: {document: working-together, verified: false, because: this has not been checked against the full text of the guidance}
   ladders:
     between-practitioners:
       name: A disagreement between practitioners or their agencies about a child
-      cite: {document: working-together, verified: false, because: what the guidance says of disagreements was not read}
+      cite: {document: working-together, verified: false, because: this has not been checked against the guidance on disagreements}
       by-reference:
         name: the escalation policy of your safeguarding partnership
-        says: each partnership has its own; ask its business unit, or your own safeguarding lead
-        cite: {document: working-together, verified: false, because: what the guidance says of disagreements was not read}
+        says: each partnership has its own policy. Ask its business unit, or your safeguarding lead
+        cite: {document: working-together, verified: false, because: this has not been checked against the guidance on disagreements}
     between-partners:
       name: A disagreement between members of the partnership
-      cite: {document: working-together, verified: false, because: what the guidance says of disagreements was not read}
+      cite: {document: working-together, verified: false, because: this has not been checked against the guidance on disagreements}
       by-reference:
         name: the escalation policy of your safeguarding partnership
-        says: each partnership has its own; ask its business unit, or your own safeguarding lead
-        cite: {document: working-together, verified: false, because: what the guidance says of disagreements was not read}
+        says: each partnership has its own policy. Ask its business unit, or your safeguarding lead
+        cite: {document: working-together, verified: false, because: this has not been checked against the guidance on disagreements}
   elsewhere:
     allegation-against-staff:
       name: An allegation against somebody who works with children
-      goes-to: the designated officer of the local authority, within one working day of its coming to the employer's attention
+      goes-to: the local authority designated officer (LADO), within one working day of the employer becoming aware
       contact: allegations
       cite: {document: working-together, section: chapter 2}
     whether-to-notify:
       name: Whether a serious incident is notified
-      goes-to: the local authority, which has the final say on notifying
-      cite: {document: working-together, section: chapter 4, verified: false, because: "read for the 2023 guidance, not for this one"}
+      goes-to: the local authority, which makes the final decision on notifying
+      cite: {document: working-together, section: chapter 4, verified: false, because: "this has been checked for the 2023 guidance, but not for this edition"}
 
 governance:
   bodies:
@@ -1134,24 +1174,26 @@ governance:
       name: the Child Safeguarding Practice Review Panel
       kind: panel
       gap: how-the-panel-decides
-      note: national; how it comes together was not read
+      note: this is a national panel. Its rules for meetings are not included in libsafeguard
       cite: {document: children-act-2004, section: section 16A}
   # The statute names the partners; the guidance names who leads for each of them.
   leads:
     local-authority:
       lead: chief-executive-of-the-authority
       accountable: lead
-      note: "who may delegate, and stays accountable"
+      note: the lead may delegate, but remains accountable
       cite: {document: working-together}
     health:
       lead: accountable-officer-of-the-group
       accountable: lead
-      note: "who may delegate, and stays accountable; until 30 June 2022 of the clinical commissioning group"
+      note: >-
+        the lead may delegate, but remains accountable. Until 30 June 2022 this was an officer of the clinical
+        commissioning group
       cite: {document: working-together}
     police:
       lead: police
       accountable: lead
-      note: "the chief officer is the partner, may delegate, and stays accountable"
+      note: the chief officer is the partner and may delegate, but remains accountable
       cite: {document: working-together}
   rights:
     - id: authority-notifies-incident
@@ -1174,7 +1216,7 @@ governance:
       body: safeguarding-partners
       act: make
       matter: arrangements
-      note: "the three together, with an equal and joint duty"
+      note: all three partners, who have an equal and joint duty
       cite: {document: children-act-2004, section: section 16E}
     - id: partners-publish-yearly-report
       body: safeguarding-partners
@@ -1186,7 +1228,7 @@ governance:
       act: agree
       matter: budget
       cite:
-        - {document: working-together, verified: false, because: what the guidance says of money was not read}
+        - {document: working-together, verified: false, because: this has not been checked against the guidance on funding}
         - {document: children-act-2004, section: section 16I}
     - id: partners-publish-arrangements
       body: safeguarding-partners
@@ -1214,7 +1256,7 @@ governance:
 gaps:
   - id: how-the-panel-decides
     where: governance/bodies/panel
-    says: how many of the national Panel must be there for it to decide was not read
+    says: the national Panel's quorum is not included in libsafeguard
     could-be: [terms-of-reference]
     means:
       terms-of-reference: needs-rules

@@ -9,7 +9,8 @@ in-force:
   from: 2023-12-15
   to: 2026-03-17
   verified: false
-  because: the guidance appeared in December 2023, and the next one on 18 March 2026; no page gives a separate start date
+  because: >-
+    the guidance was published in December 2023, and the next edition on 18 March 2026. No separate start date was found
 # The guidance is of December 2023; its day was not read.
 published: 2023-12-15
 builds-on: [england-and-wales, england-duties, england-time-limits, england-incidents]
@@ -18,7 +19,7 @@ sources:
     title: Working Together to Safeguard Children 2023
     published: 2023-12-15
     by: HM Government
-    note: read in agreeing public pages, not in its full wording
+    note: based on public web pages that agree with each other, not on the full text
   children-act-2004:
     title: Children Act 2004
     law: true
@@ -62,7 +63,7 @@ sources:
     title: School attendance regulations
   child-death-guidance:
     title: Child death review guidance
-    note: read in agreeing public pages, not in its full wording
+    note: based on public web pages that agree with each other, not on the full text
   fgm-act-2003:
     title: Female Genital Mutilation Act 2003
     law: true
@@ -74,27 +75,31 @@ sources:
     title: "Mandatory reporting of female genital mutilation: procedural information (2015, updated 2020)"
     by: Home Office
     url: https://www.gov.uk/government/publications/mandatory-reporting-of-female-genital-mutilation-procedural-information
-    note: its beginning was read
+    note: only the first part has been checked
   health-of-looked-after-children:
     title: Promoting the health and well-being of looked-after children (2015)
-    note: read as councils and health services quote it
+    note: as quoted by councils and health services
 status:
-  reading: the project's own reading of statutes, regulations and agreeing public pages
+  reading: the project's own reading of statutes, regulations and public web pages that agree with each other
   read: 2026-11-01
 
 definitions:
   relevant-agency:
     name: Relevant agency
-    says: an organisation of one of the 38 kinds of the Schedule, which the partners of an area choose to work with
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
+    says: >-
+      an organisation that an area's safeguarding partners choose to work with. It must be one of the 38 types listed in
+      the Schedule
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this has only been checked against the 2018 version of the Schedule}
 
 commitments:
   money-agreed-by-the-partners:
-    name: The partners agree on the money, each giving an equitable and proportionate part; the law sets no shares
+    name: >-
+      The partners agree the funding, and each makes an equitable and proportionate contribution. The law does not set
+      shares
     set: money
     note: The Act lets the partners pay directly or into a fund. It does not require a contribution.
     cite:
-      - {document: working-together, verified: false, because: what the guidance says of money was not read}
+      - {document: working-together, verified: false, because: this has not been checked against the guidance on funding}
       - {document: children-act-2004, section: section 16I}
 
 actors:
@@ -108,7 +113,9 @@ actors:
     name: the health partner
     partner: true
     also: [clinical-commissioning-group, ccg, integrated-care-board, icb]
-    note: the clinical commissioning group until 30 June 2022, the integrated care board from 1 July 2022; several may be partners of one area
+    note: >-
+      the clinical commissioning group until 30 June 2022, and the integrated care board from 1 July 2022. An area can
+      have more than one
     cite: {document: children-act-2004, section: section 16E(3)}
   other-local-authority:
     name: the local authority of the area that a child moved to
@@ -117,37 +124,39 @@ actors:
     name: the police
     partner: true
     also: [chief-officer-of-police]
-    note: several forces may be partners of one area
+    note: an area can have more than one police force as a partner
     cite: {document: children-act-2004, section: section 16E(3)}
   safeguarding-partners:
     name: the three safeguarding partners together
     cite: {document: children-act-2004, section: section 16E}
   lead-safeguarding-partners:
     name: the lead safeguarding partners
-    note: the chief officers of the three partners; they stay accountable for what they delegate
+    note: the chief officers of the three partners. They remain accountable for anything they delegate
     cite: {document: working-together}
   delegated-safeguarding-partners:
     name: the delegated safeguarding partners
-    note: each lead safeguarding partner appoints one, named in the arrangements
+    note: each lead safeguarding partner appoints one delegate, who is named in the arrangements
     cite: {document: working-together}
   partnership-chair:
     name: the partnership chair
-    note: one of the delegated safeguarding partners, agreed by the lead safeguarding partners; not the independent scrutineer
+    note: >-
+      one of the delegated safeguarding partners, agreed by the lead safeguarding partners. The independent scrutineer
+      cannot be the chair
     cite: {document: working-together}
   independent-scrutineer:
     name: the independent scrutineer
     cite: {document: working-together}
   chief-executive-of-the-authority:
     name: the Chief Executive of the local authority
-    note: its lead safeguarding partner; read in one secondary page
+    note: the organisation's lead safeguarding partner, according to a single secondary source
     cite: {document: working-together}
   chief-executive-of-the-board:
     name: the Chief Executive of the integrated care board
-    note: its lead safeguarding partner; read in one secondary page
+    note: the organisation's lead safeguarding partner, according to a single secondary source
     cite: {document: working-together}
   chief-constable:
     name: the chief constable
-    note: the lead safeguarding partner of the police; read in one secondary page
+    note: the lead safeguarding partner for the police, according to a single secondary source
     cite: {document: working-together}
   relevant-agencies:
     name: the relevant agencies together
@@ -160,7 +169,7 @@ actors:
   department-for-education:
     name: the Department for Education
     also: [dfe]
-    cite: {document: working-together, verified: false, because: what the guidance says of the department was not read}
+    cite: {document: working-together, verified: false, because: this has not been checked against the guidance on the department's role}
   secretary-of-state:
     name: the Secretary of State
     cite: {document: children-act-2004, section: section 16A}
@@ -169,72 +178,72 @@ actors:
     cite: {document: working-together}
   nspcc:
     name: the National Society for the Prevention of Cruelty to Children (NSPCC)
-    cite: {document: working-together, verified: false, because: what the guidance says of the repository of reviews was not read}
+    cite: {document: working-together, verified: false, because: this has not been checked against the guidance on the repository of reviews}
   # People with a part in reviews and disputes.
   designated-officer:
     name: the designated officer
     also: [lado]
-    cite: {document: working-together, verified: false, because: "read for the 2018 guidance, not for this one"}
+    cite: {document: working-together, verified: false, because: "this has been checked for the 2018 guidance, but not for this edition"}
   independent-reviewer:
     name: the reviewer of a local review
     also: [lead-reviewer]
     cite: {document: review-regulations, section: regulation 14}
   family:
     name: the family
-    cite: {document: working-together, verified: false, because: what the guidance says of families in reviews was not read}
+    cite: {document: working-together, verified: false, because: this has not been checked against the guidance on involving families in reviews}
   practitioner:
     name: a practitioner
-    cite: {document: working-together, verified: false, because: the guidance was not read in its full wording}
+    cite: {document: working-together, verified: false, because: this has not been checked against the full text of the guidance}
   employer:
     name: the employer
-    cite: {document: working-together, verified: false, because: "read for the 2018 guidance, not for this one"}
+    cite: {document: working-together, verified: false, because: "this has been checked for the 2018 guidance, but not for this edition"}
   # Relevant agencies that many areas have; the regulations name 38 kinds.
   school:
     name: a school
     also: [schools]
-    cite: {document: review-regulations, section: Schedule, paragraph: paragraphs 1 to 8, verified: false, because: its Schedule was read only as it stood in 2018}
+    cite: {document: review-regulations, section: Schedule, paragraph: paragraphs 1 to 8, verified: false, because: this has only been checked against the 2018 version of the Schedule}
   college:
     name: a further education college
     also: [colleges, further-education]
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this has only been checked against the 2018 version of the Schedule}
   early-years:
     name: an early years setting
     also: [early-years-settings]
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this has only been checked against the 2018 version of the Schedule}
   nhs-trust:
     name: an NHS trust or foundation trust
     also: [nhs-provider, nhs-foundation-trust]
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this has only been checked against the 2018 version of the Schedule}
   general-practice:
     name: a general practice
     also: [general-practitioner, gp]
     cite: {document: working-together, verified: false, because: "the Schedule of relevant agencies, as made in 2018, does not list it"}
   nhs-england:
     name: NHS England
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this has only been checked against the 2018 version of the Schedule}
   probation:
     name: the probation service
     also: [probation-service, national-probation-service]
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this has only been checked against the 2018 version of the Schedule}
   community-rehabilitation-company:
     name: the community rehabilitation company
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this has only been checked against the 2018 version of the Schedule}
   youth-offending-team:
     name: the youth offending team
     also: [youth-offending-service, youth-justice-service]
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this has only been checked against the 2018 version of the Schedule}
   cafcass:
     name: the Children and Family Court Advisory and Support Service (Cafcass)
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this has only been checked against the 2018 version of the Schedule}
   ambulance-service:
     name: the ambulance service
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this has only been checked against the 2018 version of the Schedule}
   fire-and-rescue:
     name: the fire and rescue service
     cite: {document: working-together, verified: false, because: "the Schedule of relevant agencies, as made in 2018, does not list it"}
   british-transport-police:
     name: the British Transport Police
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this has only been checked against the 2018 version of the Schedule}
   housing-provider:
     name: a housing provider
     also: [housing]
@@ -242,19 +251,19 @@ actors:
   childrens-home:
     name: a children's home or other residential setting
     also: [residential-setting]
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this has only been checked against the 2018 version of the Schedule}
   voluntary-organisation:
     name: a voluntary or community organisation
     also: [voluntary-sector, charity]
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this has only been checked against the 2018 version of the Schedule}
   religious-organisation:
     name: a religious organisation
     also: [faith-organisation]
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this has only been checked against the 2018 version of the Schedule}
   sports-organisation:
     name: a sports organisation
     also: [sports-provider]
-    cite: {document: review-regulations, section: Schedule, verified: false, because: its Schedule was read only as it stood in 2018}
+    cite: {document: review-regulations, section: Schedule, verified: false, because: this has only been checked against the 2018 version of the Schedule}
 
 facts:
   child-died:
@@ -265,8 +274,8 @@ facts:
       - {document: working-together, section: chapter 5}
   care-leaver-under-25:
     name: care leaver under 25
-    ask: Was the person a care leaver who had not reached the age of 25?
-    help: The death of a care leaver is notified too.
+    ask: Was the person a care leaver aged under 25?
+    help: The death of a care leaver should also be notified.
     cite: {document: working-together, section: chapter 5}
   delegated-safeguarding-partner:
     ask: Is the person one of the delegated safeguarding partners?
@@ -291,8 +300,8 @@ timescales:
     stands-again-with: criteria-met
     holder: local-authority
     note: >-
-      Guidance puts it as an expectation ("should"); the duty to notify is the statute's. The partners
-      are told too.
+      The duty to notify is statutory, but the timescale is an expectation ("should") in guidance. Inform the
+      safeguarding partners too.
     cite:
       - {document: working-together, section: chapter 5}
       - {document: children-act-2004, section: section 16C}
@@ -313,7 +322,7 @@ timescales:
     met-by: panel-answered
     holder: panel
     note: Section 16F of the Children Act 2004 and the 2018 regulations set no timescale for it.
-    cite: {document: panel-guidance, verified: false, because: what the Panel says of its own answers was not read}
+    cite: {document: panel-guidance, verified: false, because: this has not been checked against the Panel's guidance on its responses}
   publish-local-review:
     name: Publication of a local child safeguarding practice review
     also: [lcspr, cspr, local-review, practice-review, local-child-safeguarding-practice-review,
@@ -334,7 +343,7 @@ timescales:
     falls-away-with: publication-withheld
     holder: safeguarding-partners
     verified: false
-    because: that the report goes ahead of publication was read; the number of days was not
+    because: the sources say that the report is sent before publication, but the number of days has not been checked
     cite: {document: working-together}
   notify-looked-after-death:
     name: Notification of the death of a looked-after child
@@ -352,7 +361,7 @@ timescales:
     starts: authority-aware
     met-by: secretary-of-state-and-ofsted-notified-of-care-leaver
     holder: local-authority
-    note: the age was read in several pages, the five days in one
+    note: several sources give the age limit, but only one gives the five days
     cite: {document: working-together, section: chapter 5}
   referral-decision:
     name: Decision on a referral
@@ -362,7 +371,7 @@ timescales:
     starts: referral-received
     met-by: referral-decided
     holder: local-authority
-    note: read in one secondary page
+    note: based on a single secondary source
     cite: {document: working-together, section: chapter 3}
   assessment:
     name: Child and family assessment
@@ -372,9 +381,9 @@ timescales:
     starts: referral-received
     met-by: assessment-completed
     holder: local-authority
-    note: counted from the referral, not from its acceptance
+    note: counted from the date the referral was received, not the date it was accepted
     verified: false
-    because: read for the 2018 guidance, not for this one
+    because: this has been checked for the 2018 guidance, but not for this edition
     cite: {document: working-together}
   strategy-discussion:
     name: Strategy discussion
@@ -383,7 +392,7 @@ timescales:
     starts: significant-harm-suspected
     met-by: strategy-discussion
     holder: local-authority
-    note: no number of days is set nationally
+    note: there is no national timescale
     cite: {document: working-together}
   section-47-enquiry:
     name: Section 47 enquiry
@@ -393,7 +402,7 @@ timescales:
     starts: strategy-discussion
     met-by: section-47-enquiry-completed
     holder: local-authority
-    note: no number of days is set nationally; the conference has one
+    note: there is no national timescale for the enquiry, but there is one for the conference
     cite: {document: working-together}
   initial-conference:
     name: Initial child protection conference
@@ -405,7 +414,7 @@ timescales:
     holder: local-authority
     note: counted from the strategy discussion that started the section 47 enquiry, not from a later one
     verified: false
-    because: read for the 2018 guidance, not for this one
+    because: this has been checked for the 2018 guidance, but not for this edition
     cite: {document: working-together}
   transfer-in-conference:
     name: Transfer-in conference
@@ -416,18 +425,22 @@ timescales:
     met-by: initial-conference-held
     falls-away-with: [conference-not-required, child-protection-plan-ended, transferred-out]
     holder: local-authority
-    note: counted from the day on which the council was told that a child with a plan has moved there; until it is held the plan stays with the council that made it
+    note: >-
+      counted from the date the council was notified that a child with a plan had moved in. The original council is
+      responsible for the plan until the conference is held
     cite: {document: working-together, section: chapter 3}
   # The same conference, for the council that the child moved away from.
   conference-elsewhere:
-    name: Conference of the council where the child lives now
-    also: [transfer-out-conference, transfer-out]
+    name: Conference in the child's new area
+    also: [transfer-out-conference, transfer-out, conference-of-the-council-where-the-child-lives-now]
     limit: 15 working days
     starts: transferred-out
     met-by: conference-held-elsewhere
     falls-away-with: [child-protection-plan-ended, transferred-in]
     holder: other-local-authority
-    note: counted from the day on which that council was told; until it is held the plan stays with the council that made it
+    note: >-
+      counted from the date that council was notified. The original council is responsible for the plan until the
+      conference is held
     cite: {document: working-together, section: chapter 3}
   core-group:
     name: First core group
@@ -437,7 +450,7 @@ timescales:
     met-by: core-group-held
     holder: local-authority
     verified: false
-    because: read for the 2018 guidance, not for this one
+    because: this has been checked for the 2018 guidance, but not for this edition
     cite: {document: working-together}
   first-review-conference:
     name: First review conference
@@ -449,7 +462,7 @@ timescales:
     met-by: first-review-conference-held
     holder: local-authority
     verified: false
-    because: read for the 2018 guidance, not for this one
+    because: this has been checked for the 2018 guidance, but not for this edition
     cite: {document: working-together}
   review-conference:
     name: Review conference
@@ -461,7 +474,7 @@ timescales:
     holder: local-authority
     repeats: {every: 6 months}
     verified: false
-    because: read for the 2018 guidance, not for this one
+    because: this has been checked for the 2018 guidance, but not for this edition
     cite: {document: working-together}
   looked-after-first-review:
     name: First review of a looked-after child
@@ -511,7 +524,9 @@ timescales:
     falls-away-with: lasting-placement-a-year-old
     holder: local-authority
     repeats: {every: 6 weeks}
-    note: at most six weeks apart in the first year; after it as well, unless the placement is to last until the age of 18
+    note: >-
+      at least every six weeks in the first year. This continues afterwards, unless the placement is intended to last
+      until age 18
     cite: {document: care-planning, section: regulation 28}
   looked-after-visit-in-a-lasting-placement:
     name: Visit to a looked-after child who is placed until the age of 18
@@ -534,17 +549,17 @@ timescales:
     holder: local-authority
     cite: {document: missing-guidance}
   lado-informed:
-    name: Designated officer told of an allegation
+    name: Allegation reported to the designated officer
     also: [lado, lado-referral, lado-notification, allegation, allegation-against-staff,
            managing-allegations, designated-officer, allegation-against-a-teacher,
            allegation-about-a-teacher, allegation-about-staff, allegation-against-a-professional,
-           staff-allegation, position-of-trust]
+           staff-allegation, position-of-trust, designated-officer-told-of-an-allegation]
     limit: 1 working day
     starts: allegation-known
     met-by: designated-officer-informed
     holder: employer
     verified: false
-    because: read for the 2018 guidance, not for this one
+    because: this has been checked for the 2018 guidance, but not for this edition
     cite: {document: working-together}
   private-fostering-visit:
     name: Visit to a privately fostered child
@@ -564,7 +579,7 @@ timescales:
     falls-away-with: private-fostering-a-year-old
     holder: local-authority
     repeats: {every: 6 weeks}
-    note: at most six weeks apart, the year being counted from when the authority became aware
+    note: at least every six weeks in the first year, which starts when the local authority becomes aware
     cite: {document: private-fostering}
   private-fostering-visit-later:
     name: Visit to a privately fostered child, after the first year
@@ -573,7 +588,7 @@ timescales:
     met-by: private-fostering-visited
     holder: local-authority
     repeats: {every: 12 weeks}
-    note: at most twelve weeks apart
+    note: at least every twelve weeks
     cite: {document: private-fostering}
   police-protection:
     name: Police protection
@@ -585,8 +600,8 @@ timescales:
     kind: expiry
     holder: police
     note: >-
-      The police may end it sooner: ask them where the child is. From its first hour on the local authority
-      owes enquiries under section 47
+      The police may end it sooner, so ask them where the child is. The local authority must make section 47 enquiries
+      as soon as police protection starts
     cite: {document: children-act-1989, section: section 46}
   emergency-protection-order:
     name: Emergency protection order
@@ -608,8 +623,8 @@ timescales:
       - id: from-the-day-after
         changes: {day-one: next}
         verified: false
-        because: the Act does not say whether the day of the order counts, and no case law was read
-        note: the day after the order is the first of the eight
+        because: the Act does not say whether the day of the order counts, and case law has not been checked
+        note: the eight days start on the day after the order is made
         cite: {document: children-act-1989, section: sections 44 and 45}
   emergency-protection-order-extension:
     name: Emergency protection order, extended
@@ -619,7 +634,9 @@ timescales:
     met-by: emergency-protection-order-ended
     kind: expiry
     holder: local-authority
-    note: it ends on the day written in it; counted from the last day of the order, which is the day to give
+    note: >-
+      the extension ends on the date that it states. To count it, give the last day of the original order as the start
+      date
     cite: {document: children-act-1989, section: section 45}
   # Owed without a further test, and without a number of days.
   enquiries-in-protection:
@@ -638,28 +655,28 @@ timescales:
     starts: first-day-absent
     met-by: absence-reported
     holder: school
-    note: due when an absence without authority reaches ten school days
+    note: due when an unauthorised absence reaches ten school days
     cite: {document: attendance}
   child-death-response:
-    name: Joint response to the death of a child
-    also: [jar, joint-agency-response, child-death]
+    name: Joint agency response to a child's death
+    also: [jar, joint-agency-response, child-death, joint-response-to-the-death-of-a-child]
     limit: at once
     starts: child-death-known
     met-by: joint-response-begun
-    note: what starts it is the death; who holds it was not read
+    note: this starts when the child dies. It has not been checked who is responsible
     cite: {document: child-death-guidance}
   child-death-notified:
-    name: Notification form on the death of a child
-    also: [cdop-notification, cdop-form, child-death-notification]
+    name: Child death notification form
+    also: [cdop-notification, cdop-form, child-death-notification, notification-form-on-the-death-of-a-child]
     limit: none
     starts: child-death-known
     met-by: child-death-form-sent
-    note: no hours are set nationally; read in one secondary page
+    note: there is no national timescale, according to a single secondary source
     cite: {document: child-death-guidance}
     readings:
       - id: local-forms
         changes: {limit: 24 hours}
-        note: the forms of some areas ask for it within 24 hours
+        note: some areas ask for the form within 24 hours
         cite: {document: child-death-guidance}
   fgm-report:
     name: Report of female genital mutilation to the police
@@ -670,28 +687,27 @@ timescales:
     met-by: fgm-reported
     holder: practitioner
     note: >-
-      For a girl under 18. Each professional who found it or was told reports it personally, to the police where the
-      girl lives. The Act allows one month at most; the government's procedure asks for the next working day.
-      The duty does not apply if you have reason to believe that someone in your own profession has reported it.
+      This applies to girls under 18. Each professional who found it or was told must report it personally to the police
+      where the girl lives. The Act allows one month at most, but the government's procedure asks for the next working
+      day. The duty does not apply if you have reason to believe that someone in your own profession has reported it.
     cite:
-      - {document: fgm-procedure, verified: false, because: the next working day was read in one page only}
+      - {document: fgm-procedure, verified: false, because: the next working day comes from a single web page}
       - {document: fgm-act-2003, section: section 5B(5)}
     readings:
       - id: the-act
         changes: {limit: 1 month}
-        note: the most that the Act allows
+        note: the longest time that the Act allows
         cite: {document: fgm-act-2003, section: section 5B(5)}
   pre-birth-assessment:
-    name: Assessment before the birth
+    name: Pre-birth assessment
     also: [pre-birth, prebirth-assessment, unborn-baby-assessment, unborn-child-assessment, unborn-assessment, unborn-baby,
-           unborn-child, pre-birth-conference]
+           unborn-child, pre-birth-conference, assessment-before-the-birth]
     limit: none
     starts: risk-to-unborn-child-known
     met-by: pre-birth-assessment-completed
     holder: local-authority
-    note: >-
-      No week is set nationally. The areas that were read begin it around week 14 or 16 of the pregnancy.
-    cite: {document: working-together, verified: false, because: "read in the procedures of areas, not in the guidance"}
+    note: There is no national timescale. The areas that were checked begin around week 14 or 16 of the pregnancy.
+    cite: {document: working-together, verified: false, because: "this comes from local procedures, not from the guidance"}
   private-fostering-notice:
     name: Notice to the council of private fostering
     also: [private-fostering-notification, notification-of-private-fostering, telling-the-council-of-private-fostering]
@@ -699,7 +715,9 @@ timescales:
     direction: before
     starts: private-fostering-begins
     met-by: private-fostering-notified
-    note: The carer gives this notice, or tells the council at once if it begins sooner. A parent, or whoever arranges it, tells the council as soon as possible.
+    note: >-
+      The carer gives this notice, or tells the council at once if the arrangement starts sooner. A parent, or anyone
+      else arranging it, tells the council as soon as possible.
     cite: {document: private-fostering}
   young-carers-assessment:
     name: Assessment of a young carer
@@ -708,7 +726,7 @@ timescales:
     starts: young-carer-known
     met-by: young-carer-assessed
     holder: local-authority
-    note: no number of days is set nationally
+    note: there is no national timescale
     cite: {document: children-act-1989, section: section 17ZA}
   # What starts it is an event of its own: records of children seldom hold health assessments, and would all be late.
   initial-health-assessment:
@@ -728,7 +746,7 @@ timescales:
     met-by: review-health-assessment-completed
     holder: local-authority
     repeats: {every: 6 months}
-    note: every six months for a child under five; from five on every twelve
+    note: every six months for a child under five, and every twelve months from age five
     cite: {document: health-of-looked-after-children}
     readings:
       - id: from-five-on
@@ -744,8 +762,8 @@ timescales:
     met-by: annual-report-published
     holder: safeguarding-partners
     note: >-
-      Of the year from 1 April to 31 March, published by 30 September; the day was read in one secondary
-      page. The statute has at least every twelve months.
+      The report covers 1 April to 31 March and is published by 30 September. That date comes from a single secondary
+      source. The Act requires a report at least every twelve months.
     readings:
       - id: statute
         changes: {limit: 12 months, repeats: {every: 12 months}}
@@ -759,10 +777,12 @@ thresholds:
     # From this edition on the lead practitioner need not be a social worker.
     - id: section-17
       name: Child in need (section 17)
-      do: refer to children's social care, which assesses what services the child needs
-      who: children's social care oversees; the lead practitioner need not be a social worker
-      by: a social worker decides on the response within one working day; the assessment takes 45 working days at most
-      agreement: the family agrees to the service; sharing the concern does not wait for that
+      do: refer to children's social care for an assessment of the child's needs
+      who: a lead practitioner, who does not have to be a social worker, overseen by children's social care
+      by: >-
+        a social worker decides on the response within one working day. The assessment takes no more than 45 working
+        days
+      agreement: services need the family's agreement, but you can share the concern without it
       clocks: [referral-decision, assessment]
       cite:
         - {document: children-act-1989, section: section 17(10)}
@@ -805,14 +825,15 @@ reviews:
   # merely usual stands under `expects`, and its absence is advice. `by` stands where an act is somebody's
   # own; who carries out what the partners have to do is for the arrangements of each area.
   procedure:
-    name: The life of a review
+    name: The review process
     cite:
       - {document: working-together, section: chapter 5}
       - {document: children-act-2004, section: sections 16A to 16F}
     stages:
       - id: awareness
-        name: Somebody is aware of an incident
-        do: decide whether the incident meets the criteria; if it does, notify the Panel
+        name: An incident has been identified
+        also: [somebody-is-aware-of-an-incident]
+        do: decide whether the incident meets the criteria, and notify the Panel if it does
         holder: local-authority
         leads-to: [notification, rapid-review, learning-review]
         clocks: [notify-panel]
@@ -820,7 +841,8 @@ reviews:
           - {document: children-act-2004, section: section 16C(1)}
           - {document: working-together, section: chapter 5}
       - id: notification
-        name: The incident is to be notified
+        name: The incident needs to be notified
+        also: [the-incident-is-to-be-notified]
         do: notify the Child Safeguarding Practice Review Panel
         holder: local-authority
         leads-to: [rapid-review]
@@ -830,7 +852,9 @@ reviews:
           - {document: working-together, section: chapter 5}
       - id: rapid-review
         name: Rapid review
-        do: "gather the facts, settle what keeps children safe now, look at what could be better, decide what follows, and send it to the Panel"
+        do: >-
+          gather the facts, agree immediate action to keep children safe, identify improvements, decide the next steps,
+          and send the review to the Panel
         holder: safeguarding-partners
         leads-to: [with-the-panel]
         clocks: [rapid-review]
@@ -839,13 +863,13 @@ reviews:
           - {document: panel-questions}
       - id: with-the-panel
         name: The rapid review is with the Panel
-        do: take up what the Panel answers, and begin the review that was decided on
+        do: act on the Panel's response, and begin any review that was agreed
         holder: [panel, safeguarding-partners]
         leads-to: [local-review, learning-review, learning-and-actions]
         clocks: [panel-answer]
         verified: false
-        because: whether the partners wait for the Panel's answer was not read
-        note: the Panel answers, and the partners act on what it says; the law gives its answer no limit
+        because: it has not been checked whether the partners should wait for the Panel's response
+        note: the Panel responds, and the partners act on its response. The law sets no timescale for the Panel
         cite: {document: panel-guidance}
       - id: learning-review
         name: Another multi-agency learning review
@@ -854,7 +878,7 @@ reviews:
         leads-to: [learning-and-actions]
         when: learning-review-decided
         optional: true
-        note: local, and optional
+        note: this is optional, and is decided locally
         cite: {document: working-together, section: chapter 5}
       - id: local-review
         name: Local child safeguarding practice review
@@ -876,12 +900,12 @@ reviews:
         cite: {document: working-together, section: chapter 5}
       - id: learning-and-actions
         name: Learning and actions
-        do: carry out the actions, and share what was learnt
+        do: carry out the actions, and share the learning
         holder: safeguarding-partners
         clocks: [publish-local-review, report-before-publication]
         verified: false
-        because: what the guidance says of acting on what a review finds was not read
-        note: publication can still be open, where an action plan is agreed before it
+        because: this has not been checked against the guidance on acting on a review's findings
+        note: the report may still be unpublished if the action plan is agreed first
         cite: {document: working-together, section: chapter 5}
     acts:
       # First awareness, and whether it is notified.
@@ -896,17 +920,18 @@ reviews:
         cite: {document: working-together, section: chapter 5}
       partners-for-notifying:
         stage: [awareness, notification]
-        name: A partner is for notifying
+        name: A partner is in favour of notifying
+        also: [a-partner-is-for-notifying]
         by: [safeguarding-partners, local-authority, health, police, lead-safeguarding-partners, delegated-safeguarding-partners]
         repeats: true
-        note: the authority has the final say
+        note: the local authority makes the final decision
         cite: {document: working-together, section: chapter 5}
       partners-against-notifying:
         stage: [awareness, notification]
         name: A partner is against notifying
         by: [safeguarding-partners, local-authority, health, police, lead-safeguarding-partners, delegated-safeguarding-partners]
         repeats: true
-        note: the authority has the final say
+        note: the local authority makes the final decision
         cite: {document: working-together, section: chapter 5}
       criteria-met:
         stage: [awareness, notification]
@@ -918,9 +943,11 @@ reviews:
       criteria-not-met:
         stage: [awareness, notification, rapid-review]
         name: The incident is found not to meet the criteria
-        do: no notification and no rapid review is asked for; the partners may hold another learning review
+        do: no notification or rapid review is required. The partners may hold another type of learning review
         by: [safeguarding-partners, local-authority, health, police, lead-safeguarding-partners, delegated-safeguarding-partners]
-        note: no notification follows; after one, a review follows unless this turns out so
+        note: >-
+          no notification is needed. An incident that has been notified needs a review, unless it is found not to meet
+          the criteria
         cite: {document: panel-questions}
       notification-sent:
         stage: [awareness, notification]
@@ -937,7 +964,7 @@ reviews:
         stage: [awareness, notification, rapid-review]
         name: The Secretary of State and Ofsted are told of the death of a looked-after child
         by: local-authority
-        note: whether or not abuse or neglect is suspected; no rapid review follows from this alone
+        note: this applies whether or not abuse or neglect is suspected. It does not by itself require a rapid review
         cite: {document: working-together}
       secretary-of-state-and-ofsted-notified-of-care-leaver:
         stage: [awareness, notification, rapid-review]
@@ -951,17 +978,19 @@ reviews:
         also: [rapid-review-meeting, rapid-review-started]
         after: [notification-sent]
         in: [rapid-review]
-        note: no rapid review without a notification
+        note: the incident must be notified before a rapid review is held
         cite: {document: panel-questions}
       facts-gathered:
         stage: rapid-review
-        name: The facts are gathered, as far as they are at hand
+        name: The available facts are gathered
+        also: [the-facts-are-gathered-as-far-as-they-are-at-hand]
         cite:
           - {document: working-together, section: chapter 5}
           - {document: panel-questions}
       immediate-action-determined:
         stage: rapid-review
-        name: Immediate action for children's safety is settled
+        name: Immediate action for children's safety is agreed
+        also: [immediate-action-for-childrens-safety-is-settled]
         repeats: true
         cite: {document: working-together, section: chapter 5}
       learning-shared:
@@ -971,7 +1000,8 @@ reviews:
         cite: {document: working-together, section: chapter 5}
       improvements-considered:
         stage: rapid-review
-        name: What could be improved is considered
+        name: Possible improvements are considered
+        also: [what-could-be-improved-is-considered]
         cite: {document: working-together, section: chapter 5}
       review-undertaken:
         stage: rapid-review
@@ -999,8 +1029,8 @@ reviews:
         by: [safeguarding-partners, local-authority, health, police, lead-safeguarding-partners, delegated-safeguarding-partners]
         expects: [notification-sent, facts-gathered, improvements-considered]
         note: >-
-          Considered where improvements are needed, themes recur, two or more bodies work together in a
-          way that gives concern, or the Panel finds a local review more fitting.
+          Consider a local review if improvements are needed, themes recur, there is concern about how two or more
+          organisations worked together, or the Panel thinks a local review is more appropriate.
         cite:
           - {document: children-act-2004, section: section 16F}
           - {document: review-regulations, section: regulation 11}
@@ -1021,7 +1051,7 @@ reviews:
         name: Good practice is recognised
         repeats: true
         verified: false
-        because: what the guidance says of good practice was not read
+        because: this has not been checked against the guidance on good practice
         cite: {document: working-together, section: chapter 5}
       rapid-review-sent:
         stage: rapid-review
@@ -1054,21 +1084,22 @@ reviews:
         after: [local-review-decided]
         enters: local-review
         implies: [local-review-decided]
-        note: whether it waits for the Panel's answer was not read
+        note: it has not been checked whether this should wait for the Panel's response
         cite: {document: children-act-2004, section: section 16F}
       progress-monitored:
         stage: local-review
-        name: The partners look at how the review gets on and how good it is
+        name: The partners monitor the review's progress and quality
+        also: [the-partners-look-at-how-the-review-gets-on-and-how-good-it-is]
         after: [local-review-commissioned]
         repeats: true
-        note: at regular intervals while the review lasts
+        note: at regular intervals during the review
         cite: {document: review-regulations, section: regulation 14(1)}
       family-engaged:
         stage: [local-review, learning-review]
         name: The family takes part
         repeats: true
         verified: false
-        because: what the guidance says of families in reviews was not read
+        because: this has not been checked against the guidance on involving families in reviews
         cite: {document: working-together, section: chapter 5}
       review-written:
         stage: local-review
@@ -1092,12 +1123,13 @@ reviews:
         cite: {document: working-together, section: chapter 5}
       publication-withheld:
         stage: [publication, learning-and-actions]
-        name: The local review is not published, for a reason
+        name: The local review is not published, and a reason is given
+        also: [the-local-review-is-not-published-for-a-reason]
         after: [local-review-decided]
         when: {not: local-review-published}
         enters: learning-and-actions
         requires: [reason]
-        note: the partners must still publish whatever they think appropriate about the improvements to be made
+        note: the partners must still publish any information about improvements that they consider appropriate
         cite: {document: children-act-2004, section: section 16F}
       # Another learning review.
       learning-review-commissioned:
@@ -1121,7 +1153,7 @@ reviews:
         enters: learning-and-actions
         expects: [improvements-considered]
         verified: false
-        because: what the guidance says of action plans was not read
+        because: this has not been checked against the guidance on action plans
         cite: {document: working-together, section: chapter 5}
       action-completed:
         stage: learning-and-actions
@@ -1129,14 +1161,14 @@ reviews:
         repeats: true
         expects: [action-plan-agreed]
         verified: false
-        because: what the guidance says of action plans was not read
+        because: this has not been checked against the guidance on action plans
         cite: {document: working-together, section: chapter 5}
       actions-completed:
         stage: learning-and-actions
         name: Every action of the plan is completed
         expects: [action-plan-agreed]
         verified: false
-        because: what the guidance says of action plans was not read
+        because: this has not been checked against the guidance on action plans
         cite: {document: working-together, section: chapter 5}
       review-closed:
         name: The review is closed
@@ -1154,32 +1186,32 @@ reviews:
 
 escalation:
   immediate-risk:
-    route: ring 999 and ask for the police
-    cite: {document: working-together, verified: false, because: the guidance was not read in its full wording}
+    route: call 999 and ask for the police
+    cite: {document: working-together, verified: false, because: this has not been checked against the full text of the guidance}
   ladders:
     between-practitioners:
       name: A disagreement between practitioners or their agencies about a child
-      cite: {document: working-together, verified: false, because: what the guidance says of disagreements was not read}
+      cite: {document: working-together, verified: false, because: this has not been checked against the guidance on disagreements}
       by-reference:
         name: the escalation policy of your safeguarding partnership
-        says: each partnership has its own; ask its business unit, or your own safeguarding lead
-        cite: {document: working-together, verified: false, because: what the guidance says of disagreements was not read}
+        says: each partnership has its own policy. Ask its business unit, or your safeguarding lead
+        cite: {document: working-together, verified: false, because: this has not been checked against the guidance on disagreements}
     between-partners:
       name: A disagreement between members of the partnership
-      cite: {document: working-together, verified: false, because: what the guidance says of disagreements was not read}
+      cite: {document: working-together, verified: false, because: this has not been checked against the guidance on disagreements}
       by-reference:
         name: the escalation policy of your safeguarding partnership
-        says: each partnership has its own; ask its business unit, or your own safeguarding lead
-        cite: {document: working-together, verified: false, because: what the guidance says of disagreements was not read}
+        says: each partnership has its own policy. Ask its business unit, or your safeguarding lead
+        cite: {document: working-together, verified: false, because: this has not been checked against the guidance on disagreements}
   elsewhere:
     allegation-against-staff:
       name: An allegation against somebody who works with children
-      goes-to: the designated officer of the local authority, within one working day of its coming to the employer's attention
+      goes-to: the local authority designated officer (LADO), within one working day of the employer becoming aware
       contact: allegations
-      cite: {document: working-together, verified: false, because: "read for the 2018 guidance, not for this one"}
+      cite: {document: working-together, verified: false, because: "this has been checked for the 2018 guidance, but not for this edition"}
     whether-to-notify:
       name: Whether a serious incident is notified
-      goes-to: the local authority, which has the final say on notifying
+      goes-to: the local authority, which makes the final decision on notifying
       cite: {document: working-together, section: chapter 5}
 
 governance:
@@ -1188,20 +1220,20 @@ governance:
     - id: who-agrees-the-budget
       fits: budget
       urgency: next
-      headline: Ask the three partners to agree it together.
+      headline: Ask the three partners to agree the budget.
       steps:
-        - {do: Judge what total and which shares are fair., who: "council, health board and police", by: now}
-        - {do: Sign it off., who: their chief officers, by: then}
+        - {do: Agree a fair total and fair shares., who: "council, health board and police", by: now}
+        - {do: Sign off the budget., who: their chief officers, by: then}
       why: All three share the duty.
       cite:
-        - {document: working-together, verified: false, because: what the guidance says of money was not read}
+        - {document: working-together, verified: false, because: this has not been checked against the guidance on funding}
         - {document: children-act-2004, section: section 16I}
   bodies:
     panel:
       name: the Child Safeguarding Practice Review Panel
       kind: panel
       gap: how-the-panel-decides
-      note: national; how it comes together was not read
+      note: this is a national panel. Its rules for meetings are not included in libsafeguard
       cite: {document: children-act-2004, section: section 16A}
   # The three chief officers lead; each appoints one delegate, whom the arrangements name.
   leads:
@@ -1209,7 +1241,7 @@ governance:
       lead: lead-safeguarding-partners
       delegate: delegated-safeguarding-partners
       accountable: lead
-      note: what the delegates decide, the partners have decided
+      note: the delegates' decisions count as the partners' decisions
       cite: {document: working-together, section: chapter 2}
     local-authority:
       lead: chief-executive-of-the-authority
@@ -1227,14 +1259,14 @@ governance:
       lead: chief-constable
       delegate: delegated-safeguarding-partners
       accountable: lead
-      note: the chief officer is the partner; the arrangements name the delegate
+      note: the chief officer is the partner, and the arrangements name the delegate
       cite: {document: working-together}
   rights:
     - id: authority-notifies-incident
       body: local-authority
       act: notify
       matter: serious-incident
-      note: the authority has the final say
+      note: the local authority makes the final decision
       cite:
         - {document: children-act-2004, section: section 16C}
         - {document: working-together, section: chapter 5}
@@ -1253,7 +1285,7 @@ governance:
       body: safeguarding-partners
       act: make
       matter: arrangements
-      note: "the three together, with an equal and joint duty"
+      note: all three partners, who have an equal and joint duty
       cite: {document: children-act-2004, section: section 16E}
     - id: leads-appoint-delegates
       body: lead-safeguarding-partners
@@ -1303,7 +1335,7 @@ governance:
       act: agree
       matter: budget
       cite:
-        - {document: working-together, verified: false, because: what the guidance says of money was not read}
+        - {document: working-together, verified: false, because: this has not been checked against the guidance on funding}
         - {document: children-act-2004, section: section 16I}
     - id: partners-publish-arrangements
       body: safeguarding-partners
@@ -1320,13 +1352,15 @@ governance:
     strategy-discussion:
       name: A strategy discussion
       takes-part: [local-authority, health, police]
-      others: the agency that made the referral, and others as it fits, such as the school or the nursery
-      note: children's social care holds it for the authority; nobody waits for it where a child is in immediate danger
+      others: the agency that made the referral, and others as appropriate, such as the school or nursery
+      note: >-
+        children's social care holds it on behalf of the local authority. Do not wait for it if a child is in immediate
+        danger
       cite: {document: working-together}
   checklists:
     partnership-chair:
       name: Who can be the partnership chair
-      note: read in one secondary page
+      note: based on a single secondary source
       cite: {document: working-together}
       tests:
         - id: delegated-safeguarding-partner
@@ -1338,7 +1372,7 @@ governance:
           when: agreed-by-the-leads
           cite: {document: working-together}
         - id: not-the-scrutineer
-          ask: "Is the person somebody else than the independent scrutineer?"
+          ask: Is the person someone other than the independent scrutineer?
           when: {independent-scrutineer: absent}
           cite: {document: working-together}
   reports:
@@ -1361,15 +1395,15 @@ governance:
         - {document: working-together}
   sunset:
     - id: arrangements-published-again
-      what: arrangements made under the guidance of 2018
+      what: arrangements made under the 2018 guidance
       by: 2024-12-31
-      note: they are published again under this guidance by then; read in one secondary page
+      note: they must be republished under this guidance by that date, according to a single secondary source
       cite: {document: working-together}
 
 gaps:
   - id: how-the-panel-decides
     where: governance/bodies/panel
-    says: how many of the national Panel must be there for it to decide was not read
+    says: the national Panel's quorum is not included in libsafeguard
     could-be: [terms-of-reference]
     means:
       terms-of-reference: needs-rules

@@ -9,11 +9,13 @@ title: England, Working Together to Safeguard Children 2026
 in-force:
   from: 2026-03-18
   verified: false
-  because: the guidance appeared on 18 March 2026; no page gives a separate start date
+  because: the guidance was published on 18 March 2026, and no separate start date was found
 published: 2026-03-18
 carries-over:
   edition: england-2023
-  because: no change to the numbers of 2023 was seen in pages about the guidance of 2026, whose text was not read
+  because: >-
+    web pages about the 2026 guidance mention no change to the 2023 timescales. This has not been checked against the
+    guidance itself
 builds-on: [england-and-wales, england-duties, england-time-limits, england-incidents]
 sources:
   working-together:
@@ -22,13 +24,13 @@ sources:
     by: HM Government
     check-at: https://www.gov.uk/government/publications/working-together-to-safeguard-children--2/working-together-to-safeguard-children-2026-summary-of-changes
     verified: false
-    because: its text was not read
+    because: this has not been checked against the document itself
   panel-guidance:
     title: Child Safeguarding Practice Review Panel, guidance for safeguarding partners
     by: Child Safeguarding Practice Review Panel
     check-at: https://www.gov.uk/government/publications/working-together-to-safeguard-children--2/working-together-to-safeguard-children-2026-summary-of-changes
     verified: false
-    because: whether the guidance of 2026 leaves its time limit for a rapid review was not read
+    because: the timescale for a rapid review has not been checked against the 2026 guidance
   wellbeing-and-schools-act:
     title: Children's Wellbeing and Schools Act 2026
     law: true
@@ -42,18 +44,19 @@ sources:
     title: Statutory guidance on the duty to share information (2026)
     published: 2026-09-10
     verified: false
-    because: its text was not read
+    because: this has not been checked against the document itself
 status:
-  reading: the project's own, of pages about the guidance; the guidance itself was not read
+  reading: >-
+    the project's own reading of web pages about the guidance. It has not been checked against the guidance itself
   read: 2026-11-01
 
 definitions:
   family-help:
     name: Family help
     says: >-
-      one offer that joins targeted early help and the services for children in need; universal and community
-      early help stay outside it
-    cite: {document: working-together, verified: false, because: read in pages about the guidance}
+      a single offer that combines targeted early help with services for children in need. It does not include universal
+      or community early help
+    cite: {document: working-together, verified: false, because: "this comes from web pages about the guidance, not from the guidance itself"}
   child-protection-team:
     name: Multi-agency child protection team
     says: >-
@@ -73,11 +76,11 @@ thresholds:
       name: Early help (part of family help)
       do: begin an early help assessment
       who: a lead practitioner from any agency that knows the family
-      agreement: the family agrees to the service; sharing the concern does not wait for that
-      cite: {document: working-together, verified: false, because: read in pages about the guidance}
+      agreement: services need the family's agreement, but you can share the concern without it
+      cite: {document: working-together, verified: false, because: "this comes from web pages about the guidance, not from the guidance itself"}
   sharing:
     says: >-
-      Sharing a concern does not wait for the family's agreement; from 30 September 2026 it is a legal duty of the
-      council, health, the police, probation and others. Tell the family openly what is shared, unless telling or
-      asking may put somebody at risk.
-    cite: {document: wellbeing-and-schools-act, section: section 4, verified: false, because: "the Act's notes say that SI 2026/803 starts part of section 4 on that date; that instrument was not read"}
+      You do not need the family's agreement to share a concern. From 30 September 2026, sharing is a legal duty for the
+      council, health, the police, probation and others. Be open with the family about the information you share, unless
+      telling or asking them could put anyone at risk.
+    cite: {document: wellbeing-and-schools-act, section: section 4, verified: false, because: the Act's notes say that SI 2026/803 starts part of section 4 on that date. This has not been checked against the instrument}

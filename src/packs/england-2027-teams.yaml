@@ -89,6 +89,6 @@ governance:
 gaps:
   - id: team-member-absent
     where: governance/quorum/child-protection-team
-    says: the Act requires all four members in the team, and does not say whether it can meet without one of them
+    says: the Act requires the team to have all four members, but does not say whether it can meet without one of them
     could-be: [not-quorate, quorate]
     cite: *section-3

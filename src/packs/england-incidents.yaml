@@ -4,7 +4,7 @@
 safeguard-pack: 1
 id: england-incidents
 area: england-incidents
-title: England, what is done at once where a child died or was hurt
+title: England, immediate action when a child has died or been harmed
 in-force:
   from: 2018-06-29
 published: 2018-06-29
@@ -26,16 +26,16 @@ sources:
     by: Child Safeguarding Practice Review Panel
   child-death-guidance:
     title: Child death review guidance
-    note: read in agreeing public pages, not in its full wording
+    note: based on public web pages that agree with each other, not on the full text
 status:
-  reading: the project's own reading of statutes and agreeing public pages
+  reading: the project's own reading of statutes, and of public web pages that agree with each other
   read: 2026-12-01
 
 facts:
   abuse-or-neglect-known-or-suspected:
     name: abuse or neglect known or suspected
     ask: Is abuse or neglect of the child known or suspected?
-    help: Suspected is enough. It need not be the cause of what happened.
+    help: A suspicion is enough. The abuse or neglect does not have to be the cause of the incident.
     cite: {document: children-act-2004, section: section 16C(1)}
   child-died:
     name: death of a child
@@ -45,20 +45,20 @@ facts:
     name: serious harm to a child
     ask: Has the child been seriously harmed?
     help: >-
-      Lasting or grave damage to body or mind, or to how the child develops, counts, also if the child recovers. Other
-      harm can be serious too.
+      This includes serious or long-term damage to physical health, mental health or development, even if the child
+      recovers. Other harm can also be serious.
     cite:
       - {document: children-act-2004, section: section 16C(1)}
       - {document: working-together}
   in-area:
     name: it happened in this area
-    ask: Did the child die, or was the child harmed, in the area of this local authority?
-    help: The area where it happened, not where the child lives.
+    ask: Did the death or harm happen in this local authority's area?
+    help: Answer for the place where it happened, not where the child lives.
     cite: {document: children-act-2004, section: section 16C(1)(a)}
   normally-resident-here:
     name: the child normally lives here
-    ask: Does the child normally live in the area of this local authority?
-    help: It matters where the child died or was harmed outside England.
+    ask: Does the child normally live in this local authority's area?
+    help: This matters if the child died or was harmed outside England.
     cite: {document: children-act-2004, section: section 16C(1)(b)}
   outside-england:
     name: it happened outside England
@@ -68,13 +68,13 @@ facts:
   looked-after:
     name: child looked after by a council
     ask: Was the child looked after by a local authority?
-    help: In care, or accommodated by a council.
+    help: This means in care, or accommodated by a council.
     cite: {document: working-together}
   death-expected:
     name: expected death
-    ask: Was the death expected, as from an illness that doctors were treating?
+    ask: Was the death expected, for example from an illness that doctors were treating?
     also: [expected-death]
-    cite: {document: child-death-guidance, verified: false, because: for which deaths a joint response is held was not read}
+    cite: {document: child-death-guidance, verified: false, because: it has not been checked which deaths need a joint agency response}
 
 reviews:
   # Before anybody knows whether it is notified. The children who are still there come first.
@@ -82,28 +82,28 @@ reviews:
     other-children:
       when: {any: [child-died, child-seriously-harmed, abuse-or-neglect-known-or-suspected]}
       unless: {any: [{immediate-danger: absent}, {all: [death-expected, {abuse-or-neglect-known-or-suspected: absent}]}]}
-      do: find out which children are still at risk, siblings first, and see that they are safe
+      do: find out which children are still at risk, starting with siblings, and make them safe
       by: police, social care
       anywhere: true
       cite: {document: children-act-1989, section: section 47(1)(b)}
     strategy-discussion:
       when: abuse-or-neglect-known-or-suspected
       unless: child-died
-      do: see that the child is safe, and hold a strategy discussion with the police and health
+      do: make sure the child is safe, and hold a strategy discussion with the police and health
       by: children's social care
       cite: {document: children-act-1989, section: section 47(1)(b)}
     joint-response:
       when: child-died
       unless: death-expected
-      do: begin the joint response to a child's sudden death
+      do: begin the joint agency response to the child's sudden death
       by: police, health, social care
       verified: false
-      because: that it is held at once was read; for which deaths exactly was not
+      because: the sources say that the response starts at once, but it has not been checked which deaths need one
       cite: {document: child-death-guidance}
     authority-where-it-happened:
       when: {all: [{in-area: absent}, {any: [child-died, child-seriously-harmed]}]}
       unless: {any: [outside-england, {abuse-or-neglect-known-or-suspected: absent}]}
-      do: tell the council where it happened all that is known here
+      do: share all your information with the council for the area where it happened
       by: children's social care
       notifies: authority-where-it-happened
       cite:
@@ -111,39 +111,39 @@ reviews:
         - {document: panel-questions}
     child-death-review:
       when: {all: [normally-resident-here, child-died]}
-      do: send the form on the child's death, which is reviewed here
+      do: send the child death notification form, as the death is reviewed in this area
       by: social care
       verified: false
-      because: read in one secondary page
+      because: based on a single secondary source
       cite: {document: child-death-guidance}
   # The words of the first screen, the most urgent first. The step `share-recommendations` stands in the pack of an
   # area whose arrangements say who gets what the rapid review recommends.
   steps:
     notify:
-      do: Notify the national panel, which reviews such harm.
+      do: Notify the national panel of the serious incident.
       who: the council where it happened
       fits: abuse-here
       clock: notify-panel
       provided: the council learned of it today
     notify-from-home:
-      do: Notify the national panel, which reviews such harm.
+      do: Notify the national panel of the serious incident.
       who: the council where the child normally lives
       fits: abuse-outside-england
       clock: notify-panel
       provided: the council learned of it today
     judge:
       do: >-
-        Judge whether the harm was serious and came from abuse or neglect, which need only be suspected. Write down
-        why. If so, notify the national panel.
+        Decide whether the harm was serious and came from known or suspected abuse or neglect. Record why. If so, notify
+        the national panel.
       who: the council
       clock: notify-panel
       if-open: true
     review:
-      do: Hold the rapid review, a first look at what to learn.
+      do: Hold the rapid review to identify early learning.
       who: council, health and police
       fits: [abuse-here, abuse-outside-england]
       clock: rapid-review
-      provided: the panel is told today
+      provided: the panel is notified today
     tell-of-child-in-care:
       do: Tell Ofsted and the Secretary of State.
       who: the council that looked after the child
@@ -160,18 +160,18 @@ reviews:
     - id: it-happened-elsewhere
       fits: authority-where-it-happened
       urgency: today
-      headline: Tell the council where it happened, today.
+      headline: Today, tell the council where it happened.
       steps:
         - other-children
         - authority-where-it-happened
-        - do: Notify the national panel, which reviews such harm.
+        - do: Notify the national panel of the serious incident.
           who: the council where it happened
           clock: notify-panel
           provided: it learns of it today
         - tell-of-child-in-care
         - tell-of-care-leaver
-      family: Agree with that council who speaks to them.
-      why: The council where it happened notifies.
+      family: Agree with that council who will speak to the family.
+      why: The council where it happened must notify the panel.
       cite: {document: children-act-2004, section: section 16C}
     - id: died-and-notified
       fits: joint-response
@@ -179,28 +179,28 @@ reviews:
       clock: rapid-review
       recent: true
       urgency: now
-      headline: "Start the joint response now, if nobody has."
+      headline: Make sure the joint agency response starts now.
       steps: [other-children, joint-response, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
-      family: Agree with the police who speaks to them. Be kind; blame nobody.
+      family: Agree with the police who will speak to them. Be kind, and do not blame anyone.
       why: The national panel has been notified, and a rapid review follows.
       cite: {document: panel-questions}
     - id: notified-late
       fits: [abuse-here, abuse-outside-england]
       clock: notify-panel
       late: true
-      headline: "Notify the national panel today: it is late."
+      headline: Notify the national panel today. This is overdue.
       steps:
         - strategy-discussion
         - other-children
         - joint-response
-        - {do: "Notify the national panel, and write down why it is late.", who: the council where it happened, fits: abuse-here, clock: notify-panel}
-        - {do: "Notify the national panel, and write down why it is late.", who: the council where the child normally lives, fits: abuse-outside-england, clock: notify-panel}
+        - {do: "Notify the national panel, and record the reason for the delay.", who: the council where it happened, fits: abuse-here, clock: notify-panel}
+        - {do: "Notify the national panel, and record the reason for the delay.", who: the council where the child normally lives, fits: abuse-outside-england, clock: notify-panel}
         - review
         - share-recommendations
         - tell-of-child-in-care
         - tell-of-care-leaver
-      family: Say who is told and why, unless that could put anyone at risk.
-      why: Five working days from when the council knew.
+      family: Explain who is being informed and why, unless that could put anyone at risk.
+      why: Notification is due five working days after the council became aware.
       cite: {document: children-act-2004, section: section 16C}
     - id: review-held
       fits: review-undertaken
@@ -217,8 +217,8 @@ reviews:
         - share-recommendations
         - tell-of-child-in-care
         - tell-of-care-leaver
-      family: Tell them that there is a review, and how to have their say.
-      why: The rapid review has been held, and its time runs until it is sent.
+      family: Tell them about the review, and how they can give their views.
+      why: The rapid review has been held, but the timescale is only met when it is sent.
       cite: {document: panel-questions}
     - id: reviewed
       fits: [abuse-here, abuse-outside-england]
@@ -227,27 +227,27 @@ reviews:
       headline: "Hold the rapid review {by}."
       short: "Rapid review {by}"
       steps: [strategy-discussion, other-children, joint-response, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
-      family: Tell them that there is a review, and how to have their say.
+      family: Tell them about the review, and how they can give their views.
       why: The national panel has been notified, and a rapid review follows.
       cite: {document: panel-questions}
     - id: died-of-abuse
       fits: joint-response
       clock: notify-panel
       urgency: now
-      headline: Start the joint response now.
+      headline: Start the joint agency response now.
       steps: [other-children, joint-response, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
-      family: Agree with the police who speaks to them. Be kind; blame nobody.
-      why: Suspecting abuse is enough to notify.
+      family: Agree with the police who will speak to them. Be kind, and do not blame anyone.
+      why: Suspected abuse is enough to require a notification.
       cite: {document: children-act-2004, section: section 16C}
     - id: died-unexpectedly
       fits: joint-response
       urgency: now
-      headline: Start the joint response now.
+      headline: Start the joint agency response now.
       steps: [other-children, joint-response, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
-      family: Agree with the police who speaks to them. Be kind; blame nobody.
-      why: A sudden death is looked into at once, and together.
+      family: Agree with the police who will speak to them. Be kind, and do not blame anyone.
+      why: Agencies investigate a sudden death together, and at once.
       verified: false
-      because: that it is held at once was read; for which deaths exactly was not
+      because: the sources say that the response starts at once, but it has not been checked which deaths need one
       cite: {document: child-death-guidance}
     - id: others-at-risk
       fits: [other-children, strategy-discussion]
@@ -255,9 +255,9 @@ reviews:
       headline: Find out today which children are still at risk.
       steps: [strategy-discussion, other-children, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
       family: >-
-        Say who will be told and why, unless that could put anyone at risk. If a child told you, say that they were right
-        to.
-      why: The days run from when the council learns of it.
+        Explain who will be informed and why, unless that could put anyone at risk. If a child told you, say they did
+        the right thing.
+      why: The timescale starts when the council becomes aware.
       cite: {document: children-act-2004, section: section 16C}
     - id: to-be-notified
       fits: [abuse-here, abuse-outside-england]
@@ -265,8 +265,8 @@ reviews:
       headline: "Notify the national panel {by}."
       short: "Notify the national panel {by}"
       steps: [notify, notify-from-home, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
-      family: Say who will be told and why, unless that could put anyone at risk.
-      why: Suspecting abuse is enough to notify.
+      family: Explain who will be informed and why, unless that could put anyone at risk.
+      why: Suspected abuse is enough to require a notification.
       cite: {document: children-act-2004, section: section 16C}
     - id: child-in-care-died
       fits: looked-after-child-died
@@ -274,16 +274,16 @@ reviews:
       headline: "Tell Ofsted and the Secretary of State {by}."
       short: "Tell Ofsted {by}"
       steps: [notify, notify-from-home, judge, tell-of-child-in-care]
-      family: Speak to them first, in person. Say that this is done for every child in care.
-      why: "It is owed whatever the cause."
+      family: Speak to them first, in person. Explain that this is done for every child in care.
+      why: This is required whatever the cause of death.
       cite: {document: working-together}
     - id: child-in-care-died-by-today
       fits: looked-after-child-died
       urgency: by
       headline: Tell Ofsted and the Secretary of State.
       steps: [notify, notify-from-home, judge, tell-of-child-in-care]
-      family: Speak to them first, in person. Say that this is done for every child in care.
-      why: "It is owed whatever the cause."
+      family: Speak to them first, in person. Explain that this is done for every child in care.
+      why: This is required whatever the cause of death.
       cite: {document: working-together}
     - id: care-leaver-died
       fits: care-leaver-died
@@ -291,14 +291,14 @@ reviews:
       headline: "Tell Ofsted and the Secretary of State {by}."
       short: "Tell Ofsted {by}"
       steps: [notify, notify-from-home, judge, tell-of-care-leaver]
-      family: Speak to them first, in person. Say that this is done for every care leaver.
-      why: "It is owed whatever the cause."
+      family: Speak to them first, in person. Explain that this is done for every care leaver.
+      why: This is required whatever the cause of death.
       cite: {document: working-together}
     - id: care-leaver-died-by-today
       fits: care-leaver-died
       urgency: by
       headline: Tell Ofsted and the Secretary of State.
       steps: [notify, notify-from-home, judge, tell-of-care-leaver]
-      family: Speak to them first, in person. Say that this is done for every care leaver.
-      why: "It is owed whatever the cause."
+      family: Speak to them first, in person. Explain that this is done for every care leaver.
+      why: This is required whatever the cause of death.
       cite: {document: working-together}

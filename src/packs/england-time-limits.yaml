@@ -4,7 +4,7 @@
 safeguard-pack: 1
 id: england-time-limits
 area: england-time-limits
-title: England, how time limits are told
+title: England, advice for each timescale
 in-force:
   from: 1991-10-14
 published: 1989-11-16
@@ -17,150 +17,150 @@ status:
 
 # What starts a time limit, where it is no step of a child's way.
 event-names:
-  allegation-known: the employer knew of the allegation
+  allegation-known: the employer became aware of the allegation
   arrangements-in-force: the arrangements came into force
-  authority-aware: the council knew of it
-  child-death-known: the child's death was known
-  child-found-or-returned: the child was found or came back
-  fgm-found: it was found, or the girl told of it
+  authority-aware: the council became aware
+  child-death-known: the child's death became known
+  child-found-or-returned: the child was found or returned
+  fgm-found: FGM was found or disclosed
   first-day-absent: the first day of absence
   first-day-in-care: the child came into care
-  initial-assessment-completed: the initial assessment was finished
+  initial-assessment-completed: the initial assessment was completed
   initial-health-assessment-completed: the first health assessment
-  local-review-decided: a local review was decided on
+  local-review-decided: the decision to hold a local review
   local-review-published: publication of the local review
   notification-sent: the national panel was notified
-  partners-aware: the partners knew of it
+  partners-aware: the partners became aware
   private-fostering-a-year-old: one year of private fostering
-  private-fostering-begins: the private fostering begins
-  private-fostering-known: the council knew of the private fostering
-  private-fostering-notified: the council was told of the private fostering
+  private-fostering-begins: the start of the private fostering
+  private-fostering-known: the council became aware of the private fostering
+  private-fostering-notified: the council was notified of the private fostering
   raised: the disagreement was raised
-  risk-to-unborn-child-known: somebody knew of a risk to the unborn child
+  risk-to-unborn-child-known: a risk to the unborn child was identified
   rapid-review-sent: the rapid review was sent
-  serious-case-review-decided: a serious case review was decided on
-  transferred-in: the council was told that a child with a plan had moved there
-  transferred-out: the other council was told of the move
-  young-carer-known: the council knew of the young carer
+  serious-case-review-decided: the decision to hold a serious case review
+  transferred-in: the council was notified that a child with a plan had moved in
+  transferred-out: the other council was notified of the move
+  young-carer-known: the council became aware of the young carer
 
 timescale-words:
   notify-panel:
-    at-once: see that the child, brothers, sisters and every other child there are safe
-    at-once-by: the social worker on duty
+    at-once: make sure the child, their siblings and any other children there are safe
+    at-once-by: the duty social worker
     first-screen:
       headline: Notify the national panel {by}
       short: notify the national panel
       steps:
-        - {do: See that the child and every other child there are safe., who: social worker on duty, by: now, contact: true}
-        - {do: "Notify the national panel, which reviews such harm.", who: the council where it happened}
-        - do: Hold the rapid review, a first look at what to learn.
+        - {do: Make sure the child and any other children there are safe., who: duty social worker, by: now, contact: true}
+        - {do: Notify the national panel of the serious incident., who: the council where it happened}
+        - do: Hold the rapid review to identify early learning.
           who: council, health and police
           clock: rapid-review
-          provided: the panel is told today
-      family: "Say who is told and why, unless that could put anyone at risk."
+          provided: the panel is notified today
+      family: Explain who is being informed and why, unless that could put anyone at risk.
   referral-decision:
-    at-once: send the referral, with all that is known; do not keep it for the next working day
-    at-once-by: whoever is worried about the child
+    at-once: send the referral with all the information you have. Do not wait for the next working day
+    at-once-by: the person with the concern
     first-screen:
       headline: Decide on the referral {by}
       short: decide on the referral
       steps:
-        - {do: "Decide what happens next, and tell whoever called.", who: social worker}
+        - {do: "Decide what happens next, and tell the referrer.", who: social worker}
       family: Tell them what happens next, unless that could put anyone at risk.
   assessment:
-    at-once: see the child, and choose an earlier day if the child needs it
+    at-once: see the child, and set an earlier deadline if the child needs it
     at-once-by: the social worker or lead practitioner
     first-screen:
-      headline: Finish the assessment {by}
-      late: See the child today, then finish the assessment
-      short: finish the assessment
+      headline: Complete the assessment {by}
+      late: See the child today, then complete the assessment
+      short: complete the assessment
       after: referral-decision
       steps:
-        - {do: See the child. Choose an earlier day if the child needs it., who: social worker or lead practitioner, by: now}
-        - {do: Finish the assessment., who: children's social care}
-      family: Tell them when you will come and what you will ask.
+        - {do: See the child. Set an earlier deadline if the child needs it., who: social worker or lead practitioner, by: now}
+        - {do: Complete the assessment., who: children's social care}
+      family: Tell them when you will visit and what you will ask.
   strategy-discussion:
-    at-once: "hold it, by telephone if need be: agree with the police and health how to keep the child safe"
-    at-once-by: the social worker on duty
+    at-once: hold the discussion, by phone if necessary, and agree with the police and health how to keep the child safe
+    at-once-by: the duty social worker
     first-screen:
       headline: Hold the strategy discussion {by}
       short: strategy discussion
       steps:
-        - do: "Agree with the police, health and whoever raised it how to keep the child safe."
-          who: social worker on duty
+        - do: Agree with the police, health and the referrer how to keep the child safe.
+          who: duty social worker
           by: now
           contact: true
-        - do: "Judge whether to begin a section 47 enquiry, the check for significant harm. Write down why."
-          who: social worker on duty
+        - do: Decide whether to begin a section 47 enquiry into significant harm. Record your reasons.
+          who: duty social worker
           by: "{when}"
-      family: Agree together who tells them, what and when.
-      why: It is owed as soon as there is reason to suspect significant harm
+      family: Agree together what to tell the family, when, and who will do it.
+      why: A strategy discussion is required as soon as there is reason to suspect significant harm
   section-47-enquiry:
-    at-once: "begin the enquiry: see the child, and settle with the police and health how to keep the child safe"
-    at-once-by: the social worker on duty
+    at-once: begin the enquiry. See the child, and agree with the police and health how to keep them safe
+    at-once-by: the duty social worker
     first-screen:
-      headline: Go on with the section 47 enquiry {by}
+      headline: Continue the section 47 enquiry {by}
       short: section 47 enquiry
       steps:
-        - {do: "See the child, and find out whether the child suffers or may suffer significant harm.", who: social worker, by: now, contact: true}
-      family: Tell them what you look into, unless that could put anyone at risk.
-      why: It is owed until it is known whether the child is safe
+        - {do: "See the child, and find out whether they are suffering or may suffer significant harm.", who: social worker, by: now, contact: true}
+      family: Explain what the enquiry is about, unless that could put anyone at risk.
+      why: The enquiry must continue until it is clear whether the child is safe
   initial-conference:
-    at-once: settle how the child is kept safe until the conference
+    at-once: agree how to keep the child safe until the conference
     at-once-by: the social worker
     first-screen:
-      headline: Hold the first child protection conference {by}
+      headline: Hold the initial child protection conference {by}
       short: hold the conference
       after: section-47-enquiry
       steps:
-        - {do: Judge if the child needs this meeting about a protection plan. Write down why., who: social worker, by: now}
+        - {do: "Decide whether the child needs a conference, and record your reasons.", who: social worker, by: now}
         - {do: Hold the conference., who: the council}
-      family: Tell them the day and how to have their say.
+      family: Tell them the date, and how they can give their views.
   transfer-in-conference:
-    at-once: agree with the council that the child came from who sees the child until the conference
+    at-once: agree with the child's previous council who will visit until the conference
     at-once-by: the social worker
     first-screen:
       headline: Hold the transfer-in conference {by}
       short: transfer-in conference
       steps:
-        - {do: Agree with the other council who sees the child until then., who: social worker, by: now}
+        - {do: Agree with the other council who will visit the child until the conference., who: social worker, by: now}
         - {do: Hold the conference., who: the council where the child lives now}
-      family: Tell them the day and how to have their say.
+      family: Tell them the date, and how they can give their views.
   conference-elsewhere:
-    at-once: go on seeing the child until the conference
+    at-once: keep visiting the child until the conference
     at-once-by: the child's social worker
     first-screen:
-      headline: Go on seeing the child until the other council holds its conference
-      short: go on seeing the child
+      headline: Keep visiting the child until the other council holds its conference
+      short: keep visiting the child
       steps:
-        - {do: Go on seeing the child; the plan is still yours., who: the child's social worker, by: now}
+        - {do: Keep visiting the child. You are still responsible for the plan., who: the child's social worker, by: now}
         - {do: Hold the conference., who: the council where the child lives now}
-      family: Tell them who sees the child until then.
+      family: Tell them who will visit the child until the conference.
   core-group:
-    at-once: act on any new worry about the child; it does not wait for the meeting
+    at-once: act on any new concern about the child without waiting for the meeting
     at-once-by: the lead social worker
     first-screen:
-      headline: "Hold the core group, who carry out the plan, {by}"
+      headline: Hold the core group meeting {by}
       short: hold the core group
       steps:
-        - {do: "Hold the core group, and settle who does what for the child.", who: lead social worker}
+        - {do: "Hold the core group meeting, and agree who will carry out each part of the plan.", who: lead social worker}
       family: Invite them. They are part of the group.
   first-review-conference:
-    at-once: act on any new worry about the child; it does not wait for the meeting
+    at-once: act on any new concern about the child without waiting for the meeting
     at-once-by: the lead social worker
     first-screen: &plan-review
       headline: Review the plan {by}
       short: review the plan
       steps:
-        - {do: Invite everyone., who: social worker, by: today}
-        - {do: Ask the child what has changed; hold the review., who: social worker}
-      family: Tell them the day. A new worry does not wait for it.
+        - {do: Invite everyone involved., who: social worker, by: today}
+        - {do: "Ask the child what has changed, then hold the review.", who: social worker}
+      family: Tell them the date. If you have a new concern, do not wait for the review.
   review-conference:
-    at-once: act on any new worry about the child; it does not wait for the meeting
+    at-once: act on any new concern about the child without waiting for the meeting
     at-once-by: the lead social worker
     first-screen: *plan-review
   looked-after-first-review:
-    at-once: act on any new worry about the child; it does not wait for the review
+    at-once: act on any new concern about the child without waiting for the review
     at-once-by: the child's social worker
     first-screen:
       headline: Hold the first review {by}
@@ -168,208 +168,206 @@ timescale-words:
       after: looked-after-first-visit
       steps:
         - {do: Hold the review., who: the council}
-      family: "Tell the parents the day, unless that could put anyone at risk."
+      family: Tell the parents the date, unless that could put anyone at risk.
   looked-after-second-review:
-    at-once: act on any new worry about the child; it does not wait for the review
+    at-once: act on any new concern about the child without waiting for the review
     at-once-by: the child's social worker
     first-screen: &care-review
       headline: Hold the review {by}
       short: hold the review
       steps:
         - {do: Hold the review., who: the council}
-      family: "Tell the parents the day, unless that could put anyone at risk."
+      family: Tell the parents the date, unless that could put anyone at risk.
   looked-after-later-review:
-    at-once: act on any new worry about the child; it does not wait for the review
+    at-once: act on any new concern about the child without waiting for the review
     at-once-by: the child's social worker
     first-screen: *care-review
   looked-after-first-visit:
-    at-once: speak with the child and the carer, and visit sooner if either is worried
+    at-once: speak to the child and the carer, and visit sooner if either has a concern
     at-once-by: the child's social worker
     first-screen: &visit
       headline: Visit the child {by}
       short: visit the child
       steps:
-        - {do: Visit the child. Ask what they want said., who: social worker}
-      family: Tell the carer when you will come.
+        - {do: Visit the child. Ask what they would like you to pass on., who: social worker}
+      family: Tell the carer when you will visit.
   looked-after-visit:
-    at-once: act on any new worry about the child; it does not wait for the visit
+    at-once: act on any new concern about the child without waiting for the visit
     at-once-by: the child's social worker
     first-screen: *visit
   looked-after-visit-in-a-lasting-placement:
-    at-once: act on any new worry about the child; it does not wait for the visit
+    at-once: act on any new concern about the child without waiting for the visit
     at-once-by: the child's social worker
     first-screen: *visit
   return-home-interview:
-    at-once: ask the child what happened, and whether it is safe to be there
-    at-once-by: whoever cares for the child
+    at-once: ask the child what happened, and whether they are safe where they are
+    at-once-by: the parent or carer
     first-screen:
       headline: Hold the return home interview {by}
       short: return home interview
       steps:
-        - {do: Ask the child what happened., who: whoever cares for them, by: today}
-        - {do: "Hold the return home interview, a talk about why they left, with somebody independent.", who: the council}
-      family: "Say that this is for safety, not punishment."
+        - {do: Ask the child what happened., who: parent or carer, by: today}
+        - {do: Have an independent person interview the child about why they went missing., who: the council}
+      family: Explain that this is to keep the child safe, not to punish them.
   lado-informed:
-    at-once: >-
-      see that no child is left with the person whom the allegation is about, and tell children's social care if a
-      child was harmed
+    at-once: make sure no child is left with the person accused, and tell children's social care if a child was harmed
     at-once-by: the employer
     first-screen:
       headline: "Tell the council's designated officer {by}"
       short: tell the designated officer
       steps:
-        - {do: See that no child is left with the person whom it is about., who: the employer, by: now}
-        - {do: "Tell the council's designated officer, who deals with allegations against people who work with children.", who: the employer, contact: allegations}
-      family: Agree with the designated officer who tells them.
+        - {do: Make sure no child is left with the person accused., who: the employer, by: now}
+        - {do: "Tell the local authority designated officer (LADO), who handles allegations against people who work with children.", who: the employer, contact: allegations}
+      family: Agree with the designated officer who will tell the family.
   fgm-report:
-    at-once: see that the girl and her sisters are safe, and tell children's social care
-    at-once-by: whoever found it or was told
+    at-once: make sure the girl and her sisters are safe, and tell children's social care
+    at-once-by: the person who found it or was told
     first-screen:
       headline: Report it to the police yourself {by}
       short: report it to the police
       steps:
-        - {do: Tell children's social care. Are her sisters at risk?, who: whoever found it or was told, by: today, contact: true}
-        - {do: "Report it to the police, on 101; 999 if a girl is in danger. Nobody can do it for you.", who: "the teacher, nurse, doctor or social worker who found it or was told"}
+        - {do: Tell children's social care. Consider whether her sisters are at risk., who: the person who found it or was told, by: today, contact: true}
+        - {do: "Report it to the police on 101, or 999 if a girl is in danger. You must do this yourself.", who: "the teacher, nurse, doctor or social worker who found it or was told"}
       family: Do not ask or tell the family first. It could put the child at risk.
-      why: The Act allows one month at most; the government's procedure asks for the next working day
+      why: The Act allows one month at most, but the government's procedure asks for a report by the next working day
   pre-birth-assessment:
-    at-once: tell children's social care of the risk; do not wait for the birth
-    at-once-by: the midwife, or whoever knows
+    at-once: tell children's social care about the risk. Do not wait for the birth
+    at-once-by: the midwife, or anyone concerned
     first-screen:
-      headline: Begin the assessment before the birth {by}
-      short: assess before the birth
+      headline: Begin the pre-birth assessment {by}
+      short: pre-birth assessment
       steps:
-        - {do: Say what worries you and when the baby is due., who: "midwife, or whoever knows", by: now, contact: true}
-        - {do: "Begin the assessment, and plan how the baby will be safe.", who: social worker and midwife}
-      family: Tell both parents what is looked into, unless that could put anyone at risk.
-      why: "No week is set nationally; areas begin around week 14 or 16"
+        - {do: "Explain your concerns, and say when the baby is due.", who: "midwife, or anyone concerned", by: now, contact: true}
+        - {do: "Begin the assessment, and plan how to keep the baby safe.", who: social worker and midwife}
+      family: Tell both parents what the assessment covers, unless that could put anyone at risk.
+      why: There is no national timescale. Areas usually begin around week 14 or 16 of the pregnancy
   young-carers-assessment:
-    at-once: see that the child does nothing dangerous or too heavy at home
-    at-once-by: whoever knows
+    at-once: make sure the child's caring tasks are not dangerous or excessive
+    at-once-by: the person with the concern
     first-screen:
       headline: Ask the council for a young carer's assessment
       short: assess the young carer
       steps:
-        - {do: Say what the child does at home. Child or parent may ask too., who: whoever knows, by: today, contact: true}
-        - {do: "Assess what the young carer needs, and ask what they miss.", who: children's social care, by: soon; no number of days is set}
-      family: Ask them what help would lighten the child's load.
-      why: The council has to assess a child who may need support; no number of days is set
+        - {do: Describe the child's caring role. The child or a parent can also ask., who: the person with the concern, by: today, contact: true}
+        - {do: "Assess the young carer's needs, and ask what they are missing out on.", who: children's social care, by: "soon, but there is no set timescale"}
+      family: Ask them what support would reduce the child's caring role.
+      why: The council must assess a young carer who may need support. There is no set timescale
   initial-health-assessment:
-    at-once: have a doctor see a child who is hurt or ill
-    at-once-by: whoever cares for the child
+    at-once: get a doctor to see the child if they are hurt or ill
+    at-once-by: the parent or carer
     first-screen:
       headline: Have a doctor assess the child's health {by}
       short: health assessment
       steps:
-        - {do: Ask the health team for it. Send the consent along., who: social worker, by: now}
+        - {do: "Request the assessment from the health team, and include the consent form.", who: social worker, by: now}
         - {do: Assess the child's health., who: a doctor}
-      family: Ask the parents what illnesses there were.
+      family: Ask the parents about the medical history.
   review-health-assessment:
-    at-once: have a doctor see a child who is hurt or ill
-    at-once-by: whoever cares for the child
+    at-once: get a doctor to see the child if they are hurt or ill
+    at-once-by: the parent or carer
     first-screen:
       headline: Have the child's health assessed again {by}
       short: health assessment
       steps:
-        - {do: Ask the health team for it., who: social worker, by: now}
+        - {do: Request the assessment from the health team., who: social worker, by: now}
         - {do: Assess the child's health., who: a nurse or a doctor}
       family: Ask the carer what has changed.
   private-fostering-notice:
-    at-once: find out who cares for the child, and tell the council
-    at-once-by: whoever knows
+    at-once: find out who is caring for the child, and tell the council
+    at-once-by: the person with the concern
     first-screen:
-      headline: Tell the council of the private fostering {by}
-      late: Tell the council of the private fostering today
+      headline: Tell the council about the private fostering {by}
+      late: Tell the council about the private fostering today
       short: tell the council
       steps:
-        - {do: Tell the council who will care for the child. At once if it begins sooner., who: "carer, parent and whoever arranges it"}
-      family: Say that the council must know and will visit.
+        - {do: "Tell the council who will care for the child. If the arrangement starts sooner, tell them at once.", who: "carer, parent and anyone arranging it"}
+      family: Explain that the council must be told, and will visit.
   private-fostering-visit:
-    at-once: find out who cares for the child, and visit sooner if anybody is worried
-    at-once-by: the social worker on duty
+    at-once: find out who is caring for the child, and visit sooner if anyone has a concern
+    at-once-by: the duty social worker
     first-screen: &fostering-visit
       headline: Visit the home and see the child {by}
       short: visit the child
       steps:
         - {do: Visit the home and see the child., who: social worker}
-      family: Tell the carer and the parents when you will come.
+      family: Tell the carer and the parents when you will visit.
   private-fostering-visit-in-the-first-year:
-    at-once: act on any new worry about the child; it does not wait for the visit
+    at-once: act on any new concern about the child without waiting for the visit
     at-once-by: the child's social worker
     first-screen: *fostering-visit
   private-fostering-visit-later:
-    at-once: act on any new worry about the child; it does not wait for the visit
+    at-once: act on any new concern about the child without waiting for the visit
     at-once-by: the child's social worker
     first-screen: *fostering-visit
   police-protection:
     first-screen:
-      headline: Decide {by} where the child is safe next
-      short: where is the child safe
+      headline: Decide {by} where the child can safely go next
+      short: agree a safe place
       after: enquiries-in-protection
       steps:
-        - do: Judge with the police whether to ask a court for an emergency protection order or use another safe plan.
-          who: social worker on duty
-      family: "Tell the child and the parents what comes next, unless that could put anyone at risk."
-      why: This power ends by itself, and the section 47 enquiry is owed whatever comes next
+        - do: Decide with the police whether to apply for an emergency protection order or use another safe plan.
+          who: duty social worker
+      family: Tell the child and the parents what happens next, unless that could put anyone at risk.
+      why: Police protection expires automatically. A section 47 enquiry is required whatever happens next
   emergency-protection-order:
     first-screen: &order
-      headline: Decide {by} where the child is safe next
-      short: where is the child safe
+      headline: Decide {by} where the child can safely go next
+      short: agree a safe place
       after: enquiries-in-protection
       steps:
-        - {do: Judge whether to ask the court for another order or use another safe plan., who: social worker}
-      family: "Tell the child and the parents what comes next, unless that could put anyone at risk."
-      why: The order ends by itself, and the section 47 enquiry is owed whatever comes next
+        - {do: Decide whether to apply for another order or use another safe plan., who: social worker}
+      family: Tell the child and the parents what happens next, unless that could put anyone at risk.
+      why: The order expires automatically. A section 47 enquiry is required whatever happens next
   emergency-protection-order-extension:
     first-screen: *order
   enquiries-in-protection:
-    at-once: "hold a strategy discussion with the police and health, and settle where the child is safe next"
-    at-once-by: the social worker on duty
+    at-once: hold a strategy discussion with the police and health, and agree where the child can safely go next
+    at-once-by: the duty social worker
     first-screen:
       headline: Begin the section 47 enquiry {by}
       short: section 47 enquiry
       steps:
-        - do: "Begin the section 47 enquiry, the check for significant harm, if nobody has."
-          who: social worker on duty
+        - do: Begin the section 47 enquiry into significant harm, if it has not started.
+          who: duty social worker
           by: now
           contact: true
-      family: Agree with the police who tells them, what and when.
-      why: It is owed about every child in police protection or under an emergency protection order
+      family: Agree with the police what to tell the family, when, and who will do it.
+      why: An enquiry is required for every child in police protection or under an emergency protection order
   missing-from-school:
-    at-once: find out where the child is; somebody has to see the child
+    at-once: find out where the child is, and make sure someone sees them
     at-once-by: the school
     first-screen:
       headline: Tell the council {by} that the child is missing from school
       short: tell the council
       steps:
-        - {do: Find out where the child is; somebody has to see the child., who: the school, by: now}
+        - {do: "Find out where the child is, and make sure someone sees them.", who: the school, by: now}
         - {do: Tell the council., who: the school}
       family: Ask them where the child is.
   child-death-response:
     at-once: >-
-      begin the joint response: police, health and social care find out together what happened, and see that other
-      children there are safe
+      begin the joint agency response. Police, health and social care find out together what happened, and make sure any
+      other children there are safe
     at-once-by: the police, health and children's social care
     first-screen:
-      headline: Start the joint response now
-      short: joint response
+      headline: Start the joint agency response now
+      short: joint agency response
       steps:
-        - {do: "Begin the joint response: find out together what happened, and see that other children there are safe.", who: "police, health and social care", by: now, contact: true}
-      family: Agree with the police who speaks to them. Be kind; blame nobody.
+        - {do: "Begin the joint agency response. Find out together what happened, and make sure any other children there are safe.", who: "police, health and social care", by: now, contact: true}
+      family: Agree with the police who will speak to them. Be kind, and do not blame anyone.
   rapid-review:
     first-screen:
       headline: Hold the rapid review {by}
       short: hold the rapid review
       steps:
-        - {do: "Hold the rapid review, a first look at what to learn, and send it to the national panel.", who: "council, health and police"}
-      family: "Tell them that there is a review, and how to have their say."
+        - {do: "Hold the rapid review to identify early learning, and send it to the national panel.", who: "council, health and police"}
+      family: Tell them about the review, and how they can give their views.
   publish-local-review:
     first-screen:
       headline: Publish the local review {by}
       short: publish the local review
       steps:
-        - {do: Finish the review with the family's part in it., who: whoever writes it, by: now}
-        - {do: Publish it., who: "council, health and police"}
+        - {do: "Complete the review, including the family's contribution.", who: the reviewer, by: now}
+        - {do: Publish the report., who: "council, health and police"}
       family: Show them the report before it is published.
   report-before-publication:
     first-screen:
@@ -396,20 +394,20 @@ timescale-words:
       headline: Publish the yearly report {by}
       short: publish the yearly report
       steps:
-        - {do: "Gather what changed for children in the year, and what they told you.", who: business manager, by: now}
-        - {do: "Sign it off, then publish it.", who: the partners' chief officers}
+        - {do: "Gather evidence of the year's impact on children, and their feedback.", who: business manager, by: now}
+        - {do: "Sign off the report, then publish it.", who: the partners' chief officers}
   initial-assessment:
     first-screen:
-      headline: Finish the initial assessment {by}
+      headline: Complete the initial assessment {by}
       short: initial assessment
       steps:
-        - {do: See the child. Choose an earlier day if the child needs it., who: social worker, by: now}
-        - {do: Finish the initial assessment., who: children's social care}
-      family: Tell them when you will come and what you will ask.
+        - {do: See the child. Set an earlier deadline if the child needs it., who: social worker, by: now}
+        - {do: Complete the initial assessment., who: children's social care}
+      family: Tell them when you will visit and what you will ask.
   core-assessment:
     first-screen:
-      headline: Finish the core assessment {by}
+      headline: Complete the core assessment {by}
       short: core assessment
       steps:
-        - {do: Finish the core assessment., who: children's social care}
-      family: Tell them when you will come and what you will ask.
+        - {do: Complete the core assessment., who: children's social care}
+      family: Tell them when you will visit and what you will ask.

@@ -93,7 +93,7 @@ screens:
         usual: [The practitioners, The line managers, The senior managers, The delegated safeguarding partners]
         suggests: 2, 3, 5, 10
         unless: [escalation/ladders/between-practitioners/stages]
-        ask: How many working days does each stage of an escalation have?
+        ask: How many working days are allowed for each stage of an escalation?
         help: Give a number for each stage, and separate them with commas.
       - key: agency-returns
         read: number
@@ -113,7 +113,7 @@ screens:
     title: The pooled fund
     questions:
       - {key: total, read: money, skip: true, ask: "What is the yearly budget?", help: "For example, £240,000."}
-      - {key: police-share, when: {total: given}, read: share, checks: shares, ask: "What do the police give?", help: &shares "An amount, a percentage or \"the rest\"."}
-      - {key: health-share, when: {total: given}, read: share, checks: shares, ask: "What does health give?", help: *shares}
+      - {key: police-share, when: {total: given}, read: share, checks: shares, ask: "How much do the police contribute?", help: &shares "An amount, a percentage or \"the rest\"."}
+      - {key: health-share, when: {total: given}, read: share, checks: shares, ask: "How much does health contribute?", help: *shares}
       - {key: local-authority-share, when: {total: given}, read: share, checks: shares, suggests: the rest,
-         ask: "What does the council give?", help: *shares}
+         ask: "How much does the council contribute?", help: *shares}

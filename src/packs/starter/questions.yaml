@@ -13,18 +13,18 @@ screens:
   - id: document
     title: The document
     questions:
-      - {key: area, read: area, ask: "Whose arrangements are they?", help: "The area, such as Milton Keynes."}
+      - {key: area, read: area, ask: "Which area are the arrangements for?", help: "For example, Milton Keynes."}
       - {key: title, read: text, ask: "What is the title of the document?"}
       - {key: name, read: text, skip: true, ask: "Who publishes it?", help: "The name of the partnership."}
       - key: first-day
         read: first-day
-        ask: From when is it in force?
-        help: "As the document has it: 1 April 2027, April 2027 or 2027."
+        ask: When does it come into force?
+        help: Give the date as it appears in the document, such as 1 April 2027, April 2027 or 2027.
 
   - id: levels
     title: Levels of need
     questions:
-      - {key: levels, read: number, most: 9, ask: "How many levels of need has it?", help: "They are asked from the lowest up."}
+      - {key: levels, read: number, most: 9, ask: "How many levels of need does it have?", help: "You will be asked about each level, starting with the lowest."}
 
   - id: level-N
     title: Level N
@@ -33,7 +33,7 @@ screens:
       - {key: level-N-name, read: text, ask: "What is level N called?"}
       - key: level-N-duty
         read: duty
-        ask: What is owed to a child at level N?
+        ask: What is the duty towards a child at level N?
         choices:
           universal: Universal services
           early-help: Early help
@@ -49,8 +49,8 @@ screens:
           section-47: [child protection, CP, s47, sec 47, section 47, section 47 enquiry]
       - key: level-N-facts
         read: facts
-        ask: A yes to which of these questions leads to level N?
-        help: "One is enough, and the highest level counts. What the law owes a child stays owed at any level."
+        ask: Which of these questions lead to level N if the answer is yes?
+        help: One yes is enough, and the highest level applies. Legal duties towards a child apply at every level.
         national:
           [good-progress, single-need-met-by-universal, additional-need, needs-unclear, increasing-unmet-need,
            complex-needs, bullying, child-misuses-substances, mental-health-problems-in-the-family,
@@ -59,22 +59,22 @@ screens:
            exploitation, radicalisation, unexplained-injury, abuse, child-sexual-exploitation, criminal-exploitation,
            likely-significant-harm, significant-harm, immediate-danger, suicidal, sexual-abuse,
            non-mobile-baby-with-bruise]
-      - &page {key: page, read: page, skip: true, ask: "On which page does that stand?", help: "Such as 12, 12-13 or section 3.2."}
+      - &page {key: page, read: page, skip: true, ask: "Which page is that on?", help: "For example, 12, 12-13 or section 3.2."}
 
   - id: contacts
-    title: Whom to contact
+    title: Who to contact
     questions:
       - key: contacts
         read: number
         most: 12
-        ask: How many places does it name for somebody who is worried about a child?
-        help: "Such as the front door, the team out of hours, a line for schools, the designated officer."
+        ask: How many contacts does it give for concerns about a child?
+        help: For example, the front door, the out-of-hours team, an advice line for schools or the designated officer.
 
   - id: contact-N
     title: Contact N
     repeats: contacts
     questions:
-      - {key: contact-N-name, read: text, ask: "What is it called?", help: "A team or a post; no person."}
+      - {key: contact-N-name, read: text, ask: "What is it called?", help: "Give a team or a post, not a person's name."}
       - key: contact-N-when
         read: choice
         ask: When does it take concerns?
@@ -90,11 +90,11 @@ screens:
       - key: contact-N-hours
         when: {contact-N-when: office-hours}
         read: hours
-        ask: From when until when?
-        help: Such as 8.30am to 5pm.
+        ask: What are its opening hours?
+        help: For example, 8.30am to 5pm.
       - key: contact-N-for
         read: choices
-        ask: Whom is it for?
+        ask: Who is it for?
         choices:
           anybody: Anybody
           professional: All professionals
@@ -116,12 +116,12 @@ screens:
   - id: ladder
     title: Disagreements
     questions:
-      - {key: steps, read: number, most: 12, ask: "In how many steps does a disagreement go up?"}
+      - {key: steps, read: number, most: 12, ask: "How many stages does the escalation process have?"}
       - key: ladder-for
         when: {steps: some}
         read: choice
-        ask: Whose disagreements are the steps for?
-        help: Where the document does not say, they are for anybody's.
+        ask: Whose disagreements does the process cover?
+        help: If the document does not say, choose any agencies.
         choices:
           anybody: "Any agencies, such as a school and social care, and the partners too"
           practitioners: "Practitioners of any agency, about a child; the partners have other steps"
@@ -133,44 +133,44 @@ screens:
       - *page
 
   - id: step-N
-    title: Step N of a disagreement
+    title: Stage N of an escalation
     repeats: steps
     questions:
-      - {key: step-N-who, read: text, ask: "Who tries to settle it at step N?", help: "Such as: the team managers of both agencies."}
+      - {key: step-N-who, read: text, ask: "Who tries to resolve the disagreement at stage N?", help: "For example, the team managers of both agencies."}
       - key: step-N-side
         when: {step-N-who: given}
         read: choice
-        ask: Are they of the agencies that disagree?
+        ask: Do they work for the agencies that disagree?
         choices: {"yes": "Yes", "no": "No, they stand above or outside them"}
-      - {key: step-N-limit, read: limit, ask: "How long have they?", help: "Such as 5 working days, two weeks or 48 hours."}
+      - {key: step-N-limit, read: limit, ask: "How long do they have?", help: "For example, 5 working days, two weeks or 48 hours."}
       - key: step-N-days
         when: {step-N-limit: days}
         read: choice
-        ask: Which kind of day?
+        ask: Which type of days?
         choices: {working: Working days, calendar: Calendar days, school: School days}
       - key: step-N-from
         only: first
         when: {step-N-limit: given}
         read: choice
-        ask: Counted from when?
+        ask: When does that time start?
         choices: {raised: From when the disagreement is raised}
       - key: step-N-from
         only: later
         when: {step-N-limit: given}
         read: choice
-        ask: Counted from when?
+        ask: When does that time start?
         choices: {step: From when it reaches this step, raised: From when the disagreement was first raised}
       - key: step-N-final
         only: last
         read: choice
-        ask: Does what they decide end the matter?
+        ask: Is their decision final?
         choices: {"yes": "Yes", "no": "No"}
       - *page
 
   - id: quorum
-    title: Who must be present
+    title: Quorum
     questions:
-      - {key: body, read: text, ask: "Which meeting takes the partnership's decisions?", help: "Such as: the Executive."}
+      - {key: body, read: text, ask: "Which meeting takes the partnership's decisions?", help: "For example, the Executive."}
       - key: quorum-members
         when: {body: given}
         read: number
@@ -178,12 +178,12 @@ screens:
         most: 100
         skip: true
         ask: How many members must be present?
-        if-share: "A pack holds no share: give the number of members that it comes to, rounded up."
+        if-share: A pack cannot store a fraction. Give the number of members instead, rounded up.
       - key: quorum-agencies
         when: {body: given}
         read: choices
         skip: true
-        ask: Which agencies must be there?
+        ask: Which agencies must be present?
         choices: &agencies
           local-authority: The council
           health: Health
@@ -207,13 +207,13 @@ screens:
         least: 1
         of: quorum-agencies
         skip: true
-        ask: How many of them are enough?
-        if-share: "A pack holds no share: give the number of agencies that it comes to, rounded up."
-        help: Leave it empty if all must be there.
+        ask: How many of those agencies must be present?
+        if-share: A pack cannot store a fraction. Give the number of agencies instead, rounded up.
+        help: Leave this empty if they must all be present.
       - key: quorum-chair
         when: {body: given}
         read: choice
-        ask: May the chair decide where too few are there?
+        ask: If too few are present, can the chair decide to go ahead?
         choices: {"yes": "Yes", "no": "No"}
       - *page
 
@@ -225,7 +225,7 @@ screens:
       - key: vote-rule
         when: {voters: given}
         read: choice
-        ask: What carries a decision?
+        ask: How many votes does a decision need?
         choices: {majority: More than half of them, all: All of them}
         also:
           majority: [simple majority, a majority, a simple majority, majority vote, by majority, more than half]
@@ -233,18 +233,18 @@ screens:
       - *page
 
   - id: fund
-    title: What partners give
+    title: Contributions
     questions:
-      - {key: local-authority-gives, read: money, ask: "What does the council give in a year?", help: "Such as £20,000 or 20k."}
-      - {key: health-gives, read: money, ask: "What does health give?"}
-      - {key: police-gives, read: money, ask: "What do the police give?"}
-      - {key: givers, read: number, most: 20, skip: true, ask: "How many others give money?"}
+      - {key: local-authority-gives, read: money, ask: "How much does the council contribute each year?", help: "For example, £20,000 or 20k."}
+      - {key: health-gives, read: money, ask: "How much does health contribute?"}
+      - {key: police-gives, read: money, ask: "How much do the police contribute?"}
+      - {key: givers, read: number, most: 20, skip: true, ask: "How many other organisations contribute?"}
       - *page
 
   - id: giver-N
     title: Other contributor N
     repeats: givers
     questions:
-      - {key: giver-N-name, read: text, ask: "Who is it?", help: "Such as: probation."}
-      - {key: giver-N-gives, when: {giver-N-name: given}, read: money, ask: "What do they give in a year?"}
+      - {key: giver-N-name, read: text, ask: "Who is the contributor?", help: "For example, probation."}
+      - {key: giver-N-gives, when: {giver-N-name: given}, read: money, ask: "How much do they contribute each year?"}
       - *page

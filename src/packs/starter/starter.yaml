@@ -2,58 +2,58 @@
 # yaml-language-server: $schema=safeguard-pack.schema.json
 ## The arrangements of @NAME@, in your own words.
 ##
-## One file is one published document in one edition. Go through the document from its first line to
-## its last, a section at a time. What is a rule, a limit, a membership, a route or a duty goes here;
-## every rule cites its place. Copy no sentences, and fill in nothing that only seems likely: where the
-## document says nothing, declare a gap; what you have not read yourself is `verified: false`.
+## Each file covers one edition of one published document. Work through the document a section at a
+## time. Add each rule, timescale, membership, referral route and duty, and cite where it appears.
+## Do not copy sentences, and do not guess. If the document does not cover something, declare a gap.
+## Mark anything that you have not read yourself with `verified: false`.
 ##
 ##     safeguard policy check @ID@.yaml
 ##
-## lists what is still to be filled in (FILL IN) and what is wrong, and runs the scenarios that stand
-## beside this file in @ID@.scenarios.yaml. Below, the lines that begin with one # are examples:
-## take the # and the one space after it away, and put what your document says in their place. The
-## lines that begin with two explain, and the first line of the file is for editors: leave those.
-## Each example passes the check by itself.
-## The manual's pages "The pack format" and "Writing a pack" say the rest.
+## This command lists errors and the places still marked FILL IN. It also runs the scenarios in
+## @ID@.scenarios.yaml, in the same folder.
+## Lines that begin with one # are examples, and each example passes the check by itself. To use one,
+## remove the # and the space after it, then replace the details with those in your document.
+## Lines that begin with ## are explanations, and the first line is for text editors. Leave those.
+## For more help, see "The pack format" and "Writing a pack" in the manual.
 safeguard-pack: 1
 id: @ID@
 area: @AREA@
 title: "FILL IN: the title of the document, as it is printed"
 in-force:
   from: @FROM@
-## Without a last day the pack is in force until you give it one.
+## The pack stays in force until you give it an end date.
 #   to: @TO@
-## A day that the document does not give is not verified, and every ruling says so. If it does give
-## the day, leave these two out.
+## If the document gives the start date, remove the next two lines. Otherwise the date is not verified,
+## and every answer says so.
   verified: false
-  because: "FILL IN: where the first day in force comes from; the document itself may give none"
-## The first day on which it could be known. A question as known before does not see it.
+  because: "FILL IN: the source of the start date, if the document does not give one"
+## The publication date. A request with an earlier --known-on date ignores this pack.
 published: @FROM@
-## The areas that this document stands on, the lowest first. What they say holds here too, until a rule
-## with the same id takes its place.
+## The areas that this document builds on, lowest first. Their rules also apply here, unless you replace
+## one by using the same id.
 builds-on: [@BUILDS-ON@]
 sources:
   arrangements:
     title: "FILL IN: the title of the document, as it is printed"
     by: @NAME@
-##  The others that the document sends its reader to. One that you have not read is not verified.
+##  Other documents that it refers to. Mark any that you have not read as not verified.
 #   threshold-document:
 #     title: Levels of need
 #     verified: false
-#     because: the arrangements link to it; its text was not read
+#     because: the arrangements link to it, but it has not been checked
 
-## Who does something, holds a stage or has a seat, beside those of the national layer.
+## The people, groups and organisations that have a role, in addition to the national ones.
 # actors:
 #   executive:
 #     name: the Executive
 #     cite: {document: arrangements, section: "1"}
 
-## What can be recorded of a case. Each is asked of a person, so write it as a question.
+## The facts that can be recorded about a case. Write each one as a question.
 # facts:
-#   carer-in-prison: {ask: "Is somebody who cares for the child in prison?", cite: {document: arrangements, section: "2"}}
+#   carer-in-prison: {ask: "Is one of the child's carers in prison?", cite: {document: arrangements, section: "2"}}
 
-## By when something has to be done. A source that gives no limit gets `limit: none`. A row or a stage
-## starts it with `clocks: [first-contact]`.
+## Timescales. If the document gives no time, use `limit: none`. A row or a stage starts a
+## timescale with `clocks: [first-contact]`.
 # timescales:
 #   first-contact:
 #     name: The first visit to the family
@@ -63,8 +63,8 @@ sources:
 #     holder: local-authority
 #     cite: {document: arrangements, section: "2"}
 
-## The levels of need: the highest whose row is met. A row names national facts, as here, or your own.
-## What no row meets is undecided, and the check says of which combinations that is so.
+## Levels of need. The highest level with a matching row applies. A row can use national facts, as here,
+## or your own. A case that matches no row is undecided, and the check lists those combinations.
 # thresholds:
 #   levels:
 #     - {number: 1, id: universal, name: Universal services, cite: {document: arrangements, section: "2"}}
@@ -81,10 +81,10 @@ sources:
 #         then: {level: 1}
 #         cite: {document: arrangements, section: "2"}
 #   routes:
-#     emergency: {id: police-999, name: ring 999 and ask for the police, when: immediate-danger, cite: {document: arrangements, section: "2"}}
+#     emergency: {id: police-999, name: call 999 and ask for the police, when: immediate-danger, cite: {document: arrangements, section: "2"}}
 
-## Those who disagree, such as a school and social care, and who decides in the end. Steps that are for
-## the safeguarding partners alone stand under between-partners.
+## The escalation process for a disagreement, such as between a school and social care. Put stages that
+## are only for the safeguarding partners under between-partners.
 # escalation:
 #   ladders:
 #     between-practitioners:
@@ -94,7 +94,7 @@ sources:
 #         - {id: partners, name: The safeguarding partners decide, holder: safeguarding-partners, final: true, cite: {document: arrangements, section: "3"}}
 #       cite: {document: arrangements, section: "3"}
 
-## Who sits where, and who decides what.
+## The boards and subgroups, their members, and the decisions that they can make.
 # governance:
 #   bodies:
 #     executive:
@@ -102,10 +102,10 @@ sources:
 #       kind: executive
 #       cite: {document: arrangements, section: "1"}
 
-## What the document does not say, or says in two ways. Nobody fills it in but those whom it binds. A
-## stage names its gap with `gap: ID`, a body with `quorum: {gap: ID}`.
+## Gaps: points that the document omits or contradicts itself on. Only the partnership can decide them.
+## A stage refers to a gap with `gap: ID`, and a group with `quorum: {gap: ID}`.
 # gaps:
 #   - id: between-the-levels
 #     where: thresholds
-#     says: which level a child is at who is not doing well and was not harmed is not said
+#     says: the document gives no level for a child who is not doing well but has not been harmed
 #     cite: {document: arrangements, section: "2"}

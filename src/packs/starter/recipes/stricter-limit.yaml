@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-## A rapid review sooner than the national guidance asks
-## days = 10: Within how many working days of the notification is the rapid review sent?
+## A shorter timescale for rapid reviews than the national one
+## days = 10: Within how many working days of the notification must the rapid review be sent?
 timescales:
   rapid-review:
     name: Rapid review
@@ -10,4 +10,4 @@ timescales:
     falls-away-with: criteria-not-met
     stands-again-with: [criteria-met, notification-sent]
     holder: safeguarding-partners
-    cite: {document: arrangements, section: "FILL IN: where this stands"}
+    cite: {document: arrangements, section: "FILL IN: the section of the document"}
