@@ -85,7 +85,7 @@ class ContactOfToday(CommandTest):
             self.assertNotIn('Offer the family', self.screen({'present': ['additional-need']}, *area))
             answered = {'present': ['additional-need'],
                         'absent': ['immediate-danger', 'significant-harm', 'likely-significant-harm']}
-            self.assertIn('You can share a worry either way', ' '.join(self.screen(answered, *area).split()))
+            self.assertIn('You can share a concern either way', ' '.join(self.screen(answered, *area).split()))
 
     def test_why_names_what_is_so(self):
         well = {'present': ['good-progress'],
@@ -203,7 +203,7 @@ class ContactOfToday(CommandTest):
                                     ('2026-12-28', '2026-12-23', True), ('2026-12-24T06:30', '2026-12-23', False)):
             with self.subTest(back=back, missing=missing):
                 _, steps = self.steps(events={'child-found-or-returned': back, 'goes-missing': missing})
-                self.assertEqual('Is the child still missing?' in ' '.join(steps), asks)
+                self.assertEqual('If the child is still missing' in ' '.join(steps), asks)
 
     def test_what_keeps_a_child_alive_comes_first(self):
         for sign in ('significant-harm', 'likely-significant-harm', 'in-police-protection', 'sexual-abuse',
@@ -247,7 +247,7 @@ class ContactOfToday(CommandTest):
     def test_a_note_in_place_of_a_file(self):
         bruise = self.text('assess', "baby with a bruise, mum's boyfriend is violent")
         self.assertRegex(' '.join(bruise.split()), "^Your note suggests .* If so, call children's social care now")
-        self.assertIn("Have a children's doctor see the baby", ' '.join(bruise.split()))
+        self.assertIn("Arrange for a paediatrician to see the baby", ' '.join(bruise.split()))
         self.assertRegex(bruise, 'not confirmed .*non-mobile-baby-with-bruise')
         self.assertIn('IMMEDIATE DANGER', self.text('assess', 'he', 'is', 'not', 'breathing'))
         # What is denied is listed; what nobody understands is told; nothing is refused.
@@ -273,7 +273,7 @@ class ContactOfToday(CommandTest):
 
         # Which sign it is comes before harm, and what stands by itself is not talked away.
         signs = self.asked('no', 'yes')
-        number = re.search(r'(\d+)  Has a baby who does not move about yet a bruise', signs)[1]
+        number = re.search(r'(\d+)  Does a non-mobile baby have a bruise', signs)[1]
         bruise = self.asked('no', 'yes', 'all of them', number, 'no', 'no', 'no')
         self.assertIn("Call children's social care now\x1b", bruise)
         self.assertRegex(bruise, r'  when +now\b')

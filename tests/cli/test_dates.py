@@ -196,7 +196,7 @@ class DatesTest(CommandTest):
 
     def test_the_date_comes_first(self):
         for clock, start, first in (
-                ('icpc', '2024-01-08', 'Hold the first child protection conference by Mon 29 Jan 2024'),
+                ('icpc', '2024-01-08', 'Hold the initial child protection conference by Mon 29 Jan 2024'),
                 ('police-protection', '2024-01-08T10:00', 'Police protection ended on Thu 11 Jan 2024 10:00'),
                 ('strategy-discussion', '2024-01-08', 'Hold the strategy discussion today')):
             lines = self.text('due', '--clock', clock, '--from', start).splitlines()

@@ -75,8 +75,8 @@ class FirstDaysTest(CommandTest):
                     self.assertTrue(following[0]['due'] in (None, days[0]))
 
     def test_what_has_no_number_of_days_is_now(self):
-        for event, headline in (('strategy-discussion', 'Go on with the section 47 enquiry today'),
-                                ('child-death-known', 'Start the joint response now')):
+        for event, headline in (('strategy-discussion', 'Continue the section 47 enquiry today'),
+                                ('child-death-known', 'Start the joint agency response now')):
             (_, answer), = self.journeys([event], [TODAY], ['england'])
             self.assertEqual((answer['summary']['urgency'], answer['summary']['headline']), ('now', headline))
         # The Panel answers when it does: nobody here can be asked for that today.
@@ -97,8 +97,8 @@ class FirstDaysTest(CommandTest):
             acts = [step['do'] for step in summary['steps']]
             review, = (step for step in summary['steps'] if 'rapid review' in step['do'])
             # Fifteen: ten more after 5 January.
-            self.assertEqual(review['by'], 'by Tue 19 Jan 2027 if the panel is told today')
-            notified = acts.index('Notify the national panel, which reviews such harm.')
+            self.assertEqual(review['by'], 'by Tue 19 Jan 2027 if the panel is notified today')
+            notified = acts.index('Notify the national panel of the serious incident.')
             self.assertEqual(acts.index(review['do']), notified + 1)
             self.assertTrue(all('If ' in act for act in acts if 'Ofsted' in act), acts)
             self.assertEqual(answer['result']['next'][0]['id'], 'notify-panel')

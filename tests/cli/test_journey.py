@@ -48,11 +48,11 @@ SCREENS = (
       ('Finish', "children's social care", '2027-03-02')]),
     ('2026-12-24T21:00', [('referral-received', '2026-12-22'), ('significant-harm-suspected', '2026-12-24T20:30')],
      'now', 'Hold the strategy discussion tonight',
-     [('how to keep the child safe', 'social worker on duty', None),
-      ('section 47 enquiry', 'social worker on duty', None)]),
+     [('how to keep the child safe', 'duty social worker', None),
+      ('section 47 enquiry', 'duty social worker', None)]),
     ('2026-12-24T11:00', [('referral-received', '2026-12-22'), ('strategy-discussion', '2026-12-24T10:00')],
-     'now', 'Go on with the section 47 enquiry today',
-     [('Judge', 'social worker', None), ('Hold the conference', 'council', '2027-01-19')]),
+     'now', 'Continue the section 47 enquiry today',
+     [('Decide whether', 'social worker', None), ('Hold the conference', 'council', '2027-01-19')]),
     ('2026-12-24T11:00', [('strategy-discussion', '2026-09-18'), ('section-47-enquiry-completed', '2026-10-01'),
                           ('initial-conference-held', '2026-10-08'), ('core-group-held', '2026-10-15')],
      'by', 'Review the plan by Fri 8 Jan 2027',
@@ -61,9 +61,9 @@ SCREENS = (
      'by', 'Visit the child by Thu 31 Dec 2026',
      [('Visit the child', 'social worker', '2026-12-31'), ('Hold the review', 'council', '2027-01-26')]),
     ('2026-12-24T21:00', [('taken-into-police-protection', '2026-12-22T09:00')],
-     'now', 'Decide tonight where the child is safe next',
-     [('section 47 enquiry', 'social worker on duty', None),
-      ('emergency protection order', 'social worker on duty', '2026-12-25')]),
+     'now', 'Decide tonight where the child can safely go next',
+     [('section 47 enquiry', 'duty social worker', None),
+      ('emergency protection order', 'duty social worker', '2026-12-25')]),
 )
 
 
@@ -261,7 +261,7 @@ class JourneyTest(CommandTest):
     def test_what_is_late_is_done_today(self):
         summary = self.summary('2026-12-24T11:00', ('referral', '2026-10-12'), ('referral-decided', '2026-10-13'))
         self.assertEqual(summary['urgency'], 'today')
-        self.assertEqual(summary['headline'], 'See the child today, then finish the assessment')
+        self.assertEqual(summary['headline'], 'See the child today, then complete the assessment')
         self.assertEqual(summary['steps'][-1]['due'], '2026-12-14')
 
     def test_two_councils_share_an_enquiry(self):
@@ -304,7 +304,7 @@ class JourneyTest(CommandTest):
                         given=b'{"id": "c-1", "events": [\n{"type": "referral", "at": "2026-01-05"},\n'
                               b'{"type": "assessment", "at": "2026-02-30"}]}')
         self.assertIn('Line 3, events[1].at', out)
-        self.assertIn('Finish the assessment. (children\'s social care; by Mon 9 Mar 2026)', ' '.join(out.split()))
+        self.assertIn('Complete the assessment. (children\'s social care; by Mon 9 Mar 2026)', ' '.join(out.split()))
 
     def test_a_child_of_the_census(self):
         out = self.text('journey', str(CENSUS), '--child', 'C-07')

@@ -184,7 +184,8 @@ class LapsedTest(CommandTest):
 
     def test_an_event_that_only_the_old_rules_counted(self):
         incident = self.file('incident.json', INCIDENT.replace('authority-aware', 'partners-aware'))
-        self.assertIn('Start the joint response now', self.text('incident', '--policy', 'stockport', *TODAY, incident))
+        self.assertIn('Start the joint agency response now',
+                      self.text('incident', '--policy', 'stockport', *TODAY, incident))
 
     def test_what_is_held_on_one_screen(self):
         shown = self.text('policy', 'list')

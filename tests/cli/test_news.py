@@ -197,7 +197,7 @@ escalation:
     def test_events_are_named(self):
         change, = self.coventry(('starts: entered-line-managers', 'starts: authority-aware'))['changes']
         self.assertEqual((change['was']['says'], change['is']['says']),
-                         ('reaching the step "Their line managers"', '"the council knew of it"'))
+                         ('reaching the step "Their line managers"', '"the council became aware"'))
         change, = self.coventry(('withdrawn, entered-line-managers', 'withdrawn, left-front-line-staff'))['changes']
         self.assertIn('now also leaving the step "The front-line staff of the agencies"', change['message'])
 

@@ -11,50 +11,50 @@ NO_HURRY = ('universal', 'early-help')
 # The circumstance; the duty that is the least; who does something that belongs to it, by when.
 OWED = (
     ('homeless-at-16-or-17', 'section-17', 'social worker', 'tonight'),
-    ('nobody-to-care', 'section-17', 'whoever is there', 'now'),
+    ('nobody-to-care', 'section-17', 'anyone present', 'now'),
     ('young-carer', 'section-17', 'whoever knows', 'today'),
     ('privately-fostered', 'section-17', 'the council', 'by Thu 7 Jan 2027'),
     ('unaccompanied-asylum-seeker', 'section-17', 'social worker', 'tonight'),
-    ('age-disputed', 'section-17', 'everybody who meets them', 'now'),
-    ('family-without-a-home', 'section-17', 'the family, with whoever knows', 'today'),
+    ('age-disputed', 'section-17', 'everyone who meets them', 'now'),
+    ('family-without-a-home', 'section-17', 'the family, with your help', 'today'),
     ('child-protection-plan', 'section-17', "the child's social worker", 'today'),
     ('in-police-protection', 'section-47', 'social worker', 'within 72 hours of its start'),
     ('emergency-protection-order', 'section-47', 'social worker', 'within eight days of the order'),
     # The question of harm comes first.
     ('person-posing-a-risk', 'possible-harm', 'social worker', 'today'),
     ('sibling-harmed', 'possible-harm', 'social worker', 'today'),
-    ('suspect-released', 'possible-harm', 'police and social worker', 'before the release, or else today'),
+    ('suspect-released', 'possible-harm', 'police and social worker', 'before the release, otherwise today'),
     ('allegation-against-staff', 'possible-harm', 'the employer', 'by Tue 29 Dec 2026'),
     ('harms-others', 'possible-harm', 'social worker', 'today'),
-    ('substance-misuse-in-the-family', 'possible-harm', 'whoever knows the family', 'today'),
+    ('substance-misuse-in-the-family', 'possible-harm', 'someone who knows the family', 'today'),
     # Reason by themselves.
     ('forced-marriage', 'suspected-harm', 'whoever knows', 'now'),
-    ('honour-based-abuse', 'suspected-harm', 'whoever is worried', 'today'),
+    ('honour-based-abuse', 'suspected-harm', 'the person with the concern', 'today'),
     ('abuse-linked-to-faith-or-belief', 'suspected-harm', 'social worker', 'today'),
     ('fgm-found', 'suspected-harm', 'the teacher, nurse, doctor or social worker who found it or was told',
      'by Tue 29 Dec 2026'),
     # No duty by themselves, and somebody who asks.
-    ('mental-health-problems-in-the-family', 'early-help', 'whoever knows the parent', 'now'),
-    ('learning-disability-in-the-family', 'early-help', 'whoever knows the family', 'today'),
-    ('illness-in-the-family', 'early-help', 'whoever knows the family', 'today'),
-    ('parent-in-prison', 'early-help', 'whoever knows the family', 'today'),
-    ('eating-disorder', 'early-help', 'the eating disorder team', 'within one week if it is urgent, else within four'),
-    ('child-misuses-substances', 'early-help', 'an adult whom the child trusts', 'today'),
+    ('mental-health-problems-in-the-family', 'early-help', 'someone who knows the parent', 'now'),
+    ('learning-disability-in-the-family', 'early-help', 'someone who knows the family', 'today'),
+    ('illness-in-the-family', 'early-help', 'someone who knows the family', 'today'),
+    ('parent-in-prison', 'early-help', 'someone who knows the family', 'today'),
+    ('eating-disorder', 'early-help', 'the eating disorder team', 'within one week if urgent, otherwise four weeks'),
+    ('child-misuses-substances', 'early-help', 'an adult the child trusts', 'today'),
     ('bullying', 'early-help', 'the school', 'today'),
-    ('unborn-child', None, 'midwife, or whoever knows', 'as soon as anything worries you'),
-    ('home-educated', None, "the council's education service", 'with at least 15 days to answer'),
-    ('in-custody', None, 'whoever knows the child', 'today'),
-    ('kinship-care', None, 'whoever knows the child', 'today'),
+    ('unborn-child', None, 'midwife, or anyone concerned', 'as soon as you have a concern'),
+    ('home-educated', None, "the council's education service", 'allow at least 15 days for a reply'),
+    ('in-custody', None, 'someone who knows the child', 'today'),
+    ('kinship-care', None, 'someone who knows the child', 'today'),
     ('protective-factor', None, None, None),
 )
 # What a sign means at an age: the duty, and words of the answer.
 AGES = (
-    ({'unexplained-injury'}, 0, 'suspected-harm', "Have a children's doctor see the baby."),
+    ({'unexplained-injury'}, 0, 'suspected-harm', "Arrange for a paediatrician to see the baby."),
     ({'unexplained-injury'}, 9, 'suspected-harm', "Pass on what you know"),
     ({'sexual-activity'}, 12, 'suspected-harm', 'Hold a strategy discussion'),
-    ({'sexual-activity'}, 15, 'possible-harm', 'Weigh the risk of harm'),
+    ({'sexual-activity'}, 15, 'possible-harm', 'Assess the risk of harm'),
     ({'family-without-a-home'}, 16, 'section-17', 'Find a safe place for tonight'),
-    ({'abuse'}, 18, 'suspected-harm', "tell the council's adult social care"),
+    ({'abuse'}, 18, 'suspected-harm', "tell adult social care"),
 )
 # What began, and when: the day by which it ends, or something is done.
 BEGAN = (
@@ -71,12 +71,12 @@ ASKED = (
     ('FGM report', 'Report it to the police yourself by Thu 24 Dec 2026'),
     ('mandatory reporting', 'Report it to the police yourself by Thu 24 Dec 2026'),
     ('private fostering visit', 'Visit the home and see the child by Wed 6 Jan 2027'),
-    ('private fostering notification', 'Tell the council of the private fostering today'),
+    ('private fostering notification', 'Tell the council about the private fostering today'),
     ('missing child interview', 'Hold the return home interview by Sat 26 Dec 2026 10:00'),
     ('allegation against a teacher', "Tell the council's designated officer by Thu 24 Dec 2026"),
-    ('police protection order', 'Decide today where the child is safe next'),
-    ('emergency order', 'Decide by Wed 30 Dec 2026 where the child is safe next'),
-    ('unborn baby assessment', 'Begin the assessment before the birth today'),
+    ('police protection order', 'Decide today where the child can safely go next'),
+    ('emergency order', 'Decide by Wed 30 Dec 2026 where the child can safely go next'),
+    ('unborn baby assessment', 'Begin the pre-birth assessment today'),
     ("young carer's assessment", "Ask the council for a young carer's assessment"),
     ('initial health assessment', "Have a doctor assess the child's health by Mon 25 Jan 2027"),
     ('referral response', 'Decide on the referral by Thu 24 Dec 2026'),
@@ -106,7 +106,7 @@ class Owed(CommandTest):
             with self.subTest(worry=worry):
                 summary = self.assess({'nobody-to-care', worry})['summary']
                 self.assertEqual(summary['urgency'], 'now')
-                self.assertIn('Stay with the child until somebody comes.', [step['do'] for step in summary['steps']])
+                self.assertIn('Stay with the child until help arrives.', [step['do'] for step in summary['steps']])
 
     def test_one_that_says_little_asks_of_harm_first(self):
         for fact, duty, *_ in OWED:

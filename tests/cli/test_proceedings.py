@@ -135,7 +135,7 @@ class ProceedingsTest(CommandTest):
         """Children Act 2004, section 16C(1)."""
         for sign in ('abuse', 'neglect', 'sexual-abuse', 'domestic-abuse', 'cse', 'fgm'):
             shown = self.incident(sign, 'child-died', 'in-area')
-            self.assertTrue(shown.startswith('Notify the national panel today: it is late.'), shown)
+            self.assertTrue(shown.startswith('Notify the national panel today. This is overdue.'), shown)
             self.assertIn('today: it was due on Tue 8 Dec 2026', shown)
         asked = 'Is abuse or neglect of the child known or suspected?'
         self.assertIn(asked, self.incident('child-died', 'in-area', absent=['abuse', 'neglect']))
@@ -150,13 +150,13 @@ class ProceedingsTest(CommandTest):
 
     def test_only_what_is_open_is_spoken_of(self):
         shown = self.incident('child-died', absent=['abuse-or-neglect-known-or-suspected'])
-        self.assertNotIn('need only be suspected', shown)
-        self.assertIn('need only be suspected', self.incident('child-died', 'in-area'))
+        self.assertNotIn('came from known or suspected', shown)
+        self.assertIn('came from known or suspected', self.incident('child-died', 'in-area'))
 
     def test_the_rapid_review_after_a_late_notification(self):
         """Notified on 18 December, 15 working days with three bank holidays end on 13 January."""
-        self.assertIn('Hold the rapid review, a first look at what to learn. (council, health and police; by Wed 13 Jan '
-                      '2027 if the panel is told today)', self.incident('neglect', 'child-died', 'in-area'))
+        self.assertIn('Hold the rapid review to identify early learning. (council, health and police; by Wed 13 Jan '
+                      '2027 if the panel is notified today)', self.incident('neglect', 'child-died', 'in-area'))
 
     def test_one_answer_on_the_rapid_review_of_2018(self):
         """Counted from the partners' awareness: by the day of the notification at the latest."""
@@ -166,7 +166,7 @@ class ProceedingsTest(CommandTest):
         facts = ['neglect', 'child-died', 'in-area']
         self.assertIn('by Tue 28 Aug 2018', self.incident(*facts, aware='2018-08-01',
                                                           on='2018-08-07', notified='2018-08-06'))
-        self.assertIn('by Thu 23 Aug 2018 if the panel is told today', self.incident(
+        self.assertIn('by Thu 23 Aug 2018 if the panel is notified today', self.incident(
             *facts, aware='2018-08-01', on='2018-08-02'))
         for events, by in (([known, told], 'by Tue 28 Aug 2018'),
                            ([known, partners, told], 'by Wed 22 Aug 2018')):
@@ -184,7 +184,7 @@ class ProceedingsTest(CommandTest):
         not_met = [events[0], {'type': 'criteria-not-met', 'at': '2026-12-02'}]
         for policy in ('hull', 'stockport', 'cheshire-west-and-chester'):
             for happened, left in ((events, 'send the rapid review to the Panel'),
-                                   (not_met, 'no notification and no rapid review is asked for')):
+                                   (not_met, 'no notification or rapid review is required')):
                 shown = self.show('review', {'id': 'r', 'events': happened}, '--at', '2026-12-18',
                                   policy=policy)
                 self.assertRegex(' '.join(shown.split()), '(?i) do ' + left)
@@ -278,10 +278,10 @@ class ProceedingsTest(CommandTest):
                     'present': ['abuse-or-neglect-known-or-suspected', 'child-died', 'in-area']}
         shown = ' '.join(self.show('incident', incident, '--at', '2026-01-07', policy='england')
                          .split())
-        self.assertIn('then Notify the national panel, which reviews such harm. (the council where it happened; by Mon '
+        self.assertIn('then Notify the national panel of the serious incident. (the council where it happened; by Mon '
                       '12 Jan 2026)', shown)
         # 15 working days from Wednesday 7 January.
-        self.assertIn('by Wed 28 Jan 2026 if the panel is told today', shown)
+        self.assertIn('by Wed 28 Jan 2026 if the panel is notified today', shown)
         self.assertNotIn('turns out to be notifiable', shown)
 
     def test_where_the_law_sends_other_deaths(self):

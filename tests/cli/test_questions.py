@@ -63,14 +63,14 @@ class APack(TypedTest):
         self.assertIn('So far: Universal', keys.answer('How many levels', 'three'))
         keys.type('')
         for name, duty, facts in ((None, 'Universal', ['good progress']),
-                                  ('Family help', 'Early help', ['bullied', 'more than universal']),
-                                  ('Protection', 'Child protection', ['suffering significant harm'])):
+                                  ('Family help', 'Early help', ['bullied', 'more support than universal']),
+                                  ('Protection', 'Child protection', ['suffered significant harm'])):
             if name:
                 keys.tell(('called?', name))
-            keys.choose('What is owed', duty)
-            keys.choose('A yes to which', *facts)
-            keys.tell(('On which page', 'p. 12'))
-        keys.tell(('How many places', '1'), ('What is it called', 'the hub'))
+            keys.choose('What is the duty', duty)
+            keys.choose('Which of these questions', *facts)
+            keys.tell(('Which page', 'p. 12'))
+        keys.tell(('How many contacts', '1'), ('What is it called', 'the hub'))
         keys.process.send_signal(signal.SIGINT)
         self.assertEqual(keys.process.wait(), -signal.SIGINT)
         self.assertEqual(self.files(), ['milton-keynes.answers'])
@@ -80,17 +80,18 @@ class APack(TypedTest):
         self.assertIn('milton-keynes.answers: stopped at "Contact 1"', keys.said)
         keys.answer(GO_ON, '')
         keys.choose('When does it take', 'At any hour')
-        keys.choose('Whom is it for', 'Anybody')
-        keys.tell(('telephone', '01632 960001'), ('how many steps', '2'))
+        keys.choose('Who is it for', 'Anybody')
+        keys.tell(('telephone', '01632 960001'), ('How many stages', '2'))
         keys.choose('Whose disagreements', 'a school and social care')
-        keys.tell(('at step 1', 'the team managers'), ('Are they of', 'yes'), ('How long', '5'),
-                  ('Which kind of day', 'working days'), ('Counted from', '1'),
-                  ('at step 2', 'the Executive'), ('Are they of', '2'), ('How long', 'The document does not say.'),
+        keys.tell(('at stage 1', 'the team managers'), ('Do they work for', 'yes'), ('How long', '5'),
+                  ('Which type of days', 'working days'), ('When does that time start', '1'),
+                  ('at stage 2', 'the Executive'), ('Do they work for', '2'),
+                  ('How long', 'The document does not say.'),
                   ('Which meeting', 'the Executive'), ('How many members', '3'))
         keys.choose('Which agencies must', 'police')
-        keys.tell(('May the chair', 'no'), ('the council give', '£20,000'))
+        keys.tell(('can the chair', 'no'), ('the council contribute', '£20,000'))
         keys.go_to(REVIEW)
-        number = keys.number_of('How long have they? = 5')
+        number = keys.number_of('How long do they have? = 5')
         self.assertIn('Type the number of an answer', keys.type('999'))
         keys.type(number)
         self.assertIn('Type a time', keys.answer('So far: 5', 'soon'))
@@ -192,8 +193,8 @@ class AtTheTerminal(TypedTest):
     def test_choices_are_kept_by_what_they_mean(self):
         keys = self.town()
         keys.tell(('How many levels', '1'))
-        keys.choose('What is owed', 'Early help')
-        keys.choose('A yes to which', 'bullied', 'disabled?')
+        keys.choose('What is the duty', 'Early help')
+        keys.choose('Which of these questions', 'bullied', 'disabled?')
         self.assertEqual((self.kept()['level-1-duty'], self.kept()['level-1-facts']),
                          ('early-help', 'bullying, disabled'))
 

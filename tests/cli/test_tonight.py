@@ -11,10 +11,10 @@ ASKED = (
     ('strategy discussion', '24 Dec 2026 21:00', 'Hold the strategy discussion tonight', NIGHT),
     ('strat meeting', '24 Dec 2026 11:00', 'Hold the strategy discussion today', DAY),
     ('strategy discussion', '25 Dec 2026 11:00', 'Hold the strategy discussion today', NIGHT),
-    ('s47', '27 Dec 2026 02:00', 'Go on with the section 47 enquiry tonight', NIGHT),
-    ('section 47', '24 Dec 2025', 'Go on with the section 47 enquiry today', 'or at night the emergency duty team'),
-    ('JAR', '26 Dec 2026 09:00', 'Start the joint response now', NIGHT),
-    ('child death', '24 Dec 2026 09:00', 'Start the joint response now', DAY),
+    ('s47', '27 Dec 2026 02:00', 'Continue the section 47 enquiry tonight', NIGHT),
+    ('section 47', '24 Dec 2025', 'Continue the section 47 enquiry today', 'or at night the emergency duty team'),
+    ('JAR', '26 Dec 2026 09:00', 'Start the joint agency response now', NIGHT),
+    ('child death', '24 Dec 2026 09:00', 'Start the joint agency response now', DAY),
 )
 # Until when the child has to be safe if it is left: the day itself, or when somebody is in the office again.
 LEFT = (
@@ -70,14 +70,14 @@ class Tonight(CommandTest):
                 record = f'{{"present": ["neglect"], "events": {events}}}'.encode()
                 shown = ' '.join(self.text('assess', '--at', '2026-12-24T21:00', '-', given=record).split())
                 self.assertEqual('Is the child safe until Tue 29 Dec 2026?' in shown, tells)
-                self.assertEqual('whoever knows of it' in shown, tells)
+                self.assertEqual('the person with the concern' in shown, tells)
 
     def test_a_day_that_has_passed_is_not_asked_about(self):
         self.assertNotIn('safe until', self.text('due', 'referral', '2024-01-08'))
 
     def test_weeks_ahead_the_day_is_the_answer(self):
         lines = self.text('due', 'icpc', '2026-12-24T21:00').splitlines()
-        self.assertEqual(lines[0], 'Hold the first child protection conference by Tue 19 Jan 2027')
+        self.assertEqual(lines[0], 'Hold the initial child protection conference by Tue 19 Jan 2027')
         self.assertIn('do not wait', lines[1])
 
     def test_an_old_number_has_its_year(self):

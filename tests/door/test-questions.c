@@ -274,9 +274,9 @@ static const char *const readings[][3] = {
     {"levels", "3.5", NULL},
     {"level-2-duty", "CHILD IN NEED (section 17)", "Child in need (section 17)"},
     {"level-2-duty", "6", NULL},
-    {"level-1-facts", "is there one need only, which universal services can meet?,1",
-     "Does the child make good progress with universal services alone? Is there one need only, "
-     "which universal services can meet?"},
+    {"level-1-facts", "does the child have a single need that universal services can meet?,1",
+     "Is the child making good progress with universal services alone? Does the child have a "
+     "single need that universal services can meet?"},
     {"level-1-facts", "1, 99", NULL},
     {"level-1-facts", "1, thriving", NULL},
     {"level-2-facts", "significant-harm", NULL},
@@ -358,11 +358,10 @@ static const char *const readings[][3] = {
     {"first-day", "April 2027 - March 2025", NULL},
     {"first-day", "2025/24", NULL},
     {"level-3-facts", "29", "Is the child in danger right now?"},
-    {"level-3-facts", "30", "Does the child speak or think of suicide?"},
+    {"level-3-facts", "30", "Has the child talked or thought about suicide?"},
     {"level-3-facts", "31", "Are there signs of sexual abuse?"},
     {"level-3-facts", "32",
-     "Has a baby who does not move about yet a bruise or another injury, whatever the "
-     "explanation?"},
+     "Does a non-mobile baby have a bruise or other injury, whatever the explanation?"},
     {"level-2-facts", "sexual-abuse", NULL},
 };
 

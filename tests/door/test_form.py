@@ -102,7 +102,8 @@ class FormTest(unittest.TestCase):
                           'ask': 'How many earlier referrals?', 'help': None, 'group': None,
                           'narrows': None, 'kind': 'number', 'least': 0, 'most': None, 'answer': 3})
         self.assertEqual(asked['reporter'],
-                         {'id': 'reporter', 'name': 'who reports it', 'ask': 'Who reports the concern?',
+                         {'id': 'reporter', 'name': 'person reporting the concern',
+                          'ask': 'Who is reporting the concern?',
                           'help': 'Not by name.', 'narrows': None,
                           'group': {'id': 'who-tells', 'name': 'Who tells'},
                           'kind': 'choice', 'values': ['family', 'school'], 'answer': 'school'})

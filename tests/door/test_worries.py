@@ -21,9 +21,9 @@ WORRIES = sorted({*HARM['signs'], *HARM['stand'], *HARM['asks'], 'immediate-dang
 URGENCIES = ('unknown', 'next', 'by', 'today', 'now')
 # What is told of these signs, unless a child is in danger: of the family, or among the steps.
 FAMILY = dict.fromkeys(('harmful-practice', 'fgm-found'), 'Do not ask or tell the family first.')
-STEPS = {'non-mobile-baby-with-bruise': "Have a children's doctor see the baby.",
-         'goes-missing': 'Is the child still missing? Call the police now, 999 if you fear for the child.',
-         'homeless-at-16-or-17': 'Find a safe place for tonight, then look at what they need.'}
+STEPS = {'non-mobile-baby-with-bruise': "Arrange for a paediatrician to see the baby.",
+         'goes-missing': 'If the child is still missing, call the police now. Use 999 if you fear for their safety.',
+         'homeless-at-16-or-17': 'Find them somewhere safe to stay tonight, then assess their needs.'}
 AT_RISK_AT_HOME = {'domestic-abuse', 'hurt-in-domestic-abuse', 'high-risk-domestic-abuse'}
 
 

@@ -118,7 +118,8 @@ class ExamplesTest(unittest.TestCase):
             rulings = {path.stem: json.loads(path.read_text(encoding='utf-8'))
                        for path in pathlib.Path(folder).glob('*.json')}
         self.assertLess(shown.count('\n'), 50)
-        self.assert_says(shown, folder, texts['contact-of-today'].splitlines()[0], 'section 47', 'Start the joint response now')
+        self.assert_says(shown, folder, texts['contact-of-today'].splitlines()[0], 'section 47',
+                         'Start the joint agency response now')
         self.assertEqual(set(rulings), {
             *CONTACTS, *INCIDENTS, *PROCEEDINGS, 'rapid-review', 'contact-of-today', 'incident-of-today'})
         for name, (level, statute, emergency) in CONTACTS.items():

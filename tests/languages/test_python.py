@@ -80,7 +80,7 @@ class RequestsTest(Case):
         self.assertRegex(ruling['summary']['headline'], "^Tell children's social care today")
         self.assertIsNotNone(ruling['at'])
         died = safeguard.incident('leeds', {'present': ('child-died', 'abuse', 'in-area')})
-        self.assertEqual(died['summary']['headline'], 'Start the joint response now.')
+        self.assertEqual(died['summary']['headline'], 'Start the joint agency response now.')
         self.assertEqual(safeguard.form('leeds', 'contact')['questions'][0]['ask'], 'Is the child in danger right now?')
 
     def test_a_record_in_a_file_as_it_was_saved(self):

@@ -133,7 +133,7 @@ class DebsTest(unittest.TestCase):
             root.bring(['pkg-config'])
             page = (SOURCE / 'doc' / 'node.md').read_text(encoding='utf-8')
             test_pages.write_files(page, root.folder / 'tmp')
-            self.assertIn('Start the joint response now.\n', self.said(root, NODE))
+            self.assertIn('Start the joint agency response now.\n', self.said(root, NODE))
 
     def test_command(self):
         with self.installed('safeguard') as root:

@@ -52,7 +52,7 @@ async function sayNoMore(page) {
 test('a pack is made, with wrong turns, passes the check and judges a contact', async () => {
   const page = await pages.open('');
   await page.getByRole('link', {name: 'Our area’s own rules'}).click();
-  await page.getByLabel('Whose arrangements are they?').fill('Milton Keynes');
+  await page.getByLabel('Which area are the arrangements for?').fill('Milton Keynes');
   await page.fill('#q-title', 'Keeping children safe');
   await page.fill('#q-first-day', 'Aprul');
   await page.keyboard.press('Enter');
@@ -79,7 +79,7 @@ test('a pack is made, with wrong turns, passes the check and judges a contact', 
   assert.equal(await page.isChecked('#q-level-2-facts-q-not-stated'), false);
   await goOn(page, 'Level 3');
   await level(page, 3, 'Significant harm', 'section-47', ['significant-harm', 'immediate-danger']);
-  await goOn(page, 'Whom to contact');
+  await goOn(page, 'Who to contact');
   await sayNoMore(page);
   await page.getByText('Every question is answered.').waitFor();
 

@@ -63,7 +63,7 @@ test('the signs to choose from, the signs of harm first', async () => {
   await page.click('text=Choose from a list of signs instead');
   assert.deepEqual(await page.locator('.sg-q details legend').allInnerTexts(),
     ['Signs of harm', 'Harm outside the home', 'Harmful practices', 'Needs']);
-  await page.getByLabel('Overdose, or something harmful swallowed').check();
+  await page.getByLabel('Overdose or poisoning').check();
   await page.locator('#danger').getByText('Ask for an ambulance').first().waitFor();
 });
 
@@ -120,7 +120,7 @@ test('a serious incident begins with the notification', async () => {
   await page.locator('#q-when').blur();
   await page.locator('#answer').getByText('Notify the national panel by Tue 5 Jan 2027').waitFor();
   assert.match(await page.locator('.sg-answer__when').innerText(), /^By Tue 5 Jan 2027/);
-  assert.match(await page.locator('.sg-steps').innerText(), /rapid review[^]*by Tue 19 Jan 2027 if the panel is told today/);
+  assert.match(await page.locator('.sg-steps').innerText(), /rapid review[^]*by Tue 19 Jan 2027 if the panel is notified today/);
   assert.match(await page.locator('.sg-dates').innerText(), /^Tuesday 5 January 2027\s+Notification of a serious incident/);
 });
 

@@ -63,7 +63,7 @@ class WrittenTest(unittest.TestCase):
 
     def test_an_incident(self):
         picture = self.draw('incident', '-p', 'stockport', '--at', '2019-10-11', FILES / 'incident.json')
-        self.assertEqual(picture.findtext(f'{SVG}title'), 'Start the joint response now, if nobody has.')
+        self.assertEqual(picture.findtext(f'{SVG}title'), 'Make sure the joint agency response starts now.')
         self.assertEqual(picture.findtext(f'{SVG}desc'),
                          'Rapid review: due by Wed 30 Oct 2019, 13 working days left')
         self.assertEqual(rows(picture), [

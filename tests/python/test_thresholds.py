@@ -158,7 +158,8 @@ class Rulings(ThresholdsCase):
         self.assertIn('Call 999', list(summary.get_notices())[0])
         self.assertLessEqual(len(list(summary.get_questions())), 3)
         first = list(summary.get_steps())[0]
-        self.assertEqual((first.get_who(), first.get_by(), first.get_due_day()), ('whoever knows of it', 'now', None))
+        self.assertEqual((first.get_who(), first.get_by(), first.get_due_day()),
+                         ('the person with the concern', 'now', None))
         self.assertIn("children's social care", first.get_act())
         self.assertIsNotNone(first.get_contact())
         self.assertEqual(summary.get_headline(), json.loads(ruling.to_json())['summary']['headline'])
