@@ -8,7 +8,8 @@ title: Greater Manchester safeguarding procedures
 in-force:
   from: 2010-01-01
   verified: false
-  because: no edition of the regional policy was read; the day only has to lie before every document that refers to it
+  because: >-
+    no edition of the regional policy was available, so the date is set earlier than every document that refers to it
 # Unverified, as the first day in force is.
 published: 2010-01-01
 sources:
@@ -16,30 +17,30 @@ sources:
     title: Greater Manchester Escalation Policy
     note: Salford calls it the Resolving Professional Disagreements/Escalation Policy
     verified: false
-    because: its text was not available to the project
+    because: its text was not available
   safeguarding-procedures:
     title: Greater Manchester safeguarding policies and procedures
     url: http://greatermanchesterscb.proceduresonline.com/chapters/contents.html
     verified: false
-    because: their text was not available to the project
+    because: their text was not available
   information-sharing-procedures:
     title: Greater Manchester Information Sharing Procedures
     verified: false
-    because: their text was not available to the project
+    because: their text was not available
   # Where it is told of them.
   stockport-2019: {title: Safeguarding Children in Stockport, published: 2019}
   salford-2022: {title: "Salford Safeguarding Children Partnership, arrangements", published: 2022}
   stockport-2017-18: {title: "Stockport Safeguarding Children Board, annual report 2017/18", published: 2018}
 status:
-  reading: that it exists, as other documents say; nobody on the project has read it
-  note: its stages and time limits are not known here
+  reading: based only on references in other documents. It has not been checked against the regional policy itself
+  note: the stages and timescales are not included in libsafeguard
 
 not-shown:
   escalation-policy:
     name: The Greater Manchester Escalation Policy
     says: >-
-      it has the principles and the steps for a disagreement between practitioners, and gives a part to the board,
-      which the partnership now takes; its stages and time limits are not known here
+      this policy sets out the principles and steps for a disagreement between practitioners. The partnership now has
+      the role that it gives to the board. Its stages and timescales are not included in libsafeguard
     cite:
       - {document: escalation-policy}
       - {document: stockport-2019, section: Escalation and Dispute Resolution}
@@ -47,8 +48,8 @@ not-shown:
   safeguarding-procedures:
     name: The Greater Manchester safeguarding policies and procedures
     says: >-
-      shared by the areas, and found good by an inspection of 2017; they have guidance on young people who become
-      adults
+      the areas share these procedures, which a 2017 inspection found to be good. They include guidance on the
+      transition to adulthood
     cite:
       - {document: safeguarding-procedures}
       - {document: stockport-2019, section: Wider Partnership Engagement}
@@ -57,27 +58,29 @@ not-shown:
       - {document: salford-2022}
   information-sharing-procedures:
     name: The Greater Manchester Information Sharing Procedures
-    says: the framework over what each area agrees on the sharing of information
+    says: the framework for each area's own information sharing agreement
     cite:
       - {document: information-sharing-procedures}
       - {document: stockport-2019, section: Information Sharing and Hosting Arrangements}
       - {document: salford-2022, section: section 10.3}
   whistleblowing-guidance:
     name: The Greater Manchester guidance on whistleblowing
-    says: a linked document
+    says: the arrangements only link to this document
     cite:
       - {document: safeguarding-procedures}
       - {document: salford-2022}
 
 commitments:
   procedures-known-and-followed:
-    name: The procedures of Greater Manchester are passed on in each agency, and followed
+    name: Each agency shares the Greater Manchester procedures with its staff and follows them
     set: regional-procedures
     cite:
       - {document: safeguarding-procedures}
       - {document: stockport-2019, section: Wider Partnership Engagement}
   section-11-by-moderation:
-    name: Section 11 plans are presented by the main agencies on one day and moderated, a model of Greater Manchester
+    name: >-
+      Under a Greater Manchester model, the main agencies present their section 11 plans for moderation on a single
+      day
     set: regional-procedures
     cite:
       - {document: safeguarding-procedures}
@@ -90,5 +93,7 @@ escalation:
       cite: {document: escalation-policy}
       by-reference:
         name: the Greater Manchester Escalation Policy
-        says: It exists, and agencies in its areas stay under it; its stages and time limits are not known here.
+        says: >-
+          This policy still applies to agencies in the region. Its stages and timescales are not included in
+          libsafeguard.
         cite: {document: escalation-policy}

@@ -8,43 +8,44 @@ title: Pan-Cheshire safeguarding procedures
 in-force:
   from: 2010-01-01
   verified: false
-  because: no edition of the regional policy was read; the day only has to lie before every document that refers to it
+  because: >-
+    no edition of the regional policy was available, so the date is set earlier than every document that refers to it
 # Unverified, as the first day in force is.
 published: 2010-01-01
 sources:
   escalation-policy:
     title: Pan-Cheshire Escalation Policy
     verified: false
-    because: its text was not available to the project
+    because: its text was not available
   safeguarding-procedures:
     title: Pan-Cheshire safeguarding policies and procedures
     verified: false
-    because: their text was not available to the project
+    because: their text was not available
   # Where it is told of them.
   cheshire-west-and-chester-2019: {title: "Cheshire West and Chester Safeguarding Children Partnership, arrangements", published: 2019-06}
 status:
-  reading: that it exists, as other documents say; nobody on the project has read it
-  note: its stages and time limits are not known here
+  reading: based only on references in other documents. It has not been checked against the regional policy itself
+  note: the stages and timescales are not included in libsafeguard
 
 not-shown:
   escalation-policy:
     name: The Pan-Cheshire Escalation Policy
     says: >-
-      it has the principles and the steps for a disagreement between practitioners, and gives a part to the board,
-      which the partnership now takes; its stages and time limits are not known here
+      this policy sets out the principles and steps for a disagreement between practitioners. The partnership now has
+      the role that it gives to the board. Its stages and timescales are not included in libsafeguard
     cite:
       - {document: escalation-policy}
       - {document: cheshire-west-and-chester-2019, section: section 10}
   safeguarding-procedures:
     name: The Pan-Cheshire safeguarding policies and procedures
-    says: shared by areas of Cheshire
+    says: the Cheshire areas share these procedures
     cite:
       - {document: safeguarding-procedures}
       - {document: cheshire-west-and-chester-2019}
 
 commitments:
   procedures-known-and-followed:
-    name: The procedures of Pan-Cheshire are passed on in each agency, and followed
+    name: Each agency shares the Pan-Cheshire procedures with its staff and follows them
     set: regional-procedures
     cite:
       - {document: safeguarding-procedures}
@@ -57,5 +58,7 @@ escalation:
       cite: {document: escalation-policy}
       by-reference:
         name: the Pan-Cheshire Escalation Policy
-        says: It exists, and agencies in its areas stay under it; its stages and time limits are not known here.
+        says: >-
+          This policy still applies to agencies in the region. Its stages and timescales are not included in
+          libsafeguard.
         cite: {document: escalation-policy}

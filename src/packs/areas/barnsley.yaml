@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: barnsley-2025
 area: barnsley
 title: Thresholds for intervention guide
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
@@ -13,31 +13,31 @@ sources:
     url: https://www.barnsley.gov.uk/services/children-young-people-and-families/early-help-for-families/early-help-toolkit-for-practitioners/thresholds-for-intervention-guidance
 status:
   reading: >-
-    the project's own, of most of the council's page, which has the five levels in short; the front door and the
-    stages of a disagreement were not read
-  note: "which duty goes with which level was not read, so nothing leads above level 2"
+    libsafeguard's own summary of most of the council's page, which outlines the five levels. It does not cover the
+    front door or the escalation stages
+  note: "libsafeguard does not know which duty applies at each level, so its local criteria stop at level 2"
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, Thriving"
-    says: "the child is well, and prevention keeps it so"
+    says: "the child is doing well, and preventive services help to keep it that way"
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, Getting advice"
-    says: "it is enough to advise, and to say where help is found"
+    says: "advice and signposting are enough"
     cite: {document: levels, section: Level 2}
   level-3:
     name: "Level 3, Getting help"
-    says: "focused work, with goals"
+    says: "the child needs focused support with clear goals"
     cite: {document: levels, section: Level 3}
   level-4:
     name: "Level 4, Getting more help"
-    says: "wider and more specialised work, with goals"
+    says: "the child needs more extensive and specialist support with clear goals"
     cite: {document: levels, section: Level 4}
   level-5:
     name: "Level 5, Getting risk support"
-    says: "services stay involved because of the risk, though help has failed or cannot be used"
+    says: "help has not worked or cannot be used, but services stay involved because of the risk"
     cite: {document: levels, section: Level 5}
 
 thresholds:

@@ -2,13 +2,13 @@
 safeguard-pack: 1
 id: birmingham-2025
 area: birmingham
-title: Right Help Right Time (from its forerunner of 2015)
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+title: Right Help Right Time (based on the earlier 2015 guidance)
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
   levels:
-    title: "Right Service, Right Time (the booklet of 2015; now Right Help Right Time)"
+    title: "Right Service, Right Time (2015 booklet, now called Right Help Right Time)"
     published: 2015-03
     url: https://issuu.com./wilsonstuart/docs/rsrt_practitioners_booklet
   school:
@@ -19,29 +19,32 @@ sources:
     url: https://slideplayer.com./amp/11716930
 status:
   reading: >-
-    the project's own, of the beginning of the booklet of 2015, a school's page, and one training slide; today's
-    guidance was not read
+    libsafeguard's own summary of the start of the 2015 booklet, a school's web page and one training slide. It has
+    not been checked against the current guidance
   note: >-
-    the booklet gives its four levels no numbers, and their names may have changed; the procedures of the West
-    Midlands apply now, and what they say of disagreements was not read
+    the booklet does not number its four levels, and their names may have changed. The West Midlands procedures now
+    apply, and the escalation stages here have not been checked against them
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   universal:
     name: "Universal (as named in 2015)"
-    says: "services for all, such as maternity care, school and youth work; no higher level ends them"
+    says: >-
+      services for all children, such as maternity care, school and youth work, which continue at every higher level
     cite: {document: levels}
   universal-plus:
     name: "Universal Plus (as named in 2015)"
-    says: "the second of the four; what it means was not read"
+    says: "the second of four levels. Its description is not included in libsafeguard"
     cite: {document: levels}
   additional-needs:
     name: "Additional Needs (as named in 2015)"
-    says: "the third of the four; the child may need targeted support"
+    says: "the third of four levels, where the child may need targeted support"
     cite: {document: levels}
   complex-significant:
     name: "Complex/Significant (as named in 2015)"
-    says: "whoever suspects significant harm refers straight away, and a plan may follow. It is the last of the four"
+    says: >-
+      anyone who suspects significant harm refers straight away, and a plan may follow. This is the highest of four
+      levels
     cite: {document: levels}
 
 thresholds:
@@ -58,35 +61,38 @@ thresholds:
 
 timescales:
   professionals-agree:
-    name: The professionals settle it between them
+    name: Resolution by the professionals
+    also: [the-professionals-settle-it-between-them]
     limit: 5 working days
     starts: raised
     met-by: [resolved, withdrawn, entered-later-stages]
-    note: one working week; from when it counts is not said, so it is counted from the day on which it was raised
+    note: >-
+      one working week. The source does not say when the week starts, so it is counted from the date the disagreement
+      was raised
     first-screen:
-      headline: Settle it between you {by}
-      late: Take it further today
-      short: settle it between you
-    cite: {document: escalation, verified: false, because: the procedures that apply today were not read}
+      headline: Resolve the disagreement {by}
+      late: Escalate the disagreement today
+      short: resolve the disagreement
+    cite: {document: escalation, verified: false, because: this has not been checked against the current procedures}
 
 escalation:
   immediate-risk:
     route: >-
-      ring 999 and ask for the police; tell the Children's Advice and Support Service, or the emergency duty team, at
-      once
+      call 999 and ask for the police, then immediately tell the Children's Advice and Support Service or the
+      emergency duty team
     cite: {document: escalation}
   first-screens:
     - id: from-an-old-slide
       fits: between-practitioners
       headline: Talk together today about what the child needs.
       steps:
-        - do: "Set out where you agree, where you do not, and what that means for the risk to the child."
+        - do: "Set out where you agree and disagree, and how that affects the risk to the child."
           who: those who disagree
           by: today
         - stage
         - next-stage
-      family: Tell them what help goes on.
-      why: "The week is from old text: check it in today's procedures of the West Midlands."
+      family: Tell them which support will continue.
+      why: "The one-week timescale is from an old source. Check the current West Midlands procedures."
       cite: {document: escalation}
   ladders:
     between-practitioners:
@@ -94,14 +100,14 @@ escalation:
       stages:
         - id: professionals
           name: The professionals who disagree
-          do: settle it between you
+          do: resolve the disagreement
           holder: parties
           leads-to: [later-stages]
           clocks: [professionals-agree]
           cite: {document: escalation}
         - id: later-stages
           name: The later stages, in the procedures of the West Midlands
-          do: open the procedures of the West Midlands, whose stages are not held here
+          do: follow the West Midlands procedures (libsafeguard does not include their stages)
           holder: parties
           cite: {document: escalation}
       cite: {document: escalation}

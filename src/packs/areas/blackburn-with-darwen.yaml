@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: blackburn-with-darwen-2025
 area: blackburn-with-darwen
 title: Working Well with Children and Families in Lancashire
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 carries-over: {edition: lancashire-2025, because: three councils share the first two parts of the guidance}
@@ -13,8 +13,8 @@ sources:
     url: https://docslib.org/doc/10418702/working-well-with-children-and-families-in-lancashire
 status:
   reading: >-
-    the project's own, of the levels that the three councils share; the borough's own part of the guidance, and its
-    front door, were not read
+    libsafeguard's own summary of the levels that the three councils share. It does not cover the borough's own part
+    of the guidance or its front door
   in-part: {read: 2026-12-01, open: levels}
 
 thresholds:

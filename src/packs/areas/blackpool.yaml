@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: blackpool-2025
 area: blackpool
 title: Working Well with Children and Families in Lancashire
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 carries-over: {edition: lancashire-2025, because: three councils share the first two parts of the guidance}
@@ -16,8 +16,8 @@ sources:
     url: http://blackpoolchildcare.proceduresonline.com/p_concerns.html
 status:
   reading: >-
-    the project's own, of the levels that the three councils share, the name of the front door, and the first words of
-    Blackpool's protocol for disagreements
+    libsafeguard's own summary of the levels that the three councils share, the name of the front door and the opening
+    of Blackpool's escalation protocol
   in-part: {read: 2026-12-01, open: levels}
 
 thresholds:
@@ -32,7 +32,7 @@ escalation:
     between-practitioners:
       name: A disagreement between practitioners or their agencies about a child
       by-reference:
-        name: "Blackpool's own protocol, which begins with the social worker's first line manager"
-        says: "It sets a time limit for that step, which was not read to its end."
+        name: "Blackpool's own protocol, which starts with the social worker's first line manager"
+        says: "The protocol sets a timescale for that step, but libsafeguard does not include it."
         cite: {document: escalation}
       cite: {document: escalation}

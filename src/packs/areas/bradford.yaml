@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: bradford-2025
 area: bradford
 title: Bradford Levels of Vulnerability, Risk and Need
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
@@ -12,29 +12,31 @@ sources:
     url: https://fyi.bradford.gov.uk/practitioners/prevention-and-early-help/early-help-pathway/
 status:
   reading: >-
-    the project's own, of the council's page on the early help pathway; each level's own page is unread
-  note: "no level names a section of the Act, and where a child in need stands who is not harmed is not said"
+    libsafeguard's own summary of the council's page on the early help pathway. It has not been checked against the
+    separate page for each level
+  note: >-
+    the levels do not refer to sections of the Children Act 1989, and the page gives no level for a child in need who
+    is not being harmed
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, Universal"
-    says: "services for everyone meet whatever need is known"
+    says: "universal services meet all of the child's known needs"
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, Universal Partnership Plus"
-    says: "one additional need, which the worker's own agency meets alone or with one other"
+    says: "the child has one additional need, which your agency can meet alone or with one other agency"
     cite: {document: levels, section: Level 2}
   level-3:
     name: "Level 3, Targeted Support"
     says: >-
-      more complex needs, whose extent an assessment has to show; health or development is impaired, or at high risk
-      of significant impairment
+      needs are more complex and must be assessed, with health or development impaired or at high risk of significant
+      impairment
     cite: {document: levels, section: Level 3}
   level-4:
     name: "Level 4, Statutory/Specialist"
-    says: >-
-      complex needs that last; the child suffers significant harm or is likely to, and the answer is statutory
+    says: needs are complex and long-term, and actual or likely significant harm requires a statutory response
     cite: {document: levels, section: Level 4}
 
 thresholds:

@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: brighton-and-hove-2025
 area: brighton-and-hove
 title: "Brighton & Hove Family Help: Right Support at the Right Time"
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england, sussex]
 sources:
@@ -12,21 +12,23 @@ sources:
     by: "Brighton & Hove Safeguarding Children Partnership"
     url: https://www.brightonandhovesafeguarding.org.uk/bh-rs-rt-online-framework/
 status:
-  reading: "the project's own, of what the framework says of each level; nearly all of its indicators were not read"
+  reading: >-
+    libsafeguard's own summary of the framework's description of each level. It leaves out nearly all of the
+    indicators
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, Universal"
-    says: "universal services meet the needs, perhaps with a little help inside the setting"
+    says: "universal services meet the child's needs, perhaps with a little extra help in the setting"
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, Family Help"
-    says: "additional needs that call for structured, focused help, at times with a plan that coordinates it"
+    says: "the child has additional needs and requires structured, focused help, sometimes coordinated through a plan"
     cite: {document: levels, section: Level 2}
   level-3:
     name: "Level 3, Specialist Services to address Acute & Chronic need"
-    says: "the child needs specialist support, or is at risk of significant harm or has suffered it"
+    says: "the child needs specialist support, or has suffered or is at risk of significant harm"
     cite: {document: levels, section: Level 3}
 
 thresholds:

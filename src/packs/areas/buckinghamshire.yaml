@@ -3,12 +3,12 @@ safeguard-pack: 1
 id: buckinghamshire-2025
 area: buckinghamshire
 title: Accessing Services for Children in Buckinghamshire
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
   levels:
-    title: "Accessing Services for Children in Buckinghamshire (of 2015, and under review)"
+    title: "Accessing Services for Children in Buckinghamshire (2015, under review)"
     by: Buckinghamshire Safeguarding Children Partnership
     published: 2015-11
     url: https://www.bucksscp.org.uk/professionals/thresholds-document/
@@ -18,27 +18,27 @@ sources:
     url: https://bscb.procedures.org.uk/pkqlq/joint-working-procedures-and-guidance/escalation-challenge-and-conflict-resolution-procedure
 status:
   reading: >-
-    the project's own, of the summary of the thresholds document, and a guide of one page; the indicators were not
-    read
-  note: "the text is of November 2015; in September 2018 a telephone number alone was changed"
+    libsafeguard's own summary of the overview of the thresholds document and a one-page guide. It does not cover the
+    indicators
+  note: "the text dates from November 2015. The September 2018 update only changed a telephone number"
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, Universal Services"
-    says: universal services meet the needs
+    says: universal services meet the child's needs
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, Additional Support"
-    says: "additional needs, with early signs of vulnerability"
+    says: "the child has additional needs and shows early signs of vulnerability"
     cite: {document: levels, section: Level 2}
   level-3:
     name: "Level 3, Complex needs / Specialist / Children in Need"
-    says: "a child in need, who requires statutory or specialist services and targeted early help"
+    says: "the child is in need, and requires statutory or specialist services and targeted early help"
     cite: {document: levels, section: Level 3}
   level-4:
     name: "Level 4, Acute / Child protection"
-    says: "the child suffers significant harm, or is likely to"
+    says: "the child is suffering significant harm, or is likely to"
     cite: {document: levels, section: Level 4}
 
 thresholds:
@@ -90,6 +90,6 @@ escalation:
       name: A disagreement between practitioners or their agencies about a child
       by-reference:
         name: "Buckinghamshire's escalation, challenge and conflict resolution procedure"
-        says: "It was updated in June 2023."
+        says: "The procedure was updated in June 2023."
         cite: {document: escalation}
       cite: {document: escalation}

@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: cheshire-east-2025
 area: cheshire-east
 title: Multi-agency threshold framework
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england, pan-cheshire]
 sources:
@@ -16,25 +16,25 @@ sources:
     url: https://www.cescp.org.uk/professionals/escalation.aspx
 status:
   reading: >-
-    the project's own, of the partnership's introduction, and a summary of the levels in a model policy for schools;
-    the framework was not read
+    libsafeguard's own summary of the partnership's introduction and an outline of the levels in a model policy for
+    schools. It has not been checked against the framework itself
   note: >-
-    the levels are from a third party, undated; joint thresholds for Cheshire and Merseyside were under way in
-    September 2025
+    the levels come from an undated third-party source. Joint thresholds for Cheshire and Merseyside were being
+    developed in September 2025
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, Universal"
-    says: "family, friends, community and services for everyone meet the needs"
+    says: "family, friends, the community and universal services meet the child's needs"
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, Targeted"
-    says: "moderate difficulties; some extra help, mostly from the agency that noticed"
+    says: "the child has moderate difficulties and needs some extra help, mostly from the agency that noticed them"
     cite: {document: levels, section: Level 2}
   level-3:
     name: "Level 3, Complex"
-    says: "needs in different parts of the child's life; several agencies support the family together"
+    says: "the child has needs in several areas of life, and agencies work together to support the family"
     cite: {document: levels, section: Level 3}
   level-4:
     name: "Level 4, Specialist"
@@ -72,7 +72,7 @@ thresholds:
   routes:
     professional:
       id: front-door
-      name: "ChECS (in 2015 the Cheshire East Consultation Service)"
+      name: "ChECS (known in 2015 as the Cheshire East Consultation Service)"
       cite: {document: levels}
 
 escalation:
@@ -80,7 +80,7 @@ escalation:
     between-practitioners:
       name: A disagreement between practitioners or their agencies about a child
       by-reference:
-        name: "Cheshire East's escalation procedure, whose second stage is between front-line managers"
-        says: "How soon they answer depends on how urgent it is."
+        name: "Cheshire East's escalation procedure, which involves front-line managers at stage 2"
+        says: "The time that the managers have to respond depends on the urgency."
         cite: {document: escalation}
       cite: {document: escalation}

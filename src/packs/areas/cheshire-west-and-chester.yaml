@@ -5,7 +5,7 @@ id: cheshire-west-and-chester-today
 overlays: cheshire-west-and-chester
 beside: cheshire-west-and-chester-2019
 title: Continuum of Need (refreshed 2023)
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 sources:
   levels:
@@ -27,43 +27,45 @@ sources:
     url: https://www.cheshirewestscp.co.uk/policy-and-procedures/escalation-and-resolution-policy/
 status:
   reading: >-
-    the project's own, of the overview, the first part of the pages of the two highest levels, the page that
-    introduces the escalation policy, and stored copies of two pages of the council
-  note: a threshold document for all of Cheshire and Merseyside was being written in September 2025, and may replace the levels
+    libsafeguard's own summary of the overview, the start of the pages on the two highest levels, the introduction to
+    the escalation policy and saved copies of two council pages
+  note: >-
+    a threshold document for all of Cheshire and Merseyside was being written in September 2025, and may replace these
+    levels
   in-part: {read: 2026-12-01, open: levels}
 
 contacts:
   front-door:
-    name: the Integrated Access and Referral Team (iART; on Fridays until 16:30)
-    for: anybody who worries about a child
-    note: of professionals it expects that early help was offered first, unless the statutory level is clearly met
+    name: the Integrated Access and Referral Team (iART; closes at 16:30 on Fridays)
+    for: anyone who is concerned about a child
+    note: the team expects professionals to have offered early help first, unless the statutory threshold is clearly met
     concerns: office-hours
     hours: "08:30-17:00"
     telephone: 0300 123 7047
     verified: false
-    because: the pages have no date, and nobody has rung the number
+    because: the pages are undated, and the number has not been tested
     cite: [{document: concerns}, {document: referral}, {document: levels}]
   emergency-duty-team:
     name: the emergency duty team
-    for: anybody whose worry about a child cannot wait for office hours
+    for: anyone with a concern about a child that cannot wait until office hours
     concerns: out-of-hours
     telephone: 01244 977277
     verified: false
-    because: the pages have no date, and nobody has rung the number
+    because: the pages are undated, and the number has not been tested
     cite: [{document: concerns}, {document: referral}]
 
 definitions:
   partnership-plus:
     name: Partnership Plus
     says: >-
-      complex needs in the family begin to tell on the child; several agencies work to one plan in a team around the
-      family, under a lead professional
+      the family's complex needs are starting to affect the child, and a lead professional coordinates one
+      multi-agency plan through a team around the family
     cite: {document: levels, section: Partnership Plus}
   statutory-intervention:
     name: "Statutory Intervention by Children's Social Care"
     says: >-
-      acute needs, possible significant harm among them, that the parents do not see or cannot meet; social care
-      makes a statutory assessment
+      social care carries out a statutory assessment of acute needs, including possible significant harm, that the
+      parents do not recognise or cannot meet
     cite: {document: levels, section: Statutory Intervention}
 
 thresholds:
@@ -76,7 +78,8 @@ thresholds:
         document: levels
         section: Universal Plus
         verified: false
-        because: the name is of the form before 2023; the list of the newer one was cut off
+        because: >-
+          this name comes from the version before 2023, because the available copy of the newer list was incomplete
     - number: 3
       id: partnership-plus
       name: Partnership Plus
@@ -115,13 +118,13 @@ thresholds:
         when: {any: [additional-need, needs-unclear, increasing-unmet-need, complex-needs]}
         then: {level: 2}
         verified: false
-        note: only the name of the level was read; it is the first above what is open to all
+        note: this is based only on the name of the level, which is the first above universal services
         cite: {document: levels, section: Universal Plus}
       - id: doing-well
         when: {any: [good-progress, single-need-met-by-universal]}
         then: {level: 1}
         verified: false
-        note: only the name of the level was read
+        note: this is based only on the name of the level
         cite: {document: levels, section: Universal}
   routes:
     professional:
@@ -134,7 +137,8 @@ escalation:
     between-practitioners:
       name: A disagreement between practitioners or their agencies about a child
       by-reference:
-        name: "the partnership's Escalation and Resolution Policy, which has a time limit for each stage"
-        says: it has stages, each with a time limit and people to contact, and forms; none of them is known here
+        name: "the partnership's Escalation and Resolution Policy, which has a timescale for each stage"
+        says: >-
+          the policy has forms, and a timescale and contacts for each stage. None of these is included in libsafeguard
         cite: {document: escalation}
       cite: {document: escalation}

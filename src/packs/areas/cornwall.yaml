@@ -3,12 +3,12 @@ safeguard-pack: 1
 id: cornwall-2025
 area: cornwall
 title: Threshold Tool
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
   levels:
-    title: "Threshold Tool (from an undated page of the time of the former board)"
+    title: "Threshold Tool (from an undated page written under the former board)"
     by: Our Safeguarding Children Partnership for Cornwall and the Isles of Scilly
     url: https://www.supportincornwall.org.uk/kb5/cornwall/directory/site.page?id=kFKlmieyATU
   front-door:
@@ -17,24 +17,26 @@ sources:
     url: https://www.cornwall.gov.uk/health-and-social-care/childrens-services/child-protection-and-safeguarding/
 status:
   reading: >-
-    the project's own, of the four levels in Cornwall Council's directory, and the page of the referral unit; of the
-    tool itself the list of contents alone was read
+    libsafeguard's own summary of the four levels in Cornwall Council's directory and the referral unit's page. It
+    uses only the table of contents of the tool itself
   note: >-
-    a later tool may exist; the Act is cited nowhere, so the duties are read from the words
+    there may be a newer tool. The sources do not cite the Children Act 1989, so the duties are inferred from the
+    descriptions of the levels
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, Universal"
-    says: "the child gets on well with the services for everyone, and needs nothing more"
+    says: "the child is doing well with universal services, and needs nothing more"
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, Vulnerable"
-    says: "additional needs could harm health or development, and more help would do the child good"
+    says: "additional needs could affect the child's health or development, and the child would benefit from more help"
     cite: {document: levels, section: Level 2}
   level-3:
     name: "Level 3, Complex"
-    says: "several needs; health or development is impaired, or at high risk of significant impairment"
+    says: >-
+      the child has multiple needs, and health or development is impaired or at high risk of significant impairment
     cite: {document: levels, section: Level 3}
   level-4:
     name: "Level 4, Acute"

@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: coventry-2025
 area: coventry
 title: Effective Support for Children and Families in Coventry
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
@@ -23,18 +23,18 @@ sources:
     url: https://pdfslide.us/documents/early-help-handbook-july-2019-early-help-handbook-july-2019-this-early-help-handbook.html
 status:
   reading: >-
-    the project's own, of the first two levels, as the council's local protocol lists them, and the first steps
-    of the escalation policy; levels 3 and 4 and the guidance itself were not read
+    libsafeguard's own summary of the first two levels in the council's local protocol and the first steps of the
+    escalation policy. It does not cover levels 3 and 4, and has not been checked against the guidance itself
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, Universal"
-    says: "families use the services that are open to everyone"
+    says: "the family uses universal services"
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, Early help"
-    says: "some additional help, which may come from an agency that the family already knows"
+    says: "the family needs some additional help, which may come from an agency that it already knows"
     cite: {document: levels, section: Level 2}
 
 thresholds:
@@ -50,8 +50,8 @@ thresholds:
       duty: early-help
       contact: the Family Hubs
       cite: [{document: levels, section: Level 2}, {document: strategy}]
-    - {number: 3, id: level-3, name: "(its name was not read)", cite: {document: levels, section: Level 3}}
-    - {number: 4, id: level-4, name: "(its name was not read)", cite: {document: levels, section: Level 4}}
+    - {number: 3, id: level-3, name: "(name not known)", cite: {document: levels, section: Level 3}}
+    - {number: 4, id: level-4, name: "(name not known)", cite: {document: levels, section: Level 4}}
   table:
     rows:
       - id: more-than-universal
@@ -70,24 +70,26 @@ thresholds:
 
 timescales:
   front-line-agrees:
-    name: The front-line staff settle it
+    name: Resolution by front-line staff
+    also: [the-front-line-staff-settle-it]
     limit: 1 working day
     starts: raised
     met-by: [resolved, withdrawn, entered-line-managers]
     first-screen:
-      headline: Settle it between you {by}
-      late: Take it to your managers today
-      short: settle it between you
+      headline: Resolve the disagreement {by}
+      late: Escalate to your managers today
+      short: resolve the disagreement
     cite: {document: escalation}
   line-managers-agree:
-    name: The line managers settle it
+    name: Resolution by line managers
+    also: [the-line-managers-settle-it]
     limit: 1 working day
     starts: entered-line-managers
     met-by: [resolved, withdrawn, entered-second-tier-managers]
     first-screen:
-      headline: The line managers settle it {by}
-      late: Take it beyond the line managers today
-      short: line managers settle it
+      headline: Line managers must resolve it {by}
+      late: Escalate above the line managers today
+      short: line managers resolve it
     cite: {document: escalation}
 
 escalation:
@@ -97,33 +99,33 @@ escalation:
       stages:
         - id: front-line-staff
           name: The front-line staff of the agencies
-          do: settle it between you
+          do: resolve the disagreement
           holder: parties
           leads-to: [line-managers]
           clocks: [front-line-agrees]
           cite: {document: escalation}
         - id: line-managers
           name: Their line managers
-          do: settle it between them
+          do: resolve the disagreement between them
           holder: parties
           leads-to: [second-tier-managers]
           clocks: [line-managers-agree]
           cite: {document: escalation}
         - id: second-tier-managers
           name: The second-tier managers of both agencies
-          do: settle it between them
+          do: resolve the disagreement between them
           holder: parties
           leads-to: [heads-of-service]
           cite: {document: escalation}
         - id: heads-of-service
           name: The heads of service
-          do: settle it between them
+          do: resolve the disagreement between them
           holder: parties
           leads-to: [later-stages]
           cite: {document: escalation}
         - id: later-stages
           name: The later stages
-          do: open the procedure, whose later stages are not held here
+          do: follow the local procedure (libsafeguard does not include its later stages)
           holder: parties
           cite: {document: escalation}
       cite: {document: escalation}

@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: croydon-2025
 area: croydon
 title: Thresholds and Referrals
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
@@ -16,25 +16,26 @@ sources:
     url: https://www.croydonlcsb.org.uk/cscp-escalation-and-resolution-policy
 status:
   reading: >-
-    the project's own, of the table of levels, with an example of each; the London matrix behind it was not read
+    libsafeguard's own summary of the table of levels, which gives an example of each. It has not been checked against
+    the London matrix that the table is based on
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, Universal"
-    says: "schools, doctors, family hubs and the like meet the needs"
+    says: "services such as schools, GPs and family hubs meet the child's needs"
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, Early Help"
-    says: "worries emerge, and targeted support can deal with them"
+    says: "concerns are emerging, and targeted support can address them"
     cite: {document: levels, section: Level 2}
   level-3:
     name: "Level 3, Child in Need"
-    says: "complex or several needs that require a statutory assessment by children's social care"
+    says: "the child has complex or multiple needs that require a statutory assessment by children's social care"
     cite: {document: levels, section: Level 3}
   level-4:
     name: "Level 4, Child Protection"
-    says: "an acute risk of significant harm, which requires urgent action"
+    says: "there is an acute risk of significant harm, which requires urgent action"
     cite: {document: levels, section: Level 4}
 
 thresholds:
@@ -78,6 +79,7 @@ escalation:
       name: A disagreement between practitioners or their agencies about a child
       by-reference:
         name: the Croydon escalation and resolution policy
-        says: "It has five stages, the first two informal; who meets at each, and by when, stands there."
+        says: >-
+          The policy has five stages, and the first two are informal. It says who meets at each stage, and by when.
         cite: {document: escalation}
       cite: {document: escalation}

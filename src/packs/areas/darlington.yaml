@@ -3,19 +3,19 @@ safeguard-pack: 1
 id: darlington-2025
 area: darlington
 title: Professional challenge procedure
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
   document:
-    title: "Professional challenge procedure (perhaps as it was before December 2025)"
+    title: "Professional challenge procedure (possibly the version before December 2025)"
     by: Darlington Safeguarding Partnership
     url: https://www.darlington-safeguarding-partnership.co.uk/professionals/working-with-children/child-protection-procedures/professional-challenge-procedure-and-practice-guidance/procedure-and-guidance
 status:
   reading: >-
-    the project's own, of the first three stages of the procedure, and the page on reporting a concern; the
-    threshold tool, which has the levels of need, was not read
-  note: "the procedure was revised in December 2025, and the page that was read has no date"
+    libsafeguard's own summary of the first three stages of the procedure and the page on reporting a concern. It does
+    not cover the threshold tool, which sets out the levels of need
+  note: "the procedure was revised in December 2025, and the page used here is undated"
   in-part: {read: 2026-12-01, open: document}
 
 thresholds:
@@ -24,25 +24,27 @@ thresholds:
 
 timescales:
   practitioners-agree:
-    name: The practitioners settle it
+    name: Resolution by the practitioners
+    also: [the-practitioners-settle-it]
     limit: 1 working day
     starts: raised
     met-by: [resolved, withdrawn, entered-line-managers]
     first-screen:
-      headline: Settle it between you {by}
-      late: Take it to your managers today
-      short: settle it between you
+      headline: Resolve the disagreement {by}
+      late: Escalate to your managers today
+      short: resolve the disagreement
     cite: {document: document}
   line-managers-agree:
-    name: The line managers settle it
+    name: Resolution by line managers
+    also: [the-line-managers-settle-it]
     limit: 3 working days
     starts: entered-line-managers
     met-by: [resolved, withdrawn, entered-agencies-meet]
     note: where possible
     first-screen:
-      headline: The line managers settle it {by}
-      late: Take it beyond the line managers today
-      short: line managers settle it
+      headline: Line managers must resolve it {by}
+      late: Escalate above the line managers today
+      short: line managers resolve it
     cite: {document: document}
 
 escalation:
@@ -51,29 +53,31 @@ escalation:
       name: A disagreement between practitioners or their agencies about a child
       stages:
         - id: practitioners
-          name: The practitioner who disagrees and whoever made the decision
-          do: settle it between you
+          name: The practitioner who disagrees and the decision maker
+          also: [the-practitioner-who-disagrees-and-whoever-made-the-decision]
+          do: resolve the disagreement
           holder: parties
           leads-to: [line-managers]
           clocks: [practitioners-agree]
           cite: {document: document}
         - id: line-managers
           name: The line managers or safeguarding leads of both sides
-          do: settle it between them
+          do: resolve the disagreement between them
           holder: parties
           leads-to: [agencies-meet]
           clocks: [line-managers-agree]
           cite: {document: document}
         - id: agencies-meet
-          name: "The agencies, in a meeting where the manager thinks it right"
-          do: settle it between them
+          name: "A meeting of the agencies, if the manager thinks it is appropriate"
+          also: [the-agencies-in-a-meeting-where-the-manager-thinks-it-right]
+          do: resolve the disagreement between them
           holder: parties
           leads-to: [later-stages]
           note: "recorded on a form, with a copy to the partnership's business unit"
           cite: {document: document}
         - id: later-stages
           name: The later stages
-          do: open the procedure, whose later stages are not held here
+          do: follow the local procedure (libsafeguard does not include its later stages)
           holder: parties
           cite: {document: document}
       cite: {document: document}

@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: derby-2025
 area: derby
 title: Derby and Derbyshire threshold document
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 carries-over: {edition: derbyshire-2025, because: the two councils have one partnership and one threshold document}
@@ -14,8 +14,8 @@ sources:
     url: https://derbyshire.gov.uk/social-health/children-and-families/support-for-families/starting-point-referral-form/starting-point-request-for-support-form.aspx
 status:
   reading: >-
-    the project's own, of the partnership's levels, as the county council tells them; the city's front door was not
-    read
+    libsafeguard's own summary of the partnership's levels, as the county council describes them. It does not cover
+    the city's front door
   in-part: {read: 2026-12-01, open: levels}
 
 thresholds:

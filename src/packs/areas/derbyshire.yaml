@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: derbyshire-2025
 area: derbyshire
 title: Derby and Derbyshire threshold document
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
@@ -16,22 +16,22 @@ sources:
     url: https://derbyshirecaya.proceduresonline.com/p_call_ref.html
 status:
   reading: >-
-    the project's own, of the county council's page for requests; the threshold document, and level 4 but for its
-    name, were not read
+    libsafeguard's own summary of the county council's page on requesting support. It gives only the name of level 4,
+    and has not been checked against the threshold document
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, Universal"
-    says: good progress overall; ordinary services suffice
+    says: the child is making good progress overall, and universal services are enough
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, Emerging needs"
-    says: "extra, coordinated support from more than one agency at an early stage"
+    says: "the child needs early, coordinated extra support from more than one agency"
     cite: {document: levels, section: Level 2}
   level-3:
     name: "Level 3, Intensive"
-    says: "more complex needs in range, depth or weight, usually with more than one service"
+    says: "needs are more complex in range, depth or significance, and usually involve more than one service"
     cite: {document: levels, section: Level 3}
 
 thresholds:
@@ -61,5 +61,5 @@ thresholds:
   routes:
     professional:
       id: front-door
-      name: "Starting Point: online, but by telephone through Call Derbyshire where significant harm is feared"
+      name: "Starting Point: online, or by telephone through Call Derbyshire if you suspect significant harm"
       cite: {document: front-door}

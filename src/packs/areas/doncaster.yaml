@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: doncaster-2025
 area: doncaster
 title: Threshold document and Multi-Agency Levels of Need
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
@@ -16,23 +16,23 @@ sources:
     published: 2020-08
     url: https://doncasterscb.proceduresonline.com/p_resolving_prof_diff.html
 status:
-  reading: "the project's own, of the council's summary of the levels; of level 4 the name alone was read"
+  reading: "libsafeguard's own summary of the council's outline of the levels. It gives only the name of level 4"
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, Universal Needs"
-    says: "the child does as expected; any need is small, and everyday services can meet it"
+    says: "the child is developing as expected, and universal services can meet any minor needs"
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, Targeted Additional Needs"
-    says: "needs emerge, and another service may have to join the everyday ones"
+    says: "needs are emerging, and another service may need to work alongside universal services"
     cite: {document: levels, section: Level 2}
   level-3:
     name: "Level 3, Complex Multiple Needs"
     says: >-
-      more significant and complex needs, with a team around the family; some of these children are open to social
-      care under section 17
+      needs are more significant and complex, with a team around the family and sometimes social care involvement
+      under section 17
     cite: {document: levels, section: Level 3}
 
 thresholds:
@@ -84,7 +84,7 @@ escalation:
     between-practitioners:
       name: A disagreement between practitioners or their agencies about a child
       by-reference:
-        name: "Doncaster's protocol for resolving professional differences (of August 2020)"
+        name: "Doncaster's protocol for resolving professional differences (August 2020)"
         says: "The partnership's business unit is kept informed at every stage."
         cite: {document: escalation}
       cite: {document: escalation}

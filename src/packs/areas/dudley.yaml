@@ -2,25 +2,25 @@
 safeguard-pack: 1
 id: dudley-2025
 area: dudley
-title: Threshold Guidance and Framework for Support (of March 2021)
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+title: Threshold Guidance and Framework for Support (March 2021)
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
   levels:
-    title: "Threshold Guidance and Framework for Support (of March 2021; there may be a newer one)"
+    title: "Threshold Guidance and Framework for Support (March 2021; there may be a newer version)"
     published: 2021-03
     url: https://www.readkong.com/page/children-young-people-and-families-threshold-guidance-and-8049876
 status:
   reading: >-
-    the project's own, of the list of contents alone, which names the four levels; the front door and the stages of a
-    disagreement were not read
+    libsafeguard's own summary of the table of contents, which names the four levels. It does not cover the rest of
+    the guidance, the front door or the escalation stages
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, Universal Support"
-    says: "for every child and young person"
+    says: "support for every child and young person"
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, Additional Support"
@@ -32,7 +32,7 @@ definitions:
     cite: {document: levels, section: Level 3}
   level-4:
     name: "Level 4, Children with Acute Needs"
-    says: "help that is statutory or specialist"
+    says: "statutory or specialist help"
     cite: {document: levels, section: Level 4}
 
 thresholds:
@@ -60,7 +60,7 @@ thresholds:
           document: levels
           section: Level 4
           verified: false
-          because: "of this level only the heading was read, which speaks of statutory help"
+          because: "this is based only on the level's heading, which mentions statutory help"
       - id: several-needs
         when: complex-needs
         then: {level: 3}

@@ -2,21 +2,21 @@
 safeguard-pack: 1
 id: durham-2025
 area: durham
-title: Durham Thresholds Guidance (of September 2020)
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+title: Durham Thresholds Guidance (September 2020)
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
   levels:
-    title: "Durham Thresholds Guidance (of September 2020)"
+    title: "Durham Thresholds Guidance (September 2020)"
     by: Durham Safeguarding Children Partnership
     published: 2020-09
     url: https://durham-scp.org.uk/professionals/thresholds/
 status:
   reading: >-
-    the project's own, of the partnership's page on thresholds; the guidance, which has the levels of need, was not
-    read
-  note: "a disagreement with First Contact has a procedure, which was not read"
+    libsafeguard's own summary of the partnership's page on thresholds. It does not cover the guidance, which sets out
+    the levels of need
+  note: "there is a procedure for disagreements with First Contact, which is not included in libsafeguard"
   in-part: {read: 2026-12-01, open: levels}
 
 thresholds:

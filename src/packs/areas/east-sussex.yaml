@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: east-sussex-2025
 area: east-sussex
 title: Continuum of Need
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england, sussex]
 sources:
@@ -17,28 +17,28 @@ sources:
     url: https://www.eastsussex.gov.uk/children-families/professional-resources/spoa
 status:
   reading: >-
-    the project's own, of the overview of the levels; the indicators, and the page's own names of levels 2 to 4,
-    were not read
+    libsafeguard's own summary of the overview of the levels. It does not include the indicators, or the page's own
+    names for levels 2 to 4
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, Achieving expected outcomes (Universal)"
-    says: the parents or carers fully meet the needs
+    says: the parents or carers fully meet the child's needs
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, additional needs"
-    says: met with professional support or guidance for parents and child
+    says: needs are met with professional support or guidance for the parents and child
     cite: {document: levels, section: Level 2}
   level-3:
     name: "Level 3, several complex problems"
-    says: "targeted and specialist services, under an early help plan"
+    says: "targeted and specialist services work to an early help plan"
     cite: {document: levels, section: Level 3}
   level-4:
     name: "Level 4, acute needs"
     says: >-
-      need of protection included; several agencies with children's social care, after an assessment or section 47
-      enquiries
+      children's social care and other agencies meet acute needs, including protection, after an assessment or section
+      47 enquiries
     cite: {document: levels, section: Level 4}
 
 thresholds:

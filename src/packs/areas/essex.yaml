@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: essex-2025
 area: essex
 title: Effective Support for Children and Families in Essex
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
@@ -12,35 +12,37 @@ sources:
     by: Essex Safeguarding Children Board
     url: https://www.essexeffectivesupport.org.uk/level-1-universal/
   front-door:
-    title: "A page of the NHS in north east Essex on referrals"
+    title: "An NHS page on referrals in north east Essex"
     url: https://www.neessexccg.nhs.uk/referral-advice-guidance
 status:
-  reading: "the project's own, of the web page of each level; the guidance document was not read"
+  reading: >-
+    libsafeguard's own summary of the web page for each level. It has not been checked against the guidance document
   in-part: {read: 2026-12-01, open: levels}
 
 contacts:
   priority-line:
     name: the priority line of the Children and Families Hub
-    for: an immediate risk of significant harm; all else goes by a Request for Support
-    note: its number was not read
+    for: an immediate risk of significant harm. For anything else, use a Request for Support
+    note: the number is not included in libsafeguard
     cite: {document: front-door}
 
 definitions:
   level-1:
     name: "Level 1, Universal"
-    says: the child gets on well overall; the family and open services meet the needs
+    says: the child is doing well overall, and the family and universal services meet their needs
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, Additional Needs"
-    says: "some extra support, from one service or two together; no specialist service"
+    says: "the child needs some extra support from one or two services, but not from a specialist service"
     cite: {document: levels, section: Level 2}
   level-3:
     name: "Level 3, Intensive"
-    says: several more complex needs at once; a team around the family works to one plan
+    says: the child has several more complex needs, and a team around the family works to one plan
     cite: {document: levels, section: Level 3}
   level-4:
     name: "Level 4, Specialist"
-    says: "complex, lasting needs in many areas of life; specialist services, at times with statutory intervention"
+    says: >-
+      complex, long-term needs in many areas of life require specialist services and sometimes statutory intervention
     cite: {document: levels, section: Level 4}
 
 thresholds:

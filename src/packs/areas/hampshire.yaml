@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: hampshire-2025
 area: hampshire
 title: Thresholds Chart
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
@@ -15,25 +15,25 @@ sources:
     title: "Working together to resolve professional differences"
     url: https://hipsprocedures.org.uk/skyyty/safeguarding-partnerships-and-organisational-responsibilities/working-together-to-resolve-professional-differences-escalation-and-resolution
 status:
-  reading: "the project's own, of what the chart says of each level, and part of its indicators"
+  reading: "libsafeguard's own summary of the chart's description of each level and some of its indicators"
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, Universal"
-    says: "universal services meet the needs, perhaps with a little help inside the setting"
+    says: "universal services meet the child's needs, perhaps with a little extra help in the setting"
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, Early Help"
-    says: "additional needs that one agency can meet from its own means, working with partners"
+    says: "the child has additional needs that one agency can meet from its own resources, working with partners"
     cite: {document: levels, section: Level 2}
   level-3:
     name: "Level 3, Targeted Early Help"
-    says: several needs that call for a coordinated answer from more than one agency
+    says: the child has multiple needs that require a coordinated response from more than one agency
     cite: {document: levels, section: Level 3}
   level-4:
     name: "Level 4, Children's Social Care"
-    says: "a high level of complex, unmet needs, or need of protection"
+    says: "the child has a high level of complex, unmet needs, or needs protection"
     cite: {document: levels, section: Level 4}
 
 thresholds:
@@ -80,7 +80,7 @@ escalation:
     between-practitioners:
       name: A disagreement between practitioners or their agencies about a child
       by-reference:
-        name: "the escalation procedure of Hampshire, the Isle of Wight, Portsmouth and Southampton"
-        says: "Its time limits are a guide, and the child's needs come before them."
+        name: "the escalation procedure for Hampshire, the Isle of Wight, Portsmouth and Southampton"
+        says: "The procedure's timescales are a guide, and the child's needs come first."
         cite: {document: escalation}
       cite: {document: escalation}

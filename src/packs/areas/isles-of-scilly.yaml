@@ -3,19 +3,19 @@ safeguard-pack: 1
 id: isles-of-scilly-2025
 area: isles-of-scilly
 title: Threshold Tool
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 carries-over: {edition: cornwall-2025, because: the two councils have one partnership}
 sources:
   levels:
-    title: "Threshold Tool (from an undated page of the time of the former board)"
+    title: "Threshold Tool (from an undated page written under the former board)"
     by: Our Safeguarding Children Partnership for Cornwall and the Isles of Scilly
     url: https://www.supportincornwall.org.uk/kb5/cornwall/directory/site.page?id=kFKlmieyATU
 status:
   reading: >-
-    the project's own, of the partnership's levels, as Cornwall Council tells them; the front door of the islands was
-    not read
+    libsafeguard's own summary of the partnership's levels, as Cornwall Council describes them. It does not cover the
+    islands' front door
   in-part: {read: 2026-12-01, open: levels}
 
 thresholds:

@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: islington-2025
 area: islington
 title: Thresholds for Accessing Support
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england, london]
 sources:
@@ -15,21 +15,23 @@ sources:
     title: "Islington children's services procedures"
     url: https://islingtonchildcare.proceduresonline.com/chapters/p_ch_service_team.html
 status:
-  reading: "the project's own, of levels 1 and 2, and the beginning of level 3; of level 4 the name alone was read"
+  reading: "libsafeguard's own summary of levels 1 and 2 and the start of level 3. It gives only the name of level 4"
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, No / low levels of need"
-    says: "no additional needs, or emerging ones that a single universal service can meet"
+    says: "the child has no additional needs, or has emerging needs that one universal service can meet"
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, Early Help in response to emerging challenges"
-    says: "additional needs that are unclear, unknown or unmet; a multi-agency early help assessment starts here"
+    says: >-
+      additional needs are unclear, unknown or unmet, and this is the threshold for a multi-agency early help
+      assessment
     cite: {document: levels, section: Level 2}
   level-3:
     name: "Level 3, Children with complex and multiple needs"
-    says: "at risk of harm, though not at once, and in need of specialist services"
+    says: "the child is at risk of harm, though not immediately, and needs specialist services"
     cite: {document: levels, section: Level 3}
 
 thresholds:

@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: kent-2025
 area: kent
 title: Kent Support Level Guidance
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
@@ -12,26 +12,27 @@ sources:
     by: Kent Safeguarding Children Multi-Agency Partnership
     url: https://www.kscmp.org.uk/guidance/kent-support-levels-guidance
 status:
-  reading: "the project's own, of the overview, and the first part of the page of each level"
+  reading: "libsafeguard's own summary of the overview and the start of the page for each level"
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, Universal Support"
-    says: ordinary local services open to every family are enough
+    says: local universal services are enough
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, Additional Support"
-    says: "extra help, which universal services can give together or with some targeted services"
+    says: "the child needs extra help from universal services working together, or with some targeted services"
     cite: {document: levels, section: Level 2}
   level-3:
     name: "Level 3, Intensive Support"
-    says: "complex or several needs; council services assess, plan and work with the family"
+    says: "needs are complex or multiple, and council services assess, plan and work with the family"
     cite: {document: levels, section: Level 3}
   level-4:
     name: "Level 4, Specialist Support"
     says: >-
-      harmed or likely to be significantly harmed, or facing lasting impairment unless statutory services step in
+      the child has been harmed, is likely to be significantly harmed, or faces lasting impairment without statutory
+      services
     cite: {document: levels, section: Level 4}
 
 thresholds:

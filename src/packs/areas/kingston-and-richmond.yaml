@@ -4,7 +4,7 @@ safeguard-pack: 1
 id: kingston-and-richmond-2025
 area: kingston-and-richmond
 title: Thresholds of the Kingston and Richmond Safeguarding Children Partnership
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england, london]
 sources:
@@ -14,24 +14,23 @@ sources:
     url: https://kingstonandrichmondsafeguardingchildrenpartnership.org.uk/guidance-policies-and-procedures/threshold
 status:
   reading: >-
-    the project's own, of the partnership's page on thresholds, up to level 2; levels 3 and 4, and the front door,
-    were not read
-  note: "of two undated copies of the page only one divides level 2 into 2a and 2b"
+    libsafeguard's own summary of the partnership's page on thresholds, up to level 2. It does not cover levels 3 and
+    4 or the front door
+  note: "two undated copies of the page were found, and only one divides level 2 into 2a and 2b"
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, No additional needs"
-    says: "all that health and development need comes from universal services"
+    says: "universal services meet all of the child's health and development needs"
     cite: {document: levels, section: Level 1}
   level-2a:
     name: "Level 2a, Low risk to vulnerable (Early Help Resilience Networks)"
-    says: >-
-      universal services lead; a network that meets monthly backs them and the family, so that needs do not grow
+    says: universal services lead, and a monthly network supports them and the family to stop needs from growing
     cite: {document: levels, section: Level 2a}
   level-2b:
     name: "Level 2b, Low risk to vulnerable (Early Help Assessment)"
-    says: "early help teams lead, on the basis of an early help assessment"
+    says: "early help teams lead, based on an early help assessment"
     cite: {document: levels, section: Level 2b}
 
 thresholds:
@@ -47,8 +46,8 @@ thresholds:
       duty: early-help
       says: universal services lead with support (2a), or early help teams lead (2b)
       cite: {document: levels, section: Level 2}
-    - {number: 3, id: level-3, name: "(its name was not read)", cite: {document: levels, section: Level 3}}
-    - {number: 4, id: level-4, name: "(its name was not read)", cite: {document: levels, section: Level 4}}
+    - {number: 3, id: level-3, name: "(name not known)", cite: {document: levels, section: Level 3}}
+    - {number: 4, id: level-4, name: "(name not known)", cite: {document: levels, section: Level 4}}
   table:
     rows:
       - id: more-than-universal

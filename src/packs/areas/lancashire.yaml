@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: lancashire-2025
 area: lancashire
 title: Working Well with Children and Families in Lancashire
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
@@ -22,18 +22,18 @@ sources:
     url: https://www.lancashire.gov.uk/practitioners/supporting-children-and-families/send/sen-support-and-ehc-plans/sen-support-guide/?page=8
 status:
   reading: >-
-    the project's own, of the beginning of the guidance, and the levels as two of the councils retell them; of level 3
-    a few words alone were read
+    libsafeguard's own summary of the start of the guidance, and the levels as two of the councils describe them. It
+    is based on only a few words about level 3
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, Universal"
-    says: "difficulties that most families get through by themselves, or with advice from services for everyone"
+    says: "most families can manage these difficulties themselves, or with advice from universal services"
     cite: {document: blackpool, section: Level 1}
   level-2:
     name: "Level 2, Universal Plus"
-    says: "where advice did not do, more support from people who know the family well"
+    says: "advice has not been enough, so people who know the family well give more support"
     cite: {document: blackpool, section: Level 2}
   level-3:
     name: "Level 3, Intensive"
@@ -41,7 +41,7 @@ definitions:
     cite: {document: levels, section: Level 3}
   level-4:
     name: "Level 4, Specialist"
-    says: "children's social care, both for a child in need and for child protection"
+    says: "children's social care is involved, either for a child in need or for child protection"
     cite: {document: support-in-schools, section: Level 4}
 
 thresholds:
@@ -76,6 +76,6 @@ thresholds:
     professional:
       id: front-door
       name: >-
-        the county's children's services, by one request for support to the MASH, the Support Hub or the Children and
-        Family Wellbeing Service
+        the county's children's services, using one request for support to the MASH, the Support Hub or the Children
+        and Family Wellbeing Service
       cite: {document: front-door}

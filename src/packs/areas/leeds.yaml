@@ -4,7 +4,7 @@ safeguard-pack: 1
 id: leeds-2025
 area: leeds
 title: "Early help: right conversations, right people, right time"
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
@@ -18,24 +18,24 @@ sources:
     url: http://www.leeds.gov.uk/one-minute-guides/multi-agency-concerns-resolution-process
 status:
   reading: >-
-    the project's own, of two pages on early help, and the beginning of the council's guide to resolving concerns
+    libsafeguard's own summary of two pages on early help and the start of the council's guide to resolving concerns
   note: >-
-    conferences are disputed by another route, which was not read; West Yorkshire's
-    protocol does not apply in Leeds
+    disagreements about conferences follow a separate process, which is not included in libsafeguard. The West
+    Yorkshire protocol does not apply in Leeds
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   universal-services:
     name: Universal Services
-    says: what every child and young person receives
+    says: services for every child and young person
     cite: {document: levels, section: Universal Services}
   targeted-services:
     name: Targeted Services
-    says: "needs or circumstances make the child more vulnerable, and several disciplines help together: early help"
+    says: "needs or circumstances make the child more vulnerable, and several professions provide early help together"
     cite: {document: levels, section: Targeted Services}
   specialist-services:
     name: Specialist Services
-    says: "statutory involvement for the child's safety or continued development: sections 17 and 47"
+    says: "statutory services are involved under section 17 or 47, for the child's safety or continued development"
     cite: {document: levels, section: Specialist Services}
 
 thresholds:
@@ -53,21 +53,22 @@ escalation:
       stages:
         - id: practitioners
           name: The two practitioners
-          do: settle it between you
+          do: resolve the disagreement
           holder: parties
           leads-to: [first-line-managers]
           note: >-
-            as soon as possible, once whoever has the concern has taken advice from a manager or safeguarding lead
+            as soon as possible, after the person with the concern has taken advice from a manager or safeguarding
+            lead
           cite: {document: resolving-concerns}
         - id: first-line-managers
           name: The first line managers or safeguarding leads
-          do: settle it between them
+          do: resolve the disagreement between them
           holder: parties
           leads-to: [later-stages]
           cite: {document: resolving-concerns}
         - id: later-stages
           name: The later stages
-          do: open the procedure, whose later stages are not held here
+          do: follow the local procedure (libsafeguard does not include its later stages)
           holder: parties
           cite: {document: resolving-concerns}
       cite: {document: resolving-concerns}

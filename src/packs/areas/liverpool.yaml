@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: liverpool-2025
 area: liverpool
 title: Levels of need
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
@@ -12,36 +12,37 @@ sources:
     by: Liverpool Safeguarding Children Partnership
     url: https://www.liverpool.gov.uk/lon
   escalation:
-    title: "Liverpool procedures, escalation (of August 2019; there may be a later one)"
+    title: "Liverpool procedures, escalation (August 2019; there may be a newer version)"
     published: 2019-08
     url: https://liverpoolscp.proceduresonline.com/chapters/p_esc_pro.html
   front-door:
-    title: "The partnership's page for those who are worried about a child"
+    title: "The partnership's page for people who are concerned about a child"
     url: https://liverpoolscp.org.uk/p/worried-or-concerned-about-a-child-or-young-person
 status:
   reading: >-
-    the project's own, of the beginning of the page on levels, the pages on referrals, and the beginning of the
-    chapter on escalation
+    libsafeguard's own summary of the start of the page on levels, the pages on referrals and the start of the chapter
+    on escalation
   note: >-
-    joint thresholds for Cheshire and Merseyside, under way in September 2025, may have replaced these levels
+    joint thresholds for Cheshire and Merseyside were being developed in September 2025, and may have replaced these
+    levels
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, universal needs"
-    says: "family and everyday services already meet the child's needs"
+    says: "the family and universal services already meet the child's needs"
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, emerging needs/universal plus"
-    says: new or extra needs begin to affect daily life
+    says: new or extra needs are starting to affect daily life
     cite: {document: levels, section: Level 2}
   level-3:
     name: "Level 3, targeted needs"
-    says: "several needs are unmet or partly met, and call for targeted work by several agencies"
+    says: "several needs are unmet or only partly met, and require targeted multi-agency work"
     cite: {document: levels, section: Level 3}
   level-4:
     name: "Level 4, safeguarding and specialist"
-    says: early help cannot meet the needs; a statutory service has to assess
+    says: early help cannot meet the child's needs, so a statutory assessment is required
     cite: {document: levels, section: Level 4}
 
 thresholds:
@@ -101,20 +102,20 @@ escalation:
       stages:
         - id: workers
           name: The two workers
-          do: settle it between you
+          do: resolve the disagreement
           holder: parties
           leads-to: [line-managers]
           note: as soon as possible
           cite: {document: escalation}
         - id: line-managers
           name: Their line managers
-          do: settle it between them
+          do: resolve the disagreement between them
           holder: parties
           leads-to: [later-stages]
           cite: {document: escalation}
         - id: later-stages
           name: The later stages
-          do: open the procedure, whose later stages are not held here
+          do: follow the local procedure (libsafeguard does not include its later stages)
           holder: parties
           cite: {document: escalation}
       cite: {document: escalation}

@@ -4,7 +4,7 @@ safeguard-pack: 1
 id: london-2025
 area: london
 title: "London Safeguarding Children Procedures, professional conflict resolution"
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 sources:
   procedures:
@@ -12,20 +12,21 @@ sources:
     published: 2021-09
     url: http://londonsafeguardingchildrenprocedures.co.uk/profess_conflict_res.html
 status:
-  reading: "the project's own, of the first two stages, in the revision of September 2021"
+  reading: "libsafeguard's own summary of the first two stages in the September 2021 revision"
   in-part: {read: 2026-12-01, open: procedures}
 
 timescales:
   professionals-agree:
-    name: The professionals settle it between them
+    name: Resolution by the professionals
+    also: [the-professionals-settle-it-between-them]
     limit: 5 working days
     starts: raised
     met-by: [resolved, withdrawn, entered-managers]
-    note: "one working week, or less where the child's protection needs it"
+    note: "one working week, or less if that is needed to protect the child"
     first-screen:
-      headline: Settle it between you {by}
-      late: Take it to your managers today
-      short: settle it between you
+      headline: Resolve the disagreement {by}
+      late: Escalate to your managers today
+      short: resolve the disagreement
     cite: {document: procedures}
 
 escalation:
@@ -35,13 +36,13 @@ escalation:
       fits: between-practitioners
       clock: professionals-agree
       late: true
-      headline: Take it to your manager today.
+      headline: Escalate to your manager today.
       steps:
-        - do: "Call the manager in children's social care, and agree a day for the answer."
+        - do: "Call the children's social care manager, and agree a date for their response."
           who: your manager
           clock: professionals-agree
-      family: Tell them what help goes on.
-      why: There is one working week to settle it; then it goes to the managers.
+      family: Tell them which support will continue.
+      why: You have one working week to resolve it before it goes to the managers.
       cite: {document: procedures}
   ladders:
     between-practitioners:
@@ -49,20 +50,20 @@ escalation:
       stages:
         - id: professionals
           name: The professionals who disagree
-          do: settle it between you
+          do: resolve the disagreement
           holder: parties
           leads-to: [managers]
           clocks: [professionals-agree]
           cite: {document: procedures}
         - id: managers
           name: "A manager of children's social care and the first-line manager of the other agency"
-          do: settle it between them
+          do: resolve the disagreement between them
           holder: parties
           leads-to: [later-stages]
           cite: {document: procedures}
         - id: later-stages
           name: The later stages
-          do: open the procedure, whose later stages are not held here
+          do: follow the local procedure (libsafeguard does not include its later stages)
           holder: parties
           cite: {document: procedures}
       cite: {document: procedures}

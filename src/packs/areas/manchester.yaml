@@ -2,8 +2,8 @@
 safeguard-pack: 1
 id: manchester-2025
 area: manchester
-title: "Escalation process of the former board (from before 2019)"
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+title: "The former board's escalation process (before 2019)"
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england, greater-manchester]
 sources:
@@ -12,15 +12,15 @@ sources:
     by: Manchester Safeguarding Partnership
     url: https://www.manchestersafeguardingpartnership.co.uk/multi-agency-policy-and-procedures-childrens/
     verified: false
-    because: "the list of policies names it; its text was not read"
+    because: "the partnership's list of policies names this protocol, but its text is not included in libsafeguard"
   former-process:
-    title: "Escalation process of the former board (from before 2019; probably replaced)"
+    title: "The former board's escalation process (before 2019; probably replaced)"
     url: https://paperzz.com/doc/9139469
 status:
   reading: >-
-    the project's own, of the former board's escalation process, and the partnership's list of policies; the levels
-    of need and the front door were not read
-  note: "a draft of 2015 counts five levels of need; whether there are five today is not known"
+    libsafeguard's own summary of the former board's escalation process and the partnership's list of policies. It
+    does not cover the levels of need or the front door
+  note: "a 2015 draft has five levels of need. It is not known whether there are still five"
   in-part: {read: 2026-12-01, open: protocol}
 
 # The old limits are told and not counted: the protocol of today has probably replaced them.
@@ -31,8 +31,8 @@ escalation:
       by-reference:
         name: "Manchester's own Escalation and Resolution Protocol"
         says: >-
-          Before 2019 all who were involved met within 5 working days of a matter staying unsettled, and had the
-          minutes within 15; the service lead for safeguarding had at most 15 working days to decide on the detail
-          of a child protection plan. These limits have probably been replaced.
+          Before 2019, everyone involved met within 5 working days if a disagreement was not resolved, and received
+          the minutes within 15. The service lead for safeguarding had up to 15 working days to decide on the detail
+          of a child protection plan. These timescales have probably been replaced.
         cite: [{document: protocol}, {document: former-process}]
       cite: {document: protocol}

@@ -2,15 +2,15 @@
 safeguard-pack: 1
 id: newcastle-upon-tyne-2025
 area: newcastle-upon-tyne
-title: "Multi-Agency Thresholds Guidance and Continuum of Help and Support Framework (of March 2018)"
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+title: "Multi-Agency Thresholds Guidance and Continuum of Help and Support Framework (March 2018)"
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
   levels:
     title: >-
-      Multi-Agency Thresholds Guidance and Continuum of Help and Support Framework (of March 2018; there may be a
-      newer one)
+      Multi-Agency Thresholds Guidance and Continuum of Help and Support Framework (March 2018; there may be a newer
+      version)
     published: 2018-03
     url: http://newcastlescb.proceduresonline.com/chapters/p_cont_help_supp.html
   escalation:
@@ -18,9 +18,9 @@ sources:
     url: https://www.newcastlesafeguarding.org.uk/escalation/
 status:
   reading: >-
-    the project's own, of the names of the four levels, and the beginning of the page on escalation; what the levels
-    mean and the front door were not read
-  note: "which duty goes with which level was not read, so nothing leads above level 2"
+    libsafeguard's own summary of the names of the four levels and the start of the page on escalation. It does not
+    cover the descriptions of the levels or the front door
+  note: "libsafeguard does not know which duty applies at each level, so its local criteria stop at level 2"
   in-part: {read: 2026-12-01, open: levels}
 
 thresholds:
@@ -38,7 +38,7 @@ thresholds:
           document: levels
           section: Level 2
           verified: false
-          because: "of this level only the name was read"
+          because: "this is based only on the name of the level"
       - id: doing-well
         when: {any: [good-progress, single-need-met-by-universal]}
         then: {level: 1}
@@ -51,14 +51,14 @@ escalation:
       stages:
         - id: practitioners
           name: "The front-line practitioners"
-          do: "settle it between you"
+          do: "resolve the disagreement"
           holder: parties
           leads-to: [later-stages]
           note: "informally, as early as you can"
           cite: {document: escalation}
         - id: later-stages
           name: "The later stages"
-          do: "open the procedure, whose later stages are not held here"
+          do: "follow the local procedure (libsafeguard does not include its later stages)"
           holder: parties
           cite: {document: escalation}
       cite: {document: escalation}

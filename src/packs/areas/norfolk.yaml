@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: norfolk-2025
 area: norfolk
 title: "Norfolk Continuum of Needs Guidance"
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
@@ -21,8 +21,8 @@ sources:
     url: https://norfolklscp.org.uk/about/policies-procedures/complaints-and-professional-disagreements/102-resolving-professional-disagreements
 status:
   reading: >-
-    the project's own, of how the guidance opens, what schools are told of referring, and the
-    beginning of the chapter on disagreements; no level and no stage was read
+    libsafeguard's own summary of the start of the guidance, advice to schools on referrals and the start of the
+    chapter on disagreements. It does not cover any levels or escalation stages
   in-part: {read: 2026-12-01, open: levels}
 
 thresholds:
@@ -38,6 +38,6 @@ escalation:
       name: A disagreement between practitioners or their agencies about a child
       by-reference:
         name: "Norfolk's procedure for resolving professional disagreements"
-        says: "Its stages and time limits are not held here."
+        says: "The stages and timescales are not included in libsafeguard."
         cite: {document: escalation}
       cite: {document: escalation}

@@ -4,16 +4,16 @@ safeguard-pack: 1
 id: nottinghamshire-2025
 area: nottinghamshire
 title: "Pathway to Provision (levels as named in 2014)"
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
   levels:
-    title: "Pathway to Provision (the levels are held as named in 2014)"
+    title: "Pathway to Provision (levels as named in 2014)"
     by: Nottinghamshire Safeguarding Children Partnership
     url: https://nottinghamshire.gov.uk/care/childrens-social-care/nottinghamshire-children-and-families-alliance/pathway-to-provision
   version-4:
-    title: "Pathway to Provision, version 4 (of 2014; replaced since)"
+    title: "Pathway to Provision, version 4 (2014; since replaced)"
     published: 2014
     url: https://readkong.com/page/pathway-to-provision-multi-agency-thresholds-guidance-for-6858321
   escalation:
@@ -22,9 +22,9 @@ sources:
     url: https://nottinghamshirescp.trixonline.co.uk/chapter/escalating-for-the-right-outcome-conflict-resolution-and-professional-disagreement-policy
 status:
   reading: >-
-    the project's own, of the list of contents of version 4, which names the levels, the beginning of version 8, and
-    the beginning of the chapter on disagreements; what the levels mean was not read
-  note: "what was read does not say which needs belong to levels 3 and 4, so nothing leads above level 2"
+    libsafeguard's own summary of the table of contents of version 4 (which names the levels), the start of version 8
+    and the start of the chapter on disagreements. It does not cover the descriptions of the levels
+  note: "the sources used do not say which needs belong to levels 3 and 4, so the local criteria here stop at level 2"
   in-part: {read: 2026-12-01, open: levels}
 
 thresholds:
@@ -54,7 +54,7 @@ thresholds:
           document: version-4
           section: Level 2
           verified: false
-          because: "of this level only the name was read"
+          because: "this is based only on the name of the level"
       - id: doing-well
         when: {any: [good-progress, single-need-met-by-universal]}
         then: {level: 1}
@@ -71,6 +71,6 @@ escalation:
       name: A disagreement between practitioners or their agencies about a child
       by-reference:
         name: "Nottinghamshire's policy Escalating for the Right Outcome"
-        says: "It was rewritten in January 2025; its stages and time limits are not held here."
+        says: "The policy was rewritten in January 2025. Its stages and timescales are not included in libsafeguard."
         cite: {document: escalation}
       cite: {document: escalation}

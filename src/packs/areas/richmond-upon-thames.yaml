@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: richmond-upon-thames-2025
 area: richmond-upon-thames
 title: Thresholds of the Kingston and Richmond Safeguarding Children Partnership
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england, london]
 carries-over: {edition: kingston-and-richmond-2025, because: the two boroughs have one partnership}
@@ -13,5 +13,6 @@ sources:
     published: 2023-02
     url: https://kingstonandrichmondsafeguardingchildrenpartnership.org.uk/guidance-policies-and-procedures/threshold
 status:
-  reading: "the project's own, of the levels that the partnership shares; the borough's front door was not read"
+  reading: >-
+    libsafeguard's own summary of the levels that the two boroughs share. It does not cover this borough's front door
   in-part: {read: 2026-12-01, open: levels}

@@ -5,8 +5,8 @@ safeguard-pack: 1
 id: salford-today
 overlays: salford
 beside: salford-2022
-title: "Salford's front door and escalation, from its partnership's pages"
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+title: "Salford's front door and escalation process, from the partnership's website"
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 sources:
   levels:
@@ -14,7 +14,7 @@ sources:
     by: Salford Safeguarding Children Partnership
     url: https://safeguardingchildren.salford.gov.uk/professionals/support-and-safeguarding-formerly-thresholds-of-need
   bulletin:
-    title: "Salford Safeguarding Children Partnership, bulletin of March 2023"
+    title: "Salford Safeguarding Children Partnership, March 2023 bulletin"
     by: Salford Safeguarding Children Partnership
     published: 2023-03
     url: https://safeguardingchildren.salford.gov.uk/news/march-2023/
@@ -24,34 +24,34 @@ sources:
     url: https://safeguardingchildren.salford.gov.uk/professionals/policies-and-procedures/pathway-guidance/
 status:
   reading: >-
-    the project's own, of the partnership's introduction to its guidance, its page on pathways and a bulletin; the
-    guidance and the escalation policy were not read
-  note: the contacts and the steps rest on text of March 2023; the guidance is said to be under review
+    libsafeguard's own summary of the partnership's introduction to its guidance, its page on pathways and a bulletin.
+    It has not been checked against the guidance or the escalation policy
+  note: the contacts and steps come from a March 2023 source. The guidance is reported to be under review
   in-part: {read: 2026-12-01, open: levels}
 
 contacts:
   front-door:
     name: the Bridge Partnership
-    for: anybody who worries about a child; a referral is made on its online form
+    for: anyone who is concerned about a child. Use the online form to make a referral
     concerns: office-hours
     hours: "08:30-16:30"
     telephone: 0161 603 4500
     verified: false
-    because: the bulletin is of March 2023, and nobody has rung the number
+    because: the bulletin dates from March 2023, and the number has not been tested
     cite: {document: bulletin}
   emergency-duty-team:
     name: the emergency duty team
-    for: anybody who worries about a child while the Bridge Partnership is closed
+    for: anyone who is concerned about a child when the Bridge Partnership is closed
     concerns: out-of-hours
     telephone: 0161 794 8888
     verified: false
-    because: the bulletin is of March 2023, and nobody has rung the number
+    because: the bulletin dates from March 2023, and the number has not been tested
     cite: {document: bulletin}
 
 not-shown:
   stages-of-support:
     name: The stages of support
-    says: they took the place of four numbered thresholds; their names, and what leads to each, were not read
+    says: these stages replaced the four numbered thresholds. Their names and criteria are not included in libsafeguard
     cite: {document: levels}
 
 thresholds:
@@ -64,11 +64,11 @@ escalation:
     between-practitioners:
       name: A disagreement between practitioners or their agencies about a child
       by-reference:
-        name: "Salford's own challenge and escalation policy (talk first, then its formal process and form)"
+        name: "Salford's own challenge and escalation policy (talk first, then use its formal process and form)"
         says: >-
-          it applies in place of the Greater Manchester chapter; the professionals first try to settle it quickly, with
-          respect and from the evidence, and then use the formal process, whose stages and time limits are not known
-          here
+          this policy applies instead of the Greater Manchester chapter. Professionals first try to resolve the
+          disagreement quickly, respectfully and using the evidence. They then use the formal process, but
+          libsafeguard does not include its stages or timescales
         cite:
           - {document: pathways}
           - {document: bulletin, section: Escalation and Professional Challenge}

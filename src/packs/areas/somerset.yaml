@@ -3,39 +3,43 @@ safeguard-pack: 1
 id: somerset-2025
 area: somerset
 title: Effective Support for Children and Families in Somerset
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
   levels:
-    title: "Effective Support for Children and Families in Somerset (of October 2019; there may be a newer one)"
+    title: "Effective Support for Children and Families in Somerset (October 2019; there may be a newer version)"
     by: Somerset Safeguarding Children Partnership
     published: 2019-10
     url: https://sscb.safeguardingsomerset.org.uk/effectivesupport-documents/
   escalation:
-    title: "The partnership's news of its Resolving Professional Differences protocol"
+    title: "The partnership's announcement of its Resolving Professional Differences protocol"
     url: https://somersetsafeguardingchildren.org.uk/?p=8506
 status:
-  reading: "the project's own, of two pages of the NHS that retell levels 2 to 4; the guidance was not read"
+  reading: >-
+    libsafeguard's own summary of two NHS pages that describe levels 2 to 4. It has not been checked against the
+    guidance
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-2:
     name: "Level 2, Early Help"
-    says: services already involved cannot meet the needs; an early help assessment asks for more support
+    says: >-
+      the services already involved cannot meet the child's needs, and an early help assessment is used to request
+      more support
     cite: {document: levels, section: Level 2}
   level-3:
     name: "Level 3, Complex Early Help (child in need of support)"
-    says: several or complex needs that call for a coordinated answer from more than one agency
+    says: the child has multiple or complex needs that require a coordinated response from more than one agency
     cite: {document: levels, section: Level 3}
   level-4:
     name: "Level 4, Child Protection / Acute (child in need of protection)"
-    says: "in immediate danger, or suffering significant harm or at risk of it"
+    says: "the child is in immediate danger, or is suffering or at risk of significant harm"
     cite: {document: levels, section: Level 4}
 
 thresholds:
   levels:
-    - {number: 1, id: level-1, name: "(its name was not read)", cite: {document: levels, section: Level 1}}
+    - {number: 1, id: level-1, name: "(name not known)", cite: {document: levels, section: Level 1}}
     - {number: 2, id: early-help, name: Early Help, duty: early-help, cite: {document: levels, section: Level 2}}
     - number: 3
       id: complex-early-help-child-in-need-of-support
@@ -73,7 +77,7 @@ escalation:
     between-practitioners:
       name: A disagreement between practitioners or their agencies about a child
       by-reference:
-        name: "Somerset's Resolving Professional Differences protocol (of September 2025)"
-        says: "Each stage has an expected time; at the fourth a panel of several agencies decides what comes next."
+        name: "Somerset's Resolving Professional Differences protocol (September 2025)"
+        says: "Each stage has an expected timescale. At stage 4, a multi-agency panel decides the next steps."
         cite: {document: escalation}
       cite: {document: escalation}

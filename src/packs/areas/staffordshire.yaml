@@ -3,24 +3,23 @@ safeguard-pack: 1
 id: staffordshire-2025
 area: staffordshire
 title: "Accessing the Right Help at the Right Time (levels as named in 2016)"
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
   levels:
-    title: "Threshold Framework 2023 (the levels are held as named in 2016)"
+    title: "Threshold Framework 2023 (levels as named in 2016)"
     published: 2023
     url: https://www.staffsscb.org.uk/threshold-framework-2/
   edition-2016:
-    title: "Accessing the Right Help at the Right Time (of 2016; replaced since)"
+    title: "Accessing the Right Help at the Right Time (2016; since replaced)"
     published: 2016
     url: https://doczz.net/doc/539531/accessing-the-right-help-at-the-right-time
 status:
   reading: >-
-    the project's own, of the introduction to the framework of 2023, and the list of contents of 2016, which names
-    the levels; what they mean and the stages of a disagreement were not read
-  note: >-
-    the page gives the front door by its initials alone; which duty goes with which level was not read
+    libsafeguard's own summary of the introduction to the 2023 framework and the 2016 table of contents, which names
+    the levels. It does not cover the descriptions of the levels or the escalation stages
+  note: the page gives only the initials of the front door. libsafeguard does not know which duty applies at each level
   in-part: {read: 2026-12-01, open: levels}
 
 thresholds:
@@ -48,7 +47,7 @@ thresholds:
           document: edition-2016
           section: Level 3
           verified: false
-          because: "of this level only the name was read"
+          because: "this is based only on the name of the level"
       - id: more-than-universal
         when: {any: [additional-need, needs-unclear, increasing-unmet-need, complex-needs]}
         then: {level: 2}
@@ -56,7 +55,7 @@ thresholds:
           document: edition-2016
           section: Level 2
           verified: false
-          because: "of this level only the name was read"
+          because: "this is based only on the name of the level"
       - id: doing-well
         when: {any: [good-progress, single-need-met-by-universal]}
         then: {level: 1}
@@ -64,5 +63,5 @@ thresholds:
   routes:
     professional:
       id: front-door
-      name: "SCAS, the front door of children's social care"
+      name: "SCAS, the front door for children's social care"
       cite: {document: levels}

@@ -4,8 +4,8 @@ safeguard-pack: 1
 id: stockport-today
 overlays: stockport
 beside: stockport-2019
-title: Stockport multi-agency guidance on levels of need (March 2017; no later one was found)
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+title: Stockport multi-agency guidance on levels of need (March 2017; no later version found)
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 sources:
   levels:
@@ -14,30 +14,30 @@ sources:
     published: 2017-03
     url: https://fdocuments.net/document/stockport-multi-agency-guidance-on-levels-of-stockport-multi-agency-guidance-on.html
     verified: false
-    because: it is of March 2017 and no later edition was found; that it still holds is not shown
+    because: the guidance dates from March 2017. No later edition was found, but it may no longer apply
 status:
-  reading: the project's own, of a copy of the guidance up to the beginning of level 3
-  note: it rests on old text, the guidance of March 2017
+  reading: libsafeguard's own summary of a copy of the guidance, up to the start of level 3
+  note: this is based on old guidance, from March 2017
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, Universal services"
     says: >-
-      the child gets on well with what is open to all, which can meet one need too; a second need leads to an early
-      help assessment and level 2
+      the child is doing well with universal services, which can also meet a single need (a second need means an early
+      help assessment and level 2)
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, Additional needs"
     says: >-
-      a targeted service helps, perhaps briefly, in step with others: an early help assessment and a team around the
-      child; the assessment is kept in one place, where others with a worry can find it
+      a targeted service gives coordinated help, perhaps briefly, through a team around the child and an early help
+      assessment that is stored centrally for others with a concern to find
     cite: {document: levels, section: Level 2}
   level-3:
     name: "Level 3, Increasing concerns"
-    says: needs that are not met, are complex and grow
+    says: the child's needs are unmet, complex and increasing
     cite: {document: levels, section: Level 3}
 
 thresholds:
   names:
-    early-help-assessment: "An Early Help Assessment, with a team around the child (guidance of March 2017)"
+    early-help-assessment: "An Early Help Assessment, with a team around the child (March 2017 guidance)"

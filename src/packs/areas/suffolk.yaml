@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: suffolk-2025
 area: suffolk
 title: "Suffolk's Thresholds of Need Guidance"
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
@@ -13,26 +13,27 @@ sources:
     url: https://www.suffolksp.org.uk/safeguarding-topics/childrens-topics/threshold-document-and-guidance/
 status:
   reading: >-
-    the project's own, of the council's short summary of the levels; the guidance and its matrix were not read
-  note: "the summary has no date, and the page on thresholds still cites the national guidance of 2018"
+    libsafeguard's own summary of the council's short outline of the levels. It has not been checked against the
+    guidance or its matrix
+  note: "the council's outline is undated, and the page on thresholds still cites the 2018 national guidance"
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, Universal"
-    says: mainstream services; a low need that one agency can meet
+    says: the child uses mainstream services, and one agency can meet any low-level need
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, Low Risk to Vulnerable"
-    says: targeted support for needs that start to show
+    says: the child needs targeted support for emerging needs
     cite: {document: levels, section: Level 2}
   level-3:
     name: "Level 3, Medium Risk"
-    says: "several or complex needs, met by targeted services or after a social work assessment of a child in need"
+    says: "multiple or complex needs are met by targeted services, or after a social worker's child in need assessment"
     cite: {document: levels, section: Level 3}
   level-4:
     name: "Level 4, High Risk"
-    says: complex need or risk that calls for specialist services and a statutory multi-agency response
+    says: complex needs or risks require specialist services and a statutory multi-agency response
     cite: {document: levels, section: Level 4}
 
 thresholds:

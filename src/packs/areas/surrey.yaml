@@ -4,7 +4,7 @@ safeguard-pack: 1
 id: surrey-2025
 area: surrey
 title: "Continuum of Support for children and families living in Surrey"
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
@@ -18,32 +18,32 @@ sources:
   escalation: {title: "Surrey procedures, the chapter on disagreements"}
 status:
   reading: >-
-    the project's own, of the list of contents and the introduction, and the beginning of the chapter on
-    disagreements; the text of each level was not read
+    libsafeguard's own summary of the table of contents, the introduction and the start of the chapter on
+    disagreements. It does not cover the full description of each level
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   universal-or-community-support:
     name: "Universal or Community support"
-    says: "the first of five, for a child who thrives"
+    says: "the first of five levels, for a child who is thriving"
     cite: {document: levels, section: "Universal or Community support"}
   emerging-needs:
     name: "Emerging Needs"
-    says: "the second of five: advice, and where help is found"
+    says: "the second of five levels, where the child needs advice and signposting"
     cite: {document: levels, section: "Emerging Needs"}
   targeted-support:
     name: "Targeted Support"
-    says: "the third of five: help"
+    says: "the third of five levels, where the child needs help"
     cite: {document: levels, section: "Targeted Support"}
   intensive-support:
     name: "Intensive Support"
-    says: "the fourth of five: more help"
+    says: "the fourth of five levels, where the child needs more help"
     cite: {document: levels, section: "Intensive Support"}
   statutory-services:
     name: "Statutory Services"
     says: >-
-      the child needs statutory services. It is the last of five, and which sections of the Act belong to it was not
-      read
+      the child needs statutory services. This is the highest of five levels, and libsafeguard does not know which
+      sections of the Children Act 1989 it covers
     cite: {document: levels, section: "Statutory Services"}
 
 thresholds:
@@ -64,7 +64,7 @@ escalation:
     between-practitioners:
       name: A disagreement between practitioners or their agencies about a child
       by-reference:
-        name: "Surrey's process Finding Solutions Together (FaST)"
-        says: "Its stages and time limits are not held here."
+        name: "Surrey's Finding Solutions Together (FaST) process"
+        says: "The stages and timescales are not included in libsafeguard."
         cite: {document: escalation}
       cite: {document: escalation}

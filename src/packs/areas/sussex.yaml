@@ -4,7 +4,7 @@ safeguard-pack: 1
 id: sussex-2025
 area: sussex
 title: "Sussex Child Protection and Safeguarding Procedures, resolving professional differences"
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 sources:
   procedures:
@@ -14,20 +14,23 @@ sources:
     title: "Sussex procedures, resolution of professional disagreements (an older text, undated)"
     url: http://sussexchildprotection.procedures.org.uk/skzq/complaints-and-professional-disagreements/resolution-of-professional-disagreements
 status:
-  reading: "the project's own, of the first stage, in the text of July 2022, and the next two in an older one"
+  reading: >-
+    libsafeguard's own summary of the first stage in the July 2022 version, and the next two stages in an older
+    version
   in-part: {read: 2026-12-01, open: procedures}
 
 timescales:
   professionals-agree:
-    name: The professionals settle it between them
+    name: Resolution by the professionals
+    also: [the-professionals-settle-it-between-them]
     limit: 5 working days
     starts: raised
     met-by: [resolved, withdrawn, entered-managers]
-    note: "usually one working week, or less where the child's protection needs it"
+    note: "usually one working week, or less if that is needed to protect the child"
     first-screen:
-      headline: Settle it between you {by}
-      late: Take it to your managers today
-      short: settle it between you
+      headline: Resolve the disagreement {by}
+      late: Escalate to your managers today
+      short: resolve the disagreement
     cite: {document: procedures}
 
 escalation:
@@ -37,27 +40,27 @@ escalation:
       stages:
         - id: professionals
           name: The professionals who disagree
-          do: settle it between you
+          do: resolve the disagreement
           holder: parties
           leads-to: [managers]
           clocks: [professionals-agree]
           cite: {document: procedures}
         - id: managers
           name: A team manager of social care and the equivalent manager of the other agency
-          do: settle it between them
+          do: resolve the disagreement between them
           holder: parties
           leads-to: [service-managers]
           cite: {document: older-text}
         - id: service-managers
           name: "Service manager, detective inspector or head teacher"
-          do: settle it between them
+          do: resolve the disagreement between them
           holder: parties
           leads-to: [later-stages]
           note: without delay
           cite: {document: older-text}
         - id: later-stages
           name: The later stages
-          do: open the procedure, whose later stages are not held here
+          do: follow the local procedure (libsafeguard does not include its later stages)
           holder: parties
           cite: {document: procedures}
       cite: {document: procedures}

@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: sutton-2025
 area: sutton
 title: LSCP Threshold Guidance
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england, london]
 sources:
@@ -12,17 +12,17 @@ sources:
     by: Sutton Local Safeguarding Children Partnership
     url: https://www.sutton.gov.uk/info/200235/safeguarding_children/1386/early_intervention/2
 status:
-  reading: "the project's own, of the names of the four tiers and what the first two mean"
+  reading: "libsafeguard's own summary of the names of the four tiers and the descriptions of the first two"
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, No Additional Needs"
-    says: universal services answer
+    says: universal services meet the child's needs
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, Early Help"
-    says: "needs are unclear, unknown or unmet; a multi-agency early help assessment often starts here"
+    says: "needs are unclear, unknown or unmet, and a multi-agency early help assessment often starts at this level"
     cite: {document: levels, section: Level 2}
 
 thresholds:

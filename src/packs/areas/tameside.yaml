@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: tameside-2025
 area: tameside
 title: "Tameside threshold guidance"
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england, greater-manchester]
 sources:
@@ -13,46 +13,50 @@ sources:
     published: 2023-11
     url: https://www.tameside.gov.uk/tscp/professionals/thresholdguidance
 status:
-  reading: "the project's own, of the partnership's page on thresholds; the guidance itself was not read"
+  reading: >-
+    libsafeguard's own summary of the partnership's page on thresholds. It has not been checked against the guidance
+    itself
   note: >-
-    the page names only level 4, and no section of the Act. It sends levels 1 to 3 to early help, and does not say
-    which level a child in need is at
+    the page names only level 4, and does not cite the Children Act 1989. It directs levels 1 to 3 to early help, and
+    does not give a level for a child in need
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1"
-    says: "the family information service and early help services give the help"
+    says: "the family information service and early help services provide support"
     cite: {document: levels, section: "Level 1"}
   level-2:
     name: "Level 2"
-    says: "early help services work from an early help assessment"
+    says: "early help services provide support based on an early help assessment"
     cite: {document: levels, section: "Level 2"}
   level-3:
     name: "Level 3"
-    says: "early help services give the help; only level 4 goes to the hub"
+    says: "early help services provide support (only level 4 goes to the hub)"
     cite: {document: levels, section: "Level 3"}
   level-4:
     name: "Level 4, Statutory Child Protection"
-    says: "statutory assessment, including where a child risks significant harm; the hub is told at once"
+    says: >-
+      the hub is informed immediately for a statutory assessment, including when a child is at risk of significant
+      harm
     cite: {document: levels, section: "Level 4"}
 
 thresholds:
   levels:
     - number: 1
       id: level-1
-      name: "(its name was not read)"
+      name: "(name not known)"
       contact: the family information service or early help services
       cite: {document: levels, section: Level 1}
     - number: 2
       id: level-2
-      name: "(its name was not read)"
+      name: "(name not known)"
       duty: early-help
       contact: early help services
       cite: {document: levels, section: Level 2}
     - number: 3
       id: child-in-need-support  # the former name; overlays and stored answers use it
-      name: "(its name was not read)"
+      name: "(name not known)"
       duty: early-help
       contact: early help services
       cite: {document: levels, section: Level 3}
@@ -74,9 +78,9 @@ thresholds:
           document: levels
           section: Level 2
           verified: false
-          because: "one description covers levels 1 to 3; the early help assessment is taken to mark level 2"
+          because: "one description covers levels 1 to 3, so an early help assessment is assumed to mean level 2"
   routes:
     professional:
       id: front-door
-      name: "the Children's Multi-Agency Safeguarding Hub, with the Multi-Agency Request for Service form (MARS)"
+      name: "the Children's Multi-Agency Safeguarding Hub, using the Multi-Agency Request for Service form (MARS)"
       cite: {document: levels}

@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: trafford-2025
 area: trafford
 title: "Trafford levels of need"
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england, greater-manchester]
 sources:
@@ -15,19 +15,20 @@ sources:
     url: https://www.trafforddirectory.co.uk/kb5/trafford/fsd/advice.action?id=JtihCHsiskM
 status:
   reading: >-
-    the project's own, of the introduction to the council's table, and the first two levels as its directory for
-    families has them; levels 3 to 5 were not read
-  note: "other pages of the directory have four tiers and the front door MARAT; they are taken to be older"
+    libsafeguard's own summary of the introduction to the council's table and the first two levels in its family
+    directory. It does not cover levels 3 to 5
+  note: >-
+    other pages in the directory show four tiers and call the front door MARAT. These pages are assumed to be older
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, Universal"
-    says: "the child does well, and needs nothing beyond the services open to all"
+    says: "the child is doing well, and needs only universal services"
     cite: {document: directory, section: "Level 1"}
   level-2:
     name: "Level 2, Early Help/Prevention"
-    says: "the child needs at least one more agency, or would gain from it"
+    says: "the child needs, or would benefit from, at least one more agency"
     cite: {document: directory, section: "Level 2"}
 
 thresholds:
@@ -38,9 +39,9 @@ thresholds:
       name: Early Help/Prevention
       duty: early-help
       cite: {document: directory, section: Level 2}
-    - {number: 3, id: level-3, name: "(its name was not read)", cite: {document: levels, section: Level 3}}
-    - {number: 4, id: level-4, name: "(its name was not read)", cite: {document: levels, section: Level 4}}
-    - {number: 5, id: level-5, name: "(its name was not read)", cite: {document: levels, section: Level 5}}
+    - {number: 3, id: level-3, name: "(name not known)", cite: {document: levels, section: Level 3}}
+    - {number: 4, id: level-4, name: "(name not known)", cite: {document: levels, section: Level 4}}
+    - {number: 5, id: level-5, name: "(name not known)", cite: {document: levels, section: Level 5}}
   table:
     rows:
       - id: more-than-universal

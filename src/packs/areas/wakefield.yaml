@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: wakefield-2025
 area: wakefield
 title: "Continuum of Need: A Framework to Support Decision Making"
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
@@ -12,20 +12,20 @@ sources:
     by: Wakefield Safeguarding Children Partnership
     url: https://hub.wakefieldscp.org.uk/new-starter-toolkit/new-starter/where-can-i-access-support/
   escalation:
-    title: "West Yorkshire escalation protocol (of December 2019; there may be a newer one)"
+    title: "West Yorkshire escalation protocol (December 2019; there may be a newer version)"
     published: 2019-12
     url: https://westyorkscb.proceduresonline.com/p_res_profdisag.html
 status:
   reading: >-
-    the project's own, of the page on where to get support, and the time limits of the West Yorkshire protocol; the
-    levels, and who meets whom at each step, were not read
+    libsafeguard's own summary of the page on where to get support and the timescales in the West Yorkshire protocol.
+    It does not cover the levels, or who meets at each step
   in-part: {read: 2026-12-01, open: levels}
 
 thresholds:
   routes:
     professional:
       id: front-door
-      name: "the Integrated Front Door (IFD), of which the Multi-Agency Screening Hub (MASH) is a part"
+      name: "the Integrated Front Door (IFD), which includes the Multi-Agency Screening Hub (MASH)"
       cite: {document: levels}
 
 timescales:
@@ -34,21 +34,21 @@ timescales:
     limit: 5 working days
     starts: raised
     met-by: [resolved, withdrawn, entered-step-6]
-    note: at once, or within 24 hours, where the child may be at significant risk and five days are too long
+    note: immediately, or within 24 hours, if the child may be at significant risk and five days is too long
     first-screen:
       headline: Go through steps 1 to 5 {by}
-      late: Take it to step 6 today
+      late: Escalate to step 6 today
       short: steps 1 to 5
     cite:
       document: escalation
       verified: false
-      because: from when the days count was not read; they are counted from the earliest day that it can be
+      because: it is not known when this timescale starts, so it is counted from the earliest possible date
   sixth-step:
     name: Step 6
     limit: 14 working days
     starts: not-stated
     met-by: [resolved, withdrawn]
-    cite: {document: escalation, verified: false, because: from when the days count was not read}
+    cite: {document: escalation, verified: false, because: it is not known when this timescale starts}
 
 escalation:
   ladders:
@@ -58,7 +58,7 @@ escalation:
         - id: steps-1-to-5
           name: "Steps 1 to 5"
           do: >-
-            open the West Yorkshire protocol for who meets whom (the days are those of 2019); if the child is at
+            check who should meet in the West Yorkshire protocol (timescales from 2019). If the child is at
             significant risk, act at once or within 24 hours
           holder: parties
           leads-to: [step-6]
@@ -66,7 +66,7 @@ escalation:
           cite: {document: escalation}
         - id: step-6
           name: "Step 6"
-          do: "open the West Yorkshire protocol for who decides (the days are those of 2019)"
+          do: "check who decides in the West Yorkshire protocol (timescales from 2019)"
           holder: parties
           clocks: [sixth-step]
           cite: {document: escalation}

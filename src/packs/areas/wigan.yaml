@@ -3,7 +3,7 @@ safeguard-pack: 1
 id: wigan-2025
 area: wigan
 title: Wigan Thresholds of Need
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england, greater-manchester]
 sources:
@@ -12,29 +12,29 @@ sources:
     by: Wigan Safeguarding Partnership
     url: https://wiganlscb.com/Parent/Thresholds-of-Need.aspx
   older-page:
-    title: "Thresholds of Need in Wigan (the older page, of 2014)"
+    title: "Thresholds of Need in Wigan (older page, 2014)"
     published: 2014
     url: https://www.wiganlscb.com/Professionals/Thresholds-of-Need-in-Wigan.aspx
 status:
-  reading: "the project's own, of levels 1 to 3 on the current page, and level 4 on an older one, of 2014"
+  reading: "libsafeguard's own summary of levels 1 to 3 on the current page, and level 4 on an older page from 2014"
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   level-1:
     name: "Level 1, Universal"
-    says: "services open to every family are enough, without referral or assessment"
+    says: "universal services are enough, with no referral or assessment"
     cite: {document: levels, section: Level 1}
   level-2:
     name: "Level 2, Earliest Help (Additional Needs)"
-    says: one particular need goes beyond what services for everyone can do
+    says: the child has one specific need that universal services cannot meet
     cite: {document: levels, section: Level 2}
   level-3:
     name: "Level 3, Early Help (Complex Needs)"
-    says: "several needs at once, which only coordinated support from a number of agencies will improve"
+    says: "the child has several needs that will only improve with coordinated multi-agency support"
     cite: {document: levels, section: Level 3}
   level-4:
     name: "Level 4, Complex or serious needs including child protection concerns"
-    says: "specialist services such as social care are needed, and the referral is immediate"
+    says: "the child needs specialist services such as social care, and is referred immediately"
     cite: {document: older-page, section: Level 4}
 
 thresholds:

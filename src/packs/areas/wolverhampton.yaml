@@ -3,43 +3,45 @@
 safeguard-pack: 1
 id: wolverhampton-2025
 area: wolverhampton
-title: "Thresholds of Need and Support in Wolverhampton (undated, from the time of the former board)"
-in-force: {from: 2025-01-01, verified: false, because: no page gives a day; arrangements had to be republished by then}
+title: "Thresholds of Need and Support in Wolverhampton (undated, written under the former board)"
+in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
 builds-on: [england]
 sources:
   levels:
     title: >-
-      Thresholds of Need and Support in Wolverhampton (from the time of the former board; there may be a newer one)
+      Thresholds of Need and Support in Wolverhampton (written under the former board; there may be a newer version)
     by: Wolverhampton Safeguarding Together
     url: https://www.wolverhamptonsafeguarding.org.uk/safeguarding-children-and-young-people/i-work-with-children-young-people-families/thresholds-of-support
   escalation:
     title: "Escalation policy for the resolution of professional disputes"
     url: https://www.wolverhamptonsafeguarding.org.uk/latest-news/escalation-policy-for-the-resolution-of-professional-disputes
     verified: false
-    because: "only that it exists was read"
+    because: "this policy is known to exist, but its text is not included in libsafeguard"
 status:
   reading: >-
-    the project's own, of the page that introduces the document, which has no date and still speaks of the former
-    board; the document was not read
+    libsafeguard's own summary of the page that introduces the document, which is undated and still refers to the
+    former board. It has not been checked against the document itself
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
   universal-support:
     name: "Universal support"
-    says: "the first of four: what is open to every child"
+    says: "the first of four levels, with support that is open to every child"
     cite: {document: levels, section: "Universal support"}
   single-agency-early-help:
     name: "Single-agency Early Help"
-    says: "the second of four: early help from one agency"
+    says: "the second of four levels, with early help from one agency"
     cite: {document: levels, section: "Single-agency Early Help"}
   multi-agency-early-help:
     name: "Multi-agency Early Help"
-    says: "the third of four: early help from several agencies"
+    says: "the third of four levels, with early help from several agencies"
     cite: {document: levels, section: "Multi-agency Early Help"}
   support-from-specialist-services:
     name: "Support from specialist services"
-    says: "the child needs specialist services. It is the last of four, and no section of the Act is named for it"
+    says: >-
+      the child needs specialist services. This is the highest of four levels, and the source does not link it to a
+      section of the Children Act 1989
     cite: {document: levels, section: "Support from specialist services"}
 
 thresholds:
@@ -51,7 +53,7 @@ thresholds:
   routes:
     professional:
       id: front-door
-      name: "the Multi-Agency Safeguarding Hub (MASH; so named on an old page)"
+      name: "the Multi-Agency Safeguarding Hub (MASH; name taken from an old page)"
       cite: {document: levels}
 
 escalation:
@@ -60,6 +62,6 @@ escalation:
       name: A disagreement between practitioners or their agencies about a child
       by-reference:
         name: "Wolverhampton's escalation policy for professional disputes"
-        says: "It is for children and adults alike; its stages and time limits are not held here."
+        says: "The policy covers both children and adults. Its stages and timescales are not included in libsafeguard."
         cite: {document: escalation}
       cite: {document: escalation}
