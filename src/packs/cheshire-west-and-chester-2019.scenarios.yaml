@@ -6,27 +6,27 @@ safeguard-scenarios: 1
 pack: cheshire-west-and-chester-2019
 scenarios:
   # Section 8: whether a serious incident is notified
-  - name: the Director of Children's Services carries it alone
+  - name: the Director of Children's Services can carry the vote alone
     verb: vote
     input: {decision: notify-serious-incident, at: 2019-10-01, votes: {local-authority: "yes", health: "no", police: "no"}}
     expect: {result: {outcome: carried, rule: director}}
-  - name: health and police carry it without the Director
+  - name: health and police can carry the vote without the Director
     verb: vote
     input: {decision: notify-serious-incident, at: 2019-10-01, votes: {local-authority: "no", health: "yes", police: "yes"}}
     expect: {result: {outcome: carried, rule: the-other-two}}
-  - name: nobody is for it
+  - name: no partner is in favour
     verb: vote
     input: {decision: notify-serious-incident, at: 2019-10-01, votes: {local-authority: "no", health: "no", police: "no"}}
     expect: {result: {outcome: not-carried}}
-  - name: the Director against it and one of the others for it is left open
+  - name: the result is undecided if the Director is against and one other partner is in favour
     verb: vote
     input: {decision: notify-serious-incident, at: 2019-10-01, votes: {local-authority: "no", health: "yes", police: "no"}}
     expect: {result: {outcome: undecided}, undecided: [{id: director-against-one-for}]}
-  - name: how an abstention counts is left open
+  - name: the effect of an abstention is undecided
     verb: vote
     input: {decision: notify-serious-incident, at: 2019-10-01, votes: {local-authority: "no", health: abstain, police: "no"}}
     expect: {result: {outcome: undecided}, undecided: {$some: [{id: abstention-or-absence}]}}
-  - name: Ofsted is told as well as the Panel
+  - name: Ofsted is notified as well as the Panel
     verb: incident
     input:
       aware: {local-authority: 2019-10-07, partners: 2019-10-09}
@@ -37,7 +37,7 @@ scenarios:
       clocks: [{id: notify-panel, due: 2019-10-14}, {id: rapid-review, due: 2019-10-30}]
 
   # Section 10: members who disagree
-  - name: nobody mediates
+  - name: there is no mediation stage
     verb: dispute
     at: 2020-03-12T09:00
     input:
@@ -48,18 +48,18 @@ scenarios:
     expect: {result: {stage: two-agencies, breaches: [{code: act-not-provided, args: {act-id: mediated}}]}}
 
   # Section 4: governance
-  - name: the terms of reference, and with them the quorum, are not held
+  - name: the quorum is not known, because the terms of reference are not included
     verb: meeting
     input: {body: executive, at: 2019-10-15T10:00, present: [{person: a, agency: police}]}
     expect: {result: {quorate: undecided}}
 
   # Section 2.2 prints the continuum of need as a picture
-  - name: there are no levels of need to ask for
+  - name: the levels of need are not included
     verb: assess
     day: 2019-10-01
     input: {present: [immediate-danger]}
     expect: {result: {level: null, outcome: undecided, emergency: true}, undecided: {$some: [{id: levels-of-need-not-held}]}}
-  - name: the seven functions of the Child Exploitation Working Group, besides those of every group
+  - name: the Child Exploitation Working Group has seven functions, plus those of every group
     verb: policy-show
     of: child-exploitation-working-group
     expect:

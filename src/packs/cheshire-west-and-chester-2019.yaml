@@ -10,8 +10,8 @@ in-force:
   to: 2024-12-31
   verified: false
   because: >-
-    the document takes effect at once on publication in June 2019 and gives no day; it ends with the
-    year in which arrangements had to be published again
+    the document takes effect on publication in June 2019, but gives no exact date. The end date is the end of the
+    year in which arrangements had to be republished
   cite: {document: arrangements, section: section 1}
 # The document says June 2019; the day is unverified, as the first day in force is.
 published: 2019-06-29
@@ -24,94 +24,94 @@ sources:
     sections:
       - section: Welcome
         left-out:
-          - what: what inspectors said in 2016 and 2017
-            because: the commitment build-on-what-works says it in short; no rule asks for it
-          - what: the names of those who sign
-            because: no pack names a person; their offices are actors
+          - what: the inspectors' findings in 2016 and 2017
+            because: the commitment `build-on-what-works` summarises them, and no rule needs them
+          - what: the names of the signatories
+            because: packs do not name individuals, so their roles are listed as actors
       - section: section 1
         title: National context to our safeguarding arrangements
         left-out:
-          - {what: what the law and national guidance require, because: the national layer holds it}
-          - what: the months of trial from April 2019
-            because: they are over when the arrangements begin; the notes on the meetings use them
+          - {what: the requirements of the law and national guidance, because: the national pack includes them}
+          - what: the trial period from April 2019
+            because: the trial ended before the arrangements began, but the notes on meetings refer to it
       - section: section 2.1
         title: Geographical boundaries covered by these arrangements
         left-out:
-          - what: "which hospitals beyond the area residents go to, and who provides which health service"
-            because: no rule asks for it; those that are relevant agencies are actors
-          - {what: which other areas the police force covers, because: no rule asks for it}
+          - what: "the hospitals outside the area that residents use, and the provider of each health service"
+            because: no rule needs this, and providers that are relevant agencies are listed as actors
+          - {what: the other areas that the police force covers, because: no rule needs this}
       - section: section 2.2
         title: The threshold document and these arrangements
         left-out:
-          - {what: where the money for New Ways of Working came from, because: no rule asks for it}
+          - {what: the source of funding for New Ways of Working, because: no rule needs this}
       - {section: section 3.1, title: The 3 safeguarding partners in Cheshire West and Chester}
       - {section: section 3.2, title: Our shared vision}
       - {section: section 3.3, title: Our Priorities}
       - section: section 3.4
         title: The Relevant Agencies
         left-out:
-          - what: that hardly any partner of the board could be left out
-            because: the table has who takes part
-          - what: that some agencies are inspected together
-            because: the inspections are the inspectorates' own
+          - what: the remark that almost all of the board's partners are still needed
+            because: the table lists the agencies that take part
+          - what: the joint inspection of some agencies
+            because: the inspectorates are responsible for these inspections
       - section: section 3.5
-        title: "The part of schools, early years and other education"
+        title: "The role of schools, early years and other education settings"
         left-out:
-          - {what: who takes up most places in training, because: it is no number}
+          - {what: the sector that takes up most training places, because: the document gives no figure}
       - section: section 3.6
-        title: The part of youth custody and children's homes
+        title: The role of youth custody and children's homes
         left-out:
-          - what: that there is no youth custody in the area
-            because: nothing follows from it but who brings what is known of it
+          - what: the absence of youth custody facilities in the area
+            because: the only resulting rule is about who provides expertise on custody
       - section: section 3.7
         title: "Engaging children, young people, families and communities"
         left-out:
-          - what: what the Youth Commission heard
-            because: "it is the note of a priority, and two facts"
+          - what: the Youth Commission's findings
+            because: "they are recorded as a note on a priority and as two facts"
       - {section: section 3.8, title: The offer the Safeguarding Children Partnership make to wider partnership}
       - section: section 4.1
         title: The Structure of the Safeguarding Children Partnership
         left-out:
-          - what: when the structure was ratified and endorsed
-            because: it is history; the arrangements are in force from their publication
+          - what: the dates when the structure was ratified and endorsed
+            because: this is background, and the arrangements apply from their publication
       - section: section 4.2
         title: The SCP Executive
         left-out:
-          - {what: the name of the independent chair, because: no pack names a person}
+          - {what: the name of the independent chair, because: packs do not name individuals}
       - {section: section 4.3, title: The Quality Assurance and Scrutiny Group}
       - {section: section 4.4, title: The Practice Improvement Group}
       - {section: section 4.5, title: The Rapid Review Panel}
       - section: section 4.6
         title: CWAC Joint Partnership Safeguarding Training and Development Hub
         left-out:
-          - {what: what the hub was built on, because: it is history}
+          - {what: the origins of the hub, because: this is background}
       - {section: section 4.7, title: Child Exploitation Working Group}
       - {section: section 4.8, title: Task and Finish Groups}
       - section: section 4.9
         title: Other strategic groups in the area and across Cheshire
       - {section: section 5, title: The Child Death Overview Panel (CDOP)}
       - section: section 6.1
-        title: "How data show whether help, early help included, works for children and families"
+        title: "How data shows whether support, including early help, works for children and families"
         left-out:
-          - what: how data help to see a child's way through services
-            because: nothing follows from it
+          - what: how data helps to follow a child's journey through services
+            because: it does not set a rule
       - section: section 6.2
-        title: "Training across agencies: who commissions and gives it, and what comes of it"
+        title: "Commissioning, delivery and impact of multi-agency training"
       - {section: section 7, title: Independent Scrutiny of the Arrangements}
       - section: section 8
         title: Arrangements for Commissioning and Publishing of Local Child Safeguarding Practice Reviews
         left-out:
-          - what: that the process was revised to keep to national guidance
-            because: the national layer has the guidance
+          - what: the revision of the process to follow national guidance
+            because: the national pack includes the guidance
       - section: section 9
         title: Funding
         left-out:
-          - {what: what the pooled budget allowed under the board, because: it is history}
+          - {what: how the board used the pooled budget, because: this is background}
       - section: section 10
         title: Resolving Professional Differences - Escalation and Dispute Resolution Procedure
         left-out:
-          - what: that there is no difference of substance to the policy of the four areas
-            because: the ladder by reference says it
+          - what: the statement that there is no substantial change from the four areas' policy
+            because: the reference to that policy under `escalation` covers this
       - {section: section 11, title: Data and Information Sharing Agreement}
       - {section: section 12, title: Annual Reporting Arrangements}
   children-act-2004:
@@ -122,100 +122,103 @@ sources:
     title: Child Safeguarding Practice Review Panel, guidance for safeguarding partners
     by: Child Safeguarding Practice Review Panel
 status:
-  reading: the project's own reading of the published text
+  reading: libsafeguard's own interpretation of the published text
 
 contacts:
   partnership:
     name: Cheshire West and Chester Safeguarding Children Partnership
-    for: more about the arrangements
+    for: more information about the arrangements
     address: [4 Civic Way, Ellesmere Port, Cheshire Shared Services, CH65 0BE]
     email: SCP@cheshirewestandchester.gov.uk
     cite: {document: arrangements, section: section 12}
-    note: as printed in 2019, at the end of the document
+    note: as published in 2019, at the end of the document
 
 not-shown:
   map-of-the-area:
     name: The map of the local authority's boundaries (Figure 1)
-    says: a picture; the text names the towns
+    says: this is an image, but the text names the towns
     cite: {document: arrangements, section: section 2.1}
   village-of-100:
-    name: The population from birth to 25 as a village of 100 (Figure 2)
-    says: a picture; its proportions are not in the text
+    name: The population aged 0 to 25, shown as a village of 100 people (Figure 2)
+    says: this is an image, and the text does not give its proportions
     cite: {document: arrangements, section: section 2.1}
   continuum-of-need:
     name: The Continuum of Need
-    says: a picture and a linked document; the levels of need and what leads to them are not in the text
+    says: this is an image and a linked document. The text does not give the levels of need or their criteria
     cite: {document: arrangements, section: section 2.2}
   early-help-strategy:
     name: The Early Help and Prevention Strategy
-    says: a linked document
+    says: the arrangements only link to this document
     cite: {document: arrangements, section: section 2.2}
   new-ways-of-working:
-    name: The picture of New Ways of Working
-    says: a picture; what it is, is in the text
+    name: The diagram of New Ways of Working
+    says: this is an image, but the text describes the approach
     cite: {document: arrangements, section: section 2.2}
   policies-tools-and-training:
     name: The multi-agency policies, the assessment tools and the training events
-    says: linked pages
+    says: the document only links to these pages
     cite: {document: arrangements, section: section 3.8}
   structure:
     name: The chart of the partnership's groups (Figure 3)
-    says: a picture; the groups and what they do are in the text
+    says: this is an image, but the text describes the groups and their work
     cite: {document: arrangements, section: section 4.1}
   terms-of-reference:
-    name: The terms of reference of the groups
-    says: linked pages; quorum, chairs and members of most groups stand there
+    name: Terms of reference for each group
+    says: the document only links to these pages, which give the quorum, chair and members of most groups
     cite: {document: arrangements, section: section 4.1}
   strategic-groups:
     name: The chart of the other strategic groups
-    says: a picture; the boards and what they answer for are in the text
+    says: this is an image, but the text describes the boards and their responsibilities
     cite: {document: arrangements, section: section 4.9}
   memorandum:
     name: The Memorandum of Understanding between the boards
-    says: a linked document
+    says: the arrangements only link to this document
     cite: {document: arrangements, section: section 4.9}
   audit-cycle:
-    name: The picture beside the audits
-    says: a picture; how audits lead to actions is in the text
+    name: The diagram in the section on audits
+    says: this is an image, but the text explains how audits lead to actions
     cite: {document: arrangements, section: section 6.1}
   case-review-notification:
     name: The Case Review Notification form
-    says: named; not in the document
+    says: mentioned in the document but not included in it
     cite: {document: arrangements, section: section 8}
 
 definitions:
   safeguarding-partner:
     name: Safeguarding partner
     says: >-
-      the local authority, a clinical commissioning group with any part of its area in the authority's, and
-      the chief officer of police with any part of the force's area there; together they coordinate, lead
-      and engage others, and put local and national learning into practice
+      the local authority, and any clinical commissioning group or chief officer of police whose area overlaps the
+      authority's. Together they coordinate services, lead and involve others, and put local and national learning
+      into practice
     cite: {document: arrangements, section: section 1}
   relevant-agency:
     name: Relevant agency
-    says: an organisation whose part the safeguarding partners think may be needed to keep children safe locally
+    says: an organisation that the safeguarding partners think they may need to involve to keep local children safe
     cite:
       - {document: arrangements, section: section 1}
       - {document: arrangements, section: section 3.4}
   safeguarding-children-partnership:
     name: Safeguarding Children Partnership
-    says: the whole of what the partners do together, the meetings of the groups included; no meeting in itself
+    says: >-
+      the name for all of the partners' joint work, including the meetings of its groups. The partnership is not
+      itself a meeting
     cite: {document: arrangements, section: section 4.1}
   area:
     name: The area of the arrangements
-    says: that of the local authority of Cheshire West and Chester, and no more
+    says: the Cheshire West and Chester local authority area only
     cite: {document: arrangements, section: section 2.1}
   school-as-relevant-agency:
     name: A school
     says: >-
-      every single school is a relevant agency; meetings hear education through head teachers of the primary,
-      secondary and special school forums, the authority's education service and its safeguarding team for schools
+      every school is a relevant agency. At meetings, education is represented by head teachers from the three school
+      forums (primary, secondary and special), and by the local authority's education service and schools safeguarding
+      team
     cite: {document: arrangements, section: section 2.1}
   continuum-of-need:
     name: Continuum of Need
     says: >-
-      the threshold document, refreshed in 2016 and left as it is by these arrangements: early help as soon as
-      difficulties show, and when action must be taken against serious harm
+      the threshold document, which was refreshed in 2016 and is not changed by these arrangements. It covers early
+      help as soon as difficulties emerge, and when action must be taken to prevent serious harm
     cite: {document: arrangements, section: section 2.2}
   case-review-notification-form:
     name: Case Review Notification form
@@ -227,77 +230,79 @@ definitions:
   new-ways-of-working:
     name: New Ways of Working
     says: >-
-      practice of several agencies that takes account of trauma, begun in 2018 with national money and overseen
-      by the Children's Trust
+      a multi-agency, trauma-informed approach to practice. It began in 2018 with national funding, and the Children's
+      Trust oversees it
     cite: {document: arrangements, section: section 2.2}
   think-family:
     name: Think Family
     says: >-
-      the partnership's principles for families in which substance misuse, domestic abuse, learning disability
-      or mental health problems play a part
+      the partnership's principles for working with families affected by substance misuse, domestic abuse, learning
+      disability or mental health problems
     cite:
       - {document: arrangements, section: section 2.2}
       - {document: arrangements, section: section 3.3}
   harmful-practice:
     name: Harmful practice
-    says: female genital mutilation, honour-based abuse, forced marriage and modern-day slavery, as the Cheshire areas group them
+    says: >-
+      the Cheshire areas' collective term for female genital mutilation, honour-based abuse, forced marriage and
+      modern-day slavery
     cite: {document: arrangements, section: section 4.9}
   lunch-and-learn:
     name: Lunch and learn
-    says: short sessions, free of charge, on what audits and case reviews taught and on what is new
+    says: short, free sessions on new developments and on the learning from audits and case reviews
     cite:
       - {document: arrangements, section: section 3.8}
       - {document: arrangements, section: section 6.2}
   two-tier-evaluation:
     name: Two-tier evaluation of training
     says: >-
-      what was learnt, asked at once; then after three months what was used in practice and what difference it
-      made, asked by the members of the hub
+      participants are asked straight away what they have learned. After three months, members of the hub ask how they
+      have used it and what difference it has made
     cite: {document: arrangements, section: section 6.2}
   memorandum:
     name: Memorandum of Understanding
     says: >-
-      it has the roles, accountability, leads, members, challenge, scrutiny, performance and reports of five
-      boards
-    note: a linked document
+      an agreement between five boards on their roles, accountability, leads, members, challenge, scrutiny,
+      performance and reporting
+    note: the arrangements only link to this document
     cite: {document: arrangements, section: section 4.9}
   task-and-finish-group:
     name: Task and finish group
     says: >-
-      set up for one piece of work, which the Quality Assurance and Scrutiny Group or the Practice Improvement
-      Group directs to it; the two oversee its action plan
+      a group set up for one piece of work from the Quality Assurance and Scrutiny Group or the Practice Improvement
+      Group. Those two groups oversee its action plan
     cite: {document: arrangements, section: section 4.8}
   exploitation-operational-group:
     name: Child Exploitation Operational Group
-    says: the operational group whose work the Child Exploitation Working Group oversees
+    says: the operational group that the Child Exploitation Working Group oversees
     cite: {document: arrangements, section: section 4.7}
 
 priorities:
   complex-needs:
     name: Children with complex needs
-    says: children missing from home, from care or from education, and children whom others may exploit
+    says: children who are missing from home, care or education, and children at risk of exploitation
     lead: police
     period: the first year
     cite: {document: arrangements, section: section 3.3}
   think-family:
     name: A Think Family response
-    says: for families with substance misuse, domestic abuse, learning disability or mental health problems
+    says: for families affected by substance misuse, domestic abuse, learning disability or mental health problems
     lead: local-authority
     period: the first year
     cite: {document: arrangements, section: section 3.3}
   emotional-wellbeing:
     name: Emotional wellbeing and mental health
-    says: an effective response to children and young people for whom these are poor
+    says: an effective response to children and young people with poor emotional wellbeing or mental health
     lead: health
     period: the first year
     note: >-
-      what the Youth Commission heard from children played a part, exploitation with county lines and knife
-      crime among it
+      this priority was informed by children's comments to the Youth Commission, including on exploitation, county
+      lines and knife crime
     cite:
       - {document: arrangements, section: section 3.3}
       - {document: arrangements, section: section 3.7}
   training-2019:
-    name: What training goes on with
+    name: Continuing training topics
     says: >-
       Working Together and child protection planning, child exploitation, neglect, child sexual abuse and
       domestic abuse
@@ -307,36 +312,38 @@ priorities:
 
 commitments:
   vision:
-    name: A safe environment in which every child can reach the full potential
+    name: A safe environment where every child can reach their full potential
     set: vision
     cite: {document: arrangements, section: section 3.2}
   children-at-the-heart:
-    name: The rights and interests of children stay in view in all of the work
+    name: Children's rights and interests are central to all of the partnership's work
     set: aims
     cite: {document: arrangements, section: section 3.2}
   hold-each-other-to-account:
-    name: The partners hold each other to account, for how agencies work together too
+    name: The partners hold each other to account, including for how agencies work together
     set: aims
     cite: {document: arrangements, section: section 3.2}
   policies-and-people:
-    name: Policies, safe ways of working and suitable, trained staff and volunteers are in place
+    name: Policies and safe working practices are in place, and staff and volunteers are suitable and trained
     set: aims
     cite: {document: arrangements, section: section 3.2}
   build-on-what-works:
-    name: What worked under the board is kept; only what makes practice better is new
+    name: The partnership keeps the board's effective practice, and only makes changes that improve it
     says: the board was judged good in February 2016 and effective in November 2017
     set: welcome
     cite: {document: arrangements, section: Welcome}
   include-everybody:
-    name: All who work with children belong, however much each takes part
+    name: Everyone who works with children is part of the partnership, whatever their level of involvement
     set: welcome
     cite: {document: arrangements, section: Welcome}
   joint-leadership:
-    name: The leaders of the three partners lead, and account, together
+    name: The leaders of the three partners share leadership and accountability
     set: welcome
     cite: {document: arrangements, section: Welcome}
   communication-strategy:
-    name: A communication strategy tells children, families, agencies, the media and the public what the partnership does
+    name: >-
+      A communication strategy explains the partnership's work to children, families, agencies, the media and the
+      public
     set: engagement
     cite: {document: arrangements, section: section 3.7}
   groups-that-are-heard:
@@ -344,40 +351,40 @@ commitments:
     set: engagement
     cite: {document: arrangements, section: section 3.7}
   offer-policies:
-    name: Policies of several agencies that say what practice is expected
+    name: Multi-agency policies that set out the expected practice
     set: offer
     cite: {document: arrangements, section: section 3.8}
   offer-tools:
-    name: Assessment tools that help to decide
+    name: Assessment tools that support decisions
     set: offer
     cite: {document: arrangements, section: section 3.8}
   offer-training:
-    name: Training events for several agencies
+    name: Multi-agency training events
     set: offer
     cite: {document: arrangements, section: section 3.8}
   offer-updates:
-    name: An update with key messages, bi-monthly
+    name: A bi-monthly update with key messages
     set: offer
     gap: bi-monthly
     cite: {document: arrangements, section: section 3.8}
   offer-lunch-and-learn:
-    name: Lunch and learn sessions, free of charge
+    name: Free lunch and learn sessions
     set: offer
     cite: {document: arrangements, section: section 3.8}
   transparent-report:
-    name: The annual report says what difference was made, and how feedback of families was used
+    name: The annual report explains the partnership's impact, and how it used feedback from families
     set: transparency
     cite: {document: arrangements, section: section 12}
   right-support-at-the-right-time:
-    name: "The partnership makes sure, through quality assurance, that children have the right support in time"
+    name: "The partnership uses quality assurance to check that children get the right support in time"
     set: assurance
     cite: {document: arrangements, section: section 2.2}
   whole-system:
-    name: "Families have early help from the whole system, as soon as difficulties show"
+    name: "Families get early help from the whole system as soon as difficulties emerge"
     set: assurance
     cite: {document: arrangements, section: section 2.2}
   routes-to-contribute:
-    name: "Agencies have different ways to take part, and need not sit in every meeting"
+    name: "Agencies can take part in different ways, and do not need to attend every meeting"
     set: engagement
     cite: {document: arrangements, section: section 3.4}
   wider-events-for-settings:
@@ -385,37 +392,36 @@ commitments:
     set: engagement
     cite: {document: arrangements, section: section 3.5}
   quality-frameworks:
-    name: The partnership works by its frameworks of quality assurance and of learning
+    name: The partnership follows its quality assurance and learning frameworks
     set: assurance
     cite: {document: arrangements, section: section 6.1}
   additional-audits:
-    name: What shows in the year is audited besides the programme
+    name: Issues that emerge during the year are audited in addition to the planned programme
     set: assurance
     cite: {document: arrangements, section: section 6.1}
   training-by-need:
-    name: Training follows the analysis of needs and the priorities
+    name: Training is based on the needs analysis and the priorities
     set: training
     cite: {document: arrangements, section: section 6.2}
   training-for-several-agencies:
-    name: "Training is for several agencies, unless one agency commissions its own"
+    name: "Training is multi-agency, unless an agency commissions its own"
     set: training
     cite: {document: arrangements, section: section 6.2}
   training-online:
-    name: National learning online is promoted
+    name: The partnership promotes national online learning
     set: training
     cite: {document: arrangements, section: section 6.2}
   training-learning-shared:
-    name: What is learnt in the year goes to staff in short sessions
+    name: Learning from the year is shared with staff in short sessions
     set: training
     cite: {document: arrangements, section: section 6.2}
   meeting-of-chairs:
     name: The chairs of the partnerships and boards meet
     set: boards
-    note: proposed; when and how often is not said
+    note: this is a proposal, and the document does not say when or how often they meet
     cite: {document: arrangements, section: section 4.9}
   pan-cheshire-joint-work:
-    name: >-
-      The partnership goes on taking part in joint work across Cheshire, with an "all age" view where that can be
+    name: The partnership continues its joint work across Cheshire, with an "all age" approach where possible
     set: boards
     cite: {document: arrangements, section: section 4.9}
   everybodys-business:
@@ -423,11 +429,11 @@ commitments:
     set: boards
     cite: {document: arrangements, section: section 4.9}
   reviews-with-a-view-to-publication:
-    name: "A review is approached so that it can be published, with the family"
+    name: "Reviews are carried out with the family, and with the intention of publishing them"
     set: reviews
     cite: {document: arrangements, section: section 8}
   act-on-inspections-and-peers:
-    name: "The partnership acts on inspections of agencies, on peers of Cheshire and the North West, and on audits"
+    name: "The partnership acts on agency inspections, audits and peer reviews from Cheshire and the North West"
     set: scrutiny
     cite: {document: arrangements, section: section 7}
 figures:
@@ -436,7 +442,7 @@ figures:
   under-18:
     {name: Children and young people under 18, unit: people, values: {2019: 70000}, note: approximately, cite: {document: arrangements, section: section 2.1}}
   aged-19-to-24:
-    {name: Young people from 19 to 24, unit: people, values: {2019: 23700}, note: approximately, cite: {document: arrangements, section: section 2.1}}
+    {name: Young people aged 19 to 24, unit: people, values: {2019: 23700}, note: approximately, cite: {document: arrangements, section: section 2.1}}
   childminders: {name: Registered childminders, unit: childminders, values: {2019: 171}, cite: {document: arrangements, section: section 2.1}}
   early-years-settings: {name: Early years settings, unit: settings, values: {2019: 201}, cite: {document: arrangements, section: section 2.1}}
   schools:
@@ -457,24 +463,24 @@ figures:
     name: Secondary schools that are pupil referral units
     unit: schools
     values: {2019: 2}
-    note: counted among the secondary schools
+    note: included in the number of secondary schools
     cite: {document: arrangements, section: section 2.1}
   special-schools:
     {name: Special schools, unit: schools, values: {2019: 10}, gap: number-of-schools, cite: {document: arrangements, section: section 2.1}}
   academies: {name: Schools that are academies, unit: schools, values: {2019: 30}, cite: {document: arrangements, section: section 2.1}}
   free-schools: {name: Schools that are free schools, unit: schools, values: {2019: 3}, cite: {document: arrangements, section: section 2.1}}
   further-education-sites:
-    name: Sites of further education
+    name: Further education sites
     unit: sites
     values: {2019: 32}
-    note: those that are no college's are sixth forms of schools
+    note: the sites that are not run by colleges are school sixth forms
     cite: {document: arrangements, section: section 2.1}
   college-providers:
-    {name: Providers of further education that are colleges, unit: providers, values: {2019: 3}, cite: {document: arrangements, section: section 2.1}}
+    {name: Further education providers that are colleges, unit: providers, values: {2019: 3}, cite: {document: arrangements, section: section 2.1}}
   clinical-commissioning-groups:
     {name: Clinical commissioning groups, unit: groups, values: {2019: 2}, cite: {document: arrangements, section: section 2.1}}
   hospitals: {name: Hospitals in the area, unit: hospitals, values: {2019: 2}, cite: {document: arrangements, section: section 2.1}}
-  gp-practices: {name: Practices of general practitioners, unit: practices, values: {2019: 47}, cite: {document: arrangements, section: section 2.1}}
+  gp-practices: {name: GP practices, unit: practices, values: {2019: 47}, cite: {document: arrangements, section: section 2.1}}
   childrens-homes: {name: Children's homes, unit: homes, values: {2019: 10}, cite: {document: arrangements, section: section 3.6}}
   short-break-units: {name: Short-break units, unit: units, values: {2019: 1}, cite: {document: arrangements, section: section 3.6}}
   beds-in-homes:
@@ -487,13 +493,13 @@ figures:
     name: Contributions to the pooled budget
     unit: pounds
     values: {2019/20: 218866}
-    note: the total; what each gives, and what it pays for, is not printed
+    note: this is the total. The document does not give each member's contribution or say how the money is spent
     cite: {document: arrangements, section: section 9}
   children-heard:
-    name: Children and young people with whom the Youth Commission spoke
+    name: Children and young people that the Youth Commission spoke to
     unit: people
     values: {2018/19: 2000}
-    note: the document gives no year; the conversations shaped this year's priorities
+    note: the document does not give a year. The conversations informed this year's priorities
     cite: {document: arrangements, section: section 3.7}
 
 actors:
@@ -511,7 +517,9 @@ actors:
     cite: {document: arrangements, section: section 4.4}
   rapid-review-panel:
     name: the Rapid Review Panel
-    note: senior officers of the safeguarding partners and of relevant organisations; the independent chair chairs it in the first year
+    note: >-
+      made up of senior officers from the safeguarding partners and relevant organisations, and chaired by the
+      independent chair in the first year
     cite: {document: arrangements, section: section 4.5}
   training-and-development:
     name: the Training and Development Hub
@@ -533,7 +541,7 @@ actors:
     cite: {document: arrangements, section: section 6.2}
   independent-chair:
     name: the independent chair
-    note: asked to stay for twelve months after the transition
+    note: asked to stay in post for twelve months after the transition
     cite:
       - {document: arrangements, section: section 7}
       - {document: arrangements, section: section 4.9}
@@ -553,11 +561,11 @@ actors:
   # Named by no document; somebody may decide that they come in the officer's place.
   officers-of-the-integrated-care-board:
     name: the officers of the integrated care board
-    note: they succeed the officers of the clinical commissioning groups if that is decided
+    note: they replace the clinical commissioning groups' officers, if that is decided
     cite: {document: arrangements, section: section 10}
   chief-constable:
     name: the Chief Constable of Cheshire Police
-    note: a lead representative; section 10 does not name this officer
+    note: a lead representative, but not named in section 10
     cite: {document: arrangements, section: section 3.1}
   director-of-childrens-services:
     name: the Director of Children's Services
@@ -597,7 +605,7 @@ actors:
     cite: {document: arrangements, section: section 5}
   partnership:
     name: the Safeguarding Children Partnership
-    note: not a meeting in itself
+    note: the partnership is not itself a meeting
     cite: {document: arrangements, section: section 4.1}
   pan-cheshire-groups:
     name: the working groups of the four areas of Cheshire
@@ -732,7 +740,7 @@ actors:
 facts:
   # Of a representative.
   speaks-with-authority:
-    ask: Does the person speak with authority for the organisation?
+    ask: Can the person speak with authority for the organisation?
     cite: {document: arrangements, section: section 3.4}
   decides-and-commits:
     ask: Can the person take decisions and commit the organisation on policy, resourcing and practice?
@@ -769,7 +777,7 @@ facts:
     group: complex-safeguarding
     cite: {document: arrangements, section: section 3.7}
   female-genital-mutilation:
-    ask: Is there a risk of female genital mutilation, or was there any?
+    ask: Has female genital mutilation taken place, or is there a risk of it?
     group: harmful-practice
     cite: {document: arrangements, section: section 4.9}
   honour-based-abuse:
@@ -781,27 +789,27 @@ facts:
     group: harmful-practice
     cite: {document: arrangements, section: section 4.9}
   modern-slavery:
-    ask: Is there modern-day slavery, or a risk of it?
+    ask: Is there modern slavery, or a risk of it?
     group: harmful-practice
     cite: {document: arrangements, section: section 4.9}
   substance-misuse-in-the-family:
-    ask: Does substance misuse play a part in the family?
+    ask: Is substance misuse a factor in the family?
     group: family-environment
     cite: {document: arrangements, section: section 3.3}
   domestic-abuse-in-the-family:
-    ask: Does domestic abuse play a part in the family?
+    ask: Is domestic abuse a factor in the family?
     group: family-environment
     cite: {document: arrangements, section: section 3.3}
   learning-disability-in-the-family:
-    ask: Does a learning disability play a part in the family?
+    ask: Is a learning disability a factor in the family?
     group: family-environment
     cite: {document: arrangements, section: section 3.3}
   mental-health-problems-in-the-family:
-    ask: Do mental health problems play a part in the family?
+    ask: Are mental health problems a factor in the family?
     group: family-environment
     cite: {document: arrangements, section: section 3.3}
   poor-emotional-wellbeing:
-    ask: Is the child's emotional wellbeing or mental health poor?
+    ask: Does the child have poor emotional wellbeing or mental health?
     group: special-circumstances
     cite: {document: arrangements, section: section 3.3}
   in-care-out-of-area:
@@ -809,7 +817,7 @@ facts:
     group: special-circumstances
     cite: {document: arrangements, section: section 6.1}
   non-mobile-baby-with-bruise:
-    ask: Is there bruising in a baby that does not move about yet?
+    ask: Is there bruising on a baby who is not yet mobile?
     group: special-circumstances
     cite: {document: arrangements, section: section 6.1}
   detained-overnight-by-police:
@@ -823,11 +831,12 @@ timescales:
     limit: none
     starts: raised
     met-by: [resolved, withdrawn]
-    note: the arrangements give no time for a stage, or for the whole
+    note: the arrangements do not set a timescale for any stage or for the whole process
     cite: {document: arrangements, section: section 10}
   # Duties that come back.
   scrutiny-arrangement-review:
-    name: Review of the arrangement under which the independent chair stays
+    name: Review of the independent chair's continued role
+    also: [review-of-the-arrangement-under-which-the-independent-chair-stays]
     limit: 12 months
     starts: arrangements-in-force
     met-by: scrutiny-arrangement-reviewed
@@ -848,7 +857,8 @@ timescales:
     holder: youth-detention-meeting
     cite: {document: arrangements, section: section 3.6}
   training-report:
-    name: Report of what training achieves, to the Training and Development Hub
+    name: Report to the Training and Development Hub on the impact of training
+    also: [report-of-what-training-achieves-to-the-training-and-development-hub]
     repeats: {times: 1, per: quarter}
     starts: arrangements-in-force
     met-by: training-reported
@@ -860,7 +870,7 @@ timescales:
     starts: not-stated
     met-by: training-themes-reported
     holder: training-and-development-officer
-    note: printed as "bi-annual", which has two senses
+    note: the document says "bi-annual", which has two meanings
     cite: {document: arrangements, section: section 6.2}
     readings:
       - id: twice-a-year
@@ -876,8 +886,8 @@ timescales:
     met-by: partnership-update-sent
     holder: partnership
     note: >-
-      Printed as "bi-monthly", which has two senses; how the arrangements are built suggests every two months.
-      Who in the partnership sends it is not said.
+      The document says "bi-monthly", which has two meanings. The structure of the arrangements suggests every two
+      months. The document does not say who sends the update.
     cite: {document: arrangements, section: section 3.8}
     readings:
       - id: every-two-months
@@ -892,7 +902,7 @@ timescales:
     starts: arrangements-in-force
     met-by: education-audit-held
     holder: school
-    note: an expectation on schools to take part
+    note: schools are expected to take part
     cite: {document: arrangements, section: section 3.5}
   children-in-care-report:
     name: Report of the Children in Care Sub-Group to the partnership
@@ -909,8 +919,8 @@ timescales:
     met-by: executive-met
     holder: executive
     note: >-
-      In the first year; printed as "bi-monthly", which has two senses. Every two months binds here, because
-      each of the three groups met once in the three months of the trial.
+      This applies in the first year. The document says "bi-monthly", which has two meanings. libsafeguard uses every
+      two months, because each of the three groups met once in the three-month trial.
     readings:
       - id: twice-a-month
         changes: {limit: none, repeats: {times: 2, per: month}}
@@ -926,7 +936,7 @@ timescales:
     met-by: quality-assurance-met
     holder: quality-assurance
     gap: bi-monthly-meetings
-    note: in the first year; printed as "bi-monthly", which has two senses, as for the Executive
+    note: this applies in the first year. As for the Executive, the document says "bi-monthly", which has two meanings
     readings:
       - id: twice-a-month
         changes: {limit: none, repeats: {times: 2, per: month}}
@@ -942,7 +952,7 @@ timescales:
     met-by: practice-improvement-met
     holder: practice-improvement
     gap: bi-monthly-meetings
-    note: in the first year; printed as "bi-monthly", which has two senses, as for the Executive
+    note: this applies in the first year. As for the Executive, the document says "bi-monthly", which has two meanings
     readings:
       - id: twice-a-month
         changes: {limit: none, repeats: {times: 2, per: month}}
@@ -965,50 +975,56 @@ timescales:
     holder: youth-detention-meeting
     cite: {document: arrangements, section: section 3.6}
   quality-assurance-update:
-    name: Update of the Quality Assurance and Scrutiny Group to the Executive
+    name: Update from the Quality Assurance and Scrutiny Group to the Executive
+    also: [update-of-the-quality-assurance-and-scrutiny-group-to-the-executive]
     limit: none
     starts: arrangements-in-force
     met-by: quality-assurance-reported
     holder: quality-assurance
-    note: regular, with exceptions; how often is not said
+    note: updates are regular and include exceptions, but the document does not say how often they are due
     cite:
       - {document: arrangements, section: section 4.3}
       - {document: arrangements, section: section 4.1}
   practice-improvement-update:
-    name: Update of the Practice Improvement Group to the Executive
+    name: Update from the Practice Improvement Group to the Executive
+    also: [update-of-the-practice-improvement-group-to-the-executive]
     limit: none
     starts: arrangements-in-force
     met-by: practice-improvement-reported
     holder: practice-improvement
-    note: regular; how often is not said
+    note: updates are regular, but the document does not say how often they are due
     cite:
       - {document: arrangements, section: section 4.4}
       - {document: arrangements, section: section 4.1}
   exploitation-update:
-    name: Update of the Child Exploitation Working Group to the Executive
+    name: Update from the Child Exploitation Working Group to the Executive
+    also: [update-of-the-child-exploitation-working-group-to-the-executive]
     limit: none
     starts: arrangements-in-force
     met-by: exploitation-reported
     holder: exploitation
-    note: regular; how often is not said
+    note: updates are regular, but the document does not say how often they are due
     cite: {document: arrangements, section: section 4.1}
   training-hub-update:
-    name: Update of the Training and Development Hub to the Executive
+    name: Update from the Training and Development Hub to the Executive
+    also: [update-of-the-training-and-development-hub-to-the-executive]
     limit: none
     starts: arrangements-in-force
     met-by: training-hub-reported
     holder: training-and-development
-    note: regular; how often is not said
+    note: updates are regular, but the document does not say how often they are due
     cite: {document: arrangements, section: section 4.1}
   data-submission:
-    name: Data of the agencies, for scrutiny
+    name: Agencies' data for scrutiny
+    also: [data-of-the-agencies-for-scrutiny]
     repeats: {times: 1, per: quarter}
     starts: arrangements-in-force
     met-by: data-submitted
     holder: relevant-agencies
     cite: {document: arrangements, section: section 4.3}
   multi-agency-audit:
-    name: Audit by several agencies
+    name: Multi-agency audit
+    also: [audit-by-several-agencies]
     repeats: {times: 1, per: term}
     starts: arrangements-in-force
     met-by: multi-agency-audit-held
@@ -1017,7 +1033,8 @@ timescales:
       - {document: arrangements, section: section 6.1}
       - {document: arrangements, section: section 3.5}
   audit-programme:
-    name: Programme of the year's audits
+    name: Annual audit programme
+    also: [programme-of-the-years-audits]
     repeats: {times: 1, per: year}
     part-of-year: start
     starts: arrangements-in-force
@@ -1031,7 +1048,7 @@ timescales:
     starts: arrangements-in-force
     met-by: annual-report-published
     holder: executive
-    note: no day is given
+    note: no date is given
     cite:
       - {document: arrangements, section: section 12}
       - {document: arrangements, section: section 4.2}
@@ -1067,7 +1084,7 @@ timescales:
     starts: training-held
     met-by: training-followed-up
     holder: training-and-development
-    note: the second of two tiers; it asks how the learning was used
+    note: the second of two evaluations, which asks how the learning was used
     cite: {document: arrangements, section: section 6.2}
   contribution:
     name: Contribution to the pooled fund
@@ -1078,20 +1095,21 @@ timescales:
     falls-away-with: contribution-given-up
     cite: {document: arrangements, section: section 9}
   contributions-renewal:
-    name: Contributions after the standstill on the agenda of the Executive Group
+    name: Executive Group agenda item on contributions after the freeze
+    also: [contributions-after-the-standstill-on-the-agenda-of-the-executive-group]
     limit: 2019-12-31
     starts: arrangements-in-force
     met-by: [contributions-discussed, contributions-agreed]
     holder: executive
-    note: the document names the year
+    note: the document gives only the year
     cite: {document: arrangements, section: section 9}
   contributions-held-level:
-    name: Contributions held level
+    name: Freeze on contributions
     limit: 730 days
     starts: not-stated
     met-by: contributions-agreed
     kind: expiry
-    note: two years after the transition; whether that is the end of a financial year is not said
+    note: this lasts for two years after the transition. The document does not say whether it ends with a financial year
     cite: {document: arrangements, section: section 9}
     readings:
       - {id: financial-years, changes: {limit: 641 days, starts: arrangements-in-force}, cite: {document: arrangements, section: section 9}}
@@ -1104,8 +1122,8 @@ reviews:
         when: {all: [abuse-or-neglect-known-or-suspected, {any: [child-died, child-seriously-harmed]}, in-area]}
         then: {by: local-authority, to: [panel, ofsted], clocks: [notify-panel, rapid-review], rapid-review: true}
         note: >-
-          Section 8 names Ofsted only; the Panel is notified because the statute says so. Section 4.5
-          is the rapid review panel.
+          Section 8 mentions only Ofsted, but the law requires the Panel to be notified too. Section 4.5 covers the
+          Rapid Review Panel.
         cite:
           - {document: arrangements, section: section 8}
           - {document: arrangements, section: section 4.5}
@@ -1114,26 +1132,27 @@ reviews:
         when: {all: [abuse-or-neglect-known-or-suspected, {any: [child-died, child-seriously-harmed]}, normally-resident-here, outside-england]}
         then: {by: local-authority, to: [panel, ofsted], clocks: [notify-panel, rapid-review], rapid-review: true}
         note: >-
-          Section 8 names Ofsted only; the Panel is notified because the statute says so. Section 4.5
-          is the rapid review panel.
+          Section 8 mentions only Ofsted, but the law requires the Panel to be notified too. Section 4.5 covers the
+          Rapid Review Panel.
         cite:
           - {document: arrangements, section: section 8}
           - {document: arrangements, section: section 4.5}
           - {document: children-act-2004, section: section 16C(1)(b)}
   decide-together:
     says: >-
-      Before the notification the safeguarding partners confer by teleconference; the Director of
-      Children's Services may notify alone, and notifies if the other two want it.
+      The safeguarding partners hold a teleconference before the notification. The Director of Children's Services may
+      decide alone to notify, and also notifies if the other two partners are in favour.
     cite: {document: arrangements, section: section 8}
   procedure:
-    name: The life of a review in Cheshire West and Chester
+    name: The review process in Cheshire West and Chester
     cite:
       - {document: arrangements, section: section 4.5}
       - {document: arrangements, section: section 8}
     stages:
       - id: awareness
-        name: Somebody is aware of an incident
-        do: decide whether the incident meets the criteria; if it does, notify Ofsted and the Panel
+        name: An incident has been identified
+        also: [somebody-is-aware-of-an-incident]
+        do: decide whether the incident meets the criteria and, if it does, notify Ofsted and the Panel
         holder: local-authority
         leads-to: [case-review-form, notification, rapid-review, learning-review]
         clocks: [notify-panel]
@@ -1141,12 +1160,13 @@ reviews:
           - {document: children-act-2004, section: section 16C(1)}
           - {document: arrangements, section: section 8}
       - id: notification
-        name: The incident is to be notified
+        name: The incident needs to be notified
+        also: [the-incident-is-to-be-notified]
         do: notify Ofsted and the Child Safeguarding Practice Review Panel
         holder: local-authority
         leads-to: [rapid-review]
         clocks: [notify-panel]
-        note: section 8 names Ofsted only; that the Panel is notified is the statute's
+        note: section 8 mentions only Ofsted, but the law requires the Panel to be notified too
         cite:
           - {document: children-act-2004, section: section 16C(1)}
           - {document: arrangements, section: section 8}
@@ -1160,24 +1180,24 @@ reviews:
       - id: rapid-review
         name: Rapid review
         do: >-
-          meet when the Business Manager convenes the panel, which follows the notification to Ofsted; gather the
-          facts, settle what keeps children safe now, look at what could be better, decide what follows, and send it
-          to the Panel
+          meet when the Business Manager convenes the panel, after Ofsted is notified. Gather the facts, agree
+          immediate action to keep children safe, identify improvements, decide the next steps, and send the review to
+          the Panel
         holder: rapid-review-panel
         leads-to: [with-the-panel]
         clocks: [rapid-review]
-        note: the Business Manager co-ordinates it; the independent chair chairs it in the first year
+        note: the Business Manager co-ordinates the review, and the independent chair chairs it in the first year
         cite:
           - {document: arrangements, section: section 4.5}
           - {document: arrangements, section: section 8}
       - id: local-review
         name: Local child safeguarding practice review
-        do: carry out the review with the family, and have the report written
+        do: carry out the review with the family, and arrange for the report to be written
         holder: rapid-review-panel
         leads-to: [publication]
         when: local-review-decided
         clocks: [publish-local-review]
-        note: the members of the Rapid Review Panel oversee it
+        note: the members of the Rapid Review Panel oversee the review
         cite: {document: arrangements, section: section 4.5}
       - id: publication
         name: Endorsement and publication
@@ -1191,10 +1211,10 @@ reviews:
           - {document: arrangements, section: section 8}
       - id: learning-and-actions
         name: Learning and actions
-        do: "oversee the action plan, test what it achieves, and pass the learning on"
+        do: "oversee the action plan, test its impact, and share the learning"
         holder: [quality-assurance, practice-improvement]
         clocks: [publish-local-review, report-before-publication]
-        note: the one oversees action plans and tests what they achieve, the other passes the learning on
+        note: one group oversees action plans and tests their impact, and the other shares the learning
         cite:
           - {document: arrangements, section: section 4.3}
           - {document: arrangements, section: section 4.4}
@@ -1205,28 +1225,33 @@ reviews:
         name: A partner submits a Case Review Notification form to the Business Manager
         enters: case-review-form
         repeats: true
-        note: any partner can say that a case may meet the criteria
+        note: any partner can raise a case that may meet the criteria
         cite: {document: arrangements, section: section 8}
       teleconference-held:
         stage: [awareness, case-review-form, notification]
         name: The safeguarding partners confer by teleconference
-        do: have the partners decide whether the incident is notified
+        do: ask the partners to decide whether to notify the incident
         expects: [case-review-form-submitted]
-        note: the Business Manager co-ordinates it
+        note: the Business Manager co-ordinates the teleconference
         cite: {document: arrangements, section: section 8}
       partners-for-notifying:
         stage: [awareness, case-review-form, notification]
-        name: A partner is for notifying
+        name: A partner is in favour of notifying
+        also: [a-partner-is-for-notifying]
         by: [local-authority, health, police, director-of-childrens-services, director-of-quality-and-patient-experience, detective-superintendent]
         repeats: true
-        note: the Director of Children's Services may notify alone, and notifies if the other two want it
+        note: >-
+          the Director of Children's Services may decide alone to notify, and also notifies if the other two partners
+          are in favour
         cite: {document: arrangements, section: section 8}
       partners-against-notifying:
         stage: [awareness, case-review-form, notification]
         name: A partner is against notifying
         by: [local-authority, health, police, director-of-childrens-services, director-of-quality-and-patient-experience, detective-superintendent]
         repeats: true
-        note: the Director of Children's Services may notify alone, and notifies if the other two want it
+        note: >-
+          the Director of Children's Services may decide alone to notify, and also notifies if the other two partners
+          are in favour
         cite: {document: arrangements, section: section 8}
       notification-sent:
         stage: [awareness, case-review-form, notification]
@@ -1235,7 +1260,7 @@ reviews:
         enters: rapid-review
         expects: [authority-aware, teleconference-held, criteria-met]
         implies: [criteria-met, partners-aware]
-        note: section 8 names Ofsted only; that the Panel is notified is the statute's
+        note: section 8 mentions only Ofsted, but the law requires the Panel to be notified too
         cite:
           - {document: arrangements, section: section 8}
           - {document: children-act-2004, section: section 16C(1)}
@@ -1248,7 +1273,9 @@ reviews:
       rapid-review-convened:
         stage: rapid-review
         name: The Rapid Review Panel is convened
-        do: "gather the facts, settle what keeps children safe now, look at what could be better, decide what follows, and send it to the Panel"
+        do: >-
+          gather the facts, agree immediate action to keep children safe, identify improvements, decide the next
+          steps, and send the review to the Panel
         by: [business-manager, rapid-review-panel, safeguarding-partners, local-authority, health, police]
         after: [notification-sent]
         in: [rapid-review]
@@ -1258,12 +1285,14 @@ reviews:
           - {document: arrangements, section: section 8}
       facts-gathered:
         stage: rapid-review
-        name: The facts are gathered, as far as they are at hand
+        name: The available facts are gathered
+        also: [the-facts-are-gathered-as-far-as-they-are-at-hand]
         by: [rapid-review-panel, safeguarding-partners, local-authority, health, police]
         cite: {document: arrangements, section: section 4.5}
       immediate-action-determined:
         stage: rapid-review
-        name: Immediate action for children's safety is settled
+        name: Immediate action for children's safety is agreed
+        also: [immediate-action-for-childrens-safety-is-settled]
         by: [rapid-review-panel, safeguarding-partners, local-authority, health, police]
         repeats: true
         cite: {document: arrangements, section: section 4.5}
@@ -1274,12 +1303,14 @@ reviews:
         cite: {document: arrangements, section: section 4.5}
       improvements-considered:
         stage: rapid-review
-        name: What could be improved is considered
+        name: Possible improvements are considered
+        also: [what-could-be-improved-is-considered]
         by: [rapid-review-panel, safeguarding-partners, local-authority, health, police]
         cite: {document: arrangements, section: section 4.5}
       review-undertaken:
         stage: rapid-review
-        name: The rapid review is done
+        name: The rapid review is completed
+        also: [the-rapid-review-is-done]
         by: [rapid-review-panel, safeguarding-partners, local-authority, health, police]
         after: [notification-sent]
         in: [rapid-review]
@@ -1289,14 +1320,16 @@ reviews:
           - {document: arrangements, section: section 8}
       no-review-decided:
         stage: [rapid-review, with-the-panel]
-        name: No further review is decided
+        name: It is decided that no further review is needed
+        also: [no-further-review-is-decided]
         by: [rapid-review-panel, safeguarding-partners, local-authority, health, police]
         after: [notification-sent]
         expects: [facts-gathered, improvements-considered]
         cite: {document: arrangements, section: section 4.5}
       local-review-decided:
         stage: [rapid-review, with-the-panel]
-        name: A local child safeguarding practice review is decided
+        name: It is decided to hold a local child safeguarding practice review
+        also: [a-local-child-safeguarding-practice-review-is-decided]
         by: [rapid-review-panel, safeguarding-partners, local-authority, health, police]
         expects: [notification-sent, facts-gathered, improvements-considered]
         cite: {document: arrangements, section: section 4.5}
@@ -1314,7 +1347,7 @@ reviews:
         in: [rapid-review]
         enters: with-the-panel
         expects: [facts-gathered, immediate-action-determined, improvements-considered, review-undertaken]
-        note: section 4.5 names no recipient; the Panel's guidance does
+        note: section 4.5 does not say who receives the review, but the Panel's guidance does
         cite:
           - {document: panel-guidance}
           - {document: arrangements, section: section 4.5}
@@ -1323,7 +1356,7 @@ reviews:
         stage: [local-review, learning-review]
         name: The family takes part
         repeats: true
-        note: families are actively engaged, for their views on what could be better
+        note: families are actively involved, so that they can say what could be improved
         cite: {document: arrangements, section: section 8}
       report-endorsed:
         stage: publication
@@ -1338,32 +1371,33 @@ reviews:
         stage: [publication, learning-and-actions]
         name: The report and the learning are published on the partnership's site
         after: [local-review-decided]
-        note: a review is approached with a view to publication
+        note: reviews are carried out with the intention of publishing them
         cite: {document: arrangements, section: section 8}
       published-in-nspcc-repository:
         stage: [publication, learning-and-actions]
         name: The report and the learning are published through the NSPCC
         after: [local-review-decided]
-        note: a review is approached with a view to publication
+        note: reviews are carried out with the intention of publishing them
         cite: {document: arrangements, section: section 8}
       learning-shared-with-practice-improvement-group:
         stage: [publication, learning-and-actions]
         name: The learning goes to the Practice Improvement Group
         repeats: true
-        note: for it to be passed on more widely
+        note: so that the group can share it more widely
         cite: {document: arrangements, section: section 8}
       action-plan-agreed:
         stage: [with-the-panel, learning-review, local-review, publication, learning-and-actions]
         name: The action plan is agreed
         enters: learning-and-actions
         expects: [improvements-considered]
-        note: the Quality Assurance and Scrutiny Group oversees it
+        note: the Quality Assurance and Scrutiny Group oversees the plan
         cite: {document: arrangements, section: section 4.3}
       actions-completed:
         stage: learning-and-actions
-        name: Every action of the plan is completed
+        name: Every action in the plan is completed
+        also: [every-action-of-the-plan-is-completed]
         expects: [action-plan-agreed, learning-shared-with-practice-improvement-group]
-        note: the Quality Assurance and Scrutiny Group tests what the plan achieves
+        note: the Quality Assurance and Scrutiny Group tests the impact of the plan
         cite: {document: arrangements, section: section 4.3}
 
 escalation:
@@ -1374,7 +1408,7 @@ escalation:
       stages:
         - id: two-agencies
           name: The two agencies meet
-          do: meet, and find a solution that satisfies both
+          do: meet and find a solution that both agencies accept
           holder: parties
           when: {parties: {at-most: 2}}
           leads-to: [executive, three-partners, chief-officers]
@@ -1386,21 +1420,21 @@ escalation:
           holder: executive
           leads-to: [three-partners, chief-officers]
           clocks: [dispute-resolution]
-          note: where two agencies do not resolve it, or more agencies are part of it
+          note: used if the two agencies cannot resolve the disagreement, or if more agencies are involved
           cite: {document: arrangements, section: section 10}
         - id: three-partners
           name: The three safeguarding partners determine the resolution
-          do: determine how the disagreement is resolved
+          do: decide how to resolve the disagreement
           holder: safeguarding-partners
           # What all three disagree on is theirs to determine; it may go up later.
           first-when: {all: [partners-only, {parties: {at-least: 3}}]}
           leads-to: [chief-officers]
           clocks: [dispute-resolution]
-          note: where necessary; they have primacy
+          note: used where necessary, because the three partners have the final say
           cite: {document: arrangements, section: section 10}
         - id: chief-officers
           name: The Chief Executive and the Accountable Officers
-          do: settle it between the safeguarding partners
+          do: resolve the disagreement between the safeguarding partners
           # The clinical commissioning groups ended on 30 June 2022.
           holder:
             - {id: chief-executive}
@@ -1409,7 +1443,7 @@ escalation:
           when: {any: [partners-split, partners-only]}
           clocks: [dispute-resolution]
           gap: no-police-officer-named
-          note: where the safeguarding partners disagree among themselves it may have to go here
+          note: a disagreement between the safeguarding partners may need to be escalated to this stage
           cite: {document: arrangements, section: section 10}
       acts:
         decided:
@@ -1425,37 +1459,42 @@ escalation:
       by-reference:
         name: the Pan-Cheshire Escalation Policy
         says: >-
-          Every agency in Cheshire West and Chester stays under it; it has the principles and the steps, there
-          is to be no difference of substance, and the partnership takes the part that it gives to the board.
+          This policy still applies to every agency in Cheshire West and Chester and sets out the principles and
+          steps. No substantial change is intended, and the partnership takes on the role that the policy gives to the
+          board.
         cite: {document: arrangements, section: section 10}
   first-screens:
     - id: between-members
       fits: between-partners
-      headline: Meet today and settle it between you.
+      headline: Meet today and resolve the disagreement.
       steps:
-        - {do: Say what each choice means for children., who: those who disagree, by: today}
+        - {do: Explain how each option would affect children., who: those who disagree, by: today}
         - stage
         - next-stage
-      why: The arrangements have these steps for any members of the partnership that disagree.
+      why: The arrangements set out these steps for any disagreement between members of the partnership.
       cite: {document: arrangements, section: section 10}
   elsewhere:
     whether-to-notify:
       name: Whether a serious incident is notified
       goes-to: >-
-        the rule of section 8: the Director of Children's Services may notify alone, and notifies if the other
-        two safeguarding partners want it
+        the rule in section 8: the Director of Children's Services may decide alone to notify, and also notifies if
+        the other two safeguarding partners are in favour
       cite: {document: arrangements, section: section 8}
 
 governance:
   bodies:
     partnership:
       name: the Safeguarding Children Partnership
-      members: no meeting in itself; it stands for all that is done together, the meetings of its groups among it
+      members: >-
+        the partnership is not itself a meeting. It is the name for all joint work, including the meetings of its
+        groups
       no-meeting: true
       kind: partnership
       quorum: {gap: quorum}
       gap: partnership-is-no-meeting
-      note: not a meeting in itself; it stands for all that is done together, the meetings of its groups among it
+      note: >-
+        the partnership is not itself a meeting. It is the name for all joint work, including the meetings of its
+        groups
       cite: {document: arrangements, section: section 4.1}
     executive:
       name: the Executive Group
@@ -1464,7 +1503,9 @@ governance:
       gap: chair-after-the-first-year
       meets: [executive-meeting]
       quorum: {gap: quorum}
-      note: the body that decides; it may co-opt; the chair, and meeting every two months, are for the first year
+      note: >-
+        the decision-making group, which may co-opt members. Its chair and its two-monthly meetings are agreed for the
+        first year only
       cite:
         - {document: arrangements, section: section 4.2}
         - {document: arrangements, section: section 7}
@@ -1475,7 +1516,7 @@ governance:
       meets: [quality-assurance-meeting]
       quorum: {gap: quorum}
       gap: chairs-of-the-groups
-      note: with authority delegated by the Executive, and a work plan of its own
+      note: has delegated authority from the Executive, and its own work plan
       cite:
         - {document: arrangements, section: section 4.3}
         - {document: arrangements, section: section 4.1}
@@ -1486,7 +1527,9 @@ governance:
       meets: [practice-improvement-meeting]
       quorum: {gap: quorum}
       gap: chairs-of-the-groups
-      note: a core of senior officers and a wider membership of designated safeguarding leads; it co-opts by theme
+      note: >-
+        has a core membership of senior officers and a wider membership of designated safeguarding leads, and co-opts
+        others for particular themes
       cite:
         - {document: arrangements, section: section 4.4}
         - {document: arrangements, section: section 4.1}
@@ -1497,7 +1540,7 @@ governance:
       chair: independent-chair
       gap: chair-after-the-first-year
       quorum: {gap: quorum}
-      note: convened as the need arises; the chair is for the first year
+      note: convened when needed. Its chair is agreed for the first year only
       cite:
         - {document: arrangements, section: section 4.5}
         - {document: arrangements, section: section 7}
@@ -1507,7 +1550,7 @@ governance:
       reports-to: executive
       quorum: {gap: quorum}
       gap: meetings-of-the-hub
-      note: it reports to every partnership that contributes to it
+      note: reports to every partnership that contributes to it
       cite: {document: arrangements, section: section 4.6}
     exploitation:
       name: the Child Exploitation Working Group
@@ -1516,12 +1559,12 @@ governance:
       meets: [exploitation-meeting]
       quorum: {gap: quorum}
       gap: chairs-of-the-groups
-      note: on behalf of the safeguarding and the community safety partnerships; it reports to both
+      note: works on behalf of the safeguarding and community safety partnerships, and reports to both
       cite: {document: arrangements, section: section 4.7}
     cdop:
       name: the Pan-Cheshire Child Death Overview Panel
       kind: panel
-      note: it reports into the Health and Wellbeing Board, and escalates concerns about safeguarding to the partnership
+      note: reports to the Health and Wellbeing Board, and escalates safeguarding concerns to the partnership
       cite: {document: arrangements, section: section 5}
 
   seats:
@@ -1605,7 +1648,7 @@ governance:
       agency: nhs-trust
       class: core
       gap: nhs-providers-on-the-executive
-      note: how many is not said
+      note: the document does not say how many
       cite: {document: arrangements, section: section 4.2}
     senior-manager-safeguarding:
       name: the Senior Manager of the Safeguarding and Quality Assurance Unit
@@ -1652,7 +1695,7 @@ governance:
       agency: local-authority
       gap: standing-of-the-lead-member
       standing: invited
-      note: "invited where it is of use, for another level of scrutiny"
+      note: "invited when useful, to provide an extra level of scrutiny"
       cite:
         - {document: arrangements, section: section 4.2}
         - {document: arrangements, section: section 7}
@@ -1662,7 +1705,7 @@ governance:
       agency: health
       gap: standing-of-the-lead-member
       standing: invited
-      note: "invited where it is of use, for another level of scrutiny"
+      note: "invited when useful, to provide an extra level of scrutiny"
       cite:
         - {document: arrangements, section: section 4.2}
         - {document: arrangements, section: section 7}
@@ -1703,7 +1746,7 @@ governance:
       body: practice-improvement
       agency: youth-offending-team
       gap: youth-justice-in-practice-improvement
-      note: no class is given
+      note: the type of membership is not given
       cite: {document: arrangements, section: section 3.6}
     access-to-resources-manager:
       name: the Access to Resources Team Manager
@@ -1862,13 +1905,13 @@ governance:
       name: senior officers of relevant organisations
       body: rapid-review-panel
       gap: classes-of-seats-in-the-groups
-      note: "which, and how many, is not said"
+      note: "the document does not say which organisations, or how many officers"
       cite: {document: arrangements, section: section 4.5}
     practice-improvement-senior-officers:
       name: "senior officers, the core membership"
       body: practice-improvement
       class: core
-      note: how many is not said
+      note: the document does not say how many
       cite: {document: arrangements, section: section 4.4}
     hub-community-safety:
       name: the Community Safety Partnership
@@ -1890,7 +1933,7 @@ governance:
       name: those who lead on training for the partners and relevant agencies
       body: training-and-development
       gap: classes-of-seats-in-the-groups
-      note: how many is not said
+      note: the document does not say how many
       cite: {document: arrangements, section: section 4.6}
     quality-assurance-invited:
       name: a representative of an agency who presents information
@@ -1910,8 +1953,7 @@ governance:
       voters: [local-authority, health, police]
       open-voters: who-has-a-say-in-notifying
       duty: authority-notifies-incident
-      note: >-
-        the Director of Children's Services votes for the council; the partners confer by teleconference
+      note: the partners hold a teleconference, and the Director of Children's Services votes for the council
       rows:
         - id: director
           when: {"yes": local-authority}
@@ -1922,9 +1964,9 @@ governance:
           when: {"yes": {all: [health, police]}}
           then: carried
           note: >-
-            two of the three are a majority, and the Director of Children's Services notifies where the Director does
-            not share its view; so it is carried whether the Director votes no, abstains or is absent, and the gap
-            abstention-or-absence has no part in it: taken as a yes, as a no or as no vote, it is notified
+            two of the three partners are a majority, and the Director of Children's Services notifies even if the
+            Director disagrees. The incident is therefore notified whether the Director votes against, abstains or is
+            absent, however an abstention or absence is counted
           cite: {document: arrangements, section: section 8}
         - id: nobody
           when: {"no": {all: [local-authority, health, police]}}
@@ -1934,7 +1976,7 @@ governance:
 
   substitutes:
     needs: [equivalent-authority]
-    note: a member of a group who cannot come is expected to send somebody with the same authority to act
+    note: a group member who cannot attend is expected to send a substitute with the same authority to act
     cite: {document: arrangements, section: section 3.4}
   one-person-two-seats: {gap: one-person-two-seats, cite: {document: arrangements, section: section 4.2}}
 
@@ -1958,12 +2000,14 @@ governance:
 
   risks:
     register: executive
-    note: the Executive mitigates the risks on the register, disputes and escalations among them; no score is printed
+    note: >-
+      the Executive mitigates the risks on the register, including disputes and escalations. The document does not
+      give risk scores
     cite: {document: arrangements, section: section 4.2}
     findings:
       - id: quality-assurance
         register: executive
-        note: "risks that become apparent in the data, reported by exception"
+        note: "risks that the data reveals are reported by exception"
         cite:
           - {document: arrangements, section: section 6.1}
           - {document: arrangements, section: section 4.3}
@@ -1973,20 +2017,20 @@ governance:
       body: executive
       act: decide
       matter: strategic-plan
-      note: it owns the plan and drives it
+      note: it owns and drives the plan
       cite: {document: arrangements, section: section 4.2}
     - {id: executive-manages-fund, body: executive, act: manage, matter: finance, cite: {document: arrangements, section: section 4.2}}
     - id: executive-discusses-contributions
       body: executive
       act: discuss
       matter: contributions
-      note: those after 2021, with the partners and the relevant agencies
+      note: contributions after 2021, with the partners and the relevant agencies
       cite: {document: arrangements, section: section 9}
     - id: executive-decides-pan-cheshire-work
       body: executive
       act: decide
       matter: pan-cheshire-work
-      note: how agreed work goes on locally
+      note: how agreed work is taken forward locally
       cite: {document: arrangements, section: section 4.9}
     - id: executive-oversees-learning
       body: executive
@@ -2047,7 +2091,7 @@ governance:
       body: rapid-review-panel
       act: oversee
       matter: practice-review
-      note: while it lasts
+      note: while the review is in progress
       cite: {document: arrangements, section: section 4.5}
     - id: executive-endorses-review-report
       body: executive
@@ -2066,7 +2110,9 @@ governance:
       body: quality-assurance
       act: oversee
       matter: action-plan
-      note: for a practice review, where it also tests what the plan achieves; for a task and finish group, together with the Practice Improvement Group
+      note: >-
+        for a practice review, where it also tests the plan's impact, and for a task and finish group, jointly with
+        the Practice Improvement Group
       cite: {document: arrangements, section: section 4.3}
     - id: practice-improvement-oversees-action-plan
       body: practice-improvement
@@ -2091,7 +2137,7 @@ governance:
       body: quality-assurance
       act: call
       matter: evidence
-      note: where a trend in the data wants it
+      note: if a trend in the data requires it
       cite: {document: arrangements, section: section 6.1}
     - id: quality-assurance-oversees-section-11
       body: quality-assurance
@@ -2167,7 +2213,7 @@ governance:
       body: exploitation
       act: call
       matter: evidence
-      note: of a single agency
+      note: from a single agency
       cite: {document: arrangements, section: section 4.7}
     - id: partners-co-opt-agency
       body: safeguarding-partners
@@ -2179,25 +2225,25 @@ governance:
       body: practice-improvement
       act: co-opt
       matter: member
-      note: by the theme
+      note: for a particular theme
       cite: {document: arrangements, section: section 4.4}
     - id: police-lead-complex-needs
       body: police
       act: lead
       matter: children-with-complex-needs
-      note: the first priority of the first year
+      note: the first priority for the first year
       cite: {document: arrangements, section: section 3.3}
     - id: authority-leads-think-family
       body: local-authority
       act: lead
       matter: think-family
-      note: the second priority of the first year
+      note: the second priority for the first year
       cite: {document: arrangements, section: section 3.3}
     - id: health-leads-emotional-wellbeing
       body: health
       act: lead
       matter: emotional-wellbeing
-      note: the third priority of the first year
+      note: the third priority for the first year
       cite: {document: arrangements, section: section 3.3}
     - id: executive-holds-to-account
       body: executive
@@ -2209,19 +2255,19 @@ governance:
       body: local-authority
       act: notify
       matter: serious-incident
-      note: the Director of Children's Services submits the notification, even where the others would not
+      note: the Director of Children's Services submits the notification, even if the other partners disagree
       cite: {document: arrangements, section: section 8}
     - id: executive-resolves-disputes
       body: executive
       act: resolve
       matter: dispute
-      note: where two agencies do not settle it, or more are part of it
+      note: if two agencies cannot resolve the dispute, or more agencies are involved
       cite: {document: arrangements, section: section 10}
     - id: partners-decide-disputes
       body: safeguarding-partners
       act: decide
       matter: dispute
-      note: "where necessary; the three partners have primacy"
+      note: "where necessary, as the three partners have the final say"
       cite: {document: arrangements, section: section 10}
     - id: partners-publish-annual-report
       body: safeguarding-partners
@@ -2232,7 +2278,7 @@ governance:
       body: executive
       act: oversee
       matter: strategic-plan
-      note: it owns and drives it
+      note: it owns and drives the plan
       cite: {document: arrangements, section: section 4.2}
     - id: partners-submit-notification-form
       body: [local-authority, health, police, relevant-agencies]
@@ -2271,11 +2317,11 @@ governance:
 
   checklists:
     representative:
-      name: What the representative of a relevant agency is able to do
+      name: Requirements for a relevant agency's representative
       cite: {document: arrangements, section: section 3.4}
       tests:
         - id: speaks-with-authority
-          ask: "Does the person speak with authority for the organisation?"
+          ask: "Can the person speak with authority for the organisation?"
           when: speaks-with-authority
           cite: {document: arrangements, section: section 3.4}
         - id: decides-and-commits
@@ -2294,23 +2340,23 @@ governance:
       stages:
         - id: starting-up
           name: Starting up
-          do: write the brief and agree how the group works
+          do: write the brief and agree how the group will work
           holder: [quality-assurance, practice-improvement]
           leads-to: [oversight]
-          note: for work that the groups cannot take on as they are
+          note: for work that the existing groups cannot take on
           cite:
             - {document: arrangements, section: section 4.8}
             - {document: arrangements, section: section 4.3}
             - {document: arrangements, section: section 4.4}
         - id: oversight
           name: Oversight
-          do: see the work through to its sign-off
+          do: complete the work and get it signed off
           holder: [quality-assurance, practice-improvement]
           leads-to: [closing]
           cite: {document: arrangements, section: section 4.8}
         - id: closing
           name: Closing
-          do: pass the work on, and embed it in practice
+          do: share the work, and embed it in practice
           holder: [quality-assurance, practice-improvement]
           gap: who-signs-off-task-and-finish
           cite: {document: arrangements, section: section 4.8}
@@ -2321,7 +2367,8 @@ governance:
           enters: starting-up
           cite: {document: arrangements, section: section 4.8}
         brief-produced:
-          name: "A brief says what the group is for and by when it is done"
+          name: "A brief sets out the group's purpose and deadline"
+          also: [a-brief-says-what-the-group-is-for-and-by-when-it-is-done]
           requires: [objective, completion]
           in: [starting-up]
           cite: {document: arrangements, section: section 4.8}
@@ -2336,14 +2383,16 @@ governance:
           enters: closing
           cite: {document: arrangements, section: section 4.8}
         work-disseminated:
-          name: The work is passed on
+          name: The work is shared
+          also: [the-work-is-passed-on]
           repeats: true
           expects: [work-signed-off]
           cite: {document: arrangements, section: section 4.8}
         action-plan-agreed:
-          name: An action plan says what follows
+          name: An action plan sets out the next steps
+          also: [an-action-plan-says-what-follows]
           expects: [work-signed-off]
-          note: the Practice Improvement and the Quality Assurance and Scrutiny Groups oversee it
+          note: the Practice Improvement Group oversees the plan jointly with the Quality Assurance and Scrutiny Group
           cite: {document: arrangements, section: section 4.8}
         work-embedded:
           name: The work is embedded in practice
@@ -2352,32 +2401,35 @@ governance:
           closes: completed
           cite: {document: arrangements, section: section 4.8}
     audit:
-      name: An audit by several agencies
+      name: A multi-agency audit
       cite: {document: arrangements, section: section 6.1}
       stages:
         - id: programme
-          name: The audit stands in the programme
+          name: The audit is in the programme
+          also: [the-audit-stands-in-the-programme]
           do: carry out the audit
           holder: practice-improvement
           leads-to: [conducted]
-          note: themes may be added in the year where a trend wants it
+          note: themes may be added during the year if a trend requires it
           cite: {document: arrangements, section: section 6.1}
         - id: conducted
           name: The audit is carried out
-          do: share what it found, and identify the actions
+          do: share the findings, and identify the actions
           holder: practice-improvement
           leads-to: [actions]
           cite: {document: arrangements, section: section 6.1}
         - id: actions
-          name: The actions are followed
-          do: see that every action is completed
+          name: The actions are monitored
+          also: [the-actions-are-followed]
+          do: make sure that every action is completed
           holder: quality-assurance
           gap: no-re-audit
-          note: it oversees the action log
+          note: the group oversees the action log
           cite: {document: arrangements, section: section 6.1}
       acts:
         topic-agreed:
-          name: The topic is agreed for the year's programme or added in the year
+          name: The topic is agreed for the annual programme or added during the year
+          also: [the-topic-is-agreed-for-the-years-programme-or-added-in-the-year]
           requires: [topic]
           enters: programme
           cite: {document: arrangements, section: section 6.1}
@@ -2387,7 +2439,8 @@ governance:
           expects: [topic-agreed]
           cite: {document: arrangements, section: section 6.1}
         case-learning-disseminated:
-          name: The learning from single cases goes to the agencies of the child
+          name: Learning from individual cases is shared with the agencies working with the child
+          also: [the-learning-from-single-cases-goes-to-the-agencies-of-the-child]
           repeats: true
           after: [audit-conducted]
           cite: {document: arrangements, section: section 6.1}
@@ -2485,23 +2538,23 @@ governance:
     safeguarding-adults-board:
       name: the Local Safeguarding Adults Board
       scrutinises: [safeguarding-children-partnership, community-safety-partnership, health-and-wellbeing-board, childrens-trust]
-      note: the two work on Think Family in the first year
+      note: the two work together on Think Family in the first year
       cite: {document: arrangements, section: section 4.9}
     community-safety-partnership:
       name: the Community Safety Partnership
       leads-on: [crime-and-disorder, offending, substance-misuse]
-      note: close work on child exploitation in the first year
+      note: the two work closely on child exploitation in the first year
       cite: {document: arrangements, section: section 4.9}
     childrens-trust:
       name: Cheshire West Children's Trust
       leads-on: [early-intervention-and-prevention, commissioning-for-children]
       named-person: independent-chair
-      note: the independent chair attends it; many of its members are of the partnership
+      note: the independent chair attends the Trust, and many of its members also belong to the partnership
       cite: {document: arrangements, section: section 4.9}
     health-and-wellbeing-board:
       name: the Health and Wellbeing Board
       leads-on: [child-deaths]
-      note: the Child Death Overview Panel reports into it
+      note: the Child Death Overview Panel reports to this board
       cite:
         - {document: arrangements, section: section 5}
         - {document: arrangements, section: section 4.9}
@@ -2509,9 +2562,9 @@ governance:
   scrutiny:
     - id: members
       level: partnership
-      of: one another and the arrangements
+      of: each other and the arrangements
       by: [executive]
-      note: the key role of members
+      note: this is the members' main role
       cite: {document: arrangements, section: section 7}
     - id: independent-chair
       level: partnership
@@ -2521,9 +2574,9 @@ governance:
     - {id: lay-member, level: partnership, of: the arrangements, by: [lay-member], cite: {document: arrangements, section: section 7}}
     - id: governance-of-the-partners
       level: partnership
-      of: each partner's own part
+      of: each partner's own role
       by: [lead-member, lay-members-of-the-governing-body, police]
-      note: with the police through public engagement
+      note: for the police, this is through public engagement
       cite: {document: arrangements, section: section 7}
     - {id: inspection, level: partnership, of: the agencies, by: [inspectorates], cite: {document: arrangements, section: section 7}}
     - {id: pan-cheshire-peer-review, level: regional, of: the partnership, by: [peers], cite: {document: arrangements, section: section 7}}
@@ -2531,7 +2584,7 @@ governance:
       level: regional
       of: the partnership
       by: [peers]
-      note: "the North West's programme of sector-led improvement"
+      note: "through the North West's programme of sector-led improvement"
       cite: {document: arrangements, section: section 7}
     - id: multi-agency-audit
       level: operational
@@ -2541,7 +2594,7 @@ governance:
       cite: {document: arrangements, section: section 7}
     - id: section-11-audit
       level: operational
-      of: the duties of agencies
+      of: agencies' duties
       by: [business-support]
       note: led by the independent business unit
       cite: {document: arrangements, section: section 7}
@@ -2549,7 +2602,7 @@ governance:
   # What is expected of all members: eight.
   expectations:
     active-partner:
-      name: "Is an active and effective partner, through the groups and by passing information on"
+      name: "Is an active and effective partner, by taking part in the groups and passing on information"
       set: members
       of: [partners, relevant-agencies]
       cite: {document: arrangements, section: section 3.4}
@@ -2561,22 +2614,22 @@ governance:
       cite: {document: arrangements, section: section 3.4}
     shares-information: {name: Shares information to keep children safe, set: members, of: [partners, relevant-agencies], cite: {document: arrangements, section: section 3.4}}
     supports-staff-to-take-part:
-      name: Finds staff for the partnership's activities and supports them
+      name: Identifies and supports staff to take part in the partnership's activities
       set: members
       of: [partners, relevant-agencies]
       cite: {document: arrangements, section: section 3.4}
     disseminates-policies:
-      name: Sees to it that policies and procedures are known and followed in the organisation
+      name: Makes sure that its staff know and follow the policies and procedures
       set: members
       of: [partners, relevant-agencies]
       cite: {document: arrangements, section: section 3.4}
     represents-the-partnership:
-      name: Speaks for the partnership within the organisation
+      name: Represents the partnership within its own organisation
       set: members
       of: [partners, relevant-agencies]
       cite: {document: arrangements, section: section 3.4}
     reports-difficulties:
-      name: "Reports difficulties, risks and changes of structure or resources to the Executive"
+      name: "Reports difficulties, risks and changes to its structure or resources to the Executive"
       set: members
       of: [partners, relevant-agencies]
       cite: {document: arrangements, section: section 3.4}
@@ -2595,38 +2648,38 @@ governance:
       set: roles
       cite: {document: arrangements, section: section 3.1}
     leads-stay-accountable:
-      name: Stay accountable for what is done or decided for the agency by those to whom it is delegated
+      name: Remain accountable for any actions and decisions that they delegate
       of: [chief-executive, accountable-officer, chief-constable]
       set: roles
       cite: {document: arrangements, section: section 3.1}
     partners-hold-commissioned-services:
-      name: "Hold services that are commissioned to account, through commissioning and scrutiny"
+      name: "Hold commissioned services to account through commissioning and scrutiny"
       of: [partners]
       set: roles
       cite: {document: arrangements, section: section 3.4}
     partners-engage-widely:
-      name: Engage agencies far beyond those of the table
+      name: Engage a much wider range of agencies than those listed in the table
       of: [partners]
       set: roles
       cite: {document: arrangements, section: section 3.4}
     members-scrutinise:
-      name: "Scrutinise the arrangements, and challenge them where that is due, openly"
+      name: "Scrutinise the arrangements openly, and challenge them where necessary"
       of: [partners, relevant-agencies]
       set: roles
       cite: {document: arrangements, section: section 7}
     agencies-train-their-staff:
-      name: Answer for training within their own agency
+      name: Take responsibility for training in their own agency
       of: [partners, relevant-agencies]
       set: roles
-      note: "the partnership makes sure through the audits under section 11, 157 and 175"
+      note: "the partnership checks this through the section 11, 157 and 175 audits"
       cite: {document: arrangements, section: section 6.2}
     agencies-help-early:
-      name: Offer help and support at the earliest moment
+      name: Offer help and support as early as possible
       of: [partners, relevant-agencies]
       set: roles
       cite: {document: arrangements, section: section 2.2}
     schools-take-part-in-audits:
-      name: "Take part in quality assurance: audits each term, and each year those under section 157 and 175"
+      name: "Take part in quality assurance, including termly audits and the annual section 157 and 175 audits"
       of: [school]
       set: roles
       cite: {document: arrangements, section: section 3.5}
@@ -2642,51 +2695,51 @@ governance:
       cite: {document: arrangements, section: section 3.5}
     early-years-team-advises:
       name: >-
-        Support and advise early years settings, and hold briefings through which the partnership is heard and
-        hears
+        Support and advise early years settings, and run briefings where they can exchange information with the
+        partnership
       of: [early-years-team]
       set: roles
       cite: {document: arrangements, section: section 3.5}
     youth-justice-expertise:
-      name: "Bring what it knows of teenagers and of custody, and open the way to the Youth Justice Board"
+      name: "Provide expertise on teenagers and custody, and a link to the Youth Justice Board"
       of: [youth-offending-team]
       set: roles
-      note: where that is required
+      note: when required
       cite: {document: arrangements, section: section 3.6}
     youth-detention-scrutinised:
-      name: Scrutinise every night that a child is held by the police
+      name: Scrutinise every overnight detention of a child by the police
       of: [youth-detention-meeting]
       set: functions
       cite: {document: arrangements, section: section 3.6}
     access-to-resources-speaks-with-providers:
-      name: "Stand for the safeguarding unit, and open the way to the group of providers"
+      name: "Represent the safeguarding unit, and provide a link to the providers' group"
       of: [access-to-resources-manager]
       set: roles
-      note: where that is needed
+      note: when needed
       cite: {document: arrangements, section: section 3.6}
     children-in-care-group-escalates:
-      name: Bring up issues of children's homes with the annual report
+      name: Raise issues about children's homes alongside the annual report
       of: [children-in-care-sub-group]
       set: functions
       cite: {document: arrangements, section: section 3.6}
     # Every group, and then each.
     groups-hear-voices:
-      name: "See that children, families and professionals influence the work"
+      name: "Make sure that children, families and professionals influence the work"
       of: [executive, quality-assurance, practice-improvement, rapid-review-panel, training-and-development, exploitation]
       set: functions
       cite: {document: arrangements, section: section 4.1}
     groups-decide-without-delay:
-      name: "Act with authority delegated by the Executive, so that nothing waits"
+      name: "Act with delegated authority from the Executive, to avoid delay"
       of: [quality-assurance, practice-improvement, rapid-review-panel, training-and-development, exploitation]
       set: functions
       cite: {document: arrangements, section: section 4.1}
     groups-work-plan:
-      name: "Have a work plan by the strategic priorities, and report progress to the Executive"
+      name: "Have a work plan based on the strategic priorities, and report progress to the Executive"
       of: [quality-assurance, practice-improvement, rapid-review-panel, training-and-development, exploitation]
       set: functions
       cite: {document: arrangements, section: section 4.1}
     groups-offer-resources:
-      name: Give those who work with children resources and events
+      name: Provide resources and events for people who work with children
       of: [partnership]
       set: functions
       cite: {document: arrangements, section: section 3.8}
@@ -2696,12 +2749,12 @@ governance:
       set: functions
       cite: {document: arrangements, section: section 4.2}
     executive-measures-progress:
-      name: "Measure progress on the priorities, with evidence of what it does for children"
+      name: "Measure progress on the priorities, with evidence of the impact on children"
       of: [executive]
       set: functions
       cite: {document: arrangements, section: section 4.2}
     executive-mitigates-risks:
-      name: "Mitigate the risks on the register, with disputes that were taken up"
+      name: "Mitigate the risks on the register, including escalated disputes"
       of: [executive]
       set: functions
       cite: {document: arrangements, section: section 4.2}
@@ -2711,17 +2764,17 @@ governance:
       set: functions
       cite: {document: arrangements, section: section 4.2}
     quality-assurance-strengths:
-      name: "Find strengths and what is to be improved in what agencies do, and test for evidence of better outcomes"
+      name: "Identify agencies' strengths and areas for improvement, and look for evidence of better outcomes"
       of: [quality-assurance]
       set: functions
       cite: {document: arrangements, section: section 4.3}
     quality-assurance-uses-data:
-      name: "Let the data of each quarter decide on audits and case reviews, with the Practice Improvement Group"
+      name: "Use quarterly data to choose audits and case reviews, with the Practice Improvement Group"
       of: [quality-assurance]
       set: functions
       cite: {document: arrangements, section: section 4.3}
     quality-assurance-receives-assurance:
-      name: Take in reports that support a review of an area of practice
+      name: Receive reports that support a review of an area of practice
       of: [quality-assurance]
       set: functions
       cite: {document: arrangements, section: section 4.3}
@@ -2736,22 +2789,22 @@ governance:
       set: functions
       cite: {document: arrangements, section: section 4.3}
     quality-assurance-reports-risks:
-      name: Report by exception any risk that the data show
+      name: Report by exception any risk that the data reveals
       of: [quality-assurance]
       set: functions
       cite: {document: arrangements, section: section 6.1}
     practice-improvement-captures:
-      name: "Add to the framework what reviews, audits and talks between agencies taught"
+      name: "Add the learning from reviews, audits and multi-agency discussions to the framework"
       of: [practice-improvement]
       set: functions
       cite: {document: arrangements, section: section 4.4}
     practice-improvement-tests-policies:
-      name: "Test whether policies are known, and part of practice"
+      name: "Test whether staff know the policies and use them in practice"
       of: [practice-improvement]
       set: functions
       cite: {document: arrangements, section: section 4.4}
     practice-improvement-engages:
-      name: "Work with front-line staff, children and families to test what is achieved"
+      name: "Work with front-line staff, children and families to test impact"
       of: [practice-improvement]
       set: functions
       cite: {document: arrangements, section: section 4.4}
@@ -2761,33 +2814,33 @@ governance:
       set: functions
       cite: {document: arrangements, section: section 4.4}
     safeguarding-leads-contribute:
-      name: "Bring their own and their agency's view to the topic, and help to analyse"
+      name: "Give their own and their agency's views on the topic, and help with the analysis"
       of: [designated-safeguarding-leads]
       set: roles
       cite: {document: arrangements, section: section 4.4}
     practice-improvement-core-recommends:
-      name: "Make recommendations, and the action plans for them"
+      name: "Make recommendations, with action plans"
       of: [practice-improvement]
       set: functions
-      note: its core membership
+      note: this applies to its core members
       cite: {document: arrangements, section: section 4.4}
     panel-gathers-facts:
-      name: "Gather the facts, as far as they can be had"
+      name: "Gather the available facts"
       of: [rapid-review-panel]
       set: functions
       cite: {document: arrangements, section: section 4.5}
     panel-makes-safe:
-      name: "Settle what makes a child safe at once, and share what is learnt"
+      name: "Agree immediate action to keep a child safe, and share the learning"
       of: [rapid-review-panel]
       set: functions
       cite: {document: arrangements, section: section 4.5}
     panel-considers-improvement:
-      name: Consider what could be improved
+      name: Consider possible improvements
       of: [rapid-review-panel]
       set: functions
       cite: {document: arrangements, section: section 4.5}
     hub-needs-analysis:
-      name: Carry out and analyse the analysis of training needs
+      name: Carry out the training needs analysis, and study the results
       of: [training-and-development]
       set: functions
       cite:
@@ -2799,52 +2852,52 @@ governance:
       set: functions
       cite: {document: arrangements, section: section 4.6}
     hub-holds-to-account:
-      name: Hold agencies to account for coming to training
+      name: Hold agencies to account for whether their staff attend training
       of: [training-and-development]
       set: functions
       cite: {document: arrangements, section: section 4.6}
     hub-supports-the-pool:
-      name: Support those who train for several agencies
+      name: Support multi-agency trainers
       of: [training-and-development]
       set: functions
       cite: {document: arrangements, section: section 4.6}
     hub-evaluates:
-      name: "Hold training, and evaluate what it does in front-line practice"
+      name: "Run training, and evaluate its impact on front-line practice"
       of: [training-and-development]
       set: functions
       cite: {document: arrangements, section: section 4.6}
     hub-basic-awareness:
-      name: "Offer training in basic awareness, to early years settings too"
+      name: "Offer basic awareness training, including to early years settings"
       of: [training-and-development]
       set: functions
       cite: {document: arrangements, section: section 3.5}
     exploitation-identification:
-      name: "See that children at risk of exploitation are found, assessed and protected swiftly"
+      name: "Make sure that children at risk of exploitation are identified, assessed and protected quickly"
       of: [exploitation]
       set: functions
       cite: {document: arrangements, section: section 4.7}
     exploitation-tests-compliance:
-      name: "Test whether protocols and strategies are kept to, by audit or by calling for evidence of one agency"
+      name: "Test compliance with protocols and strategies, through audits or by asking an agency for evidence"
       of: [exploitation]
       set: functions
       cite: {document: arrangements, section: section 4.7}
     exploitation-data:
-      name: Collate and analyse data on what goes with exploitation
+      name: Collate and analyse data on factors linked to exploitation
       of: [exploitation]
       set: functions
       cite: {document: arrangements, section: section 4.7}
     exploitation-profile:
-      name: "Make a profile of exploitation in the area, for the partnerships' strategy"
+      name: "Produce a local profile of exploitation to inform the partnerships' strategy"
       of: [exploitation]
       set: functions
       cite: {document: arrangements, section: section 4.7}
     exploitation-challenges-operations:
-      name: "Challenge the operational group, and take issues up for it"
+      name: "Challenge the operational group, and escalate issues on its behalf"
       of: [exploitation]
       set: functions
       cite: {document: arrangements, section: section 4.7}
     exploitation-assures-support:
-      name: "Make sure that victims are supported, and perpetrators disrupted and prosecuted"
+      name: "Make sure that victims are supported, and that perpetrators are disrupted and prosecuted"
       of: [exploitation]
       set: functions
       cite: {document: arrangements, section: section 4.7}
@@ -2856,7 +2909,7 @@ governance:
       set: functions
       cite: {document: arrangements, section: section 4.7}
     child-death-panel-escalates:
-      name: Take up concerns about safeguarding to the partnership
+      name: Escalate safeguarding concerns to the partnership
       of: [cdop]
       set: functions
       cite: {document: arrangements, section: section 5}
@@ -2867,7 +2920,7 @@ governance:
       set: roles
       cite: {document: arrangements, section: section 6.1}
     business-manager-triggers:
-      name: "Take in the notification forms, and bring about the teleconference and the Rapid Review Panel"
+      name: "Receive the notification forms, and arrange the teleconference and the Rapid Review Panel"
       of: [business-manager]
       set: roles
       cite: {document: arrangements, section: section 8}
@@ -2877,19 +2930,19 @@ governance:
       set: roles
       cite: {document: arrangements, section: section 6.2}
     training-officer-commissioned:
-      name: Give training to one agency where that is commissioned
+      name: Deliver single-agency training when it is commissioned
       of: [training-and-development-officer]
       set: roles
-      note: all other training is for several agencies
+      note: all other training is multi-agency
       cite: {document: arrangements, section: section 6.2}
     independent-chair-scrutinises:
-      name: "Scrutinise from outside, and keep reviews of practice transparent"
+      name: "Provide independent scrutiny, and keep practice reviews transparent"
       of: [independent-chair]
       set: roles
       note: for twelve months after the transition
       cite: {document: arrangements, section: section 7}
     independent-chair-attends-the-trust:
-      name: Come to the meetings of the Children's Trust
+      name: Attend meetings of the Children's Trust
       of: [independent-chair]
       set: roles
       cite: {document: arrangements, section: section 4.9}
@@ -2899,28 +2952,28 @@ governance:
       set: roles
       cite: {document: arrangements, section: section 7}
     lead-member-examines:
-      name: "Let communities examine and challenge the work, through the partners' own governance"
+      name: "Enable communities to examine and challenge the work, through the partners' own governance"
       of: [lead-member, lay-members-of-the-governing-body]
       set: roles
       cite: {document: arrangements, section: section 7}
     # Boards beside the partnership.
     adults-board-scrutinises:
-      name: "Scrutinise and challenge the others, as the partnership does"
+      name: "Scrutinise and challenge the other boards, as the partnership does"
       of: [safeguarding-adults-board, partnership]
       set: roles
       cite: {document: arrangements, section: section 4.9}
     community-safety-understands:
-      name: "Understand crime and disorder, offending and substance misuse, and plan against them"
+      name: "Understand crime and disorder, offending and substance misuse, and plan how to tackle them"
       of: [community-safety-partnership]
       set: roles
       cite: {document: arrangements, section: section 4.9}
     childrens-trust-provides:
-      name: "See that there is early intervention and prevention, and that services meet children's needs"
+      name: "Make sure that early intervention and prevention are available, and that services meet children's needs"
       of: [childrens-trust]
       set: roles
       cite: {document: arrangements, section: section 4.9}
     agencies-promote-whistleblowing:
-      name: Promote that each agency has a whistleblowing policy that works
+      name: Encourage every agency to have an effective whistleblowing policy
       of: [partnership]
       set: roles
       cite: {document: arrangements, section: section 10}
@@ -2941,13 +2994,14 @@ governance:
         - impact-of-training
       recipients: [public, local-authority, health, police, partnership]
       clocks: [annual-report]
-      note: on the partnership's site, and formally through each statutory partner's own governance
+      note: >-
+        published on the partnership's website, and reported formally through each statutory partner's own governance
       cite:
         - {document: arrangements, section: section 12}
         - {document: arrangements, section: section 4.2}
         - {document: arrangements, section: section 6.2}
     quality-assurance-update:
-      name: Update of the Quality Assurance and Scrutiny Group
+      name: Update from the Quality Assurance and Scrutiny Group
       by: quality-assurance
       contents: [work-plan, exceptions]
       recipients: [executive]
@@ -2956,7 +3010,7 @@ governance:
         - {document: arrangements, section: section 4.3}
         - {document: arrangements, section: section 4.1}
     practice-improvement-update:
-      name: Update of the Practice Improvement Group
+      name: Update from the Practice Improvement Group
       by: practice-improvement
       contents: [work-plan]
       recipients: [executive]
@@ -2965,14 +3019,14 @@ governance:
         - {document: arrangements, section: section 4.4}
         - {document: arrangements, section: section 4.1}
     exploitation-update:
-      name: Update of the Child Exploitation Working Group
+      name: Update from the Child Exploitation Working Group
       by: exploitation
       contents: [work-plan]
       recipients: [executive]
       clocks: [exploitation-update]
       cite: {document: arrangements, section: section 4.1}
     training-hub-update:
-      name: Update of the Training and Development Hub
+      name: Update from the Training and Development Hub
       by: training-and-development
       contents: [work-plan]
       recipients: [executive]
@@ -2988,7 +3042,7 @@ governance:
       name: Reports of the Child Death Overview Panel into the Health and Wellbeing Board
       by: cdop
       recipients: [health-and-wellbeing-board]
-      note: how often is not said
+      note: the document does not say how often
       cite: {document: arrangements, section: section 5}
     children-in-care-report:
       name: Report of the Children in Care Sub-Group
@@ -2997,7 +3051,7 @@ governance:
       clocks: [children-in-care-report]
       cite: {document: arrangements, section: section 3.6}
     youth-detention-report:
-      name: Report of overnight detentions of children
+      name: Report on overnight detentions of children
       by: youth-detention-meeting
       recipients: [quality-assurance]
       clocks: [youth-detention-report]
@@ -3018,33 +3072,33 @@ governance:
       name: Report of the hub to the partnerships that contribute
       by: training-and-development
       recipients: [partnership, community-safety-partnership]
-      note: how often is not said
+      note: the document does not say how often
       cite: {document: arrangements, section: section 4.6}
     pan-cheshire-report:
       name: What was agreed across Cheshire
       by: pan-cheshire-groups
       recipients: [executive]
-      note: how often is not said
+      note: the document does not say how often
       cite: {document: arrangements, section: section 4.9}
 
   sources-of-assurance:
     data-sets:
-      name: "Data sets of several agencies, in full, as key indicators and on exploitation"
+      name: "Multi-agency data sets: the full set, key indicators and exploitation data"
       cite: {document: arrangements, section: section 6.1}
     inspection-reports: {name: "Inspection reports, national and local", cite: {document: arrangements, section: section 6.1}}
     practice-reviews: {name: "Practice reviews, local and national", cite: {document: arrangements, section: section 6.1}}
     research: {name: Research, cite: {document: arrangements, section: section 6.1}}
-    termly-audits: {name: "Termly audits in focus groups, by several agencies", cite: {document: arrangements, section: section 6.1}}
+    termly-audits: {name: "Termly multi-agency audits in focus groups", cite: {document: arrangements, section: section 6.1}}
     deep-dives: {name: Deep-dive audits, cite: {document: arrangements, section: section 6.1}}
-    single-agency-audits: {name: Audits by single agencies, cite: {document: arrangements, section: section 6.1}}
+    single-agency-audits: {name: Single-agency audits, cite: {document: arrangements, section: section 6.1}}
     section-audits: {name: Audits under sections 11 and 157/175, cite: {document: arrangements, section: section 6.1}}
     peer-reviews: {name: Peer reviews, cite: {document: arrangements, section: section 6.1}}
     case-reviews: {name: Case reviews, cite: {document: arrangements, section: section 6.1}}
-    front-line-visits: {name: Visits to the front line, cite: {document: arrangements, section: section 6.1}}
+    front-line-visits: {name: Visits to front-line services, cite: {document: arrangements, section: section 6.1}}
 
   submissions:
     data:
-      name: Data of each agency
+      name: Each agency's data
       # The partners, and the agencies that take part in quality assurance.
       by:
         - partners
@@ -3061,28 +3115,28 @@ governance:
       clocks: [data-submission]
       brought-by: health
       brought-for: [mid-cheshire-hospitals, countess-of-chester-hospital]
-      note: to the Quality Assurance group; the hospitals' through the clinical commissioning groups
+      note: sent to the Quality Assurance group. Hospitals send their data through the clinical commissioning groups
       cite:
         - {document: arrangements, section: section 4.3}
         - {document: arrangements, section: section 6.1}
         - {document: arrangements, section: section 3.4}
         - {document: arrangements, section: section 2.1}
     dataset:
-      name: The data set of all agencies
+      name: The multi-agency data set
       by: [quality-assurance-officer]
       per: quarter
       clocks: [dataset-report]
-      note: to the Quality Assurance group
+      note: sent to the Quality Assurance group
       cite: {document: arrangements, section: section 6.1}
     assurance-report:
       name: "Assurance report, or more information"
       by: [partners, relevant-agencies]
-      note: to the Quality Assurance group; on request
+      note: sent to the Quality Assurance group on request
       cite: {document: arrangements, section: section 4.3}
     evidence:
-      name: Evidence that was called for
+      name: Requested evidence
       by: [partners, relevant-agencies]
-      note: to the Quality Assurance group; on a call for evidence
+      note: sent to the Quality Assurance group after a call for evidence
       cite: {document: arrangements, section: section 6.1}
 
   audits:
@@ -3091,13 +3145,13 @@ governance:
       by: practice-improvement
       topics: [child-exploitation, children-in-care-placed-out-of-area, bruising-in-non-mobile-babies, sexual-abuse, random-twenty]
       clocks: [multi-agency-audit, audit-programme]
-      note: further themes are audited in the year where a trend wants it
+      note: further themes are audited during the year if a trend requires it
       cite: {document: arrangements, section: section 6.1}
     section-11:
       name: Audits of agencies under section 11
       by: quality-assurance
       gap: section-11-cycle
-      note: the business unit leads them
+      note: the business unit leads these audits
       cite:
         - {document: arrangements, section: section 4.3}
         - {document: arrangements, section: section 7}
@@ -3111,32 +3165,34 @@ governance:
 
   information:
     controller:
-      name: Who controls the data
+      name: Data controller
       who: [local-authority]
-      note: on behalf of the partnership; it hosts the business unit
+      note: the local authority acts on behalf of the partnership and hosts the business unit
       cite: {document: arrangements, section: section 11}
     answers-requests:
-      name: Who answers a request for information
+      name: Responsibility for answering information requests
       who: [local-authority, health, police]
       each: true
-      note: "each by itself, and looks at exemptions itself"
+      note: "each partner answers separately and considers exemptions for itself"
       cite: {document: arrangements, section: section 11}
     sharing-agreement:
-      name: "Agreement on sharing data, with the way in which freedom-of-information requests are dealt with"
+      name: "Data sharing agreement, including how freedom of information requests are handled"
       who: [business-support]
       items: [data-sharing-agreement, information-sharing-agreement]
-      note: it will be in place
+      note: the document says that this will be put in place
       cite: {document: arrangements, section: section 11}
     hand-over:
-      name: What the board handed over
+      name: Records handed over by the board
       who: [business-support]
       items: [serious-case-review, open-actions-of-work-plans]
-      note: with an audit trail, so that unfinished business can be finished; the rest is kept under the council's rules on retention
+      note: >-
+        records are handed over with an audit trail, so that outstanding work can be completed. Other records are kept
+        under the council's retention rules
       cite: {document: arrangements, section: section 11}
 
   sunset:
     - id: first-year-meetings
-      what: the Executive and the two groups meet as often as is agreed for the first year
+      what: the Executive and the two groups meet at the frequency agreed for the first year
       by: 2020-06-28
       clocks: [executive-meeting, quality-assurance-meeting, practice-improvement-meeting]
       gap: meetings-after-the-first-year
@@ -3145,18 +3201,18 @@ governance:
         - {document: arrangements, section: section 4.3}
         - {document: arrangements, section: section 4.4}
     - id: independent-chair-stays
-      what: "the independent chair stays, and chairs the Executive and rapid reviews"
+      what: "the independent chair stays in post, and chairs the Executive and rapid reviews"
       by: scrutiny-arrangement-review
       cite:
         - {document: arrangements, section: section 7}
         - {document: arrangements, section: section 4.2}
         - {document: arrangements, section: section 4.5}
     - id: child-death-arrangements
-      what: the Pan-Cheshire arrangements for reviewing child deaths go on until they are reviewed
+      what: the Pan-Cheshire child death review arrangements continue until they are reviewed
       by: 2020-01-31
       cite: {document: arrangements, section: section 5}
     - id: contributions-held-level
-      what: contributions stay as they were for two years
+      what: contributions stay at the same level for two years
       by: 2021-03-31
       clocks: [contributions-held-level]
       gap: end-of-the-standstill
@@ -3168,45 +3224,45 @@ governance:
     - id: training-plan
       what: the training plan that the board handed over
       by: 2020-03-31
-      note: "printed as 2019-2020; the end of the financial year is assumed"
+      note: "the document says 2019-2020, which is assumed to mean the end of the financial year"
       verified: false
-      because: the plan's last day is not given
+      because: the plan's end date is not given
       cite: {document: arrangements, section: section 6.2}
 
 whistleblowing:
   says: >-
-    The whistleblowing policy of the member of staff's own agency is another way to raise a concern, and an
-    important one; the partnership promotes that each agency has one that works.
+    Staff can also raise a concern through their own agency's whistleblowing policy. This is an important route, and
+    the partnership encourages every agency to have an effective policy.
   cite: {document: arrangements, section: section 10}
 
 funding:
   pool:
-    says: The partnership's activity and staff are paid for from a pooled budget, as the board's were.
+    says: A pooled budget pays for the partnership's activities and staff, as it did for the board's.
     clock: contribution
     cite: {document: arrangements, section: section 9}
   shares:
-    says: The pooled budget is £218,866 in 2019-20; what each member gives of it is not printed.
+    says: The pooled budget is £218,866 in 2019-20. The document does not give each member's contribution.
     years:
       2019-20: {pence: 21886600}
     cite: {document: arrangements, section: section 9}
   headings:
     contributions: {name: Contributions, kind: income, cite: {document: arrangements, section: section 9}}
     activity-and-staffing: {name: Activity and staffing, kind: expenditure, cite: {document: arrangements, section: section 9}}
-    from-the-reserve: {name: Drawn from the reserve, kind: income, note: a heading of the project's own, cite: {document: arrangements, section: section 9}}
+    from-the-reserve: {name: Drawn from the reserve, kind: income, note: this heading was added by libsafeguard, cite: {document: arrangements, section: section 9}}
   contributors:
-    members: {name: the members of the former board together, any-agency: true, heading: contributions, note: the document gives their total only, cite: {document: arrangements, section: section 9}}
+    members: {name: the members of the former board together, any-agency: true, heading: contributions, note: the document gives only their total, cite: {document: arrangements, section: section 9}}
     local-authority: {name: the local authority, heading: contributions, cite: {document: arrangements, section: section 9}}
     health: {name: the clinical commissioning groups, heading: contributions, cite: {document: arrangements, section: section 9}}
     police: {name: Cheshire Police, heading: contributions, cite: {document: arrangements, section: section 9}}
   reserves:
     passed-on-by-the-board:
       name: the reserve passed on by the former board
-      purpose: made up of what the board earned; the document names no purpose
+      purpose: built up from the board's earnings. The document does not say what it is for
       heading: from-the-reserve
       gap: reserve-draw-down
       cite: {document: arrangements, section: section 9}
   standstill:
-    says: Members keep up their contributions for two years after the transition.
+    says: Members maintain their contributions for two years after the transition.
     years: 2
     clocks: [contributions-renewal, contributions-held-level]
     gap: standstill-end
@@ -3215,18 +3271,18 @@ funding:
       - {id: from-publication, day: 2021-06-28, cite: {document: arrangements, section: section 9}}
     renewal:
       by: 2019-12-31
-      says: Contributions after 2021 go on the agenda of the Executive Group
+      says: The Executive Group will discuss contributions after 2021
       cite: {document: arrangements, section: section 9}
     cite: {document: arrangements, section: section 9}
   year-end:
-    says: What becomes of what is left, or lacking, at the end of a year is not said here.
+    says: The document does not say what happens to an underspend or overspend at the end of the year.
     gap: overspend
     cite: {document: arrangements, section: section 9}
 
 gaps:
   - id: overspend
     where: funding/year-end
-    says: what becomes of a year that ends over its income, and who makes it up, is not said
+    says: the document does not say what happens to an overspend at the end of the year, or who covers it
     could-be: [carried-forward, made-up-by-contributors, borne-by-one]
     means:
       carried-forward: {overspend: carried-forward}
@@ -3235,26 +3291,32 @@ gaps:
     cite: {document: arrangements, section: section 9}
   - id: reserve-draw-down
     where: funding/reserves/passed-on-by-the-board
-    says: for what, and by whose decision, the reserve that the board passed on may be drawn on is not said
+    says: the document does not say what the reserve inherited from the board may be used for, or who decides
     could-be: [as-the-executive-decides, as-the-partners-agree]
     means:
-      as-the-executive-decides: {draw-down: when the Executive Group decides on it}
-      as-the-partners-agree: {draw-down: when the safeguarding partners agree on it}
+      as-the-executive-decides: {draw-down: when the Executive Group decides}
+      as-the-partners-agree: {draw-down: when the safeguarding partners agree}
     cite: {document: arrangements, section: section 9}
   - id: levels-of-need-not-held
     where: thresholds
-    says: the levels of need and what leads to them are a picture and a linked document, which are not held
+    says: >-
+      the levels of need and their criteria are in an image and a linked document, which are not included in
+      libsafeguard
     could-be: [continuum-of-need]
     means:
       continuum-of-need: needs-rules
     cite: {document: arrangements, section: section 2.2}
   - id: number-of-schools
     where: figures/schools
-    says: 163 schools are printed; the primary, secondary and special schools printed beside it add up to 162
+    says: >-
+      the document gives a total of 163 schools, but its figures for primary, secondary and special schools add up to
+      162
     cite: {document: arrangements, section: section 2.1}
   - id: standstill-end
     where: funding/standstill
-    says: whether the two years end with the financial year, on 31 March 2021, or two years after publication, in June 2021
+    says: >-
+      it is not clear whether the two years end with the financial year, on 31 March 2021, or two years after
+      publication, in June 2021
     could-be: [financial-years, from-publication]
     means:
       financial-years: [{where: funding/standstill/ends/from-publication, then: falls-away}]
@@ -3264,8 +3326,8 @@ gaps:
     where: governance/votes/notify-serious-incident
     when: {"no": local-authority, "yes": {any: [health, police]}}
     says: >-
-      whether the incident is notified when the Director of Children's Services is against it and exactly
-      one of the other two partners is for it is not said
+      the document does not say whether to notify the incident if the Director of Children's Services is against and
+      only one of the other two partners is in favour
     could-be: [not-carried, carried]
     means:
       not-carried:
@@ -3284,14 +3346,16 @@ gaps:
                 - [{"no": {all: [local-authority, police]}}, {"yes": health}]
                 - [{"no": {all: [local-authority, health]}}, {"yes": police}]
             then: carried
-    note: one reading is that it is not carried, because section 8 notifies where it is agreed
+    note: >-
+      one interpretation is that the vote is not carried, because section 8 provides for notification when it is
+      agreed
     cite: {document: arrangements, section: section 8}
   - id: abstention-or-absence
     where: governance/votes/notify-serious-incident
     when: {any: [{abstained: {any: [local-authority, health, police]}}, {absent: {any: [local-authority, health, police]}}]}
     says: >-
-      how a partner counts who abstains, or who is absent from the teleconference, is not said; it is open
-      where the answer hangs on that partner
+      the document does not say how to count a partner who abstains or misses the teleconference, so the result is
+      undecided if it depends on that partner
     could-be: [not-carried, carried]
     means:
       not-carried:
@@ -3304,13 +3368,15 @@ gaps:
           - id: abstention-or-absence
             when: {any: [{abstained: {any: [local-authority, health, police]}}, {absent: {any: [local-authority, health, police]}}]}
             then: carried
-    note: one reading is that it is not carried, because section 8 notifies where it is agreed
+    note: >-
+      one interpretation is that the vote is not carried, because section 8 provides for notification when it is
+      agreed
     cite: {document: arrangements, section: section 8}
   - id: who-has-a-say-in-notifying
     where: governance/votes/notify-serious-incident/voters
     says: >-
-      the teleconference is between the safeguarding partners; whether the view of another agency that takes part
-      counts towards the majority is not said
+      the teleconference is between the safeguarding partners, and the document does not say whether the view of
+      another agency that takes part counts towards the majority
     could-be: [the-three-partners, all-who-take-part]
     means:
       the-three-partners: stands
@@ -3319,8 +3385,8 @@ gaps:
   - id: rapid-review-start
     where: timescales/rapid-review
     says: >-
-      from which event the rapid review is timed is not said, only that it keeps the statutory timescales;
-      the national timescale applies
+      the document says that the rapid review follows the statutory timescales, but not when they start, so the
+      national timescale applies
     could-be: [national-timescale]
     means:
       national-timescale: stands
@@ -3328,43 +3394,45 @@ gaps:
   - id: no-police-officer-named
     where: escalation/ladders/between-partners/chief-officers
     says: >-
-      the last stage is the Chief Executive and the Accountable Officers of the safeguarding partners'
-      organisations; which officer of the police takes part is not said
+      the last stage involves the Chief Executive and the Accountable Officers of the safeguarding partners, but the
+      document does not say which police officer takes part
     could-be: [chief-constable, nobody]
     means:
       chief-constable: {holder: [{id: chief-constable}]}
-    note: section 3.1 has the Chief Constable among the lead representatives
+    note: section 3.1 lists the Chief Constable as a lead representative
     cite:
       - {document: arrangements, section: section 10}
       - {document: arrangements, section: section 3.1}
   - id: officers-of-the-ccg
     where: escalation/ladders/between-partners/chief-officers
     says: >-
-      who takes the place of the Accountable Officer of the clinical commissioning groups after 30 June 2022,
-      when an integrated care board succeeded them, is not said
+      the arrangements do not say who replaces the clinical commissioning groups' Accountable Officer after 30 June
+      2022, when an integrated care board took over
     could-be: [officers-of-the-integrated-care-board]
     means:
       officers-of-the-integrated-care-board: {id: officers-of-the-integrated-care-board}
     cite: {document: arrangements, section: section 10}
   - id: endorsement-and-publication
     where: reviews/procedure/publication
-    says: whether the Executive endorses the final report before it is published is not said
+    says: the document does not say whether the Executive endorses the final report before it is published
     could-be: [before-publication, at-any-time]
     cite: {document: arrangements, section: section 8}
   - id: bi-annual
     where: timescales/training-themes-update
-    says: whether "bi-annual" means twice a year or every two years is not said
+    says: the document does not say whether "bi-annual" means twice a year or every two years
     could-be: [twice-a-year, every-two-years]
     cite: {document: arrangements, section: section 6.2}
   - id: bi-monthly
     where: timescales/partnership-update
-    says: whether "bi-monthly" means every two months or twice a month is not said
+    says: the document does not say whether "bi-monthly" means every two months or twice a month
     could-be: [every-two-months, twice-a-month]
-    note: how the arrangements are built suggests every two months
+    note: the structure of the arrangements suggests every two months
     cite: {document: arrangements, section: section 3.8}
   - id: bi-monthly-meetings
     where: timescales/executive-meeting
-    says: whether the Executive and the two groups meet every two months or twice a month ("bi-monthly") is not said
+    says: >-
+      the document does not say whether the Executive and the two groups meet every two months or twice a month
+      ("bi-monthly")
     could-be: [every-two-months, twice-a-month]
     means:
       every-two-months: stands
@@ -3372,7 +3440,7 @@ gaps:
         - {where: timescales/executive-meeting, then: stands}
         - {where: timescales/quality-assurance-meeting, then: stands}
         - {where: timescales/practice-improvement-meeting, then: stands}
-    note: each met once in the three months of the trial
+    note: each met once in the three-month trial
     cite:
       - {document: arrangements, section: section 4.2}
       - {document: arrangements, section: section 4.3}
@@ -3380,19 +3448,21 @@ gaps:
       - {document: arrangements, section: section 4.1}
   - id: quorum
     where: governance/bodies
-    says: how many, or who, must be there for a group to decide is not said; the groups have terms of reference, which are not held
+    says: >-
+      the document does not say how many members, or which, must attend for a group to be quorate. The groups' terms
+      of reference are not included in libsafeguard
     could-be: [terms-of-reference]
     means:
       terms-of-reference: needs-rules
     cite: {document: arrangements, section: section 4.1}
   - id: partnership-is-no-meeting
     where: governance/bodies/partnership
-    says: the partnership is not a meeting in itself; where all of it comes together is not said
+    says: the partnership is not itself a meeting, and the document does not say where all of its members meet
     could-be: [wider-events]
     cite: {document: arrangements, section: section 4.1}
   - id: chair-after-the-first-year
     where: governance/bodies/executive
-    says: who chairs the Executive and the Rapid Review Panel after the first year is not said
+    says: the document does not say who chairs the Executive and the Rapid Review Panel after the first year
     could-be: [independent-chair, a-safeguarding-partner]
     cite:
       - {document: arrangements, section: section 4.2}
@@ -3400,7 +3470,9 @@ gaps:
       - {document: arrangements, section: section 7}
   - id: chairs-of-the-groups
     where: governance/bodies
-    says: who chairs the Quality Assurance and Scrutiny, the Practice Improvement and the Child Exploitation Working Groups is not said
+    says: >-
+      the document does not say who chairs the Quality Assurance and Scrutiny Group, the Practice Improvement Group or
+      the Child Exploitation Working Group
     could-be: [terms-of-reference]
     means:
       terms-of-reference: needs-rules
@@ -3410,7 +3482,7 @@ gaps:
       - {document: arrangements, section: section 4.7}
   - id: meetings-of-the-hub
     where: governance/bodies/training-and-development
-    says: how often the hub meets is not said, only that a quarterly report goes to each of its meetings
+    says: the document does not say how often the hub meets, only that each meeting receives a quarterly report
     could-be: [quarterly, terms-of-reference]
     means:
       terms-of-reference: needs-rules
@@ -3419,7 +3491,7 @@ gaps:
       - {document: arrangements, section: section 6.2}
   - id: meetings-after-the-first-year
     where: governance/sunset/first-year-meetings
-    says: how often the Executive and the two groups meet after the first year is not said
+    says: the document does not say how often the Executive and the two groups meet after the first year
     could-be: [as-in-the-first-year, terms-of-reference]
     means:
       terms-of-reference: needs-rules
@@ -3429,7 +3501,7 @@ gaps:
       - {document: arrangements, section: section 4.4}
   - id: one-person-two-seats
     where: governance/one-person-two-seats
-    says: how somebody counts who sits for two partners is not said
+    says: the document does not say how to count a person who represents two partners
     could-be: [once, twice]
     means:
       once: {counts: once}
@@ -3438,8 +3510,8 @@ gaps:
   - id: nhs-providers-on-the-executive
     where: governance/seats/directors-of-nursing
     says: >-
-      directors of nursing of NHS providers are core members of the Executive; which, and how many, is not
-      said, and the table of agencies gives no trust a seat there
+      directors of nursing from NHS providers are core members of the Executive, but the document does not say which
+      or how many. The table of agencies does not list any NHS trust as a member
     could-be: [every-trust, some-trusts]
     cite:
       - {document: arrangements, section: section 4.2}
@@ -3447,8 +3519,8 @@ gaps:
   - id: education-improvement-board-seat
     where: governance/seats/schools-representatives
     says: >-
-      the table has three representatives of schools; the text has head teachers of three associations and of
-      the Education Improvement Board
+      the table lists three school representatives, but the text lists head teachers from three associations and the
+      Education Improvement Board
     could-be: [three, four]
     means:
       three: {count: 3}
@@ -3458,7 +3530,9 @@ gaps:
       - {document: arrangements, section: section 3.5}
   - id: youth-justice-in-practice-improvement
     where: governance/agencies/youth-offending-team
-    says: the text has the Youth Justice Service in the Practice Improvement Group, the table of agencies has not
+    says: >-
+      the text lists the Youth Justice Service as a member of the Practice Improvement Group, but the table of
+      agencies does not
     could-be: [member, not-a-member]
     means:
       member:
@@ -3471,8 +3545,8 @@ gaps:
   - id: standing-of-the-lead-member
     where: governance/seats/lead-member
     says: >-
-      the Lead Member and the lay members of the governing body are invited; whether they take part in a
-      decision is not said
+      the Lead Member and the lay members of the governing body are invited, but the document does not say whether
+      they take part in decisions
     could-be: [observer, adviser]
     means:
       observer: {class: observer}
@@ -3482,21 +3556,21 @@ gaps:
       - {document: arrangements, section: section 7}
   - id: seat-of-the-lay-member
     where: governance/seats/lay-member
-    says: on which body the Lay Member sits is not said
+    says: the document does not say which group the Lay Member belongs to
     could-be: [executive, no-fixed-body]
     means:
       executive: {body: executive}
     cite: {document: arrangements, section: section 7}
   - id: section-11-cycle
     where: governance/audits
-    says: how often the section 11 audit is held is not said; that of schools is held every year
+    says: the document does not say how often the section 11 audit takes place, although the schools audit is annual
     could-be: [every-year, every-two-years]
     cite:
       - {document: arrangements, section: section 4.3}
       - {document: arrangements, section: section 3.5}
   - id: regular-updates
     where: timescales/quality-assurance-update
-    says: how often the groups bring the Executive up to date is not said
+    says: the document does not say how often the groups update the Executive
     could-be: [every-meeting, quarterly]
     cite:
       - {document: arrangements, section: section 4.1}
@@ -3505,8 +3579,8 @@ gaps:
   - id: who-signs-off-task-and-finish
     where: governance/procedures/task-and-finish/closing
     says: >-
-      who appoints a task and finish group and who signs its work off is not said; two groups direct work
-      to it and oversee the action plan
+      the document does not say who appoints a task and finish group or signs off its work, only that two groups give
+      it work and oversee its action plan
     could-be: [quality-assurance, practice-improvement, executive]
     means:
       quality-assurance: {holder: quality-assurance}
@@ -3518,12 +3592,14 @@ gaps:
       - {document: arrangements, section: section 4.4}
   - id: no-re-audit
     where: governance/procedures/audit/actions
-    says: whether an audit is repeated to see what its actions achieved is not said
+    says: the document does not say whether an audit is repeated to check the impact of its actions
     could-be: [re-audit, no-re-audit]
     cite: {document: arrangements, section: section 6.1}
   - id: end-of-the-standstill
     where: governance/sunset/contributions-held-level
-    says: contributions stay as they were for two years after the transition; whether that ends on 31 March or in June 2021 is not said
+    says: >-
+      contributions stay at the same level for two years after the transition, but the document does not say whether
+      that ends on 31 March or in June 2021
     could-be: [march-2021, june-2021]
     means:
       march-2021: {by: 2021-03-31}
@@ -3531,12 +3607,12 @@ gaps:
     cite: {document: arrangements, section: section 9}
   - id: annual-report-day
     where: timescales/annual-report
-    says: by which day the annual report is published is not said
+    says: the document does not give a due date for publishing the annual report
     could-be: [national-day]
     cite: {document: arrangements, section: section 12}
   - id: classes-of-seats-in-the-groups
     where: governance/seats
-    says: how those who sit in the groups take part, and whether they take part in a decision, is not said
+    says: the document does not say what role members of the groups have, or whether they take part in decisions
     could-be: [core, adviser]
     means:
       core: {class: core}

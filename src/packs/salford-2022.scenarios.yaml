@@ -8,15 +8,15 @@ scenarios:
     verb: due
     clock: notify-panel
     from: 2022-09-12
-    note: the State Funeral, Monday 19 September 2022, does not count
+    note: the State Funeral on Monday 19 September 2022 is not a working day
     expect: {clocks: [{due: 2022-09-20}]}
-  - name: the same as it was known before the funeral was announced
+  - name: the same notification, using the holidays known before the funeral was announced
     verb: due
     clock: notify-panel
     from: 2022-09-07
     known-on: 2022-09-07
     expect: {clocks: [{due: 2022-09-14}]}
-  - name: the fifteen days of the rapid review are counted as everywhere in England then
+  - name: the fifteen days for the rapid review follow the national rule at the time
     verb: review
     at: 2022-09-15T09:00
     input:
@@ -30,7 +30,7 @@ scenarios:
       clocks:
         - {id: notify-panel, due: 2022-09-14, state: met}
         - {id: rapid-review, due: 2022-10-04, state: running}
-  - name: the Executive has the last word, after an adviser whom one may ask
+  - name: the Executive makes the final decision, after an optional adviser
     verb: dispute
     at: 2022-10-11T09:00
     input:
@@ -44,7 +44,7 @@ scenarios:
         - {type: adviser-reported, at: 2022-10-03, by: independent-adviser}
         - {type: decided, at: 2022-10-10, by: executive}
     expect: {result: {state: decided, closed: true, breaches: []}}
-  - name: practitioners stay under the policy of Greater Manchester, which is not held
+  - name: practitioners follow the Greater Manchester policy, which is not included
     verb: dispute
     at: 2022-09-02T09:00
     input:
@@ -53,16 +53,16 @@ scenarios:
       parties: [local-authority, school]
       events: [{type: raised, at: 2022-09-01, by: school}]
     expect: {result: {stage: null}}
-  - name: no document holds the quorum of the Executive
+  - name: no included document gives the Executive's quorum
     verb: meeting
     input: {body: executive, at: 2022-10-15T10:00, present: [{person: a, agency: police}]}
     expect: {result: {quorate: undecided}}
-  - name: the levels of need are behind a link
+  - name: the levels of need are only in a linked document
     verb: assess
     day: 2022-10-01
     input: {present: [immediate-danger]}
     expect: {result: {level: null, outcome: undecided, emergency: true}, undecided: {$some: [{id: levels-of-need-not-held}]}}
-  - name: non-compliance goes up to the Strategic Effectiveness sub-group
+  - name: non-compliance is escalated to the Strategic Effectiveness sub-group
     verb: workstream
     at: 2023-03-02T09:00
     input:
@@ -77,12 +77,12 @@ scenarios:
     expect:
       result: {stage: non-compliance, holders: [strategic-effectiveness]}
       undecided: [{id: answer-to-non-compliance}]
-  - name: one agency's review becomes one of several where the risk is high
+  - name: a single-agency review becomes multi-agency if the risk is high
     verb: check
     checklist: multi-agency-review
     input: {present: [high-risk], absent: [involves-several-agencies, learning-for-other-partners]}
     expect: {result: {answer: "yes"}}
-  - name: the ten duties of the business support unit, and no more
+  - name: the business support unit has exactly ten duties
     verb: policy-show
     of: business-support
     expect:

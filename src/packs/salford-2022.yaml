@@ -10,8 +10,8 @@ in-force:
   to: 2024-12-31
   verified: false
   because: >-
-    the document gives no day; it speaks of July 2022, when the integrated care board came, and ends with
-    the year in which arrangements had to be published again
+    the document gives no dates. It refers to July 2022, when the integrated care board was set up. The end date is
+    the end of the year in which arrangements had to be republished
 # Unverified, as the first day in force is.
 published: 2022-07-01
 builds-on: [england, greater-manchester]
@@ -23,40 +23,42 @@ sources:
     sections:
       - section: Foreword
         left-out:
-          - what: "that safeguarding cannot be done alone, and is a strength of Salford"
-            because: nothing follows from it; section 3.1 has what does
-          - {what: that the community is asked for its support, because: nobody is bound by it}
-          - what: the names of those who sign
-            because: no pack names a person; their offices are actors
+          - what: "the statement that safeguarding is a joint effort and one of Salford's strengths"
+            because: it does not set a rule, and section 3.1 covers the related rules
+          - {what: the appeal for the community's support, because: it does not set any requirement}
+          - what: the names of the signatories
+            because: packs do not name individuals, so their roles are listed as actors
       - section: section 1
         title: Introduction
         left-out:
-          - {what: what the partnership did in the years before, because: it is history}
+          - {what: the partnership's work in previous years, because: this is background}
       - section: section 2.1
         title: National Context
         left-out:
-          - what: the law and the guidance that it lists
-            because: the national layer holds what was read; the guidance of single professions was not
+          - what: the list of legislation and guidance
+            because: >-
+              the national pack covers the sources that were checked, which do not include guidance for individual
+              professions
       - {section: section 2.2, title: Local Context}
       - {section: section 2.3, title: Our children and young people}
       - {section: section 2.4, title: Our Services}
       - section: section 3.1
         title: Working in partnership across the local area
         left-out:
-          - what: what inspectors said in October 2018
-            because: "it is history, and no rule asks for it"
+          - what: the inspectors' findings in October 2018
+            because: "this is background, and no rule needs it"
       - section: section 3.2
         title: Salford Safeguarding Children Partnership - Overview
         left-out:
-          - what: that section 4 tells how the arrangements work
-            because: the document counts its sections otherwise; it is section 7 that does
-          - what: "\"The Children Act 2014\" as the law of the section 11 audit"
-            because: the Act is of 2004; it is a slip of the document
+          - what: the statement that section 4 explains how the arrangements work
+            because: the reference is wrong, because section 7 explains this
+          - what: "the reference to \"The Children Act 2014\" as the basis of the section 11 audit"
+            because: this is a typo in the document for the 2004 Act
       - section: section 4
         title: "The Partnership Vision, Values and Principles"
         left-out:
-          - what: that the six principles come from the adults' boards
-            because: nothing follows from it
+          - what: the origin of the six principles in the adults' boards
+            because: it does not set a rule
       - {section: section 5, title: How We Will Achieve These}
       - section: section 5.1
         title: We evaluate practice and its impact
@@ -66,25 +68,26 @@ sources:
           - Monitor performance
           - paragraph: Safeguarding Effectiveness Framework
             left-out:
-              - what: the questions of what good looks like and for whom a difference was made
-                because: "the columns run together, and the framework itself is linked"
+              - what: the questions about what good practice looks like and who has benefited
+                because: "the columns run together, and the document only links to the framework itself"
               - what: a forward plan with themed events
-                because: nothing but the words stands there; the plan is overseen (effectiveness-oversees-forward-plan)
+                because: >-
+                  the document gives no detail, and `effectiveness-oversees-forward-plan` covers oversight of the plan
       - section: section 5.2
         title: We are assured that safeguarding is as effective as possible
         left-out:
-          - {what: that there is more on the partnership's pages, because: nothing follows from it}
+          - {what: the pointer to more information on the partnership's website, because: it does not set a rule}
       - {section: section 5.1 (the second), title: We learn from every opportunity}
       - section: section 6
         title: Independent Scrutiny
         left-out:
-          - what: what national guidance says of independent scrutiny
-            because: the definition and the checklist have what follows from it
+          - what: the summary of national guidance on independent scrutiny
+            because: the definition and the checklist cover the resulting rules
         paragraphs:
           - paragraph: Professional Challenge and Escalation
             left-out:
-              - what: that every effort is made to work in a strengths-based way
-                because: the definition strengths-based has it
+              - what: the commitment to work in a strengths-based way
+                because: the definition `strengths-based` covers this
       - section: section 7
         title: How the Safeguarding Children Partnership is Organised
         paragraphs:
@@ -99,8 +102,8 @@ sources:
       - section: section 8
         title: SSCP Priorities
         left-out:
-          - what: what informed the priorities
-            because: the priority next-three-years says it in short
+          - what: the evidence behind the priorities
+            because: the priority `next-three-years` summarises this
       - {section: section 9, title: Our Commitment}
       - {section: section 10, title: Resources and Infrastructure}
       - {section: section 10.1, title: Partnership Business Support Unit}
@@ -110,15 +113,15 @@ sources:
         title: References and Further Links
         left-out:
           - what: the list of publications
-            because: none is a rule; those that rules rest on are sources
-          - what: the addresses of pages
-            because: "they are of 2022, several are broken in the source, and nobody has checked them"
+            because: the list does not set a rule, and the publications that rules depend on are listed as sources
+          - what: the web addresses
+            because: "they date from 2022 and have not been checked, and several are broken in the source"
   # The arrangements refer to this edition, also after the next one had appeared.
   working-together:
     title: Working Together to Safeguard Children 2018
     published: 2018-07-04
     by: HM Government
-    note: read in agreeing public pages, not in its full wording
+    note: based on public web pages that agree with each other, not on the full text
   children-act-2004:
     title: Children Act 2004
     law: true
@@ -133,91 +136,91 @@ sources:
     title: Professional Challenge and Escalation Procedures and Standards
     by: Salford Safeguarding Children Partnership
     verified: false
-    because: the arrangements link to it; its text was not available to the project
+    because: the arrangements link to this document, but its text was not available
 status:
-  reading: the project's own reading of the published text
+  reading: libsafeguard's own interpretation of the published text
 
 contacts:
   partnership:
     name: Salford Safeguarding Children Partnership
-    for: more about the arrangements
+    for: more information about the arrangements
     address: [Floor 2 Unity House, Civic Centre, Swinton, M27 5DA]
     telephone: 0161 603 4322
     email: sscp@salford.gov.uk
     url: https://safeguardingchildren.salford.gov.uk
-    note: as printed
+    note: as published
     cite: {document: arrangements, section: section 11}
 
 not-shown:
   children-and-young-people:
     name: Our children and young people
-    says: a page of pictures; no number is in the text
+    says: this page contains only images, and the text gives no figures
     cite: {document: arrangements, section: section 2.3}
   services:
     name: Our services
     says: >-
-      a picture; only that the council is a metropolitan authority with housing, early help, social work and
-      youth offending is in the text
+      this is an image. The text says only that the council is a metropolitan authority with housing, early help,
+      social work and youth offending services
     cite: {document: arrangements, section: section 2.4}
   boards:
     name: The diagram of the strategic boards and partnerships
-    says: a picture
+    says: this is an image
     cite: {document: arrangements, section: section 3.1}
   inter-board-protocol:
     name: The inter-board protocol and the joint working protocol with the voluntary sector
-    says: linked documents
+    says: the arrangements only link to these documents
     cite: {document: arrangements, section: section 3.1}
   stakeholder-directory:
     name: The Stakeholder Directory
-    says: it names all organisations of the arrangements; it is not in the document
+    says: the directory lists every organisation in the arrangements, but the document does not include it
     cite: {document: arrangements, section: section 3.2}
   effectiveness-framework:
     name: The Safeguarding Effectiveness Framework
-    says: a linked document; its diagram came out of the source with the columns run together
+    says: the arrangements link to this document. The columns of its diagram run together in the available copy
     cite: {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
   notification-arrangements:
     name: The Arrangements for Notification of Serious Incidents
-    says: a linked document
+    says: the arrangements only link to this document
     cite: {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
   support-and-safeguarding-guidance:
     name: The Support and Safeguarding Guidance
-    says: a linked document; the levels of need and what leads to them stand there
+    says: the arrangements only link to this document, which gives the levels of need and their criteria
     cite: {document: arrangements, section: section 5.2}
   scrutiny-table:
     name: The table of what is scrutinised and how
-    says: its columns came out of the source run together
+    says: the columns run together in the available copy
     cite: {document: arrangements, section: section 6}
   challenge-procedures:
     name: The Professional Challenge and Escalation Procedures and Standards
-    says: a linked document
+    says: the arrangements only link to this document
     cite: {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
   structure:
-    name: The chart of the partnership
-    says: a picture; the groups are described one by one
+    name: The partnership's structure chart
+    says: this is an image, but the text describes each group
     cite: {document: arrangements, section: section 7}
   terms-of-reference:
-    name: The terms of reference of the sub-groups
-    says: named; not in the document
+    name: The subgroups' terms of reference
+    says: mentioned in the document but not included in it
     cite: {document: arrangements, section: section 7}
   priorities-2023:
     name: The priorities for 2023 to 2026
-    says: a picture, and a strategy that is only named
+    says: these are in an image, and in a strategy that the document only names
     cite: {document: arrangements, section: section 8}
   protecting-from-abuse:
-    name: What is promised under working to protect children from abuse
-    says: most of the column is missing from the source
+    name: The commitments on protecting children from abuse
+    says: most of this column is missing from the available copy
     cite: {document: arrangements, section: section 9}
   information-sharing-agreement:
     name: The SSCP Information Sharing Agreement
-    says: named; not in the document
+    says: mentioned in the document but not included in it
     cite: {document: arrangements, section: section 10.3}
   information-sharing-procedures:
     name: The Greater Manchester Information Sharing Procedures
-    says: linked; the framework for all sharing of information
+    says: the arrangements only link to this document, which is the framework for all information sharing
     cite: {document: arrangements, section: section 10.3}
   escalation-policy:
     name: The Greater Manchester Resolving Professional Disagreements/Escalation Policy
-    says: linked; its stages and limits are not in the document
+    says: the arrangements link to this policy, but do not give its stages or timescales
     cite: {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
   whistleblowing-guidance:
     name: The Greater Manchester whistleblowing guidance
@@ -236,14 +239,16 @@ definitions:
   executive:
     name: Salford Safeguarding Executive
     says: >-
-      the three partners, with equal and joint responsibility, since May 2018; from July 2022 the Chief
-      Executive is the place-based lead for health and care too
+      the three partners, who have had equal and joint responsibility since May 2018. From July 2022, the Chief
+      Executive is also the place-based lead for health and care
     cite:
       - {document: arrangements, section: section 3.2}
       - {document: arrangements, section: Foreword}
   stakeholder-directory:
     name: Stakeholder Directory
-    says: all who belong to the arrangements or are told of them, and who has to do a section 11 audit
+    says: >-
+      a list of everyone who is part of the arrangements or is kept informed of them. It also shows who must complete
+      a section 11 audit
     cite: {document: arrangements, section: section 3.2}
   strengths-based:
     name: Strengths-based approach
@@ -251,55 +256,56 @@ definitions:
     cite: {document: arrangements, section: section 5}
   listening-hub:
     name: Listening Hub
-    says: the main way in which views are heard and answered
+    says: the main way that the partnership hears and responds to people's views
     cite:
       - {document: arrangements, section: section 2.2}
       - {document: arrangements, section: section 7, paragraph: Voice of the Child sub-group and Listening Hub}
   listening-loop:
     name: Listening Loop
-    says: "how organisations show that they listened and acted: what was said, and what was done"
+    says: >-
+      the way that organisations show they have listened and acted, by reporting what people said and what was done
     cite:
       - {document: arrangements, section: section 2.2}
       - {document: arrangements, section: section 9}
   practice-review:
     name: Review of practice
     says: >-
-      of a theme or of a case, of good practice too; the sub-group decides on the kind and on who does it, and
-      not every one takes an outsider
+      a review of a theme or a case, including good practice. The subgroup decides the type of review and who carries
+      it out, and not every review needs an external reviewer
     cite: {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
   true-to-us:
     name: True to us
-    says: the test whether what is found elsewhere holds in Salford
+    says: a test of whether findings from elsewhere also apply in Salford
     cite:
       - {document: arrangements, section: section 9}
       - {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
   deep-dive:
     name: Deep dive
-    says: an audit that one agency is asked for on a theme in which performance is at risk
+    says: an audit that one agency is asked to carry out on a theme where performance is at risk
     cite: {document: arrangements, section: section 5.2}
   training-pool:
     name: Training Pool
-    says: people of the partners who train others
+    says: staff from partner agencies who train others
     cite: {document: arrangements, section: section 5.1 (the second)}
   independent-scrutiny:
     name: Independent scrutiny
     says: >-
-      assurance beside what is known already, objective, critical and friendly; part of it is commissioned, part
-      is peers' in the area and the region
+      objective and constructive challenge that adds to existing assurance. Some is commissioned, and some comes from
+      local and regional peers
     cite: {document: arrangements, section: section 6}
   lead-member:
     name: Lead Member for Children's Services
     says: >-
-      politically accountable for all children, in effect their advocate; on the Executive to challenge, not to
-      decide
+      the councillor who is politically accountable for all children and acts as their advocate. The Lead Member
+      attends the Executive to provide challenge, but does not take decisions
     cite:
       - {document: arrangements, section: section 6}
       - {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
   themed-sub-group:
     name: Themed sub-group
     says: >-
-      one for each priority, with a strategic lead and a work plan of its own; joint with other boards where
-      that fits
+      a subgroup for one priority, with its own strategic lead and work plan. It is run jointly with other boards
+      where appropriate
     cite: {document: arrangements, section: section 7, paragraph: Themed sub-groups}
   child-death-overview-panel:
     name: Child Death Overview Panel
@@ -307,29 +313,27 @@ definitions:
     cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
   business-support-unit:
     name: Partnership Business Support Unit
-    says: it runs the partnership, led by the Head of Business; the local authority hosts it
+    says: the team that runs the partnership. The Head of Business leads it, and the local authority hosts it
     cite:
       - {document: arrangements, section: section 10.1}
       - {document: arrangements, section: section 10.3}
 
 priorities:
   next-three-years:
-    name: The priorities of the strategy for 2023 to 2026
-    says: >-
-      agreed in July 2022, from reviews and from what children said; each has a sub-group and outcomes of its
-      own
+    name: The priorities in the 2023 to 2026 strategy
+    says: agreed in July 2022, based on reviews and children's views. Each priority has its own subgroup and outcomes
     period: 2023-2026
     gap: priorities-not-held
     cite: {document: arrangements, section: section 8}
   integration:
     name: Integration with other boards
-    says: find where work on shared priorities can be done together
+    says: identify opportunities for joint work on shared priorities
     set: longer-term
     cite: {document: arrangements, section: section 3.1}
 
 commitments:
   vision:
-    name: All partners work so that each child is safe and well and becomes what it can
+    name: All partners work to keep every child safe and well, and to help them reach their potential
     set: vision
     cite:
       - {document: arrangements, section: section 1}
@@ -356,28 +360,28 @@ commitments:
   prevention:
     name: Prevention
     set: principles
-    says: acting before harm
+    says: acting before harm happens
     cite:
       - {document: arrangements, section: section 4}
       - {document: arrangements, section: Foreword}
   proportionality:
     name: Proportionality
     set: principles
-    says: the least intrusive answer to the risk
+    says: the least intrusive response to the risk
     cite:
       - {document: arrangements, section: section 4}
       - {document: arrangements, section: Foreword}
   protection:
     name: Protection
     set: principles
-    says: those who need it most are supported and represented
+    says: people in the greatest need are supported and represented
     cite:
       - {document: arrangements, section: section 4}
       - {document: arrangements, section: Foreword}
   partnership:
     name: Partnership
     set: principles
-    says: local answers with the communities
+    says: local solutions, developed with communities
     cite:
       - {document: arrangements, section: section 4}
       - {document: arrangements, section: Foreword}
@@ -393,15 +397,15 @@ commitments:
     set: purposes
     cite: {document: arrangements, section: section 4}
   purpose-shared-vision:
-    name: Partners share and own one vision of better outcomes
+    name: Partners share one vision of better outcomes, and take ownership of it
     set: purposes
     cite: {document: arrangements, section: section 4}
   purpose-challenge:
-    name: They challenge and hold one another to account
+    name: Partners challenge each other and hold each other to account
     set: purposes
     cite: {document: arrangements, section: section 4}
   purpose-early-identification:
-    name: New issues and threats are found early
+    name: New issues and threats are identified early
     set: purposes
     cite: {document: arrangements, section: section 4}
   purpose-learning:
@@ -409,11 +413,11 @@ commitments:
     set: purposes
     cite: {document: arrangements, section: section 4}
   purpose-information:
-    name: Information is shared for decisions that are right and in time
+    name: Information is shared to support accurate and timely decisions
     set: purposes
     cite: {document: arrangements, section: section 4}
   evidence-base:
-    name: The priorities rest on law, research, experience and reviews, and on what matters to children
+    name: The priorities are based on law, research, experience, reviews and the things that matter to children
     set: national-context
     cite: {document: arrangements, section: section 2.1}
   own-accountability:
@@ -421,25 +425,25 @@ commitments:
     set: how-it-works
     cite: {document: arrangements, section: section 5}
   model:
-    name: A model that takes less time for administration and more for what is critical
+    name: The partnership spends less time on administration and more on critical issues
     set: how-it-works
     cite: {document: arrangements, section: section 1}
   links:
     name: >-
-      Groups, events and training are joint with other boards where they can be, and priorities are aligned with
+      Groups, events and training are run jointly with other boards where possible, and priorities are aligned with
       the adults' board
     set: how-it-works
     cite: {document: arrangements, section: section 3.1}
   no-double-assurance:
-    name: What agencies have assured already is used, and not done again
+    name: The partnership uses agencies' existing assurance, and does not repeat it
     set: quality-assurance
     cite: {document: arrangements, section: section 5.1, paragraph: Quality Assurance}
   learning-offer:
-    name: Courses, newsletters, briefings and events, by an analysis of what people need to learn
+    name: Courses, newsletters, briefings and events are based on an analysis of learning needs
     set: learning
     cite: {document: arrangements, section: section 5.1 (the second)}
   learning-and-change:
-    name: What is learnt changes policy and practice, and somebody makes sure that it had an effect
+    name: Learning changes policy and practice, and its impact is checked
     set: learning
     cite: {document: arrangements, section: section 5.1 (the second)}
   sufficient-resources:
@@ -447,27 +451,28 @@ commitments:
     set: resources
     cite: {document: arrangements, section: section 10}
   signs-of-abuse-known:
-    name: "Every sector, and the public, can see the signs of abuse, neglect and exploitation and knows what to do"
+    name: "Every sector and the public know how to recognise and respond to signs of abuse, neglect and exploitation"
     set: preventing-abuse
     cite: {document: arrangements, section: section 9}
   information-targets-work:
-    name: "Information is shared, so that the partners know the population, aim their work, and step in early"
+    name: >-
+      Information is shared so that the partners can understand the population, target their work and intervene early
     set: preventing-abuse
     cite: {document: arrangements, section: section 9}
   horizon-scanning:
-    name: "What may come from outside is looked for, and tested for whether it is true of Salford"
+    name: "The partnership looks out for emerging issues elsewhere, and tests whether they apply in Salford"
     set: preventing-abuse
     cite: {document: arrangements, section: section 9}
   engagement-improves:
-    name: "All partners and parts of the community are engaged better, so that practice is stronger"
+    name: "Better engagement with all partners and communities strengthens practice"
     set: communications-and-engagement
     cite: {document: arrangements, section: section 9}
   communications-accessible:
-    name: What is sent out can be read and used by everybody
+    name: Communications are accessible to everyone
     set: communications-and-engagement
     cite: {document: arrangements, section: section 9}
   communications-cross-cutting:
-    name: "Themes that cross partnerships are found with them, so that messages reach further"
+    name: "Partnerships identify shared themes together, so that messages reach more people"
     set: communications-and-engagement
     cite: {document: arrangements, section: section 9}
   voice-central:
@@ -475,55 +480,51 @@ commitments:
     set: voice-of-the-child
     cite: {document: arrangements, section: section 9}
   voice-consulted:
-    name: "Children are asked regularly what matters to them, and the priorities follow from it"
+    name: "Children are regularly asked what matters to them, and their answers shape the priorities"
     set: voice-of-the-child
-    note: how often is not said
+    note: the document does not say how often
     cite: {document: arrangements, section: section 9}
   voice-in-data:
-    name: Children's experience makes the data better
+    name: Children's experiences are used to improve the data
     set: voice-of-the-child
     cite: {document: arrangements, section: section 9}
   voice-fed-back:
-    name: Children hear what was done about what they said
+    name: Children are told what was done in response to their views
     set: voice-of-the-child
-    note: by a Listening Loop
+    note: through a Listening Loop
     cite: {document: arrangements, section: section 9}
   effectiveness-data:
-    name: "Data are understood better, so that best practice, challenge, and what is to be developed show"
+    name: "A better understanding of data reveals best practice, challenges and areas for development"
     set: safeguarding-effectiveness
     cite: {document: arrangements, section: section 9}
   effectiveness-spotlights:
-    name: The partnership is assured theme by theme
+    name: The partnership seeks assurance on one theme at a time
     set: safeguarding-effectiveness
     cite: {document: arrangements, section: section 9}
   effectiveness-quality:
-    name: >-
-      The quality of practice is known from quality assurance and the scrutiny of several agencies, and messages
-      are shared
+    name: Quality assurance and multi-agency scrutiny show the quality of practice, and the findings are shared
     set: safeguarding-effectiveness
     cite: {document: arrangements, section: section 9}
   effectiveness-triangulation:
-    name: "Scrutiny is put together, to test assurance or to see where more is wanted"
+    name: "Findings from scrutiny are combined, to test assurance or show where more is needed"
     set: safeguarding-effectiveness
     cite:
       - {document: arrangements, section: section 9}
       - {document: arrangements, section: section 5.2}
   effectiveness-impact:
-    name: Each work plan gives evidence of what it achieves
+    name: Each work plan gives evidence of its impact
     set: safeguarding-effectiveness
     cite: {document: arrangements, section: section 9}
   local-needs-captured:
-    name: >-
-      What children in Salford need, what there is for them and what comes of it is known and is the basis of the
-      work
+    name: The work is based on an understanding of Salford children's needs, services and outcomes
     set: local-context
     cite: {document: arrangements, section: section 2.2}
   engagement-of-all:
-    name: Professionals and those who live in Salford are heard and take part
+    name: Professionals and Salford residents are heard and take part
     set: local-context
     cite: {document: arrangements, section: section 2.2}
   private-providers-engaged:
-    name: The effort goes on to have every independent and private provider and community take part
+    name: The partnership keeps working to involve every independent and private provider and every community
     set: local-context
     cite: {document: arrangements, section: section 3.2}
   standards-and-improvement:
@@ -531,27 +532,27 @@ commitments:
     set: how-it-works
     cite: {document: arrangements, section: section 5}
   learning-needs-captured:
-    name: "What people need to learn is found by assurance and by regular analysis, and the programme follows"
+    name: "Assurance and regular analysis identify learning needs, which shape the programme"
     set: learning
-    note: how often is not said
+    note: the document does not say how often
     cite: {document: arrangements, section: section 5.1 (the second)}
   not-every-review-external:
-    name: Not every review takes somebody from outside; senior professionals in Salford can scrutinise impartially
+    name: >-
+      Not every review needs an external reviewer, because senior professionals in Salford can provide impartial
+      scrutiny
     set: reviews-of-practice
     cite: {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
   reviewers-by-expertise:
-    name: >-
-      Reviewers from outside are commissioned by what is known of them and their expertise, regionally and
-      nationally
+    name: External reviewers are chosen with the help of regional and national information about their expertise
     set: reviews-of-practice
     cite: {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
   external-reports-followed:
-    name: "Audits and inspections from outside are received, and action plans on significant risks are watched"
+    name: "The partnership receives external audits and inspections, and monitors action plans for significant risks"
     set: assurance
-    note: by whom is not said
+    note: the document does not say who does this
     cite: {document: arrangements, section: section 5.2}
   meetings-on-practice:
-    name: "Meetings speak of practice, impact and improvement, not of administration"
+    name: "Meetings focus on practice, impact and improvement instead of administration"
     set: how-it-works
     cite: {document: arrangements, section: section 7}
 
@@ -574,7 +575,7 @@ actors:
     cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
   rapid-review-panel:
     name: the Rapid Review Panel
-    note: called by the Practice Review sub-group when it is needed
+    note: convened by the Practice Review sub-group when needed
     cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
   education:
     name: the Education sub-group
@@ -597,7 +598,7 @@ actors:
     cite: {document: arrangements, section: section 7, paragraph: Themed sub-groups}
   independent-adviser:
     name: the independent adviser
-    note: commissioned where a disagreement needs it, to review and recommend; the Executive decides
+    note: commissioned when needed to review a disagreement and make recommendations. The Executive makes the decision
     cite:
       - {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
       - {document: arrangements, section: section 6}
@@ -606,7 +607,7 @@ actors:
     cite: {document: arrangements, section: section 7, paragraph: Safeguarding Children Partnership}
   lead-member-for-childrens-services:
     name: the Lead Member for Children's Services
-    note: invited to the Executive to challenge it; decides nothing there
+    note: invited to the Executive to provide challenge, but does not take decisions
     cite:
       - {document: arrangements, section: section 6}
       - {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
@@ -635,7 +636,7 @@ actors:
     cite: {document: arrangements, section: section 6}
   lay-member:
     name: a lay member
-    note: one of those who scrutinise the partnership; no seat is named
+    note: helps to scrutinise the partnership, but is not listed as a member of any group
     cite: {document: arrangements, section: section 6}
   cdop:
     name: the Child Death Overview Panel
@@ -692,7 +693,7 @@ actors:
 facts:
   # Of a representative, and of a piece of scrutiny.
   speaks-with-authority:
-    ask: Does the person speak with authority for the partner?
+    ask: Can the person speak with authority for the partner?
     cite: {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
   decides-and-commits:
     ask: Can the person take decisions and commit the organisation on policy, resourcing and practice?
@@ -704,35 +705,35 @@ facts:
     ask: Can the person hold their own organisation to account?
     cite: {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
   clear-standards:
-    ask: Does it rest on clear standards?
+    ask: Is the scrutiny based on clear standards?
     cite: {document: arrangements, section: section 6}
   evidence-and-impartial:
-    ask: Does it rest on evidence, impartially, and not on one person alone?
+    ask: Is the scrutiny impartial and based on evidence, without relying on one person?
     cite: {document: arrangements, section: section 6}
   effectiveness-for-all:
-    ask: Does it look at the effect for children and families as well as for professionals?
+    ask: Does the scrutiny consider the impact on children and families as well as professionals?
     cite: {document: arrangements, section: section 6}
   challenges-and-recognises:
-    ask: Does it challenge and recognise good practice too?
+    ask: Does the scrutiny provide challenge and also recognise good practice?
     cite: {document: arrangements, section: section 6}
   proportionate:
-    ask: Is it cost effective and proportionate?
+    ask: Is the scrutiny cost effective and proportionate?
     cite: {document: arrangements, section: section 6}
   includes-the-public:
-    ask: Does it include service users and the public?
+    ask: Does the scrutiny involve service users and the public?
     cite: {document: arrangements, section: section 6}
   open-to-moderation:
-    ask: Is it open to moderation, and overseen by the Strategic Effectiveness sub-group?
+    ask: Is the scrutiny open to moderation, and overseen by the Strategic Effectiveness sub-group?
     cite: {document: arrangements, section: section 6}
   # Of a piece of quality assurance or a review that one agency began.
   involves-several-agencies:
-    ask: Does it involve more than one agency?
+    ask: Does the issue involve more than one agency?
     cite: {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
   high-risk:
-    ask: Is it of high risk?
+    ask: Is the issue high risk?
     cite: {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
   learning-for-other-partners:
-    ask: Has what was done shown something that other partners can learn from?
+    ask: Has the work identified learning for other partners?
     cite: {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
   # What the public is to be able to see the signs of. No level rests on them: the levels of need are not held.
   abuse:
@@ -759,8 +760,10 @@ timescales:
     holder: practice-review
     first-screen:
       steps:
-        - {do: "Hold the rapid review, a first look at what to learn, and send it to the national panel.", who: the Practice Review sub-group}
-    note: the findings go to the Panel within that time; from when it is counted the arrangements do not say, so it is counted as everywhere in England then
+        - {do: "Hold the rapid review to identify early learning, and send it to the national panel.", who: the Practice Review sub-group}
+    note: >-
+      the findings must be sent to the Panel within this time. The arrangements do not say when it starts, so the
+      national rule for that date is used
     cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
     readings:
       - id: panel-guidance
@@ -769,14 +772,14 @@ timescales:
       - id: from-awareness
         changes: {starts: authority-aware}
         verified: false
-        because: no source read for the project gives this start; it is one of the ways in which the section can be read
+        because: none of the sources used gives this starting point, but the section can be interpreted in this way
         cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
   dispute-resolution:
     name: Resolution of a professional challenge or dispute
     limit: none
     starts: raised
     met-by: [resolved, withdrawn, decided]
-    note: the arrangements give no time for a stage, or for the whole
+    note: the arrangements do not set a timescale for any stage or for the whole process
     cite: {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
   # Duties that come back.
   assurance-workshop:
@@ -785,10 +788,11 @@ timescales:
     starts: arrangements-in-force
     met-by: assurance-workshop-held
     holder: partnership
-    note: listed among the ways of independent scrutiny; who holds it is not said
+    note: listed as a method of independent scrutiny, but the document does not say who runs it
     cite: {document: arrangements, section: section 6}
   mid-year-progress:
-    name: Progress at mid-year, looked at by the Executive
+    name: The Executive's mid-year review of progress
+    also: [progress-at-mid-year-looked-at-by-the-executive]
     repeats: {times: 1, per: year}
     part-of-year: middle
     starts: arrangements-in-force
@@ -815,7 +819,7 @@ timescales:
     starts: arrangements-in-force
     met-by: partnership-met
     holder: partnership
-    note: at least; not said to be one in each quarter
+    note: this is a minimum, and the document does not require one meeting in each quarter
     cite: {document: arrangements, section: section 7, paragraph: Safeguarding Children Partnership}
   strategic-effectiveness-meeting:
     name: Meeting of the Strategic Effectiveness sub-group
@@ -830,7 +834,7 @@ timescales:
     starts: arrangements-in-force
     met-by: work-plans-agreed
     holder: partnership
-    note: each sub-group has one, aligned with the priorities
+    note: each subgroup has a work plan that is aligned with the priorities
     cite: {document: arrangements, section: section 7}
   annual-report:
     name: Annual report of the partnership, approved by the Executive
@@ -838,7 +842,7 @@ timescales:
     starts: arrangements-in-force
     met-by: annual-report-published
     holder: executive
-    note: no day is given
+    note: no date is given
     cite:
       - {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
       - {document: arrangements, section: section 1}
@@ -860,14 +864,15 @@ timescales:
 
 reviews:
   procedure:
-    name: The life of a review in Salford
+    name: The review process in Salford
     cite:
       - {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
       - {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
     stages:
       - id: awareness
-        name: Somebody is aware of an incident
-        do: decide whether the incident meets the criteria; if it does, notify the Panel
+        name: An incident has been identified
+        also: [somebody-is-aware-of-an-incident]
+        do: decide whether the incident meets the criteria and, if it does, notify the Panel
         holder: local-authority
         leads-to: [referral-to-sub-group, notification, rapid-review, learning-review]
         clocks: [notify-panel]
@@ -876,7 +881,7 @@ reviews:
           - {document: working-together, section: chapter 4}
       - id: referral-to-sub-group
         name: The Practice Review sub-group has the case
-        do: "consider the case, and settle which type of review it is and who carries it out"
+        do: "consider the case, and decide the type of review and who will carry it out"
         holder: practice-review
         leads-to: [notification, rapid-review, learning-review]
         clocks: [notify-panel]
@@ -885,7 +890,9 @@ reviews:
           - {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
       - id: rapid-review
         name: Rapid review
-        do: "gather the facts, settle what keeps children safe now, look at what could be better, decide what follows, and send it to the Panel"
+        do: >-
+          gather the facts, agree immediate action to keep children safe, identify improvements, decide the next
+          steps, and send the review to the Panel
         holder: [practice-review, rapid-review-panel]
         leads-to: [with-the-panel]
         clocks: [rapid-review]
@@ -893,12 +900,12 @@ reviews:
         cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
       - id: local-review
         name: Local child safeguarding practice review
-        do: carry out the review with the family, and have the report written
+        do: carry out the review with the family, and arrange for the report to be written
         holder: practice-review
         leads-to: [publication]
         when: local-review-decided
         clocks: [publish-local-review]
-        note: led by somebody independent of the agencies in the case
+        note: led by someone who is independent of the agencies involved in the case
         cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
       - id: learning-review
         name: Another review of practice
@@ -912,10 +919,10 @@ reviews:
           - {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
       - id: learning-and-actions
         name: Learning and actions
-        do: "see how the actions get on, and report to the partnership"
+        do: "monitor progress on the actions, and report to the partnership"
         holder: practice-review
         clocks: [publish-local-review, report-before-publication]
-        note: it monitors how the actions get on, and reports to the partnership
+        note: the subgroup monitors progress on the actions, and reports to the partnership
         cite:
           - {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
           - {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
@@ -925,7 +932,7 @@ reviews:
         name: A case is referred to the Practice Review sub-group
         enters: referral-to-sub-group
         repeats: true
-        note: for any kind of review of practice, good practice among them
+        note: for any type of practice review, including a review of good practice
         cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
       rapid-review-convened:
         stage: rapid-review
@@ -938,7 +945,8 @@ reviews:
           - {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
       immediate-action-determined:
         stage: rapid-review
-        name: Immediate action for children's safety is settled
+        name: Immediate action for children's safety is agreed
+        also: [immediate-action-for-childrens-safety-is-settled]
         by: [practice-review, rapid-review-panel, safeguarding-partners, local-authority, health, police]
         repeats: true
         cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
@@ -949,17 +957,20 @@ reviews:
         cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
       facts-gathered:
         stage: rapid-review
-        name: The facts are gathered, as far as they are at hand
+        name: The available facts are gathered
+        also: [the-facts-are-gathered-as-far-as-they-are-at-hand]
         by: [practice-review, rapid-review-panel, safeguarding-partners, local-authority, health, police]
         cite: {document: working-together, section: chapter 4}
       improvements-considered:
         stage: rapid-review
-        name: What could be improved is considered
+        name: Possible improvements are considered
+        also: [what-could-be-improved-is-considered]
         by: [practice-review, rapid-review-panel, safeguarding-partners, local-authority, health, police]
         cite: {document: working-together, section: chapter 4}
       review-undertaken:
         stage: rapid-review
-        name: The rapid review is done
+        name: The rapid review is completed
+        also: [the-rapid-review-is-done]
         by: [practice-review, rapid-review-panel, safeguarding-partners, local-authority, health, police]
         after: [notification-sent]
         in: [rapid-review]
@@ -976,14 +987,16 @@ reviews:
         cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
       decision-scrutinised:
         stage: [rapid-review, with-the-panel]
-        name: What was decided on the rapid review or the notification is challenged independently
+        name: The decision on the rapid review or the notification is independently challenged
+        also: [what-was-decided-on-the-rapid-review-or-the-notification-is-challenged-independently]
         repeats: true
-        note: an activity of independent scrutiny; when it comes is not said
+        note: this is part of independent scrutiny, but the document does not say when it happens
         cite: {document: arrangements, section: section 6}
       # What follows: the sub-group settles the kind of review and who carries it out.
       no-review-decided:
         stage: [rapid-review, with-the-panel]
-        name: No further review is decided
+        name: It is decided that no further review is needed
+        also: [no-further-review-is-decided]
         by: [practice-review, rapid-review-panel, safeguarding-partners, local-authority, health, police]
         after: [notification-sent]
         expects: [facts-gathered, improvements-considered]
@@ -992,7 +1005,8 @@ reviews:
           - {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
       local-review-decided:
         stage: [rapid-review, with-the-panel]
-        name: A local child safeguarding practice review is decided
+        name: It is decided to hold a local child safeguarding practice review
+        also: [a-local-child-safeguarding-practice-review-is-decided]
         by:
           [practice-review, rapid-review-panel, executive, safeguarding-partners, local-authority, health,
            police]
@@ -1009,9 +1023,10 @@ reviews:
         cite: {document: children-act-2004, section: section 16B}
       learning-review-decided:
         stage: [awareness, referral-to-sub-group, rapid-review, with-the-panel]
-        name: Another review of practice is decided
+        name: It is decided to hold another type of practice review
+        also: [another-review-of-practice-is-decided]
         by: [practice-review, rapid-review-panel, safeguarding-partners, local-authority, health, police]
-        note: it may look at a theme and not at one case
+        note: the review may look at a theme instead of a single case
         cite:
           - {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
           - {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
@@ -1030,7 +1045,9 @@ reviews:
         by: [practice-review, safeguarding-partners]
         after: {any: [local-review-decided, learning-review-decided]}
         repeats: true
-        note: independent of the agencies in the case; from outside where that is needed, which it is not always
+        note: >-
+          the reviewer is independent of the agencies involved in the case. An external reviewer is used when
+          necessary, but is not always needed
         cite:
           - {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
           - {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
@@ -1058,7 +1075,9 @@ reviews:
         enters: learning-and-actions
         expects: [review-written, report-sent-before-publication]
         implies: [local-review-decided]
-        note: as chapter 4 of Working Together 2018 has it; the arrangements refer to that edition throughout their time
+        note: >-
+          this follows chapter 4 of Working Together 2018, which the arrangements refer to for the whole period that
+          they cover
         cite: {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
       # Each review results in an action plan.
       action-plan-agreed:
@@ -1077,14 +1096,16 @@ reviews:
           - {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
       progress-reported:
         stage: learning-and-actions
-        name: The sub-group reports to the partnership how the actions get on
+        name: The sub-group reports progress on the actions to the partnership
+        also: [the-sub-group-reports-to-the-partnership-how-the-actions-get-on]
         by: practice-review
         repeats: true
         expects: [action-plan-agreed]
         cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
       actions-completed:
         stage: learning-and-actions
-        name: Every action of the plan is completed
+        name: Every action in the plan is completed
+        also: [every-action-of-the-plan-is-completed]
         expects: [action-plan-agreed, progress-reported]
         cite:
           - {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
@@ -1094,7 +1115,7 @@ reviews:
         after: {any: [criteria-not-met, rapid-review-sent, learning-review-completed]}
         closes: closed
         expects: [action-plan-agreed, actions-completed]
-        note: each review results in an action plan; a case that turns out not to meet the criteria has none
+        note: each review results in an action plan, unless the case turns out not to meet the criteria
         cite:
           - {document: panel-questions}
           - {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
@@ -1107,31 +1128,32 @@ escalation:
       stages:
         - id: local-procedure
           name: The local procedure
-          do: resolve it between you by the local procedure
+          do: resolve the disagreement using the local procedure
           holder: parties
           leads-to: [partnership]
           clocks: [dispute-resolution]
           gap: local-procedure-not-held
-          note: the partners work together to resolve it locally
+          note: the partners work together to resolve the disagreement locally
           cite:
             - {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
             - {document: challenge-procedures}
         - id: partnership
           name: The Partnership
-          do: "seek agreement; if it is needed, commission an independent adviser"
+          do: "seek agreement, and commission an independent adviser if necessary"
           holder: partnership
           leads-to: [independent-adviser, safeguarding-executive]
           clocks: [dispute-resolution]
           cite: {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
         - id: independent-adviser
-          name: An independent adviser reviews it and recommends
-          do: review the disagreement, and recommend
+          name: An independent adviser reviews the disagreement and makes recommendations
+          also: [an-independent-adviser-reviews-it-and-recommends]
+          do: review the disagreement and make recommendations
           holder: independent-adviser
           leads-to: [safeguarding-executive]
           optional: true
           clocks: [dispute-resolution]
           gap: who-commissions-the-adviser
-          note: where the partnership needs one
+          note: used if the partnership needs an adviser
           cite: {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
         - id: safeguarding-executive
           name: The Safeguarding Executive decides
@@ -1161,7 +1183,7 @@ escalation:
           in: [safeguarding-executive]
           enters: safeguarding-executive
           closes: decided
-          note: its decision is final
+          note: the Executive's decision is final
           cite: {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
     between-practitioners:
       name: A disagreement between practitioners or their agencies about a child
@@ -1170,19 +1192,21 @@ escalation:
         name: >-
           the Greater Manchester Resolving Professional Disagreements/Escalation Policy and Salford's
           Professional Challenge and Escalation Procedures and Standards
-        says: agencies follow the regional policy and the local procedures that support it; the policies of single agencies stand beside them
+        says: >-
+          agencies follow the regional policy and the local procedures that support it. Each agency's own policies
+          also apply
         cite:
           - {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
           - {document: challenge-procedures}
   first-screens:
     - id: between-members
       fits: between-partners
-      headline: Meet today and settle it between you.
+      headline: Meet today and resolve the disagreement.
       steps:
-        - {do: Say what each choice means for children., who: those who disagree, by: today}
+        - {do: Explain how each option would affect children., who: those who disagree, by: today}
         - stage
         - next-stage
-      why: The arrangements have these steps for partners and agencies that disagree.
+      why: The arrangements set out these steps for disagreements between partners and agencies.
       cite: {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
 
 governance:
@@ -1191,10 +1215,10 @@ governance:
     - id: the-councillor-has-no-vote
       fits: lead-member-decides-nothing
       urgency: next
-      headline: "Hear the councillor, but do not count a vote."
+      headline: "Hear the councillor, but do not count their vote."
       steps:
-        - {do: Ask for the councillor's challenge before you decide., who: whoever chairs, by: at the meeting}
-      why: The councillor challenges; the three partners decide.
+        - {do: Ask for the councillor's challenge before you decide., who: the chair, by: at the meeting}
+      why: The councillor provides challenge, and the three partners decide.
       cite: {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
   bodies:
     executive:
@@ -1203,7 +1227,7 @@ governance:
       meets: [executive-meeting]
       quorum: {gap: quorum}
       gap: chair-of-the-executive
-      note: the key body that decides; the executive leads of the statutory partners
+      note: the main decision-making group, made up of the statutory partners' executive leads
       cite: {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
     partnership:
       name: the Safeguarding Children Partnership group
@@ -1211,7 +1235,7 @@ governance:
       chair: independent-chair
       meets: [partnership-meeting]
       quorum: {gap: quorum}
-      note: it takes a theme at a time throughout the year; members report on a work plan for their area
+      note: the group looks at one theme at a time through the year, and members report on the work plan for their area
       cite: {document: arrangements, section: section 7, paragraph: Safeguarding Children Partnership}
     strategic-effectiveness:
       name: the Strategic Effectiveness sub-group
@@ -1220,7 +1244,7 @@ governance:
       reports-to: partnership
       quorum: {gap: quorum}
       gap: chairs-of-the-sub-groups
-      note: it reports by exception
+      note: the subgroup reports by exception
       cite: {document: arrangements, section: section 7, paragraph: Strategic Effectiveness sub-group}
     practice-review:
       name: the Practice Review sub-group
@@ -1235,7 +1259,7 @@ governance:
       reports-to: practice-review
       quorum: {gap: quorum}
       gap: membership-of-the-sub-groups
-      note: called for each case by the Practice Review sub-group, which oversees the rapid review through it
+      note: convened for each case by the Practice Review sub-group, which uses the panel to oversee the rapid review
       cite:
         - {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
         - {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
@@ -1250,14 +1274,14 @@ governance:
       kind: group
       quorum: {gap: quorum}
       gap: chairs-of-the-sub-groups
-      note: it covers both the children's and the adults' safeguarding partnerships
+      note: covers both the children's and the adults' safeguarding partnerships
       cite: {document: arrangements, section: section 7, paragraph: Joint Strategic Workforce Development sub-group}
     voice-of-the-child:
       name: the Voice of the Child sub-group
       kind: group
       quorum: {gap: quorum}
       gap: chairs-of-the-sub-groups
-      note: across the children's partnerships; it meets regularly
+      note: works across the children's partnerships, and meets regularly
       cite:
         - {document: arrangements, section: section 7, paragraph: Voice of the Child sub-group and Listening Hub}
         - {document: arrangements, section: section 2.2}
@@ -1266,14 +1290,14 @@ governance:
       kind: group
       quorum: {gap: quorum}
       gap: membership-of-the-sub-groups
-      note: it meets regularly
+      note: meets regularly
       cite: {document: arrangements, section: section 7, paragraph: Voice of the Child sub-group and Listening Hub}
     themed-sub-groups:
       name: the themed sub-groups
       kind: group
       quorum: {gap: quorum}
       gap: priorities-not-held
-      note: one for each priority, with a strategic lead; each meets regularly
+      note: there is one for each priority. Each has a strategic lead and meets regularly
       cite:
         - {document: arrangements, section: section 7, paragraph: Themed sub-groups}
         - {document: arrangements, section: section 8}
@@ -1282,7 +1306,7 @@ governance:
       kind: task-and-finish
       quorum: {gap: quorum}
       gap: membership-of-the-sub-groups
-      note: set up where it is needed
+      note: set up when needed
       cite: {document: arrangements, section: section 7}
     cdop:
       name: the Child Death Overview Panel of Salford, Bolton and Wigan
@@ -1310,7 +1334,9 @@ governance:
       agency: health
       class: statutory
       gap: one-person-for-two-partners
-      note: "named in the foreword; section 3.2 had the Chief Accountable Officer of the clinical commissioning group"
+      note: >-
+        named in the foreword, although section 3.2 names the Chief Accountable Officer of the clinical commissioning
+        group
       cite:
         - {document: arrangements, section: Foreword}
         - {document: arrangements, section: section 3.2}
@@ -1327,7 +1353,7 @@ governance:
       body: executive
       class: adviser
       gap: nominated-advisers
-      note: how many is not said
+      note: the document does not say how many
       cite: {document: arrangements, section: section 3.2}
     lead-member:
       name: the Lead Member for Children's Services
@@ -1335,7 +1361,7 @@ governance:
       agency: local-authority
       class: observer
       votes: false
-      note: invited to challenge independently; not in a role that decides
+      note: invited to provide independent challenge, but does not take decisions
       cite:
         - {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
         - {document: arrangements, section: section 6}
@@ -1392,7 +1418,7 @@ governance:
       body: partnership
       class: core
       gap: chairs-who-sit-twice
-      note: some of them sit for a partner as well
+      note: some of them also represent a partner
       cite: {document: arrangements, section: section 7, paragraph: Safeguarding Children Partnership}
     partnership-papers-only:
       name: another partner that receives papers
@@ -1450,7 +1476,7 @@ governance:
       name: representatives of groups of young people
       body: voice-of-the-child
       gap: classes-of-seats-in-the-groups
-      note: how many is not said
+      note: the document does not say how many
       cite: {document: arrangements, section: section 2.2}
     voice-youth-council:
       name: the representative of the Youth Council
@@ -1468,12 +1494,12 @@ governance:
     independent-scrutineer:
       lead: independent-chair
       accountable: lead
-      note: one person chairs the partnership group and scrutinises independently
+      note: the same person chairs the partnership group and provides independent scrutiny
       cite: {document: arrangements, section: section 7, paragraph: Safeguarding Children Partnership}
     local-authority:
       lead: chief-executive
       accountable: lead
-      note: "who may delegate, and stays accountable"
+      note: "the lead may delegate, but remains accountable"
       cite:
         - {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
         - {document: arrangements, section: Foreword}
@@ -1481,14 +1507,14 @@ governance:
       lead: chief-nurse
       accountable: lead
       gap: one-person-for-two-partners
-      note: "who may delegate, and stays accountable"
+      note: "the lead may delegate, but remains accountable"
       cite:
         - {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
         - {document: arrangements, section: Foreword}
     police:
       lead: territorial-commander
       accountable: lead
-      note: "who may delegate, and stays accountable"
+      note: "the lead may delegate, but remains accountable"
       cite:
         - {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
         - {document: arrangements, section: Foreword}
@@ -1537,7 +1563,7 @@ governance:
       body: safeguarding-partners
       act: decide
       matter: single-point-of-leadership
-      note: where a situation wants one
+      note: if the situation requires one
       cite: {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
     - id: executive-decides-disputes
       body: executive
@@ -1554,13 +1580,13 @@ governance:
       body: practice-review
       act: coordinate
       matter: audit
-      note: as it does all reviews of practice
+      note: as it does for all reviews of practice
       cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
     - id: business-support-administers-audits
       body: business-support
       act: administer
       matter: audit
-      note: those of several agencies
+      note: multi-agency audits
       cite: {document: arrangements, section: section 10.1}
     - id: effectiveness-oversees-annual-report
       body: strategic-effectiveness
@@ -1607,7 +1633,7 @@ governance:
       body: practice-review
       act: decide
       matter: kind-of-review
-      note: its kind, and who carries it out
+      note: the type of review, and who carries it out
       cite: {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
     - id: practice-review-oversees-rapid-review
       body: practice-review
@@ -1649,14 +1675,14 @@ governance:
       act: select
       matter: reviewer
       with: practice-review
-      note: by its representatives
+      note: through its representatives
       cite: {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
     - id: practice-review-selects-reviewer
       body: practice-review
       act: select
       matter: reviewer
       with: partnership
-      note: by its representatives
+      note: through its representatives
       cite: {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
     - id: independent-reviewer-leads-review
       body: independent-reviewer
@@ -1708,7 +1734,7 @@ governance:
       body: workforce
       act: lead
       matter: training
-      note: "it commissions, designs, delivers and monitors"
+      note: "it commissions, designs, delivers and monitors training"
       cite: {document: arrangements, section: section 7, paragraph: Joint Strategic Workforce Development sub-group}
     - id: head-of-business-oversees-plan
       body: head-of-business
@@ -1726,23 +1752,23 @@ governance:
       body: partnership
       act: commission
       matter: independent-adviser
-      note: where that is needed to reach a resolution
+      note: if this is needed to reach a resolution
       cite: {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
     - id: lead-member-challenges
       body: lead-member
       act: challenge
       matter: executive
-      note: independently, on invitation
+      note: independently, when invited
       cite: {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
 
   checklists:
     representative:
-      name: What the representative of a safeguarding partner is able to do
-      note: so are those to whom the authority is delegated
+      name: Requirements for a safeguarding partner's representative
+      note: these also apply to anyone with delegated authority
       cite: {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
       tests:
         - id: speaks-with-authority
-          ask: "Does the person speak with authority for the partner?"
+          ask: "Can the person speak with authority for the partner?"
           when: speaks-with-authority
           cite: {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
         - id: decides-and-commits
@@ -1763,74 +1789,80 @@ governance:
           when: independent-of-the-agencies-involved
           cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
     independent-scrutiny:
-      name: What independent scrutiny is
+      name: Requirements for independent scrutiny
       cite: {document: arrangements, section: section 6}
       tests:
         - id: clear-standards
-          ask: "Does it rest on clear standards?"
+          ask: "Is the scrutiny based on clear standards?"
           when: clear-standards
           cite: {document: arrangements, section: section 6}
         - id: evidence-and-impartial
-          ask: "Does it rest on evidence, impartially, and not on one person alone?"
+          ask: "Is the scrutiny impartial and based on evidence, without relying on one person?"
           when: evidence-and-impartial
           cite: {document: arrangements, section: section 6}
         - id: effectiveness-for-all
-          ask: "Does it look at the effect for children and families as well as for professionals?"
+          ask: "Does the scrutiny consider the impact on children and families as well as professionals?"
           when: effectiveness-for-all
           cite: {document: arrangements, section: section 6}
         - id: challenges-and-recognises
-          ask: "Does it challenge and recognise good practice too?"
+          ask: "Does the scrutiny provide challenge and also recognise good practice?"
           when: challenges-and-recognises
           cite: {document: arrangements, section: section 6}
         - id: proportionate
-          ask: "Is it cost effective and proportionate?"
+          ask: "Is the scrutiny cost effective and proportionate?"
           when: proportionate
           cite: {document: arrangements, section: section 6}
         - id: includes-the-public
-          ask: "Does it include service users and the public?"
+          ask: "Does the scrutiny involve service users and the public?"
           when: includes-the-public
           cite: {document: arrangements, section: section 6}
         - id: open-to-moderation
-          ask: "Is it open to moderation, and overseen by the Strategic Effectiveness sub-group?"
+          ask: "Is the scrutiny open to moderation, and overseen by the Strategic Effectiveness sub-group?"
           when: open-to-moderation
           cite: {document: arrangements, section: section 6}
 
     multi-agency-review:
-      name: Whether a review by one agency becomes one by several
-      note: the printed diagram runs its columns together; one of the three is taken to be enough, as it joins them by "or"
+      name: Whether a single-agency review should become a multi-agency review
+      note: >-
+        the columns of the published diagram run together. It joins the three tests with "or", so any one of them is
+        assumed to be enough
       cite: {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
       tests:
         - id: scoping
-          ask: "Does it involve more than one agency, is it of high risk, or is there learning for other partners?"
+          ask: "Does the issue involve more than one agency, is it high risk, or is there learning for other partners?"
           when: {any: [involves-several-agencies, high-risk, learning-for-other-partners]}
           cite: {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
   procedures:
     review-of-practice:
-      name: A piece of quality assurance, from one agency to what it changed
+      name: Quality assurance, from a single agency's review to its impact
       cite: {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
       stages:
         - id: single-agency
-          name: The agency assures its own quality
+          name: The agency carries out its own quality assurance
+          also: [the-agency-assures-its-own-quality]
           do: "check your own practice, and say whether other agencies should look at it"
           holder: agencies
           leads-to: [multi-agency]
-          note: it scopes whether several agencies ought to look at it (the checklist multi-agency-review)
+          note: >-
+            the agency uses the checklist for multi-agency reviews to decide whether other agencies should be involved
           cite: {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
         - id: multi-agency
-          name: The Practice Review sub-group considers it
-          do: "consider it, and choose the type of review"
+          name: The Practice Review sub-group considers the issue
+          also: [the-practice-review-sub-group-considers-it]
+          do: "consider the issue, and choose the type of review"
           holder: practice-review
           leads-to: [triangulation]
           cite: {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
         - id: triangulation
-          name: Evidence is put together, and what is to be learnt is found
-          do: "put the evidence together, and find what is to be learnt"
+          name: The evidence is collated and the learning is identified
+          also: [evidence-is-put-together-and-what-is-to-be-learnt-is-found]
+          do: "collate the evidence, and identify the learning"
           holder: practice-review
           leads-to: [impact, non-compliance]
           cite: {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
         - id: non-compliance
           name: An agency has not complied
-          do: take up with the agency what it did not do
+          do: raise the non-compliance with the agency
           holder: strategic-effectiveness
           leads-to: [impact, concern]
           optional: true
@@ -1839,35 +1871,41 @@ governance:
             - {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
             - {document: arrangements, section: section 7, paragraph: Strategic Effectiveness sub-group}
         - id: concern
-          name: The concern is before the Partnership
-          do: take up the concern
+          name: The concern has been escalated to the Partnership
+          also: [the-concern-is-before-the-partnership]
+          do: address the concern
           holder: partnership
           leads-to: [impact]
           optional: true
           cite: {document: arrangements, section: section 7, paragraph: Strategic Effectiveness sub-group}
         - id: impact
-          name: What changed is looked at throughout the partnership
-          do: look at what changed
+          name: The impact is reviewed across the partnership
+          also: [what-changed-is-looked-at-throughout-the-partnership]
+          do: review the impact
           holder: partnership
           cite: {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
       acts:
         activity-undertaken:
-          name: The agency's own activity is done
+          name: The agency completes its own quality assurance
+          also: [the-agencys-own-activity-is-done]
           enters: single-agency
           cite: {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
         information-received:
-          name: The Practice Review sub-group receives it
+          name: The Practice Review sub-group receives the information
+          also: [the-practice-review-sub-group-receives-it]
           expects: [activity-undertaken]
           enters: multi-agency
           cite: {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
         accepted:
-          name: The sub-group accepts it and considers the type of review
+          name: The sub-group accepts the issue and considers the type of review
+          also: [the-sub-group-accepts-it-and-considers-the-type-of-review]
           by: practice-review
           after: [information-received]
           stage: multi-agency
           cite: {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
         passed-back:
-          name: The sub-group passes it back to the agency
+          name: The sub-group passes the issue back to the agency
+          also: [the-sub-group-passes-it-back-to-the-agency]
           by: practice-review
           after: [information-received]
           stage: multi-agency
@@ -1878,17 +1916,21 @@ governance:
           by: practice-review
           after: [information-received]
           stage: multi-agency
-          note: if it is required; the review that it begins is followed by itself
+          note: if required. The review that the panel starts is tracked separately
           cite: {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
         learning-identified:
-          name: The sub-group puts the evidence together and finds what is to be learnt
+          name: The sub-group collates the evidence and identifies the learning
+          also: [the-sub-group-puts-the-evidence-together-and-finds-what-is-to-be-learnt]
           by: practice-review
           enters: triangulation
           expects: [accepted]
-          note: "from data, quality assurance, national reviews and research, and whether they hold in Salford"
+          note: >-
+            the subgroup uses data, quality assurance, national reviews and research, and checks whether the findings
+            apply in Salford
           cite: {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
         actions-fed-on:
-          name: "Actions go to the workforce group, to communications and to others"
+          name: "Actions are passed to the workforce group, communications and others"
+          also: [actions-go-to-the-workforce-group-to-communications-and-to-others]
           repeats: true
           expects: [learning-identified]
           stage: [triangulation, impact]
@@ -1896,7 +1938,8 @@ governance:
             - {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
             - {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
         non-compliance-escalated:
-          name: Non-compliance goes up to the Strategic Effectiveness sub-group
+          name: Non-compliance is escalated to the Strategic Effectiveness sub-group
+          also: [non-compliance-goes-up-to-the-strategic-effectiveness-sub-group]
           repeats: true
           enters: non-compliance
           stage: [triangulation, impact]
@@ -1909,13 +1952,15 @@ governance:
           stage: non-compliance
           cite: {document: arrangements, section: section 7, paragraph: Strategic Effectiveness sub-group}
         outcomes-reviewed:
-          name: Outcomes and what is to be improved are reviewed
+          name: Outcomes and areas for improvement are reviewed
+          also: [outcomes-and-what-is-to-be-improved-are-reviewed]
           repeats: true
           enters: impact
           expects: [learning-identified]
           cite: {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
         difference-determined:
-          name: What difference was made is settled
+          name: The impact is established
+          also: [what-difference-was-made-is-settled]
           after: [outcomes-reviewed]
           expects: [actions-fed-on]
           closes: evaluated
@@ -1942,7 +1987,7 @@ governance:
     probation: {takes-part: [partnership], cite: {document: arrangements, section: section 7, paragraph: Safeguarding Children Partnership}}
     voluntary-organisation:
       takes-part: [partnership, groups]
-      note: "it sets priorities of its own every year"
+      note: "the sector sets its own priorities every year"
       cite:
         - {document: arrangements, section: section 7, paragraph: Safeguarding Children Partnership}
         - {document: arrangements, section: section 7, paragraph: Voice of the Child sub-group and Listening Hub}
@@ -1966,7 +2011,7 @@ governance:
   scrutiny:
     - id: quality-assurance
       level: operational
-      of: practice of single agencies
+      of: individual agencies' practice
       by: [agencies]
       gap: scrutiny-table
       cite: {document: arrangements, section: section 6}
@@ -1997,7 +2042,7 @@ governance:
       cite: {document: arrangements, section: section 6}
     - id: external-inspection
       level: operational
-      of: "practice, through joint targeted inspections among others"
+      of: "practice, including through joint targeted inspections"
       by: [inspectorates]
       gap: scrutiny-table
       cite: {document: arrangements, section: section 6}
@@ -2052,20 +2097,22 @@ governance:
       set: measures-of-success
       cite: {document: arrangements, section: section 10.3}
     professionals-feel-supported:
-      name: "Professionals say that they are supported, know where to look, and can learn and meet"
+      name: >-
+        Professionals say that they feel supported, know where to find information, and have opportunities to learn
+        and meet
       set: measures-of-success
       cite: {document: arrangements, section: section 10.3}
     review-policies-revised:
       name: "Policies and tools for reviews are revised and in use, and users report better outcomes"
       set: measures-of-success
-      note: printed in one line with the one before
+      note: the document prints this on the same line as the previous item
       cite: {document: arrangements, section: section 10.3}
     less-duplication:
       name: Agencies report less duplication between partnerships and boards
       set: measures-of-success
       cite: {document: arrangements, section: section 10.3}
     work-plans-achieve:
-      name: Work plans are in place and their actions achieve what they are for
+      name: Work plans are in place, and their actions achieve the intended results
       set: measures-of-success
       cite: {document: arrangements, section: section 10.3}
     executive-is-assured:
@@ -2085,17 +2132,17 @@ governance:
       cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
     # The ten duties of the business support unit.
     unit-policies:
-      name: "Keep policies and procedures up to date, with Greater Manchester"
+      name: "Keep policies and procedures up to date, working with Greater Manchester"
       of: [business-support]
       set: business-support-unit
       cite: {document: arrangements, section: section 10.1}
     unit-communications:
-      name: "Keep up communications and the site, and tell every agency what was learnt"
+      name: "Maintain communications and the website, and share learning with every agency"
       of: [business-support]
       set: business-support-unit
       cite: {document: arrangements, section: section 10.1}
     unit-plans:
-      name: "Keep the forward plan and the business plan, and support the work plans of the sub-groups"
+      name: "Maintain the forward plan and the business plan, and support the subgroups' work plans"
       of: [business-support]
       set: business-support-unit
       cite: {document: arrangements, section: section 10.1}
@@ -2110,17 +2157,17 @@ governance:
       set: business-support-unit
       cite: {document: arrangements, section: section 10.1}
     unit-audits:
-      name: Coordinate and run the audits by several agencies
+      name: Coordinate and run multi-agency audits
       of: [business-support]
       set: business-support-unit
       cite: {document: arrangements, section: section 10.1}
     unit-reports:
-      name: "Put reports on performance together, and draft the annual report"
+      name: "Compile performance reports, and draft the annual report"
       of: [business-support]
       set: business-support-unit
       cite: {document: arrangements, section: section 10.1}
     unit-training-needs:
-      name: Lead the analysis of what those who work with children need to learn
+      name: Lead the analysis of learning needs for people who work with children
       of: [business-support]
       set: business-support-unit
       cite: {document: arrangements, section: section 10.1}
@@ -2130,7 +2177,7 @@ governance:
       set: business-support-unit
       cite: {document: arrangements, section: section 10.1}
     unit-links:
-      name: Keep up the links and the joint work with other partnerships and boards
+      name: Maintain links and joint work with other partnerships and boards
       of: [business-support]
       set: business-support-unit
       cite: {document: arrangements, section: section 10.1}
@@ -2141,54 +2188,54 @@ governance:
       cite: {document: arrangements, section: section 10.1}
     # The partners, and the Executive.
     partners-equal-and-joint:
-      name: Be responsible for the arrangements equally and jointly
+      name: Share equal and joint responsibility for the arrangements
       of: [partners]
       set: roles
       cite:
         - {document: arrangements, section: section 3.2}
         - {document: arrangements, section: Foreword}
     partners-resources:
-      name: "See, equally and jointly, that the arrangements have enough resources and that these work"
+      name: "Share equal and joint responsibility for giving the arrangements sufficient and effective resources"
       of: [partners]
       set: roles
       cite: {document: arrangements, section: section 10}
     partners-stay-accountable:
-      name: Stay accountable for what they delegate
+      name: Remain accountable for anything that they delegate
       of: [partners]
       set: roles
       cite: {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
     partners-come-when-invited:
-      name: Have key staff ready to come when the Youth Council or another such group invites them
+      name: Make key staff available when the Youth Council or a similar group invites them
       of: [partners]
       set: roles
       cite: {document: arrangements, section: section 7, paragraph: Voice of the Child sub-group and Listening Hub}
     partners-resolve-disputes:
-      name: "Resolve challenges and disputes locally, together"
+      name: "Work together to resolve challenges and disputes locally"
       of: [partners]
       set: roles
       cite: {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
     executive-leads-learning:
-      name: "Lead, so that learning becomes the culture"
+      name: "Lead a culture of learning"
       of: [executive]
       set: functions
       cite: {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
     executive-other-leaders:
-      name: See that other leaders in the area promote the arrangements
+      name: Make sure that other local leaders promote the arrangements
       of: [executive]
       set: functions
       cite: {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
     executive-keeps-to-the-policy:
-      name: "Keep to the policy on disagreements, as every relevant agency does"
+      name: "Follow the policy on disagreements, as every relevant agency must"
       of: [executive, relevant-agencies]
       set: roles
       cite: {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
     lead-member-answers:
-      name: "Answer politically for the needs of all children, the most disadvantaged among them"
+      name: "Be politically accountable for the needs of all children, including the most disadvantaged"
       of: [lead-member]
       set: roles
       cite: {document: arrangements, section: section 6}
     lead-member-challenges:
-      name: "Challenge from an independent place, and work closely with other partners"
+      name: "Provide independent challenge, and work closely with other partners"
       of: [lead-member]
       set: roles
       cite:
@@ -2207,7 +2254,7 @@ governance:
       note: its members
       cite: {document: arrangements, section: section 7, paragraph: Safeguarding Children Partnership}
     partnership-themes:
-      name: Take a theme at a time through the year
+      name: Look at one theme at a time through the year
       of: [partnership]
       set: functions
       cite: {document: arrangements, section: section 7, paragraph: Safeguarding Children Partnership}
@@ -2217,7 +2264,7 @@ governance:
       set: functions
       cite: {document: arrangements, section: section 7, paragraph: Strategic Effectiveness sub-group}
     effectiveness-challenges:
-      name: "Challenge what it sees in performance, and find what is to be improved"
+      name: "Challenge performance, and identify areas for improvement"
       of: [strategic-effectiveness]
       set: functions
       cite: {document: arrangements, section: section 7, paragraph: Strategic Effectiveness sub-group}
@@ -2227,98 +2274,100 @@ governance:
       set: functions
       cite: {document: arrangements, section: section 7, paragraph: Strategic Effectiveness sub-group}
     effectiveness-brings-evidence-together:
-      name: "Bring together the evidence of the framework, from data, audits, reviews and people"
+      name: "Bring together the evidence for the framework from data, audits, reviews and people's views"
       of: [strategic-effectiveness]
       set: functions
       cite:
         - {document: arrangements, section: section 7, paragraph: Strategic Effectiveness sub-group}
         - {document: arrangements, section: section 5.1, paragraph: Monitor performance}
     sub-groups-monitor:
-      name: "Watch performance in its own field, and what the work achieves"
+      name: "Monitor performance and impact in its own area of work"
       of: [strategic-effectiveness, practice-review, education, workforce, voice-of-the-child, themed-sub-groups]
       set: functions
       cite:
         - {document: arrangements, section: section 5.1, paragraph: Monitor performance}
         - {document: arrangements, section: section 7, paragraph: Strategic Effectiveness sub-group}
     sub-groups-work-plans:
-      name: Have a work plan of the year that follows the priorities and shows what it does for children
+      name: Have an annual work plan that follows the priorities and shows its impact on children
       of: [strategic-effectiveness, practice-review, education, workforce, voice-of-the-child, themed-sub-groups]
       set: functions
       cite: {document: arrangements, section: section 7}
     sub-groups-share-information:
-      name: "Promote good practice in sharing information, each in its own field"
+      name: "Promote good practice in information sharing in its own area of work"
       of: [strategic-effectiveness, practice-review, education, workforce, voice-of-the-child, themed-sub-groups]
       set: functions
       cite: {document: arrangements, section: section 10.3}
     themed-sub-groups-focus:
-      name: "Bring several agencies to bear on one priority, under a strategic lead"
+      name: "Provide a multi-agency focus on one priority, under a strategic lead"
       of: [themed-sub-groups]
       set: functions
-      note: joint with other boards where that fits
+      note: jointly with other boards where appropriate
       cite: {document: arrangements, section: section 7, paragraph: Themed sub-groups}
     education-inducts:
-      name: "See that new head teachers are introduced to safeguarding in Salford, and know where to look"
+      name: >-
+        Make sure that new head teachers have an induction to safeguarding in Salford, and know where to find
+        information
       of: [education]
       set: functions
       cite: {document: arrangements, section: section 7, paragraph: Education sub-group}
     education-discusses:
-      name: "Be where performance, law and policy are discussed"
+      name: "Provide a forum to discuss performance, law and policy"
       of: [education]
       set: functions
       cite: {document: arrangements, section: section 7, paragraph: Education sub-group}
     education-informs:
-      name: See that every setting has the latest information and can learn
+      name: Make sure that every setting has the latest information and opportunities to learn
       of: [education]
       set: functions
-      note: by the Stakeholder Directory
+      note: using the Stakeholder Directory
       cite: {document: arrangements, section: section 7, paragraph: Education sub-group}
     practice-review-coordinates:
-      name: "Lead on coordinating every review of practice, case reviews and audits among them"
+      name: "Lead the coordination of every review of practice, including case reviews and audits"
       of: [practice-review]
       set: functions
       cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
     practice-review-considers:
-      name: "Consider whatever is referred for a review, good practice too"
+      name: "Consider every referral for a review, including examples of good practice"
       of: [practice-review]
       set: functions
       cite:
         - {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
         - {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
     practice-review-immediate-action:
-      name: "See that a child is made safe at once where that is needed, and that what is learnt at once is shared"
+      name: "Make sure that any immediate action to keep a child safe is taken, and that immediate learning is shared"
       of: [practice-review]
       set: functions
       cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
     practice-review-themes:
-      name: "Find themes in reviews, watch that actions are done, and report to the partnership"
+      name: "Identify themes in reviews, monitor the completion of actions, and report to the partnership"
       of: [practice-review]
       set: functions
       cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
     practice-review-feeds-training:
-      name: Pass learning to the workforce group where it is needed
+      name: Pass learning to the workforce group when needed
       of: [practice-review]
       set: functions
       cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
     practice-review-information:
-      name: "Look at how information was shared, in audits and reviews"
+      name: "Use audits and reviews to examine how information was shared"
       of: [practice-review]
       set: functions
       cite: {document: arrangements, section: section 10.3}
     effectiveness-shares-intelligence:
-      name: "See that intelligence is shared, so that performance is understood"
+      name: "Make sure that intelligence is shared, so that performance is understood"
       of: [strategic-effectiveness]
       set: functions
       cite: {document: arrangements, section: section 10.3}
     workforce-monitors:
-      name: Watch who comes to training and what it achieves
+      name: Monitor attendance at training, and its impact
       of: [workforce]
       set: functions
       cite: {document: arrangements, section: section 7, paragraph: Joint Strategic Workforce Development sub-group}
     workforce-joins:
-      name: "Bring in other partnerships, community safety among them, so that people learn together"
+      name: "Involve other partnerships, including community safety, in joint learning"
       of: [workforce]
       set: functions
-      note: where that is feasible
+      note: where feasible
       cite: {document: arrangements, section: section 7, paragraph: Joint Strategic Workforce Development sub-group}
     workforce-information-skills:
       name: Train people to share information better
@@ -2333,18 +2382,18 @@ governance:
         - {document: arrangements, section: section 2.2}
         - {document: arrangements, section: section 7, paragraph: Voice of the Child sub-group and Listening Hub}
     listening-hub-squad-engages:
-      name: "See that every partner listens to those who matter, at regular times"
+      name: "Make sure that every partner regularly listens to the main stakeholders"
       of: [listening-hub-squad]
       set: functions
       cite: {document: arrangements, section: section 7, paragraph: Voice of the Child sub-group and Listening Hub}
     # The voluntary sector.
     vcse-representation:
-      name: "Sit on the partnership, and challenge it"
+      name: "Be a member of the partnership, and provide challenge"
       of: [voluntary-organisation]
       set: voluntary-sector
       cite: {document: arrangements, section: section 7, paragraph: Voice of the Child sub-group and Listening Hub}
     vcse-priorities:
-      name: "Set safeguarding priorities of its own sector each year, for its forum and its work in the groups"
+      name: "Set the sector's own safeguarding priorities each year, for its forum and its work in the groups"
       of: [voluntary-organisation]
       set: voluntary-sector
       cite: {document: arrangements, section: section 7, paragraph: Voice of the Child sub-group and Listening Hub}
@@ -2360,17 +2409,19 @@ governance:
       cite: {document: arrangements, section: section 7, paragraph: Voice of the Child sub-group and Listening Hub}
     # Everybody.
     agencies-own-whistleblowing:
-      name: Keep to its own whistleblowing policy
+      name: Follow its own whistleblowing policy
       of: [partners, relevant-agencies]
       set: roles
       cite: {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
     agencies-share-forward-plans:
-      name: "Share plans of quality assurance, to find what overlaps or could be joint, and assure quality at home"
+      name: >-
+        Share quality assurance plans to identify overlaps and possible joint work, and carry out its own quality
+        assurance
       of: [partners, relevant-agencies]
       set: roles
       cite: {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
     agencies-consider-messages:
-      name: "Look at what quality assurance shows, and join in audits by several agencies"
+      name: "Consider the findings of quality assurance, and take part in multi-agency audits"
       of: [partners, relevant-agencies]
       set: roles
       cite: {document: arrangements, section: section 5.1, paragraph: Quality Assurance}
@@ -2394,14 +2445,14 @@ governance:
       gap: reports-by-exception
       cite: {document: arrangements, section: section 7, paragraph: Strategic Effectiveness sub-group}
     practice-review-report:
-      name: Progress of the actions from reviews
+      name: Progress on the actions from reviews
       by: practice-review
       contents: [action-plans]
       recipients: [partnership]
       gap: reports-by-exception
       cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
     member-report:
-      name: Report of a member of the partnership group on their own work plan
+      name: Report from a member of the partnership group on their own work plan
       by: relevant-agencies
       contents: [work-plan]
       recipients: [partnership]
@@ -2410,38 +2461,38 @@ governance:
 
   sources-of-assurance:
     data-set:
-      name: A high-level data set of several agencies
+      name: A high-level multi-agency data set
       cite: {document: arrangements, section: section 5.1, paragraph: Monitor performance}
     multi-agency-audits:
-      name: A planned series of audits by several agencies
+      name: A programme of multi-agency audits
       cite: {document: arrangements, section: section 5.1, paragraph: Monitor performance}
-    listening: {name: Listening to many people, cite: {document: arrangements, section: section 5.1, paragraph: Monitor performance}}
+    listening: {name: Listening to a wide range of people, cite: {document: arrangements, section: section 5.1, paragraph: Monitor performance}}
     reviews-of-practice:
-      name: "Reviews of practice, good practice among them"
+      name: "Reviews of practice, including good practice"
       cite: {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
     existing-evidence:
-      name: What single agencies have found by their own methods
+      name: Evidence from agencies' own assurance methods
       cite: {document: arrangements, section: section 5.1, paragraph: Quality Assurance}
-    assurance-reports: {name: Assurance reports of partners and agencies, cite: {document: arrangements, section: section 5.2}}
+    assurance-reports: {name: Assurance reports from partners and agencies, cite: {document: arrangements, section: section 5.2}}
     external-reports: {name: External audits and inspection reports, cite: {document: arrangements, section: section 5.2}}
     deep-dives: {name: Quality audits and deep dives by single agencies on request, cite: {document: arrangements, section: section 5.2}}
 
   submissions:
     assurance-report:
-      name: "Assurance report: what works, what does not, what is done about it"
+      name: "Assurance report on strengths, weaknesses and the action being taken"
       by: [local-authority, health, police, relevant-agencies]
       gap: when-assurance-is-asked-for
-      note: to the Strategic Effectiveness sub-group; on request
+      note: sent to the Strategic Effectiveness sub-group on request
       cite: {document: arrangements, section: section 5.2}
     deep-dive:
       name: Quality audit or deep dive
       by: [partners, relevant-agencies]
-      note: to the Strategic Effectiveness sub-group; on request where performance is a significant risk
+      note: sent to the Strategic Effectiveness sub-group on request, if performance is a significant risk
       cite: {document: arrangements, section: section 5.2}
     forward-plan:
-      name: The agency's plan of quality assurance
+      name: The agency's quality assurance plan
       by: [partners, relevant-agencies]
-      note: to the Strategic Effectiveness sub-group; to find overlaps
+      note: sent to the Strategic Effectiveness sub-group, to identify overlaps
       cite: {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
 
   audits:
@@ -2455,73 +2506,75 @@ governance:
       name: Audits of agencies under section 11
       by: strategic-effectiveness
       gap: section-11-cycle
-      note: who has to take part stands in the Stakeholder Directory
+      note: the Stakeholder Directory shows who must take part
       cite:
         - {document: arrangements, section: section 3.2}
         - {document: arrangements, section: section 7, paragraph: Strategic Effectiveness sub-group}
 
   information:
     controller:
-      name: Who controls the data
+      name: Data controller
       who: [local-authority]
-      note: on behalf of the partnership; it hosts the business support unit
+      note: the local authority acts on behalf of the partnership and hosts the business support unit
       cite: {document: arrangements, section: section 10.3}
     answers-requests:
-      name: Who answers a request for information
+      name: Responsibility for answering information requests
       who: [local-authority, health, police]
       each: true
-      note: "each by itself, and looks at exemptions itself"
+      note: "each partner answers separately and considers exemptions for itself"
       cite: {document: arrangements, section: section 10.3}
-    leads: {name: Who leads on sharing information, who: [strategic-effectiveness], cite: {document: arrangements, section: section 10.3}}
+    leads: {name: Lead for information sharing, who: [strategic-effectiveness], cite: {document: arrangements, section: section 10.3}}
     in-reviews:
-      name: Who looks at how information was shared in audits and reviews
+      name: Responsibility for examining information sharing in audits and reviews
       who: [practice-review]
       cite: {document: arrangements, section: section 10.3}
-    training: {name: Who trains in sharing information, who: [workforce], cite: {document: arrangements, section: section 10.3}}
+    training: {name: Responsibility for training in information sharing, who: [workforce], cite: {document: arrangements, section: section 10.3}}
     sharing-agreement:
       name: The information sharing agreement
       who: [business-support]
-      note: it holds the details; it is not held here
+      note: the agreement gives the details, but it is not included in libsafeguard
       cite: {document: arrangements, section: section 10.3}
 
   sunset:
     - id: strategy
-      what: the strategy and the priorities for three years from 2023
+      what: the three-year strategy and priorities from 2023
       by: 2026-03-31
       verified: false
-      because: "the document gives the years only, 2023 to 2026"
+      because: "the document gives only the years, 2023 to 2026"
       cite: {document: arrangements, section: section 8}
 
 whistleblowing:
   says: >-
-    Each organisation keeps to its own whistleblowing policy, and there is Greater Manchester guidance on it;
-    what the partnership has agreed on disagreements takes nothing away from that.
+    Each organisation follows its own whistleblowing policy, and Greater Manchester also has guidance. The
+    partnership's process for disagreements does not override these.
   cite: {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
 
 funding:
   pool:
-    says: The budget is shared and proportional, open to the area's families, and enough for all parts of the arrangements.
+    says: >-
+      The partners share the budget in proportion. It must cover all parts of the arrangements and be open for local
+      families to see.
     clock: contribution
     cite: {document: arrangements, section: section 10.2}
   in-kind:
-    says: Partners also give professionals' time and venues without cost.
+    says: Partners also provide staff time and venues free of charge.
     cite: {document: arrangements, section: section 10.2}
   headings:
-    contributions: {name: Contributions, kind: income, note: the document names no headings, cite: {document: arrangements, section: section 10.2}}
-    arrangements: {name: The arrangements, kind: expenditure, note: the document names no headings, cite: {document: arrangements, section: section 10.2}}
+    contributions: {name: Contributions, kind: income, note: the document does not give any headings, cite: {document: arrangements, section: section 10.2}}
+    arrangements: {name: The arrangements, kind: expenditure, note: the document does not give any headings, cite: {document: arrangements, section: section 10.2}}
   contributors:
     local-authority: {name: the local authority, heading: contributions, cite: {document: arrangements, section: section 10.2}}
     health: {name: the integrated care board, heading: contributions, cite: {document: arrangements, section: section 10.2}}
     police: {name: Greater Manchester Police, heading: contributions, cite: {document: arrangements, section: section 10.2}}
   year-end:
-    says: What becomes of what is left, or lacking, at the end of a year is not said here.
+    says: The document does not say what happens to an underspend or overspend at the end of the year.
     gap: overspend
     cite: {document: arrangements, section: section 10.2}
 
 gaps:
   - id: overspend
     where: funding/year-end
-    says: what becomes of a year that ends over its income, and who makes it up, is not said
+    says: the document does not say what happens to an overspend at the end of the year, or who covers it
     could-be: [carried-forward, made-up-by-contributors, borne-by-one]
     means:
       carried-forward: {overspend: carried-forward}
@@ -2531,18 +2584,18 @@ gaps:
   - id: priorities-not-held
     where: priorities
     says: >-
-      what the priorities for 2023 to 2026 are, and who leads on each, stands in a picture and in a strategy
-      that is not held
+      the priorities for 2023 to 2026 and their leads are in an image and a strategy, which are not included in
+      libsafeguard
     could-be: [strategy-2023-2026]
     cite: {document: arrangements, section: section 8}
   - id: rapid-review-start
     where: timescales/rapid-review
-    says: from which event the 15 working days of the rapid review are counted is not said
+    says: the document does not say when the 15 working days for the rapid review start
     could-be: [panel-guidance, from-awareness]
     cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
   - id: local-procedure-not-held
     where: escalation/ladders/between-partners/local-procedure
-    says: the stages and the time limits of the local procedure stand in a document that is not held
+    says: the stages and timescales of the local procedure are in a document that is not included in libsafeguard
     could-be: [local-procedures]
     means:
       local-procedures: needs-rules
@@ -2552,16 +2605,16 @@ gaps:
   - id: who-commissions-the-adviser
     where: escalation/ladders/between-partners/independent-adviser
     says: >-
-      the partnership may commission an adviser; whether the partnership group or the Executive does so, and
-      whether the adviser can come in once the Executive has the matter, is not said
+      the partnership may commission an adviser. The document does not say whether the partnership group or the
+      Executive does this, or whether an adviser can be used after the dispute reaches the Executive
     could-be: [partnership, executive]
     cite: {document: arrangements, section: section 6, paragraph: Professional Challenge and Escalation}
   - id: one-person-for-two-partners
     where: governance/one-person-two-seats
     says: >-
-      the Chief Executive became the place-based lead for health and care in July 2022, so that the section
-      can be read as one person holding the seats of two partners; the foreword names three people. How one
-      person in two seats counts is not said
+      the Chief Executive became the place-based lead for health and care in July 2022, so the section could mean that
+      one person represents two partners, although the foreword names three people. The document does not say how to
+      count a person who represents two partners
     could-be: [one-person-for-two, three-people]
     means:
       one-person-for-two: [{where: governance/one-person-two-seats, then: needs-rules}]
@@ -2571,7 +2624,7 @@ gaps:
       - {document: arrangements, section: Foreword}
   - id: relevant-agencies-in-a-directory
     where: actors
-    says: which relevant agencies there are stands in a directory that is not held
+    says: the relevant agencies are listed in a directory that is not included in libsafeguard
     could-be: [stakeholder-directory]
     means:
       stakeholder-directory: needs-rules
@@ -2579,48 +2632,50 @@ gaps:
   - id: notification-arrangements-not-held
     where: reviews/procedure
     says: >-
-      rapid reviews keep to arrangements for the notification of serious incidents, which are not held; how
-      the partners come to notify is not said
+      rapid reviews follow separate arrangements for notifying serious incidents, which are not included in
+      libsafeguard. The document does not say how the partners decide to notify
     could-be: [notification-arrangements]
     means:
       notification-arrangements: needs-rules
     cite: {document: arrangements, section: section 5.1, paragraph: Reviews of Practice}
   - id: levels-of-need-not-held
     where: thresholds
-    says: the local criteria for action stand in guidance that the arrangements link to, which is not held
+    says: the local criteria for action are in linked guidance that is not included in libsafeguard
     could-be: [support-and-safeguarding-guidance]
     means:
       support-and-safeguarding-guidance: needs-rules
     cite: {document: arrangements, section: section 5.2}
   - id: quorum
     where: governance/bodies
-    says: how many, or who, must be there for a group to decide is not said; the sub-groups have terms of reference, which are not held
+    says: >-
+      the document does not say how many members, or which, must attend for a group to be quorate. The subgroups'
+      terms of reference are not included in libsafeguard
     could-be: [terms-of-reference]
     means:
       terms-of-reference: needs-rules
     cite: {document: arrangements, section: section 7}
   - id: chair-of-the-executive
     where: governance/bodies/executive
-    says: who chairs the Executive is not said
+    says: the document does not say who chairs the Executive
     could-be: [a-statutory-partner, in-turn]
     cite: {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
   - id: chairs-of-the-sub-groups
     where: governance/bodies
-    says: each sub-group has a strategic lead; who chairs it is said of the Education sub-group only
+    says: each subgroup has a strategic lead, but the document names a chair only for the Education sub-group
     could-be: [terms-of-reference]
     means:
       terms-of-reference: needs-rules
     cite: {document: arrangements, section: section 7}
   - id: membership-of-the-sub-groups
     where: governance/bodies
-    says: who sits on the sub-groups, the Strategic Effectiveness sub-group apart, is not said
+    says: the document does not list the members of any subgroup except the Strategic Effectiveness sub-group
     could-be: [terms-of-reference]
     means:
       terms-of-reference: needs-rules
     cite: {document: arrangements, section: section 7}
   - id: meetings-of-the-sub-groups
     where: governance/bodies
-    says: how often the sub-groups meet, the Strategic Effectiveness sub-group apart, is not said
+    says: the document does not say how often the subgroups meet, except for the Strategic Effectiveness sub-group
     could-be: [quarterly, terms-of-reference]
     means:
       terms-of-reference: needs-rules
@@ -2630,8 +2685,8 @@ gaps:
   - id: nominated-advisers
     where: governance/seats/nominated-advisers
     says: >-
-      section 3.2 has nominated advisers of the partners on the Executive, section 7 the executive leads
-      alone; who the advisers are is not said
+      section 3.2 includes the partners' nominated advisers in the Executive, but section 7 lists only the executive
+      leads. The document does not say who the advisers are
     could-be: [they-attend, leads-only]
     means:
       leads-only: falls-away
@@ -2640,14 +2695,14 @@ gaps:
       - {document: arrangements, section: section 7, paragraph: Safeguarding Executive}
   - id: chairs-who-sit-twice
     where: governance/seats/sub-group-chairs
-    says: some chairs of sub-groups are also an officer of a partner; how such a person counts is not said
+    says: some subgroup chairs are also officers of a partner, and the document does not say how to count them
     could-be: [once, twice]
     cite: {document: arrangements, section: section 7, paragraph: Safeguarding Children Partnership}
   - id: boards-of-salford
     where: governance/boards
     says: >-
-      which board leads on what, and who scrutinises whom, stands in a picture and in a protocol between
-      the boards, neither of which is held
+      the boards' lead and scrutiny roles are set out in an image and an inter-board protocol, which are not included
+      in libsafeguard
     could-be: [inter-board-protocol]
     means:
       inter-board-protocol: needs-rules
@@ -2655,15 +2710,15 @@ gaps:
   - id: scrutiny-table
     where: governance/scrutiny
     says: >-
-      the printed table runs its columns together: what is scrutinised is listed for all levels at once, and
-      which of the activities belong to single cases and which to the partnership is not certain
+      the columns of the published table run together, so the subjects of scrutiny are listed for all levels at once.
+      It is not clear which activities apply to individual cases and which to the partnership
     could-be: [operational, partnership]
     cite: {document: arrangements, section: section 6}
   - id: reports-by-exception
     where: governance/reports
     says: >-
-      how often the sub-groups and the members report to the partnership is not said; the Strategic
-      Effectiveness sub-group does so by exception
+      the document does not say how often the subgroups and members report to the partnership, except that the
+      Strategic Effectiveness sub-group reports by exception
     could-be: [every-meeting, by-exception]
     cite:
       - {document: arrangements, section: section 7, paragraph: Strategic Effectiveness sub-group}
@@ -2671,26 +2726,26 @@ gaps:
       - {document: arrangements, section: section 7, paragraph: Safeguarding Children Partnership}
   - id: when-assurance-is-asked-for
     where: governance/submissions/assurance-report
-    says: assurance reports are asked for where that is deemed necessary; by when they are due is not said
+    says: assurance reports are requested when necessary, but the document does not give a due date
     could-be: [on-request]
     cite: {document: arrangements, section: section 5.2}
   - id: topics-of-the-audits
     where: governance/audits/multi-agency
-    says: which audits are planned, and how many, is not said
+    says: the document does not say which audits are planned, or how many
     could-be: [forward-plan]
     means:
       forward-plan: needs-rules
     cite: {document: arrangements, section: section 5.1, paragraph: Monitor performance}
   - id: section-11-cycle
     where: governance/expectations
-    says: how often the section 11 audit is held is not said
+    says: the document does not say how often the section 11 audit takes place
     could-be: [every-year, every-two-years]
     cite:
       - {document: arrangements, section: section 7, paragraph: Strategic Effectiveness sub-group}
       - {document: arrangements, section: section 3.2}
   - id: annual-report-day
     where: timescales/annual-report
-    says: by which day the annual report is published is not said
+    says: the document does not give a due date for publishing the annual report
     could-be: [national-day]
     cite:
       - {document: arrangements, section: section 1}
@@ -2698,8 +2753,8 @@ gaps:
   - id: classes-of-seats-in-the-groups
     where: governance/seats
     says: >-
-      how those who sit in the Strategic Effectiveness and the Education sub-groups take part, and whether
-      they take part in a decision, is not said
+      the document does not say what role members of the Strategic Effectiveness and Education sub-groups have, or
+      whether they take part in decisions
     could-be: [core, adviser]
     means:
       core: {class: core}
@@ -2708,8 +2763,8 @@ gaps:
   - id: answer-to-non-compliance
     where: governance/procedures/review-of-practice/non-compliance
     says: >-
-      non-compliance goes up to the Strategic Effectiveness sub-group, which takes concerns to the Partnership; what
-      it does about it otherwise, and by when, is not said
+      non-compliance is escalated to the Strategic Effectiveness sub-group, which takes concerns to the Partnership.
+      The document does not say what else it does, or by when
     could-be: [taken-to-the-partnership, settled-by-the-sub-group]
     cite:
       - {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
