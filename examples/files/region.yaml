@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# What all towns of a made-up region share: the layer between national guidance and a town's own.
+# Rules shared by every town in a made-up region. They form a layer between the national guidance
+# and each town's own pack.
 safeguard-pack: 1
 id: our-region
 area: our-region
@@ -11,7 +12,7 @@ sources:
   procedures: {title: Procedures of a region (made up), published: 2019}
 timescales:
   referral-answered:
-    name: Whoever referred a child is told what follows
+    name: The referrer is informed of the next steps
     limit: 1 working day
     starts: referral-received
     met-by: referral-decided

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# A draft that nobody wrote: what Stockport's levels of need might become, and nothing else.
+# A made-up draft of new levels of need for Stockport. It has no other rules.
 safeguard-pack: 1
 id: stockport-draft
 area: stockport
@@ -11,7 +11,7 @@ sources:
   draft: {title: "Levels of need in Stockport, a draft (made up)", published: 2019}
 
 facts:
-  significant-harm: {ask: "Has the child suffered significant harm, or is it likely to?", cite: {document: draft, section: "1"}}
+  significant-harm: {ask: "Has the child suffered significant harm, or are they likely to?", cite: {document: draft, section: "1"}}
   significant-welfare-concern: {ask: Are there significant concerns for the child's welfare?, cite: {document: draft, section: "1"}}
   needs-unclear: {ask: Are the child's needs still unclear?, cite: {document: draft, section: "1"}}
   immediate-danger: {ask: Is the child in danger now?, cite: {document: draft, section: "1"}}
@@ -36,4 +36,4 @@ thresholds:
         then: {level: 1}
         cite: {document: draft, section: "2"}
   routes:
-    emergency: {id: police-999, name: ring 999, when: immediate-danger, cite: {document: draft, section: "2"}}
+    emergency: {id: police-999, name: call 999, when: immediate-danger, cite: {document: draft, section: "2"}}

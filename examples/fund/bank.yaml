@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# How the rows of the bank's extract become events of the fund.
+# Rules for converting the rows of a bank statement into fund events.
 safeguard-mapping: 1
 source: bank
 columns: {date: Date, description: Details, amount: Amount}

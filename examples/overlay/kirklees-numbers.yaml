@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# The numbers that answers tell people to ring. Put your own area and numbers here.
+# The telephone numbers to show in answers. Replace the area and the numbers with your own.
 safeguard-pack: 1
 id: kirklees-numbers
 overlays: kirklees
-title: Telephone numbers of the council
+title: The council's telephone numbers
 in-force: {from: 2026-01-01}
 contacts:
   by-day:

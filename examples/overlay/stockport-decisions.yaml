@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# What a council could decide where Stockport's arrangements of 2019 leave something open. The
-# decisions, the minutes and their dates are made up; nobody in Stockport decided any of this.
+# How a partnership could record its decisions on points that Stockport's 2019 arrangements leave
+# open. The decisions, minutes and dates are made up. They are not Stockport's real decisions.
 safeguard-pack: 1
 id: stockport-decisions
 overlays: stockport
@@ -11,27 +11,27 @@ sources:
   minutes: {title: Minutes of the Executive (made up), published: 2020-01-10}
 
 decides:
-  # A risk of exactly 12 goes up.
+  # A risk of exactly 12 is escalated.
   risk-score-twelve:
     as: twelve-is-escalated
     by: the partnership executive
     decided: 2020-01-01
-    because: a risk on the line is better seen by those who answer for it
+    because: the people who are accountable for a borderline risk should see it
     cite: {document: minutes, section: item 4}
-  # Every line printed under level 3 must hold.
+  # A child must meet all of the criteria for level 3.
   level-3-lines:
     as: every-line
     by: the partnership executive
     decided: 2020-01-01
-    because: one line alone is met by the early help assessment of level 2
+    because: an early help assessment at level 2 is enough if only one criterion is met
     cite: {document: minutes, section: item 5}
   one-person-two-seats:
     as: once
     by: the partnership executive
     decided: 2020-01-01
-    because: a decision is of three partners, not of two
+    because: a decision needs three partners, not two
     cite: {document: minutes, section: item 6}
-  # Who must be there stands in terms of reference; here they are written, for the Executive.
+  # The quorum comes from the terms of reference. The Executive's quorum is set out below.
   quorum:
     as: terms-of-reference
     by: the partnership executive
@@ -52,12 +52,12 @@ governance:
           then: not-quorate
           cite: {document: minutes, section: item 7}
 
-  # In place of the arrangements' own text.
+  # This replaces the entry with the same id in the arrangements.
   sunset:
     - id: complex-safeguarding-strategy
-      what: the joint strategy on complex safeguarding, which the Executive prolonged
+      what: the joint strategy on complex safeguarding, which the Executive extended
       by: 2021-12-31
       cite: {document: minutes, section: item 8}
 
 timescales:
-  six-monthly-review: {"off": the mid-year review was held in its place}
+  six-monthly-review: {"off": the mid-year review was held instead}

@@ -10,12 +10,12 @@ scenarios:
     expect:
       result: {level: {number: 3}, statute: section-47}
       clocks: {$some: [{id: family-seen, due: 2027-06-10}]}
-  - name: neither harmed nor well is early help
+  - name: a child with unmet needs and no harm gets early help
     verb: assess
     day: 2027-06-07
     input: {absent: [significant-harm, needs-met]}
     expect: {result: {level: {id: early-help}, statute: null}}
-  - name: nothing known is no level
+  - name: there is no level if no facts are known
     verb: assess
     day: 2027-06-07
     input: {present: []}
@@ -31,7 +31,7 @@ scenarios:
     expect:
       result: {stage: executive, holder: executive}
       clocks: {$some: [{id: executive-decision, due: 2027-06-28}]}
-  - name: nobody knows whether the Executive is quorate
+  - name: it is not known whether the Executive is quorate
     verb: meeting
     input: {body: executive, at: 2027-06-07T10:00, present: [{person: a, agency: police}]}
     expect: {result: {quorate: undecided}}

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/packs/safeguard-pack.schema.json
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# The arrangements of Borchester, a borough that does not exist, as the page "Writing a pack" writes
-# them.
+# The arrangements of Borchester, a made-up borough. "Writing a pack" in the manual builds this
+# file step by step.
 safeguard-pack: 1
 id: borchester-2027
 area: borchester

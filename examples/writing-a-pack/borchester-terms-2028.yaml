@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../src/packs/safeguard-pack.schema.json
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# The terms of reference of Borchester's Executive, as a layer over the arrangements.
+# The terms of reference for Borchester's Executive, as a layer on top of the arrangements.
 safeguard-pack: 1
 id: borchester-terms-2028
 area: borchester-council
