@@ -54,7 +54,7 @@ class AreasHeld(CommandTest):
                             given=SCHOOL.replace(b'school', b'police'))
 
     def test_a_school_is_told_its_own_steps(self):
-        for area, told in (('birmingham', 'due on Mon 21 Dec 2026'), ('richmond', 'Take it to your manager today'),
+        for area, told in (('birmingham', 'due on Mon 21 Dec 2026'), ('richmond', 'Escalate to your manager today'),
                            ('blackpool', 'first line manager'), ('oldham', 'Dispute Resolution Pathway'),
                            ('somerset', 'Resolving Professional Differences'),
                            ('cheshire-east', 'front-line managers')):
@@ -62,13 +62,13 @@ class AreasHeld(CommandTest):
                 self.assertIn(told, self.shown('dispute', area, SCHOOL))
 
     def test_old_text_says_so_on_the_first_screen(self):
-        for verb, area, given, told in (('assess', 'dudley', NEEDS, 'of March 2021'),
+        for verb, area, given, told in (('assess', 'dudley', NEEDS, '(March 2021'),
                                         ('assess', 'cornwall', NEEDS, 'former board'),
-                                        ('assess', 'buckinghamshire', NEEDS, 'of 2015'),
-                                        ('assess', 'somerset', NEEDS, 'of October 2019'),
+                                        ('assess', 'buckinghamshire', NEEDS, '(2015, under review)'),
+                                        ('assess', 'somerset', NEEDS, '(October 2019'),
                                         ('assess', 'islington', HARM, 'as it was called in 2017'),
-                                        ('dispute', 'birmingham', SCHOOL, 'from old text'),
-                                        ('dispute', 'doncaster', SCHOOL, 'of August 2020')):
+                                        ('dispute', 'birmingham', SCHOOL, 'from an old source'),
+                                        ('dispute', 'doncaster', SCHOOL, '(August 2020)')):
             with self.subTest(area=area):
                 self.assertIn(told, self.shown(verb, area, given))
 

@@ -128,7 +128,7 @@ class Bodies(Asked):
                 self.assertEqual(self.who(policy, name)['id'], found)
 
     def test_agencies_that_stand_in_a_directory_are_no_closed_list(self):
-        self.assertIn('stands in a directory', self.said('who', *SALFORD, 'relevant agencies'))
+        self.assertIn('listed in a directory', self.said('who', *SALFORD, 'relevant agencies'))
 
 
 class Decisions(Asked):
@@ -160,7 +160,7 @@ class Decisions(Asked):
         up = {'type': 'escalated', 'to': 'chief-officers'}
         parties = ['police', 'health']
         self.assertNotIn('escalate to your three chief officers', json.dumps(self.dispute(STOCKPORT, parties, up)))
-        self.assertIn('which officer of the police', ' '.join(self.dispute(CHESHIRE, parties, up)['notices']))
+        self.assertIn('which police officer', ' '.join(self.dispute(CHESHIRE, parties, up)['notices']))
 
 
 class Money(Asked):

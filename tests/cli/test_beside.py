@@ -60,7 +60,7 @@ class Beside(CommandTest):
 
     def test_what_rests_on_old_text_says_so(self):
         record = {'present': ['additional-need'], 'absent': SAFE}
-        said = 'with a team around the child (guidance of March 2017)'
+        said = 'with a team around the child (March 2017 guidance)'
         self.assertIn(said, self.told('assess', 'stockport', DAY, record, '--explain'))
         self.assertNotIn(said, self.told('assess', 'stockport', BEFORE, record, '--explain'))
 
@@ -77,7 +77,7 @@ class Beside(CommandTest):
 
     def test_a_disagreement_is_sent_to_todays_policy(self):
         for area, today, then in (('salford', "Follow Salford's own challenge and escalation", 'Greater Manchester'),
-                                  (WEST, 'which has a time limit for each stage', 'Pan-Cheshire')):
+                                  (WEST, 'which has a timescale for each stage', 'Pan-Cheshire')):
             for at, named, other in ((DAY, today, then), (BEFORE, then, today)):
                 with self.subTest(area=area, at=at):
                     shown = self.told('dispute', area, at, {

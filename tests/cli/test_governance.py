@@ -150,7 +150,7 @@ class WhoMayTest(CommandTest):
             with self.subTest(day=day):
                 text = self.text('duties', '--policy', 'cheshire-west-and-chester', '--from', day, '--explain')
                 said = ' '.join(text.split())
-                self.assertEqual('Contributions held level' in said, told)
+                self.assertEqual('Freeze on contributions' in said, told)
                 # It meets after its first year too; only how often is no longer said.
                 self.assertIn('Meeting of the Executive Group', said)
                 self.assertEqual('every 2 months Meeting of the Executive Group' in said, told)

@@ -70,7 +70,7 @@ class Levels(CommandTest):
         for request, answer in zip(requests, self.ask(requests)):
             with self.subTest(area=request['policy'], fact=request['input']['present']):
                 self.assertRegex(level_row(answer), r'^(National criteria|.*[:.]) .{20,}\. (Requires|Would require) ')
-                self.assertNotIn('not read', level_row(answer))
+                self.assertNotIn('name not known', level_row(answer))
 
     def test_a_child_in_need_is_not_guessed_above_the_level_in_the_table(self):
         for answer in self.ask([concern('somerset', [fact], SAFE) for fact in ('disabled', 'young-carer')]):
@@ -174,7 +174,7 @@ class Levels(CommandTest):
         self.assertRegex([line for line in shown if line.startswith(('  ? ', '    '))][-1], r'\?$')
 
     def test_policy_show_prints_the_criteria(self):
-        for area, words in (('kent', 'Complex or several needs'), ('leeds', 'What every child'),
+        for area, words in (('kent', 'Needs are complex or multiple'), ('leeds', 'Services for every child'),
                             (HULL, 'These levels are a suggestion'), (HULL, 'Step up if the help is not working'),
                             ('salford', 'These are the national criteria'),
                             ('staffordshire', 'Services that are open to everyone')):

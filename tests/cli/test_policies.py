@@ -293,7 +293,7 @@ class CompareRecords(CommandTest):
     def test_a_concern_where_one_prints_no_levels(self):
         """The documents held have levels for Stockport alone; the others say where theirs are."""
         facts = self.file('concern.json', json.dumps({'present': ['complex-needs'], 'ward': 'a'}))
-        for on, other, says in (('2020-01-06', 'cheshire-west-and-chester', 'a picture and a linked'),
+        for on, other, says in (('2020-01-06', 'cheshire-west-and-chester', 'an image and a linked'),
                                 ('2023-01-09', 'salford', 'local criteria for action')):
             for sides in (('stockport', other), (other, 'stockport')):
                 with self.subTest(sides=sides):

@@ -108,17 +108,17 @@ class ShortPacks(CommandTest):
     def test_a_school_against_social_care_is_told_the_areas_own_way(self):
         for area, told in (('manchester', "Follow Manchester's own Escalation and Resolution Protocol"),
                            ('newcastle', 'The front-line practitioners'), ('norfolk', "Follow Norfolk's procedure"),
-                           ('nottinghamshire', 'Escalating for the Right Outcome'), ('sheffield', '(of 2015, or a'),
+                           ('nottinghamshire', 'Escalating for the Right Outcome'), ('sheffield', '(the 2015 version'),
                            ('surrey', 'Finding Solutions Together'), ('tameside', 'Greater Manchester Escalation'),
-                           ('trafford', 'Greater Manchester Escalation'), ('wakefield', 'days are those of 2019'),
+                           ('trafford', 'Greater Manchester Escalation'), ('wakefield', 'timescales from 2019'),
                            ('wolverhampton', "Follow Wolverhampton's escalation policy")):
             with self.subTest(area=area):
                 shown = self.text('dispute', '--policy', area, 'school disagrees with social care')
                 self.assertIn(told, ' '.join(shown.split()))
 
     def test_the_first_screen_has_the_front_door_and_the_age_of_the_text(self):
-        for area, told in (('newcastle', 'of March 2018'), ('norfolk', '(CADS). By telephone'),
-                           ('nottinghamshire', 'as named in 2014'), ('sheffield', 'Safeguarding Hub (at any hour'),
+        for area, told in (('newcastle', '(March 2018'), ('norfolk', '(CADS). By telephone'),
+                           ('nottinghamshire', 'as named in 2014'), ('sheffield', 'Safeguarding Hub (at any time'),
                            ('staffordshire', 'as named in 2016'), ('surrey', '(C-SPA)'),
                            ('tameside', 'early help services'),
                            ('trafford', 'First Response'), ('wakefield', '(IFD)'), ('wolverhampton', 'an old page')):

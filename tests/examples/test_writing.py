@@ -161,7 +161,7 @@ class Writing(unittest.TestCase):
         pack = (FILES / 'borchester-2027.yaml').read_text(encoding='utf-8')
         for said, held in (('within three working days', 'limit: 3 working days'),
                            ('within ten\nworking days', 'limit: 10 working days'),
-                           ('rings 999', 'ring 999')):
+                           ('calls 999', 'ring 999')):
             self.assertIn(said, textwrap.dedent(document))
             self.assertIn(held, pack)
 

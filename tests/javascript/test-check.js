@@ -56,7 +56,7 @@ await test('scenarios are run beside a pack that is being written', () => {
     const scenarios = [...door.run_scenarios(`${writing}/borchester-2027.scenarios.yaml`)];
     assertEqual(scenarios.length, 5);
     assertEqual([scenarios[2].get_name(), scenarios[2].get_verb(), scenarios[2].get_line()],
-        ['nothing known is no level', 'assess', 18]);
+        ['there is no level if no facts are known', 'assess', 18]);
     for (const scenario of scenarios)
         assertEqual([...scenario.get_issues()].length, 0);
 });

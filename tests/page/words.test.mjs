@@ -198,7 +198,7 @@ test('who decides, and what a group does', async () => {
   await page.locator('#answer').getByText('We do not know “xyz” here.').waitFor();
   await page.check('#q-wanted-q-year');
   await page.getByText('Meeting of the Safeguarding Executive').first().waitFor();
-  await page.getByText('Progress at mid-year, looked at by the Executive. In the middle of each year. Who: ').waitFor();
+  await page.getByText("The Executive's mid-year review of progress. In the middle of each year. Who: ").waitFor();
   await page.emulateMedia({media: 'print'});
   assert.match(plain(await page.locator('main').innerText()), /What was entered Which partnership\? Salford .* What is due this year Rests on: /);
   await page.emulateMedia({media: null});
