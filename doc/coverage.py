@@ -14,20 +14,21 @@ import yaml
 
 # That of libyaml, where there is one: it reads some ten times as fast.
 LOADER = getattr(yaml, 'CBaseLoader', yaml.BaseLoader)
-HEAD = '''Title: What became of the documents
+HEAD = '''Title: Coverage of the source documents
 Slug: coverage
 
-# What became of the documents
+# Coverage of the source documents
 
-Five published documents are held as packs. This page goes through each from its first section
-to its last and tells what it became: the rules of each kind that cite it, by their ids, or the
-reason why nothing was made of it. A section with neither is an error of the tests, and a
-warning of `safeguard policy check`. [The pack format](pack-format.html) tells what the kinds
-are. That a section is cited does not prove that each of its lines became something; what a section says
-and no rule does stands there as *left out*, with the reason.
+libsafeguard includes five published documents in full, as packs. For each section of each
+document, this page lists the ids of the rules that cite it, or the reason why no rule does.
+A section with no rules and no reason fails the tests, and `safeguard policy check` warns
+about it. [The pack format](pack-format.html) explains the kinds of rule.
 
-National guidance and statutes are cited by their sections too, but were not held whole, so
-that they are not gone through here.
+A citation does not prove that every line of a section is covered. Points that no rule covers
+are listed as *left out*, with the reason.
+
+The packs also cite national guidance and legislation by section. Those documents are only
+partly included, so they are not listed here.
 '''
 
 
@@ -133,17 +134,17 @@ def rules_of(part):
     lines = [f'* {kind}: ' + ', '.join(f'`{rule}`' for rule in ids)
              for kind, ids in part.rules.items()]
     if part.reason:
-        lines.append(f'* nothing: {part.reason}')
+        lines.append(f'* no rules: {part.reason}')
     lines += [f'* left out: {item["what"]}, because {item["because"]}' for item in part.left_out]
     return lines
 
 
 def page_of(source):
     yield f'\n## {source.title}\n'
-    yield f'The pack is `{source.pack}`.\n'
-    yield '| Section | What cites it |\n| --- | --- |'
+    yield f'This document is in the pack `{source.pack}`.\n'
+    yield '| Section | Rules that cite it |\n| --- | --- |'
     for number, section in enumerate(source.sections, 1):
-        became = f'[{section.count}](#{source.pack}-{number})' if section.count else 'nothing: ' + (
+        became = f'[{section.count}](#{source.pack}-{number})' if section.count else 'no rules: ' + (
             section.reason or '**no reason is given**')
         yield f'| {heading(section)} | {became} |'
     for number, section in enumerate(source.sections, 1):

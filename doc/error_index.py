@@ -13,14 +13,15 @@ Slug: error-index
 
 # Error index
 
-Everything that the library may complain of, by the code that messages, the
-command line and the JSON answers show. In C a code is a value of
-[error@Safeguard.Error], the number beside it. Neither is ever used again for
-something else.
+This page lists every error and warning that the library can report, by the code shown in
+messages, by the command and in JSON answers. Each heading also gives the code's number and
+default severity. In C, the number is a value of [error@Safeguard.Error]. Codes and numbers
+are never reused.
 
 '''
 KINDS = {
-    1: 'The text itself', 2: 'Its shape', 3: 'Names', 4: 'Policy packs', 5: 'Requests and records',
+    1: 'Files and syntax', 2: 'Keys and values', 3: 'Names', 4: 'Policy packs',
+    5: 'Requests and records',
 }
 _STRING = r'"(?:[^"\\]|\\.)*"'
 _ENTRY = re.compile(
@@ -61,13 +62,14 @@ def page(registry, header):
     number_of, lines, last = numbers(header), [HEAD], None
     found = sorted((int(number_of.pop(entry[0])), entry) for entry in entries(registry))
     if number_of:
-        sys.exit('not in the registry, or not understood: ' + ', '.join(sorted(number_of)))
+        sys.exit('These error codes are missing from the registry or could not be parsed: '
+                 + ', '.join(sorted(number_of)))
     for number, (_name, code, severity, meaning, example, remedy) in found:
         if number // 100 != last:
             last = number // 100
             lines.append(f'## {KINDS[last]}\n')
         lines.append(f'### `{code}` ({number}, {severity})\n\n{meaning}\n\n'
-                     f'For example: `{example}`\n\nWhat to do: {remedy}\n')
+                     f'Example: `{example}`\n\nHow to fix it: {remedy}\n')
     return '\n'.join(lines)
 
 

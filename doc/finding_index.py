@@ -12,17 +12,17 @@ Slug: finding-index
 
 # Finding index
 
-Everything that a ruling may find, by its code. The words in braces are the
-arguments that a finding carries; a translation fills in its own sentence.
+This page lists every finding that a result can contain, with its code, severity and message.
+The words in braces are placeholders for the finding's arguments. To translate a finding,
+write your own message with the same placeholders.
 
 '''
 PHRASES = '''
 ## Phrases
 
-What is filled into those sentences where it is neither a name from a pack, nor a
-number, nor a day, by its id.
+These phrases fill any placeholder that is not a name from a pack, a number or a date.
 
-| id | phrase |
+| Id | Phrase |
 | --- | --- |
 '''
 _FINDING = re.compile(r'FINDING \("([a-z-]+)",\s*(\w+),\s*"((?:[^"\\]|\\.)*)"\)')
@@ -40,11 +40,11 @@ def main(registry, phrases, output):
     text = read(registry)
     entries = _FINDING.findall(text)
     if len(entries) != text.count('\nFINDING ('):
-        sys.exit('not every finding of the registry was understood')
+        sys.exit('Some FINDING entries in the registry could not be parsed.')
     said = pathlib.Path(phrases).read_text()
     rows = _PHRASE.findall(said)
     if len(rows) != said.count('\nPHRASE ('):
-        sys.exit('not every phrase of the registry was understood')
+        sys.exit('Some PHRASE entries in the registry could not be parsed.')
     table = ''.join(f'| `{phrase}` | {words} |\n' for phrase, words in sorted(rows))
     pathlib.Path(output).write_text(HEAD + '\n'.join(
         f'### `{code}` ({severity.lower()})\n\n{template}\n'

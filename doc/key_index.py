@@ -11,25 +11,29 @@ import pathlib
 import sys
 from typing import Any
 
-HEAD = '''Title: Keys of packs
+HEAD = '''Title: Pack key reference
 Slug: pack-keys
 
-# Keys of packs
+# Pack key reference
 
-Every key that a policy pack may have, by the part in which it stands. How the parts work together is on the
-page [The pack format](pack-format.html).
+This page lists every key that a policy pack can have, grouped by the part of the pack that it belongs to.
+[The pack format](pack-format.html) explains how the parts work together.
 
-What is held *by id* is a map, or a list of rules that each have an `id`. A rule of a lower layer with the same id is
-replaced.
+Where a type ends in *by id*, you can give a map keyed by id, or a list in which each rule has an `id`.
+A rule replaces one with the same id in a lower layer.
 
-## Nearly every rule
+## Common keys
+
+Many rules accept these keys, so they are not repeated in the tables below.
 
 '''
-TABLE = '| key | holds | says |\n| --- | --- | --- |\n'
-OFTEN = 20  # what so many parts have alike is told once
-BY_ID = ' By id; or a list of rules that each have an id. A rule of a lower layer with the same id is replaced.'
-PLAIN = {'string': 'a text', 'boolean': 'true or false', 'integer': 'a whole number', 'number': 'a number',
-         'object': 'a map', 'array': 'a list'}
+TABLE = '| Key | Type | Description |\n| --- | --- | --- |\n'
+VALUES = '\n## Values\n\nThese types of value are shared by several keys.\n\n| Type | Description |\n| --- | --- |\n'
+OFTEN = 20  # a key that this many parts share is listed only once
+BY_ID = (' Give a map keyed by id, or a list in which each rule has an `id`.'
+         ' A rule replaces one with the same id in a lower layer.')
+PLAIN = {'string': 'string', 'boolean': 'boolean', 'integer': 'integer', 'number': 'number', 'object': 'map',
+         'array': 'list'}
 SWITCHED_OFF = {'$ref': '#/$defs/switched-off'}
 SCHEMA = json.loads(pathlib.Path(sys.argv[1]).read_text())
 
@@ -49,13 +53,14 @@ def holds(node: Any) -> str:
     if 'enum' in node:
         return ', '.join(f'`{word}`' for word in node['enum'])
     if 'items' in node:
-        return 'a list: ' + holds(node['items'])
+        return 'list of ' + holds(node['items'])
     if isinstance(node.get('additionalProperties'), dict):
-        return 'by id: ' + holds(node['additionalProperties'])
+        return 'map of ' + holds(node['additionalProperties'])
     if 'anyOf' in node:
-        kinds = list(dict.fromkeys(holds(kind) for kind in node['anyOf'] if kind != SWITCHED_OFF))
-        # Rules are a map or a list, which is the same to whoever looks a key up.
-        return kinds[0] if kinds[0].startswith('by id: ') else ' or '.join(kinds)
+        # Rules can be a map or a list with ids. The page says so once.
+        if node['anyOf'][-1].get('items', {}).get('required') == ['id']:
+            return holds(node['anyOf'][0]['additionalProperties']) + ', by id'
+        return ' or '.join(dict.fromkeys(holds(kind) for kind in node['anyOf'] if kind != SWITCHED_OFF))
     types = node.get('type', 'object')
     return ' or '.join(PLAIN[kind] for kind in ([types] if isinstance(types, str) else types))
 
@@ -79,7 +84,7 @@ def main(output: str) -> None:
         own = [line for line in lines if line not in often]
         page += f'\n## {name}\n\n{says(parts[name])}\n' + ('\n' + TABLE + ''.join(own) if own else '')
     values = [f'| {name} | {says(node)} |\n' for name, node in SCHEMA['$defs'].items() if 'properties' not in node]
-    page += '\n## values\n\nWhat stands under more than one key.\n\n| value | is |\n| --- | --- |\n' + ''.join(values)
+    page += VALUES + ''.join(values)
     pathlib.Path(output).write_text(page)
 
 

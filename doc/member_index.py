@@ -9,17 +9,20 @@ import sys
 from collections.abc import Iterator
 from typing import Any
 
-HEAD = '''Title: Members of answers
+HEAD = '''Title: JSON answer reference
 Slug: answer-members
 
-# Members of answers
+# JSON answer reference
 
-What [the JSON interface](json-door.html) answers: a [ruling](#ruling), its `result` under the name of each verb, and
-the parts that they share. `visits[].stage` is the `stage` of each of the `visits`. Later releases may add members.
+This page lists the members of the answers from [the JSON interface](json-door.html). Most answers are a
+[ruling](#ruling), whose `result` is described under the name of the request type. The other sections describe the
+objects that answers share. Later releases may add members.
+
+A name such as `visits[].stage` means the `stage` member of each item in `visits`.
 '''
-TABLE = '| member | holds | says |\n| --- | --- | --- |\n'
-PLAIN = {'string': 'a text', 'boolean': 'true or false', 'integer': 'a whole number', 'object': 'an object',
-         'array': 'a list', 'null': 'null'}
+TABLE = '| Member | Type | Description |\n| --- | --- | --- |\n'
+PLAIN = {'string': 'string', 'boolean': 'boolean', 'integer': 'integer', 'object': 'object', 'array': 'list',
+         'null': 'null'}
 
 
 def holds(node: Any) -> str:
@@ -29,7 +32,7 @@ def holds(node: Any) -> str:
     if 'enum' in node or 'const' in node:
         return ', '.join('null' if word is None else f'`{word}`' for word in node.get('enum') or [node['const']])
     if 'items' in node:
-        return 'a list: ' + holds(node['items'])
+        return 'list of ' + holds(node['items'])
     if 'type' not in node:
         return ' or '.join(map(holds, node['anyOf']))
     return ' or '.join(PLAIN[kind] for kind in ([node['type']] if isinstance(node['type'], str) else node['type']))
@@ -48,7 +51,7 @@ def main(schema: str, output: str) -> None:
     page = HEAD
     for name, part in json.loads(pathlib.Path(schema).read_text(encoding='utf-8'))['$defs'].items():
         if 'properties' in part:
-            beside = f' It has the members of {holds(part)}, and these.' if '$ref' in part else ''
+            beside = f' It has the members of {holds(part)} as well as those below.' if '$ref' in part else ''
             page += f'\n## {name}\n\n{part.get("description", "")}{beside}\n\n{TABLE}{"".join(rows(part))}'
     pathlib.Path(output).write_text(page, encoding='utf-8')
 

@@ -10,30 +10,30 @@ import pathlib
 import sys
 import typing
 
-HEAD = '''Title: Words that are understood
+HEAD = '''Title: Words recognised in notes
 Slug: understood-words
 
-# Words that are understood
+# Words recognised in notes
 
-An `assess` reads notes in people's own words. Here is what it can take them for, with some of the words that lead
-there. Other words for the same thing are understood too, and whole sentences. A language model wrote the lists; no
-practitioner has checked them.
+An `assess` request can read a note written in a person's own words. This page lists the concerns that the library
+recognises, with examples, grouped by the response that each leads to. The library also recognises other words with the
+same meaning, and whole sentences. A language model wrote the lists, and no practitioner has checked them.
 
-A code is read beside the name of its list: "factor 3A", "3A factor", "primary need N1". Those of the children in need
-census are its primary needs, factors and disabilities and the categories of plans; legal status and placement are
-those of the looked-after return.
+A code is recognised when it is next to the name of its list, as in "factor 3A", "3A factor" or "primary need N1".
+Primary needs, factors, disabilities and plan categories use the codes from the children in need census. Legal status
+and placement use the codes from the children looked after return.
 
 '''
 STEPS = {
-    'danger': 'Ring 999', 'enquiries': 'Refer at once', 'sign': 'Ask about harm',
-    'need': 'A child in need', 'help': 'Early help', 'none': 'Starts nothing by itself',
+    'danger': 'Call 999', 'enquiries': 'Refer immediately', 'sign': 'Ask about harm',
+    'need': 'Child in need', 'help': 'Early help', 'none': 'No response on its own',
 }
 EITHER = '''
-## Short words with two meanings
+## Abbreviations with two meanings
 
-The first counts until somebody chooses.
+The library uses the default meaning until someone confirms which one was intended.
 
-| Short | Taken for | It may mean |
+| Abbreviation | Default meaning | Other meaning |
 | --- | --- | --- |
 '''
 MOST_EXAMPLES = 5
@@ -87,7 +87,7 @@ def codes_of(lists: Lists, fact: str) -> dict[str, list[str]]:
 def page(lexicon: typing.Any, lists: Lists) -> str:
     text, taken = HEAD, {}
     for step, title in STEPS.items():
-        text += f'## {title}\n\n| Taken for | For example | Short words | Codes |\n| --- | --- | --- | --- |\n'
+        text += f'## {title}\n\n| Meaning | Examples | Abbreviations | Codes |\n| --- | --- | --- | --- |\n'
         for fact, leads, _, _, words in lists.facts:
             if leads != step or fact.startswith('hint-'):
                 continue
