@@ -44,7 +44,7 @@ export async function type(page, field, text) {
 
 /** Goes to the first page and back to the same screen. */
 export async function leaveAndReturn(page) {
-  await page.click('text=All questions');
+  await page.click('text=Back to start page');
   await page.locator('#saved').waitFor();
   await page.goBack();
   await page.locator('#saved').waitFor({state: 'detached'});

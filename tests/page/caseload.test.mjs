@@ -23,7 +23,7 @@ const choose = async (name, text) => {
 test('who is overdue, and the measures', async () => {
   const page = await pages.open('#caseload');
   await page.setInputFiles('#files', CENSUS);
-  await page.getByRole('heading', {name: /^3 things were overdue on .* for 3 children$/}).waitFor();
+  await page.getByRole('heading', {name: /^3 tasks were overdue on .* for 3 children$/}).waitFor();
   assert.match(await page.locator('.sg-list tbody tr').first().innerText(), /C-07\s+Review conference\s+Tue 6 Feb 2024\s+54/);
   await page.getByRole('row', {name: /Assessments within 45 working days.*85\.7%.*6 of 7.*84\.5%/}).waitFor();
   await page.selectOption('#show', {label: 'Assessment'});
@@ -33,12 +33,12 @@ test('who is overdue, and the measures', async () => {
   assert.equal(await page.locator('.sg-list tbody tr').innerText().then(text => text.split(/\s/)[0]), 'C-10');
   const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save as a spreadsheet')]);
   assert.match(await readFile(await download.path(), 'utf8'), /"C-07","Review conference","2024-02-06","54"/);
-  await page.click('text=Choose another day');
+  await page.click('text=Change the date');
   await page.fill('#day', '2024-03-01');
   await page.getByRole('button', {name: 'Show', exact: true}).click();
-  await page.getByText('as they stood on Friday 1 March 2024').waitFor();
+  await page.getByText('the position on Friday 1 March 2024').waitFor();
   await page.click('text=Close these files');
-  await page.getByText('Drop your files here, or choose them').waitFor();
+  await page.getByText('Choose your files, or drop them here').waitFor();
   assert.deepEqual(page.troubles, []);
 });
 
@@ -51,26 +51,26 @@ test('dropped on another screen', async () => {
     data.items.add(new File([content], 'census.xml'));
     document.body.dispatchEvent(new DragEvent('drop', {dataTransfer: data, bubbles: true, cancelable: true}));
   }, text);
-  await page.getByRole('heading', {name: /^3 things were overdue on .* for 3 children$/}).waitFor();
+  await page.getByRole('heading', {name: /^3 tasks were overdue on .* for 3 children$/}).waitFor();
 });
 
 test('nothing overdue, and what was not judged', async () => {
   const page = await choose('care.csv', 'CHILD,DECOM,RNE,LS,CIN,PLACE,DEC,REC\n1,01/05/2023,S,C2,N1,U1,,\n');
-  await page.getByRole('heading', {name: 'We cannot tell whether anything is overdue'}).waitFor();
+  await page.getByRole('heading', {name: 'There is not enough data to tell whether anything is overdue'}).waitFor();
   await page.getByText('reviews of looked-after children').waitFor();
   const partly = await choose('done.csv', 'Child ID,Referral date,Assessment start date,Assessment completion date\n'
     + '1,02/10/2023,02/10/2023,01/11/2023\n');
-  await partly.getByRole('heading', {name: /^Nothing was overdue on .* for this child, as far as your files say$/}).waitFor();
+  await partly.getByRole('heading', {name: /^Nothing was overdue on .* for this child, based on the data in your files$/}).waitFor();
 });
 
 const WRONG = {
-  'letter.docx': ['x', 'We do not know what “letter.docx” is. We read Excel, CSV and XML.'],
-  'empty.csv': ['', 'There is nothing in “empty.csv”.'],
-  'no-child.csv': ['Colour,Size\nred,3\n', 'We cannot find the child’s ID in “no-child.csv”. Name that column Child ID, then open the file again.'],
-  'no-days.csv': ['Child ID,Colour\n1,red\n', '“no-days.csv” has no day to count from. Open it together with the list of referrals'],
-  'other.xml': ['<a><b/></a>', 'We do not know what “other.xml” is. Of XML we read the children in need census'],
-  'old.xls': ['\u00d0\u00cf\u0011\u00e0', '“old.xls” is an old kind of Excel file. Save it as .xlsx, then open it here.'],
-  'broken.xlsx': ['PK\u0003\u0004 nothing', 'We cannot read “broken.xlsx”'],
+  'letter.docx': ['x', '“letter.docx” is not a supported type of file. Choose an Excel, CSV or XML file.'],
+  'empty.csv': ['', '“empty.csv” is empty.'],
+  'no-child.csv': ['Colour,Size\nred,3\n', 'No column for the child’s ID was found in “no-child.csv”. Change that column’s heading to Child ID, then try again.'],
+  'no-days.csv': ['Child ID,Colour\n1,red\n', '“no-days.csv” has no start dates to count from. Open it together with a list of referrals'],
+  'other.xml': ['<a><b/></a>', '“other.xml” is not a supported XML file. Choose a children in need census'],
+  'old.xls': ['\u00d0\u00cf\u0011\u00e0', '“old.xls” is in an old Excel format. Save it as an .xlsx file, then try again.'],
+  'broken.xlsx': ['PK\u0003\u0004 nothing', '“broken.xlsx” could not be read'],
 };
 for (const [name, [text, says]] of Object.entries(WRONG)) {
   test(`a wrong file: ${name}`, async () => {
@@ -84,19 +84,19 @@ for (const [name, [text, says]] of Object.entries(WRONG)) {
 test('a password', async () => {
   const page = await pages.open('#caseload');
   await page.setInputFiles('#files', {name: 'locked.xlsx', mimeType: 'text/plain', buffer: Buffer.from('d0cf11e0a1b11ae1', 'hex')});
-  await page.getByText('“locked.xlsx” has a password.').waitFor();
+  await page.getByText('“locked.xlsx” is password protected.').waitFor();
 });
 
 test('a thousand rows on paper, long names and formulas', async () => {
   const name = 'N'.repeat(81);
   const rows = Array.from({length: 1000}, (_, index) => `${index === 0 ? name : index === 1 ? '=1+1' : `C${index}`},08/01/2024,09/01/2024,`);
   const page = await choose('many.csv', `Child ID,Referral date,Assessment start date,Assessment completion date\n${rows.join('\n')}\n`);
-  await page.getByRole('heading', {name: /^1,000 things were overdue on .* for 1,000 children$/}).waitFor();
+  await page.getByRole('heading', {name: /^1,000 tasks were overdue on .* for 1,000 children$/}).waitFor();
   assert.equal(await page.locator('.sg-list tbody tr:visible').count(), 25);
   await page.emulateMedia({media: 'print'});
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   assert.equal(await page.locator('.sg-list tbody tr:visible').count(), 1000);
-  await page.getByText('This list has records of children. Keep it safe and shred it.').waitFor();
+  await page.getByText('This list contains information about children. Keep it secure, and shred it when you have finished.').waitFor();
   await page.emulateMedia({media: 'screen'});
   const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save as a spreadsheet')]);
   assert.match(await readFile(await download.path(), 'utf8'), /"'=1\+1"/);

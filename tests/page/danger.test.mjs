@@ -33,7 +33,7 @@ test('the line on top asks for whom the answer asks for, on other screens too', 
   await page.fill('#q-known', 'took an overdose');
   await page.getByRole('heading', {name: 'When the child is safe'}).waitFor();
   assert.equal(await page.innerText('#loud'), 'Call 999 now. Ask for an ambulance.');
-  await page.click('text=All questions');
+  await page.click('text=Back to start page');
   await page.locator('#saved').waitFor();
   assert.equal(await page.innerText('#loud'), 'Call 999 now. Ask for an ambulance.');
 });
@@ -48,7 +48,7 @@ const FIELDS = {
     return '#q-who';
   },
   caseload: async page => {
-    await page.click('text=Try it with invented children');
+    await page.click('text=Try it with example data');
     return '#find';
   },
 };
@@ -105,7 +105,7 @@ test('beside an error, and in a saved file', async () => {
   await page.check('#q-event-q-referral-received');
   await page.fill('#q-when', '31/02/2026 child in danger now');
   await page.locator('#q-when').blur();
-  await page.locator('.govuk-error-message').getByText('We cannot read').waitFor();
+  await page.locator('.govuk-error-message').getByText('is not a valid date').waitFor();
   await isTold(page);
   const again = await pages.open('');
   await again.setInputFiles('#saved', {name: 'concern.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify({

@@ -30,7 +30,7 @@ test('a day with and without its year, and by its name', async () => {
 test('a day without a year is the nearest, also across the new year', async () => {
   assert.equal((await read('24/12', '2027-01-05T09:00')).at, '2026-12-24');
   assert.equal((await read('3 Jan', '2027-01-05T09:00')).at, '2027-01-03');
-  assert.match((await read('25/12')).error, /^Friday 25 December 2026 has not come yet/);
+  assert.match((await read('25/12')).error, /^Friday 25 December 2026 is in the future/);
 });
 
 test('only a relative date is rewritten for saving', async () => {
@@ -41,9 +41,9 @@ test('only a relative date is rewritten for saving', async () => {
 
 test('what cannot be read, and why', async () => {
   for (const typed of ['31 Feb', '31/2/2026', 'March', '12/24', 'soon'])
-    assert.equal((await read(typed)).error, `We cannot read “${typed}”. Write the day like this: 24/12/2026`);
+    assert.equal((await read(typed)).error, `“${typed}” is not a valid date. Enter a date like 24/12/2026.`);
   assert.equal((await read('23/12/2026 9:30')).error,
-    'Was that in the night or in the afternoon? Write “23/12/2026 9:30 am” or “23/12/2026 9:30 pm”');
+    'Include am or pm in the time. Enter “23/12/2026 9:30 am” or “23/12/2026 9:30 pm”');
   assert.equal((await read('23/12/2026 9:30 pm')).at, '2026-12-23T21:30');
 });
 
@@ -52,5 +52,5 @@ test('a day before what it follows does not count', async () => {
   assert.equal(notBefore(await read('22/12/2026'), earlier.at, 'it was raised').at, '2026-12-22');
   const wrong = notBefore(await read('21/12/2026'), earlier.at, 'it was raised');
   assert.deepEqual([wrong.at, wrong.error],
-    [null, 'Monday 21 December 2026 is before it was raised: Tuesday 22 December 2026 at 14:00. Check the day.']);
+    [null, 'Monday 21 December 2026 is before it was raised on Tuesday 22 December 2026 at 14:00. Check the date.']);
 });

@@ -36,12 +36,12 @@ const SCREENS = {
   '#incident': async page => {
     await page.fill('#q-aware', '31/02/2026');
     await page.locator('#q-aware').blur();
-    await page.locator('.govuk-error-message').getByText('We cannot read “31/02/2026”. Write the day like this: 24/12/2026').waitFor();
+    await page.locator('.govuk-error-message').getByText('“31/02/2026” is not a valid date. Enter a date like 24/12/2026.').waitFor();
   },
   '#disagreement/islington': async page => {
     await page.fill('#q-raised', '1 March 2027');
     await page.locator('#q-raised').blur();
-    await page.locator('.govuk-error-message').getByText('Monday 1 March 2027 has not come yet. Check the day.').waitFor();
+    await page.locator('.govuk-error-message').getByText('Monday 1 March 2027 is in the future. Check the date.').waitFor();
   },
   '#who/salford': async page => {
     await page.check('#q-wanted-q-year');
@@ -60,14 +60,14 @@ const SCREENS = {
     await page.fill('#q-level-1-name', 'immediate danger');
     await page.getByRole('button', {name: 'Continue'}).click();
     await page.locator('#q-level-1-facts-error').waitFor();
-    await page.getByRole('button', {name: 'These are the document’s words'}).waitFor();
+    await page.getByRole('button', {name: 'This is quoted from the document'}).waitFor();
   },
   '#pack/leeds': async page => {
     await page.getByRole('button', {name: 'Save your pack'}).click();
-    await page.getByRole('heading', {name: 'What to do with it'}).waitFor();
+    await page.getByRole('heading', {name: 'What to do next'}).waitFor();
   },
   '#caseload': async page => {
-    await page.click('text=Try it with invented children');
+    await page.click('text=Try it with example data');
     await page.getByRole('heading', {name: /overdue on/}).waitFor();
   },
 };
@@ -147,9 +147,9 @@ test('a concern by keyboard alone', async () => {
     }
     assert.fail(`never reached: ${name}`);
   };
-  await until('A concern about a child');
+  await until('Get advice on a concern about a child');
   await page.keyboard.press('Enter');
-  await page.waitForFunction(() => document.activeElement.textContent === 'A concern about a child');
+  await page.waitForFunction(() => document.activeElement.textContent === 'Get advice on a concern about a child');
   await until('Yes');
   await page.keyboard.press('Space');
   await page.locator('.sg-999--now').waitFor();
@@ -171,8 +171,8 @@ test('paper has what was entered, and room for another decision', async () => {
   await page.emulateMedia({media: 'print'});
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   const text = await page.locator('body').innerText();
-  for (const part of ['Printed on Thursday 24 December 2026 at 05:40', 'What was entered', 'Is the child in danger right now?', 'Leeds',
-    'If you decided otherwise, write here why:'])
+  for (const part of ['Printed on Thursday 24 December 2026 at 05:40', 'Information entered', 'Is the child in danger right now?', 'Leeds',
+    'If you made a different decision, record your reasons here:'])
     assert.ok(text.includes(part), part);
   assert.ok(!text.includes('Copy for the case record'));
 });
@@ -185,29 +185,29 @@ test('a copy of 13 months ago says so, also in the answer', async () => {
     return day;
   };
   const old = await pages.open('#concern', {now: later(13)});
-  await old.locator('.sg-answer').getByText('Rules may have changed.').waitFor();
-  await old.locator('#age').getByText('Rules may have changed.').waitFor();
+  await old.locator('.sg-answer').getByText('The rules may have changed since then.').waitFor();
+  await old.locator('#age').getByText('The rules may have changed since then.').waitFor();
   await old.goto(old.url().replace('#concern', '#who'));
   await old.check('#q-wanted-q-year');
-  await old.locator('.sg-answer').getByText('Rules may have changed.').waitFor();
+  await old.locator('.sg-answer').getByText('The rules may have changed since then.').waitFor();
   const half = await pages.open('#concern', {now: later(7)});
   await half.locator('.sg-answer').waitFor();
-  assert.equal(await half.getByText('Rules may have changed.').count(), 1);
+  assert.equal(await half.getByText('The rules may have changed since then.').count(), 1);
 });
 
 const saysWhomToCall = async page => {
   await page.getByRole('heading', {name: 'If a child is in danger, call 999.'}).waitFor();
-  await page.getByText('tell children’s social care of the council where the child lives').waitFor();
+  await page.getByText('tell children’s social care at the council for the area where the child lives').waitFor();
 };
 
 test('without script it still says whom to call', async () => {
   const page = await pages.open('#concern', {javaScriptEnabled: false, engine: false});
   await saysWhomToCall(page);
-  assert.match(await page.locator('noscript p').innerText(), /ask IT whether JavaScript is turned off/);
+  assert.match(await page.locator('noscript p').innerText(), /ask your IT team whether JavaScript is turned off/);
 });
 
 test('without the library too', {skip: Boolean(WITH_MODULE)}, async () => {
   const page = await pages.open('#concern', {engine: false});
   await saysWhomToCall(page);
-  await page.getByText('ask IT whether WebAssembly is turned off').waitFor();
+  await page.getByText('ask your IT team whether WebAssembly is turned off').waitFor();
 });

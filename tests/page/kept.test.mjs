@@ -42,7 +42,7 @@ test('no request, no storage, no address with data', async () => {
 
 test('nor while a caseload is read, listed and saved', async () => {
   const page = await pages.open('#caseload');
-  await page.click('text=Try it with invented children');
+  await page.click('text=Try it with example data');
   await page.getByRole('button', {name: 'show the children'}).first().click();
   await page.locator('#counted').waitFor();
   await Promise.all([page.waitForEvent('download'), page.click('text=Save as a spreadsheet')]);
@@ -83,11 +83,11 @@ test('copied, saved, and opened again', async () => {
   await page.locator('.sg-read li').first().waitFor();
   const headline = await page.locator('#answer').innerText();
   await page.click('text=Copy for the case record');
-  await page.getByText('Copied. Paste it into the case record. Nobody has been told yet.').waitFor();
+  await page.getByText('Copied. Paste it into the case record. This page has not contacted anyone.').waitFor();
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   for (const part of ['Thursday 24 December 2026 at 05:40', 'Leeds', 'Note: marks on his arm', headline, 'Leeds, as read in 2026'])
     assert.ok(copied.includes(part), `${part} in\n${copied}`);
-  const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save to go on later')]);
+  const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save and come back later')]);
   assert.equal(download.suggestedFilename(), 'concern-2026-12-24-0540.json');
   const saved = JSON.parse(await readFile(await download.path(), 'utf8'));
   assert.deepEqual(saved.record, {present: ['marks on his arm'], absent: [], rejected: []});
@@ -103,13 +103,13 @@ test('copied, saved, and opened again', async () => {
   assert.equal(await again.locator('#answer').innerText(), headline);
   assert.equal(await again.inputValue('#q-known'), 'marks on his arm');
   assert.equal(await again.getByText('The answer has changed').count(), 0);
-  await (await open({headline: 'Wait'})).getByText('The answer has changed since you saved this. It was: Wait').waitFor();
-  await (await open({'safeguard-page': 2})).getByText('This file needs a newer copy of this page.').waitFor();
+  await (await open({headline: 'Wait'})).getByText('The answer has changed since you saved this file. The previous answer was: Wait').waitFor();
+  await (await open({'safeguard-page': 2})).getByText('This file was saved by a newer version of this page.').waitFor();
 });
 
 test('a council\'s own numbers, in a new copy of the page', async () => {
   const page = await pages.open('#about');
-  await page.click('text=Add our numbers');
+  await page.click('text=Add your contact details');
   await page.fill('#number-day', '0100 000 0000 </script><b>');
   await page.fill('#number-night', '0100 000 0001');
   const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save a new copy of this page')]);
@@ -121,6 +121,6 @@ test('a council\'s own numbers, in a new copy of the page', async () => {
   await page.check('#q-fact-immediate-danger-q-yes');
   await page.locator('#danger').getByText('0100 000 0001').waitFor();
   const [again] = await Promise.all([page.waitForEvent('download'), page.goto(`${pathToFileURL(copy)}#about`)
-    .then(() => page.reload()).then(() => page.click('text=Add our numbers')).then(() => page.click('text=Save a new copy of this page'))]);
+    .then(() => page.reload()).then(() => page.click('text=Add your contact details')).then(() => page.click('text=Save a new copy of this page'))]);
   assert.equal(await readFile(await again.path(), 'utf8'), await readFile(copy, 'utf8'));
 });

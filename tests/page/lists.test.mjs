@@ -24,7 +24,7 @@ A-8,31/02/2024,,,North,P. Lane
 const open = async () => {
   const page = await pages.open('#caseload');
   await page.setInputFiles('#files', {name: 'cases.csv', mimeType: 'text/csv', buffer: Buffer.from(LIST)});
-  await page.getByRole('heading', {name: /^3 things were overdue on .* for 3 children$/}).waitFor();
+  await page.getByRole('heading', {name: /^3 tasks were overdue on .* for 3 children$/}).waitFor();
   return page;
 };
 
@@ -34,7 +34,7 @@ test('team and worker, and one team alone', async () => {
   assert.match(await rows.first().innerText(), /A-1\s+Assessment\s+Mon 4 Dec 2023\s+118\s+North\s+P\. Lane/);
   await page.selectOption('#team', {label: 'South'});
   assert.deepEqual(await rows.locator('th').allInnerTexts(), ['A-2']);
-  await page.selectOption('#team', {label: 'No team in the files'});
+  await page.selectOption('#team', {label: 'No team recorded'});
   assert.deepEqual(await rows.locator('th').allInnerTexts(), ['A-5']);
   const sheet = await saved(page, page.getByRole('button', {name: 'Save as a spreadsheet'}));
   assert.match(sheet.text, /"A-1","Assessment","2023-12-04","118","North","P\. Lane"/);
@@ -43,10 +43,10 @@ test('team and worker, and one team alone', async () => {
 
 test('what could not be read, by its place', async () => {
   const page = await open();
-  await page.getByText('1 row could not be read. The other 7 count.').waitFor();
+  await page.getByText('1 row could not be read. The results use the 7 that could.').waitFor();
   await page.getByRole('link', {name: 'See the rows'}).waitFor();
-  await page.getByRole('link', {name: 'faults in the files'}).click();
-  assert.equal(await page.evaluate(() => document.activeElement.textContent), 'Faults in the files');
+  await page.getByRole('link', {name: 'data errors'}).click();
+  assert.equal(await page.evaluate(() => document.activeElement.textContent), 'Data errors');
   const texts = await page.locator('.sg-faults tbody tr').allInnerTexts();
   assert.deepEqual(texts.map(text => text.replaceAll(/\s+/g, ' ')), [
     'cases.csv Row 7 Referral date A referral is dated after today, and is left out.',
@@ -60,14 +60,14 @@ test('what could not be read, by its place', async () => {
 
 test('the children behind a measure, and those that it leaves out', async () => {
   const page = await open();
-  await page.getByText('Of assessments completed in the year. 3 more are overdue and not counted here.').waitFor();
+  await page.getByText('Based on assessments completed in the year. This does not include 3 that are overdue.').waitFor();
   await page.getByRole('button', {name: '1 of 2: show the children'}).first().click();
-  await page.getByRole('heading', {name: 'Assessments within 45 working days: the children'}).waitFor();
+  await page.getByRole('heading', {name: 'Assessments within 45 working days: list of children'}).waitFor();
   const rows = page.locator('.sg-list').last().locator('tbody tr');
   assert.match(await rows.first().innerText(),
     /A-4\s+No\s+Mon 2 Oct 2023\s+Mon 4 Dec 2023\s+Thu 14 Dec 2023\s+10\s+South\s+<b>K\. Ash<\/b>/);
   assert.equal(await rows.count(), 2);
-  await page.selectOption('#show-counted', {label: 'Counted in the share: 1'});
+  await page.selectOption('#show-counted', {label: 'Included in the percentage: 1'});
   assert.deepEqual(await rows.locator('th').allInnerTexts(), ['A-3']);
   const sheet = await saved(page, page.getByRole('button', {name: 'Save this list'}).first());
   assert.equal(sheet.name, 'assessments-in-45-days.csv');
@@ -95,9 +95,9 @@ test('too large is said at once, and before anything is read', async () => {
     input.dispatchEvent(new Event('change'));
   }, sizes);
   await choose([['list.csv', 300e6]]);
-  await page.getByText('“list.csv” is too large for this browser: 256 MB can be read.').waitFor();
+  await page.getByText('“list.csv” must be no larger than 256 MB.').waitFor();
   await choose([['a.xml', 700e6], ['b.xml', 700e6]]);
-  await page.getByText('These files are too large for this browser. Open fewer at once.').waitFor();
+  await page.getByText('These files are too large for this browser. Open fewer files at a time.').waitFor();
 });
 
 test('due soon has its own number, list and order', async () => {
@@ -111,16 +111,16 @@ B-3,02/10/2023,02/10/2023,
   await page.getByRole('link', {name: 'due in the next 10 working days'}).click();
   assert.equal(await page.locator('#list').innerText(), 'Due in the next 10 working days');
   assert.deepEqual(await page.locator('.sg-list tbody th').allInnerTexts(), ['B-2', 'B-1']);
-  await page.getByText('the next one due first').waitFor();
+  await page.getByText('earliest due date first').waitFor();
 });
 
 test('the rows that were chosen are saved, and paper says which are left out', async () => {
   const page = await open();
   await page.selectOption('#team', {label: 'South'});
-  const {text} = await saved(page, page.getByRole('button', {name: 'Save the rows chosen here'}));
+  const {text} = await saved(page, page.getByRole('button', {name: 'Save the filtered list'}));
   assert.deepEqual(text.match(/A-\d/g), ['A-2']);
   await page.emulateMedia({media: 'print'});
-  assert.match(await page.innerText('main'), /Only 1 of 3: South\.[^]*Read from: cases\.csv\./);
+  assert.match(await page.innerText('main'), /Filtered to 1 of 3: South\.[^]*Files used: cases\.csv\./);
   await page.emulateMedia({media: null});
   await page.getByRole('link', {name: 'overdue', exact: true}).click();
   assert.equal(await page.locator('.sg-list tbody tr').count(), 3);
@@ -144,6 +144,6 @@ test('files stay open while another screen is looked at, until they are closed',
   await page.getByRole('heading', {name: 'About this page'}).waitFor();
   await page.goBack();
   await page.click('text=Close these files');
-  assert.equal(await page.evaluate(() => document.activeElement.textContent), 'Our caseload');
+  assert.equal(await page.evaluate(() => document.activeElement.textContent), 'Check your caseload');
   assert.doesNotMatch(await page.textContent('main'), /A-1/);
 });

@@ -50,8 +50,8 @@ for (let time = 0; time < TIMES; time++) {
       () => page.check(`#q-fact-immediate-danger-q-${answer}`))).all);
     await answered(page);
   }
-  await page.click('text=All questions');
-  await page.click('text=Our caseload');
+  await page.click('text=Back to start page');
+  await page.click('text=Check your caseload');
   read.push(await timed(page, 'change', '.sg-big', () => page.setInputFiles('#files', file)));
 }
 await pages.close();

@@ -42,7 +42,7 @@ describe('with the module', {skip: !WITH_MODULE}, () => {
     await page.setInputFiles('#files', file);
     await page.waitForFunction(() => window.stopped);
     await page.setInputFiles('#files', file);
-    await page.getByRole('heading', {name: /^33,600 things were overdue on .* for 33,600 children$/}).waitFor();
+    await page.getByRole('heading', {name: /^33,600 tasks were overdue on .* for 33,600 children$/}).waitFor();
     assert.deepEqual([page.requests, page.troubles], [[], []]);
   });
 });

@@ -61,7 +61,7 @@ test('the role is remembered with the area, and can be bookmarked with it', asyn
   await type(page, ...FIELDS.concern);
   await page.check('#q-suggestion-neglect-q-no');
   await press(page, 'Start again');
-  const {answers} = JSON.parse((await saved(page, page.getByText('Save to go on later'))).text);
+  const {answers} = JSON.parse((await saved(page, page.getByText('Save and come back later'))).text);
   assert.deepEqual(answers, {area: 'leeds', reporter: 'nurse'});
 });
 
@@ -93,7 +93,7 @@ test('the browser warns before an unsaved concern is lost', async () => {
   const other = await pages.open('#concern');
   await type(other, ...FIELDS.concern);
   assert.equal(await warnsOnLeaving(other), true);
-  await saved(other, other.getByText('Save to go on later'));
+  await saved(other, other.getByText('Save and come back later'));
   assert.equal(await warnsOnLeaving(other), false);
 });
 
@@ -105,11 +105,11 @@ test('unsaved answers stay if the person does not agree to delete them', async (
     window.confirm = () => window.asked++ < 0;
   });
   await press(page, 'Start again');
-  await page.click('text=All questions');
+  await page.click('text=Back to start page');
   await page.setInputFiles('#saved', {name: 'saved.json', mimeType: 'application/json',
     buffer: Buffer.from(JSON.stringify({'safeguard-page': 1, screen: 'concern', answers: {known: 'Another child'}}))});
   await page.waitForFunction(() => window.asked === 2);
-  await page.click('text=A concern about a child');
+  await page.click('text=Get advice on a concern about a child');
   await press(page, 'Yes, the same child');
   assert.equal(await page.inputValue('#q-known'), FIELDS.concern[1]);
 });

@@ -17,7 +17,7 @@ const FINDER = 'https://www.gov.uk/report-child-abuse-to-local-council';
 
 const assess = input => pages.program.ask({'safeguard-request': 1, verb: 'assess', policy: 'england', lapsed: true,
   'leave-out-unknown': true, at: '2026-12-24T05:40', input});
-const savedFile = async page => JSON.parse((await saved(page, page.getByText('Save to go on later'))).text);
+const savedFile = async page => JSON.parse((await saved(page, page.getByText('Save and come back later'))).text);
 
 async function withNote(note, options = null) {
   const page = await pages.open('#concern', options);
@@ -145,7 +145,7 @@ test('inferred danger is not shown as certain until it is confirmed', async () =
   const page = await withNote(await inferredDanger());
   assert.match(await page.innerText('#loud'), /^If this is happening now, call 999\./);
   assert.equal(await page.innerText('#do-this-now'), 'Check this now');
-  assert.equal(await page.innerText('h1'), 'A concern about a child');
+  assert.equal(await page.innerText('h1'), 'Get advice on a concern about a child');
   await answer(page, 'fact-immediate-danger', 'yes');
   assert.match(await page.innerText('#loud'), /^Call 999 now\./);
   assert.equal(await page.innerText('#do-this-now'), 'Do this now');

@@ -51,7 +51,7 @@ async function sayNoMore(page) {
 
 test('a pack is made, with wrong turns, passes the check and judges a contact', async () => {
   const page = await pages.open('');
-  await page.getByRole('link', {name: 'Our area’s own rules'}).click();
+  await page.getByRole('link', {name: 'Add your area’s own rules'}).click();
   await page.getByLabel('Which area are the arrangements for?').fill('Milton Keynes');
   await page.fill('#q-title', 'Keeping children safe');
   await page.fill('#q-first-day', 'Aprul');
@@ -81,7 +81,7 @@ test('a pack is made, with wrong turns, passes the check and judges a contact', 
   await level(page, 3, 'Significant harm', 'section-47', ['significant-harm', 'immediate-danger']);
   await goOn(page, 'Who to contact');
   await sayNoMore(page);
-  await page.getByText('Every question is answered.').waitFor();
+  await page.getByText('You have answered all the questions.').waitFor();
 
   await named(page, 'Change: Level 2: What is level 2 called?').click();
   assert.equal(await focus(page), 'q-level-2-name');
@@ -110,11 +110,11 @@ test('what is left open is told at its field, and what is typed outlasts “does
   assert.ok(label.y >= strip.y + strip.height, 'the question is not under the strip');
   assert.equal(await page.locator('#q-area-q-not-stated').count(), 0);
   await turnTo(page, 'Save your pack');
-  await page.getByText('There is no pack until the area is known.').waitFor();
-  await named(page, 'Go to the first of them').click();
+  await page.getByText('You must enter the area before you can save a pack.').waitFor();
+  await named(page, 'Go to the first unanswered question').click();
   await page.fill('#q-area', 'York');
   await turnTo(page, 'Save your pack');
-  await page.getByText('A pack that you save now is a draft').waitFor();
+  await page.getByText('If you save the pack now, it will be an incomplete draft').waitFor();
   assert.doesNotMatch((await savedPack(page)).text, /Keeping children safe/);
   await turnTo(page, 'The document');
   await page.uncheck('#q-title-q-not-stated');
@@ -136,7 +136,7 @@ test('a stopped run goes on from its file, and leaving asks until it is saved', 
   await goOn(page, 'Level 2');
   await page.fill('#q-level-2-name', 'Typed last');
   assert.equal(await asksOnLeaving(page), true);
-  const {name, text} = await saved(page, named(page, 'Save to go on later'));
+  const {name, text} = await saved(page, named(page, 'Save and come back later'));
   assert.equal(await asksOnLeaving(page), false);
 
   const again = await pages.open('');
@@ -149,7 +149,7 @@ test('a stopped run goes on from its file, and leaving asks until it is saved', 
 
 test('danger is told, stands on later screens, and stops nobody who quotes a document', async () => {
   const page = await pages.open('#pack/york');
-  const quoted = named(page, 'These are the document’s words');
+  const quoted = named(page, 'This is quoted from the document');
   await turnTo(page, 'Levels of need');
   await page.fill('#q-levels', '2');
   await goOn(page, 'Level 1');
@@ -165,7 +165,7 @@ test('danger is told, stands on later screens, and stops nobody who quotes a doc
   await page.fill('#q-level-2-name', 'he is being strangled right now');
   await page.locator('.sg-999--now').waitFor();
 
-  const {name, text} = await saved(page, named(page, 'Save to go on later'));
+  const {name, text} = await saved(page, named(page, 'Save and come back later'));
   const again = await pages.open('');
   await again.setInputFiles('#saved', await pages.file(name, text));
   await isAt(again, 'The document');

@@ -30,7 +30,7 @@ test('"yesterday" is the same day when the file is opened weeks later', async ()
   await type(page, '#q-aware', 'yesterday 23:30');
   await type(page, '#q-notified', 'today');
   await page.locator('#q-sent').waitFor();
-  const {text} = await saved(page, page.getByText('Save to go on later'));
+  const {text} = await saved(page, page.getByText('Save and come back later'));
   const {aware, notified} = JSON.parse(text).answers;
   assert.deepEqual([aware, notified], ['23/12/2026 23:30', '24/12/2026']);
   const asTyped = JSON.stringify({...JSON.parse(text), answers: {aware: 'yesterday 23:30', notified: 'Thursday'}});
@@ -87,15 +87,15 @@ test('an incident that is not saved is asked about on leaving, from any screen',
   const asks = () => page.evaluate(() => !dispatchEvent(new Event('beforeunload', {cancelable: true})));
   await page.check('#q-event-q-referral-received');
   assert.equal(await asks(), false);
-  await page.click('text=All questions');
-  await page.click('text=A serious incident');
+  await page.click('text=Back to start page');
+  await page.click('text=Respond to a serious incident');
   await page.check('#q-what-q-child-died');
-  await page.click('text=All questions');
+  await page.click('text=Back to start page');
   await page.locator('#saved').waitFor();
   assert.equal(await asks(), true);
-  await page.click('text=A serious incident');
+  await page.click('text=Respond to a serious incident');
   await page.click('text=Yes, the same child');
-  await saved(page, page.getByText('Save to go on later'));
+  await saved(page, page.getByText('Save and come back later'));
   assert.equal(await asks(), false);
 });
 
@@ -104,10 +104,10 @@ test('a file that this page did not save', async () => {
   for (const text of ['', '{', 'null', '[]', file(null), file(['yes']), file({known: {}}), file({signs: [1]}),
     await readFile(new URL('../../bindings/javascript/page/package.json', import.meta.url), 'utf8'), file({known: 'x'.repeat(9e6)})]) {
     const page = await reopen(text);
-    await page.getByText('“saved.json” was not saved by this page.').waitFor();
+    await page.getByText('“saved.json” was not saved from this page.').waitFor();
     assert.deepEqual(page.troubles, []);
   }
   const later = await reopen(JSON.stringify({'safeguard-page': 1, screen: 'year', answers: {}}));
-  await later.getByText('This file needs a newer copy of this page.').waitFor();
+  await later.getByText('This file was saved by a newer version of this page.').waitFor();
   await (await reopen(`\uFEFF${file({known: 'She is neglected at home'})}`)).locator('#q-suggestion-neglect-q-yes').waitFor();
 });

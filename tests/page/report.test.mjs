@@ -23,7 +23,7 @@ after(() => pages.close());
 async function opened(files) {
   const page = await pages.open('#report', {now: new Date('2026-04-14T10:00:00Z')});
   await page.setInputFiles('#files', files);
-  await page.locator('main h2:text("For the public"), #files-error p').first().waitFor();
+  await page.locator('main h2:text("Before you publish"), #files-error p').first().waitFor();
   return page;
 }
 
@@ -41,7 +41,7 @@ async function assertAccessible(page) {
 
 test('what is missing, and the page, a table and the numbers saved', async () => {
   const page = await opened([...RECORDS, file('foreword.txt', 'A <b>good</b> year.')]);
-  assert.match(await page.innerText('main'), /What is missing[^]*scrutin/i);
+  assert.match(await page.innerText('main'), /Missing content[^]*scrutin/i);
   assert.doesNotMatch(await page.innerText('main'), /undefined|null|\[object/);
   const own = JSON.parse((await press(page, 'Save report.json')).text);
   assert.ok(own.missing.length > 0 && !('html' in own) && !('csv' in own));
@@ -79,12 +79,12 @@ test('a list of children, and an area', async () => {
   const list = await pages.file('list.csv', LIST);
   const page = await opened(RECORDS);
   await page.getByLabel('The council’s returns').setInputFiles(list);
-  await page.getByText('Chosen: list.csv').waitFor();
+  await page.getByText('Selected: list.csv').waitFor();
   assert.equal(await assertAsCommand(page, '--returns', list), 3);
   await page.getByLabel('Area').selectOption('salford');
   await assertAsCommand(page, '--returns', list, '--policy', 'salford');
   await assertAccessible(page);
-  await page.getByRole('button', {name: 'Leave the returns out'}).click();
+  await page.getByRole('button', {name: 'Remove the returns'}).click();
   assert.equal(await assertAsCommand(page, '--policy', 'salford'), undefined);
   assert.deepEqual(page.troubles, []);
 });
@@ -109,5 +109,5 @@ test('money is saved in report.json as the command writes it', async () => {
 
 test('a file that holds no records is refused', async () => {
   const page = await opened([file('notes.csv', 'Zebra,Yak\n1,2\n')]);
-  assert.match(await page.innerText('#files-error'), /We cannot make the report: no table is recognised/);
+  assert.match(await page.innerText('#files-error'), /The report could not be created: no table is recognised/);
 });

@@ -76,7 +76,7 @@ test('time limits after a referral', async () => {
     input: {id: 'child', events: [{type: 'referral-received', at: '2026-12-24'}]}});
   await says(page, ruling.summary);
   assert.match(await page.locator('.sg-dates').innerText(), /Tuesday 29 December 2026\s+Decision on a referral/);
-  await page.click('text=How we counted the first date');
+  await page.click('text=How the first due date was worked out');
   await page.getByText('bank holiday: Christmas Day').waitFor();
 });
 
@@ -89,7 +89,7 @@ test('a day that cannot be read leaves nothing of the answer before', async () =
   await page.fill('#q-when', '31 Feb');
   await page.locator('#q-when').blur();
   await page.locator('.sg-peek').waitFor({state: 'hidden'});
-  await page.waitForFunction(() => document.getElementById('status').textContent.startsWith('We cannot read “31 Feb”'));
+  await page.waitForFunction(() => document.getElementById('status').textContent.startsWith('“31 Feb” is not a valid date'));
   assert.equal(await page.locator('.sg-answer').count(), 0);
 });
 
@@ -99,7 +99,7 @@ test('a limit in hours asks for the time', async () => {
   await page.selectOption('#q-clock', 'police-protection');
   await page.fill('#q-when', '24/12/2026');
   await page.locator('#q-when').blur();
-  await page.locator('.govuk-error-message').getByText('This limit is in hours. Add the time').waitFor();
+  await page.locator('.govuk-error-message').getByText('This timescale is in hours. Include the time').waitFor();
   await page.fill('#q-when', '24/12/2026 04:30');
   await page.locator('#q-when').blur();
   await page.getByText('Sun 27 Dec 2026 04:30').first().waitFor();
@@ -169,7 +169,7 @@ test('a day before what it follows is an error, and does not count', async () =>
     await page.locator(`#q-${field}`).blur();
   }
   await page.locator('#q-notified-error')
-    .getByText('Friday 4 December 2026 is before the council found out: Monday 7 December 2026. Check the day.').waitFor();
+    .getByText('Friday 4 December 2026 is before the council became aware of the incident on Monday 7 December 2026. Check the date.').waitFor();
   assert.equal(await page.locator('#q-sent').count(), 0);
   const other = await pages.open('#disagreement/leeds');
   await other.fill('#q-raised', '14/12/2026');
@@ -177,7 +177,7 @@ test('a day before what it follows is an error, and does not count', async () =>
   await other.selectOption('#q-step-1', 'resolved');
   await other.fill('#q-day-1', '10/12/2026');
   await other.locator('#q-day-1').blur();
-  await other.locator('#q-day-1-error').getByText('is before it was raised').waitFor();
+  await other.locator('#q-day-1-error').getByText('is before the disagreement was raised').waitFor();
   await other.fill('#q-day-1', '15/12/2026');
   await other.locator('#q-day-1').blur();
   await other.locator('#answer').getByText('Closed on Tue 15 Dec 2026').waitFor();
@@ -195,16 +195,16 @@ test('who decides, and what a group does', async () => {
   await page.locator('#answer').getByText('the local authority, the health partner and the police, at least').waitFor();
   await page.fill('#q-who', 'xyz');
   await page.locator('#q-who').blur();
-  await page.locator('#answer').getByText('We do not know “xyz” here.').waitFor();
+  await page.locator('#answer').getByText('No group or role called “xyz” was found.').waitFor();
   await page.check('#q-wanted-q-year');
   await page.getByText('Meeting of the Safeguarding Executive').first().waitFor();
   await page.getByText("The Executive's mid-year review of progress. In the middle of each year. Who: ").waitFor();
   await page.emulateMedia({media: 'print'});
-  assert.match(plain(await page.locator('main').innerText()), /What was entered Which partnership\? Salford .* What is due this year Rests on: /);
+  assert.match(plain(await page.locator('main').innerText()), /Information entered Which area is your partnership in\? Salford .* Duties due in the next 12 months Based on: /);
   await page.emulateMedia({media: null});
   await page.check('#q-wanted-q-meeting');
   await page.selectOption('#q-body', 'executive');
-  await page.getByText('Who is there?').waitFor();
+  await page.getByText('Who is attending?').waitFor();
   assert.deepEqual(page.troubles, []);
 });
 

@@ -25,7 +25,7 @@ async function compare(page, file, ...options) {
   const saved = cellsOf(await pages.file(download.suggestedFilename(), await readFile(await download.path())));
   execFileSync(PROGRAM, ['caseload', file, ...options, '--output', `${file}.xlsx`]);
   assert.deepEqual(saved, cellsOf(`${file}.xlsx`));
-  await page.getByText('The workbook has records of children.').waitFor();
+  await page.getByText('The workbook contains information about children.').waitFor();
   assert.deepEqual([page.requests, page.troubles], [[], []]);
   return Object.fromEntries(saved);
 }
@@ -36,10 +36,10 @@ test('of a census, and of another day', async () => {
   await page.setInputFiles('#files', file);
   const sheets = await compare(page, file);
   assert.deepEqual(sheets.Measures[1].slice(0, 4).map(([value]) => value), ['Assessments within 45 working days', 'All', 6, 7]);
-  await page.click('text=Choose another day');
+  await page.click('text=Change the date');
   await page.fill('#day', '2024-03-01');
   await page.getByRole('button', {name: 'Show', exact: true}).click();
-  await page.getByText('as they stood on Friday 1 March 2024').waitFor();
+  await page.getByText('the position on Friday 1 March 2024').waitFor();
   assert.notDeepEqual(await compare(page, file, '--year', '2024-03-01'), sheets);
 });
 

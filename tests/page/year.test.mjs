@@ -52,7 +52,7 @@ test('what is late, for an owner, on another day, and saved', async () => {
   await answered(page);
   assert.match(await page.innerText('h1'), /^2 actions/);
   await page.click('text=Close these files');
-  assert.match((await press(page, 'Save an empty one')).text, /^PK/);
+  assert.match((await press(page, 'Save a blank one')).text, /^PK/);
   assert.deepEqual([page.requests, page.troubles], [[], []]);
 });
 
@@ -70,8 +70,8 @@ test('a column is asked about once', async () => {
   const file = await pages.file('tracker.csv', UNCLEAR);
   const page = await opened([file]);
   await page.selectOption('#question-0', {label: 'due'});
-  await page.click('text=Read them this way');
-  const mapping = await press(page, 'Save my answers');
+  await page.click('text=Use these answers');
+  const mapping = await press(page, 'Save your answers');
   assert.match(await page.innerText('h1'), /^2 actions/);
   const again = await opened([file, await pages.file(mapping.name, mapping.text)]);
   assert.match(await again.innerText('h1'), /^2 actions/);
@@ -90,9 +90,9 @@ test('files that are dropped on the first page find their screen', async () => {
 
 test('files that have no records are told', async () => {
   let page = await opened([await pages.file('minutes.docx', 'x')]);
-  assert.match(await page.innerText('#files-error'), /We do not know what “minutes.docx” is. We read Excel and CSV./);
+  assert.match(await page.innerText('#files-error'), /“minutes.docx” is not a supported type of file. Choose an Excel or CSV file./);
   page = await opened([await pages.file('notes.csv', '\n\n')]);
-  assert.match(await page.innerText('#files-error'), /We cannot read/);
+  assert.match(await page.innerText('#files-error'), /could not be read/);
 });
 
 test('axe finds nothing in an answer', async () => {

@@ -12,5 +12,5 @@ export function ageOf(rules, today) {
   const months = 12 * (thisYear - year) + thisMonth - month;
   const named = new Date(Date.UTC(year, month - 1, 1)).toLocaleDateString('en-GB', {timeZone: 'UTC', month: 'long', year: 'numeric'});
   return {months, says: months > 6
-    ? `This copy is from ${named}. Rules may have changed. Ask for the new one where you got it.` : null};
+    ? `This copy of the page is from ${named}. The rules may have changed since then. Ask whoever provided it for the latest version.` : null};
 }

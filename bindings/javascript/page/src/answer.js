@@ -9,7 +9,7 @@ import {phone} from './numbers.js';
 // Only a plain address on GOV.UK becomes a link, so that no link can carry what somebody typed.
 const ADDRESS = /(https:\/\/www\.gov\.uk\/[a-z0-9/-]+)/;
 
-export const PROVISIONAL = 'This answer is based on an automatic reading of your note, which nobody has confirmed.';
+export const PROVISIONAL = 'This answer is based on an automatic reading of your note, which has not been confirmed.';
 
 /**
  * Returns a text with its addresses as links. They open in a new tab, so that the answers are not lost.
@@ -99,7 +99,7 @@ export function answerCard(summary, ruling, old) {
       provisional(summary),
       old ? paragraph(old) : null,
       ...notices(summary),
-      acts ? paragraph('This page has told nobody. You have to do it yourself.', 'sg-told') : null,
+      acts ? paragraph('This page has not contacted anyone. You need to take these steps yourself.', 'sg-told') : null,
       summary.steps.length > 0 ? stepList(summary) : null,
       element('dl', {class: 'sg-facts govuk-body'},
         contact ? fact('Contact', ...withLinks(contact)) : null,
@@ -129,7 +129,7 @@ export function dangerCard(summary) {
       summary.family ? element('p', {class: 'govuk-body'}, family(summary)) : null,
       summary.why ? paragraph(summary.why) : null,
       provisional(summary),
-      conditional ? null : paragraph('This comes before everything else here. Come back to the questions when the child is safe.')));
+      conditional ? null : paragraph('Do this first. Come back to the questions when the child is safe.')));
 }
 
 /**
@@ -148,7 +148,7 @@ export function sourcesOf(findings = []) {
  */
 export function restsOn(ruling) {
   const sources = sourcesOf(ruling.findings);
-  const all = details('What this rests on',
+  const all = details('What this answer is based on',
     paragraph(`${ruling.policy.name}, as in force on ${dayInWords(ruling.policy.on)}.`),
     element('ul', {class: 'govuk-list govuk-list--bullet'},
       ...(ruling.findings ?? []).map((/** @type {any} */ finding) => element('li', {}, finding.message))),

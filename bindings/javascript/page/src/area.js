@@ -9,5 +9,5 @@
  */
 export function areaQuestion(tools, note = null, ask = 'Which council’s area does the child live in?') {
   return {id: 'area', kind: 'list', ask, note,
-    options: [{value: '', label: 'Not sure: use the national rules'}, ...tools.areas]};
+    options: [{value: '', label: 'Not sure (use the national rules)'}, ...tools.areas]};
 }

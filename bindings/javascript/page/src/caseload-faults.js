@@ -11,7 +11,7 @@ import {count, longTable, saveSheet} from './long-table.js';
 export function leftOut(answer) {
   const read = answer.files.reduce((/** @type {number} */ all, /** @type {any} */ file) => all + file.children, 0);
   const left = answer.rows_left_out;
-  return left > 0 ? `${count(left)} ${left === 1 ? 'row' : 'rows'} could not be read. The other ${count(read)} count. ` : null;
+  return left > 0 ? `${count(left)} ${left === 1 ? 'row' : 'rows'} could not be read. The results use the ${count(read)} that could. ` : null;
 }
 
 /**
@@ -20,15 +20,15 @@ export function leftOut(answer) {
  */
 export function faultList(answer) {
   const faults = faultsOf(answer);
-  const columns = [{name: 'File'}, {name: 'Where'}, {name: 'Column'}, {name: 'What is wrong'}];
+  const columns = [{name: 'File'}, {name: 'Location'}, {name: 'Column'}, {name: 'Problem'}];
   /** @param {import('./caseload-rows.js').Fault} fault */
   const cells = fault => [fault.file, fault.place, fault.column, fault.says];
   const table = longTable({columns, cells, labelledby: 'faults', list: 'sg-faults'});
-  table.show(faults, answer.faults > faults.length ? ` that are listed, of ${count(answer.faults)} in all` : '');
+  table.show(faults, answer.faults > faults.length ? ` listed (${count(answer.faults)} in total)` : '');
   return element('div', {},
-    element('h2', {class: 'govuk-heading-m', id: 'faults', tabindex: -1}, 'Faults in the files'),
-    paragraph('What is wrong in one row costs no other. Put it right in the system that the files come from, then open the new '
-      + 'files here.', 'sg-screen'),
+    element('h2', {class: 'govuk-heading-m', id: 'faults', tabindex: -1}, 'Data errors'),
+    paragraph('An error in one row does not affect the other rows. Correct the errors in the system that the files came from, '
+      + 'then export the files and open them again.', 'sg-screen'),
     table.node,
     element('div', {class: 'sg-buttons sg-screen'}, button('Save this list', () =>
       saveSheet('faults.csv', [columns.map(({name}) => name), ...faults.map(cells)]))));

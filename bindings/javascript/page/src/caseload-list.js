@@ -37,18 +37,18 @@ export function overdueList(overdue, soon) {
   const holders = holdersOf(rows);
   const teams = different(rows.map(row => row.team));
   const table = longTable({
-    columns: [{name: 'Child’s ID'}, {name: 'What'}, {name: 'Due', day: true}, {name: 'Days late', numeric: true}, ...holders.columns],
+    columns: [{name: 'Child’s ID'}, {name: 'Duty'}, {name: 'Due', day: true}, {name: 'Days late', numeric: true}, ...holders.columns],
     cells: (/** @type {Row} */ row) => [row.child, row.what, dayInWords(row.due, 'short'), String(row.daysLate ?? ''),
       ...holders.cells(row)],
     labelledby: 'list', list: holders.columns.length > 0 ? 'sg-list sg-list--held' : 'sg-list'});
   const heading = element('h2', {class: 'govuk-heading-m govuk-!-margin-top-4', id: 'list', tabindex: -1});
   const show = element('select', {class: 'govuk-select', id: 'show', change: () => fill()},
-    element('option', {value: ''}, 'Everything overdue'),
+    element('option', {value: ''}, 'All overdue work'),
     ...different(overdue.map(row => row.what)).map(kind => element('option', {value: `what:${kind}`}, kind)),
     soon.length > 0 ? element('option', {value: 'soon'}, 'Due soon') : null);
   const team = element('select', {class: 'govuk-select', id: 'team', change: () => fill()},
-    element('option', {value: ''}, 'Every team'), ...teams.map(name => element('option', {value: `team:${name}`}, name)),
-    rows.some(row => row.team === null) ? element('option', {value: 'none'}, 'No team in the files') : null);
+    element('option', {value: ''}, 'All teams'), ...teams.map(name => element('option', {value: `team:${name}`}, name)),
+    rows.some(row => row.team === null) ? element('option', {value: 'none'}, 'No team recorded') : null);
   const find = element('input', {class: 'govuk-input govuk-input--width-10', id: 'find', type: 'text', autocomplete: 'off',
     spellcheck: 'false', input: () => fill()});
 
@@ -63,10 +63,10 @@ export function overdueList(overdue, soon) {
     heading.textContent = isSoon ? 'Due in the next 10 working days' : 'Overdue';
     chosen = all.filter(row => row.child.toLowerCase().includes(id.toLowerCase()) && (what === null || row.what === what)
       && (team.value === '' || (team.value === 'none' ? row.team === null : row.team === team.value.slice(5))));
-    table.show(chosen, isSoon ? ', the next one due first' : ', the longest overdue first');
+    table.show(chosen, isSoon ? ', earliest due date first' : ', most overdue first');
     // Paper has no controls from which to see that children are left out.
-    narrowed.textContent = chosen.length === all.length ? '' : `Only ${count(chosen.length)} of ${count(all.length)}: ${
-      [what, team.value && team.selectedOptions[0].text, id && `IDs with “${id}”`].filter(Boolean).join('; ')}.`;
+    narrowed.textContent = chosen.length === all.length ? '' : `Filtered to ${count(chosen.length)} of ${count(all.length)}: ${
+      [what, team.value && team.selectedOptions[0].text, id && `IDs containing “${id}”`].filter(Boolean).join('; ')}.`;
   };
   if (overdue.length === 0)
     show.value = 'soon';
@@ -78,10 +78,10 @@ export function overdueList(overdue, soon) {
         element('div', {class: 'govuk-form-group'}, element('label', {class: 'govuk-label', for: 'show'}, 'Show'), show),
         teams.length > 0
           ? element('div', {class: 'govuk-form-group'}, element('label', {class: 'govuk-label', for: 'team'}, 'Team'), team) : null,
-        element('div', {class: 'govuk-form-group'}, element('label', {class: 'govuk-label', for: 'find'}, 'Find a child’s ID'), find)),
+        element('div', {class: 'govuk-form-group'}, element('label', {class: 'govuk-label', for: 'find'}, 'Search by child’s ID'), find)),
       narrowed, table.node,
       element('div', {class: 'sg-buttons sg-screen'},
-        button('Save the rows chosen here', () => saveRows(show.value === 'soon' ? 'due-soon.csv' : 'overdue-chosen.csv', chosen)))),
+        button('Save the filtered list', () => saveRows(show.value === 'soon' ? 'due-soon.csv' : 'overdue-chosen.csv', chosen)))),
     /** @param {'' | 'soon'} which */
     choose(which) {
       show.value = which;

@@ -17,8 +17,8 @@ const share = figure => figure.denominator > 0 ? `${(100 * figure.numerator / fi
  */
 function counted(measure) {
   const left = measure.left_out;
-  return `Of ${measure.counted}.${left
-    ? ` ${count(left.number)} more ${left.number === 1 ? 'is' : 'are'} ${left.reason} and not counted here.` : ''}`;
+  return `Based on ${measure.counted}.${left
+    ? ` This does not include ${count(left.number)} that ${left.number === 1 ? 'is' : 'are'} ${left.reason}.` : ''}`;
 }
 
 /**
@@ -28,25 +28,25 @@ function counted(measure) {
  * @param {number} number how many there are, if not all are listed
  */
 function childrenOf(measure, rows, number) {
-  const order = rows.length < number ? ` that are listed, of ${count(number)} in all` : '';
+  const order = rows.length < number ? ` listed (${count(number)} in total)` : '';
   const holders = holdersOf(rows);
   /** @param {string | null} day */
   const short = day => day ? dayInWords(day, 'short') : '';
-  const columns = [{name: 'Child’s ID'}, {name: 'Counted in the share'},
-    ...rows.some(row => row.from) ? [{name: 'From', day: true}] : [], ...rows.some(row => row.due) ? [{name: 'Due', day: true}] : [],
-    ...rows.some(row => row.done) ? [{name: 'Done', day: true}] : [],
+  const columns = [{name: 'Child’s ID'}, {name: 'Included in the percentage'},
+    ...rows.some(row => row.from) ? [{name: 'Started', day: true}] : [], ...rows.some(row => row.due) ? [{name: 'Due', day: true}] : [],
+    ...rows.some(row => row.done) ? [{name: 'Completed', day: true}] : [],
     ...rows.some(row => row.daysLate !== null) ? [{name: 'Days late', numeric: true}] : [], ...holders.columns];
   const has = new Set(columns.map(({name}) => name));
   /** @param {Counted} row @param {(day: string | null) => string} write */
-  const cellsBy = (row, write) => [row.child, row.counts ? 'Yes' : 'No', ...has.has('From') ? [write(row.from)] : [],
-    ...has.has('Due') ? [write(row.due)] : [], ...has.has('Done') ? [write(row.done)] : [],
+  const cellsBy = (row, write) => [row.child, row.counts ? 'Yes' : 'No', ...has.has('Started') ? [write(row.from)] : [],
+    ...has.has('Due') ? [write(row.due)] : [], ...has.has('Completed') ? [write(row.done)] : [],
     ...has.has('Days late') ? [String(row.daysLate ?? '')] : [], ...holders.cells(row)];
   const table = longTable({columns, cells: (/** @type {Counted} */ row) => cellsBy(row, short), labelledby: 'counted', order,
     list: 'sg-list sg-list--held'});
   const inShare = rows.filter(row => row.counts);
   const others = rows.filter(row => !row.counts);
-  const lists = [{label: `All ${count(rows.length)}`, rows}, {label: `Counted in the share: ${count(inShare.length)}`, rows: inShare},
-    {label: `The others: ${count(others.length)}`, rows: others}];
+  const lists = [{label: `All: ${count(rows.length)}`, rows}, {label: `Included in the percentage: ${count(inShare.length)}`, rows: inShare},
+    {label: `Not included: ${count(others.length)}`, rows: others}];
   let chosen = rows;
   const show = element('select', {class: 'govuk-select', id: 'show-counted', change: event => {
     chosen = lists[Number(event.target.value)].rows;
@@ -54,7 +54,7 @@ function childrenOf(measure, rows, number) {
   }}, ...lists.map(({label}, index) => element('option', {value: index}, label)));
   table.show(rows);
   return element('div', {},
-    element('h3', {class: 'govuk-heading-s', id: 'counted', tabindex: -1}, `${measure.name}: the children`),
+    element('h3', {class: 'govuk-heading-s', id: 'counted', tabindex: -1}, `${measure.name}: list of children`),
     element('div', {class: 'sg-filter sg-screen'}, element('div', {class: 'govuk-form-group'},
       element('label', {class: 'govuk-label', for: 'show-counted'}, 'Show'), show)),
     table.node,
@@ -70,7 +70,7 @@ function childrenOf(measure, rows, number) {
 export function measures(answer, ask) {
   const years = new Set(answer.measures.flatMap((/** @type {any} */ one) =>
     (one.published_figures ?? []).filter((/** @type {any} */ figure) => figure.of === 'England').map((/** @type {any} */ figure) => figure.year)));
-  const heads = ['Measure', 'Share', 'Children', `England ${[...years].join(', ')}`.trim()];
+  const heads = ['Measure', 'Percentage', 'Children', `England ${[...years].join(', ')}`.trim()];
   const numeric = 'govuk-table__header--numeric';
   const place = element('div', {});
   const said = element('p', {class: 'govuk-body sg-screen', role: 'status'});
@@ -79,7 +79,7 @@ export function measures(answer, ask) {
   /** @param {any} measure */
   const open = async measure => {
     const mine = ++asked;
-    said.textContent = 'Reading the files again for this list.';
+    said.textContent = 'Preparing the list.';
     const found = await ask(measure.id);
     if (mine !== asked)
       return;

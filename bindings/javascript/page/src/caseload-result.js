@@ -37,7 +37,7 @@ const big = (number, says, to, before) => element('li', {class: says === 'overdu
   element('b', {}, count(number)), ' ', number === 0 ? says : leading(says, to, before));
 
 /** @param {any} answer */
-const files = answer => details('What we read in your files',
+const files = answer => details('How your files were read',
   element('div', {}, ...answer.files.map((/** @type {any} */ file) => element('p', {},
     element('strong', {}, file.name), `: ${file.kind}, ${counted(file.children, 'child', 'children')}`,
     Object.keys(file.columns ?? {}).length > 0 ? `. Columns: ${Object.entries(file.columns).map(([name, as]) =>
@@ -46,8 +46,8 @@ const files = answer => details('What we read in your files',
 /** @param {any} answer @param {(day: string) => void} another */
 function day(answer, another) {
   const input = element('input', {class: 'govuk-input govuk-input--width-10', id: 'day', type: 'date', value: answer.to});
-  return details('Choose another day',
-    element('label', {class: 'govuk-label', for: 'day'}, 'As they stood at the end of'), input, ' ',
+  return details('Change the date',
+    element('label', {class: 'govuk-label', for: 'day'}, 'Show the position at the end of'), input, ' ',
     button('Show', () => {
       if (input.value)
         another(input.value);
@@ -73,14 +73,14 @@ function headline(answer, things, children) {
   const then = isLongAgo(answer.to);
   const day = then ? ` on ${dayInWords(answer.to)}` : '';
   if (things > 0)
-    return `${counted(things, then ? 'thing was' : 'thing is', then ? 'things were' : 'things are')} overdue${day} for ${
+    return `${counted(things, then ? 'task was' : 'task is', then ? 'tasks were' : 'tasks are')} overdue${day} for ${
       counted(children, 'child', 'children')}`;
   const isPartial = answer.unknown.length > 0;
   if (isPartial && Object.values(answer.duties).every(states => Object.keys(states).length === 0))
-    return 'We cannot tell whether anything is overdue';
+    return 'There is not enough data to tell whether anything is overdue';
   return `Nothing ${then ? 'was' : 'is'} overdue${day} for ${
     answer.children === 1 ? 'this child' : `these ${count(answer.children)} children`}${
-    isPartial ? ', as far as your files say' : ''}`;
+    isPartial ? ', based on the data in your files' : ''}`;
 }
 
 /**
@@ -95,27 +95,27 @@ export function result(answer, acts) {
   const workbook = workbookSaver(acts.workbook);
   return element('div', {},
     element('h1', {class: 'govuk-heading-l', tabindex: -1}, headline(answer, overdue.length, children)),
-    paragraph(`${counted(answer.children, 'child', 'children')}, as they stood on ${dayInWords(answer.to)}.`),
+    paragraph(`This shows the position on ${dayInWords(answer.to)} for ${counted(answer.children, 'child', 'children')}.`),
     element('div', {class: 'sg-screen'},
-      ...isLongAgo(answer.to) ? [button('Show who is overdue today', () => acts.another(londonTime(new Date()).slice(0, 10)))] : [],
+      ...isLongAgo(answer.to) ? [button('Show today’s position', () => acts.another(londonTime(new Date()).slice(0, 10)))] : [],
       day(answer, acts.another)),
     ...answer.unknown.length > 0 ? [element('div', {class: 'sg-note'},
-      paragraph(`Your files do not say enough of this, so we could not judge it: ${answer.unknown.map(unjudged).join('; ')}.`))] : [],
+      paragraph(`Your files do not have enough data to check the following: ${answer.unknown.map(unjudged).join('; ')}.`))] : [],
     ...answer.rows_left_out > 0
       ? [element('div', {class: 'sg-note'}, element('p', {class: 'govuk-body'}, leftOut(answer), leading('See the rows', 'faults')))] : [],
-    element('p', {class: 'govuk-body sg-onlyprint'}, element('strong', {}, 'This list has records of children. Keep it safe and shred it.')),
+    element('p', {class: 'govuk-body sg-onlyprint'}, element('strong', {}, 'This list contains information about children. Keep it secure, and shred it when you have finished.')),
     element('ul', {class: 'sg-big govuk-body'}, big(overdue.length, 'overdue', 'list',
       () => list?.choose('')), big(soon.length, 'due in the next 10 working days', 'list',
-      () => list?.choose('soon')), big(answer.faults, answer.faults === 1 ? 'fault in the files' : 'faults in the files', 'faults')),
+      () => list?.choose('soon')), big(answer.faults, answer.faults === 1 ? 'data error' : 'data errors', 'faults')),
     element('div', {class: 'sg-buttons sg-screen'}, button('Save as a spreadsheet', () => saveRows('overdue.csv', overdue), true),
       workbook.button, button('Print', () => window.print()), button('Close these files', acts.close)),
     workbook.said,
     list?.node,
-    element('h2', {class: 'govuk-heading-m', id: 'measures'}, 'How the figures stand'),
+    element('h2', {class: 'govuk-heading-m', id: 'measures'}, 'Performance measures'),
     measures(answer, acts.children),
-    ...answer.published_by ? [paragraph(`England’s figures: ${answer.published_by}.`)] : [],
+    ...answer.published_by ? [paragraph(`Source of the figures for England: ${answer.published_by}.`)] : [],
     ...answer.faults > 0 ? [faultList(answer)] : [],
     files(answer),
-    paragraph(`Read from: ${answer.files.map((/** @type {any} */ file) => file.name).join('; ')}. `
-      + 'Judged by the national time limits.', 'sg-onlyprint'));
+    paragraph(`Files used: ${answer.files.map((/** @type {any} */ file) => file.name).join('; ')}. `
+      + 'Due dates are based on the national timescales.', 'sg-onlyprint'));
 }

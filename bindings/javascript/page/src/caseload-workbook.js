@@ -13,7 +13,7 @@ export function workbookSaver(ask) {
 
   const save = async () => {
     const mine = ++asked;
-    said.textContent = 'Reading the files again for the workbook.';
+    said.textContent = 'Preparing the workbook.';
     const answer = await ask();
     if (mine !== asked)
       return;
@@ -22,8 +22,8 @@ export function workbookSaver(ask) {
       return;
     }
     saveWorkbook(`caseload-${answer.to}.xlsx`, answer.workbook);
-    said.textContent = `The workbook has records of children. Keep it safe, and do not publish it.${
-      answer.last_year_left_out ? ` Last year’s figures are left out: ${answer.last_year_left_out}` : ''}`;
+    said.textContent = `The workbook contains information about children. Keep it secure and do not publish it.${
+      answer.last_year_left_out ? ` Last year’s figures are not included: ${answer.last_year_left_out}` : ''}`;
   };
   return {button: button('Save the workbook', save), said};
 }

@@ -93,11 +93,11 @@ export async function readDay(typed, tools) {
   const now = tools.now();
   const {at, code} = await askDate(text, now, tools);
   if (code === 'impossible-time' && /(^|\D)\d[:.]\d\d$/.test(text))
-    return {at: null, note: null, error: `Was that in the night or in the afternoon? Write “${text} am” or “${text} pm”`};
+    return {at: null, note: null, error: `Include am or pm in the time. Enter “${text} am” or “${text} pm”`};
   if (at === null)
-    return {at: null, note: null, error: `We cannot read “${text}”. Write the day like this: 24/12/2026`};
+    return {at: null, note: null, error: `“${text}” is not a valid date. Enter a date like 24/12/2026.`};
   if (at > now.slice(0, at.length))
-    return {at: null, note: null, error: `${dayInWords(at)} has not come yet. Check the day.`};
+    return {at: null, note: null, error: `${dayInWords(at)} is in the future. Check the date.`};
   return {at, note: dayInWords(at), error: null};
 }
 
@@ -111,5 +111,5 @@ export async function readDay(typed, tools) {
 export function notBefore(day, earlier, what) {
   const length = Math.min(day.at?.length ?? 0, earlier?.length ?? 0);
   return day.at && earlier && day.at.slice(0, length) < earlier.slice(0, length)
-    ? {at: null, note: null, error: `${dayInWords(day.at)} is before ${what}: ${dayInWords(earlier)}. Check the day.`} : day;
+    ? {at: null, note: null, error: `${dayInWords(day.at)} is before ${what} on ${dayInWords(earlier)}. Check the date.`} : day;
 }

@@ -11,6 +11,12 @@ const XLSX = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
 export const ending = name => name.toLowerCase().split('.').pop() ?? '';
 
 /**
+ * Returns an error from the library as sentences: the problem, then the fix.
+ * @param {{message: string, remedy?: string | null}} error
+ */
+export const describeError = ({message, remedy}) => [/[.?]$/.test(message) ? message : `${message}.`, remedy].filter(Boolean).join(' ');
+
+/**
  * What is wrong with a file before anybody reads it.
  * @param {File} file
  * @param {boolean} [withXml]
@@ -19,15 +25,15 @@ export async function refusal(file, withXml = true) {
   const first = new Uint8Array(await file.slice(0, 8).arrayBuffer());
   const isOld = first[0] === 0xd0 && first[1] === 0xcf;
   if (file.size === 0)
-    return `There is nothing in “${file.name}”.`;
+    return `“${file.name}” is empty. Choose a different file.`;
   if (isOld && ending(file.name) === 'xlsx')
-    return `“${file.name}” has a password. Open it in Excel, save a copy without one, open that here, then delete the copy.`;
+    return `“${file.name}” is password protected. Use Excel to save a copy without a password. Open the copy here, then delete it.`;
   if (isOld || ending(file.name) === 'xls')
-    return `“${file.name}” is an old kind of Excel file. Save it as .xlsx, then open it here.`;
+    return `“${file.name}” is in an old Excel format. Save it as an .xlsx file, then try again.`;
   if (!['xlsx', 'ods', 'csv', 'tsv', 'txt', ...withXml ? ['xml'] : []].includes(ending(file.name)))
-    return `We do not know what “${file.name}” is. We read ${withXml ? 'Excel, CSV and XML' : 'Excel and CSV'}.`;
+    return `“${file.name}” is not a supported type of file. Choose an ${withXml ? 'Excel, CSV or XML' : 'Excel or CSV'} file.`;
   if (file.size > MOST_OF_LIST && ending(file.name) !== 'xml')
-    return `“${file.name}” is too large for this browser: ${MOST_OF_LIST / MB} MB can be read. Save fewer rows in each of several files.`;
+    return `“${file.name}” must be no larger than ${MOST_OF_LIST / MB} MB. Split it into smaller files.`;
   return null;
 }
 

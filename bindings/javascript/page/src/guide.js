@@ -32,7 +32,7 @@ export const isUnsaved = answers => unsaved.has(answers);
  * Returns whether the answers may be deleted. Asks first if they have not been saved.
  * @param {Answers} answers
  */
-export const mayDelete = answers => !isUnsaved(answers) || confirm('You have not saved the answers that you entered. Delete them?');
+export const mayDelete = answers => !isUnsaved(answers) || confirm('You have not saved your answers. Are you sure you want to delete them?');
 
 /**
  * A list whose choices are others is another one.
@@ -78,7 +78,7 @@ export function guided(guide, tools, answers, earlier = null) {
       tools.startAgain();
   })) : null;
   const answer = element('div', {class: 'sg-two__answer'}, card, buttons, told, more);
-  const node = element('div', {}, element('div', {class: 'sg-title'}, heading, again), guide.lead ? paragraph(guide.lead) : null,
+  const node = element('div', {}, element('div', {class: 'sg-title'}, heading, again),
     element('div', {class: 'sg-two'}, element('div', {class: 'sg-screen'}, questions, peek), answer), paper);
   const fields = new Map();
   const pressable = new Map();
@@ -117,7 +117,7 @@ export function guided(guide, tools, answers, earlier = null) {
       ...view.buttons ?? [],
       {label: COPY, press: () => copy(asText(guide.title, entered(view.questions, answers), ruling, tools), told)},
       print,
-      {label: 'Save to go on later', press() {
+      {label: 'Save and come back later', press() {
         save({screen: guide.address, answers, headline: ruling.summary.headline}, record, tools, ruling);
         unsaved.delete(answers);
       }},
@@ -157,10 +157,9 @@ export function guided(guide, tools, answers, earlier = null) {
     heading.textContent = summary.danger && !summary.conditional ? 'When the child is safe' : guide.title;
     tools.showDanger(summary.danger ? summary : null);
     node.classList.toggle('sg-danger', summary.danger);
-    card.replaceChildren(summary.danger ? '' : answerCard({...summary,
-      notices: summary.notices.filter((/** @type {string} */ notice) => notice !== guide.lead)}, ruling, tools.old()));
+    card.replaceChildren(summary.danger ? '' : answerCard(summary, ruling, tools.old()));
     if (earlier !== null && earlier !== summary.headline)
-      card.prepend(paragraph(`The answer has changed since you saved this. It was: ${earlier}`, 'sg-note'));
+      card.prepend(paragraph(`The answer has changed since you saved this file. The previous answer was: ${earlier}`, 'sg-note'));
     const caveat = summary.provisional ? ' (provisional)' : '';
     point(summary.danger ? '' : summary.short.replace(/\.$/, '') + caveat, look,
       summary.danger ? '' : `${words}${caveat}: ${summary.headline}`);
@@ -189,7 +188,7 @@ export function guided(guide, tools, answers, earlier = null) {
         one.open = opened.has(one.firstChild?.textContent ?? '');
     } else {
       const {error} = view.ruling ?? {};
-      card.replaceChildren(...error ? [paragraph(`We cannot answer this: ${error.message}`, 'govuk-error-message'),
+      card.replaceChildren(...error ? [paragraph(`This page cannot give an answer: ${error.message}`, 'govuk-error-message'),
         paragraph('If you are worried about a child, tell children’s social care.')] : view.more ?? []);
       const headline = card.querySelector('#answer')?.textContent ?? '';
       point(headline, 'next', headline || (error?.message ?? view.questions.find(question => question.error)?.error ?? ''));

@@ -21,9 +21,9 @@ import {report} from './screens/report.js';
 import {MAPPING, year} from './screens/year.js';
 
 /** @typedef {import('./types').Summary} Summary */
-/** @typedef {{node: HTMLElement, title: string, ready: Promise<void>, dangerTyped?(isTold: boolean): void, close(): void}} Open */
+/** @typedef {{node: HTMLElement, title: string, isStartPage?: boolean, ready: Promise<void>, dangerTyped?(isTold: boolean): void, close(): void}} Open */
 
-const STOPPED = 'Something went wrong here. What you entered is still on the screen: copy it, then load the page again. '
+const STOPPED = 'Sorry, there is a problem with this page. Your answers are still on the screen. Copy them, then reload the page. '
   + 'If a child may be at risk, do not wait for this page.';
 
 // The screens whose answers are kept, and can be saved.
@@ -206,7 +206,7 @@ function display(address, makeScreen) {
   // What was typed here before, or stands in a saved file, may tell of danger too.
   open.ready.then(watch).catch(fail);
   document.title = `${open.title} - Safeguard`;
-  place('back').hidden = open.title === 'What do you need?';
+  place('back').hidden = open.isStartPage === true;
   place('screen').replaceChildren(open.node);
   showDanger();
   if (shown !== '')
@@ -344,6 +344,6 @@ async function begin() {
 
 begin().catch(error => {
   console.error(error);
-  place('starting').textContent = 'It cannot start in this browser. Try Edge, Chrome or Firefox, or ask IT whether '
+  place('starting').textContent = 'This page does not work in this browser. Try Edge, Chrome or Firefox, or ask your IT team whether '
     + 'WebAssembly is turned off.';
 });

@@ -4,12 +4,12 @@ import {saveFile} from './record.js';
 
 /** What a council can put into its own copy of this page. */
 export const FIELDS = [
-  {id: 'day', ask: 'Phone number of children’s social care in the daytime'},
-  {id: 'hours', ask: 'Its hours, for example Monday to Friday, 9 to 5'},
-  {id: 'night', ask: 'Phone number at all other times'},
-  {id: 'officer', ask: 'Designated officer (LADO), with the phone number'},
-  {id: 'policy', ask: 'Where your policy for disagreements is'},
-  {id: 'keeper', ask: 'Who looks after this page'},
+  {id: 'day', ask: 'Daytime phone number for children’s social care'},
+  {id: 'hours', ask: 'Opening hours, for example Monday to Friday, 9am to 5pm'},
+  {id: 'night', ask: 'Out of hours phone number'},
+  {id: 'officer', ask: 'Name and phone number of the local authority designated officer (LADO)'},
+  {id: 'policy', ask: 'Where to find your escalation policy'},
+  {id: 'keeper', ask: 'Person or team responsible for this page'},
 ];
 
 // As the file has it, before anything is shown.

@@ -26,16 +26,17 @@ const step = (says, command) => element('li', {}, says, command ? element('code'
  */
 const saving = (file, pack) => [
   button(`Save ${file}`, () => saveFile(file, pack, 'application/yaml'), true),
-  details('See what is in it', element('code', {class: 'sg-code'}, pack)),
-  subheading('What to do with it'),
+  details('View the contents of the pack', element('code', {class: 'sg-code'}, pack)),
+  subheading('What to do next'),
   element('ol', {class: 'govuk-list govuk-list--number govuk-list--spaced'},
-    step('Have a colleague read your answers, below, beside the document.'),
-    step('Give the file to whoever looks after Safeguard in your council, or to the supplier of your case system. They check it:',
+    step('Ask a colleague to check your answers against the document. Your answers are listed below.'),
+    step('Send the file to the person who manages Safeguard in your council, or to your case management system supplier. '
+      + 'Ask them to check it with this command:',
       `safeguard policy check ${file}`),
-    step('They put it in the folder of packs, such as this one. From its first day it then answers for your area.',
+    step('Ask them to install it. Safeguard will then use it for your area from its start date. The packs folder is usually:',
       '~/.local/share/safeguard/packs')),
-  paragraph('This page goes on answering by the rules that it came with. It cannot open a pack: to change yours later, '
-    + 'also choose “Save to go on later”.', 'sg-note'),
+  paragraph('This page cannot open packs, so it will continue to use its built-in rules. If you might need to change your pack, '
+    + 'also select “Save and come back later”.', 'sg-note'),
 ];
 
 /**
@@ -57,12 +58,12 @@ const answersOf = (screen, turn) => [
  */
 export function packResult({screens, file, pack}, turn) {
   const open = screens.flatMap(screen => screen.questions.filter(isOpen).map(({key}) => ({screen: screen.id, key})));
-  const lacking = open.length === 1 ? '1 question has' : `${open.length} questions have`;
+  const lacking = open.length === 1 ? '1 question' : `${open.length} questions`;
   return [
-    ...open.length === 0 ? [paragraph('Every question is answered.')] : [
-      paragraph(`${lacking} no answer yet. ${pack === null ? 'There is no pack until the area is known.'
-        : 'A pack that you save now is a draft without them.'}`, 'sg-note'),
-      element('div', {}, button('Go to the first of them', () => turn(open[0].screen, open[0].key)))],
+    ...open.length === 0 ? [paragraph('You have answered all the questions.')] : [
+      paragraph(`You still need to answer ${lacking}. ${pack === null ? 'You must enter the area before you can save a pack.'
+        : 'If you save the pack now, it will be an incomplete draft.'}`, 'sg-note'),
+      element('div', {}, button('Go to the first unanswered question', () => turn(open[0].screen, open[0].key)))],
     ...file === null || pack === null ? [] : saving(file, pack),
     subheading('Your answers'),
     ...screens.flatMap(screen => answersOf(screen, turn)),

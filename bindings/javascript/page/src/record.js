@@ -30,9 +30,9 @@ export function entered(questions, answers) {
     } else if (Array.isArray(value)) {
       const options = (question.groups ?? []).flatMap(group => group.options);
       if (value.length > 0)
-        rows.push(['Ticked in the list', value.map(one => options.find(option => option.value === one)?.label ?? one).join('; ')]);
+        rows.push(['Signs selected', value.map(one => options.find(option => option.value === one)?.label ?? one).join('; ')]);
     } else if (value && question.kind === 'text') {
-      rows.push([question.ask, question.error ? `${value} (not counted: ${question.error})` : question.note ?? value]);
+      rows.push([question.ask, question.error ? `${value} (not used: ${question.error})` : question.note ?? value]);
     } else if (value && question.kind === 'lines') {
       rows.push(['Note', value.trim()]);
     } else if (value) {
@@ -55,7 +55,7 @@ export function asText(title, rows, ruling, tools) {
   return [
     `${title}, ${dayInWords(tools.now())}`,
     '',
-    'What was entered',
+    'Information entered',
     ...rows.map(([name, value]) => `- ${name}: ${value.replaceAll('\n', '\n  ')}`),
     '',
     `Answer: ${when}. ${summary.headline}`,
@@ -71,7 +71,7 @@ export function asText(title, rows, ruling, tools) {
     ...summary.rule ? [`Rule: ${summary.rule}`] : [],
     '',
     restsOn(ruling, tools),
-    'This shows the rules as they were held on that day. It does not replace professional judgement.',
+    'This answer uses the rules that this page included on that date. It does not replace professional judgement.',
     '',
   ].join('\n');
 }
@@ -79,7 +79,7 @@ export function asText(title, rows, ruling, tools) {
 /** @typedef {{policy: {name: string, on: string}, findings?: any[]}} Grounds */
 
 /** @param {Grounds} grounds @param {import('./types').Tools} tools */
-const restsOn = ({policy, findings}, tools) => [`Rests on: ${policy.name}, as in force on ${dayInWords(policy.on)}.`,
+const restsOn = ({policy, findings}, tools) => [`Based on: ${policy.name}, as in force on ${dayInWords(policy.on)}.`,
   sourcesOf(findings), `Safeguard ${tools.version}.`].filter(Boolean).join(' ');
 
 /**
@@ -90,13 +90,13 @@ const restsOn = ({policy, findings}, tools) => [`Rests on: ${policy.name}, as in
  */
 export function forPaper(rows, grounds, tools) {
   return element('div', {class: 'sg-onlyprint'},
-    element('h2', {class: 'govuk-heading-m'}, 'What was entered'),
+    element('h2', {class: 'govuk-heading-m'}, 'Information entered'),
     element('table', {class: 'govuk-table'}, element('tbody', {}, ...rows.map(([name, value]) =>
       element('tr', {class: 'govuk-table__row'}, element('th', {scope: 'row', class: 'govuk-table__header'}, name),
         element('td', {class: 'govuk-table__cell sg-typed'}, value))))),
     element('p', {class: 'govuk-body'}, restsOn(grounds, tools)),
-    element('p', {class: 'govuk-body'}, 'This shows the rules as they were held on that day. It does not replace '
-      + 'professional judgement. If you decided otherwise, write here why:'));
+    element('p', {class: 'govuk-body'}, 'This answer uses the rules that this page included on that date. It does not replace '
+      + 'professional judgement. If you made a different decision, record your reasons here:'));
 }
 
 /**
@@ -122,7 +122,7 @@ export async function copy(text, place) {
     try {
       await navigator.clipboard.writeText(text);
       place.replaceChildren(element('p', {class: 'govuk-body'},
-        'Copied. Paste it into the case record. Nobody has been told yet.'));
+        'Copied. Paste it into the case record. This page has not contacted anyone.'));
       return;
     } catch (error) {
       console.warn('The browser refuses the clipboard to this page', error);
@@ -130,6 +130,6 @@ export async function copy(text, place) {
   }
   const field = element('textarea', {class: 'govuk-textarea', rows: 8, id: 'copy', readonly: true});
   field.value = text;
-  place.replaceChildren(element('label', {class: 'govuk-label', for: 'copy'}, 'Press Ctrl and C to copy this.'), field);
+  place.replaceChildren(element('label', {class: 'govuk-label', for: 'copy'}, 'Press Ctrl+C to copy this text.'), field);
   field.select();
 }

@@ -32,7 +32,7 @@ async function earlierDanger(guide, tools, answers) {
   const {ruling, questions} = await guide.view(answers, tools);
   const typed = questions.filter(({kind}) => kind === 'text').map(({id}) => cleanText(String(answers[id] ?? '')));
   const danger = mostCertain([dangerIn(ruling), await findDanger({present: typed.filter(Boolean)}, tools)]);
-  return danger && {...danger, why: null, notices: [...danger.notices, 'This comes from the answers that were entered earlier.']};
+  return danger && {...danger, why: null, notices: [...danger.notices, 'This warning is based on the answers entered earlier.']};
 }
 
 /**
@@ -46,7 +46,7 @@ export function askIfSame(guide, tools, answers, goOn) {
   let isClosed = false;
   const node = element('div', {class: 'sg-narrow', 'aria-busy': 'true'},
     element('h1', {class: 'govuk-heading-l', tabindex: -1}, `Is this about the same ${guide.subject}?`),
-    paragraph(`“${guide.title}” still has the answers that were entered earlier. If you start again, they are deleted.`),
+    paragraph('This page still has the answers entered earlier. If you start again, they will be deleted.'),
     element('div', {class: 'sg-buttons'}, button(`Yes, the same ${guide.subject}`, goOn), button('No, start again', tools.startAgain)));
   return {
     node,

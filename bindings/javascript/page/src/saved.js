@@ -57,9 +57,9 @@ export async function readSaved(file, screens, tools) {
   const saved = await parsed(file);
   const format = saved?.['safeguard-page'];
   if (format > FORMAT || format === FORMAT && isText(saved.screen) && !screens.includes(saved.screen))
-    return 'This file needs a newer copy of this page. Ask for it where you got this one.';
+    return 'This file was saved by a newer version of this page. Ask whoever provided this page for the latest version.';
   if (!screens.includes(saved?.screen) || !areAnswers(saved.answers))
-    return `“${file.name}” was not saved by this page.`;
+    return `“${file.name}” was not saved from this page. Choose a file that you made with “Save and come back later”.`;
   const hasDay = /^\d{4}-\d\d-\d\dT\d\d:\d\d$/.test(saved.saved) && !Number.isNaN(Date.parse(saved.saved));
   const answers = saved.screen === 'concern' ? upgradeAnswers(saved.answers, saved.record?.present) : saved.answers;
   return {

@@ -10,17 +10,17 @@ export const guides = {concern, due, incident, disagreement, who};
 
 /** What the first page links to. */
 export const groups = [
-  {group: 'For a child', links: [
-    {address: 'concern', title: 'A concern about a child', says: 'What to do now, who does it and by when'},
-    {address: 'due', title: 'When is it due?', says: 'Time limits, with weekends and bank holidays counted for you'},
-    {address: 'incident', title: 'A serious incident', says: 'A child has died or been badly harmed'},
-    {address: 'disagreement', title: 'Professionals disagree', says: 'Whose move it is, and where it goes next'},
+  {group: 'Working with a child', links: [
+    {address: 'concern', title: 'Get advice on a concern about a child', says: 'Find out what to do now, who is responsible and by when'},
+    {address: 'due', title: 'Work out a due date', says: 'Check timescales, allowing for weekends and bank holidays'},
+    {address: 'incident', title: 'Respond to a serious incident', says: 'Find out what to do if a child has died or been seriously harmed'},
+    {address: 'disagreement', title: 'Resolve a professional disagreement', says: 'Find out who needs to act next and how to escalate'},
   ]},
-  {group: 'For a council or a partnership', links: [
-    {address: 'caseload', title: 'Our caseload', says: 'Open your council’s files and see who is overdue'},
-    {address: 'year', title: 'Our partnership’s year', says: 'Open your workbook and see what is late and what is due'},
-    {address: 'report', title: 'Our yearly report', says: 'Make the draft from your records, and see what is still owed'},
-    {address: 'who', title: 'Who decides, and what we owe', says: 'Seats, votes, reports and duties of the year'},
-    {address: 'pack', title: 'Our area’s own rules', says: 'Answer questions about your document, and save it as a pack'},
+  {group: 'Working for a council or partnership', links: [
+    {address: 'caseload', title: 'Check your caseload', says: 'Find overdue work in your council’s data'},
+    {address: 'year', title: 'Track your partnership’s year', says: 'See overdue and upcoming work in your business unit’s records'},
+    {address: 'report', title: 'Prepare your yearly report', says: 'Draft the annual report from your records and check for missing content'},
+    {address: 'who', title: 'Check roles and responsibilities', says: 'Find out who makes decisions, which duties are due and whether a meeting is quorate'},
+    {address: 'pack', title: 'Add your area’s own rules', says: 'Answer questions about your local document to create a policy pack'},
   ]},
 ];

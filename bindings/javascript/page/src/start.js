@@ -6,7 +6,7 @@
   starting.hidden = false;
   setTimeout(function () {
     if (document.body.contains(starting))
-      starting.textContent = 'It cannot start in this browser. Try Edge, Chrome or Firefox, '
-        + 'or ask IT whether WebAssembly is turned off.';
+      starting.textContent = 'This page does not work in this browser. Try Edge, Chrome or Firefox, '
+        + 'or ask your IT team whether WebAssembly is turned off.';
   }, 10000);
 })();

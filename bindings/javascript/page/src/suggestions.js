@@ -54,9 +54,9 @@ export function suggestionsField(changed) {
       'Check what your note suggests'), lead, rows),
     show({suggestions = []}) {
       lead.textContent = suggestions.length > 0
-        ? 'The page can misread a note. A suggestion counts as known only when you answer Yes. If you change the note, you will '
-          + 'be asked again about any that you rejected.'
-        : 'The page found no particular fact to confirm. It can miss things, so answer the questions below.';
+        ? 'This page can misread a note. A suggestion is only treated as a fact if you answer Yes. If you change the note, you will '
+          + 'be asked again about any suggestions that you rejected.'
+        : 'This page did not find anything in your note to confirm. It can miss things, so answer the questions below.';
       keepInPlace(rows, known, suggestions, ({fact}) => fact, suggestion => row(suggestion, changed));
       rows.hidden = rows.childElementCount === 0;
     },

@@ -60,7 +60,6 @@ export interface View {
 export interface Guide {
   address: string;
   title: string;
-  lead?: string;
   /** Ask before leaving what was not saved. */
   keeps?: boolean;
   /** What one set of answers is about, such as "child". The screen then has "Start again", and asks on return if it is the same. */

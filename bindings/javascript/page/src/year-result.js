@@ -48,10 +48,10 @@ function choosers(answer, chosen, areas, acts) {
       acts.change('on', day.value);
   }});
   return element('div', {class: 'sg-filter sg-screen'},
-    labelled('on', 'Day', day),
-    list('owner', 'Owner', orAll('Everybody', answer.choices.owners)),
+    labelled('on', 'Date', day),
+    list('owner', 'Owner', orAll('All owners', answer.choices.owners)),
     list('group', 'Group', orAll('All groups', answer.choices.groups)),
-    list('policy', 'Whose rules', [{value: '', label: 'The national ones alone'}, ...areas]),
+    list('policy', 'Area', [{value: '', label: 'National rules only'}, ...areas]),
     list('table', 'Table', Object.entries(answer.tables).filter(([value]) => !BELOW.includes(value))
       .map(([value, {title}]) => ({value, label: title}))));
 }
@@ -65,10 +65,10 @@ function questions(asked, acts) {
   const lists = asked.map(({choices, lines}, at) => element('select', {class: 'govuk-select', id: `question-${at}`},
     ...offered([{value: '', label: 'Not known'}, ...choices.map((label, choice) => ({value: lines[choice], label}))])));
   return element('div', {class: 'sg-screen'},
-    element('h2', {class: 'govuk-heading-m'}, `We have ${asked.length === 1 ? '1 question' : `${asked.length} questions`} about your files`),
-    paragraph('Until you answer, what we ask about is not counted.'),
+    element('h2', {class: 'govuk-heading-m'}, `Answer ${asked.length === 1 ? '1 question' : `${asked.length} questions`} about your files`),
+    paragraph('The data in each question is left out of the results until you answer.'),
     ...asked.map(({place, asks}, at) => labelled(`question-${at}`, place ? `${place}: ${asks}` : asks, lists[at])),
-    button('Read them this way', () => acts.map(lists.map(list => list.value).filter(Boolean))));
+    button('Use these answers', () => acts.map(lists.map(list => list.value).filter(Boolean))));
 }
 
 /**
@@ -86,11 +86,11 @@ export function yearResult(first, chosen, {areas, isMapped}, acts) {
   const node = element('div', {}, heading, summary,
     first.questions.length > 0 ? questions(first.questions, acts) : null,
     isMapped ? element('div', {class: 'sg-screen'},
-      paragraph('Save your answers beside the files, and open them together next time: we will not ask again.', 'sg-note'),
-      button('Save my answers', () => acts.save('mapping'))) : null,
+      paragraph('Keep your answers with your files. If you open them together next time, you will not be asked again.', 'sg-note'),
+      button('Save your answers', () => acts.save('mapping'))) : null,
     choosers(first, chosen, areas, acts), trouble,
     element('div', {class: 'sg-buttons sg-screen'}, button('Save this table as a spreadsheet', () => acts.save('csv'), true),
-      button('Save the page to print or mail', () => acts.save('html')), button('Save all tables', () => acts.save('workbook')),
+      button('Save the page to print or email', () => acts.save('html')), button('Save all tables', () => acts.save('workbook')),
       button('Close these files', acts.close)),
     tables);
   return {

@@ -29,8 +29,8 @@ export function yearTable({title, columns, rows}, id) {
     columns: columns.map(({heading, type}) => ({name: heading, day: type === 'day', numeric: type !== 'day' && type !== 'text'})),
     // The first cell is the heading of its row, and has to say something.
     cells: (/** @type {YearTable['rows'][number]} */ row) => columns.map((column, at) =>
-      said(row[column.id], column.type) || (at === 0 ? 'Not said' : ''))});
+      said(row[column.id], column.type) || (at === 0 ? 'Not recorded' : ''))});
   table.show(rows);
   return element('div', {}, element('h2', {class: 'govuk-heading-m', id, tabindex: -1}, title),
-    rows.length > 0 ? table.node : paragraph('Your files have nothing for this table.'));
+    rows.length > 0 ? table.node : paragraph('Your files have no data for this table.'));
 }

@@ -18,10 +18,10 @@ function addNumbers() {
     return {id, input, node: element('div', {class: 'govuk-form-group'},
       element('label', {class: 'govuk-label', for: input.id}, ask), input)};
   });
-  return details('Add our numbers', ...fields.map(({node}) => node),
+  return details('Add your contact details', ...fields.map(({node}) => node),
     button('Save a new copy of this page', () => saveCopy(Object.fromEntries(fields
       .map(({id, input}) => [id, input.value.trim()]).filter(([, value]) => value !== ''))), true),
-    element('p', {}, 'Put the new copy where this one was. Nothing changes in the copy that is open now.'));
+    element('p', {}, 'Replace this file with the new copy. The copy that you have open will not change.'));
 }
 
 /** What this page is, how to check it, and what it cannot do. */
@@ -30,33 +30,36 @@ export function about() {
     element('h1', {class: 'govuk-heading-l', tabindex: -1}, 'About this page'),
     element('div', {class: 'sg-narrow'},
       element('p', {class: 'govuk-body-l'},
-        'It tells you what England’s published child-safeguarding rules say: what to do, who does it and by when.'),
+        'This page uses England’s published child safeguarding rules to show what to do, who is responsible and by when.'),
       heading('How to check that nothing is sent', 'check'),
-      paragraph('Everything runs inside this one page, on your own computer. It has no server behind it.'),
-      list('ol', ['Open the page. Then turn off your Wi-Fi or pull out the network cable.',
-        'Answer a question or open a file. It still works, because it needs nobody else.',
-        'Close the page before you connect again. Then nothing is left that could be sent.']),
+      paragraph('This page runs entirely on your computer. It does not use a server.'),
+      list('ol', ['Open the page, then turn off your wifi or unplug your network cable.',
+        'Answer a question or open a file. The page still works without a connection.',
+        'Close the page before you reconnect. This clears everything you entered, so it cannot be sent later.']),
       details('For your IT or information governance team',
-        element('p', {}, 'The page carries its own content security policy, which starts with ',
-          element('code', {}, 'default-src \'none\''), '. The browser then refuses to fetch or send anything for the page. '
-          + 'It cannot refuse a link that somebody clicks: our links carry no data. To see it for yourself, press F12, '
-          + 'choose Network and open a file: the list stays empty.'),
-        element('p', {}, 'It sets no cookies and stores nothing. Compare the file’s SHA-256 with the one that is published '
-          + 'with the release. The source is open.')),
-      heading('What stays behind'),
-      paragraph('Nothing, once you close the tab. What you copy, print or save is yours to keep safe. Leave out names.'),
-      heading('What it cannot do'),
-      list('ul', ['It does not make a referral. You have to call or write yourself.',
-        'It does not decide. You do. If you decide otherwise, write down why.',
-        'It can misread a note or miss something in it. What it finds is only a suggestion until you confirm it.',
-        'It has few councils’ phone numbers. For the others it links to GOV.UK, which opens only if you click the link.',
-        'It holds parts of the arrangements of some areas, and each answer says whose rules it read. Everywhere else it gives the national rules.',
-        'Nobody on the project has read the whole national guidance of 2026 yet. Some time limits are those of 2023, and say so.']),
-      heading('For whoever looks after this page in your council'),
-      paragraph('Put the file on your intranet or a shared drive. You can add your own phone numbers and hours, so that every '
-        + 'answer shows them.'),
+        element('p', {}, 'The page has its own content security policy, which starts with ',
+          element('code', {}, 'default-src \'none\''), '. This stops the browser from fetching or sending anything for the page. '
+          + 'It does not block links that someone clicks, but the links on this page contain none of your data. To check, press F12, '
+          + 'select Network and open a file. The list of requests will stay empty.'),
+        element('p', {}, 'The page does not set cookies or store any data. To check that this file has not been changed, compare its '
+          + 'SHA-256 checksum with the one published with the release. The code is open source.')),
+      heading('What happens to your information'),
+      paragraph('Nothing is kept after you close the tab. You are responsible for keeping anything that you copy, print or save '
+        + 'secure. Do not enter names.'),
+      heading('Limits of this page'),
+      list('ul', ['It does not make a referral. You need to contact children’s social care yourself.',
+        'It does not make decisions for you. If you decide not to follow its advice, record your reasons.',
+        'It can misread a note or miss something in it. Anything it finds is only a suggestion until you confirm it.',
+        'It only has phone numbers for a few councils. For the others it links to GOV.UK, which only opens if you click the link.',
+        'It only includes parts of some areas’ local arrangements. For other areas it uses the national rules, with model arrangements '
+          + 'as suggestions. Each answer says which rules it is based on.',
+        'It has not been checked against the full 2026 national guidance. Some timescales come from the 2023 guidance, and the answer '
+          + 'tells you when they do.']),
+      heading('If you manage this page for your council'),
+      paragraph('Put the file on your intranet or a shared drive. You can add your council’s phone numbers and opening hours, '
+        + 'so that they appear in the answers.'),
       addNumbers(),
       details('Licences and sources', element('div', {class: 'sg-licences'}, document.getElementById('licences')?.textContent)),
-      ...numbers.keeper ? [paragraph(`This copy is looked after by: ${numbers.keeper}`)] : []));
+      ...numbers.keeper ? [paragraph(`This copy is managed by: ${numbers.keeper}`)] : []));
   return {node, title: 'About this page', ready: Promise.resolve(), close() {}};
 }

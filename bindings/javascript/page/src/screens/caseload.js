@@ -2,10 +2,10 @@
 /* eslint-env browser */
 import {element, paragraph} from '../elements.js';
 import {result} from '../caseload-result.js';
-import {MB, ending, refusal} from '../files.js';
+import {MB, describeError, ending, refusal} from '../files.js';
 
 const FILES = ['the children in need census', 'the looked-after children return (SSDA903)', 'lists 3 to 8 of Ofsted’s Annex A',
-  'your own table, if one column has the child’s ID'];
+  'your own spreadsheet, if it has a column for the child’s ID'];
 
 // Invented: no child has these numbers.
 const EXAMPLE = `Child ID,Referral date,Assessment start date,Assessment completion date,Team,Worker
@@ -20,20 +20,20 @@ EXAMPLE-05,31/02/2024,,,South,Worker 2
 const MOST = 1024 * MB;
 // Behind one figure: more than any council has.
 const MOST_CHILDREN = 100000;
-const TOO_LARGE = 'These files are too large for this browser. Open fewer at once.';
+const TOO_LARGE = 'These files are too large for this browser. Open fewer files at a time.';
 
 /** @param {any} error @param {File[]} files */
 function inWords(error, files) {
   const name = error.source ?? files.map(file => file.name).join(', ');
   if (ending(name) === 'xml' && ['unknown-column', 'missing-key'].includes(error.code))
-    return `We do not know what “${name}” is. Of XML we read the children in need census and the looked-after children return.`;
+    return `“${name}” is not a supported XML file. Choose a children in need census or a looked-after children return.`;
   if (error.code === 'unknown-column')
-    return `We cannot find the child’s ID in “${name}”. Name that column Child ID, then open the file again.`;
+    return `No column for the child’s ID was found in “${name}”. Change that column’s heading to Child ID, then try again.`;
   if (error.code === 'missing-key' && !error.source)
-    return `“${name}” has no day to count from. Open it together with the list of referrals, child protection plans or episodes of care.`;
+    return `“${name}” has no start dates to count from. Open it together with a list of referrals, child protection plans or episodes of care.`;
   if (error.code === 'too-large')
     return TOO_LARGE;
-  return `We cannot read “${name}”: ${error.message}`;
+  return `“${name}” could not be read: ${describeError(error)}`;
 }
 
 /**
@@ -67,18 +67,18 @@ export function caseload(tools) {
       accept: '.xlsx,.ods,.csv,.xml,.tsv,.txt', 'aria-describedby': 'files-hint files-error'});
     input.addEventListener('change', () => read([...input.files ?? []]).catch(tools.fail));
     const example = element('button', {type: 'button', class: 'govuk-button govuk-button--secondary', click: () =>
-      read([new File([EXAMPLE], 'invented-children.csv')], '2024-03-31').catch(tools.fail)}, 'Try it with invented children');
+      read([new File([EXAMPLE], 'invented-children.csv')], '2024-03-31').catch(tools.fail)}, 'Try it with example data');
     show(
-      element('h1', {class: 'govuk-heading-l', tabindex: -1}, 'Our caseload'),
-      element('p', {class: 'govuk-body-l'}, 'See which children are overdue for what, and how your figures stand beside England’s.'),
-      paragraph('The files stay on this computer. This page sends nothing. You can turn off your network first and it still works.', 'sg-note'),
+      element('h1', {class: 'govuk-heading-l', tabindex: -1}, 'Check your caseload'),
+      element('p', {class: 'govuk-body-l'}, 'See the overdue work for each child, and compare your figures with those for England.'),
+      paragraph('Your files stay on this computer and are not sent anywhere. This page also works offline.', 'sg-note'),
       element('div', {class: `sg-drop govuk-form-group${errors.length > 0 ? ' govuk-form-group--error' : ''}`},
-        element('label', {class: 'govuk-label govuk-label--m', for: 'files'}, 'Drop your files here, or choose them'),
-        element('div', {id: 'files-hint', class: 'govuk-hint'}, 'Excel, CSV or XML. Give all files about the same children at once.'),
+        element('label', {class: 'govuk-label govuk-label--m', for: 'files'}, 'Choose your files, or drop them here'),
+        element('div', {id: 'files-hint', class: 'govuk-hint'}, 'You can use Excel, CSV or XML files. Select all the files together.'),
         element('div', {id: 'files-error', role: 'alert'}, ...errors.map(error => element('p', {class: 'govuk-error-message'},
           element('span', {class: 'govuk-visually-hidden'}, 'Error: '), error))),
         input),
-      element('h2', {class: 'govuk-heading-m'}, 'Files that work'),
+      element('h2', {class: 'govuk-heading-m'}, 'Files you can use'),
       element('ul', {class: 'govuk-list govuk-list--bullet'}, ...FILES.map(file => element('li', {}, file))),
       example);
     if (errors.length > 0)
@@ -93,8 +93,8 @@ export function caseload(tools) {
 
   /** @param {File[]} files */
   const showReading = files => {
-    const bar = element('progress', {max: 100, 'aria-label': 'How much has been read'});
-    show(element('h1', {class: 'govuk-heading-l', tabindex: -1}, 'Our caseload'),
+    const bar = element('progress', {max: 100, 'aria-label': 'Progress reading your files'});
+    show(element('h1', {class: 'govuk-heading-l', tabindex: -1}, 'Check your caseload'),
       element('p', {class: 'govuk-body', role: 'status'}, `Reading ${files.length === 1 ? '1 file' : `${files.length} files`}.`),
       element('p', {}, bar),
       element('button', {type: 'button', class: 'govuk-button govuk-button--secondary', click: close}, 'Stop'));
@@ -165,7 +165,7 @@ export function caseload(tools) {
   }
 
   start();
-  return {node, title: 'Our caseload', ready: Promise.resolve(), open: read, close: () => {
+  return {node, title: 'Check your caseload', ready: Promise.resolve(), open: read, close: () => {
     if (isReading)
       close();
   }};

@@ -46,7 +46,7 @@ async function signs(common, tools) {
  */
 function noteBelow(fact, answer) {
   if (answer === '')
-    return 'You answered No, but your note may mean otherwise. Answer this again.';
+    return 'You answered No, but your note may suggest otherwise. Answer this question again.';
   return fact === DANGER && answer === 'unknown'
     ? 'If you think the child could be in danger, call 999. You do not need to be sure.' : null;
 }
@@ -54,7 +54,7 @@ function noteBelow(fact, answer) {
 /** @type {import('../types').Guide} */
 export const concern = {
   address: 'concern',
-  title: 'A concern about a child',
+  title: 'Get advice on a concern about a child',
   subject: 'child',
   keeps: true,
   store: (answers, id, value, shown) => storeAnswer(answers, id, value, shown.note),
@@ -105,14 +105,14 @@ export const concern = {
       note,
       questions: [
         question(DANGER),
-        {id: 'known', kind: 'lines', ask: 'What do you know?', hint: 'Write a note in your own words. Leave out names.',
+        {id: 'known', kind: 'lines', ask: 'What do you know?', hint: 'Write a note in your own words. Do not include names.',
           error: isTooLong ? 'This note is too long, so none of it has been read. Shorten it.' : null},
         ...ruling.suggested && !isTooLong ? [/** @type {Question} */ ({id: 'suggestions', kind: 'suggestions', ask: '', suggestions})] : [],
         {id: 'signs', kind: 'boxes', ask: 'Choose from a list of signs instead', groups},
         ...facts.map(question),
-        {id: 'reporter', kind: 'list', ask: 'Who is asking? (optional)', hint: 'The steps depend on your role.',
+        {id: 'reporter', kind: 'list', ask: 'What is your role? (optional)', hint: 'The steps depend on your role.',
           options: [{value: '', label: 'Not given'}, ...REPORTERS]},
-        areaQuestion(tools, isFinished ? 'Nothing more to ask. You can still add what you know.' : null),
+        areaQuestion(tools, isFinished ? 'There are no more questions. You can still add to your note.' : null),
       ],
     };
   },

@@ -9,19 +9,19 @@ import {answeredDay, notBefore} from '../days.js';
 // For the record: the steps are the same whoever disagrees.
 const AGENCIES = ['Children’s social care', 'Another part of the council', 'Health', 'The police',
   'A school, college or nursery', 'Somebody else'].map(name => ({value: name, label: name}));
-const CHOOSE = [{value: '', label: 'Choose one'}, ...AGENCIES];
+const CHOOSE = [{value: '', label: 'Select an option'}, ...AGENCIES];
 // The matters of a child are for those who work with the child; the others for the partners themselves.
 const ABOUT = [
-  {value: 'help', label: 'Whether a child gets help, and which'},
-  {value: 'done', label: 'What was done or not done'},
+  {value: 'help', label: 'Whether a child should get help, or what kind of help'},
+  {value: 'done', label: 'Action that was or was not taken'},
   {value: 'notify', label: 'Whether to notify a serious incident'},
-  {value: 'money', label: 'Money or how we work together'},
+  {value: 'money', label: 'Funding, or how the partners work together'},
   {value: 'else', label: 'Something else'},
 ];
 const BETWEEN_PARTNERS = ['notify', 'money'];
 const STEPS = [
-  {value: '', label: 'Nothing yet'}, {value: 'escalated', label: 'It was taken to a manager, or further up'},
-  {value: 'responded', label: 'It was answered'}, {value: 'resolved', label: 'It was settled'},
+  {value: '', label: 'Nothing yet'}, {value: 'escalated', label: 'It was escalated to a manager or someone more senior'},
+  {value: 'responded', label: 'There was a response'}, {value: 'resolved', label: 'It was resolved'},
 ];
 
 /**
@@ -36,12 +36,12 @@ async function steps(answers, raised, tools) {
   const events = [];
   for (let number = 1; ; number++) {
     const type = answers[`step-${number}`];
-    questions.push({id: `step-${number}`, kind: 'list', ask: number === 1 ? 'What has happened since?' : 'And then?', options: STEPS});
+    questions.push({id: `step-${number}`, kind: 'list', ask: number === 1 ? 'What has happened since?' : 'What happened next?', options: STEPS});
     if (!type)
       break;
     const day = notBefore(await answeredDay(answers, `day-${number}`, tools), events.at(-1)?.at ?? raised,
-      number === 1 ? 'it was raised' : 'the step above');
-    questions.push({id: `day-${number}`, kind: 'text', ask: 'When was that?', note: day.note, error: day.error});
+      number === 1 ? 'the disagreement was raised' : 'the previous step');
+    questions.push({id: `day-${number}`, kind: 'text', ask: 'When did this happen?', note: day.note, error: day.error});
     if (!day.at)
       break;
     events.push({type, at: day.at});
@@ -63,8 +63,7 @@ function withStrip(ruling) {
 /** @type {import('../types').Guide} */
 export const disagreement = {
   address: 'disagreement',
-  title: 'Professionals disagree',
-  lead: 'A disagreement never holds up help for the child. If the child is in danger, call 999.',
+  title: 'Resolve a professional disagreement',
   subject: 'disagreement',
   keeps: true,
   async view(answers, tools) {
@@ -73,9 +72,9 @@ export const disagreement = {
     /** @type {Question[]} */
     const questions = [
       {id: 'one', kind: 'list', ask: 'Who disagrees?', options: CHOOSE},
-      {id: 'two', kind: 'list', ask: 'With whom?', options: CHOOSE},
-      {id: 'about', kind: 'choice', ask: 'What is it about?', options: ABOUT},
-      {id: 'raised', kind: 'text', ask: 'When was it raised?', hint: 'For example, today, 24/12/2026 or yesterday 23:30',
+      {id: 'two', kind: 'list', ask: 'Who do they disagree with?', options: CHOOSE},
+      {id: 'about', kind: 'choice', ask: 'What is the disagreement about?', options: ABOUT},
+      {id: 'raised', kind: 'text', ask: 'When was the disagreement raised?', hint: 'For example, today, 24/12/2026 or yesterday 23:30',
         note: raised.note, error: raised.error},
       ...raised.at ? since.questions : [],
       areaQuestion(tools),
@@ -86,6 +85,6 @@ export const disagreement = {
     const ruling = await tools.ask({verb: 'dispute', policy: answers.area || 'england', model: true, at: tools.now(),
       input: record});
     return {questions, ruling: withStrip(ruling), record,
-      more: numbers.policy ? [paragraph(`Our policy for disagreements: ${numbers.policy}`)] : []};
+      more: numbers.policy ? [paragraph(`Local escalation policy: ${numbers.policy}`)] : []};
   },
 };

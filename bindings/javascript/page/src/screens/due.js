@@ -9,14 +9,16 @@ import {saveFile} from '../record.js';
 /** @typedef {import('../types').Question} Question */
 
 const EVENTS = [
-  {value: 'referral-received', label: 'A referral came in'},
+  {value: 'referral-received', label: 'A referral was received'},
   {value: 'strategy-discussion', label: 'A strategy discussion was held',
-    hint: 'Starts the clock for the first child protection conference (ICPC)'},
-  {value: 'initial-conference-held', label: 'A child protection conference was held', hint: 'Core group, review conference'},
-  {value: 'became-looked-after', label: 'A child became looked after', hint: 'Visits and reviews'},
-  {value: 'authority-aware', label: 'The council learned of a serious incident', hint: 'Notification, rapid review'},
+    hint: 'Starts the timescale for the initial child protection conference (ICPC)'},
+  {value: 'initial-conference-held', label: 'An initial child protection conference was held',
+    hint: 'Starts the timescales for the core group and the review conference'},
+  {value: 'became-looked-after', label: 'A child became looked after', hint: 'Starts the timescales for visits and reviews'},
+  {value: 'authority-aware', label: 'The council became aware of a serious incident',
+    hint: 'Shows the timescales for notification and the rapid review'},
   {value: 'allegation-known', label: 'There is an allegation against someone who works with children',
-    hint: 'Telling the designated officer (LADO)'},
+    hint: 'Starts the timescale for informing the local authority designated officer (LADO)'},
   {value: 'else', label: 'Something else'},
 ];
 
@@ -26,7 +28,7 @@ const isLate = clock => clock.left !== null && ['overdue', 'met-late'].includes(
 /** @param {any} clock */
 function counted(clock) {
   const from = clock.started ? ` after ${dayInWords(clock.started)}` : '';
-  return clock.no_limit ? 'No number of days is set' : `${clock.limit}${from}`;
+  return clock.no_limit ? 'There is no fixed timescale' : `${clock.limit}${from}`;
 }
 
 /**
@@ -48,7 +50,7 @@ function allDays({clocks, result}) {
 /** @param {any[]} clocks */
 function firstDays(clocks) {
   const first = clocks.filter(clock => clock.due && clock.days?.length > 0).sort((a, b) => a.due.localeCompare(b.due))[0];
-  return first ? [details('How we counted the first date', paragraph(first.name), element('ul', {class: 'govuk-list'},
+  return first ? [details('How the first due date was worked out', paragraph(first.name), element('ul', {class: 'govuk-list'},
     ...first.days.map((/** @type {any} */ day) => element('li', {}, day.text))))] : [];
 }
 
@@ -58,13 +60,13 @@ async function otherLimits(common, tools) {
     section: 'timescales'});
   const options = timescales.map((/** @type {any} */ one) => ({value: one.id, label: one.name}))
     .sort((/** @type {any} */ a, /** @type {any} */ b) => a.label.localeCompare(b.label));
-  return {id: 'clock', kind: 'list', ask: 'Which time limit?', options: [{value: '', label: 'Choose one'}, ...options]};
+  return {id: 'clock', kind: 'list', ask: 'Which timescale do you need?', options: [{value: '', label: 'Select an option'}, ...options]};
 }
 
 /** @type {import('../types').Guide} */
 export const due = {
   address: 'due',
-  title: 'When is it due?',
+  title: 'Work out a due date',
   subject: 'child',
   async view(answers, tools) {
     const common = {policy: answers.area || 'england', model: true, at: tools.now(), explain: true};
@@ -74,22 +76,22 @@ export const due = {
     const questions = [
       {id: 'event', kind: 'choice', ask: 'What happened?', options: EVENTS},
       ...other ? [await otherLimits(common, tools)] : [],
-      {id: 'when', kind: 'text', ask: other ? 'When did it start?' : 'When was that?',
+      {id: 'when', kind: 'text', ask: other ? 'When did it start?' : 'When did this happen?',
         hint: 'For example, today, 24/12/2026 or yesterday 23:30', note: when.note, error: when.error},
       areaQuestion(tools),
     ];
     if (!when.at || !answers.event || other && !answers.clock) {
-      return {questions, ruling: null, more: [paragraph('Say what happened and when. The last days allowed come here.')]};
+      return {questions, ruling: null, more: [paragraph('Enter what happened and when to see the due dates.')]};
     }
     const record = {id: 'child', events: [{type: answers.event, at: when.at}]};
     const ruling = await tools.ask(other ? {verb: 'due', ...common, clock: answers.clock, from: when.at}
       : {verb: 'journey', ...common, input: record});
     if (ruling.error?.code === 'needs-time') {
-      const error = 'This limit is in hours. Add the time, for example 24/12/2026 14:30';
+      const error = 'This timescale is in hours. Include the time, for example 24/12/2026 14:30';
       return {questions: questions.map(one => one.id === 'when' ? {...one, error} : one), ruling: null};
     }
     if (ruling.error?.code === 'needs-school-calendar') {
-      const error = 'This limit counts school days, and we do not hold the terms of your schools. Ask the school for the day.';
+      const error = 'This timescale counts school days, and this page does not have your term dates. Ask the school to work out the due date.';
       return {questions: questions.map(one => one.id === 'clock' ? {...one, error} : one), ruling: null};
     }
     if (ruling.error)
@@ -104,9 +106,9 @@ export const due = {
     return {
       questions, ruling, record,
       more: [...numbers.officer && answers.event === 'allegation-known' ? [paragraph(`Designated officer: ${numbers.officer}`)] : [],
-        element('h2', {class: 'govuk-heading-m'}, 'All the days'), allDays(ruling),
+        element('h2', {class: 'govuk-heading-m'}, 'All due dates'), allDays(ruling),
         ...firstDays(ruling.clocks)],
-      buttons: other ? [] : [{label: 'Add to my calendar', press: calendar}],
+      buttons: other ? [] : [{label: 'Add to your calendar', press: calendar}],
     };
   },
 };

@@ -14,13 +14,13 @@ export function first(groups, open) {
       open(file);
   }});
   const node = element('div', {},
-    element('h1', {class: 'govuk-heading-l', tabindex: -1}, 'What do you need?'),
+    element('h1', {class: 'govuk-heading-l', tabindex: -1}, 'What do you need to do?'),
     element('div', {class: 'sg-two'}, ...groups.map(({group, links}, index) =>
       element('section', {'aria-labelledby': `group-${index}`},
         element('h2', {class: 'govuk-heading-m', id: `group-${index}`}, group),
         element('ul', {class: 'sg-tasks govuk-body'}, ...links.map(link => element('li', {},
           element('a', {class: 'govuk-link', href: `#${link.address}`}, link.title), element('span', {}, link.says))))))),
     element('div', {class: 'govuk-form-group'},
-      element('label', {class: 'govuk-label', for: 'saved'}, 'Saved something here before? Open a saved file'), input));
-  return {node, title: 'What do you need?', ready: Promise.resolve(), close() {}};
+      element('label', {class: 'govuk-label', for: 'saved'}, 'Continue from a file you saved earlier'), input));
+  return {node, title: 'What do you need to do?', isStartPage: true, ready: Promise.resolve(), close() {}};
 }

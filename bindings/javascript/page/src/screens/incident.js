@@ -13,7 +13,7 @@ const WHAT = [
   {value: 'unknown', label: 'Not known'},
 ];
 const WHERE = [
-  {value: 'here', label: 'In our area'}, {value: 'elsewhere', label: 'Somewhere else in England'},
+  {value: 'here', label: 'In your area'}, {value: 'elsewhere', label: 'Somewhere else in England'},
   {value: 'abroad', label: 'Outside England'}, {value: 'unknown', label: 'Not known'},
 ];
 // What the fixed questions of the screen ask in their own way.
@@ -64,18 +64,18 @@ async function review({aware, notified, sent}, common, tools) {
 }
 
 /** @param {any} ruling */
-const reviewBeside = ({summary, error}) => [element('h2', {class: 'govuk-heading-m'}, 'Where the review stands'),
+const reviewBeside = ({summary, error}) => [element('h2', {class: 'govuk-heading-m'}, 'Status of the review'),
   paragraph(error ? error.message : summary.headline), ...error ? [] : [stepList(summary)]];
 
 /** @type {import('../types').Guide} */
 export const incident = {
   address: 'incident',
-  title: 'A serious incident',
+  title: 'Respond to a serious incident',
   subject: 'child',
   keeps: true,
   async view(answers, tools) {
     const aware = await answeredDay(answers, 'aware', tools);
-    const notified = notBefore(await answeredDay(answers, 'notified', tools), aware.at, 'the council found out');
+    const notified = notBefore(await answeredDay(answers, 'notified', tools), aware.at, 'the council became aware of the incident');
     const sent = notBefore(await answeredDay(answers, 'sent', tools), notified.at, 'the panel was notified');
     const common = {policy: answers.area || 'england', model: true, at: tools.now()};
     const record = {...facts(answers), ...aware.at ? {aware: {'local-authority': aware.at}} : {},
@@ -99,19 +99,19 @@ export const incident = {
         {id: 'fact:immediate-danger', kind: 'choice', ask: 'Is any child in danger right now, such as a brother or sister?'},
         {id: 'what', kind: 'choice', ask: 'What has happened to the child?', options: WHAT},
         {id: 'fact:abuse-or-neglect-known-or-suspected', kind: 'choice', ask: 'Is abuse or neglect known or suspected?',
-          hint: 'Suspected is enough. Do not wait until it is certain.'},
+          hint: 'A suspicion is enough. Do not wait until you are certain.'},
         {id: 'where', kind: 'choice', ask: 'Where did it happen?', options: WHERE},
         ...isElsewhere(answers) ? [/** @type {Question} */ ({id: 'fact:normally-resident-here',
-          kind: 'choice', ask: 'Does the child normally live in our area?'})] : [],
-        {id: 'aware', kind: 'text', ask: 'When did the council find out?',
+          kind: 'choice', ask: 'Does the child normally live in your area?'})] : [],
+        {id: 'aware', kind: 'text', ask: 'When did the council become aware of the incident?',
           hint: 'For example, today, 24/12/2026 or yesterday 23:30', note: aware.note, error: aware.error},
         ...answered.map(question),
         ...next ? [question(`fact:${next.fact}`)] : [],
-        {id: 'notified', kind: 'text', ask: 'When was the national panel notified?', hint: 'Leave this empty if it was not yet.',
+        {id: 'notified', kind: 'text', ask: 'When was the national panel notified?', hint: 'Leave blank if it has not been notified yet.',
           note: notified.note, error: notified.error},
         ...notified.at ? [/** @type {Question} */ ({id: 'sent', kind: 'text', ask: 'When was the rapid review sent to the panel?',
-          hint: 'Leave this empty if it was not yet.', note: sent.note, error: sent.error})] : [],
-        areaQuestion(tools, null, 'Which council’s area is yours?'),
+          hint: 'Leave blank if it has not been sent yet.', note: sent.note, error: sent.error})] : [],
+        areaQuestion(tools, null, 'Which council’s area do you work in?'),
       ],
     };
   },

@@ -10,7 +10,7 @@ import {save} from '../saved.js';
 /** @typedef {import('../types').PackScreen} PackScreen */
 
 export const PACK = 'pack';
-const TITLE = 'Our area’s own rules';
+const TITLE = 'Add your area’s own rules';
 // Words that somebody said are the document's, and of no child, are kept among the answers under this.
 export const QUOTED = 'meaning:';
 /** @type {PackScreen} */
@@ -19,10 +19,10 @@ const END = {id: '', title: 'Save your pack', questions: []};
 /** @param {PackScreen} screen */
 function stateOf({questions}) {
   if (questions.some(question => question.problem !== null))
-    return 'Needs another look';
+    return 'Needs correcting';
   if (questions.every(question => question.answer === null))
     return '';
-  return questions.some(isOpen) ? 'Begun' : 'Done';
+  return questions.some(isOpen) ? 'In progress' : 'Completed';
 }
 
 /**
@@ -85,7 +85,7 @@ export function pack(tools, answers, watch) {
   const all = () => [...interview.screens, END];
   const place = () => all().findIndex(screen => screen.id === current);
 
-  const heading = element('h2', {class: 'govuk-heading-l', tabindex: -1, id: 'step'}, 'The questions');
+  const heading = element('h2', {class: 'govuk-heading-l', tabindex: -1, id: 'step'}, 'Questions');
   const refused = element('div', {role: 'alert'});
   const questions = element('div', {});
   const result = element('div', {});
@@ -93,23 +93,24 @@ export function pack(tools, answers, watch) {
   const back = button('Back', () => turn(all()[place() - 1].id));
   const list = element('ol', {class: 'sg-parts govuk-body'});
   const quoting = element('div', {class: 'sg-note sg-screen', hidden: true},
-    paragraph('Something typed here speaks of danger. If you copied it from the document, and it is about no child, say so.'),
-    button('These are the document’s words', () => quote().catch(tools.fail)));
+    paragraph('Something you entered suggests that a child is in danger. If you copied it from the document and it is not about '
+      + 'a real child, you can clear this warning.'),
+    button('This is quoted from the document', () => quote().catch(tools.fail)));
   const form = element('form', {'aria-labelledby': 'step', submit: event => {
     event.preventDefault();
     goOn().catch(tools.fail);
   }}, heading, refused, questions, result, element('div', {class: 'sg-buttons'}, onward, back));
   const node = element('div', {}, quoting, element('h1', {class: 'govuk-heading-l', tabindex: -1}, TITLE),
-    paragraph('Have your partnership’s document beside you. Your answers make a pack: the file from which Safeguard '
-      + 'answers for your area.', 'sg-narrow'),
+    paragraph('You will need your partnership’s document. Your answers are used to create a policy pack, which is a file that '
+      + 'gives Safeguard your area’s rules.', 'sg-narrow'),
     element('div', {class: 'sg-two sg-two--parts'}, form,
       element('nav', {class: 'sg-screen', 'aria-labelledby': 'parts'},
-        element('h2', {class: 'govuk-heading-m', id: 'parts'}, 'All parts'), list,
-        button('Save to go on later', () => {
+        element('h2', {class: 'govuk-heading-m', id: 'parts'}, 'Sections'), list,
+        button('Save and come back later', () => {
           save({screen: PACK, answers, headline: null}, undefined, tools);
           unsaved.delete(answers);
         }),
-        paragraph('To go on, open that file on the first page, or drop it here.'))));
+        paragraph('To continue later, open the saved file from the start page or drop it here.'))));
   const clicked = clicksIn(node);
 
   function draw() {
@@ -131,7 +132,7 @@ export function pack(tools, answers, watch) {
     if (mine !== latest)
       return false;
     form.removeAttribute('aria-busy');
-    refused.replaceChildren(answer.error ? paragraph(`We cannot read these answers: ${answer.error.message}`, 'govuk-error-message') : '');
+    refused.replaceChildren(answer.error ? paragraph(`Your answers could not be read: ${answer.error.message}`, 'govuk-error-message') : '');
     isRefused = Boolean(answer.error);
     if (!isRefused)
       interview = answer;

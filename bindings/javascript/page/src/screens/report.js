@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 import {button, details, element, paragraph} from '../elements.js';
-import {ending, refusal} from '../files.js';
+import {describeError, ending, refusal} from '../files.js';
 import {saveFile} from '../record.js';
 
-const TITLE = 'Our yearly report';
+const TITLE = 'Prepare your yearly report';
 
 /** @param {string} text */
 const subheading = text => element('h2', {class: 'govuk-heading-m'}, text);
@@ -45,21 +45,22 @@ function upload(id, accept, take) {
 /** @param {import('../../../../node/index').Report} answer */
 function result({html = '', csv = [], ...own}) {
   return [...own.notices.map(line => paragraph(line)),
-    ...listed('What is missing', own.missing.map(one => `${one.title}: ${one.missing}${one.owed_by ? ` (owed by ${one.owed_by})` : ''}`)),
-    ...listed('Figures that disagree', own.faults.map(one => one.says)),
-    subheading('For the public'),
-    paragraph('Small numbers of children are suppressed. Read the text from your files before you publish.'),
-    ...listed('Text that is published', own.published.map(one => `${one.file ?? 'The records'}: ${one.text}`)),
+    ...listed('Missing content', own.missing.map(one => `${one.title}: ${one.missing}${one.owed_by ? ` (to be provided by ${one.owed_by})` : ''}`)),
+    ...listed('Figures that do not match', own.faults.map(one => one.says)),
+    subheading('Before you publish'),
+    paragraph('Small numbers of children are suppressed. Check any text taken from your files before you publish the report.'),
+    ...listed('Text that will be published', own.published.map(one => `${one.file ?? 'Your records'}: ${one.text}`)),
     ...own.withheld.length === 0 ? [] : [
-      ...listed('Labels that are not published', own.withheld.map(one => one.approve_with)),
-      paragraph('These are counted under “Other” or left out. If one is safe to publish, copy its line into a text file called ' +
-        'safeguard-year.txt. Then choose that file with your records.')],
+      ...listed('Labels that will not be published', own.withheld.map(one => one.approve_with)),
+      paragraph('These are counted under “Other” or left out. If a label is safe to publish, copy its line into a text file called ' +
+        'safeguard-year.txt. Then open that file together with your records.')],
     subheading('Save the report'),
     button('Save report.html', () => saveFile('report.html', html, 'text/html'), true),
     details('Save a table as CSV', ...csv.map(table =>
       element('div', {}, button(table.title, () => saveFile(`${table.id}.csv`, `\uFEFF${table.text}`, 'text/csv'))))),
-    subheading('For the office only'),
-    paragraph('report.json has every number, small ones and single incidents too. Keep it: next year’s report reads it.'),
+    subheading('For the business unit only'),
+    paragraph('report.json contains all the figures, including small numbers and individual incidents. Do not publish it. '
+      + 'Keep it to use in next year’s report.'),
     button('Save report.json', () => saveFile('report.json', `${JSON.stringify(own, null, 2)}\n`, 'application/json'))];
 }
 
@@ -85,21 +86,21 @@ export function report(tools) {
   const heading = element('h1', {class: 'govuk-heading-l', tabindex: -1}, TITLE);
   const year = element('input', {class: 'govuk-input govuk-input--width-10', id: 'year', autocomplete: 'off', change: again});
   const area = element('select', {class: 'govuk-select', id: 'policy', change: again},
-    ...[{value: '', label: 'The national ones alone'}, ...tools.areas].map(({value, label}) => element('option', {value}, label)));
+    ...[{value: '', label: 'National rules only'}, ...tools.areas].map(({value, label}) => element('option', {value}, label)));
   const files = upload('files', '.xlsx,.ods,.csv,.tsv,.txt,.docx,.json,.xml', given => open(given).catch(tools.fail));
-  const filesField = field(files, 'Drop your files here, or choose them',
-    'All at once: the year’s records, what people wrote as text or Word files, and last year’s report.json if you have it.');
+  const filesField = field(files, 'Choose your files, or drop them here',
+    'Select the year’s records, any written contributions (text or Word files) and last year’s report.json, if you have it.');
   const council = upload('returns', '.xlsx,.ods,.csv,.tsv,.txt,.xml', given => addReturns(given).catch(tools.fail));
-  const councilField = field(council, 'The council’s returns, if you have them',
-    'The children in need census, Annex A or another list of children. The report has their totals, and no child.');
+  const councilField = field(council, 'The council’s returns (optional)',
+    'The children in need census, Annex A or another list of children. The report only includes totals, not individual children.');
   const taken = element('div', {id: 'returns-taken'});
   const errors = element('div', {id: 'files-error', role: 'alert'});
   const shown = element('div', {});
   const closing = element('div', {}, button('Close these files', close));
-  const node = element('div', {}, heading,
-    paragraph('The files stay on this computer. This page sends nothing, and changes no file.', 'sg-note'), errors, filesField, shown,
-    subheading('Year, area and returns'), field(year, 'Year', 'Such as 2025-26. Left empty, it is that of most of your records.'),
-    field(area, 'Area', 'Whose arrangements add their rules.'), councilField, closing);
+  const node = element('div', {}, heading, paragraph('Create a draft of your yearly report (also called the annual report).'),
+    paragraph('Your files stay on this computer. This page does not send them anywhere or change them.', 'sg-note'), errors, filesField, shown,
+    subheading('Year, area and returns'), field(year, 'Year', 'For example, 2025-26. Leave blank to use the year that most of your records cover.'),
+    field(area, 'Area', 'Select an area to apply its local arrangements as well as the national rules.'), councilField, closing);
 
   filesField.classList.add('sg-drop');
   councilField.classList.add('sg-drop');
@@ -119,8 +120,8 @@ export function report(tools) {
     shown.replaceChildren(...parts);
     filesField.hidden = parts.length > 0;
     closing.hidden = records.length + returns.length === 0;
-    taken.replaceChildren(...returns.length === 0 ? [] : [paragraph(`Chosen: ${returns.map(file => file.name).join(', ')}`),
-      button('Leave the returns out', () => {
+    taken.replaceChildren(...returns.length === 0 ? [] : [paragraph(`Selected: ${returns.map(file => file.name).join(', ')}`),
+      button('Remove the returns', () => {
         returns = [];
         council.focus();
         again();
@@ -154,9 +155,9 @@ export function report(tools) {
     if (mine !== asked)
       return;
     if (answer.error) {
-      const {source, message} = answer.error;
+      const {source} = answer.error;
       const isOfFile = [...records, ...returns].some(file => file.name === source);
-      show([], [`We cannot ${isOfFile ? `read “${source}”` : 'make the report'}: ${message}`]);
+      show([], [`${isOfFile ? `“${source}” could not be read` : 'The report could not be created'}: ${describeError(answer.error)}`]);
       return;
     }
     show(result(answer), [], answer.summary.headline);

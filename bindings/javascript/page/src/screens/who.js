@@ -8,10 +8,10 @@ import {dayInWords} from '../days.js';
 /** @typedef {{questions: Question[], more: Node[], policy?: {name: string, on: string}}} Found */
 
 const WANTED = [
-  {value: 'decides', label: 'Who decides something'},
+  {value: 'decides', label: 'Who makes a decision'},
   {value: 'does', label: 'What a group or person does'},
-  {value: 'year', label: 'What is due this year'},
-  {value: 'meeting', label: 'Can this meeting decide?'},
+  {value: 'year', label: 'Duties due in the next 12 months'},
+  {value: 'meeting', label: 'Whether a meeting is quorate'},
 ];
 
 /** @param {string} text */
@@ -36,8 +36,8 @@ const lapsed = answer => answer.lapsed ? [paragraph(answer.lapsed.says)] : [];
 const silent = (error, name) => [card(`${name} does not say. Ask the partnership’s business unit.`, paragraph(error.message))];
 
 /** @param {string} typed @param {string | null} nearest */
-const unknown = (typed, nearest) => [card(`We do not know “${typed}” here.`, paragraph(nearest
-  ? `Did you mean ${nearest.replaceAll('-', ' ')}?` : 'Try another name for it, or ask the partnership’s business unit.'))];
+const unknown = (typed, nearest) => [card(`No group or role called “${typed}” was found.`, paragraph(nearest
+  ? `Did you mean ${nearest.replaceAll('-', ' ')}?` : 'Try a different name, or ask the partnership’s business unit.'))];
 
 /**
  * What can be decided, as a choice. What is only ever notified is not decided: it says so.
@@ -56,8 +56,8 @@ function mattersOf(decisions) {
 async function decides(common, name, answers, tools) {
   const {decisions = []} = await tools.ask({verb: 'policy-show', ...common, section: 'decisions'});
   const options = mattersOf(decisions);
-  const questions = [/** @type {Question} */ ({id: 'matter', kind: 'list', ask: 'What is decided?',
-    options: [{value: '', label: 'Choose one'}, ...options]})];
+  const questions = [/** @type {Question} */ ({id: 'matter', kind: 'list', ask: 'What is the decision about?',
+    options: [{value: '', label: 'Select an option'}, ...options]})];
   // What was chosen for another area may not be in this one's list.
   if (!options.some(({value}) => value === answers.matter))
     return {questions, more: []};
@@ -67,8 +67,8 @@ async function decides(common, name, answers, tools) {
   const rights = answer.decides.acts.flatMap((/** @type {any} */ act) => act.rights);
   return {questions, policy: answer, more: [card(sentence(answer.decides.says), ...lapsed(answer),
     ...list('Who does what', rights, right => `${sentence(right.words)} Who: ${right.holders}${right.note ? ` (${right.note})` : ''}`),
-    ...list('Who may not', answer.decides.forbidden, right => `${right.holders}: ${right.words}`),
-    paragraph(`Why: ${sources(rights.flatMap((/** @type {any} */ right) => right.citations))}`))]};
+    ...list('Who is not allowed to do this', answer.decides.forbidden, right => `${right.holders}: ${right.words}`),
+    paragraph(`Sources: ${sources(rights.flatMap((/** @type {any} */ right) => right.citations))}`))]};
 }
 
 /** @param {any} common @param {string} name @param {import('../types').Answers} answers @param {import('../types').Tools} tools @returns {Promise<Found>} */
@@ -85,11 +85,11 @@ async function does(common, name, answers, tools) {
   const {who} = answer;
   return {questions, policy: answer, more: [card(sentence(who.says), ...lapsed(answer),
     ...who.note ? [paragraph(sentence(who.note))] : [],
-    ...list('Sits on it', who.seats, seat => seat.name),
-    ...list('Decides', who.decides, right => right.words),
-    ...list('Decides together with the other partners', who.decides_together, right => right.words),
-    ...list('Has to do', who.owes, duty => `${duty.name}: ${duty.limit}${duty.for_name ? `, for ${duty.for_name}` : ''}`),
-    ...who.citations?.length > 0 ? [paragraph(`Why: ${sources(who.citations)}`)] : [])]};
+    ...list('Members', who.seats, seat => seat.name),
+    ...list('Decisions', who.decides, right => right.words),
+    ...list('Joint decisions with the other partners', who.decides_together, right => right.words),
+    ...list('Duties', who.owes, duty => `${duty.name}: ${duty.limit}${duty.for_name ? `, for ${duty.for_name}` : ''}`),
+    ...who.citations?.length > 0 ? [paragraph(`Sources: ${sources(who.citations)}`)] : [])]};
 }
 
 /** @param {any} common @param {string} name @param {import('../types').Tools} tools @returns {Promise<Found>} */
@@ -112,8 +112,8 @@ async function year(common, name, tools) {
     element('dl', {class: 'sg-facts sg-dates govuk-body'}, ...entries.map(entry => element('div', {},
       element('dt', {}, `${entry.overdue ? 'Overdue: ' : ''}${dayInWords(entry.due)}`),
       element('dd', {}, entry.name, element('span', {class: 'sg-small'}, how(entry)))))),
-    ...entries.length === 0 ? [paragraph('The documents that are held set no day in this time.')] : [],
-    ...list('Duties without a date', undated, entry => `${sentence(entry.name)} ${how(entry)}`))]};
+    ...entries.length === 0 ? [paragraph('The documents included in this page do not set any due dates in this period.')] : [],
+    ...list('Duties without a due date', undated, entry => `${sentence(entry.name)} ${how(entry)}`))]};
 }
 
 /** @param {any} common @param {string} name @param {import('../types').Answers} answers @param {import('../types').Tools} tools @returns {Promise<Found>} */
@@ -122,13 +122,13 @@ async function meeting(common, name, answers, tools) {
   const bodies = all.bodies ?? [];
   const body = bodies.find((/** @type {any} */ one) => one.id === answers.body);
   /** @type {Question[]} */
-  const questions = [{id: 'body', kind: 'list', ask: 'Which group meets?', options: [{value: '', label: 'Choose one'},
+  const questions = [{id: 'body', kind: 'list', ask: 'Which group is meeting?', options: [{value: '', label: 'Select an option'},
     ...bodies.map((/** @type {any} */ one) => ({value: one.id, label: one.name}))]}];
   if (!body)
     return {questions, more: []};
   const seats = body.seats.map((/** @type {any} */ seat) => ({value: seat.id, label: seat.name}));
   if (seats.length > 0)
-    questions.push({id: `there-${body.id}`, kind: 'boxes', ask: 'Who is there?', groups: [{name: 'Tick the seats. No names.', options: seats}]});
+    questions.push({id: `there-${body.id}`, kind: 'boxes', ask: 'Who is attending?', groups: [{name: 'Select each member who is present', options: seats}]});
   const there = answers[`there-${body.id}`];
   const answer = await tools.ask({verb: 'meeting', policy: common.policy, model: true, input: {body: body.id, at: common.on,
     present: (Array.isArray(there) ? there : []).map((role, index) => ({person: `p${index + 1}`, role}))}});
@@ -144,7 +144,7 @@ async function meeting(common, name, answers, tools) {
 /** @type {import('../types').Guide} */
 export const who = {
   address: 'who',
-  title: 'Who decides, and what we owe',
+  title: 'Check roles and responsibilities',
   async view(answers, tools) {
     const area = tools.areas.find(one => one.value === answers.area)?.label;
     const name = area ? `${area}’s document` : 'The national guidance';
@@ -154,7 +154,7 @@ export const who = {
       : answers.wanted === 'year' ? await year(common, name, tools)
       : answers.wanted === 'meeting' ? await meeting(common, name, answers, tools) : {questions: [], more: []};
     return {ruling: null, more: found.more, policy: found.policy, questions: [
-      areaQuestion(tools, null, 'Which partnership?'),
+      areaQuestion(tools, null, 'Which area is your partnership in?'),
       {id: 'wanted', kind: 'choice', ask: 'What do you want to know?', options: WANTED},
       ...found.questions,
     ]};

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 import {button, element, paragraph} from '../elements.js';
-import {refusal, saveWorkbook} from '../files.js';
+import {describeError, refusal, saveWorkbook} from '../files.js';
 import {saveFile} from '../record.js';
 import {yearResult} from '../year-result.js';
 
@@ -9,7 +9,7 @@ import {yearResult} from '../year-result.js';
 
 /** The file that says what columns mean. */
 export const MAPPING = 'safeguard-year.txt';
-const TITLE = 'Our partnership’s year';
+const TITLE = 'Track your partnership’s year';
 
 /** @param {string} text */
 const errorOf = text => element('p', {class: 'govuk-error-message'}, element('span', {class: 'govuk-visually-hidden'}, 'Error: '), text);
@@ -27,13 +27,13 @@ function invitation(errors, acts) {
     'aria-describedby': 'files-hint files-error', change: () => acts.read([...input.files ?? []])});
   return element('div', {},
     element('h1', {class: 'govuk-heading-l', tabindex: -1}, TITLE),
-    element('p', {class: 'govuk-body-l'}, 'Open the workbook you already keep.'),
-    paragraph('The files stay on this computer. This page sends nothing, and changes no file.', 'sg-note'),
+    element('p', {class: 'govuk-body-l'}, 'Open your business unit’s workbook to see overdue and upcoming work.'),
+    paragraph('Your files stay on this computer. This page does not send them anywhere or change them.', 'sg-note'),
     element('div', {class: `sg-drop govuk-form-group${errors.length > 0 ? ' govuk-form-group--error' : ''}`},
-      element('label', {class: 'govuk-label govuk-label--m', for: 'files'}, 'Drop your workbook or files here, or choose them'),
-      element('div', {id: 'files-hint', class: 'govuk-hint'}, 'Actions, meetings, risks, figures, training: any of these is enough.'),
+      element('label', {class: 'govuk-label govuk-label--m', for: 'files'}, 'Choose your workbook or files, or drop them here'),
+      element('div', {id: 'files-hint', class: 'govuk-hint'}, 'You can use records of actions, meetings, risks, figures or training. You do not need all of them.'),
       element('div', {id: 'files-error', role: 'alert'}, ...errors.map(errorOf)), input),
-    button('No workbook yet? Save an empty one', acts.saveEmpty));
+    button('No workbook yet? Save a blank one', acts.saveEmpty));
 }
 
 /**
@@ -103,7 +103,7 @@ export function year(tools) {
       button('Stop', close)));
     const answer = await ask();
     if (answer?.error) {
-      start([`We cannot read ${answer.error.source ? `“${answer.error.source}”` : 'these files'}: ${answer.error.message}`]);
+      start([`${answer.error.source ? `“${answer.error.source}”` : 'These files'} could not be read: ${describeError(answer.error)}`]);
     } else if (answer) {
       const view = yearResult(answer, wanted, {areas: tools.areas, isMapped}, {close, save: what => save(what).catch(tools.fail),
         change: (name, value) => change(name, value).catch(tools.fail), map: lines => map(lines).catch(tools.fail)});
@@ -130,7 +130,7 @@ export function year(tools) {
     if (!answer || !shown)
       return;
     if (answer.error) {
-      shown.view.refuse(errorOf(answer.error.message));
+      shown.view.refuse(errorOf(describeError(answer.error)));
       return;
     }
     shown = {...shown, chosen: wanted, answer};
@@ -158,7 +158,7 @@ export function year(tools) {
     const answer = await tools.year(opened, {...optionsOf(chosen), [what]: what === 'csv' ? chosen.table : true});
     const name = [what === 'csv' ? chosen.table : 'year', chosen.owner, chosen.group, chosen.on].filter(Boolean).join('-');
     if (answer.error)
-      view.refuse(errorOf(answer.error.message));
+      view.refuse(errorOf(describeError(answer.error)));
     else if (what === 'workbook')
       saveWorkbook(`${name}.xlsx`, answer.workbook);
     else if (what === 'csv')
@@ -170,7 +170,7 @@ export function year(tools) {
   async function saveEmpty() {
     const answer = await tools.year([], {on: tools.now().slice(0, 10), new: true});
     if (answer.error)
-      start([answer.error.message]);
+      start([describeError(answer.error)]);
     else
       saveWorkbook('our-year.xlsx', answer.workbook);
   }
