@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// libsafeguard for .NET: add this one file to your project. It takes .NET Framework 4, .NET 6 or later,
-// or Mono, and the library itself; nothing else. doc/dotnet.md has the first ten minutes.
+// libsafeguard for .NET: add this one file to your project. It needs only the C library and either
+// .NET Framework 4, .NET 6 or later, or Mono. See doc/dotnet.md to get started.
 using System;
 using System.Collections.Generic;
 using System.Globalization;
@@ -13,24 +13,32 @@ using System.Threading;
 
 namespace Safeguard
 {
-    /// <summary>What could not be answered. The message repeats nothing that is said of a person.</summary>
+    /// <summary>Thrown when a request is rejected. The message never repeats information about a person.</summary>
     public sealed class SafeguardException : Exception
     {
-        /// <summary>What is wrong, such as "unknown-fact"; the manual's error index lists them.</summary>
+        /// <summary>The error code, such as "unknown-fact". The manual's error index lists the codes.</summary>
         public string Code { get; private set; }
 
-        /// <summary>Where in the request, such as "input.present[0]"; null if it is no one place.</summary>
+        /// <summary>The location of the error in the request, such as "input.present[0]", or null if it has
+        /// none.</summary>
         public string Path { get; private set; }
 
-        /// <summary>The whole error as the JSON interface gives it.</summary>
+        /// <summary>The full error as JSON, including any suggested fix as "remedy".</summary>
         public string Json { get; private set; }
 
         internal SafeguardException(Refusal refusal, string json)
-            : base(refusal.Nearest == null ? refusal.Message : refusal.Message + "; did you mean '" + refusal.Nearest + "'?")
+            : base(Describe(refusal))
         {
             Code = refusal.Code;
             Path = refusal.At == null ? null : refusal.At.Path;
             Json = json;
+        }
+
+        private static string Describe(Refusal error)
+        {
+            string problem = error.Nearest == null ? error.Message : error.Message + "; did you mean '" + error.Nearest + "'?";
+
+            return error.Remedy == null ? problem : problem + (error.Nearest == null ? ". " : " ") + error.Remedy;
         }
 
         [DataContract]
@@ -45,6 +53,7 @@ namespace Safeguard
             [DataMember(Name = "code")] internal string Code = null;
             [DataMember(Name = "message")] internal string Message = null;
             [DataMember(Name = "nearest")] internal string Nearest = null;
+            [DataMember(Name = "remedy")] internal string Remedy = null;
             [DataMember(Name = "at")] internal Place At = null;
         }
 
@@ -64,7 +73,7 @@ namespace Safeguard
         [DataMember(Name = "name")] public string Name { get; private set; }
     }
 
-    /// <summary>What is owed to the child in any area of England.</summary>
+    /// <summary>A duty towards the child that applies in every area of England.</summary>
     [DataContract]
     public sealed class Duty
     {
@@ -76,12 +85,12 @@ namespace Safeguard
         [DataMember(Name = "agreement")] public string Agreement { get; private set; }
     }
 
-    /// <summary>What the documents say of a contact or an incident. What does not belong to what was
-    /// asked is null.</summary>
+    /// <summary>The outcome for a contact or an incident. Properties that do not apply to the request are
+    /// null.</summary>
     [DataContract]
     public sealed class Result
     {
-        /// <summary>Null if no rule is met for certain: that is not a low level, but none.</summary>
+        /// <summary>Null if no rule is definitely met. Do not treat null as a low level of need.</summary>
         [DataMember(Name = "level")] public Level Level { get; private set; }
         [DataMember(Name = "outcome")] public string Outcome { get; private set; }
         [DataMember(Name = "duty")] public Duty Duty { get; private set; }
@@ -91,7 +100,7 @@ namespace Safeguard
         [DataMember(Name = "rapid_review_answer")] public string RapidReview { get; private set; }
     }
 
-    /// <summary>A timescale that runs: who has until when.</summary>
+    /// <summary>A timescale, with who is responsible and the due date.</summary>
     [DataContract]
     public sealed class Clock
     {
@@ -100,15 +109,17 @@ namespace Safeguard
         [DataMember(Name = "holder")] public string Holder { get; private set; }
         [DataMember(Name = "limit")] public string Limit { get; private set; }
 
-        /// <summary>A day such as "2026-01-12", or with a time of day; null if none follows yet.</summary>
+        /// <summary>The due date, such as "2026-01-12", with a time if the timescale needs one. Null if there is no due
+        /// date yet.</summary>
         [DataMember(Name = "due")] public string Due { get; private set; }
 
-        /// <summary>Of <see cref="Door.Due"/>: what stood in for an area that has nothing in force; else null.</summary>
+        /// <summary>Set by <see cref="Door.Due"/> if the area has no arrangements in force, and otherwise
+        /// null.</summary>
         public Lapsed Lapsed { get; internal set; }
     }
 
-    /// <summary>A sentence of a ruling. They stand in the order in which they matter: show all but
-    /// "information" at once.</summary>
+    /// <summary>One finding in a result. Findings are in order of importance. Always show them, unless the severity is
+    /// "information".</summary>
     [DataContract]
     public sealed class Finding
     {
@@ -117,36 +128,36 @@ namespace Safeguard
         [DataMember(Name = "message")] public string Message { get; private set; }
     }
 
-    /// <summary>What stands in for an area that has nothing in force.</summary>
+    /// <summary>Describes the rules that were used because the area has no arrangements in force.</summary>
     [DataContract]
     public sealed class Lapsed
     {
         [DataMember(Name = "area")] public string Area { get; private set; }
 
-        /// <summary>The area's last edition, and its last day; null if none is held.</summary>
+        /// <summary>The area's last edition, or null if libsafeguard includes none. Until is its end date.</summary>
         [DataMember(Name = "edition")] public string Edition { get; private set; }
         [DataMember(Name = "until")] public string Until { get; private set; }
 
-        /// <summary>Whose rules answer: show this above the answer.</summary>
+        /// <summary>A notice that says which rules were used. Show it above the answer.</summary>
         [DataMember(Name = "says")] public string Says { get; private set; }
     }
 
-    /// <summary>One thing to do.</summary>
+    /// <summary>One step to take.</summary>
     [DataContract]
     public sealed class Step
     {
         [DataMember(Name = "do")] public string Do { get; private set; }
         [DataMember(Name = "who")] public string Who { get; private set; }
 
-        /// <summary>By when, in words.</summary>
+        /// <summary>The timescale in words.</summary>
         [DataMember(Name = "by")] public string By { get; private set; }
 
-        /// <summary>The last day in time, such as "2026-01-12"; null where none is set.</summary>
+        /// <summary>The due date, such as "2026-01-12", or null if there is none.</summary>
         [DataMember(Name = "due")] public string Due { get; private set; }
         [DataMember(Name = "contact")] public string Contact { get; private set; }
     }
 
-    /// <summary>What could change the answer.</summary>
+    /// <summary>A question that could change the answer.</summary>
     [DataContract]
     public sealed class Question
     {
@@ -162,17 +173,17 @@ namespace Safeguard
         [DataMember(Name = "text")] public string Text { get; private set; }
     }
 
-    /// <summary>The first screen of an answer, ready to be shown in this order.</summary>
+    /// <summary>The main points of an answer, in display order.</summary>
     [DataContract]
     public sealed class Summary
     {
-        /// <summary>Whether ringing 999 is what to do.</summary>
+        /// <summary>Whether the user should call 999.</summary>
         [DataMember(Name = "danger")] public bool Danger { get; private set; }
 
         /// <summary>"now", "today", "by", "next" or "unknown".</summary>
         [DataMember(Name = "urgency")] public string Urgency { get; private set; }
 
-        /// <summary>The headline for a line of a list.</summary>
+        /// <summary>A short form of the headline, for use in lists.</summary>
         [DataMember(Name = "short")] public string Short { get; private set; }
         [DataMember(Name = "headline")] public string Headline { get; private set; }
         [DataMember(Name = "notices")] public IList<string> Notices { get; private set; }
@@ -185,22 +196,22 @@ namespace Safeguard
         [DataMember(Name = "questions")] public IList<Question> Questions { get; private set; }
     }
 
-    /// <summary>What most systems show and keep of a ruling; <see cref="Json"/> has all of it.</summary>
+    /// <summary>The commonly used parts of a result. <see cref="Json"/> has the full result.</summary>
     [DataContract]
     public sealed class Ruling
     {
-        /// <summary>Null where arrangements of the area are in force.</summary>
+        /// <summary>Null if the area has arrangements in force.</summary>
         [DataMember(Name = "lapsed")] public Lapsed Lapsed { get; private set; }
         [DataMember(Name = "summary")] public Summary Summary { get; private set; }
         [DataMember(Name = "result")] public Result Result { get; private set; }
         [DataMember(Name = "clocks")] public IList<Clock> Clocks { get; private set; }
         [DataMember(Name = "findings")] public IList<Finding> Findings { get; private set; }
 
-        /// <summary>The ruling as the JSON interface gives it: store this beside the case.</summary>
+        /// <summary>The full result as JSON. Store this with the case.</summary>
         public string Json { get; internal set; }
     }
 
-    /// <summary>A file of children's social care, as the bytes that it has.</summary>
+    /// <summary>The name and contents of a children's social care data file.</summary>
     public sealed class CaseFile
     {
         public string Name { get; private set; }
@@ -213,61 +224,63 @@ namespace Safeguard
         }
     }
 
-    /// <summary>What is owed to one child.</summary>
+    /// <summary>One duty towards one child, with its due date.</summary>
     [DataContract]
     public sealed class Deadline
     {
         [DataMember(Name = "child")] public string Child { get; private set; }
 
-        /// <summary>Who works with the child; null where no file tells it.</summary>
+        /// <summary>The child's team, or null if the files do not include it. The same applies to Worker.</summary>
         [DataMember(Name = "team")] public string Team { get; private set; }
         [DataMember(Name = "worker")] public string Worker { get; private set; }
 
-        /// <summary>Such as "plan-review"; <see cref="Name"/> is what people call it.</summary>
+        /// <summary>The id of the duty, such as "plan-review". <see cref="Name"/> is the name to display.</summary>
         [DataMember(Name = "duty")] public string Duty { get; private set; }
         [DataMember(Name = "name")] public string Name { get; private set; }
         [DataMember(Name = "due")] public string Due { get; private set; }
 
-        /// <summary>Null where it is not overdue.</summary>
+        /// <summary>Null if the duty is not overdue.</summary>
         [DataMember(Name = "days_late")] public int? DaysLate { get; private set; }
     }
 
-    /// <summary>Deadlines, the earliest first.</summary>
+    /// <summary>Duties in order of due date.</summary>
     [DataContract]
     public sealed class Deadlines
     {
-        /// <summary>How many there are, with those that were left out.</summary>
+        /// <summary>The total number, including any left out because of the limit on rows.</summary>
         [DataMember(Name = "number")] public int Number { get; private set; }
         [DataMember(Name = "rows")] public IList<Deadline> Rows { get; private set; }
     }
 
-    /// <summary>Who is overdue for what; <see cref="Json"/> has the measures too.</summary>
+    /// <summary>The overdue work in a caseload. <see cref="Json"/> also has the performance measures.</summary>
     [DataContract]
     public sealed class Caseload
     {
-        /// <summary>Everything stands as at the end of this day, such as "2024-03-31".</summary>
+        /// <summary>The results show the position at the end of this date, such as "2024-03-31".</summary>
         [DataMember(Name = "to")] public string To { get; private set; }
         [DataMember(Name = "children")] public int Children { get; private set; }
 
-        /// <summary>What the files say nothing of: it is not judged, and never overdue.</summary>
+        /// <summary>Describes any work that the files have no data for. It is not checked, and is never reported as
+        /// overdue.</summary>
         [DataMember(Name = "unknown")] public IList<string> Unknown { get; private set; }
         [DataMember(Name = "overdue")] public Deadlines Overdue { get; private set; }
 
-        /// <summary>Within ten working days.</summary>
+        /// <summary>The duties due within 10 working days.</summary>
         [DataMember(Name = "due_soon")] public Deadlines DueSoon { get; private set; }
         public string Json { get; internal set; }
     }
 
-    /// <summary>The library. Open one when the program starts; any number of threads may ask it.</summary>
+    /// <summary>The JSON interface. Open it once when the program starts. It is safe to share between
+    /// threads.</summary>
     public sealed class Door : IDisposable
     {
         private readonly DoorHandle handle;
 
-        /// <summary>Opens the packs that come with the library, the installed ones, and your own files or folders.</summary>
+        /// <summary>Opens the bundled and installed packs, and any files or folders that you give.</summary>
         public Door(params string[] packs)
         {
             if (packs != null && Array.IndexOf(packs, null) >= 0)
-                throw Refuse("wrong-type", "a pack is null, expected the name of a file or a folder");
+                throw Refuse("wrong-type", "each pack must be the path of a file or folder, not null");
             handle = new DoorHandle(Native.Open(Utf8.Bytes(string.Join("\n", packs ?? new string[0]))));
             if (handle.IsInvalid)
                 throw Failed(Utf8.Text(Native.LastError()));
@@ -284,7 +297,8 @@ namespace Safeguard
             handle.Dispose();
         }
 
-        /// <summary>Answers any request of the JSON interface, as JSON.</summary>
+        /// <summary>Answers a JSON request and returns JSON. Throws <see cref="SafeguardException"/> if the request is
+        /// rejected.</summary>
         public string Answer(string request)
         {
             return Take(Native.Answer(handle.Number, Utf8.Bytes(request)));
@@ -308,7 +322,8 @@ namespace Safeguard
             }
         }
 
-        /// <summary>Answers a request whose answer is a ruling; <see cref="Answer"/> answers any.</summary>
+        /// <summary>Answers a request that returns a <see cref="Ruling"/>. Use <see cref="Answer"/> for other
+        /// requests.</summary>
         public Ruling Judge(string request)
         {
             string answer = Answer(request);
@@ -316,18 +331,18 @@ namespace Safeguard
 
             // No findings would pass for no danger found.
             if (ruling.Findings == null)
-                throw Refuse("wrong-value", "the answer to this request is no ruling: ask for it with Answer");
+                throw Refuse("wrong-value", "this type of request does not return a Ruling. Use Answer() instead");
             ruling.Json = answer;
             return ruling;
         }
 
-        /// <summary>What is owed to a child of whom these facts are known. With a time of day, such as
-        /// DateTime.Now, the answer says whom to ring at that hour.</summary>
+        /// <summary>Assesses the known facts about a child, and returns what must happen next. If you include a time,
+        /// as in DateTime.Now, the answer says who to contact at that time of day.</summary>
         public Ruling Assess(string policy, DateTime day, IEnumerable<string> present,
                              IEnumerable<string> absent = null)
         {
             if (present == null)
-                throw Refuse("wrong-type", "present is null, expected a list of facts");
+                throw Refuse("wrong-type", "present must be a list of facts, not null");
             return Judge("{\"safeguard-request\": 1, \"verb\": \"assess\", \"lapsed\": true, \"policy\": "
                          + Write(policy) + ", \"on\": " + Write(Day(day))
                          + (day.TimeOfDay == TimeSpan.Zero ? "" : ", \"at\": " + Write(Moment(day)))
@@ -336,9 +351,9 @@ namespace Safeguard
                          + Write(new List<string>(absent ?? new string[0])) + "}}");
         }
 
-        /// <summary>When a timescale falls due. It is named as people name it, such as "rapid review";
-        /// without a policy national guidance answers. Midnight stands for the whole day. Where the area has
-        /// nothing in force, <see cref="Clock.Lapsed"/> says whose rules answer.</summary>
+        /// <summary>Returns the due date for a timescale. You can use its everyday name, such as "rapid review".
+        /// Without a policy, national guidance applies. A time of midnight means the whole day. If the area has no
+        /// arrangements in force, <see cref="Clock.Lapsed"/> says which rules were used.</summary>
         public Clock Due(string clock, DateTime from, string policy = null)
         {
             var ruling = Judge("{\"safeguard-request\": 1, \"verb\": \"due\", \"lapsed\": true, \"clock\": "
@@ -349,8 +364,7 @@ namespace Safeguard
             return ruling.Clocks[0];
         }
 
-        /// <summary>The day that many working days later, in England; earlier if the number is below
-        /// nothing.</summary>
+        /// <summary>Adds working days in England to a date. A negative number counts backwards.</summary>
         public DateTime WorkingDays(DateTime day, int days)
         {
             string answer = Answer("{\"safeguard-request\": 1, \"verb\": \"working-days\", \"date\": " + Write(Day(day))
@@ -359,10 +373,10 @@ namespace Safeguard
             return DateTime.ParseExact(Read<Dated>(answer).Date, "yyyy-MM-dd", CultureInfo.InvariantCulture);
         }
 
-        /// <summary>Who is overdue for what, from a council's own files of the same children. The year is such
-        /// as "2022-23", or that of the files; the limits are the national ones, or those of the policy. Nothing is
-        /// judged as of a later day than the given one, or today. Each list has at most so many rows. Once it is
-        /// cancelled, it is refused as "stopped".</summary>
+        /// <summary>Finds overdue work in a council's files, which must cover the same children. The year, such as
+        /// "2022-23", defaults to the one that the files cover. Without a policy, national timescales apply. The day is
+        /// the latest date to evaluate, and defaults to today. The rows argument limits the length of each list. If
+        /// cancelled, it throws with the code "stopped".</summary>
         public Caseload ReadCaseload(IEnumerable<CaseFile> files, string year = null, string by = null, string policy = null,
                                      DateTime? day = null, int rows = int.MaxValue,
                                      CancellationToken cancel = default(CancellationToken))
@@ -370,7 +384,7 @@ namespace Safeguard
             var list = new List<CaseFile>(files ?? new CaseFile[] { null });
 
             if (list.Exists(file => file == null || file.Name == null || file.Data == null))
-                throw Refuse("wrong-type", "a file is null, or its name or data are");
+                throw Refuse("wrong-type", "each file must have a name and data, and must not be null");
             string request = "{\"safeguard-request\": 1, \"verb\": \"caseload\", \"files\": "
                              + Write(list.ConvertAll(file => file.Name)) + ", \"year\": " + Write(year) + ", \"by\": "
                              + Write(by) + ", \"policy\": " + Write(policy) + ", \"on\": " + Write(Day(day ?? DateTime.Today))
@@ -486,14 +500,14 @@ namespace Safeguard
                 if (text == null)
                     return null;
                 if (text.IndexOf('\0') >= 0)
-                    throw Refuse("contains-nul", "there is a NUL character in the text");
+                    throw Refuse("contains-nul", "the text contains a NUL character");
                 try
                 {
                     return Strict.GetBytes(text + "\0");
                 }
                 catch (EncoderFallbackException)
                 {
-                    throw Refuse("not-utf8", "there is half a letter in the text, which UTF-8 cannot have");
+                    throw Refuse("not-utf8", "the text contains an unpaired surrogate, which is not valid in UTF-8");
                 }
             }
 

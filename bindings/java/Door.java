@@ -19,11 +19,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * libsafeguard for Java, through JNA: JSON in, JSON out. Open one when the program starts; any number of
- * threads may ask it.
+ * The libsafeguard JSON interface for Java, using JNA. Open it once when the program starts. It is safe to share
+ * between threads.
  */
 public final class Door implements AutoCloseable {
-    /** What could not be answered. The message repeats nothing that is said of a person. */
+    /** Thrown when a request is rejected. The message never repeats information about a person. */
     public static final class SafeguardException extends RuntimeException {
         private static final long serialVersionUID = 1;
         private final String code;
@@ -35,12 +35,12 @@ public final class Door implements AutoCloseable {
             this.json = json;
         }
 
-        /** What is wrong, such as "unknown-fact"; the manual's error index lists them. */
+        /** Returns the error code, such as "unknown-fact". The manual's error index lists the codes. */
         public String code() {
             return code;
         }
 
-        /** The whole error as the JSON interface gives it. */
+        /** Returns the full error as JSON, including any suggested fix as "remedy". */
         public String json() {
             return json;
         }
@@ -84,40 +84,41 @@ public final class Door implements AutoCloseable {
     // An error begins with these members, and no other answer does.
     private static final Pattern ERROR = Pattern.compile("\\{\\s*\"error\"\\s*:\\s*\\{\\s*\"code\"\\s*:\\s*\"([a-z0-9-]+)\""
         + ".*?\"message\"\\s*:\\s*\"((?:[^\"\\\\]++|\\\\.)*+)\"", Pattern.DOTALL);
+    private static final Pattern REMEDY = Pattern.compile("\"remedy\"\\s*:\\s*\"((?:[^\"\\\\]++|\\\\.)*+)\"");
 
     private final long number;
 
-    /** Opens the packs that come with the library, the installed ones, and your own files or folders. */
+    /** Opens the bundled and installed packs, and any files or folders in {@code packs}. */
     public Door(String... packs) {
         if (packs != null && Arrays.asList(packs).contains(null))
-            throw refusal("wrong-type", "a pack is null, expected the name of a file or a folder");
+            throw refusal("wrong-type", "each pack must be the path of a file or folder, not null");
         number = PLAIN.safeguard_plain_open(packs == null ? null : bytes(String.join("\n", packs)));
         if (number == 0)
             check(text(PLAIN.safeguard_plain_last_error()));
     }
 
-    /** The version of the library, such as "1.2.0". */
+    /** Returns the version of the library, such as "1.2.0". */
     public static String version() {
         return text(PLAIN.safeguard_plain_version());
     }
 
-    /** Answers any request of the JSON interface. */
+    /** Answers a JSON request and returns JSON. Throws {@link SafeguardException} if the request is rejected. */
     public String answer(String request) {
         return take(PLAIN.safeguard_plain_answer(number, request == null ? null : bytes(request)));
     }
 
     /**
-     * Who is overdue for what, from a council's own files of the same children. The request is that of a
-     * caseload, with the names of the files if they are to be told apart.
+     * Finds overdue work in a council's files, which must cover the same children. {@code request} is a caseload
+     * request. List the file names in it if the answer should identify each file.
      */
     public String caseload(String request, byte[]... files) {
         return caseload(request, () -> false, files);
     }
 
-    /** The same; once it is to stop, it is refused as "stopped". */
+    /** Reads a caseload, and fails with the code "stopped" as soon as {@code isStopped} returns true. */
     public String caseload(String request, BooleanSupplier isStopped, byte[]... files) {
         if (isStopped == null || files == null || Arrays.asList(files).contains(null))
-            throw refusal("wrong-type", "a file is null, expected its bytes");
+            throw refusal("wrong-type", "the files and isStopped must not be null");
         long[] sizes = Arrays.stream(files).mapToLong(file -> file.length).toArray();
         Watch watch = (read, all, user) -> isStopped.getAsBoolean() ? 1 : 0;
 
@@ -164,9 +165,12 @@ public final class Door implements AutoCloseable {
     private static String check(String answer) {
         Matcher error = ERROR.matcher(answer);
 
-        if (error.lookingAt())
-            throw new SafeguardException(error.group(1), unescape(error.group(2)), answer);
-        return answer;
+        if (!error.lookingAt())
+            return answer;
+        Matcher remedy = REMEDY.matcher(answer);
+        String fix = remedy.find() ? ". " + unescape(remedy.group(1)) : "";
+
+        throw new SafeguardException(error.group(1), unescape(error.group(2)) + fix, answer);
     }
 
     // Java's properties escape as JSON does.
@@ -188,7 +192,7 @@ public final class Door implements AutoCloseable {
     // The library would read no further than a NUL, and half a letter has no UTF-8.
     private static byte[] bytes(String text) {
         if (text.indexOf('\0') >= 0)
-            throw refusal("contains-nul", "there is a NUL character in the text");
+            throw refusal("contains-nul", "the text contains a NUL character");
         try {
             ByteBuffer encoded = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text));
             byte[] bytes = new byte[encoded.remaining() + 1];
@@ -196,7 +200,7 @@ public final class Door implements AutoCloseable {
             encoded.get(bytes, 0, bytes.length - 1);
             return bytes;
         } catch (CharacterCodingException error) {
-            throw refusal("not-utf8", "there is half a letter in the text, which UTF-8 cannot have");
+            throw refusal("not-utf8", "the text contains an unpaired surrogate, which is not valid in UTF-8");
         }
     }
 

@@ -45,7 +45,7 @@ give_text (napi_env env, const char *text)
   napi_value value = NULL;
 
   if (text == NULL || napi_create_string_utf8 (env, text, NAPI_AUTO_LENGTH, &value) != napi_ok)
-    napi_throw_error (env, NULL, "the answer does not fit into a string");
+    napi_throw_error (env, NULL, "the answer is too long for a JavaScript string");
 
   return value;
 }

@@ -16,7 +16,7 @@ const NOT_IN_PAYLOAD = ['id', 'type', 'at', 'by', 'recorded'];
  */
 function textKey(name, value) {
   if (typeof value !== 'string')
-    refuse('wrong-type', `found ${value === null ? 'null' : typeof value}, expected a string`, name);
+    refuse('wrong-type', `expected a string, but found ${value === null ? 'null' : typeof value}`, name);
   return `,"${name}":${JSON.stringify(value)}`;
 }
 
@@ -372,7 +372,7 @@ class Area {
   load(stored, kind) {
     const json = typeof stored === 'object' && stored !== null ? write(stored) : stored;
     if (typeof json !== 'string')
-      refuse('wrong-type', `found ${json === null ? 'null' : typeof json}, expected the text of a record`, 'json');
+      refuse('wrong-type', `expected a stored record, but found ${json === null ? 'null' : typeof json}`, 'json');
     const keys = optionalKey('kind', kind) + (json.length > MAX_SENT_LENGTH ? ',"keep":true' : '');
     return new AreaRecord(this, this.#client, this.#client.ask('open', this.#client.now() + keys, checkText(json)));
   }

@@ -27,11 +27,13 @@ const TOO_DEEP = 1000;
 
 class SafeguardError extends Error {
   /**
-   * @param {{code: string, message: string, nearest?: string | null, at?: {path: string | null} | null}} details
+   * @param {{code: string, message: string, nearest?: string | null, remedy?: string | null,
+   *   at?: {path: string | null} | null}} details
    * @param {object | null} danger
    */
   constructor(details, danger = null) {
-    super(details.nearest ? `${details.message}; did you mean '${details.nearest}'?` : details.message);
+    const problem = details.nearest ? `${details.message}; did you mean '${details.nearest}'?` : details.message;
+    super(details.remedy ? `${problem}${/[.?]$/.test(problem) ? '' : '.'} ${details.remedy}` : problem);
     this.name = 'SafeguardError';
     this.code = details.code;
     this.path = details.at?.path ?? null;
@@ -56,9 +58,9 @@ function refuse(code, message, path) {
  */
 function writeNumber(number) {
   if (!Number.isFinite(number))
-    refuse('wrong-type', `found ${number}, expected a number`);
+    refuse('wrong-type', `expected a finite number, but found ${number}`);
   if (Number.isInteger(number) && !Number.isSafeInteger(number))
-    refuse('out-of-range', 'a number of this size may be rounded already: give a BigInt');
+    refuse('out-of-range', 'this number is too large to be exact. Use a BigInt');
   return String(number);
 }
 
@@ -70,9 +72,9 @@ function writeNumber(number) {
  */
 function write(value, depth = 0) {
   if (depth > TOO_DEEP)
-    refuse('too-deep', 'the request is nested too deeply, or holds itself');
+    refuse('too-deep', 'the request is nested too deeply or has a circular reference');
   if (value instanceof Date && Number.isNaN(value.getTime()))
-    refuse('wrong-type', 'found a Date that is none, expected a day or a time');
+    refuse('wrong-type', 'the Date is not valid');
   if (typeof value?.toJSON === 'function')
     value = value.toJSON();
   switch (typeof value) {
@@ -88,7 +90,7 @@ function write(value, depth = 0) {
     case 'object':
       break;
     default:
-      refuse('wrong-type', `found a ${typeof value}, expected a value that JSON has`);
+      refuse('wrong-type', `a ${typeof value} cannot be converted to JSON`);
   }
   if (value === null)
     return 'null';
@@ -145,9 +147,9 @@ function checkAnswer(text) {
  */
 function checkText(text) {
   if (text.includes('\0'))
-    refuse('contains-nul', 'there is a NUL character in the text');
+    refuse('contains-nul', 'the text contains a NUL character');
   if (/\p{Surrogate}/u.test(text))
-    refuse('not-utf8', 'there is half a letter in the text, which UTF-8 cannot have');
+    refuse('not-utf8', 'the text contains an unpaired surrogate, which is not valid in UTF-8');
   return text;
 }
 
@@ -159,7 +161,7 @@ function checkText(text) {
  */
 function checkObject(options) {
   if (typeof options !== 'object' || options === null || Array.isArray(options))
-    refuse('wrong-type', `found ${options === null ? 'null' : `a ${typeof options}`}, expected an object with options`);
+    refuse('wrong-type', `expected an options object, but found ${options === null ? 'null' : Array.isArray(options) ? 'array' : typeof options}`);
   return options;
 }
 
@@ -172,7 +174,7 @@ function checkObject(options) {
 function checkOptions(options, known) {
   const unknown = Object.keys(checkObject(options)).find(name => !known.includes(name));
   if (unknown)
-    refuse('unknown-key', `there is no option '${unknown}', only ${known.join(', ')}`);
+    refuse('unknown-key', `there is no option '${unknown}'. The options are: ${known.join(', ')}`);
   return options;
 }
 
@@ -186,7 +188,7 @@ const forgotten = new FinalizationRegistry(number => addon.close(number));
 function openPacks(packs, version) {
   const paths = [packs ?? []].flat();
   if (paths.some(path => typeof path !== 'string'))
-    refuse('wrong-type', 'found a pack that is no text, expected the name of a file or a folder');
+    refuse('wrong-type', 'each pack must be the path of a file or folder, as a string');
   const opened = addon.open(checkText(paths.join('\n')), version && checkText(version));
   if (typeof opened === 'string')
     readAnswer(opened);
@@ -412,7 +414,7 @@ class Door {
  */
 function filesRequest(verb, files, options) {
   if (!Array.isArray(files) || files.some(file => typeof file?.name !== 'string' || !(file.data instanceof Uint8Array)))
-    refuse('wrong-type', 'expected a list of files, each with its name and, as data, a Uint8Array');
+    refuse('wrong-type', 'expected an array of files, each with a name (a string) and data (a Uint8Array)');
   const own = {'safeguard-request': 1, verb, files: files.map(file => file.name)};
   const taken = Object.keys(checkObject(options)).find(name => Object.keys(own).includes(name));
   if (taken)

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 
-/** A moment is a day ("2019-10-01"), a time of England ("2019-10-01T09:00"), or a `Date`. */
+/** A date ("2019-10-01"), a date and time in London ("2019-10-01T09:00"), or a `Date`. */
 export type Moment = string | Date;
 
-/** An amount in whole pence. Answers always have a `bigint`. */
+/** An amount in whole pence. Amounts in answers are always `bigint`. */
 export type Pence = number | bigint;
 
-/** A request of the JSON interface; each verb has members of its own. */
+/** A request to the JSON interface. `verb` is the request type, and each type has its own members. */
 export interface Request {
   'safeguard-request': 1;
   verb: string;
@@ -17,7 +17,7 @@ export interface Request {
   [member: string]: unknown;
 }
 
-/** Finds rules by a few words. With `explain` the answer has every result, and otherwise the best 10. */
+/** Searches for rules by keyword. Returns the best 10 results, or all of them if `explain` is true. */
 export interface SearchRequest extends Request {
   verb: 'search';
   query: string;
@@ -38,7 +38,7 @@ export interface SearchResult {
   all_words: boolean;
   basis: 'law' | 'guidance' | 'local' | 'expired' | 'model';
   citations: Citation[];
-  /** A command that tells more. */
+  /** A command that shows more detail. */
   command: string;
   /** Each part of the rule, if the query is the rule's `path`. */
   details?: {key: string; text: string}[];
@@ -54,11 +54,11 @@ export interface SearchAnswer {
   [member: string]: unknown;
 }
 
-/** What a professional decided: a level, or a duty after weighing signs of harm. */
+/** A professional's decision: a level of need, or a duty chosen after considering signs of harm. */
 export type Judgement = ({level: number | string} | {duty: string; signs?: readonly string[]}) &
   {by: string; when: Moment; reason: string};
 
-/** What is known of a child. What is in neither list is unknown, not absent. */
+/** The known facts about a child. A fact that is not in `present` or `absent` is treated as unknown. */
 export interface Contact {
   present?: Iterable<string> | null;
   absent?: Iterable<string> | null;
@@ -74,31 +74,31 @@ export interface Contact {
 }
 
 export interface Incident extends Omit<Contact, 'judgements' | 'reporter'> {
-  /** Since when the local authority and the partners know. */
+  /** When the local authority and the safeguarding partners became aware of the incident. */
   aware?: {'local-authority'?: Moment | null; partners?: Moment | null} | null;
   notified?: Moment | null;
 }
 
 export interface Options {
-  /** The day whose editions answer; that of the record, or else today, if left out. */
+  /** The date that selects the editions in force. The default is the record's date, or otherwise today. */
   on?: string;
-  /** The moment that the ruling speaks for; that of `assess` and `incident` is now, unless a day is given. */
+  /** The date and time of the result. For `assess` and `incident` the default is now, unless a date is given. */
   at?: Moment;
-  /** Hides what was published later. */
+  /** Ignores anything published after this date. */
   'known-on'?: Moment;
-  /** The day if nothing else says one; of `assess` and `incident` the day in England. */
+  /** The date to use if no other is given. For `assess` and `incident` the default is today in England. */
   today?: string;
-  /** Each clock has its days, one by one. */
+  /** Adds a day-by-day count to each timescale. */
   explain?: boolean;
-  /** Each clock has the other ways in which its document is read. */
+  /** Adds the alternative readings of each timescale. */
   readings?: boolean;
-  /** False: refuse an area that has nothing in force. */
+  /** If false, an area with no arrangements in force is an error. */
   lapsed?: boolean;
-  /** The model arrangements suggest a rule wherever the area's own is not included. */
+  /** Uses the model arrangements to suggest a rule wherever the area's own rule is not included. */
   model?: boolean;
-  /** Answer without the facts that the policy does not declare; `left_out` names them. */
+  /** Ignores facts that the policy does not declare, and lists them in `left_out`. */
   'leave-out-unknown'?: boolean;
-  /** A ruling has its picture too, under `svg`; one that has none says why under `no_svg`. */
+  /** Adds a diagram as `svg`. If the result has no diagram, `no_svg` gives the reason. */
   svg?: boolean;
 }
 
@@ -109,7 +109,9 @@ export interface Citation {
   [member: string]: unknown;
 }
 
-/** A sentence of a ruling. They stand in the order in which they matter: show all but "information" at once. */
+/**
+ * One finding in a result. Findings are in order of importance. Always show them, unless the severity is "information".
+ */
 export interface Finding {
   code: string;
   severity: 'duty' | 'breach' | 'advice' | 'information';
@@ -118,12 +120,12 @@ export interface Finding {
   [member: string]: unknown;
 }
 
-/** What stands in for an area that has nothing in force. */
+/** Describes the rules that were used because the area has no arrangements in force. */
 export interface Lapsed {
   area: string | null;
   edition: string | null;
   until: string | null;
-  /** Whose rules answer: show this above the answer. */
+  /** A notice that says which rules were used. Show it above the answer. */
   says: string;
 }
 
@@ -132,11 +134,11 @@ export interface Clock {
   name: string;
   holder: string | null;
   limit: string;
-  /** A day, or with a time of day; null if none follows yet. */
+  /** The due date, with a time if the timescale needs one. Null if there is no due date yet. */
   due: string | null;
   state: string | null;
   citations: Citation[];
-  /** Of `due`, where nothing of the area is in force. */
+  /** Set by `Door.due()` if the area has no arrangements in force. */
   lapsed?: Lapsed;
   [member: string]: unknown;
 }
@@ -147,13 +149,13 @@ export interface Level {
   name: string;
 }
 
-/** What is owed to the child in any area of England. */
+/** A duty towards the child that applies in every area of England. */
 export interface Duty {
   id: string;
   name: string;
   do: string;
   who: string;
-  /** Null where no source says by when. */
+  /** The timescale in words, or null if no source gives one. */
   by: string | null;
   agreement: string | null;
   headline: string | null;
@@ -164,18 +166,18 @@ export interface Duty {
 /** A fact that could still change the answer. */
 export interface Question {
   fact: string;
-  /** The question for people. */
+  /** The question to show to the user. */
   ask?: string;
-  /** What the answer is now. */
+  /** The current outcome. */
   from: string | number | null;
-  /** What it could come to. */
+  /** The possible outcomes once the fact is known. */
   to: (string | number | null)[];
-  /** The fact of whose kind it asks. */
+  /** The more general fact that this question narrows down. */
   narrows?: string;
 }
 
 export interface LevelOfNeed {
-  /** Null if no rule is met for certain: that is not a low level, but none. */
+  /** Null if no rule is definitely met. Do not treat null as a low level of need. */
   level: Level | null;
   outcome: 'decided' | 'undetermined' | 'undecided' | 'disputed' | 'conflict';
   duty: Duty | null;
@@ -195,20 +197,20 @@ export interface Notifying {
 
 export interface Ruling<Result = Record<string, unknown>> {
   'safeguard-ruling': 1;
-  /** Which edition answered, of which day. */
+  /** The edition that was used, and the date that selected it. */
   policy: {area: string; edition: string; on: string; layers: string[]; digest: string; [member: string]: unknown};
   at: string | null;
-  /** The first screen, ready to be shown. */
+  /** The summary, ready to display. */
   summary: Summary;
-  /** Only in an answer to a note: the facts that its words suggest. */
+  /** The facts that a note suggests. Present only if the request contained a note. */
   suggested?: Suggestion[];
   result: Result;
   clocks: Clock[];
   findings: Finding[];
   questions: Question[];
-  /** Where nothing of the area is in force. */
+  /** Present if the area has no arrangements in force. */
   lapsed?: Lapsed;
-  /** With the option `svg`: the picture, or why there is none. */
+  /** The diagram, if the `svg` option was given. If there is no diagram, `no_svg` gives the reason. */
   svg?: string;
   no_svg?: string;
   library_version: string;
@@ -217,12 +219,12 @@ export interface Ruling<Result = Record<string, unknown>> {
   [member: string]: unknown;
 }
 
-/** What an answer says first, in the order in which it is shown. */
+/** The main points of an answer, in display order. */
 export interface Summary {
-  /** Whether ringing 999 is what to do. */
+  /** Whether the user should call 999. */
   danger: boolean;
   urgency: 'now' | 'today' | 'by' | 'next' | 'unknown';
-  /** The response to a concern for a child, in rising order. */
+  /** The response to a concern about a child. The values run from least to most urgent. */
   action: 'none' | 'record' | 'early-help' | 'child-in-need' | 'refer-today' | 'refer-now' | 'emergency';
   /** Null if there is no emergency, or if the service is not clear. */
   emergency_service: 'ambulance' | 'police' | 'fire' | null;
@@ -231,7 +233,7 @@ export interface Summary {
   provisional: boolean;
   /** Whether the headline applies only if the note was read correctly. */
   conditional: boolean;
-  /** The headline for a line of a list. */
+  /** A short form of the headline, for use in lists. */
   short: string;
   headline: string;
   notices: string[];
@@ -240,12 +242,12 @@ export interface Summary {
   why: string | null;
   /** `why` without the level, if they differ. Show it instead of `why` if you show `rows`. */
   reason?: string;
-  /** Whose rule the answer uses. `model` is only a suggestion. */
+  /** The source of the rule. A `model` rule is only a suggestion. */
   basis: 'law' | 'guidance' | 'local' | 'expired' | 'model';
   rule: string | null;
   /** Rows that only some answers have, such as the level of need. */
   rows: {name: string; text: string}[];
-  /** What could change the answer, at most three. */
+  /** Up to three questions that could change the answer. */
   questions: Question[];
 }
 
@@ -263,14 +265,14 @@ export interface Suggestion {
 export interface SummaryStep {
   do: string;
   who: string | null;
-  /** By when, in words. */
+  /** The timescale in words. */
   by: string | null;
-  /** The last day in time; null where none is set. */
+  /** The due date, or null if there is none. */
   due: string | null;
   contact: string | null;
 }
 
-/** What to ask of a contact or an incident, and the first screen so far. */
+/** The questions to ask about a contact or an incident, and the summary so far. */
 export interface Form {
   questions: FormQuestion[];
   summary: Summary;
@@ -279,99 +281,99 @@ export interface Form {
   [member: string]: unknown;
 }
 
-/** A question of a form. What was answered stays in its place. */
+/** A question on a form. Questions keep their position after they are answered. */
 export interface FormQuestion {
-  /** The fact, to record the answer by. */
+  /** The id of the fact. Use it to record the answer. */
   id: string;
-  /** What people call the fact where they list what is known. */
+  /** The name to show in a list of known facts. */
   name: string;
   ask: string;
   help: string | null;
   group: {id: string; name: string} | null;
-  /** The fact of whose kind it asks. */
+  /** The more general fact that this question narrows down. */
   narrows: string | null;
   kind: 'yes-no' | 'number' | 'choice';
-  /** Of a choice. */
+  /** The allowed values, if `kind` is "choice". */
   values?: string[];
-  /** Of a number. */
+  /** The minimum and maximum, if `kind` is "number". */
   least?: number | null;
   most?: number | null;
-  /** Null if nothing was answered, which is no "no". */
+  /** Null if the question has not been answered. Do not treat null as "no". */
   answer: string | number | null;
 }
 
-/** A file of children's social care, as the bytes that it has. */
+/** The name and contents of an input file. */
 export interface CaseFile {
   name: string;
   data: Uint8Array;
 }
 
 export interface CaseloadOptions {
-  /** The date from which "yesterday" is counted, and the default for `on`; today in England if left out. */
+  /** The base for relative dates such as "yesterday", and the default for `on`. Defaults to today in England. */
   today?: string;
-  /** "2022-23", or a day in the year; that of the files if left out. */
+  /** The reporting year, such as "2022-23", or a date in it. The default is the year that the files cover. */
   year?: string;
-  /** The column or element by which the measures are told apart too. */
+  /** A column or XML element to break the measures down by. */
   by?: string;
-  /** The area whose limits count; the national ones if left out. */
+  /** The area whose timescales apply. The default is the national timescales. */
   policy?: string;
-  /** Nothing is judged as of a later day; today in England if left out. */
+  /** The latest date to evaluate. The default is today in England. */
   on?: string;
-  /** At most so many rows of children in each list; all if left out. */
+  /** The maximum number of rows in each list of children. The default is no limit. */
   rows?: number;
-  /** The id of a measure whose children are listed too, under `counted`. */
+  /** The id of a measure. The children that it counts are listed in `counted`. */
   measure?: string;
-  /** The answer has every deadline of every child too, as columns. */
+  /** Adds every due date for every child, as columns in `deadlines`. */
   deadlines?: boolean;
-  /** In place of the year: a quarter such as "2024-25 Q3", a year, a day, or "rolling". */
+  /** The period to use instead of `year`: a quarter such as "2024-25 Q3", a year, a date or "rolling". */
   period?: string;
-  /** The twelve months up to the last day are counted. */
+  /** Counts the 12 months up to the end date. */
   rolling?: boolean;
-  /** How many children live in the area, for rates. */
+  /** The number of children who live in the area, used to calculate rates. */
   population?: number;
-  /** The answer has the workbook too. */
+  /** Adds the workbook, as `workbook`. */
   workbook?: boolean;
-  /** Accept a period that starts after `on`. */
+  /** Accepts a period that starts after `on`. */
   future?: boolean;
   /** The id of a table to add as `csv`, such as "due", "measures" or "activity". */
   csv?: string;
-  /** Add a calendar of what is overdue or due soon, as `ics`. */
+  /** Adds a calendar of work that is overdue or due soon, as `ics`. */
   ics?: boolean;
-  /** Add the duties towards each child, as JSON Lines in `jsonl`. */
+  /** Adds the duties towards each child, as JSON Lines in `jsonl`. */
   jsonl?: boolean;
-  /** Add the picture of the measures, as `svg`. */
+  /** Adds a chart of the measures, as `svg`. */
   svg?: boolean;
   /** The id of a child. The answer is then that child's journey. */
   child?: string;
-  /** The date and time of the journey, or the time at which the calendar is made. */
+  /** The date and time at which to evaluate the journey, or the timestamp for the calendar. */
   at?: string;
 }
 
-/** For figures that may be published. */
+/** Options for figures that are to be published. Small numbers are suppressed. */
 export interface PublishOptions extends Omit<CaseloadOptions, 'measure' | 'deadlines' | 'ics' | 'jsonl' | 'svg' | 'child'> {
   publish: true;
-  /** The least number that is shown; 6 if left out. */
+  /** The smallest number that is shown. The default is 6. */
   threshold?: number;
 }
 
-/** The options with up to 40 periods, which are suppressed together. */
+/** Options for up to 40 periods. Small numbers are suppressed across all the periods together. */
 export type OfPeriods<T> = Omit<T, 'period' | 'year'> & {period: readonly string[]};
 
-/** That older packs are pinned than the newest that are held. */
+/** A notice that the pinned packs are older than the newest ones available. */
 export interface Pinned {
   says: string;
-  /** What the newest packs say of the child, where that is more urgent, another duty, or another act in danger. */
+  /** The newest packs' advice, if it is more urgent, or gives a different duty or emergency action. */
   newest_say: string | null;
-  /** The newest packs answered, as only they see immediate danger. */
+  /** Whether the newest packs were used instead, because only they detect immediate danger. */
   set_aside: boolean;
 }
 
 type Versions = 'library_version' | 'packs_version' | 'pinned';
 
-/** The answer of each period, and what they share. */
+/** The answer for each period, and the members that the periods share. */
 export interface Periods<T> {
   periods: {[K in keyof T as Exclude<K, 'summary' | 'csv' | 'workbook' | 'last_year_left_out' | Versions>]: T[K]}[];
-  /** Of the period that ends last. */
+  /** The summary of the period that ends last. */
   summary: Summary;
   csv?: string;
   workbook?: string;
@@ -390,11 +392,11 @@ export interface Column<Type extends ColumnType = ColumnType> {
   type: Type;
 }
 
-/** Referrals, assessments, plans and children; null stands for a number that is suppressed. */
+/** Numbers of referrals, assessments, plans and children. A suppressed number is null. */
 export interface Activity {
-  /** The children of the area, of whom the rates are. */
+  /** The area's child population, used to calculate rates. */
   population?: number;
-  /** Where that is an estimate: for the middle of which year, and whose. */
+  /** The year of the mid-year estimate, if `population` is an estimate. `population_by` is its source. */
   population_year?: number;
   population_by?: string;
   columns: Column[];
@@ -408,24 +410,24 @@ export interface Activity {
     change?: number | null;
     /** Per 10,000 children. */
     rate?: number | null;
-    /** The files may have no more than a part of the period. */
+    /** Whether the files may cover only part of the period. */
     in_part?: boolean;
   }[];
 }
 
-/** Measures and activity that name no child; null stands for a number that is suppressed. */
+/** Measures and activity that do not identify any child. A suppressed number is null. */
 export interface Published {
   from: string;
   to: string;
   threshold: number;
-  /** Says that some groups are left out, because their names could identify someone. */
+  /** A notice that some groups are left out, because their names could identify someone. */
   unnamed_groups?: string;
   unknown: string[];
   measures: {id: string; name: string; group?: string; numerator: number | null; denominator: number | null}[];
   activity: Activity;
   summary: Summary;
   csv?: string;
-  /** A file of .xlsx in base64, if it was asked for. */
+  /** The .xlsx file in base64, if requested. */
   workbook?: string;
   library_version: string;
   packs_version: string;
@@ -433,49 +435,49 @@ export interface Published {
   [member: string]: unknown;
 }
 
-/** An `AbortSignal`, as much of it as is used. */
+/** The parts of `AbortSignal` that the library uses. */
 export interface Signal {
   readonly aborted: boolean;
   addEventListener(type: 'abort', listener: () => void): void;
   removeEventListener(type: 'abort', listener: () => void): void;
 }
 
-/** What is owed to one child. */
+/** One duty towards one child, with its due date. */
 export interface Deadline {
   child: string;
-  /** Who works with the child, where the files tell it. */
+  /** The child's team and worker, if the files include them. */
   team?: string;
   worker?: string;
-  /** Such as "plan-review"; `name` is what people call it. */
+  /** The id of the duty, such as "plan-review". `name` is the name to display. */
   duty: string;
   name: string;
   from: string | null;
   due: string;
-  /** Of what is overdue. */
+  /** Present only if the duty is overdue. */
   days_late?: number;
 }
 
-/** The earliest due first. `number` counts those that are left out too. */
+/** Duties in order of due date. `number` is the total, including any left out by the `rows` option. */
 export interface Deadlines {
   number: number;
   columns: Column[];
   rows: Deadline[];
 }
 
-/** What the files have that cannot be read or cannot be right. */
+/** A data error: a value or row that cannot be read or cannot be correct. */
 export interface Fault {
   file: string;
-  /** As a spreadsheet numbers them; in XML it is the `line`. */
+  /** The row number, as shown in a spreadsheet. XML files have `line` instead. */
   row?: number;
   line?: number;
-  /** What the file calls it, unless it is the whole row. */
+  /** The column's name in the file. Absent if the error affects the whole row. */
   column?: string;
   message: string;
-  /** What the fault costs; without it the value counts as it stands. */
+  /** Whether the value or the whole row was left out. If absent, the value was used unchanged. */
   left_out?: 'value' | 'row';
 }
 
-/** One that a measure counts. */
+/** One child or case that a measure counts. */
 export interface Counted {
   child: string;
   team?: string;
@@ -490,29 +492,29 @@ export interface Counted {
 export interface Measure {
   id: string;
   name: string;
-  /** Of those who were told apart by a column. */
+  /** The group, if the `by` option was given. */
   group?: string;
   numerator: number;
   denominator: number;
-  /** Those that it does not count: they are `reason`, such as "overdue". */
+  /** The number of cases that the measure leaves out, and the reason, such as "overdue". */
   left_out?: {number: number; reason: string};
   [member: string]: unknown;
 }
 
 export interface YearOptions {
-  /** The date from which "yesterday" is counted, and the default for `on`; today in England if left out. */
+  /** The base for relative dates such as "yesterday", and the default for `on`. Defaults to today in England. */
   today?: string;
-  /** The day at whose end things are looked at; today in England if left out. */
+  /** Shows the position at the end of this date. The default is today in England. */
   on?: string;
-  /** The area whose arrangements add their rules. */
+  /** The area whose local arrangements apply, in addition to the national rules. */
   policy?: string;
   owner?: string;
   group?: string;
   /** The names of files that were found but cannot be opened. The name of a folder ends in a slash. */
   unread?: readonly string[];
-  /** The tables that the workbook has; all if left out. */
+  /** The tables to include in the workbook. The default is all of them. */
   sheets?: readonly string[];
-  /** The name of a table that the answer has as CSV too. */
+  /** The name of a table to add as `csv`. */
   csv?: string;
   html?: boolean;
   workbook?: boolean;
@@ -522,38 +524,41 @@ export interface YearTable {
   id: string;
   title: string;
   columns: Column<'text' | 'day' | 'count' | 'number' | 'percent' | 'pence'>[];
-  /** A member that is named `pence` is a bigint; other amounts are numbers. A column of any type can contain a string, such as "<5". */
+  /** A `pence` member is a bigint, and other amounts are numbers. Any column can contain a string, such as "<5". */
   rows: Record<string, string | number | bigint | null>[];
 }
 
-/** A partnership's year on one day. */
+/** The position of a partnership's work on one date. */
 export interface Year {
   summary: {headline: string; lines: string[]};
   tables: Record<string, YearTable>;
-  /** The names to narrow by. */
+  /** The values that the `owner` and `group` options accept. */
   choices: {owners: string[]; groups: string[]};
-  /** What only a person can say of the files, with a line of the mapping for each choice. */
+  /** Questions about unclear data. Each choice has a line to add to the mapping file, safeguard-year.txt. */
   questions: {place: string | null; asks: string; choices: string[]; lines: string[]}[];
   csv?: string;
   html?: string;
-  /** In base64. */
+  /** The .xlsx file in base64, if requested. */
   workbook?: string;
   [member: string]: unknown;
 }
 
 export interface ReportOptions {
-  /** The date from which "yesterday" is counted, and the default for `on`; today in England if left out. */
+  /** The base for relative dates such as "yesterday", and the default for `on`. Defaults to today in England. */
   today?: string;
-  /** Today in England if left out. */
+  /** The date of the report. The default is today in England. */
   on?: string;
-  /** "2025-26"; that of the records if left out. */
+  /** The reporting year, such as "2025-26". The default is the year that the records cover. */
   year?: string;
   policy?: string;
-  /** The names of the files that are the council's returns. One that ends in .xml is that anyway. */
+  /** The names of the files that are the council's returns. Any .xml file is treated as a return. */
   returns?: readonly string[];
-  /** The names of the files that were only found beside the others: no table is read of them. */
+  /** The names of files that were found near the chosen files. Tables in them are not read. */
   beside?: readonly string[];
-  /** For each file, its folder ("2025-26", "2025-26/cases"), or "" if it was chosen itself. Text in subfolders is not published. */
+  /**
+   * The folder of each file ("2025-26", "2025-26/cases"), or "" if the file was chosen directly. Text in subfolders is
+   * not published.
+   */
   folders?: readonly string[];
   /** The names of files that were found but cannot be opened. The name of a folder ends in a slash. */
   unread?: readonly string[];
@@ -565,14 +570,14 @@ export interface ReportOptions {
 export interface ReportPart {
   id: string;
   title: string;
-  /** The law or the edition of the guidance. */
+  /** The law or edition of the guidance that requires this part. */
   asked_by: string | null;
-  /** What it lacks; null if it is filled. */
+  /** A description of the missing content, or null if the part is complete. */
   missing: string | null;
   owed_by: string | null;
 }
 
-/** A partnership's yearly report. Only `html` and `csv` are for the public. */
+/** A partnership's yearly (annual) report. Only `html` and `csv` are suitable for publication. */
 export interface Report {
   year: string;
   due: string | null;
@@ -581,21 +586,21 @@ export interface Report {
   notices: string[];
   contents: (ReportPart & {written: string | null})[];
   missing: ReportPart[];
-  /** Every text that `html` and `csv` take from the files. */
+  /** All the text that `html` and `csv` take from the files. Check it before you publish. */
   published: {text: string; part: string; file: string | null; basis: 'written' | 'approved' | 'recognised'}[];
   /** The labels that are not published until `approve_with` is added to safeguard-year.txt. */
   withheld: {text: string; part: string; file: string | null; approve_with: string}[];
-  /** Figures that disagree. */
+  /** Figures that do not match. */
   faults: {says: string; place: string | null}[];
   tables: Record<string, YearTable>;
   csv?: {id: string; title: string; text: string}[];
   html?: string;
-  /** In base64. */
+  /** The .xlsx file in base64, if requested. */
   workbook?: string;
   [member: string]: unknown;
 }
 
-/** The figures that disagree in a draft report. */
+/** The figures that do not match in a draft report. */
 export interface ReportCheck {
   summary: {headline: string; lines: string[]};
   /** How many tables and figures were checked. */
@@ -605,45 +610,50 @@ export interface ReportCheck {
   [member: string]: unknown;
 }
 
-/** Who is overdue for what, and the published measures. */
+/** The overdue work in a caseload, and its performance measures. */
 export interface Caseload {
   'safeguard-caseload': 1;
   from: string;
-  /** Everything stands as at the end of this day. */
+  /** The results show the position at the end of this date. */
   to: string;
-  /** Where neither the request nor a census names the year. */
+  /** The latest date in the files. Present if neither the request nor a census gives the year. */
   last_day_in_files?: string;
   edition: string;
   children: number;
   files: {name: string; kind: string; children: number; columns: Record<string, string>}[];
-  /** How many faults the files have, how many rows they cost, and the first thousand of them. */
+  /**
+   * The number of data errors. `rows_left_out` counts the skipped rows, and `fault_list` has the first 1,000 errors.
+   */
   faults: number;
   rows_left_out: number;
   fault_list: Fault[];
-  /** How many children break each validation rule of the Department for Education, the most first. */
+  /** The number of children whose data fails each Department for Education validation rule, highest first. */
   fault_rules: {rule: string; children: number; message: string}[];
-  /** What the files say nothing of: it is not judged, and never overdue. */
+  /** Describes any work that the files have no data for. It is not checked, and is never reported as overdue. */
   unknown: string[];
-  /** How many are overdue, running, late or met, by duty. */
+  /** For each duty, the number that are overdue, running, late or met. */
   duties: Record<string, Record<string, number>>;
   measures: Measure[];
   activity: Activity;
   overdue: Deadlines;
-  /** Within ten working days. */
+  /** The duties due within 10 working days. */
   due_soon: Deadlines;
-  /** Behind the measure that was asked for, the latest first. */
+  /** The children counted by the measure in the `measure` option, latest first. */
   counted?: {measure: string; number: number; columns: Column[]; rows: Counted[]};
-  /** By column, if they were asked for: numbers, days since 1 January 1970, or codes that count the categories from 0. */
+  /**
+   * Every due date, by column, if requested. A column has numbers, days since 1 January 1970, or zero-based indexes
+   * into `categories`.
+   */
   deadlines?: Record<string, {numbers?: (number | null)[]; days?: (number | null)[]; categories?: string[]; codes?: (number | null)[]}>;
   summary: Summary;
-  /** Each of these is present if it was asked for. */
+  /** `csv`, `ics`, `jsonl` and `svg` are present only if requested. */
   csv?: string;
   ics?: string;
   jsonl?: string;
   svg?: string;
-  /** A file of .xlsx in base64, if it was asked for. */
+  /** The .xlsx file in base64, if requested. */
   workbook?: string;
-  /** Why the workbook lacks last year's measures though the files have that year. */
+  /** The reason why last year's measures are not in the workbook, even though the files cover that year. */
   last_year_left_out?: string;
   library_version: string;
   packs_version: string;
@@ -651,50 +661,53 @@ export interface Caseload {
   [member: string]: unknown;
 }
 
-/** What could not be answered. The message repeats nothing that is said of a person. */
+/** The error thrown when a request is rejected. The message never repeats information about a person. */
 export class SafeguardError extends Error {
-  /** What is wrong, such as "unknown-fact"; the manual's error index lists them. */
+  /** The error code, such as "unknown-fact". The manual's error index lists the codes. */
   readonly code: string;
-  /** Where in the request, such as "input.present[0]". */
+  /** The location of the error in the request, such as "input.present[0]". */
   readonly path: string | null;
-  /** The whole error as the JSON interface gives it. */
+  /** The full error from the JSON interface, including any suggested fix as `remedy`. */
   readonly details: Record<string, unknown>;
-  /** Immediate danger to a child that was read in what could not be answered: show it before all else. */
+  /** Set if the rejected request suggests that a child is in immediate danger. Show this first. */
   readonly danger: Danger | null;
 }
 
 /** What to do in immediate danger. */
 export interface Danger {
   readonly says: string;
-  /** In this order. */
+  /** The steps to take, in order. */
   readonly do: readonly string[];
 }
 
-/** The library with its packs. Open one when the program starts, and ask as often as you like. */
+/** The JSON interface, with its packs loaded. Open it once when the program starts, and reuse it. */
 export class Door {
   constructor(packs?: string | readonly string[]);
-  /** JSON as text is answered with JSON as text. What cannot be answered is thrown, here as everywhere. */
+  /**
+   * Answers a request. A JSON string gets a JSON string in reply. Like every method, it throws `SafeguardError` if the
+   * request is rejected.
+   */
   answer(request: string): string;
   answer(request: SearchRequest): SearchAnswer;
   answer<Answer = Record<string, unknown>>(request: Request): Answer;
-  /** The same on another thread, so that nothing else waits. */
+  /** Like `answer()`, but runs on another thread. */
   answerAsync(request: string): Promise<string>;
   answerAsync<Answer = Record<string, unknown>>(request: Request): Promise<Answer>;
-  /** What is owed to a child. */
+  /** Assesses a contact about a child. Returns the level of need and what must happen next. */
   assess(policy: string, contact: Contact, options?: Options): Ruling<LevelOfNeed>;
-  /** Who has to notify whom of a serious incident, and until when. */
+  /** Checks whether a serious incident must be notified. Returns who must notify whom, and by when. */
   incident(policy: string, incident: Incident, options?: Options): Ruling<Notifying>;
-  /** What to ask next, with what was answered so far: ask again after each answer. */
+  /** Returns the questions to ask, given the answers so far. Call it again after each answer. */
   form(
     policy: string, about: 'contact' | 'incident', record?: Contact | Incident,
     options?: Omit<Options, 'explain' | 'readings' | 'svg'>,
   ): Form;
   /**
-   * When a timescale falls due. It is named as people name it; without a policy national guidance answers. An area that
-   * has nothing in force is refused with `lapsed: false`.
+   * Returns the due date for a timescale. `clock` can be an everyday name, such as "rapid review". Without `policy`,
+   * national guidance applies. With `lapsed: false`, it throws if the area has no arrangements in force.
    */
   due(clock: string, from: Moment, options?: Options & {policy?: string; events?: Record<string, Moment>}): Clock;
-  /** Who is overdue for what, from a council's own files of the same children. */
+  /** Finds overdue work and calculates the measures from a council's files. The files must cover the same children. */
   caseload(files: readonly CaseFile[], options: CaseloadOptions & {child: string}): Ruling;
   caseload(files: readonly CaseFile[],
     options: OfPeriods<PublishOptions>): Periods<Published>;
@@ -702,7 +715,7 @@ export class Door {
     options: OfPeriods<CaseloadOptions>): Periods<Caseload>;
   caseload(files: readonly CaseFile[], options: PublishOptions): Published;
   caseload(files: readonly CaseFile[], options?: CaseloadOptions): Caseload;
-  /** The same on another thread. Once `signal` aborts, it is refused as `stopped`. */
+  /** Like `caseload()`, but runs on another thread. If `signal` aborts, it rejects with the code `stopped`. */
   caseloadAsync(files: readonly CaseFile[],
     options: CaseloadOptions & {child: string; signal?: Signal}): Promise<Ruling>;
   caseloadAsync(files: readonly CaseFile[],
@@ -711,16 +724,16 @@ export class Door {
     options: OfPeriods<CaseloadOptions> & {signal?: Signal}): Promise<Periods<Caseload>>;
   caseloadAsync(files: readonly CaseFile[], options: PublishOptions & {signal?: Signal}): Promise<Published>;
   caseloadAsync(files: readonly CaseFile[], options?: CaseloadOptions & {signal?: Signal}): Promise<Caseload>;
-  /** What is late and due in a partnership, from the files that its office keeps. */
+  /** Finds a partnership's overdue and upcoming work in its business unit's files. */
   year(files: readonly [], options: {new: true; on?: string}): {workbook: string};
   year(files: readonly CaseFile[], options?: YearOptions): Year;
   yearAsync(files: readonly CaseFile[], options?: YearOptions & {signal?: Signal}): Promise<Year>;
-  /** The yearly report, from those files and what people wrote. */
+  /** Drafts the yearly report from the business unit's files and any written contributions. */
   report(files: readonly CaseFile[], options?: ReportOptions): Report;
   reportAsync(files: readonly CaseFile[], options?: ReportOptions & {signal?: Signal}): Promise<Report>;
-  /** Finds the figures that disagree in a draft. An optional second file is last year's report. */
+  /** Finds figures that do not match in a draft report. The optional second file is last year's report. */
   reportCheck(files: readonly CaseFile[]): ReportCheck;
-  /** The day so many working days later in England, or earlier if below nothing. */
+  /** Adds working days in England to a date, and returns the new date. A negative number counts backwards. */
   workingDays(date: string, days: number): string;
   close(): void;
 }
@@ -728,7 +741,7 @@ export class Door {
 /** The version of the library, such as "1.2.0". */
 export const version: string;
 
-/** Opens the packs that come with the library, those that are installed on the machine, and your own files or folders. */
+/** Opens the JSON interface with the bundled and installed packs, and any files or folders in `packs`. */
 export function open(options?: {packs?: string | readonly string[]}): Door;
 
 export type RecordKind = 'concern' | 'incident' | 'dispute' | 'meeting' | 'fund';
@@ -830,9 +843,11 @@ export class AreaRecord {
   /** Applies the area's rules. It ignores events after `at`, and entries recorded after `known`. */
   evaluate(at?: Moment | null, known?: Moment | null): Result;
   evaluate(options: {at?: Moment | null; known?: Moment | null}): Result;
-  /** The text to store. It may be personal data, so store it securely. */
+  /** Returns the record as a string to store. It may contain personal data, so store it securely. */
   toJson(): string;
-  /** The same for `JSON.stringify()`. It throws rather than round a number above `Number.MAX_SAFE_INTEGER`. */
+  /**
+   * Returns the record for `JSON.stringify()`. It throws rather than round a number above `Number.MAX_SAFE_INTEGER`.
+   */
   toJSON(): {'safeguard-record': number; kind: RecordKind; id: string; area: string; events: StoredEvent[]};
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 export function open(packs: string, version?: string): number | string;
-/** The bytes of all files, how many each has, and what is not 0 once nobody waits any longer. */
+/** The joined contents of the files, the size of each file, and a flag that is set to cancel the request. */
 export type Files = [data: Uint8Array, sizes: BigInt64Array, stopped: Uint8Array];
 export function answer(door: number, request: string, files?: Files): string;
 export function answerLater(door: number, request: string, files?: Files): Promise<string>;

@@ -22,8 +22,8 @@ refuse (sqlite3_context *context, const char *code, const char *message)
   sqlite3_result_error (context, text, -1);
 }
 
-/* The error in an answer as "code: message", with danger to a child behind it; NULL if it is none.
- * No other answer begins with this member. */
+/* The error in an answer as "code: message", then any danger to a child, then the fix. NULL if
+ * there is no error. No other answer begins with this member. */
 static char *
 find_error (const char *answer)
 {
@@ -37,10 +37,18 @@ find_error (const char *answer)
                            ? json_object_get_object_member (refusal, "danger")
                            : NULL;
 
-  return g_strdup_printf ("%s: %s%s%s", json_object_get_string_member (error, "code"),
-                          json_object_get_string_member (error, "message"),
-                          danger != NULL ? ". " : "",
-                          danger != NULL ? json_object_get_string_member (danger, "says") : "");
+  const char *sentences[] = {danger != NULL ? json_object_get_string_member (danger, "says") : NULL,
+                             json_object_get_string_member_with_default (error, "remedy", NULL)};
+  GString *text = g_string_new (NULL);
+
+  g_string_printf (text, "%s: %s", json_object_get_string_member (error, "code"),
+                   json_object_get_string_member (error, "message"));
+  for (guint i = 0; i < G_N_ELEMENTS (sentences); i++)
+    if (sentences[i] != NULL)
+      g_string_append_printf (text, "%s %s", g_str_has_suffix (text->str, ".") ? "" : ".",
+                              sentences[i]);
+
+  return g_string_free (text, FALSE);
 }
 
 /* SQL's null is "not known", and so is what follows from it. */
@@ -62,7 +70,7 @@ take_text (sqlite3_context *context, sqlite3_value *value)
 
   if (text != NULL && strlen (text) == (size_t)sqlite3_value_bytes (value))
     return text;
-  refuse (context, "contains-nul", "there is a NUL character in the text");
+  refuse (context, "contains-nul", "the text contains a NUL character");
 
   return NULL;
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 
-/** Put in when the package is built. */
+/** Defined when the package is built. */
 declare const LIBRARY_VERSION: string;
 declare module '*.wasm.gz' {
   const data: Uint8Array;
@@ -10,7 +10,7 @@ declare module '*.txt' {
   const text: string;
   export default text;
 }
-/** Newer than the compiler's own list. */
+/** Declared here because TypeScript's own library does not include it yet. */
 declare class DecompressionStream {
   constructor(format: 'gzip');
   readonly readable: ReadableStream<Uint8Array>;

@@ -27,7 +27,7 @@ async function compile(address) {
     return WebAssembly.compile(/** @type {any} */ (globalThis).process.getBuiltinModule('node:fs').readFileSync(address));
   const response = await fetch(address);
   if (!response.ok)
-    throw new Error(`${address} cannot be had: ${response.status}`);
+    throw new Error(`could not download ${address}: HTTP status ${response.status}`);
   // Many servers do not know what the file is, and a browser only reads on as it comes in if it is told.
   return response.headers.get('Content-Type') === 'application/wasm'
     ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer());
@@ -59,7 +59,7 @@ export function load(wasm = parts.wasm) {
 
 function loaded() {
   if (!module)
-    throw new Error('the library is not loaded yet: wait for what open() promises');
+    throw new Error('the library is not loaded yet. Await open() first');
   return module;
 }
 

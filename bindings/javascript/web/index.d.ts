@@ -7,11 +7,11 @@ import {
 export * from './door.js';
 
 export interface Watched {
-  /** Told how many of the bytes of all files have been read. */
+  /** Called with the number of bytes read so far and the total size of the files. */
   progress?: (read: number, all: number) => void;
 }
 
-/** As in Node.js, but `open()` makes it. What ends in `Async` is answered in a worker. */
+/** The JSON interface, as in Node.js. Create it with `open()`. Methods that end in `Async` run in a worker. */
 export class Door extends SharedDoor {
   private constructor();
   caseload(files: readonly CaseFile[],
@@ -28,16 +28,16 @@ export class Door extends SharedDoor {
   caseloadAsync(files: readonly CaseFile[], options?: CaseloadOptions & Watched & {signal?: Signal}): Promise<Caseload>;
 }
 
-/** Loads the library, and opens the packs that come with it and your own. */
+/** Loads the library, and opens the JSON interface with the bundled packs and any in `packs`. */
 export function open(options?: {
-  /** The texts of packs by the names of their files. */
+  /** The contents of your own packs, keyed by file name. */
   packs?: Record<string, string | Uint8Array>;
-  /** Starts `libsafeguard-web/worker`, where it cannot be found beside the package. */
+  /** Starts `libsafeguard-web/worker`. Give this if the worker is not served from the same folder as the package. */
   worker?: () => Worker;
 }): Promise<Door>;
 
 export type Area = SharedArea;
-/** As in Node.js, but `packs` has the texts of your packs by the names of their files. No packs are installed. */
+/** As in Node.js, but `packs` has the contents of your packs, keyed by file name. There are no installed packs. */
 export const Area: {
   open(name: string, options?: Omit<AreaOptions, 'packs'> & {packs?: Record<string, string | Uint8Array>}): Promise<Area>;
 };

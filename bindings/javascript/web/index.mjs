@@ -53,7 +53,7 @@ function keep(packs) {
   const folder = `/packs-${++folders}`;
   return Object.entries(packs).map(([name, data]) => {
     if (typeof data !== 'string' && !(data instanceof Uint8Array))
-      refuse('wrong-type', `found a ${typeof data}, expected the text of a pack`);
+      refuse('wrong-type', `expected the contents of a pack as a string or Uint8Array, but found ${typeof data}`);
     const path = `${folder}/${name.replaceAll('/', '-')}`;
     writeFile(path, data);
     return path;
@@ -65,7 +65,7 @@ export async function open(options = {}) {
   const {packs = {}, worker = parts.worker} = checkOptions(options, ['packs', 'worker']);
   checkOptions(packs, Object.keys(packs ?? {}));
   if (typeof worker !== 'function')
-    refuse('wrong-type', `found a ${typeof worker}, expected a function that starts a worker`);
+    refuse('wrong-type', `expected a function that starts a worker, but found ${typeof worker}`);
   parts.worker = worker;
   await load();
   return new Door(keep(packs));

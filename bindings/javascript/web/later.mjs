@@ -11,7 +11,7 @@ import * as engine from './engine.mjs';
 
 // How often a page is asked whether it still wants what is read.
 const LOOK_EACH_MS = 50;
-const STOPPED = '{"error": {"code": "stopped", "message": "the reading was stopped"}}';
+const STOPPED = '{"error": {"code": "stopped", "message": "reading was cancelled"}}';
 
 /** @type {Worker | null} */
 let worker = null;
@@ -57,7 +57,7 @@ function fail(why) {
     left.forEach(({failed}) => failed(new Error(`the library stopped: ${why}`)));
     return;
   }
-  console.warn(`safeguard: no worker can be started here, and the page waits for its answers: ${why}`);
+  console.warn(`safeguard: could not start a worker, so requests will block the page: ${why}`);
   left.forEach(answerHere);
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 
-/** What emscripten makes of the library: the functions of safeguard-plain.h, and how to reach the memory. */
+/** The module that Emscripten builds: the functions in safeguard-plain.h, and access to its memory. */
 export interface Module {
   _safeguard_plain_open_pinned(packs: number, version: number): bigint;
   _safeguard_plain_answer(door: bigint, request: number): number;
@@ -8,7 +8,7 @@ export interface Module {
   _safeguard_plain_last_error(): number;
   _safeguard_plain_close(door: bigint): void;
   _safeguard_plain_version(): number;
-  /** safeguard_plain_answer_files(), watched by `watch`. */
+  /** Calls safeguard_plain_answer_files(), with `watch` as its progress callback. */
   _safeguard_web_answer_files(door: bigint, request: number, data: number, sizes: number, files: number): number;
   watch(read: number, all: number): number;
   _malloc(size: number): number;

@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""England's child-safeguarding arrangements, alike on Windows and Linux.
+"""Applies England's child safeguarding arrangements to a case, on Windows and Linux.
 
     safeguard.Area.open('leeds').create('concern').evaluate().summary.headline
     safeguard.assess('leeds', {'present': ['neglect']})['summary']['headline']
     safeguard.Caseload('census.xml').overdue.to_pandas()
 
-Requests and answers are those of the manual's JSON interface. What cannot be answered raises `Error`. Nothing but
-Python and the library is needed; `from gi.repository import Safeguard` has all objects of the library, on Linux.
+The manual describes the requests and answers under the JSON interface. A rejected request raises `Error`. This package
+needs only Python and the C library. On Linux, `from gi.repository import Safeguard` gives access to the full C API.
 """
 from . import results
 from ._area import Area, AreaRecord

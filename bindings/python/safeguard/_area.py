@@ -29,7 +29,7 @@ _write_plain = json.JSONEncoder(separators=(',', ':'), check_circular=False).enc
 
 def _text(name: str, value: object) -> str:
     if not isinstance(value, str):
-        raise refusal('wrong-type', f'found {type(value).__name__}, expected a string', name)
+        raise refusal('wrong-type', f'expected a string, but found {type(value).__name__}', name)
     return f',"{name}":{_write_plain(value)}'
 
 
@@ -109,9 +109,9 @@ class Area:
         return AreaRecord(self, {**empty, 'id': id, 'record_text': empty['record_text'].replace(empty['id'], id)})
 
     def load(self, json: Union[str, bytes], kind: Optional[str] = None) -> AreaRecord:
-        """Loads what `to_json()` gave. With `kind`, it also converts one of the command's older files."""
+        """Loads a record saved with `to_json()`. With `kind`, it also converts one of the command's older files."""
         if not isinstance(json, (str, bytes)):
-            raise refusal('wrong-type', f'found {type(json).__name__}, expected the text of a record', 'json')
+            raise refusal('wrong-type', f'expected a stored record, but found {type(json).__name__}', 'json')
         keys = ('' if kind is None else _text('kind', kind)) + (',"keep":true' if len(json) > _MAX_SENT_LENGTH else '')
         return AreaRecord(self, self._ask('open', self._now() + keys, encode(json) if isinstance(json, str) else json))
 
@@ -200,7 +200,7 @@ class AreaRecord:
         return tuple(map(Event, self._revision.ask('open', self.area._now() + ',"current":true')['current_events']))
 
     def describe(self, type: str) -> Dict[str, Any]:
-        """Gives the fields of a type of event as JSON Schema."""
+        """Returns the fields of an event type as JSON Schema."""
         schema: Dict[str, Any] = self._revision.ask('describe', self.area._now() + _text('type', type))['schema']
         return schema
 
@@ -230,7 +230,7 @@ class AreaRecord:
         return Result({'summary': fetch('summary', False)}, fetch)
 
     def to_json(self) -> str:
-        """Gives the text to store. It may be personal data, so store it securely."""
+        """Returns the record as a string to store. It may contain personal data, so store it securely."""
         return self._revision.text()
 
     def __reduce__(self) -> Tuple[Any, ...]:
@@ -241,7 +241,7 @@ class AreaRecord:
 
     def _write_fields(self, fields: Optional[Fields], named: Dict[str, Any]) -> str:
         if fields is not None and not hasattr(fields, 'keys'):
-            raise refusal('wrong-type', f'found {type(fields).__name__}, expected a dict of fields', 'fields')
+            raise refusal('wrong-type', f'expected a dict of fields, but found {type(fields).__name__}', 'fields')
         given = {} if fields is None else dict(fields)
         if named:
             given.update(members(named))

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""A council's own files."""
+"""Caseloads, read from a council's own files."""
 import copy
 import datetime
 from typing import Any, Dict, List, Optional
@@ -36,24 +36,25 @@ def _measure(measure: Dict[str, Any]) -> Dict[str, Any]:
 def _member(answer: Answer, name: str) -> Any:
     """An empty table would say that there are none."""
     if 'periods' in answer:
-        raise refusal('wrong-value', "a list of periods was read: take one of its 'periods'")
+        raise refusal('wrong-value', "this caseload covers several periods. Use one of the items in 'periods'")
     if name not in answer:
-        raise refusal('wrong-value', f"what is to be published has no '{name}': read the files without publish")
+        raise refusal('wrong-value', f"'{name}' is not available with publish=True. Read the files again without it")
     return answer[name]
 
 
 class Caseload(Subject):
-    """Who is overdue for what, and the measures: of paths, bytes or DataFrames, one or several of the same children.
+    """The overdue work and performance measures in a council's files.
 
-    Keys are those of the request, such as year='2023-24', by='Team' or policy='leeds'; `door` has packs of yours.
-    `answer` is all that the library said.
+    `files` is a path, bytes or a DataFrame, or a list of them that cover the same children. Keyword arguments are
+    passed to the request, such as year='2023-24', by='Team' or policy='leeds'. To use your own packs, pass a `Door` as
+    `door`. The `answer` attribute has the library's full answer.
     """
     __module__ = 'safeguard'
     _VERB = 'caseload'
     _place: Optional[int] = None  # among the periods that were read together
 
     def __repr__(self) -> str:
-        """It names no child: a notebook saves what it shows."""
+        """Shows no information about children, because notebooks save their output."""
         days = ', '.join(f'from {one.first_day} to {one.last_day}' for one in self.periods)
         return f'<safeguard.Caseload {days}>'
 
@@ -68,7 +69,10 @@ class Caseload(Subject):
 
     @property
     def periods(self) -> List['Caseload']:
-        """A caseload for each, where `period` is a list. They share one workbook, and are suppressed together."""
+        """One caseload for each period, if `period` was a list, and otherwise just this caseload.
+
+        The periods share one workbook, and small numbers are suppressed across all of them together.
+        """
         return [self._take_period(place) for place, _ in enumerate(self.answer.get('periods', ()))] or [self]
 
     @property
@@ -77,7 +81,7 @@ class Caseload(Subject):
 
     @property
     def last_day(self) -> datetime.date:
-        """As of which everything is judged."""
+        """The results show the position at the end of this date."""
         return datetime.date.fromisoformat(_member(self.answer, 'to'))
 
     @property
@@ -86,58 +90,61 @@ class Caseload(Subject):
 
     @property
     def unknown(self) -> List[str]:
-        """What the files say nothing of, and is not judged."""
+        """Describes any work that was not checked, because the files have no data for it."""
         return list(_member(self.answer, 'unknown'))
 
     @property
     def measures(self) -> Table:
-        """A row for each measure, and with `by` one more for each group. What publish=True suppresses is None."""
+        """One row for each measure, plus one for each group if `by` was given. Suppressed numbers are None."""
         return Table(_SUPPRESSED if 'threshold' in self.answer else _MEASURES,
                      map(_measure, _member(self.answer, 'measures')))
 
     @property
     def published_figures(self) -> Table:
-        """Those of England and of the authority, by the id of the measure."""
+        """The published figures for England and the local authority, by measure id."""
         return Table(_PUBLISHED, ({**figures, 'id': measure['id'], 'percentage': _percentage(figures)}
                                   for measure in _member(self.answer, 'measures') if measure.get('group') is None
                                   for figures in measure.get('published_figures', ())))
 
     @property
     def activity(self) -> Table:
-        """Referrals, assessments, plans and children: the totals, and `by` age or category."""
+        """Numbers of referrals, assessments, plans and children, in total and `by` age or category."""
         return Table(_ACTIVITY, _member(self.answer, 'activity')['rows'])
 
     @property
     def overdue(self) -> Table:
-        """The earliest due first."""
+        """The overdue duties, in order of due date."""
         return Table(_DUE, _member(self.answer, 'overdue')['rows'])
 
     @property
     def due_soon(self) -> Table:
-        """Within ten working days."""
+        """The duties due within 10 working days."""
         return Table(_DUE, ({'days_late': 0, **row} for row in _member(self.answer, 'due_soon')['rows']))
 
     @property
     def faults(self) -> Table:
-        """The first 1,000 of the files; answer['faults'] is the number of all."""
+        """The first 1,000 data errors in the files. answer['faults'] is the total number."""
         return Table(_FAULTS, _member(self.answer, 'fault_list'))
 
     @property
     def fault_rules(self) -> Table:
-        """How many children break each rule of the Department for Education."""
+        """The number of children whose data fails each Department for Education validation rule."""
         return Table(_RULES, _member(self.answer, 'fault_rules'))
 
     def deadlines(self) -> Table:
-        """Every deadline of every child, those that were met too."""
+        """Returns every due date for every child, including those that were met."""
         return table_of(self._ask_of_period('deadlines', deadlines=True, rows=0))
 
     def to_pandas(self) -> Any:
-        """The same as a DataFrame."""
+        """Returns `deadlines()` as a DataFrame."""
         return frame_of(self._ask_of_period('deadlines', deadlines=True, rows=0))
 
     def counted(self, measure: str) -> Table:
-        """Every child behind the measure of this id, in its numerator or not, the latest first."""
+        """Returns the children counted by the measure with this id, latest first.
+
+        The column `in_numerator` shows whether each child is in the numerator.
+        """
         if not isinstance(measure, str):
-            raise refusal('wrong-type', f'found {type(measure).__name__}, expected the id of a measure', 'measure')
+            raise refusal('wrong-type', f'expected the id of a measure, but found {type(measure).__name__}', 'measure')
         rows = self._ask_of_period('counted', measure=measure)['rows']
         return Table(_COUNTED, ({'days_late': 0 if 'due' in row else None, **row} for row in rows))

@@ -16,9 +16,10 @@ Record = Union[Mapping[str, Any], 'os.PathLike[str]']
 
 
 class Door:
-    """Answers by the packs that come with the library, those that are installed, and these files or folders.
+    """The JSON interface, with the bundled and installed packs and any files or folders in `packs`.
 
-    Any number of threads may ask at once. The functions of the module are those of a `Door` without packs of yours.
+    It is safe to share between threads. The module's functions, such as `assess()`, use a shared `Door` that has no
+    extra packs. Every method raises `Error` if the request is rejected.
     """
     __module__ = 'safeguard'
 
@@ -37,7 +38,7 @@ class Door:
             return self._number
 
     def close(self) -> None:
-        """Frees the packs. Answers that are being made are still given."""
+        """Frees the packs. Requests that are already running still finish."""
         with self._lock:
             number, self._number = self._number, 0
         if number:
@@ -50,14 +51,14 @@ class Door:
         self.close()
 
     def __reduce__(self) -> Tuple[Any, ...]:
-        """In another process it reads its packs anew."""
+        """An unpickled copy reads its packs again."""
         return Door, (self._packs,)
 
     def _text_of(self, request: Union[str, Mapping[str, Any]]) -> bytes:
         if isinstance(request, str):
             return encode(request)
         if not isinstance(request, Mapping):
-            raise refusal('wrong-type', f'found {type(request).__name__}, expected a request: a dict, or JSON as text')
+            raise refusal('wrong-type', f'expected a dict or a JSON string, but found {type(request).__name__}')
         written = Written(request)
         if written.faults:
             raise Error(written.faults[0].details, self._danger_in(written.text))
@@ -75,11 +76,14 @@ class Door:
         return _library.answer_of_files(self._open(), self._text_of(request), data, sizes)
 
     def answer(self, request: Union[str, Mapping[str, Any]]) -> Answer:
-        """Any request of the JSON interface as it stands, as a dict or as text."""
+        """Answers any request to the JSON interface, given as a dict or a JSON string."""
         return _library.answer(self._open(), self._text_of(request))
 
     def ask(self, verb: str, **keys: Any) -> Answer:
-        """The same by its verb and keys: write known_on for "known-on", and from_ for "from". `today` is today."""
+        """Answers a request of the type `verb`, with its keys given as keyword arguments.
+
+        Write known_on for "known-on", and from_ for "from". `today` defaults to today's date in England.
+        """
         return self.answer({'safeguard-request': 1, 'verb': verb, 'today': today(), **members(keys)})
 
     def _judge(self, verb: str, policy: str, record: Record, keys: Mapping[str, Any]) -> Answer:
@@ -91,25 +95,28 @@ class Door:
         return self.ask(verb, **said)
 
     def assess(self, policy: str, contact: Record, **keys: Any) -> Answer:
-        """The ruling on a contact about a child. Its `summary` says what to do, in the order in which it matters."""
+        """Assesses a contact about a child. The result's `summary` says what to do, most important step first."""
         return self._judge('assess', policy, contact, keys)
 
     def incident(self, policy: str, incident: Record, **keys: Any) -> Answer:
-        """The ruling on a serious incident."""
+        """Checks whether a serious incident must be notified, who must notify it and by when."""
         return self._judge('incident', policy, incident, keys)
 
     def form(self, policy: str, about: str, record: Optional[Record] = None, **keys: Any) -> Answer:
-        """What to ask next about a 'contact' or an 'incident', with what was answered so far."""
+        """Returns the questions to ask about a 'contact' or an 'incident', given the answers so far in `record`."""
         return self.ask('form', **{'lapsed': True, 'policy': policy, 'about': about,
                                    'input': {} if record is None else record, **keys})
 
     def due(self, clock: str, from_: Day, **keys: Any) -> Answer:
-        """The clock of a time limit that starts then, with `due`; it has `lapsed` where the ruling has."""
+        """Returns the timescale `clock`, counted from `from_`, with its due date in `due`.
+
+        If the area has no arrangements in force, `lapsed` says which rules were used instead.
+        """
         ruling = self.ask('due', **{'lapsed': True, 'clock': clock, 'from': from_, **keys})
         return {**ruling['clocks'][0], **({'lapsed': ruling['lapsed']} if 'lapsed' in ruling else {})}
 
     def working_days(self, date: Day, days: int, **keys: Any) -> datetime.date:
-        """The day so many working days later."""
+        """Adds working days to a date, and returns the new date. A negative number counts backwards."""
         return datetime.date.fromisoformat(self.ask('working-days', date=date, days=days, **keys)['date'])
 
 
@@ -121,10 +128,10 @@ def pack_names(packs: Union[Path, Iterable[Path], None]) -> List[str]:
 
 def _pack_name(path: object) -> str:
     if not isinstance(path, (str, os.PathLike)):
-        raise refusal('wrong-type', f'found {type(path).__name__}, expected the path of a pack or of a folder')
+        raise refusal('wrong-type', f'expected the path of a pack or folder, but found {type(path).__name__}')
     name = os.fsdecode(path)
     if '\n' in name:
-        raise refusal('wrong-value', 'the path of a pack has a line break')
+        raise refusal('wrong-value', 'the path of a pack must not contain a line break')
     return name
 
 

@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""What cannot be answered."""
+"""The exception that the package raises."""
 from typing import Any, Dict, Optional
 
 
 class Error(Exception):
-    """An error of the library. `code` is stable, such as 'unknown-fact'; `details` has all that was said.
+    """An error from the library.
 
-    `danger` is not None where the request names immediate danger: show what it `says` before all else.
+    `code` is a stable id, such as 'unknown-fact'. `message` describes the problem, `remedy` suggests a fix, and
+    `details` has the full error. If the request suggests that a child is in immediate danger, `danger` is not None.
+    Show danger['says'] before anything else.
     """
     __module__ = 'safeguard'
 
@@ -28,9 +30,12 @@ class Error(Exception):
     def __str__(self) -> str:
         # Nobody saw the lines of a request that was made of Python's values.
         file = None if self.source == 'request' else self.source
-        parts = [f'{file}:{self.line}' if file and self.line else file, self.path, self.message]
+        # A message about an event already quotes the name of its field.
+        path = None if f"'{self.path}'" in self.message else self.path
+        parts = [f'{file}:{self.line}' if file and self.line else file, path, self.message]
         said = ': '.join(filter(None, parts)) + (f"; did you mean '{self.nearest}'?" if self.nearest else '')
-        return (f'{self.danger["says"]}\n' if self.danger else '') + f'{said} [{self.code}]'
+        fix = f' {self.remedy}' if self.remedy else ''
+        return (f'{self.danger["says"]}\n' if self.danger else '') + f'{said} [{self.code}]{fix}'
 
 
 def refusal(code: str, message: str, path: Optional[str] = None, source: Optional[str] = None) -> Error:

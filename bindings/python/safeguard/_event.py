@@ -11,7 +11,7 @@ _NOT_IN_PAYLOAD = ('id', 'type', 'at', 'by', 'recorded')
 
 
 class Event(Mapping[str, Any]):
-    """One event. It never changes. `dict(event)` gives the stored event, and `event['pence']` one field."""
+    """An immutable event. `dict(event)` gives the stored event, and `event['pence']` gives one field."""
 
     __module__ = 'safeguard'
 

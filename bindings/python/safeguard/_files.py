@@ -29,8 +29,8 @@ def _read(file: Any, number: int) -> Tuple[str, bytes]:
     else:
         content = file.read() if hasattr(file, 'read') else file
     if not isinstance(content, (bytes, bytearray, memoryview)):
-        raise refusal('wrong-type', f'found {type(content).__name__}, expected a path, bytes, a file that is open '
-                      'for bytes, or a DataFrame', f'files[{number - 1}]')
+        raise refusal('wrong-type', 'expected a path, bytes, a file opened in binary mode or a DataFrame, '
+                      f'but found {type(content).__name__}', f'files[{number - 1}]')
     return f'file {number}', bytes(content)
 
 
@@ -72,29 +72,30 @@ class Subject:
 
     @classmethod
     def read(cls: Type[Self], files: Union[File, Iterable[File]], **keys: Any) -> Self:
-        """The same as calling the class."""
+        """Reads the files. This is the same as calling the class."""
         return cls(files, **keys)
 
     def _ask(self, **keys: Any) -> Answer:
         return self._door._answer_of_files({**self._request, **members(keys)}, self._data, self._sizes)
 
     def to_workbook(self, path: Path, *, force: bool = False, **keys: Any) -> None:
-        """Saves the workbook (.xlsx). Keys, such as publish=True, are added to those with which the files were read.
+        """Saves the workbook as an .xlsx file.
 
-        It replaces an earlier workbook that nobody has changed. With force=True it replaces any file, except one of
-        those that were read.
+        Keyword arguments, such as publish=True, are added to those given when the files were read. An existing file is
+        replaced only if it is an earlier workbook that has not been edited. With force=True, any file is replaced
+        except one of the input files.
         """
         if not isinstance(path, (str, os.PathLike)):
-            raise refusal('wrong-type', f'found {type(path).__name__}, expected the path of the workbook')
+            raise refusal('wrong-type', f'expected a path for the workbook, but found {type(path).__name__}')
         if not isinstance(force, bool):
-            raise refusal('wrong-type', f'found {type(force).__name__}, expected True or False', 'force')
+            raise refusal('wrong-type', f'expected True or False, but found {type(force).__name__}', 'force')
         try:
             target = os.fsencode(path)
         except UnicodeEncodeError as error:
-            raise refusal('file-unwritable', 'the path has a character that a file name cannot have') from error
+            raise refusal('file-unwritable', 'the path contains an invalid character') from error
         if b'\0' in target:
-            raise refusal('file-unwritable', 'there is a NUL character in the path')
+            raise refusal('file-unwritable', 'the path contains a NUL character')
         answer = self._ask(**{**keys, 'workbook': True})
         _library.write_private_file(target, base64.b64decode(answer['workbook']), self._inputs, force)
         if 'last_year_left_out' in answer:
-            warnings.warn(f'last year is left out of the workbook: {answer["last_year_left_out"]}', stacklevel=2)
+            warnings.warn(f'the workbook does not include last year: {answer["last_year_left_out"]}', stacklevel=2)

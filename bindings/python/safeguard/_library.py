@@ -53,8 +53,8 @@ def _load() -> ctypes.CDLL:
             function = getattr(library, f'safeguard_plain_{name}')
             function.restype, function.argtypes = result, arguments
     except (OSError, AttributeError) as error:
-        raise ImportError(f'safeguard needs {_NAME} of version 1.3 or later, which its wheel and the Debian package '
-                          f'libsafeguard-1-0 have: {error}') from error
+        raise ImportError(f'safeguard could not load {_NAME} version 1.3 or later ({error}). '
+                          'Install the libsafeguard wheel or the Debian package libsafeguard-1-0.') from error
     return library
 
 
@@ -90,7 +90,7 @@ def _take(pointer: Optional[int]) -> Dict[str, Any]:
 
 
 def version() -> str:
-    """That of the library, such as '1.2.0'."""
+    """Returns the version of the library, such as '1.2.0'."""
     return str(_load().safeguard_plain_version().decode())
 
 

@@ -30,7 +30,7 @@ def _encode_path(path: Path) -> bytes:
     except UnicodeEncodeError:
         encoded = None
     if encoded is None or b'\0' in encoded:
-        raise refusal('file-unreadable', 'the path has a character that a file name cannot have', source=name_of(path))
+        raise refusal('file-unreadable', 'the path contains an invalid character', source=name_of(path))
     return encoded
 
 

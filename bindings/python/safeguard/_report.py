@@ -12,11 +12,14 @@ Files = Union[File, Iterable[File], Mapping[str, File]]
 
 
 class Report(OfficeSubject):
-    """The draft of the yearly report: of what `Year` reads, what people wrote, and last year's report.json.
+    """A draft of a partnership's yearly (annual) report.
 
-    `returns` are the council's, as `Caseload` reads them. What is known by its name and is no path is given in a
-    dict, {'foreword.txt': b'...'}. Keys are those of the request: year, policy, and on (today, if left out). `answer`
-    and the tables are for the office; `to_html` and `to_csv` are for the public.
+    `files` can include anything that `Year` reads, written contributions and last year's report.json. Some files are
+    recognised by name, so give contents that have no path in a dict, such as {'foreword.txt': b'...'}. `returns` are
+    the council's returns, in any form that `Caseload` reads. The keyword arguments are year, policy and on (today by
+    default).
+
+    `answer` and the tables are for the business unit only. Publish only the output of `to_html()` and `to_csv()`.
     """
     __module__ = 'safeguard'
     _VERB = 'report'
@@ -36,45 +39,45 @@ class Report(OfficeSubject):
 
     @property
     def missing(self) -> List[Dict[str, Any]]:
-        """The parts that are still owed, and by whom."""
+        """The parts of the report that are missing, and who needs to provide each."""
         return list(self.answer['missing'])
 
     @property
     def published(self) -> List[Dict[str, Any]]:
-        """Every text that `to_html` and `to_csv` take from the files. Read it before you publish."""
+        """All the text that `to_html()` and `to_csv()` take from the files. Check it before you publish."""
         return list(self.answer['published'])
 
     @property
     def withheld(self) -> List[Dict[str, Any]]:
-        """The labels that are not published, each with the line of safeguard-year.txt that approves it."""
+        """The labels that are not published, each with the line to add to safeguard-year.txt to approve it."""
         return list(self.answer['withheld'])
 
     @property
     def tables(self) -> List[str]:
-        """The names that `table` takes."""
+        """The table names that `table()` accepts."""
         return list(self.answer['tables'])
 
     def table(self, name: str) -> Listing:
-        """With small numbers and single incidents. Money is in pence."""
+        """Returns a table, including small numbers and individual incidents. Money is in pence."""
         if name not in self.tables:
-            raise refusal('wrong-value', f'there is no table {name!r}, only {", ".join(self.tables)}', 'name')
+            raise refusal('wrong-value', f'there is no table {name!r}. Use one of: {", ".join(self.tables)}', 'name')
         return Listing(self.answer['tables'][name])
 
     def to_pandas(self, name: str) -> Any:
-        """The same as a DataFrame."""
+        """Returns `table()` as a DataFrame."""
         return self.table(name).to_pandas()
 
     def to_html(self) -> str:
-        """The page for the public."""
+        """Returns the report as an HTML page for publication."""
         return str(self._ask(html=True)['html'])
 
     def to_csv(self) -> Dict[str, str]:
-        """Each table of that page, by its name."""
+        """Returns each table in the published report as CSV, keyed by name."""
         return {table['id']: table['text'] for table in self._ask(csv=True)['csv']}
 
 
 def check_report(draft: File, last_year: Optional[File] = None, *, door: Optional[Door] = None) -> Answer:
-    """Finds the figures that disagree in the tables of a draft. They are in the answer's `faults`."""
+    """Finds figures that do not match in the tables of a draft report, and returns them in `faults`."""
     files = [_read(draft, 1)] + ([] if last_year is None else [_read(last_year, 2)])
     request = {'safeguard-request': 1, 'verb': 'report-check', 'files': [name for name, _content in files]}
     return (door or SHARED)._answer_of_files(request, b''.join(content for _name, content in files),

@@ -50,18 +50,18 @@ def read_file(path: Path) -> bytes:
     try:
         return pathlib.Path(path).read_bytes()
     except (OSError, ValueError) as error:
-        raise refusal('file-unreadable', f'cannot be read: {getattr(error, "strerror", None) or error}',
+        raise refusal('file-unreadable', f'the file cannot be read: {getattr(error, "strerror", None) or error}',
                       source=name_of(path)) from error
 
 
 def encode(text: str) -> bytes:
     """The library reads no further than a NUL."""
     if '\0' in text:
-        raise refusal('contains-nul', 'there is a NUL character in the text')
+        raise refusal('contains-nul', 'the text contains a NUL character')
     try:
         return text.encode()
     except UnicodeEncodeError:
-        raise refusal('not-utf8', 'there is half a letter in the text, which UTF-8 cannot have') from None
+        raise refusal('not-utf8', 'the text contains an unpaired surrogate, which is not valid in UTF-8') from None
 
 
 def _read_text(path: Path) -> str:
@@ -73,7 +73,7 @@ def _read_text(path: Path) -> str:
             return content.decode(encoding)
         except UnicodeDecodeError:
             continue
-    raise refusal('not-utf8', 'the file is not text in UTF-8, UTF-16 or Windows-1252', source=name_of(path))
+    raise refusal('not-utf8', 'the file is not UTF-8, UTF-16 or Windows-1252 text', source=name_of(path))
 
 
 def _plain(value: Any) -> Any:
@@ -129,9 +129,9 @@ class Written:
         if isinstance(value, datetime.date):
             return json.dumps(value.isoformat())
         if isinstance(value, (bytes, bytearray, memoryview)) or not isinstance(value, collections.abc.Iterable):
-            return self._refuse('wrong-type', f'found {type(value).__name__}, expected a value that JSON has', path)
+            return self._refuse('wrong-type', f'{type(value).__name__} cannot be converted to JSON', path)
         if id(value) in around or len(around) > _DEEPEST:
-            return self._refuse('too-deep', 'the request is nested too deeply, or holds itself', path)
+            return self._refuse('too-deep', 'the request is nested too deeply or has a circular reference', path)
         around = (*around, id(value))
         if isinstance(value, collections.abc.Mapping):
             return '{' + ','.join(self._write_member(key, one, path, around) for key, one in value.items()) + '}'
@@ -140,12 +140,12 @@ class Written:
 
     def _write_member(self, key: Any, value: Any, path: str, around: Tuple[int, ...]) -> str:
         if not isinstance(key, (str, int, datetime.date)):
-            self._refuse('wrong-type', f'found {type(key).__name__} as a key, expected a text', path)
+            self._refuse('wrong-type', f'expected a string as the key, but found {type(key).__name__}', path)
         return f'{json.dumps(str(key))}:{self._write(value, f"{path}.{key}" if path else str(key), around)}'
 
     def _write_number(self, number: Union[float, decimal.Decimal], path: str) -> str:
         if not decimal.Decimal(number).is_finite():
-            return self._refuse('wrong-type', f'found {number}, expected a number', path)
+            return self._refuse('wrong-type', f'expected a finite number, but found {number}', path)
         if path.endswith(_MONEY):
             return str(number)  # 12.0 may be pounds, and the library refuses it
         # One empty cell makes pandas keep a whole column of counts as 3.0.

@@ -66,7 +66,7 @@ def frame_of(columns: Mapping[str, Mapping[str, Any]]) -> Any:
 
 
 class Table(List[Dict[str, Any]]):
-    """A list of rows, each a dict with all `columns`. Days are dates, and what is not known is None."""
+    """A list of rows. Each row is a dict with all the `columns`. Dates are `datetime.date`, and unknown is None."""
     __module__ = 'safeguard'
 
     def __init__(self, kinds: Mapping[str, str], rows: Iterable[Mapping[str, Any]]) -> None:
@@ -78,7 +78,7 @@ class Table(List[Dict[str, Any]]):
         return list(self._kinds)
 
     def to_pandas(self) -> Any:
-        """A DataFrame, with the same columns and types whether or not there are rows. A day that cannot be is NaT."""
+        """Returns a DataFrame. It has the same columns and types even if it is empty. Out-of-range dates are NaT."""
         import pandas
 
         return pandas.DataFrame({name: _column([row[name] for row in self], kind)

@@ -71,7 +71,7 @@ class Method(Attribute[Callable[[], T]]):
 
 
 class Value:
-    """A result, or a part of one. It never changes. `dict(value)` gives its attributes."""
+    """An immutable result, or part of a result. `dict(value)` gives its attributes."""
 
     __slots__ = ('_data', '_fetch', '_path', '_children')
     _attributes: ClassVar[Dict[str, Attribute[Any]]] = {}

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The records that a partnership's office keeps."""
+"""A partnership's year, read from its business unit's records."""
 import datetime
 from typing import Any, Iterable, List, Mapping, Optional, Union
 
@@ -27,10 +27,10 @@ def _plain(value: Any, kind: str) -> Any:
 
 
 class Listing(Table):
-    """A table as the library writes it. A text in place of a number, "<5", stays in its row, and pandas has none.
+    """A table from a `Year` or a `Report`.
 
-    `types` gives the library's type for each column, such as 'pence' or 'percent'. So does `attrs['types']` of the
-    DataFrame.
+    A number column can contain a string, such as "<5". `to_pandas()` turns these strings into missing values. `types`
+    gives the library's type for each column, such as 'pence' or 'percent'. So does the DataFrame's `attrs['types']`.
     """
 
     def __init__(self, table: Mapping[str, Any]) -> None:
@@ -47,10 +47,11 @@ class Listing(Table):
 
 
 class Year(OfficeSubject):
-    """What is late and what is due in a partnership: of a workbook, a folder, several files, bytes or DataFrames.
+    """A partnership's overdue and upcoming work.
 
-    Keys are those of the request: on (today, if left out), policy, owner and group. Each method takes them too, in
-    place of those with which the files were read. `answer` is all that the library said.
+    `files` is a workbook, a folder, bytes or a DataFrame, or a list of them. The keyword arguments are on (today by
+    default), policy, owner and group. Each method also accepts them, to override the values given here. The `answer`
+    attribute has the library's full answer.
     """
     __module__ = 'safeguard'
     _VERB = 'year'
@@ -67,19 +68,19 @@ class Year(OfficeSubject):
 
     @property
     def tables(self) -> List[str]:
-        """The names that `table` takes."""
+        """The table names that `table()` accepts."""
         return list(self.answer['tables'])
 
     def table(self, name: str, **keys: Any) -> Listing:
-        """Such as 'actions' or 'risks'. Money is in pence."""
+        """Returns a table, such as 'actions' or 'risks'. Money is in pence."""
         if name not in self.tables:
-            raise refusal('wrong-value', f'there is no table {name!r}, only {", ".join(self.tables)}', 'name')
+            raise refusal('wrong-value', f'there is no table {name!r}. Use one of: {", ".join(self.tables)}', 'name')
         return Listing(self._answer(keys)['tables'][name])
 
     def to_pandas(self, name: str, **keys: Any) -> Any:
-        """The same as a DataFrame."""
+        """Returns `table()` as a DataFrame."""
         return self.table(name, **keys).to_pandas()
 
     def to_html(self, **keys: Any) -> str:
-        """The page of a group, or of all, to print or mail."""
+        """Returns an HTML page to print or email. It covers every group, unless `group` is given."""
         return str(self._ask(**{**keys, 'html': True})['html'])

@@ -47,7 +47,7 @@ function dateToGlib(value, name) {
     const [year, month, day] = parts ? parts.slice(1).map(Number) : [0, 0, 0];
     // A month that there is none of is no member of GLib's enumeration, and throws an error of GJS.
     if (!parts || month < 1 || month > 12 || !GLib.Date.valid_dmy(day, month, year))
-        throw new RangeError(`${name} is a day written YYYY-MM-DD, not "${value}"`);
+        throw new RangeError(`${name} must be a valid date in the form YYYY-MM-DD, not "${value}"`);
     return GLib.Date.new_dmy(day, month, year);
 }
 
@@ -66,7 +66,7 @@ function momentToGlib(value, name) {
     const complete = value.replace(/^(\d{4}-\d{2}-\d{2}[T ]\d{2}:\d{2})(?!:)/, '$1:00');
     const moment = GLib.DateTime.new_from_iso8601(complete, GLib.TimeZone.new_identifier(LONDON));
     if (moment === null)
-        throw new RangeError(`${name} is a time written in ISO 8601, not "${value}"`);
+        throw new RangeError(`${name} must be an ISO 8601 date and time, not "${value}"`);
     const wall = time => time.format('%Y-%m-%dT%H:%M');
     if (wall(moment) !== value.slice(0, 16).replace(' ', 'T'))
         throw new RangeError(`${name}: "${value}" does not exist in London`);
@@ -78,7 +78,7 @@ function momentToGlib(value, name) {
 function wholeNumber(value, name) {
     if (typeof value === 'bigint' || Number.isSafeInteger(value))
         return value;
-    throw new TypeError(`${name} is a whole number, not ${JSON.stringify(value) ?? value}`);
+    throw new TypeError(`${name} must be a whole number, not ${JSON.stringify(value) ?? value}`);
 }
 
 // Where C takes a time as text, a Date will do.
@@ -90,7 +90,7 @@ function text(value) {
 function yesOrNo(value, name) {
     if (typeof value === 'boolean' || value === 0 || value === 1)
         return value;
-    throw new TypeError(`${name} is true or false, not ${JSON.stringify(value) ?? value}`);
+    throw new TypeError(`${name} must be true or false, not ${JSON.stringify(value) ?? value}`);
 }
 
 // The members of an enumeration have their names as the library writes them, in capitals.
@@ -103,7 +103,7 @@ function memberOf(enumeration) {
         if (found)
             return found[1];
         const names = members.map(([key]) => key.toLowerCase().replace(/_/g, '-'));
-        throw new RangeError(`${name} is one of ${names.join(', ')}, not ${JSON.stringify(value)}`);
+        throw new RangeError(`${name} must be one of ${names.join(', ')}, not ${JSON.stringify(value)}`);
     };
 }
 
@@ -123,7 +123,7 @@ function listToArray(list) {
 function fromGlib(value) {
     // GJS has no BigInt for what comes out.
     if (Number.isInteger(value) && !Number.isSafeInteger(value))
-        throw new RangeError('JavaScript cannot have a number of this size exactly; the JSON interface gives it as text');
+        throw new RangeError('this number is too large for JavaScript to represent exactly. Use the JSON interface to get it as text');
     if (value instanceof GLib.Date) {
         const pad = (number, width) => String(number).padStart(width, '0');
         return value.valid()
@@ -240,20 +240,20 @@ function makeEvent(event) {
 
 function listOf(facts, name) {
     if (typeof facts === 'string' || typeof facts[Symbol.iterator] !== 'function' || facts instanceof Map)
-        throw new TypeError(`${name} is a list of facts; "facts" takes them with their values`);
+        throw new TypeError(`${name} must be a list of facts. To give facts with values, use "facts"`);
     return facts;
 }
 
 function fill(record, {present, absent, facts, events, ...others}) {
     const [other] = Object.keys(others);
     if (other !== undefined)
-        throw new TypeError(`a record is filled with present, absent, facts and events, not with "${other}"`);
+        throw new TypeError(`a record has no option "${other}". Use present, absent, facts or events`);
     for (const fact of listOf(present ?? [], 'present'))
         record.add_present(fact);
     for (const fact of listOf(absent ?? [], 'absent'))
         record.add_absent(fact);
     if (typeof facts === 'string' || (facts?.[Symbol.iterator] && !(facts instanceof Map)))
-        throw new TypeError('facts are an object or a Map, each with its value');
+        throw new TypeError('facts must be an object or a Map that gives the value of each fact');
     for (const [fact, value] of facts instanceof Map ? facts : Object.entries(facts ?? {}))
         addFact(record, fact, value);
     events = events ?? {};
@@ -344,7 +344,7 @@ function adaptClass(klass, name, signatures, Record) {
     // `new` gives what this returns. The object that GJS would make is empty and unusable.
     klass.prototype._init = function (...values) {
         if (!own.new)
-            throw new TypeError(`a Safeguard.${name} is made by the library only`);
+            throw new TypeError(`Safeguard.${name} objects cannot be created directly`);
         return klass.new(...values);
     };
 }

@@ -175,7 +175,7 @@ def _day_or_time(getter):
     def answer(self):
         time = getattr(self, getter + '_time')()
         return time if time is not None else getattr(self, getter + '_day')()
-    return property(answer, doc='A datetime where the time matters, else a date, or None.')
+    return property(answer, doc='A datetime if the time matters, otherwise a date. None if it is not set.')
 
 
 def _add_attributes(klass, methods):
@@ -290,7 +290,7 @@ def _add_fact(case, fact, value):
 def _add_flags(case, facts, method):
     """Text needs no converting; the method itself takes whatever else is given."""
     if type(facts) is not list and (isinstance(facts, (str, collections.abc.Mapping)) or hasattr(facts, 'columns')):
-        raise TypeError('present and absent are lists of facts; "facts" takes them with their values')
+        raise TypeError('present and absent must be lists of facts. To give facts with values, use "facts"')
     add = _FLAGS[method]
     try:
         for fact in facts:
@@ -365,7 +365,7 @@ def _add_construction(klass):
 
 
 def _refuse_construction(self, *_arguments, **_named):
-    raise TypeError(f'a Safeguard.{type(self).__name__} is made by the library only')
+    raise TypeError(f'Safeguard.{type(self).__name__} objects cannot be created directly')
 
 
 def _adapt_class(klass):

@@ -147,7 +147,7 @@ def _adapt_area(klass: Any) -> None:
 
         packs_version: the version of the published packs to use, such as "2026.12.23"
 
-        now: a fixed current time. A date means its end, in London
+        now: a fixed current time. A date means the end of that day in London
         """
         paths = [] if packs is None else values.texts('packs', [packs] if values.is_path(packs) else packs)
         catalogue = None

@@ -42,7 +42,7 @@ def reader(read: Callable[..., Any], read_bytes: Callable[..., Any]) -> Callable
 
 
 def to_pandas(caseload: Any) -> Any:
-    """Every deadline of every child as a DataFrame, those that were met too."""
+    """Returns every due date for every child as a DataFrame, including those that were met."""
     import numpy
     import pandas
 
@@ -81,7 +81,7 @@ def year_reader(read: Callable[..., Any], read_bytes: Callable[..., Any]) -> Cal
 
         files, unread = find_files('year', name_files(parts))
         if unread:
-            raise refusal('file-unreadable', 'it cannot be opened', source=unread[0])
+            raise refusal('file-unreadable', 'the file cannot be opened', source=unread[0])
         return read_bytes([_content(one.file) for one in files], name_each(files), catalogue)
 
     call.__doc__ = read.__doc__
@@ -90,7 +90,7 @@ def year_reader(read: Callable[..., Any], read_bytes: Callable[..., Any]) -> Cal
 
 def year_to_pandas(year: Any, table: str, on: Any = None, area: Optional[str] = None, owner: Optional[str] = None,
                    group: Optional[str] = None) -> Any:
-    """One of `tables` as a DataFrame, as it stood at the end of a day: today in England, if none is named."""
+    """Returns one of `tables` as a DataFrame, as at the end of the date `on`. The default is today in England."""
     from safeguard._request import today
     from safeguard._year import Listing
 

@@ -8,7 +8,7 @@ from typing import Any, Dict, Iterator, List, Tuple
 
 # The columns that come first; the others follow by name.
 FIRST = ('id', 'name', 'record', 'clock', 'holder', 'due', 'state', 'left')
-CLOCK = ('name', 'holder', 'due', 'state', 'left')
+CLOCK = {'name': 'Timescale', 'holder': 'Responsible', 'due': 'Due', 'state': 'Status', 'left': 'Time left'}
 
 
 def _cell(value: Any) -> Any:
@@ -19,9 +19,9 @@ def _cell(value: Any) -> Any:
 
 
 class Row(abc.ABC):
-    """What an object says of itself, by name: `dict(clock)`; a list of them makes a DataFrame.
+    """An object's attributes as a mapping, so that `dict(clock)` and `pandas.DataFrame(clocks)` work.
 
-    Lists, such as the citations, are attributes only. Where `due` says it, `due_day`, `due_time` and
+    Lists, such as the citations, are available only as attributes. If there is a `due` key, `due_day`, `due_time` and
     `due_text` are left out.
     """
 
@@ -56,8 +56,7 @@ collections.abc.Mapping.register(Row)
 # --- a pickle
 
 class Kept(Row):
-    """What an object of the library said when it was pickled: the same attributes, and no methods but
-    those that answer with a text."""
+    """An unpickled object. It has the original's attributes, but only those methods that return a string."""
 
     def __init__(self, kind: str, said: Dict[str, Any], texts: Dict[str, str]) -> None:
         self.__dict__.update(said)
@@ -70,7 +69,7 @@ class Kept(Row):
         return isinstance(other, Kept) and vars(self) == vars(other)
 
     def __repr__(self) -> str:
-        return f'<Safeguard.{self._kind} {getattr(self, "id", getattr(self, "edition", ""))}, kept>'
+        return f'<Safeguard.{self._kind} {getattr(self, "id", getattr(self, "edition", ""))}, unpickled>'
 
 
 class KeptRuling(Kept):
@@ -128,7 +127,7 @@ def _table(clocks: Any) -> str:
     if not clocks:
         return ''
     rows = [''.join(f'<td>{_line(_said_of(clock, name))}</td>' for name in CLOCK) for clock in clocks]
-    heads = ''.join(f'<th scope="col">{name}</th>' for name in CLOCK)
+    heads = ''.join(f'<th scope="col">{head}</th>' for head in CLOCK.values())
     return f'<table><thead><tr>{heads}</tr></thead><tbody><tr>{"</tr><tr>".join(rows)}</tr></tbody></table>'
 
 
@@ -163,7 +162,7 @@ def page_of(ruling: Any) -> str:
              f'<p>{_line(summary.family)}</p>' if summary.family else '',
              f'<p><em>{_line(summary.why)}</em></p>' if summary.why else '',
              f'<p>{_line(rule)}</p>' if rule else '',
-             f'<p>What would change this</p>{_list(asked)}' if asked else '',
+             f'<p>What could change this answer</p>{_list(asked)}' if asked else '',
              _table(ruling.clocks), f'<p>{_line(ruling.edition)}, {_line(ruling.on)}</p>',
              '<details><summary>Why</summary>',
              f'<pre style="white-space: pre-wrap">{_line(ruling.why())}</pre></details>']
@@ -172,10 +171,11 @@ def page_of(ruling: Any) -> str:
 
 def totals_of(answer: Any) -> str:
     """The measures, and no child: what a notebook shows is saved with it."""
-    heads = ''.join(f'<th scope="col">{head}</th>' for head in ('measure', 'group', 'share', 'number'))
+    heads = ''.join(f'<th scope="col">{head}</th>' for head in ('Measure', 'Group', 'Percentage', 'Number'))
     rows = [''.join(f'<td>{_line(text)}</td>' for text in (
         measure.name, measure.group, f'{measure.numerator / measure.denominator:.1%}',
         f'{measure.numerator} of {measure.denominator}')) for measure in answer.measures]
     return (f'<div>{_picture(answer)}'
-            f'<p><strong>{answer.n_children} children</strong>, year to {_line(answer.last_day)}</p>'
+            f'<p><strong>{answer.n_children} {"child" if answer.n_children == 1 else "children"}</strong>, '
+            f'year to {_line(answer.last_day)}</p>'
             f'<table><thead><tr>{heads}</tr></thead><tbody><tr>{"</tr><tr>".join(rows)}</tr></tbody></table></div>')

@@ -53,7 +53,7 @@ def aware(moment: datetime.datetime) -> datetime.datetime:
         back = whole.astimezone(datetime.timezone.utc).astimezone(zone)
         if back.replace(tzinfo=None) != whole.replace(tzinfo=None):
             raise ValueError(f'{whole:%Y-%m-%d %H:%M} does not exist in London: '
-                             'the clocks went forward over it')
+                             'the clocks went forward at that time')
     return whole
 
 
@@ -145,14 +145,14 @@ def whole_number(name: str, value: Any) -> int:
     if hasattr(value, '__index__') and not isinstance(value, bool):
         return operator.index(value)
     pounds = name in MONEY and isinstance(value, (decimal.Decimal, float))
-    raise TypeError(f'{name} is a whole number, not {value!r}'
-                    + ('; money is in pence: 1234 for 12.34 pounds' if pounds else ''))
+    raise TypeError(f'{name} must be a whole number, not {value!r}'
+                    + ('. Give money in pence, such as 1234 for 12.34 pounds' if pounds else ''))
 
 
 def yes_or_no(name: str, value: Any) -> bool:
     """Any text is true to Python, "no" as well."""
     if not isinstance(value, int) or value not in (0, 1):
-        raise TypeError(f'{name} is True or False, not {value!r}')
+        raise TypeError(f'{name} must be True or False, not {value!r}')
     return bool(value)
 
 
@@ -171,11 +171,11 @@ def texts(name: str, value: Any) -> list:
     # Of a dictionary or a table the keys alone would be taken, and of facts those that are False as well.
     if isinstance(value, (str, bytes)) or not hasattr(value, '__iter__') \
             or (name in FACTS and (isinstance(value, collections.abc.Mapping) or hasattr(value, 'columns'))):
-        raise TypeError(f'{name} is a list of texts, not {value!r}')
+        raise TypeError(f'{name} must be a list of strings, not {value!r}')
     given = [text(name, plain(one)) for one in value]
     if None in given:
         # To C it is the end of the list, and what follows would be lost.
-        raise TypeError(f'{name} is a list of texts, and holds an empty value')
+        raise TypeError(f'{name} must not contain None or an empty cell')
     return given
 
 
@@ -187,13 +187,13 @@ def day(name: str, value: Any) -> Any:
     if isinstance(value, (datetime.date, GLib.Date)):
         return to_glib(value)
     if not isinstance(value, str):
-        raise TypeError(f'{name} is a day: a date, or written YYYY-MM-DD; not {value!r}')
+        raise TypeError(f'{name} must be a date or a string in the form YYYY-MM-DD, not {value!r}')
     try:
         if re.fullmatch(r'[0-9]{4}-[0-9]{2}-[0-9]{2}', value):
             return _date_to_glib(datetime.date.fromisoformat(value))
     except ValueError:
         pass
-    raise ValueError(f'{name} is a day written YYYY-MM-DD, not {value!r}')
+    raise ValueError(f'{name} must be a valid date in the form YYYY-MM-DD, not {value!r}')
 
 
 def _read_moment(name: str, value: str) -> datetime.date:
@@ -203,7 +203,7 @@ def _read_moment(name: str, value: str) -> datetime.date:
         # Python 3.10 and older do not know the Z.
         return datetime.datetime.fromisoformat(re.sub('[Zz]$', '+00:00', value))
     except ValueError:
-        raise ValueError(f'{name} is a time written in ISO 8601, such as 2019-10-07T14:30, '
+        raise ValueError(f'{name} must be an ISO 8601 date and time, such as 2019-10-07T14:30, '
                          f'not {value!r}') from None
 
 
@@ -214,7 +214,7 @@ def moment(name: str, value: Any) -> Any:
     if isinstance(value, datetime.date) and not isinstance(value, datetime.datetime):
         value = datetime.datetime.combine(value, datetime.time.max)
     if not isinstance(value, (datetime.date, GLib.DateTime)):
-        raise TypeError(f'{name} is a time: a datetime, or written in ISO 8601; not {value!r}')
+        raise TypeError(f'{name} must be a datetime or an ISO 8601 string, not {value!r}')
     return to_glib(value)
 
 
@@ -228,11 +228,11 @@ def is_path(value: Any) -> bool:
 
 def _items(name: str, value: Any) -> list:
     if isinstance(value, (str, bytes)) or not hasattr(value, '__iter__'):
-        raise TypeError(f'{name} is a list, not {type(value).__name__}')
+        raise TypeError(f'{name} must be a list, not {type(value).__name__}')
     given = list(value)
     if any(one is None for one in given):
         # To C it is the end of the list, and what follows would be lost.
-        raise TypeError(f'{name} is a list, and must not contain None')
+        raise TypeError(f'{name} must not contain None')
     return given
 
 
@@ -276,7 +276,7 @@ def member_of(enumeration: Any) -> Callable[[str, Any], Any]:
         if isinstance(value, str):
             value = members.get(value.strip().lower().replace('_', '-').replace(' ', '-'), value)
         if isinstance(value, (bool, str)) or value not in members.values():
-            raise ValueError(f'{name} is one of {", ".join(members)}, not {value!r}')
+            raise ValueError(f'{name} must be one of {", ".join(members)}, not {value!r}')
         return value
 
     return member
@@ -339,7 +339,7 @@ class Argument(NamedTuple):
             if given is not None:
                 return convert(name, given)
             if not may_be_none:
-                raise TypeError(f'{name} is needed, and is {value!r}')
+                raise TypeError(f'{name} is required, so it cannot be {value!r}')
             return None
 
         return take
