@@ -6,6 +6,7 @@ import os
 import pathlib
 import re
 import subprocess
+import sys
 import tempfile
 import unittest
 
@@ -99,29 +100,37 @@ class ExamplesTest(unittest.TestCase):
         self.assert_says(run([ROOT / 'examples' / 'shell' / 'policies.sh'], PATH=path),
                          'contact-1: unchanged', 'incident-1: not notifiable to notifiable', 'Mon 13 May 2024')
 
-    @unittest.skipUnless(printed.CLOCK, 'faketime is not installed')
-    def test_readme_opens_with_a_question_and_its_answer(self):
-        """As it is printed on the day that the answer names, and with the same act today and in a year."""
+    @unittest.skipUnless(printed.CLOCK and 'GI_TYPELIB_PATH' in os.environ, 'needs faketime and the Python package')
+    def test_readme_program_prints_its_output(self):
         readme = (ROOT / 'README.md').read_text(encoding='utf-8')
-        (_, question), (_, answer) = printed.BLOCK.findall(readme)
-        shown = datetime.datetime.strptime(answer.rstrip().rpartition('speaking for ')[2], '%a %d %b %Y %H:%M').date()
-        self.assertEqual(printed.run(['sh', '-c', question], ROOT, shown).stdout, answer)
-        today = datetime.date.today()
-        for date in (today, today + datetime.timedelta(days=365)):
-            self.assertEqual(printed.run(['sh', '-c', question], ROOT, date).stdout.splitlines()[0],
-                             answer.splitlines()[0])
+        blocks = dict(printed.BLOCK.findall(readme))
+        for date in (datetime.date(2027, 1, 13), datetime.date(2028, 2, 29)):
+            done = printed.run([sys.executable, '-c', blocks['python']], ROOT, date)
+            self.assertEqual((done.stdout, done.stderr), (blocks['text'], ''))
+
+    def test_demo_shows_the_five_subjects(self):
+        with tempfile.TemporaryDirectory() as folder:
+            shown = run([ROOT / 'examples' / 'run-demo'], DEMO_OUTPUT=folder)
+            today = pathlib.Path(folder, 'today')
+            answers = {name: json.loads((today / f'{name}.json').read_text(encoding='utf-8'))
+                       for name in ('thresholds', 'governance', 'rapid-review', 'escalation', 'fund')}
+            headlines = [(today / f'{name}.txt').read_text(encoding='utf-8').splitlines()[0] for name in answers]
+        self.assert_says(shown, folder, *headlines)
+        self.assertEqual(answers['thresholds']['summary']['action'], 'refer-today')
+        self.assertEqual(answers['governance']['result']['quorate'], 'no')
+        self.assertEqual(answers['rapid-review']['result']['notifiable'], 'yes')
+        self.assertEqual(answers['escalation']['result']['stage'], 'practitioners')
+        fund = answers['fund']['result']
+        self.assertEqual([sum(line['pence'] for line in fund[side]) for side in ('income', 'expenditure')],
+                         [20_000_000, 4_500_000])
 
     def test_demo(self):
         with tempfile.TemporaryDirectory() as folder:
-            shown = run([ROOT / 'examples' / 'stockport' / 'run-demo'], DEMO_OUTPUT=folder)
+            run([ROOT / 'examples' / 'stockport' / 'run-demo'], DEMO_OUTPUT=folder)
             texts = {path.stem: path.read_text(encoding='utf-8') for path in pathlib.Path(folder).glob('*.txt')}
             rulings = {path.stem: json.loads(path.read_text(encoding='utf-8'))
                        for path in pathlib.Path(folder).glob('*.json')}
-        self.assertLess(shown.count('\n'), 50)
-        self.assert_says(shown, folder, texts['contact-of-today'].splitlines()[0], 'section 47',
-                         'Start the joint agency response now')
-        self.assertEqual(set(rulings), {
-            *CONTACTS, *INCIDENTS, *PROCEEDINGS, 'rapid-review', 'contact-of-today', 'incident-of-today'})
+        self.assertEqual(set(rulings), {*CONTACTS, *INCIDENTS, *PROCEEDINGS, 'rapid-review'})
         for name, (level, statute, emergency) in CONTACTS.items():
             result = rulings[name]['result']
             self.assertEqual(((result['level'] or {}).get('number'), result['statute'],

@@ -43,7 +43,7 @@ SCRIPTS = {
     'src/cli/safeguard.sh': 'echo answer',
     'src/packs/make-package.sh': 'mkdir -p "$2" && touch "$2/safeguard-packs_1_all.deb"',
     'src/packs/releases/keep.py': '',
-    'examples/stockport/run-demo': '"$SAFEGUARD" >"$DEMO_OUTPUT/answer.txt"',
+    'examples/run-demo': '"$SAFEGUARD" >"$DEMO_OUTPUT/answer.txt"',
     '.ci/web/dependencies': '',
     '.ci/web/package': 'mkdir -p "$2" "$3" && touch "$3/inline.mjs"',
 }
