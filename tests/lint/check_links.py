@@ -6,7 +6,7 @@ Usage: check_links.py SOURCE-ROOT
 Links lead to files and headings of the tree, not to what is built of them. A function or a type goes by
 its C name, `safeguard_door_answer()` or `SafeguardDoor`; doc/pages.py makes links of those in the manual.
 CONTRIBUTING.md may name private ones.
-The README and the manual have each page under doc/.
+Every page under doc/ is listed in doc/README.md and in doc/meson.build.
 """
 import re
 import sys
@@ -50,11 +50,11 @@ def about_page(path, known):
 
 def about_lists(root):
     """Where a page under doc/ is forgotten."""
-    linked = {match['target'] for match in _LINK.finditer(house.text_of(root / 'README.md'))}
+    linked = {match['target'] for match in _LINK.finditer(house.text_of(root / 'doc' / 'README.md'))}
     in_manual = house.text_of(root / 'doc' / 'meson.build')
     for path in sorted((root / 'doc').glob('*.md')):
-        if f'doc/{path.name}' not in linked:
-            yield f'README.md: doc/{path.name} is not named'
+        if path.name not in {*linked, 'README.md'}:
+            yield f'doc/README.md: {path.name} is not listed'
         if f"'{path.name}'" not in in_manual:
             yield f'doc/meson.build: {path.name} is not in the manual'
 
