@@ -127,7 +127,7 @@ safeguard_case_take_words (SafeguardCase *self, const char *text, GError **error
   if (strlen (text) > SAFEGUARD_WORDS_MAX_LENGTH)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
-                           "this note is too long to be read: %d bytes are the most",
+                           "the note is too long (the maximum is %d bytes)",
                            SAFEGUARD_WORDS_MAX_LENGTH);
       return NULL;
     }
@@ -138,7 +138,7 @@ safeguard_case_take_words (SafeguardCase *self, const char *text, GError **error
   if (!can_take (self, text, taken))
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_FACT, NULL, NULL,
-                           "nothing in these words is a fact that the policy declares");
+                           "none of these words match a fact in the policy");
       return NULL;
     }
   add_reading (self, text, taken, &traits);
@@ -172,7 +172,7 @@ refuse_words (const char *said, GError *unread, GError *failure, GError **error)
   else if (strchr (said, ' ') != NULL
            && safeguard_issue_get_nearest (safeguard_error_peek_issue (failure)) == NULL)
     safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_FACT, NULL, NULL,
-                         "nothing in these words is understood as a sign or a need");
+                         "none of these words were recognised as a sign of harm or a need");
   else
     g_propagate_error (error, g_error_copy (failure));
 }
@@ -232,7 +232,7 @@ safeguard_case_add_said (SafeguardCase *self, const char *said, GPtrArray **take
 /**
  * safeguard_case_add_note:
  * @self: a case
- * @note: what somebody wrote of a child in their own words, such as "bruise on a
+ * @note: free text about a child, such as "bruise on a
  *   baby, mum's boyfriend is violent"
  * @error: return location for an error
  *
@@ -243,9 +243,9 @@ safeguard_case_add_said (SafeguardCase *self, const char *said, GPtrArray **take
  *
  * A concern accepts any note of three or more words.
  *
- * Errors: %SAFEGUARD_ERROR_UNKNOWN_FACT if nothing in any other note is
- * understood; %SAFEGUARD_ERROR_TOO_LARGE if the note is too long to be read. The
- * case is then unchanged.
+ * Errors: %SAFEGUARD_ERROR_UNKNOWN_FACT if the case is not a concern and
+ * nothing in the note is recognised; %SAFEGUARD_ERROR_TOO_LARGE if the note is too long to be read.
+ * The case is then unchanged.
  *
  * Returns: %TRUE if the note was added
  *
@@ -274,7 +274,7 @@ safeguard_case_add_note (SafeguardCase *self, const char *note, GError **error)
  * that it is not true, use [method@Case.add_absent] as well.
  *
  * A note can raise the urgency without suggesting a fact. Reject "signs-of-harm"
- * or "immediate-danger" to set that aside. A fact that is recorded as present
+ * or "immediate-danger" to dismiss that. A fact that is recorded as present
  * stays present.
  *
  * Errors: %SAFEGUARD_ERROR_UNKNOWN_FACT if the policy has no such fact.

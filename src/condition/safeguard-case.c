@@ -208,7 +208,7 @@ safeguard_case_set_choice (SafeguardCase *self, const char *fact, const char *va
     return safeguard_facts_set_flag (self->facts, (guint)index, answer == 1, error);
 
   safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_TYPE, NULL, NULL,
-                       "the fact '%s' is answered by yes or no; what is not known is not recorded",
+                       "the fact '%s' needs a yes or no answer. If you do not know, leave it out",
                        declared->id);
   return FALSE;
 }

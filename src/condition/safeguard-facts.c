@@ -344,7 +344,7 @@ safeguard_vocabulary_require (const SafeguardVocabulary *self, const char *word,
 
   if (fact == SAFEGUARD_NO_FACT)
     safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_FACT, NULL, find_nearest (self, word),
-                         "'%.60s' is not a fact that the policy declares", word);
+                         "the policy has no fact '%.60s'", word);
 
   return fact;
 }
@@ -424,7 +424,7 @@ struct _SafeguardFacts
 #define BIT(slot) (G_GUINT64_CONSTANT (1) << ((slot) % 64))
 
 static const char *const type_names[]
-    = {"answered by yes or no", "a number", "one of several named values"};
+    = {"a yes-or-no question", "a number", "a choice from a list"};
 
 static guint64 *
 present_words (const SafeguardFacts *self)
@@ -523,7 +523,7 @@ static gboolean
 refuse_contradiction (const char *id, GError **error)
 {
   safeguard_error_set (error, SAFEGUARD_ERROR_CONTRADICTION, NULL, NULL,
-                       "the fact '%.60s' is recorded as present and as absent", id);
+                       "the fact '%.60s' is recorded as both present and absent", id);
   return FALSE;
 }
 
@@ -553,7 +553,7 @@ set_value (SafeguardFacts *self, guint fact, gint64 value, GError **error)
   if (safeguard_facts_get_value (self, fact, &before) && before != value)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_CONTRADICTION, NULL, NULL,
-                           "the fact '%.60s' is recorded with two values",
+                           "the fact '%.60s' is recorded with two different values",
                            declaration_of (self, fact)->id);
       return FALSE;
     }
@@ -570,7 +570,7 @@ refuse_range (const char *id, gint64 value, gint64 least, gint64 most, GError **
                                          : g_strdup_printf ("at most %" G_GINT64_FORMAT, most);
 
   safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-                       "the fact '%.60s' is %" G_GINT64_FORMAT ", and must be %s", id, value,
+                       "the fact '%.60s' is %" G_GINT64_FORMAT ", but must be %s", id, value,
                        bound);
   return FALSE;
 }
@@ -614,7 +614,7 @@ safeguard_facts_set_named (SafeguardFacts *self, guint fact, const char *value, 
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
                            safeguard_nearest (value, declaration->values),
-                           "the fact '%.60s' has no value of that name", declaration->id);
+                           "that value is not allowed for the fact '%.60s'", declaration->id);
       return FALSE;
     }
 
@@ -807,8 +807,8 @@ safeguard_facts_rebind (const SafeguardFacts *self, SafeguardVocabulary *vocabul
 
           safeguard_error_set (
               error, SAFEGUARD_ERROR_OTHER_POLICY, NULL, to == SAFEGUARD_NO_FACT ? nearest : NULL,
-              "the fact '%.60s' was recorded under another policy; this one %s", id,
-              to == SAFEGUARD_NO_FACT ? "does not declare it" : "does not allow it that value");
+              "the fact '%.60s' was recorded under another policy, and this policy %s", id,
+              to == SAFEGUARD_NO_FACT ? "does not have that fact" : "does not allow its value");
           return NULL;
         }
     }

@@ -16,7 +16,7 @@ G_DEFINE_ENUM_TYPE (SafeguardSuggestionState,
 /**
  * SafeguardSuggestion:
  *
- * A fact that the words of a note may mean. It is a guess until a person checks it.
+ * A fact that a note suggests. It is a guess until a person checks it.
  *
  * To confirm it, pass its fact to [method@Case.add_present]. To reject it, pass
  * its fact to [method@Case.reject_suggestion]. Then assess the case again.

@@ -61,7 +61,7 @@ check_impossible (Check *self)
 
       self->dead[row] = TRUE;
       safeguard_node_complain (node_of (self, row), self->log, SAFEGUARD_ERROR_IMPOSSIBLE_ROW, NULL,
-                               "no facts meet the row '%.60s'", self->table->rows[row].id);
+                               "the row '%.60s' can never match", self->table->rows[row].id);
     }
 }
 
@@ -76,11 +76,10 @@ check_contradictions (Check *self)
         if (self->dead[a] || !same_cases (self->table, a, b) || same_answer (self, a, b))
           continue;
         self->dead[b] = TRUE;
-        safeguard_node_complain (node_of (self, b), self->log, SAFEGUARD_ERROR_CONTRADICTING_ROWS,
-                                 NULL,
-                                 "the same facts meet '%.60s' and '%.60s', which answer "
-                                 "differently",
-                                 self->table->rows[b].id, self->table->rows[a].id);
+        safeguard_node_complain (
+            node_of (self, b), self->log, SAFEGUARD_ERROR_CONTRADICTING_ROWS, NULL,
+            "the rows '%.60s' and '%.60s' match the same facts but give different answers",
+            self->table->rows[b].id, self->table->rows[a].id);
       }
 }
 
@@ -96,10 +95,11 @@ check_shadowed (Check *self)
       if (self->dead[row])
         continue;
       self->dead[row] = TRUE;
-      safeguard_node_complain (
-          node_of (self, row), self->log, SAFEGUARD_ERROR_SHADOWED_ROW, NULL,
-          "'%.60s' never decides: rows %s are met whenever it is", self->table->rows[row].id,
-          self->table->pick == SAFEGUARD_PICK_HIGHEST ? "of higher rank" : "that stand before it");
+      safeguard_node_complain (node_of (self, row), self->log, SAFEGUARD_ERROR_SHADOWED_ROW, NULL,
+                               "the row '%.60s' is never used, because %s row always matches too",
+                               self->table->rows[row].id,
+                               self->table->pick == SAFEGUARD_PICK_HIGHEST ? "a higher-ranked"
+                                                                           : "an earlier");
     }
 }
 
@@ -156,8 +156,8 @@ check_redundant (Check *self)
         continue;
       self->dead[row] = TRUE;
       safeguard_node_complain (node_of (self, row), self->log, SAFEGUARD_ERROR_SHADOWED_ROW, NULL,
-                               "'%.60s' makes no difference: rows that answer the same are met "
-                               "whenever it is",
+                               "the row '%.60s' has no effect, because another row with the same "
+                               "answer always matches too",
                                self->table->rows[row].id);
     }
 }
@@ -230,12 +230,12 @@ list_silent (const Check *self, const SafeguardTable *table, const SafeguardNode
                                "%s: %s%s", self->about->silent, region->text,
                                i + 1 == MAX_SILENT_SHOWN
                                        && (n > MAX_SILENT_SHOWN || !silent->complete)
-                                   ? "; and more like it"
+                                   ? "; and other similar cases"
                                    : "");
     }
   if (n == 0 && !silent->complete)
     safeguard_node_complain (node, self->log, SAFEGUARD_ERROR_SILENT_COMBINATION, NULL,
-                             "%s, perhaps: the table is too large to work that out",
+                             "it may be that %s, but the table is too large to check",
                              self->about->silent);
 }
 
@@ -266,11 +266,11 @@ check_overlaps (Check *self)
 
       if (self->dead[overlap->second])
         continue;
-      safeguard_node_complain (node_of (self, overlap->second), self->log,
-                               SAFEGUARD_ERROR_CONTRADICTING_ROWS, NULL,
-                               "'%.60s' and '%.60s' are both met, and only one may be: %s",
-                               self->table->rows[overlap->second].id,
-                               self->table->rows[overlap->first].id, overlap->text);
+      safeguard_node_complain (
+          node_of (self, overlap->second), self->log, SAFEGUARD_ERROR_CONTRADICTING_ROWS, NULL,
+          "the rows '%.60s' and '%.60s' both match, but only one is allowed to: %s",
+          self->table->rows[overlap->second].id, self->table->rows[overlap->first].id,
+          overlap->text);
     }
 }
 
@@ -282,12 +282,11 @@ check_end (const Check *self)
 
   if (self->budget > 0)
     return;
-  safeguard_node_complain (
-      safeguard_layers_get (self->about->layers, self->about->section, NULL), self->log,
-      SAFEGUARD_ERROR_CHECK_INCOMPLETE, NULL,
-      "the rows are too many, or too much alike, to compare each with all others: whether it makes "
-      "a difference was worked out for %u of %u",
-      n - self->n_unchecked, n);
+  safeguard_node_complain (safeguard_layers_get (self->about->layers, self->about->section, NULL),
+                           self->log, SAFEGUARD_ERROR_CHECK_INCOMPLETE, NULL,
+                           "the rows are too many or too similar to compare fully, so only %u of "
+                           "%u were checked for having an effect",
+                           n - self->n_unchecked, n);
 }
 
 void

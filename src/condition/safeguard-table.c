@@ -219,8 +219,8 @@ safeguard_row_terms_new (const SafeguardTableRow *rows,
       if (good && n_terms <= SAFEGUARD_TABLE_MAX_TERMS)
         continue;
       row_error (error, SAFEGUARD_ERROR_CONDITION_TOO_LARGE, &rows[i],
-                 good ? "brings more alternatives than one table may have"
-                      : "has more alternatives than are worked out exactly");
+                 good ? "takes the table over its maximum number of alternatives"
+                      : "has too many alternatives to evaluate exactly");
       safeguard_row_terms_free (terms, n_rows);
       return NULL;
     }
@@ -256,7 +256,7 @@ compile_rows (SafeguardTable *self,
   if (n_rows > SAFEGUARD_TABLE_MAX_ROWS)
     {
       row_error (error, SAFEGUARD_ERROR_CONDITION_TOO_LARGE, &rows[SAFEGUARD_TABLE_MAX_ROWS],
-                 "is one more than a table may have");
+                 "takes the table over its maximum number of rows");
       return FALSE;
     }
   for (guint i = 0; i < n_rows; i++)

@@ -7,10 +7,10 @@
 /**
  * SafeguardJourneyEpisode:
  *
- * How long something lasted on a child's way: a referral, a child protection plan, a period of
- * care, or one level of it.
+ * A period in a child's chronology, such as a referral, a child protection plan, a period of
+ * care or the time spent at one level.
  *
- * An episode is immutable and may be shared between threads.
+ * Immutable; may be shared between threads.
  *
  * Since: 1.1
  */
@@ -98,11 +98,11 @@ safeguard_journey_episode_write (gpointer episode, SafeguardJson *builder)
  * safeguard_journey_episode_get_id:
  * @self: an episode
  *
- * Gets what went on.
+ * Gets the type of the episode.
  *
- * Returns: (transfer none) (nullable): the id: "contact", "early-help", "referral",
- *   "child-in-need", "section-47-enquiry", "child-protection-plan", "looked-after", "placement",
- *   "transfer", or "no-open-case" among the levels
+ * Returns: (transfer none) (nullable): an id such as "contact", "early-help", "referral",
+ *   "child-in-need", "section-47-enquiry", "child-protection-plan", "looked-after", "placement"
+ *   or "transfer". A level can also be "no-open-case"
  *
  * Since: 1.1
  */
@@ -118,7 +118,7 @@ safeguard_journey_episode_get_id (SafeguardJourneyEpisode *self)
  * safeguard_journey_episode_get_name:
  * @self: an episode
  *
- * Gets what went on, as people call it.
+ * Gets the display name of the episode.
  *
  * Returns: (transfer none) (nullable): the name, such as "Child protection plan"
  *
@@ -136,10 +136,11 @@ safeguard_journey_episode_get_name (SafeguardJourneyEpisode *self)
  * safeguard_journey_episode_get_strand:
  * @self: an episode
  *
- * Gets which strand it is, of several referrals, plans or periods of care.
+ * Gets the label that distinguishes this episode from the child's other referrals, plans or
+ * periods of care.
  *
- * Returns: (transfer none) (nullable): the name that the events gave it, or else one such as
- *   "plan-1"; %NULL for a level, which is of them all
+ * Returns: (transfer none) (nullable): the `strand` given in its events, or a generated label
+ *   such as "plan-1"; %NULL for a level, which can span several episodes
  *
  * Since: 1.1
  */
@@ -155,7 +156,7 @@ safeguard_journey_episode_get_strand (SafeguardJourneyEpisode *self)
  * safeguard_journey_episode_get_first_day:
  * @self: an episode
  *
- * Gets the day on which it began.
+ * Gets the date on which the episode began.
  *
  * Returns: (transfer full) (nullable): a new date
  *
@@ -173,9 +174,9 @@ safeguard_journey_episode_get_first_day (SafeguardJourneyEpisode *self)
  * safeguard_journey_episode_get_last_day:
  * @self: an episode
  *
- * Gets the day on which it ended.
+ * Gets the date on which the episode ended.
  *
- * Returns: (transfer full) (nullable): a new date, or %NULL while it lasts
+ * Returns: (transfer full) (nullable): a new date, or %NULL if the episode is still open
  *
  * Since: 1.1
  */
@@ -191,10 +192,9 @@ safeguard_journey_episode_get_last_day (SafeguardJourneyEpisode *self)
  * safeguard_journey_episode_get_n_days:
  * @self: an episode
  *
- * Gets how long it lasted: from its first day to its last, or while it lasts to the day that the
- * ruling speaks for.
+ * Gets the length of the episode. An open episode is measured up to the date of the result.
  *
- * Returns: calendar days; 0 if it began and ended on one day
+ * Returns: the number of calendar days; 0 if it began and ended on the same date
  *
  * Since: 1.1
  */
@@ -212,7 +212,7 @@ safeguard_journey_episode_get_n_days (SafeguardJourneyEpisode *self)
  * safeguard_journey_episode_get_clocks:
  * @self: an episode
  *
- * Gets the time limits that ran in this strand.
+ * Gets the timescales that applied during the episode.
  *
  * Returns: (transfer full): a list of [class@Clock], in the order in which they began; empty for a
  *   level

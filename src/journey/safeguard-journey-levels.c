@@ -29,7 +29,7 @@ static const struct
     [LEVEL_NONE] = {"no-open-case", "No open case"},
     [LEVEL_CONTACT] = {"contact", "Contact"},
     [LEVEL_AWAY] = {"moved-away", "Moved to another area"},
-    [LEVEL_UNANSWERED] = {"harm-to-look-into", "Harm to look into"},
+    [LEVEL_UNANSWERED] = {"harm-to-look-into", "Possible harm to investigate"},
     [LEVEL_TRANSFER] = {"transfer", "Moved in from another area"},
     [LEVEL_EARLY_HELP] = {"early-help", "Early help"},
     [LEVEL_REFERRAL] = {"referral", "Referral"},

@@ -177,7 +177,7 @@ say_end (const SafeguardProtection *self)
 
   return g_strconcat (when,
                       by_itself                     ? " at the latest"
-                      : ends_at_unknown_hour (self) ? ", by the hour at which it began"
+                      : ends_at_unknown_hour (self) ? ", at the time of day when it began"
                                                     : "",
                       NULL);
 }
@@ -199,17 +199,16 @@ safeguard_protection_add_findings (const SafeguardProtection *self,
     return;
   citations = self->clock != NULL ? safeguard_clock_get_citations (self->clock) : NULL;
   when = say_end (self);
-  g_ptr_array_add (out, safeguard_finding_new (
-                            self->lost ? "whereabouts-not-known"
-                            : strand->kind == SAFEGUARD_STRAND_POLICE_PROTECTION
-                                ? "police-protection-lasts"
-                                : "protection-order-lasts",
-                            citations, NULL, "name", safeguard_strand_kind_get_name (strand->kind),
-                            "when", when, "what",
-                            unasked ? "where the child is, and whether the section 47 enquiries "
-                                      "were made"
-                                    : "where the child is",
-                            (char *)NULL));
+  g_ptr_array_add (
+      out, safeguard_finding_new (
+               self->lost                                           ? "whereabouts-not-known"
+               : strand->kind == SAFEGUARD_STRAND_POLICE_PROTECTION ? "police-protection-lasts"
+                                                                    : "protection-order-lasts",
+               citations, NULL, "name", safeguard_strand_kind_get_name (strand->kind), "when", when,
+               "what",
+               unasked ? "where the child is, and whether the section 47 enquiries were carried out"
+                       : "where the child is",
+               (char *)NULL));
 }
 
 void

@@ -15,8 +15,9 @@
 /**
  * SafeguardJourneyRuling:
  *
- * Where a child's case stands, what is owed next, by when and by whom, what was late, and how long
- * each level lasted. All of it follows from the events on the record.
+ * The status of a child's case, calculated from the events in a [class@Journey]. It gives the
+ * next steps with their due dates and who is responsible, the steps that were late, and the
+ * time spent at each level.
  *
  * Immutable; may be shared between threads.
  *
@@ -587,10 +588,10 @@ list_episodes (GPtrArray *episodes)
  * safeguard_journey_ruling_get_level:
  * @self: a ruling
  *
- * Gets where the case stands: the highest of what is open.
+ * Gets the current level of the case, which is that of its most serious open episode.
  *
- * Returns: (transfer none) (nullable): the id, as [method@JourneyEpisode.get_id] has it; %NULL if
- *   nothing is recorded
+ * Returns: (transfer none) (nullable): an id as returned by [method@JourneyEpisode.get_id], or
+ *   %NULL if nothing is recorded
  *
  * Since: 1.1
  */
@@ -608,10 +609,10 @@ safeguard_journey_ruling_get_level (SafeguardJourneyRuling *self)
  * safeguard_journey_ruling_get_levels:
  * @self: a ruling
  *
- * Gets the levels of the way, one after the other, and how long each lasted. Where several things
- * went on at once it is the highest of them.
+ * Gets the levels that the case has been at, and how long each lasted. Where episodes overlap,
+ * the most serious one sets the level.
  *
- * Returns: (transfer full): a list of [class@JourneyEpisode], the first first
+ * Returns: (transfer full): a list of [class@JourneyEpisode], earliest first
  *
  * Since: 1.1
  */
@@ -627,8 +628,7 @@ safeguard_journey_ruling_get_levels (SafeguardJourneyRuling *self)
  * safeguard_journey_ruling_get_episodes:
  * @self: a ruling
  *
- * Gets every strand of the way: each referral, plan, period of care and placement, with its first
- * and last day and its time limits.
+ * Gets every referral, plan, period of care and placement, each with its dates and timescales.
  *
  * Returns: (transfer full): a list of [class@JourneyEpisode], in the order in which they began
  *
@@ -646,8 +646,8 @@ safeguard_journey_ruling_get_episodes (SafeguardJourneyRuling *self)
  * safeguard_journey_ruling_get_next:
  * @self: a ruling
  *
- * Gets what is to be done, the longest overdue first; before it a strategy discussion, where
- * significant harm is suspected.
+ * Gets the outstanding steps, most overdue first. If significant harm is suspected, the
+ * strategy discussion comes before all others.
  *
  * Returns: (transfer full): a list of [class@Clock]
  *
@@ -665,8 +665,8 @@ safeguard_journey_ruling_get_next (SafeguardJourneyRuling *self)
  * safeguard_journey_ruling_get_late:
  * @self: a ruling
  *
- * Gets what was done late, or not at all before it fell away. What is still owed is in
- * [method@JourneyRuling.get_next].
+ * Gets the steps that were completed late, or were missed and are no longer required. For steps
+ * that are still outstanding, use [method@JourneyRuling.get_next].
  *
  * Returns: (transfer full): a list of [class@Clock], in the order in which they began
  *

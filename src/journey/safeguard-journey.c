@@ -8,15 +8,15 @@
 /**
  * SafeguardJourney:
  *
- * What happened to one child, from the first contact to the closure of the case: referrals,
- * decisions, assessments, strategy discussions, conferences, plans, reviews, visits, periods of
- * care. [method@Journeys.get_events] lists what can happen; what starts or meets another time limit
- * of the policy can be recorded too.
+ * One child's chronology, from first contact to case closure. It records referrals, decisions,
+ * assessments, strategy discussions, conferences, plans, reviews, visits and periods of care.
+ * [method@Journeys.get_events] lists the event types. You can also record any event that starts
+ * or completes another of the policy's timescales.
  *
- * Several referrals, plans and periods of care may go on at once. An event says to which it belongs
- * with the text `strand` of its payload; where one alone is open it need not.
+ * Several referrals, plans and periods of care can be open at once. To say which one an event
+ * belongs to, set the string `strand` in its payload. This is optional if only one is open.
  *
- * Its thread rule is that of [class@Record].
+ * Thread safety is the same as for [class@Record].
  *
  * Since: 1.1
  */
@@ -62,7 +62,7 @@ safeguard_journey_check_size (SafeguardJourney *self, GError **error)
       < MOST_EVENTS)
     return TRUE;
   safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
-                       "the journey of one child has more than %d events", MOST_EVENTS);
+                       "a child's record can have at most %d events", MOST_EVENTS);
 
   return FALSE;
 }
@@ -82,7 +82,7 @@ safeguard_journey_accepts_event (SafeguardRecord *record, SafeguardEvent *event,
       || safeguard_timescales_check_event (self->journeys->timescales, type, NULL, NULL))
     return TRUE;
   safeguard_names_refuse (safeguard_step_peek_names (), type, SAFEGUARD_ERROR_UNKNOWN_EVENT,
-                          "a child's journey has no event", error);
+                          "a child's record cannot have the event", error);
 
   return FALSE;
 }
@@ -106,13 +106,15 @@ safeguard_journey_init (SafeguardJourney *self)
 /**
  * safeguard_journey_new:
  * @journeys: the rules of the area
- * @id: the id by which the caller knows the child: never a name
+ * @id: your id for the child; never use a name
  * @error: return location for an error
  *
- * Makes the record of a child to whom nothing has happened yet.
+ * Creates an empty chronology for a child.
  *
- * Returns: (transfer full): the record, or %NULL with %SAFEGUARD_ERROR_WRONG_VALUE if the id is
- *   empty, or %SAFEGUARD_ERROR_NOT_UTF8
+ * Errors: %SAFEGUARD_ERROR_WRONG_VALUE if @id is empty; %SAFEGUARD_ERROR_NOT_UTF8 if it is not
+ * valid UTF-8.
+ *
+ * Returns: (transfer full): the new journey, or %NULL on error
  *
  * Since: 1.1
  */
@@ -129,7 +131,7 @@ safeguard_journey_new (SafeguardJourneys *journeys, const char *id, GError **err
     {
       safeguard_error_set (
           error, *id == '\0' ? SAFEGUARD_ERROR_WRONG_VALUE : SAFEGUARD_ERROR_NOT_UTF8, NULL, NULL,
-          "the id of the child is %s", *id == '\0' ? "empty" : "not valid UTF-8");
+          "the child's id is %s", *id == '\0' ? "empty" : "not valid UTF-8");
       return NULL;
     }
   self = g_object_new (SAFEGUARD_TYPE_JOURNEY, NULL);
@@ -143,7 +145,7 @@ safeguard_journey_new (SafeguardJourneys *journeys, const char *id, GError **err
  * safeguard_journey_get_id:
  * @self: a journey
  *
- * Gets the id by which the caller knows the child.
+ * Gets the child's id, as passed to [ctor@Journey.new].
  *
  * Returns: (transfer none) (nullable): the id
  *
@@ -188,7 +190,7 @@ find_thing (const char *name, GError **error)
   for (guint i = 0; i < G_N_ELEMENTS (things); i++)
     safeguard_names_add (names, things[i].name, NULL);
   safeguard_names_refuse (names, name, SAFEGUARD_ERROR_WRONG_VALUE,
-                          "a journey does not say whether it tells of", error);
+                          "there is no type of record called", error);
 
   return 0;
 }
@@ -204,19 +206,25 @@ keep (SafeguardJourney *self, guint32 things_held, SafeguardDayNumber since)
 /**
  * safeguard_journey_set_held:
  * @self: a journey
- * @held: (array zero-terminated=1): all that the record tells of: "decisions", "assessments",
- *   "enquiries", "conferences", "core-groups", "plan-reviews", "looked-after-reviews",
- *   "earlier-looked-after-reviews" (those from before @since), "looked-after-visits"; of a record
- *   that has less, "begun-assessments" and "latest-looked-after-visit"
- * @since: (nullable): the first day that it tells of; %NULL: it does from the beginning
+ * @held: (array zero-terminated=1): the types of activity that the record covers
+ * @since: (nullable): the first date that the record covers, or %NULL for the whole case
  * @error: return location for an error
  *
- * Says what the record would tell of if it had happened. About all else nobody is late: it is not
- * known. Unless this is said the record is taken to tell of everything, but for visits,
- * looked-after reviews and core groups if it never speaks of them and goes on past the day on which
- * the first was due.
+ * Declares which types of activity the record covers. A step of any other type is reported as
+ * not known rather than overdue.
  *
- * Returns: %TRUE, or %FALSE with %SAFEGUARD_ERROR_WRONG_VALUE if it can tell of no such thing
+ * The types are "decisions", "assessments", "enquiries", "conferences", "core-groups",
+ * "plan-reviews", "looked-after-reviews", "earlier-looked-after-reviews" (those before @since)
+ * and "looked-after-visits". For less complete records, use "begun-assessments" and
+ * "latest-looked-after-visit".
+ *
+ * By default, the record is assumed to cover everything. The exceptions are visits,
+ * looked-after reviews and core groups. Each is treated as not covered if the record never
+ * mentions it and continues past its first due date.
+ *
+ * Errors: %SAFEGUARD_ERROR_WRONG_VALUE if a type is not recognised.
+ *
+ * Returns: %TRUE on success
  *
  * Since: 1.1
  */

@@ -6,10 +6,11 @@
 /**
  * SafeguardJourneys:
  *
- * What the law, the guidance and the area's own arrangements say of a child's way from the first
- * contact to the closure of the case: what is owed, by when and by whom.
+ * The rules for a child's case from first contact to closure, taken from the law, national
+ * guidance and the area's own arrangements. They set the required steps, their timescales and
+ * who is responsible.
  *
- * Made by [class@Policy]; immutable; may be shared between threads.
+ * Created by [class@Policy]. Immutable; may be shared between threads.
  *
  * Since: 1.1
  */
@@ -63,8 +64,9 @@ safeguard_journeys_new (SafeguardLayers *layers, SafeguardTimescales *timescales
  * safeguard_journeys_get_events:
  * @self: the rules of an area
  *
- * Gets what can happen on a child's way. Usual names are understood too: "ICPC", "core group". What
- * starts or meets another time limit of the area can be recorded as well.
+ * Gets the event types that a [class@Journey] can record. Common names such as "ICPC" and "core
+ * group" are also accepted, as is any event that starts or completes another of the area's
+ * timescales.
  *
  * Returns: (transfer none) (array zero-terminated=1): the ids, such as "referral-received"
  *
@@ -81,16 +83,15 @@ safeguard_journeys_get_events (SafeguardJourneys *self)
 /**
  * safeguard_journeys_follow:
  * @self: the rules of an area
- * @journey: what happened
+ * @journey: the child's chronology
  * @error: return location for an error
  *
- * Says where a case stands once everything on the record has happened. No moment is named, so its
- * clocks have dates and no states.
+ * Evaluates a child's case using all its recorded events. The timescales in the result have due
+ * dates but no states. To find out which are overdue, use [method@Journeys.follow_at].
  *
- * Errors: %SAFEGUARD_ERROR_OTHER_POLICY if the record was made for the rules of another area or
- * other editions.
+ * Errors: %SAFEGUARD_ERROR_OTHER_POLICY if @journey was created for another area or edition.
  *
- * Returns: (transfer full): the ruling
+ * Returns: (transfer full): the result, or %NULL on error
  *
  * Since: 1.1
  */
@@ -103,16 +104,16 @@ safeguard_journeys_follow (SafeguardJourneys *self, SafeguardJourney *journey, G
 /**
  * safeguard_journeys_follow_at:
  * @self: the rules of an area
- * @journey: what happened
- * @at: (nullable): the moment that the ruling speaks for; %NULL if none is named
+ * @journey: the child's chronology
+ * @at: (nullable): the date and time of the result, or %NULL to use all events
  * @error: return location for an error
  *
- * As [method@Journeys.follow], for a moment: what happened later is left out, and clocks say
- * whether they run, are met or are overdue.
+ * Evaluates a child's case as at a date and time. Later events are ignored, and each timescale
+ * is reported as running, met or overdue.
  *
  * Errors: as for [method@Journeys.follow].
  *
- * Returns: (transfer full): the ruling
+ * Returns: (transfer full): the result, or %NULL on error
  *
  * Since: 1.1
  */
@@ -131,11 +132,11 @@ safeguard_journeys_follow_at (SafeguardJourneys *self,
 
   if (strcmp (safeguard_layers_get_digest (own), safeguard_layers_get_digest (self->layers)) != 0)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_OTHER_POLICY, NULL, NULL,
-                           "the record was made for the rules of %s (%s), not for those of %s (%s)",
-                           safeguard_layers_get_area (own), safeguard_layers_get_edition (own),
-                           safeguard_layers_get_area (self->layers),
-                           safeguard_layers_get_edition (self->layers));
+      safeguard_error_set (
+          error, SAFEGUARD_ERROR_OTHER_POLICY, NULL, NULL,
+          "the record was created under the rules for %s (%s), but these are the rules for %s (%s)",
+          safeguard_layers_get_area (own), safeguard_layers_get_edition (own),
+          safeguard_layers_get_area (self->layers), safeguard_layers_get_edition (self->layers));
       return NULL;
     }
 

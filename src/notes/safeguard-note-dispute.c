@@ -394,11 +394,12 @@ safeguard_note_find_risk (const char *text, const SafeguardMoment *now, GPtrArra
       SafeguardNoteEvent *event = safeguard_note_add_event (self, "at-risk", now, at_risk);
 
       event->words = g_strdup (at_risk);
-      event->meaning = g_strdup ("The child is at risk today. This is a cautious reading. "
-                                 "Use 'safeguard assess' to check the concern.");
+      event->meaning = g_strdup (
+          "The child is treated as at risk today, as a precaution. Assess the concern separately.");
     }
   if (part != NO_PART)
-    safeguard_note_leave_out (self, part, "may tell of harm, which 'safeguard assess' judges");
+    safeguard_note_leave_out (
+        self, part, "may describe harm, which needs to be assessed separately as a concern");
   *harm = list_harm (at_risk != NULL || part != NO_PART ? masked : "");
 
   return self;

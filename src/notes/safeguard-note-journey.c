@@ -151,7 +151,7 @@ take_part (Reader *reader, guint i)
 
   if (step == NULL && is_awaited (part))
     {
-      safeguard_note_leave_out (note, i, "tells of what has not happened");
+      safeguard_note_leave_out (note, i, "describes something that has not happened");
       return SAFEGUARD_LEADS_TO_NONE;
     }
   if (step == NULL)
@@ -160,7 +160,7 @@ take_part (Reader *reader, guint i)
                               part->typed);
       leads_to = take_harm (reader, part->typed, part);
       if (leads_to == SAFEGUARD_LEADS_TO_NONE)
-        safeguard_note_leave_out (note, i, "is not understood as something that has happened");
+        safeguard_note_leave_out (note, i, "was not recognised as an event");
       return leads_to;
     }
   if (is_harm (step))

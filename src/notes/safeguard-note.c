@@ -375,9 +375,8 @@ safeguard_note_add_part_event (SafeguardNote *self, guint part, const char *type
 
   if (one->is_future || (one->is_dated && one->moment.day == 0))
     {
-      safeguard_note_leave_out (self, part,
-                                one->is_future ? "names a day that is still to come"
-                                               : "names a day that cannot be");
+      safeguard_note_leave_out (
+          self, part, one->is_future ? "gives a date in the future" : "gives an invalid date");
       return NULL;
     }
   if (one->is_dated || self->last.day == 0)
@@ -388,7 +387,7 @@ safeguard_note_add_part_event (SafeguardNote *self, guint part, const char *type
 
   event->words = g_strdup (one->typed);
   event->meaning = g_strdup_printf (
-      one->is_dated ? "%s, %s" : "%s; no day is named, so %s is taken", name, day);
+      one->is_dated ? "%s, %s" : "%s (no date given, so %s is assumed)", name, day);
 
   return event;
 }

@@ -49,7 +49,7 @@ check_tests (const Check *self)
       self->left_out[i] = TRUE;
       safeguard_node_complain (g_array_index (self->rules, SafeguardRule, i).node, self->log,
                                SAFEGUARD_ERROR_IMPOSSIBLE_ROW, NULL,
-                               "no facts pass the test '%.60s'", test_at (self, i)->id);
+                               "the test '%.60s' can never be passed", test_at (self, i)->id);
     }
 }
 
@@ -102,7 +102,8 @@ check_asked_already (const Check *self)
       self->left_out[position] = TRUE;
       safeguard_node_complain (g_array_index (self->rules, SafeguardRule, position).node, self->log,
                                SAFEGUARD_ERROR_SHADOWED_ROW, NULL,
-                               "whoever passes the other tests passes '%.60s' too",
+                               "the test '%.60s' has no effect, because anything that passes the "
+                               "other tests also passes it",
                                test_at (self, position)->id);
     }
 }
@@ -124,7 +125,7 @@ safeguard_checklist_check (const SafeguardChecklist *self, SafeguardIssueLog *lo
       && safeguard_issue_log_get_n_issues (log) == errors)
     safeguard_node_complain (
         safeguard_layers_get (self->layers, section, NULL), log, SAFEGUARD_ERROR_IMPOSSIBLE_ROW,
-        NULL, "the tests of '%.60s' rule one another out: nobody passes them all", self->id);
+        NULL, "the tests in '%.60s' conflict, so they can never all be passed", self->id);
   else
     check_asked_already (&check);
 }

@@ -38,11 +38,10 @@ G_DEFINE_ENUM_TYPE (SafeguardCodeKind,
 
 /* What a finding asks of its reader follows from its severity. */
 static const char *const finding_remedies[] = {
-    "Nothing need be done: know it when you rely on the ruling.",
-    "Consider it; whether to follow it is for a professional to decide.",
-    "Somebody did what a rule did not allow, or did not do in time what it asks: find out why, and "
-    "record what follows.",
-    "Somebody has to do this; the ruling says who, and by when where the source says it.",
+    "No action is needed. Bear it in mind when you use the result.",
+    "Consider this advice. A professional decides whether to follow it.",
+    "A rule was broken or a due date was missed. Find out why, and record what you do about it.",
+    "Someone must do this. The result says who, and gives the due date if the source sets one.",
 };
 
 static void

@@ -150,8 +150,9 @@ safeguard_explained_list_changes (const SafeguardExplained *self,
 
       if (!ways->exact)
         {
-          safeguard_error_set (error, SAFEGUARD_ERROR_CONDITION_TOO_LARGE, NULL, NULL,
-                               "the table is too large to search for every change of facts");
+          safeguard_error_set (
+              error, SAFEGUARD_ERROR_CONDITION_TOO_LARGE, NULL, NULL,
+              "the table is too large to check every possible change to the facts");
           return NULL;
         }
       for (guint j = 0; j < ways->changes->len; j++)

@@ -469,9 +469,8 @@ fill_all (SafeguardRuling *self, SafeguardSummaryParts *parts)
  * safeguard_ruling_get_summary:
  * @self: a ruling
  *
- * Gets the first screen of the answer, ready to be shown: how soon, what to do, by
- * whom and by when, whom to contact, what to tell the family, why, and what to ask
- * next.
+ * Gets the summary of the result, ready to display. It gives the urgency, the steps to take,
+ * who to contact, advice about the family, the reason and any follow-up questions.
  *
  * Returns: (transfer full): the summary
  *

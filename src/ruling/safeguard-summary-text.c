@@ -61,10 +61,10 @@ add_steps (SafeguardSummary *self, GString *text)
  * safeguard_summary_to_text:
  * @self: a summary
  *
- * Writes the first screen as plain text, as the command shows it, for a terminal, a
- * log or a message. A screen of your own takes the parts one by one.
+ * Formats the summary as plain text, for example for a terminal or a message. To lay it out
+ * yourself, use [method@Summary.get_headline] and the other getters.
  *
- * Returns: (transfer full): some lines, each with its end
+ * Returns: (transfer full): the text, with a newline at the end of each line
  *
  * Since: 1.2
  */
@@ -88,7 +88,7 @@ safeguard_summary_to_text (SafeguardSummary *self)
   add_row (text, "why", safeguard_summary_peek_reason (self));
   add_row (text, "rule", safeguard_summary_get_rule (self));
   if (g_list_model_get_n_items (questions) > 0)
-    g_string_append (text, "\nWhat would change this\n");
+    g_string_append (text, "\nQuestions that could change this answer\n");
   for (guint i = 0; i < g_list_model_get_n_items (questions); i++)
     {
       const char *ask = safeguard_question_get_ask (safeguard_list_peek (questions, i));

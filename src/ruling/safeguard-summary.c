@@ -68,8 +68,10 @@ safeguard_emergency_service_read (const SafeguardNode *node, SafeguardIssueLog *
 /**
  * SafeguardSummaryStep:
  *
- * One thing to do: what, who, by when and whom to contact. Immutable; may be
- * shared between threads.
+ * One step in a [class@Summary]: the action, who is responsible, the due date and who to
+ * contact.
+ *
+ * Immutable; may be shared between threads.
  *
  * Since: 1.2
  */
@@ -152,7 +154,7 @@ safeguard_step_read_anywhere (const SafeguardNode *node, SafeguardIssueLog *log)
  * safeguard_summary_step_get_act:
  * @self: a step
  *
- * Gets what to do.
+ * Gets the action to take.
  *
  * Returns: (transfer none): a sentence
  *
@@ -170,7 +172,7 @@ safeguard_summary_step_get_act (SafeguardSummaryStep *self)
  * safeguard_summary_step_get_who:
  * @self: a step
  *
- * Gets who does it.
+ * Gets who is responsible for the step.
  *
  * Returns: (transfer none) (nullable): a role, or %NULL if none is named
  *
@@ -188,10 +190,10 @@ safeguard_summary_step_get_who (SafeguardSummaryStep *self)
  * safeguard_summary_step_get_by:
  * @self: a step
  *
- * Gets by when, in words.
+ * Gets when the step is due, as text for display. For the date, use
+ * [method@SummaryStep.get_due_day].
  *
- * Returns: (transfer none) (nullable): such as "today", or %NULL if nothing says
- *   when
+ * Returns: (transfer none) (nullable): text such as "today", or %NULL if no time is set
  *
  * Since: 1.2
  */
@@ -207,10 +209,10 @@ safeguard_summary_step_get_by (SafeguardSummaryStep *self)
  * safeguard_summary_step_get_due_day:
  * @self: a step
  *
- * Gets the last day on which it is in time.
+ * Gets the due date, which is the last date on which the step is on time.
  *
- * Returns: (transfer full) (nullable): a new date, or %NULL if no day is set, so
- *   that nobody is late
+ * Returns: (transfer full) (nullable): a new date, or %NULL if the step has no due date and so
+ *   cannot be overdue
  *
  * Since: 1.2
  */
@@ -226,10 +228,10 @@ safeguard_summary_step_get_due_day (SafeguardSummaryStep *self)
  * safeguard_summary_step_get_contact:
  * @self: a step
  *
- * Gets whom to contact for it.
+ * Gets who to contact for the step.
  *
- * Returns: (transfer none) (nullable): in words, with the number where one is
- *   held, or %NULL if nobody has to be
+ * Returns: (transfer none) (nullable): the contact, with a telephone number if one is known, or
+ *   %NULL if the step needs no contact
  *
  * Since: 1.2
  */
@@ -259,11 +261,12 @@ write_step (gpointer step, SafeguardJson *builder)
 /**
  * SafeguardSummary:
  *
- * The first screen of an answer, in the order in which it is shown: how soon, what
- * to do, by whom and by when, what to tell the family, why, and what to ask next.
+ * The short form of a result, ready to display. In display order, it gives the urgency, the
+ * headline, the steps to take, advice about the family, the reason and any follow-up questions.
  *
- * Show it as it is; there is nothing left to decide. Immutable; may be shared
- * between threads.
+ * Get one with [method@Ruling.get_summary], and display its text unchanged.
+ *
+ * Immutable; may be shared between threads.
  *
  * Since: 1.2
  */
@@ -493,9 +496,9 @@ safeguard_summary_new_deferred (SafeguardSummaryParts *parts, SafeguardRuling *r
  * safeguard_summary_is_danger:
  * @self: a summary
  *
- * Tells whether ringing 999 is what to do.
+ * Checks whether the advice is to call 999.
  *
- * Returns: %TRUE if it is
+ * Returns: %TRUE if the advice is to call 999
  *
  * Since: 1.2
  */
@@ -511,7 +514,7 @@ safeguard_summary_is_danger (SafeguardSummary *self)
  * safeguard_summary_get_urgency:
  * @self: a summary
  *
- * Gets how soon somebody has to act.
+ * Gets how soon someone needs to act.
  *
  * Returns: the urgency
  *
@@ -627,9 +630,9 @@ safeguard_summary_is_conditional (SafeguardSummary *self)
  * safeguard_summary_get_short:
  * @self: a summary
  *
- * Gets the headline for a line of a list.
+ * Gets a short form of the headline, for use in a list or table.
  *
- * Returns: (transfer none): under 50 letters
+ * Returns: (transfer none): text of fewer than 50 characters
  *
  * Since: 1.2
  */
@@ -645,9 +648,9 @@ safeguard_summary_get_short (SafeguardSummary *self)
  * safeguard_summary_get_headline:
  * @self: a summary
  *
- * Gets what to do, or what the answer is, in a line.
+ * Gets the headline, which gives the main action or answer in one line.
  *
- * Returns: (transfer none): the line
+ * Returns: (transfer none): the headline
  *
  * Since: 1.2
  */
@@ -663,10 +666,10 @@ safeguard_summary_get_headline (SafeguardSummary *self)
  * safeguard_summary_get_notices:
  * @self: a summary
  *
- * Gets what changes how the answer is to be taken, such as that the area's own
- * rules have run out.
+ * Gets the warnings to display with the answer, for example that the area's own arrangements
+ * have expired.
  *
- * Returns: (transfer none) (array zero-terminated=1): sentences, most often none
+ * Returns: (transfer none) (array zero-terminated=1): the notices; often empty
  *
  * Since: 1.2
  */
@@ -682,7 +685,7 @@ safeguard_summary_get_notices (SafeguardSummary *self)
  * safeguard_summary_get_steps:
  * @self: a summary
  *
- * Gets what to do, in this order.
+ * Gets the steps to take, in order.
  *
  * Returns: (transfer none): a list of [class@SummaryStep]
  *
@@ -700,10 +703,10 @@ safeguard_summary_get_steps (SafeguardSummary *self)
  * safeguard_summary_get_family:
  * @self: a summary
  *
- * Gets what the family is told, or asked.
+ * Gets advice on informing the family or asking for their consent. See also
+ * [method@Summary.get_tell_family].
  *
- * Returns: (transfer none) (nullable): a sentence, or %NULL if that is no question
- *   here
+ * Returns: (transfer none) (nullable): the advice, or %NULL if none applies
  *
  * Since: 1.2
  */
@@ -719,7 +722,7 @@ safeguard_summary_get_family (SafeguardSummary *self)
  * safeguard_summary_get_why:
  * @self: a summary
  *
- * Gets the reason, with the document that it comes from.
+ * Gets the reason for the answer, with its source.
  *
  * Returns: (transfer none) (nullable): a sentence, or %NULL if there is none
  *
@@ -737,8 +740,8 @@ safeguard_summary_get_why (SafeguardSummary *self)
  * safeguard_summary_get_questions:
  * @self: a summary
  *
- * Gets what could change the answer, at most three, the one that matters most
- * first. In danger nothing is asked.
+ * Gets up to three questions that could change the answer, most important first. The list is
+ * empty if a child is in danger.
  *
  * Returns: (transfer none): a list of [class@Question]
  *
@@ -856,7 +859,8 @@ safeguard_summary_add_lines_to_json (const GPtrArray *lines, SafeguardJson *buil
  * safeguard_summary_get_basis:
  * @self: a summary
  *
- * Gets whose rule the answer uses. An answer with %SAFEGUARD_BASIS_MODEL is only a suggestion.
+ * Gets the source of the rule that the answer uses, such as the law or the area's own
+ * arrangements. An answer with %SAFEGUARD_BASIS_MODEL is only a suggestion.
  *
  * Returns: the basis
  *
@@ -874,7 +878,8 @@ safeguard_summary_get_basis (SafeguardSummary *self)
  * safeguard_summary_get_rule:
  * @self: a summary
  *
- * Gets a line for people that says whose rule the answer uses.
+ * Gets text for display that describes the rule that the answer uses and its source. See also
+ * [method@Summary.get_basis].
  *
  * Returns: (transfer none) (nullable): one or two sentences
  *

@@ -221,7 +221,7 @@ find_signs (SafeguardConcern *self, const char *const *signs, GError **error)
       if (!safeguard_signs_has (known, (guint)fact))
         {
           safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                               "the fact '%.60s' is no sign of harm", id);
+                               "the fact '%.60s' is not a sign of harm", id);
           return NULL;
         }
       g_strv_builder_add (ids, id);

@@ -157,7 +157,7 @@ read_step (const SafeguardDutyReader *self, const SafeguardNode *node, GPtrArray
         return;
       }
   safeguard_node_complain (node, self->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                           "no step is called '%.60s' under thresholds.steps", node->text);
+                           "there is no step called '%.60s' under thresholds.steps", node->text);
 }
 
 /* (transfer full), or NULL. */

@@ -4,9 +4,10 @@
 /**
  * SafeguardDuty:
  *
- * What is owed to a child in any area of England, such as enquiries under
- * section 47: what to do, who does it and by when. Immutable; may be shared
- * between threads.
+ * A duty towards a child that applies throughout England, such as making enquiries under
+ * section 47. It gives the action, who is responsible and the timescale.
+ *
+ * Immutable; may be shared between threads.
  *
  * Since: 1.1
  */
@@ -256,10 +257,10 @@ safeguard_duty_peek_texts (SafeguardDuty *self)
  * safeguard_duty_get_id:
  * @self: a duty
  *
- * Gets the name that programs use.
+ * Gets the id of the duty. Later versions may add more ids.
  *
  * Returns: (transfer none): "immediate-protection", "section-47", "medical-help",
- *   "suspected-harm", "possible-harm", "section-17", "early-help" or "universal"; others may follow
+ *   "suspected-harm", "possible-harm", "section-17", "early-help" or "universal"
  *
  * Since: 1.1
  */
@@ -275,7 +276,7 @@ safeguard_duty_get_id (SafeguardDuty *self)
  * safeguard_duty_get_name:
  * @self: a duty
  *
- * Gets what practitioners call it.
+ * Gets the display name of the duty.
  *
  * Returns: (transfer none): the name, such as "Child in need (section 17)"
  *
@@ -293,7 +294,7 @@ safeguard_duty_get_name (SafeguardDuty *self)
  * safeguard_duty_get_act:
  * @self: a duty
  *
- * Gets what to do.
+ * Gets the action that the duty requires.
  *
  * Returns: (transfer none) (nullable): a sentence, or %NULL if the source has none
  *
@@ -311,7 +312,7 @@ safeguard_duty_get_act (SafeguardDuty *self)
  * safeguard_duty_get_who:
  * @self: a duty
  *
- * Gets who acts.
+ * Gets who is responsible for the duty.
  *
  * Returns: (transfer none) (nullable): a role, or %NULL if the source names none
  *
@@ -329,9 +330,9 @@ safeguard_duty_get_who (SafeguardDuty *self)
  * safeguard_duty_get_by:
  * @self: a duty
  *
- * Gets by when, in words. Dates come from the clocks of the ruling.
+ * Gets the timescale as text for display. For due dates, use [method@Ruling.get_clocks].
  *
- * Returns: (transfer none) (nullable): the time, or %NULL if the source sets none
+ * Returns: (transfer none) (nullable): the timescale, or %NULL if the source sets none
  *
  * Since: 1.1
  */
@@ -347,11 +348,10 @@ safeguard_duty_get_by (SafeguardDuty *self)
  * safeguard_duty_get_agreement:
  * @self: a duty
  *
- * Gets whether the family has to agree to the service. Sharing a concern never
- * waits for that.
+ * Gets advice on whether the family needs to consent to the service. Consent is never needed to
+ * share a concern.
  *
- * Returns: (transfer none) (nullable): a sentence, or %NULL if the source says
- *   nothing of it
+ * Returns: (transfer none) (nullable): the advice, or %NULL if the source gives none
  *
  * Since: 1.1
  */
@@ -367,7 +367,7 @@ safeguard_duty_get_agreement (SafeguardDuty *self)
  * safeguard_duty_get_citations:
  * @self: a duty
  *
- * Gets where the law and the guidance lay it down.
+ * Gets the law and guidance that set out the duty.
  *
  * Returns: (transfer none): a list of [class@Citation]
  *

@@ -325,7 +325,7 @@ add_judgement (SafeguardLevelRuling *self, SafeguardJudgement *judgement, GPtrAr
   g_autofree char *ruled
       = is_ruled (self)
             ? g_strdup_printf ("%slevel %d", least, safeguard_level_get_number (row->level))
-            : g_strdup ("no level for certain");
+            : g_strdup ("no definite level");
 
   add (out,
        safeguard_finding_new (judgement_code (self, safeguard_judgement_get_level (judgement)),

@@ -220,7 +220,8 @@ read_over (SafeguardSigns *self, const SafeguardNode *node, SafeguardIssueLog *l
 {
   if (node != NULL && self->over->len > 0)
     safeguard_node_complain (node, log, SAFEGUARD_ERROR_NARROWED_DUTY, NULL,
-                             "what ends danger or harm is the law's to say; this is not read");
+                             "only the national rules can say when danger or harm has ended, so "
+                             "this setting is ignored");
   else
     read_pairs (self, node, self->over, log);
 }

@@ -67,7 +67,7 @@ safeguard_thresholds_check (SafeguardThresholds *self, SafeguardIssueLog *log)
 {
   const SafeguardTableCheck about
       = {self->layers, "thresholds.table", safeguard_thresholds_places,
-         self->in_part ? NULL : "no row says which level this is", FALSE};
+         self->in_part ? NULL : "no row gives a level for this case", FALSE};
 
   /* What was not read is no silence of the document. */
   if (!self->in_part)
