@@ -232,8 +232,7 @@ safeguard_case_add_said (SafeguardCase *self, const char *said, GPtrArray **take
 /**
  * safeguard_case_add_note:
  * @self: a case
- * @note: free text about a child, such as "bruise on a
- *   baby, mum's boyfriend is violent"
+ * @note: free text about a child, such as "bruise on a baby, mum's boyfriend is violent"
  * @error: return location for an error
  *
  * Reads a note and keeps the facts that it suggests. They stay unknown until a

@@ -88,7 +88,7 @@ safeguard_summary_to_text (SafeguardSummary *self)
   add_row (text, "why", safeguard_summary_peek_reason (self));
   add_row (text, "rule", safeguard_summary_get_rule (self));
   if (g_list_model_get_n_items (questions) > 0)
-    g_string_append (text, "\nQuestions that could change this answer\n");
+    g_string_append (text, "\nWhat could change this answer\n");
   for (guint i = 0; i < g_list_model_get_n_items (questions); i++)
     {
       const char *ask = safeguard_question_get_ask (safeguard_list_peek (questions, i));

@@ -292,6 +292,10 @@ const char *
 safeguard_thresholds_name (SafeguardThresholds *self, const char *id)
 {
   const char *name = g_hash_table_lookup (self->names, id);
+  int fact = name == NULL ? safeguard_vocabulary_find (self->vocabulary, id) : SAFEGUARD_NO_FACT;
+
+  if (fact != SAFEGUARD_NO_FACT && safeguard_thresholds_is_sign (self, id))
+    name = safeguard_vocabulary_get_fact (self->vocabulary, (guint)fact)->name;
 
   return name != NULL ? name : id;
 }
